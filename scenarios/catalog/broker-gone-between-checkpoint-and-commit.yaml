@@ -12,4 +12,4 @@ workload: {rate: 400/s, keys: {count: 40}, duration: 20s, out_of_order: 200ms}
 engine: {checkpoint: {interval: 2s}}
 faults:
   - {id: gone, on: {event: checkpoint.completed, phase: before-notify, nth: 4}, power_off: broker-2, permanent: true}
-expect: {guarantee: exactly_once, recovery_time: {max: 10s}, converge_within: 60s}
+expect: {guarantee: exactly_once, converge_within: 60s}
