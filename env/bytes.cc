@@ -44,27 +44,33 @@ struct FreeBlock {
   FreeBlock* next;
 };
 
-struct Pool {
-  std::array<FreeBlock*, kLargestClass + 1> free{};
-  ~Pool() {
-    for (FreeBlock* head : free)
-      while (head) std::free(std::exchange(head, head->next));
-  }
-};
+/// By size class. Without a destructor, for which each access would have to ask whether it is the thread's first.
+thread_local std::array<FreeBlock*, kLargestClass + 1> free_blocks{};
 
-thread_local Pool pool;
+/// The thread's free blocks go back to the heap when it ends.
+[[gnu::noinline]] void* from_heap(size_t bytes) {
+  thread_local const struct Owner {
+    ~Owner() {
+      for (FreeBlock*& head : free_blocks)
+        while (head) std::free(std::exchange(head, head->next));
+    }
+  } owner;
+  CHECK(bytes <= (size_t{1} << 32), "a block of {} bytes", bytes);
+  void* const memory = std::malloc(bytes);
+  CHECK(memory != nullptr, "out of memory for {} bytes", bytes);
+  return memory;
+}
 
 }  // namespace
 
 Block* allocate_block(size_t capacity) {
-  CHECK(capacity < (size_t{1} << 32), "a block of {} bytes", capacity);
   const auto [size_class, bytes] = SizeClass::of(capacity + sizeof(Block));
   void* memory = nullptr;
-  if (WAVETANK_POOLS_BLOCKS && size_class <= kLargestClass && pool.free[size_class]) {
-    memory = std::exchange(pool.free[size_class], pool.free[size_class]->next);
+  if (WAVETANK_POOLS_BLOCKS && size_class <= kLargestClass && free_blocks[size_class]) {
+    memory = std::exchange(free_blocks[size_class], free_blocks[size_class]->next);
+    __builtin_prefetch(free_blocks[size_class]);
   } else {
-    memory = std::malloc(bytes);
-    CHECK(memory != nullptr, "out of memory for {} bytes", bytes);
+    memory = from_heap(bytes);
   }
   return new (memory) Block{1, size_class, static_cast<uint32_t>(bytes - sizeof(Block)), 1};
 }
@@ -72,7 +78,7 @@ Block* allocate_block(size_t capacity) {
 void release_block(Block* block) {
   const uint32_t size_class = block->size_class;
   if (WAVETANK_POOLS_BLOCKS && size_class <= kLargestClass) {
-    pool.free[size_class] = new (block) FreeBlock{pool.free[size_class]};
+    free_blocks[size_class] = new (block) FreeBlock{free_blocks[size_class]};
   } else {
     std::free(block);
   }

@@ -17,7 +17,7 @@ extern "C" XXH128_hash_t XXH3_128bits_dispatch(const void* bytes, size_t count);
 namespace wavetank {
 namespace {
 
-constexpr size_t kLong = 512;  // from here on vectors are worth a call into the library
+constexpr size_t kLong = 241;  // from here on XXH3 works with vectors
 
 }  // namespace
 

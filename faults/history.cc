@@ -1,12 +1,48 @@
-// Packing what lies far back in a long history.
+// Packing what lies far back in a long history, and leaving its details out.
 #include "faults/history.h"
+
+#include "engine/events/events.h"
 
 namespace wavetank::faults {
 namespace {
 
 constexpr size_t kPlain = 8;  // chunks: 2 MiB
 
+bool is_detail(const Event& event) {
+  switch (engine::kind_of(event)) {
+    case engine::EventKind::kSourceProgress:
+    case engine::EventKind::kWatermarkAdvanced:
+    case engine::EventKind::kIngestAcknowledged:
+    case engine::EventKind::kBarrierReceived:
+    case engine::EventKind::kSnapshotFlow:
+    case engine::EventKind::kTaskBuffered:
+    case engine::EventKind::kChannelFlow:
+    case engine::EventKind::kChannelCredit:
+    case engine::EventKind::kEntryAppended:
+    case engine::EventKind::kEntryApplied:
+    case engine::EventKind::kMemberSaved:
+      return true;
+    default:
+      return false;
+  }
+}
+
 }  // namespace
+
+const History& History::outline() const {
+  const size_t all = size_ + marks_.size() + node_marks_.size();
+  if (outline_ != nullptr && outlined_ == all) return *outline_;
+  auto outline = std::make_shared<History>();
+  auto mark = marks_.begin();
+  for (size_t i = 0; i <= size_; ++i) {
+    for (; mark != marks_.end() && mark->position <= i; ++mark) outline->mark(mark->kind, mark->at, mark->fault);
+    if (i < size_ && !is_detail((*this)[i])) outline->append((*this)[i]);
+  }
+  outline->node_marks_ = node_marks_;
+  outline_ = std::move(outline);
+  outlined_ = all;
+  return *outline_;
+}
 
 void History::begin_chunk() {
   earliest_.push_back(Time::never());

@@ -59,6 +59,9 @@ class History final : public Observer {
   std::shared_ptr<const Event> events_of(size_t chunk) const;
   /// Of the events in that chunk: slow handlers report into the future, so that it need not be the first.
   Time earliest_of(size_t chunk) const { return earliest_[chunk]; }
+  /// The same without the events that come for each batch, channel or log entry, which are nine of ten: for whoever
+  /// follows jobs, tasks and checkpoints. Good until more is appended.
+  const History& outline() const;
   const std::vector<FaultMark>& marks() const { return marks_; }
   const std::vector<NodeMark>& node_marks() const { return node_marks_; }
 
@@ -71,6 +74,8 @@ class History final : public Observer {
   std::vector<PackedEvents> packed_;             // from kPlain on
   mutable std::shared_ptr<const Event> recent_;  // the events of a packed chunk
   mutable size_t recent_chunk_ = 0;
+  mutable std::shared_ptr<const History> outline_;
+  mutable size_t outlined_ = 0;  // events and marks when it was made
   std::vector<FaultMark> marks_;
   std::vector<NodeMark> node_marks_;
   size_t size_ = 0;

@@ -15,9 +15,12 @@ std::vector<Finding> judge(const History& history, const Evidence& evidence) {
   std::vector<std::unique_ptr<Invariant>> invariants;
   for (const InvariantKind& kind : invariant_kinds()) invariants.push_back(kind.make());
   for (const auto& invariant : invariants) invariant->begin(evidence);
-  for (size_t i = 0; i < history.size(); ++i) {
-    const Event& event = history[i];
-    for (const auto& invariant : invariants) invariant->observe(event);
+  // Each takes many events in a row, as many as stay in the cache: so does what it keeps of them.
+  constexpr size_t kAtOnce = History::kChunk / 16;
+  for (size_t first = 0; first < history.size(); first += kAtOnce) {
+    const std::span events(&history[first], std::min(kAtOnce, history.size() - first));
+    for (const auto& invariant : invariants)
+      for (const Event& event : events) invariant->observe(event);
   }
   std::vector<Finding> findings;
   for (size_t i = 0; i < invariants.size(); ++i)

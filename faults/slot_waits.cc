@@ -95,7 +95,7 @@ class SlotWatch {
 
 std::vector<SlotWait> slot_waits(const History& history, uint32_t needed) {
   SlotWatch watch(needed);
-  for (Timeline timeline(history); !timeline.done(); timeline.advance())
+  for (Timeline timeline(history.outline()); !timeline.done(); timeline.advance())
     if (const Event* event = timeline.next().event) watch.observe(*event, timeline.next().at);
   return watch.finish();
 }

@@ -26,18 +26,18 @@ Timeline::Timeline(const History& history, Since since)
 void Timeline::advance() {
   if (done()) return;
   const size_t position = next().position + (next().event != nullptr ? 1 : 0);
-  ++next_;
-  settle();
+  if (++next_ == items_.size() || next().at > unread_) settle();
   items_[next_].position = position;
 }
 
 /// Reads on until nothing unread can stand before the next item.
 void Timeline::settle() {
   while (read_.events < end_.events || read_.marks < end_.marks) {
-    const Time unread = std::min(events_from_[read_.events / kPortion], marks_from_[read_.marks]);
-    if (next_ < items_.size() && items_[next_].at <= unread) return;
+    unread_ = std::min(events_from_[read_.events / kPortion], marks_from_[read_.marks]);
+    if (next_ < items_.size() && items_[next_].at <= unread_) return;
     read_on();
   }
+  unread_ = Time::never();
   if (next_ == items_.size()) items_.push_back({});
 }
 
@@ -64,9 +64,9 @@ void Timeline::read_on() {
 }
 
 /// From the end: only what slow handlers have put into the future stands in the way.
-void Timeline::insert(const Item& item) {
+inline void Timeline::insert(const Item& item) {
   size_t place = items_.size();
-  items_.push_back(item);
+  items_.emplace_back();
   for (; place != 0 && items_[place - 1].at > item.at; --place) items_[place] = items_[place - 1];
   items_[place] = item;
 }

@@ -45,6 +45,7 @@ class Timeline {
   const History* history_;
   Since read_;  ///< up to where `items_` holds what is to be told
   Since end_;
+  Time unread_;                                        ///< nothing behind read_ is earlier
   std::vector<Time> events_from_;                      ///< the earliest time of all events from each portion on
   std::vector<Time> marks_from_;                       ///< the same from each mark on
   std::vector<Item> items_;                            ///< in order, from next_ on

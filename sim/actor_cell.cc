@@ -79,9 +79,11 @@ void ActorCell::spend(CpuTime work) {
   CHECK(running_ && work.ps >= 0, "spend({} ps) {} a handler", work.ps, running_ ? "inside" : "outside");
   if (!alive_) return;
   constexpr int64_t kPerNanosecond = 100'000;  // a picosecond at 1 %
-  const auto total = static_cast<__int128>(work.ps) * nodes_.cpu_percent(self_.node) + carried_spend_;
-  spent_.ns += static_cast<int64_t>(total / kPerNanosecond);
-  carried_spend_ = static_cast<int64_t>(total % kPerNanosecond);
+  // In two parts, so that no product needs more than 64 bits.
+  const int64_t percent = nodes_.cpu_percent(self_.node);
+  const int64_t rest = work.ps % kPerNanosecond * percent + carried_spend_;
+  spent_.ns += work.ps / kPerNanosecond * percent + rest / kPerNanosecond;
+  carried_spend_ = rest % kPerNanosecond;
 }
 
 void ActorCell::report(Event event) {

@@ -55,7 +55,8 @@ uint32_t Disks::take(DiskJob job) {
 }
 
 void Disks::give_back(uint32_t job) {
-  *jobs_[job] = DiskJob{};
+  jobs_[job]->bytes = {};
+  jobs_[job]->outcome = Bytes();
   free_jobs_.push_back(job);
 }
 

@@ -100,9 +100,14 @@ Result<Bytes> DiskContents::read(std::string_view file, uint64_t offset, uint64_
 }
 
 void DiskContents::make_names_durable(std::string_view name) {
+  const FileNumber number = number_of(name);
+  const auto concerns = [&](const NameChange& each) {
+    return each.file == number || each.from == name || each.to == name;
+  };
+  if (std::ranges::none_of(unsynced_, concerns)) return;
   std::vector<FileNumber> files;
   std::vector<std::string_view> names{name};
-  if (const FileNumber number = number_of(name); number != 0) files.push_back(number);
+  if (number != 0) files.push_back(number);
   const auto among = [](const auto& list, const auto& item) {
     return std::find(list.begin(), list.end(), item) != list.end();
   };
@@ -118,6 +123,8 @@ void DiskContents::make_names_durable(std::string_view name) {
   }
   std::vector<NameChange> left;
   for (size_t i = 0; i < unsynced_.size(); ++i) {
+    // No power failure brings a file back whose removal is durable.
+    if (taken[i] && unsynced_[i].to.empty()) files_[unsynced_[i].file] = {};
     if (taken[i])
       apply(unsynced_[i], durable_names_);
     else

@@ -10,7 +10,6 @@ namespace wavetank::engine {
 Inputs::Inputs(const std::vector<uint32_t>& channels, uint32_t attempt, const ChannelConfig& config)
     : alignment_(static_cast<uint32_t>(channels.size())),
       watermarks_(channels.size()),
-      ready_(channels.size()),
       open_(channels.size()),
       acknowledge_(channels.size()),
       acknowledge_by_(channels.size()),
@@ -26,7 +25,7 @@ Inputs::Inputs(const std::vector<uint32_t>& channels, uint32_t attempt, const Ch
 void Inputs::owe(size_t place, Time now) {
   Channel& channel = channels_[place];
   if (channel.receiver.urgent()) {
-    acknowledge_.set(place);
+    acknowledge_.set(place, true);
   } else if (!channel.owed) {
     channel.owed = true;
     acknowledge_by_.set(place, now + patience_);
@@ -39,30 +38,28 @@ bool Inputs::receive(Address from, const Frame& frame, Bytes records, Time now) 
   Channel* channel = &channels_[place];
   channel->sender = from;
   const bool taken = channel->receiver.receive(frame, std::move(records));
-  if (channel->receiver.ready() && !ready_.test_set(place)) open_.set(place, !alignment_.blocked()[place]);
+  open_or_block(place);
   owe(place, now);
   return taken;
 }
 
 std::optional<InputStep> Inputs::take(Time now) {
-  size_t place = turn_ == 0 ? open_.find_first() : open_.find_next(turn_ - 1);
-  if (place == Set::npos) place = open_.find_first();
-  if (place == Set::npos) return {};
+  if (open_.empty()) return std::nullopt;
+  size_t place = open_.first_from(turn_);
+  if (place == ChannelSet::kNone) place = open_.first_from(0);
   Channel& channel = channels_[place];
-  turn_ = (place + 1) % channels_.size();
+  turn_ = place + 1;
   InputStep step{channel.receiver.take(), {}};
   owe(place, now);
-  if (!channel.receiver.ready()) {
-    ready_.reset(place);
-    open_.reset(place);
-  }
   const Frame& frame = step.frame.frame;
   if (frame.watermark_ns != kNoWatermark && watermarks_.advance(place, frame.watermark_ns))
     step.watermark_ns = watermarks_.minimum();
   if (frame.barrier != 0) {
+    const uint64_t before = aligning();
     step.barrier = alignment_.barrier(static_cast<uint32_t>(place), frame.barrier);
-    open_and_block();
+    if (aligning() != before) open_and_block();
   }
+  open_or_block(place);
   return step;
 }
 
@@ -71,26 +68,29 @@ void Inputs::abort(uint64_t checkpoint) {
   open_and_block();
 }
 
+void Inputs::open_or_block(size_t place) {
+  open_.set(place, channels_[place].receiver.ready() && (aligning() == 0 || !alignment_.blocked()[place]));
+}
+
 void Inputs::open_and_block() {
-  open_ = ready_;
-  open_ -= alignment_.blocked();
+  for (size_t place = 0; place < channels_.size(); ++place) open_or_block(place);
 }
 
 void Inputs::acknowledge(Time now, std::vector<std::pair<Address, Message>>& out) {
-  acknowledge_by_.for_each_due(now, [&](size_t place) { acknowledge_.set(place); });
-  for (size_t place = acknowledge_.find_first(); place != Set::npos; place = acknowledge_.find_next(place)) {
+  acknowledge_by_.for_each_due(now, [&](size_t place) { acknowledge_.set(place, true); });
+  acknowledge_.for_each([&](size_t place) {
     Channel& channel = channels_[place];
     out.emplace_back(channel.sender, make_message(channel.receiver.acknowledge()));
     if (std::exchange(channel.owed, false)) acknowledge_by_.set(place, Time::never());
-  }
-  acknowledge_.reset();
+    acknowledge_.set(place, false);
+  });
 }
 
 bool Inputs::reconnect(NodeId peer) {
   bool any = false;
   for (size_t place = 0; place < channels_.size(); ++place) {
     if (channels_[place].sender.node != peer) continue;
-    acknowledge_.set(place);
+    acknowledge_.set(place, true);
     any = true;
   }
   return any;

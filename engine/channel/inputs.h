@@ -1,12 +1,12 @@
 // Inputs: everything that comes into a task from other tasks: receivers, barrier alignment, watermarks.
 #pragma once
 
-#include <boost/dynamic_bitset.hpp>
 #include <cstdint>
 #include <optional>
 #include <vector>
 
 #include "engine/channel/channel_index.h"
+#include "engine/channel/channel_set.h"
 #include "engine/channel/receiver.h"
 #include "engine/checkpoint/alignment.h"
 #include "engine/record/watermarks.h"
@@ -58,8 +58,8 @@ class Inputs {
     Address sender;
     bool owed = false;  ///< its sender has yet to hear of something, and will by a deadline
   };
-  using Set = boost::dynamic_bitset<>;  ///< of places in channels_
 
+  void open_or_block(size_t place);
   void open_and_block();
   void owe(size_t place, Time now);
 
@@ -67,9 +67,8 @@ class Inputs {
   ChannelIndex index_;
   Alignment alignment_;
   Watermarks watermarks_;
-  Set ready_;        ///< their next frame has come
-  Set open_;         ///< of these, not blocked by alignment
-  Set acknowledge_;  ///< their senders are to be told now
+  ChannelSet open_;         ///< their next frame has come, and alignment does not block them
+  ChannelSet acknowledge_;  ///< their senders are to be told now
   Deadlines acknowledge_by_;
   Duration patience_;  ///< how long an acknowledgement may wait for more to tell
   size_t turn_ = 0;

@@ -33,8 +33,7 @@ Outputs::Outputs(const std::vector<OutputEdge>& edges, uint32_t attempt, uint32_
   }
   CHECK(std::ranges::is_sorted(channels_, {}, &Channel::number), "channels in no order");
   index_.note(channels_, &Channel::number);
-  ready_.resize(channels_.size());
-  blocked_.resize(channels_.size());
+  ready_ = blocked_ = ChannelSet(channels_.size());
   deadlines_ = Deadlines(channels_.size());
 }
 
@@ -50,7 +49,7 @@ void Outputs::changed(const Channel& channel) {
   deadlines_.set(place, channel.sender.next_wake());
 }
 
-void Outputs::append(Channel& channel, Lane lane, const Record& record) {
+[[gnu::always_inline]] inline void Outputs::append(Channel& channel, Lane lane, const Record& record) {
   BytesBuilder& records = channel.buffers.of(lane);
   if (records.capacity() == 0) records.reserve(std::clamp(channel.last_bytes, sizeof record, buffer_bytes_));
   std::memcpy(records.extend(sizeof record), &record, sizeof record);
@@ -133,8 +132,8 @@ void Outputs::poll(Time now, Random& random, std::vector<ChannelMessage>& out) {
     for (Channel& channel : channels_) close_all(channel, 0);
     flush_at_ = Time::never();
   }
-  deadlines_.for_each_due(now, [&](size_t place) { ready_.set(place); });
-  for (size_t place = ready_.find_first(); place != ready_.npos; place = ready_.find_next(place)) {
+  deadlines_.for_each_due(now, [&](size_t place) { ready_.set(place, true); });
+  ready_.for_each([&](size_t place) {
     Channel& channel = channels_[place];
     const uint64_t before = channel.sender.resent();
     scratch_.clear();
@@ -142,7 +141,7 @@ void Outputs::poll(Time now, Random& random, std::vector<ChannelMessage>& out) {
     for (Message& message : scratch_) out.push_back({channel.number, std::move(message)});
     resent_ += channel.sender.resent() - before;
     changed(channel);
-  }
+  });
 }
 
 Time Outputs::next_wake() const {

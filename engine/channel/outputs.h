@@ -1,12 +1,12 @@
 // Outputs: everything that leaves a task towards other tasks: partitioning, buffers, one sender a channel.
 #pragma once
 
-#include <boost/dynamic_bitset.hpp>
 #include <cstdint>
 #include <span>
 #include <vector>
 
 #include "engine/channel/channel_index.h"
+#include "engine/channel/channel_set.h"
 #include "engine/channel/sender.h"
 #include "engine/job/plan.h"
 #include "engine/record/lane_buffers.h"
@@ -44,10 +44,10 @@ class Outputs {
   void poll(Time now, Random& random, std::vector<ChannelMessage>& out);
   Time next_wake() const;
   /// Something could be sent at once: poll() would, whatever the time.
-  bool ready() const { return ready_.any(); }
+  bool ready() const { return !ready_.empty(); }
 
   /// Some channel waits for credit: the task must not produce more.
-  bool blocked() const { return blocked_.any(); }
+  bool blocked() const { return !blocked_.empty(); }
   /// One entry a channel: of all frames so far, and so after barrier() of all that was emitted.
   std::vector<ChannelAccount> accounts() const;
   uint64_t resent() const { return resent_; }
@@ -91,8 +91,8 @@ class Outputs {
   std::vector<Edge> edges_;
   RetryBudget* budget_;
   // By place in channels_.
-  boost::dynamic_bitset<> ready_;    ///< to send something
-  boost::dynamic_bitset<> blocked_;  ///< frames of theirs wait for credit
+  ChannelSet ready_;    ///< to send something
+  ChannelSet blocked_;  ///< frames of theirs wait for credit
   Deadlines deadlines_;
   uint64_t resent_ = 0;
   int64_t watermark_ns_ = kNoWatermark;

@@ -196,6 +196,9 @@ size_t PartitionLog::recover(const Bytes& piece, Time now) {
 }
 
 size_t PartitionLog::first_entry_from(uint64_t offset) const {
+  // Readers that keep up ask for the last batch, or wait behind it.
+  if (offset >= end_offset_) return entries_.size();
+  if (offset >= entries_.back().base_offset) return entries_.size() - 1;
   const auto later = std::upper_bound(entries_.begin(), entries_.end(), offset,
                                       [](uint64_t wanted, const Entry& entry) { return wanted < entry.base_offset; });
   const auto index = static_cast<size_t>(later - entries_.begin());

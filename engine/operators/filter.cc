@@ -69,12 +69,15 @@ void FilterOperator::keep(std::span<const Record> records, Emitted& out, GetFiel
     const int64_t residue = x % modulo_;
     return (residue < 0 ? residue + modulo_ : residue) == remainder_;
   };
-  for (const Record& record : records) {
-    if (kept(field(record)))
-      out.results.push_back(record);
-    else
-      dropped_ += record.fingerprint;
+  // Neighbours that pass are copied together.
+  auto first = records.begin();
+  for (auto record = first; record != records.end(); ++record) {
+    if (kept(field(*record))) continue;
+    out.results.insert(out.results.end(), first, record);
+    dropped_ += record->fingerprint;
+    first = record + 1;
   }
+  out.results.insert(out.results.end(), first, records.end());
 }
 
 void FilterOperator::process(std::span<const Record> records, Emitted& out) {

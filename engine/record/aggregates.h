@@ -61,7 +61,7 @@ class AggregateTable {
   static constexpr size_t kSmallest = 64;
   size_t slot_of(uint64_t key) const { return mix64(key ^ 0x5851F42D4C957F2Dull) & (slots_.size() - 1); }
 
-  void grow() {
+  [[gnu::noinline]] void grow() {
     std::vector<Aggregate> old(slots_.size() * 2);
     old.swap(slots_);
     for (const Aggregate& entry : old) {

@@ -11,7 +11,7 @@ namespace wavetank::engine {
 class LaneBuffers {
  public:
   /// Made when it is first asked for.
-  BytesBuilder& of(Lane lane) { return lane == Lane::kResults ? results_ : late_[lane]; }
+  BytesBuilder& of(Lane lane) { return lane == Lane::kResults ? results_ : late(lane); }
 
   /// Calls `visit(lane)` for each late lane that holds records, in the order of their numbers.
   template <class Visit>
@@ -27,6 +27,8 @@ class LaneBuffers {
   }
 
  private:
+  [[gnu::noinline]] BytesBuilder& late(Lane lane) { return late_[lane]; }
+
   BytesBuilder results_;
   std::map<Lane, BytesBuilder> late_;
 };

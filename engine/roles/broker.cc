@@ -18,8 +18,10 @@ class Broker final : public Actor {
  public:
   explicit Broker(BrokerOptions options) : config_(options.config), topics_(std::move(options.topics)) {
     std::ranges::sort(options.partitions, {}, &HostedPartition::id);
-    for (HostedPartition& hosted : options.partitions)
+    for (HostedPartition& hosted : options.partitions) {
+      ids_.push_back(hosted.id);
       partitions_.emplace_back(hosted.id, std::move(hosted.replicas), options.config);
+    }
     operations_.resize(partitions_.size());
     wakes_ = Deadlines(partitions_.size());
   }
@@ -141,9 +143,8 @@ class Broker final : public Actor {
 
   /// Its place in partitions_; their number if it is not here.
   size_t find(const PartitionId& id) const {
-    const auto found = std::ranges::lower_bound(partitions_, id, {}, &BrokerPartition::id);
-    const bool here = found != partitions_.end() && found->id() == id;
-    return here ? static_cast<size_t>(found - partitions_.begin()) : partitions_.size();
+    const auto found = std::ranges::lower_bound(ids_, id);
+    return found != ids_.end() && *found == id ? static_cast<size_t>(found - ids_.begin()) : ids_.size();
   }
 
   std::string name_of(const PartitionId& id) const {
@@ -167,6 +168,7 @@ class Broker final : public Actor {
   std::vector<std::string> topics_;
   Env* env_ = nullptr;
   std::deque<BrokerPartition> partitions_;  ///< by id
+  std::vector<PartitionId> ids_;            ///< of each of them
   std::vector<DiskOperation> operations_;   ///< that each of them waits for; together, for there may be thousands
   Deadlines wakes_{0};                      ///< when each of them has something to do
   std::vector<size_t> due_;

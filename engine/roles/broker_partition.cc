@@ -202,13 +202,14 @@ void BrokerPartition::read_control(Address from, const ControlRequest& request) 
 
 void BrokerPartition::answer_fetches() {
   const Time now = env_->now();
-  const std::vector<Waiting> waiting = std::exchange(waiting_, {});
-  for (const Waiting& each : waiting) {
+  size_t left = 0;
+  for (const Waiting& each : waiting_) {
     if (each.deadline <= now || log_.readable(each.request))
       send_fetched(each);
     else
-      waiting_.push_back(each);
+      waiting_[left++] = each;
   }
+  waiting_.resize(left);
 }
 
 void BrokerPartition::forget(NodeId peer) {

@@ -12,7 +12,25 @@ using Checksum = uint64_t;
 
 /// XXH3 of either part: the body is large and lies contiguous, so it is read once and at full speed.
 Checksum checksum_of(MessageType type, std::span<const std::byte> head, const Bytes& body) {
-  return mix64(mix64(hash_bytes(head) + type) + hash_bytes(body.span()));
+  const Checksum of_head = hash_bytes(head) + type;
+  return body.empty() ? of_head : mix64(of_head) + hash_bytes(body.span());
+}
+
+void seal(Message& message) {
+  const Checksum checksum = checksum_of(message.type, message.head.span(), message.body);
+  BytesBuilder head(std::move(message.head));
+  head.append(&checksum, sizeof checksum);
+  message.head = head.freeze();
+}
+
+/// False: the message is damaged.
+bool unseal(Message& message) {
+  Checksum said = 0;
+  if (message.head.size() < sizeof said) return false;
+  const size_t head_bytes = message.head.size() - sizeof said;
+  std::memcpy(&said, message.head.data() + head_bytes, sizeof said);
+  message.head = message.head.slice(0, head_bytes);
+  return said == checksum_of(message.type, message.head.span(), message.body);
 }
 
 class SealingEnv final : public Env {
@@ -27,7 +45,8 @@ class SealingEnv final : public Env {
   void arm(TimerId timer, Time at) override { world_->arm(timer, at); }
   void disarm(TimerId timer) override { world_->disarm(timer); }
   void send(Address to, Message message, Delivery delivery) override {
-    world_->send(to, with_checksum(std::move(message)), delivery);
+    seal(message);
+    world_->send(to, std::move(message), delivery);
   }
   ActorId spawn(std::unique_ptr<Actor> actor) override { return world_->spawn(behind_checksums(std::move(actor))); }
   void stop(ActorId actor) override { world_->stop(actor); }
@@ -49,9 +68,8 @@ class BehindChecksums final : public Actor {
     actor_->start(env_);
   }
   void receive(Address from, Message message) override {
-    std::optional<Message> sound = without_checksum(std::move(message));
-    if (!sound) return env_.report(make_event(events::MessageDamaged{from.node}));
-    actor_->receive(from, std::move(*sound));
+    if (!unseal(message)) return env_.report(make_event(events::MessageDamaged{from.node}));
+    actor_->receive(from, std::move(message));
   }
   void wake(TimerId timer) override { actor_->wake(timer); }
   void completed(DiskOperation operation, Result<Bytes> outcome) override {
@@ -69,20 +87,12 @@ class BehindChecksums final : public Actor {
 }  // namespace
 
 Message with_checksum(Message message) {
-  const Checksum checksum = checksum_of(message.type, message.head.span(), message.body);
-  BytesBuilder head(std::move(message.head));
-  head.append(&checksum, sizeof checksum);
-  message.head = head.freeze();
+  seal(message);
   return message;
 }
 
 std::optional<Message> without_checksum(Message message) {
-  Checksum said = 0;
-  if (message.head.size() < sizeof said) return std::nullopt;
-  const size_t head_bytes = message.head.size() - sizeof said;
-  std::memcpy(&said, message.head.data() + head_bytes, sizeof said);
-  if (said != checksum_of(message.type, message.head.span().first(head_bytes), message.body)) return std::nullopt;
-  message.head = message.head.slice(0, head_bytes);
+  if (!unseal(message)) return std::nullopt;
   return message;
 }
 

@@ -42,7 +42,7 @@ class Ingest final : public Invariant {
 
  private:
   void judge_partition(const IngestEvidence& partition) {
-    std::vector<bool> seen(partition.attempted);
+    std::vector<uint8_t> seen(partition.attempted);
     uint64_t highest = 0;  // one past the highest index so far
     for (size_t offset = 0; offset < partition.logged.size(); ++offset) {
       const uint64_t index = partition.logged[offset] - partition.first_id;  // wraps far out of range for strangers
@@ -54,7 +54,7 @@ class Ingest final : public Invariant {
         ++doubled_;
         violations_.add(fmt::format("{} offset {}: record {} is there again", partition.partition, offset, index));
       } else {
-        seen[index] = true;
+        seen[index] = 1;
         if (index < highest) {
           ++reordered_;
           violations_.add(fmt::format("{} offset {}: record {} comes after record {}", partition.partition, offset,

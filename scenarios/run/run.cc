@@ -234,8 +234,8 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   result.timeline = tell_timeline(context.history, context.deployment);
   result.progress = sample_progress(context, progress, baseline, end);
   result.chronicle = make_chronicle(context, result.episodes, end);
-  result.encounters =
-      find_encounters(context.history, result.ledger, static_cast<uint32_t>(context.deployment.plan.tasks.size()));
+  result.encounters = find_encounters(context.history.outline(), result.ledger,
+                                      static_cast<uint32_t>(context.deployment.plan.tasks.size()));
   if (options.keep_reached) {
     result.event_kinds = kinds_of_events(context.history);
     result.reached = reached_places(context.history, result.ledger);
@@ -250,7 +250,7 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   result.counts.wakeups = statistics.wakeups;
   result.counts.messages = statistics.messages;
   result.counts.message_bytes = statistics.message_bytes;
-  count_events(context.history, result.counts);
+  count_events(context.history.outline(), result.counts);
   if (const std::string trouble = context.world->finish_trace(); !trouble.empty())
     result.trouble = fmt::format("{}: {}", options.trace_file, trouble);
   if (!options.rows_file.empty())

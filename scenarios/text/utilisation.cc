@@ -86,6 +86,7 @@ uint32_t utilisation_percent(const Scenario& scenario) {
                          costs.per_byte_serialised.ps * 2 * sizeof(engine::Record);
     const auto per_hour = static_cast<unsigned __int128>(rates[chain]) * static_cast<uint64_t>(work);
     constexpr double kPicosecondsPerHourAndPercent = 3600e10;
+    if (static_cast<double>(per_hour) < kPicosecondsPerHourAndPercent) continue;  // however its keys fall
     const double share = busiest_share(scenario, plan, static_cast<uint32_t>(chain));
     most = std::max(most, static_cast<double>(per_hour) * share / kPicosecondsPerHourAndPercent);
   }

@@ -77,7 +77,8 @@ class GeneratedSource final : public Workload::Source {
   }
 
   template <class Key>
-  void fill_with(uint32_t partition, uint64_t first, uint64_t count, engine::Record* out, Key key) const {
+  void fill_with(uint32_t partition, uint64_t first, uint64_t count, engine::Record* __restrict out, Key key) const {
+    const uint64_t first_id = engine::record_id(target().topic, partition, 0);
     for (uint64_t i = 0; i < count; ++i) {
       const uint64_t index = first + i;
       const uint64_t draw = draws_.draw(counter(partition, index));
@@ -88,7 +89,7 @@ class GeneratedSource final : public Workload::Source {
       record.key = key(draw);
       record.time_ns = epoch_ns_ + arrival_of(index, draw).ns - static_cast<int64_t>(late);
       record.value = static_cast<int64_t>(static_cast<uint64_t>(least_value_) + value);
-      record.fingerprint = engine::fingerprint_of(engine::record_id(target().topic, partition, index));
+      record.fingerprint = engine::fingerprint_of(first_id + index);
     }
   }
 

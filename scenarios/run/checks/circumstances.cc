@@ -135,7 +135,7 @@ std::vector<faults::TroubleSpan> trouble_in(const Deployment& deployment, const 
     const Time ended = std::min({ledger[i].end, harm.over, to_the_end ? Time::never() : harm.last_missed + repeated});
     if (ended > ledger[i].start) trouble.push_back({ledger[i].start, ended});
   }
-  const Recoveries recoveries(deployment, history);
+  const Recoveries recoveries(deployment, history.outline());
   add_without_quorum(history, recoveries, layout.coordinators, noticed, trouble);
   if (layout.stores.size() > 1) add_without_quorum(history, recoveries, layout.stores, repeated, trouble);
   // Partitions that begin with the same broker have the same replicas.
@@ -180,7 +180,7 @@ std::vector<faults::NodeAway> nodes_away(const faults::History& history) {
 
 std::vector<faults::TroubleSpan> console_away(const Deployment& deployment, const faults::History& history) {
   std::vector<faults::TroubleSpan> away;
-  add_away(history, Recoveries(deployment, history), deployment.console, {}, away);
+  add_away(history, Recoveries(deployment, history.outline()), deployment.console, {}, away);
   return away;
 }
 

@@ -125,16 +125,17 @@ Gathered gather(const Deployment& deployment) {
   Gathered gathered;
   const engine::JobSpec& job = deployment.job;
 
-  std::vector<std::vector<Record>> logs;  // keeps the reference's spans alive
+  const LateRecords late = find_late_records(deployment);
+  const bool any_late = std::ranges::any_of(late, [](const auto& window) { return !window.second.empty(); });
+  std::vector<std::vector<Record>> logs;  // copies, which only the case of a late record needs
   std::vector<InputPartition> input;
   for (const SourceInput& source : deployment.inputs.sources)
     for (uint32_t p = 0; p < source.workload.partitions(); ++p) {
-      logs.push_back(read_of(deployment, {source.topic, p}).results());
-      input.push_back({source.source, p, {}});
+      const ReadPartition& log = read_of(deployment, {source.topic, p});
+      if (any_late) logs.push_back(log.results());
+      for (const ReadRun& run : log.runs)
+        if (run.run.lane == engine::Lane::kResults) input.push_back({source.source, p, run.span()});
     }
-  for (size_t i = 0; i < logs.size(); ++i) input[i].records = logs[i];
-
-  const LateRecords late = find_late_records(deployment);
   gathered.late = late_evidence(deployment, late, logs);
   gathered.name_record = [&deployment](uint64_t fingerprint) { return name_record(deployment, fingerprint); };
   ReferenceOutput reference = evaluate(job, input, late);

@@ -25,15 +25,18 @@ faults::IngestEvidence ingest_of(const Deployment& deployment, const SourceInput
   const auto read = deployment.whole.partitions.find(place);
   evidence.read = read != deployment.whole.partitions.end() && read->second.complete;
   if (!evidence.read) return evidence;
-  const std::vector<Record> log = read->second.results();
-  evidence.logged.reserve(log.size());
-  std::vector<Record> sent(1024);
-  for (size_t first = 0; first < log.size(); first += sent.size()) {
-    const size_t count = std::min(sent.size(), log.size() - first);
+  evidence.logged.reserve(evidence.attempted);
+  std::vector<Record> sent;
+  for (const ReadRun& run : read->second.runs) {
+    if (run.run.lane != engine::Lane::kResults) continue;
+    const std::span<const Record> batch = run.span();
+    const size_t first = evidence.logged.size();
+    const size_t count = batch.size();
+    if (sent.size() < count) sent.resize(count);
     const size_t known = first >= evidence.attempted ? 0 : std::min<size_t>(count, evidence.attempted - first);
     if (known > 0) source.workload.fill(partition, first, known, sent.data());
     for (size_t i = 0; i < count; ++i) {
-      const Record& record = log[first + i];
+      const Record& record = batch[i];
       const uint64_t id = engine::id_of(record.fingerprint);
       evidence.logged.push_back(id);
       // In its own place a record is compared with what was sent; elsewhere its id alone tells that it is misplaced.

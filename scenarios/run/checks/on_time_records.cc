@@ -1,4 +1,4 @@
-// One pass forward to see what is on time, one back to see what is earliest.
+// One pass over a partition, which keeps the minima of its suffixes on a stack.
 #include "scenarios/run/checks/on_time_records.h"
 
 #include <algorithm>
@@ -8,10 +8,9 @@ namespace wavetank::scenarios {
 std::optional<faults::LoggedRecord> OnTimeRecords::earliest_from(engine::PartitionId id, uint64_t offset) {
   auto known = partitions_.find(id);
   if (known == partitions_.end()) known = partitions_.emplace(id, read(id)).first;
-  const auto& [offsets, earliest] = known->second;
-  const auto place = std::lower_bound(offsets.begin(), offsets.end(), offset);
-  if (place == offsets.end()) return {};
-  return earliest[static_cast<size_t>(place - offsets.begin())];
+  const auto place = std::ranges::lower_bound(known->second, offset, {}, &faults::LoggedRecord::offset);
+  if (place == known->second.end()) return {};
+  return *place;
 }
 
 OnTimeRecords::Partition OnTimeRecords::read(engine::PartitionId id) const {
@@ -25,16 +24,13 @@ OnTimeRecords::Partition OnTimeRecords::read(engine::PartitionId id) const {
     uint64_t offset = run.run.offset;
     for (const engine::Record& record : run.span()) {
       if (!largest || record.time_ns >= *largest - source->out_of_order.ns) {
-        partition.offsets.push_back(offset);
-        partition.earliest.push_back({offset, record.time_ns});
+        while (!partition.empty() && partition.back().time_ns > record.time_ns) partition.pop_back();
+        partition.push_back({offset, record.time_ns});
       }
       largest = std::max(largest.value_or(record.time_ns), record.time_ns);
       ++offset;
     }
   }
-  for (size_t i = partition.earliest.size(); i > 1; --i)
-    if (partition.earliest[i - 1].time_ns < partition.earliest[i - 2].time_ns)
-      partition.earliest[i - 2] = partition.earliest[i - 1];
   return partition;
 }
 

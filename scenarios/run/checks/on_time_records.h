@@ -23,10 +23,8 @@ class OnTimeRecords {
   std::optional<faults::LoggedRecord> earliest_from(engine::PartitionId id, uint64_t offset);
 
  private:
-  struct Partition {
-    std::vector<uint64_t> offsets;               ///< of its records on time
-    std::vector<faults::LoggedRecord> earliest;  ///< of that record and all after it
-  };
+  /// Its records on time that no later one of them is earlier than: ascending by offset and by time.
+  using Partition = std::vector<faults::LoggedRecord>;
   Partition read(engine::PartitionId id) const;
 
   const Deployment& deployment_;

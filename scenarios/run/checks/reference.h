@@ -15,7 +15,7 @@
 
 namespace wavetank::scenarios {
 
-/// The final input log of one partition of a source; the memory is the caller's.
+/// The final input log of one partition of a source, or the next part of it; the memory is the caller's.
 struct InputPartition {
   std::string source;  ///< the vertex's name
   uint32_t partition = 0;

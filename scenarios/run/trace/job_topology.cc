@@ -58,8 +58,9 @@ JobTopology topology_of_run(const faults::History& history, const Deployment& de
 
 Chronicle make_chronicle(const RunContext& context, const std::vector<faults::Episode>& episodes, Time end) {
   const auto tasks = static_cast<uint32_t>(context.deployment.plan.tasks.size());
-  return {node_lanes(context.history, context.world->cluster().nodes(), episodes, end),
-          checkpoint_table(context.history, tasks, end), topology_of_run(context.history, context.deployment)};
+  const faults::History& outline = context.history.outline();
+  return {node_lanes(outline, context.world->cluster().nodes(), episodes, end), checkpoint_table(outline, tasks, end),
+          topology_of_run(outline, context.deployment)};
 }
 
 }  // namespace wavetank::scenarios

@@ -110,7 +110,7 @@ std::vector<std::string> tell_timeline(const faults::History& history, const Dep
       lines.push_back({fmt::format("{}  the job waits for slots: it needs {}, and there are {}",
                                    to_string(wait->from, kTimelineDecimals), deployment.plan.slots, wait->slots)});
   };
-  for (faults::Timeline timeline(history); !timeline.done(); timeline.advance()) {
+  for (faults::Timeline timeline(history.outline()); !timeline.done(); timeline.advance()) {
     const faults::Timeline::Item& item = timeline.next();
     tell_waits_before(item.at);
     if (item.mark != nullptr || notable(*item.event))

@@ -15,13 +15,12 @@ class FilterEvaluator final : public Evaluator {
  public:
   FilterEvaluator(const engine::VertexSpec& vertex, int decimals)
       : settings_(engine::settings_as<engine::FilterSettings>(engine::filter_options(), vertex.settings)),
-        decimals_(decimals) {}
+        decimals_(settings_.field == "value" ? decimals : 0) {}
   void take(std::span<const Record> batch) override {
-    const int decimals = settings_.field == "value" ? decimals_ : 0;
-    const int64_t at_least = saturated_to(settings_.at_least, decimals);
-    const int64_t at_most = saturated_to(settings_.at_most, decimals);
-    const int64_t modulo = saturated_to(settings_.modulo, decimals);
-    const int64_t wanted = saturated_to(settings_.remainder, decimals);
+    const int64_t at_least = saturated_to(settings_.at_least, decimals_);
+    const int64_t at_most = saturated_to(settings_.at_most, decimals_);
+    const int64_t modulo = saturated_to(settings_.modulo, decimals_);
+    const int64_t wanted = saturated_to(settings_.remainder, decimals_);
     for (const Record& record : batch) {
       const int64_t field = field_of(record);
       if (field < at_least || field > at_most) continue;
@@ -33,12 +32,14 @@ class FilterEvaluator final : public Evaluator {
 
  private:
   int64_t field_of(const Record& record) const {
-    if (settings_.field == "key") return static_cast<int64_t>(record.key);
-    return settings_.field == "time" ? record.time_ns : record.value;
+    if (of_key_) return static_cast<int64_t>(record.key);
+    return of_time_ ? record.time_ns : record.value;
   }
 
   engine::FilterSettings settings_;
-  int decimals_;
+  bool of_key_ = settings_.field == "key";
+  bool of_time_ = settings_.field == "time";
+  int decimals_;  // of that field
   Records results_;
 };
 
