@@ -42,7 +42,8 @@ const std::vector<Forbidden>& forbidden() {
 /// What looks forbidden and is not, as "path: code", with its reason.
 const std::vector<Forbidden>& allowed() {
   static const std::vector<Forbidden> list = {
-      {R"(^env/bytes\.cc: thread_local Pool pool;$)", "a place to keep memory, no state that a run could read"},
+      {R"(^env/bytes\.cc: +thread_local .*(free_blocks|Owner).*$)",
+       "a place to keep memory, no state that a run could read"},
       {R"(^env/calendar\.cc: #include <chrono>$)", "the calendar's arithmetic, and none of its clocks"},
       {R"(^sim/memory_region\.cc: #include <sys/mman\.h>$)", "memory for the world; no address decides anything"},
   };

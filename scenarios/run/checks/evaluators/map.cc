@@ -23,7 +23,6 @@ class MapEvaluator final : public Evaluator {
       : settings_(engine::settings_as<engine::MapSettings>(engine::map_options(), vertex.settings)),
         decimals_(decimals) {}
   void take(std::span<const Record> batch) override {
-    results_.reserve(results_.size() + batch.size());
     for (const Record& record : batch) results_.push_back(mapped(record, settings_, decimals_));
   }
   Records results() override { return std::move(results_); }
