@@ -1,6 +1,7 @@
 // Counting what is new.
 #include "scenarios/search/coverage.h"
 
+#include <algorithm>
 #include <array>
 #include <string_view>
 
@@ -45,9 +46,24 @@ uint64_t Coverage::add(const RunResult& run) {
   const auto size = [this] { return meetings_.size() + events_.size() + places_.size(); };
   const uint64_t before = size();
   for (const FaultEncounter& encounter : run.encounters) meetings_.insert({encounter.kind, encounter.phase});
-  events_.insert(run.event_kinds.begin(), run.event_kinds.end());
+  ++runs_;
+  for (const std::string& kind : run.event_kinds) ++events_[kind];
   places_.insert(run.reached.begin(), run.reached.end());
   return size() - before;
+}
+
+void Coverage::aim(std::vector<EventPlace>& places, const std::vector<std::string>& kinds) const {
+  constexpr uint64_t kMostWeight = 20;
+  std::vector<EventPlace> aimed;
+  for (const EventPlace& place : places) {
+    const std::string kind = place.phase.empty() ? place.event : place.event + " " + place.phase;
+    if (std::ranges::find(kinds, kind) == kinds.end()) continue;
+    const uint64_t weight = std::min(runs_ / events_.at(kind), kMostWeight);
+    aimed.push_back(place);
+    // What few runs have comes seldom in each.
+    aimed.insert(aimed.end(), weight - 1, {place.event, place.phase, 1});
+  }
+  if (!aimed.empty()) places = std::move(aimed);
 }
 
 void Coverage::describe(Exploration& exploration) const {

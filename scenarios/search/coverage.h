@@ -2,10 +2,12 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 
 #include "scenarios/result.h"
+#include "scenarios/search/reach.h"
 
 namespace wavetank::scenarios::search {
 
@@ -16,10 +18,13 @@ class Coverage {
 
   /// How far it came, of all there is; seed and plans are left alone.
   void describe(Exploration& exploration) const;
+  /// Leaves of `places` those of the `kinds` that some added run had, each the more often the fewer runs had it.
+  void aim(std::vector<EventPlace>& places, const std::vector<std::string>& kinds) const;
 
  private:
   std::set<FaultMeeting> meetings_;
-  std::set<std::string> events_;
+  uint64_t runs_ = 0;
+  std::map<std::string, uint64_t> events_;  ///< how many runs had each
   std::set<uint64_t> places_;
 };
 

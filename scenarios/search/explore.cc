@@ -47,13 +47,26 @@ struct Plan {
 
 /// A plan that came to something new, for others to be like it.
 struct Forerunner {
-  Scenario scenario;      ///< with its faults
-  uint64_t fresh = 0;     ///< how much was new
-  uint64_t followed = 0;  ///< how many plans have been made from it
+  Scenario scenario;                ///< with its faults
+  std::vector<std::string> events;  ///< the kinds that its run had
+  uint64_t fresh = 0;               ///< how much was new, for what it cost
+  uint64_t followed = 0;            ///< how many plans have been made from it
 
   /// What was new is soon known from all sides.
   uint64_t promise() const { return fresh * 1000 / (1 + followed * followed); }
 };
+
+/// Without the faults that never began: others can have their places.
+Forerunner forerunner_of(const Plan& plan, uint64_t fresh) {
+  constexpr uint64_t kUsualWakeups = 30'000;
+  const RunResult& run = plan.result;
+  Forerunner made{plan.scenario, run.event_kinds, 100 * fresh * kUsualWakeups / (kUsualWakeups + run.counts.wakeups)};
+  if (std::ranges::none_of(run.ledger, &faults::LedgerEntry::started)) return made;
+  for (const faults::LedgerEntry& entry : run.ledger)
+    if (!entry.started)
+      std::erase_if(made.scenario.faults.faults, [&](const faults::Fault& fault) { return fault.id == entry.id; });
+  return made;
+}
 
 class Exploring {
  public:
@@ -108,8 +121,9 @@ class Exploring {
     if (Forerunner* const other = options_.faults ? someone_to_follow(corpus_[plan.base], random) : nullptr) {
       ++other->followed;
       const Scenario& base = jobs ? other->scenario : bases_[plan.base];
-      plan.scenario =
-          with_faults(base, jobs ? reach_of(base) : reaches_[plan.base], &other->scenario.faults, random, name);
+      Reach reach = jobs ? reach_of(base) : reaches_[plan.base];
+      coverage_.aim(reach.events, other->events);
+      plan.scenario = with_faults(base, reach, &other->scenario.faults, random, name);
     } else if (jobs) {
       const Scenario job = generate_job(plan.seed);
       plan.scenario = with_faults(job, reach_of(job), nullptr, random, name);
@@ -172,7 +186,7 @@ class Exploring {
     if (const uint64_t fresh = coverage_.add(run); fresh > 0) {
       // Others like one that fails would fail in the same way.
       if (!is_failure(run, {}) && !plan.scenario.faults.faults.empty())
-        corpus_[plan.base].push_back({plan.scenario, fresh});
+        corpus_[plan.base].push_back(forerunner_of(plan, fresh));
       exploration_.last_new = plan.number;
       ++exploration_.kept;
     }

@@ -14,16 +14,6 @@ using faults::Fault;
 using faults::FaultPlan;
 using faults::Trigger;
 
-Fault fault_of(std::string id, std::string kind, const std::string& nodes, Duration lasting) {
-  Fault fault;
-  fault.id = std::move(id);
-  fault.kind = std::move(kind);
-  fault.arguments = {{"nodes", {nodes}}};
-  fault.lasting = lasting;
-  fault.must_touch = false;
-  return fault;
-}
-
 Fault some_death(std::string id, const std::string& nodes, const Reach& reach) {
   return fault_of(std::move(id), one_in(2) ? "kill" : "power_off", nodes, time_up_to(reach.longest));
 }
@@ -106,8 +96,20 @@ FaultPlan death_in_recovery(const Reach& reach, const Trigger& moment, const std
   return {{first, second}};
 }
 
+/// One step of a protocol hangs, on a disk or on its way, while the others go on; and the attempt ends over it.
+FaultPlan death_while_held_up(const Reach& reach) {
+  const Duration lasting = std::min(reach.checkpoint * between(1, 4), reach.longest);
+  Fault hold = fault_of("F1", one_in(2) ? "stall_disk" : "drop", std::string(faults::kHere), lasting);
+  hold.trigger = hold.kind == "drop" ? some_message(reach) : some_disk_operation(reach);
+  if (hold.kind == "drop") hold.arguments = {{"link", {"all"}}, {"type", {hold.trigger.message}}};
+  Fault death = some_death("F2", one_in(3) ? any_of(reach.roles) : "any 1 of owner-of(*)", reach);
+  death.trigger = follow("F1", Trigger::Kind::kFaultStart, Duration{between(0, lasting.ns)});
+  return {{hold, death}};
+}
+
 FaultPlan two_faults(const Reach& reach) {
-  const int64_t which = between(1, 5);
+  const int64_t which = between(1, 8);
+  if (which > 5) return death_while_held_up(reach);
   if (which <= 2) return death_after_refusal(reach);
   const Trigger moment = some_moment(reach);
   const bool has_place = moment.kind == Trigger::Kind::kEvent;
@@ -119,6 +121,16 @@ FaultPlan two_faults(const Reach& reach) {
 }
 
 }  // namespace
+
+Fault fault_of(std::string id, std::string kind, const std::string& nodes, Duration lasting) {
+  Fault fault;
+  fault.id = std::move(id);
+  fault.kind = std::move(kind);
+  fault.arguments = {{"nodes", {nodes}}};
+  fault.lasting = lasting;
+  fault.must_touch = false;
+  return fault;
+}
 
 FaultPlan some_pair(const Reach& reach) {
   FaultPlan plan = two_faults(reach);

@@ -10,8 +10,8 @@ namespace wavetank::scenarios::search {
 
 /// Two faults of one machine whose second meets it while it is weak from the first: its disk is slow, stands still or
 /// refuses while it starts; a write is refused and then the process dies; a process dies and then its machine loses
-/// power; or it dies once more while it recovers. Chance alone hardly ever brings these together. Sometimes a third
-/// one, after which the job must go back to what they have left.
+/// power; or it dies once more while it recovers. Or a step hangs, and any machine dies meanwhile. Chance alone hardly
+/// ever brings these together. Sometimes a third one, after which the job must go back to what they have left.
 faults::FaultPlan some_pair(const Reach& reach);
 
 /// An event of the engine, or some time after it.
@@ -19,5 +19,8 @@ faults::Trigger some_event(const Reach& reach);
 /// A message that is about to leave a machine other than the console; or a disk operation that is about to begin.
 faults::Trigger some_message(const Reach& reach);
 faults::Trigger some_disk_operation(const Reach& reach);
+
+/// A fault of these nodes that need not touch anything, as yet without a trigger.
+faults::Fault fault_of(std::string id, std::string kind, const std::string& nodes, Duration lasting);
 
 }  // namespace wavetank::scenarios::search

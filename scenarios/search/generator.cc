@@ -9,6 +9,7 @@
 #include "scenarios/search/ddmin.h"
 #include "scenarios/search/draws.h"
 #include "scenarios/search/fault_pairs.h"
+#include "scenarios/search/nemesis.h"
 #include "scenarios/search/reductions.h"
 
 namespace wavetank::scenarios::search {
@@ -35,6 +36,8 @@ Swarm some_swarm() {
   for (const faults::FaultKind& kind : faults::fault_kinds()) kinds.emplace_back(kind.name);
   Swarm swarm;
   swarm.kinds = some_of(kinds);
+  // Most of what other faults spoil shows only in a recovery.
+  if (!one_in(3)) swarm.kinds.insert(swarm.kinds.end(), swarm.kinds.size() / 2 + 1, one_in(2) ? "kill" : "power_off");
   swarm.triggers =
       some_of<TriggerForm>({TriggerForm::kTime, TriggerForm::kEvent, TriggerForm::kEvent, TriggerForm::kMessage,
                             TriggerForm::kDisk, TriggerForm::kFaultStart, TriggerForm::kFaultEnd});
@@ -131,7 +134,7 @@ class FaultMaker {
     std::vector<Setting> settings = {{"link", {link}}};
     if (typed) settings.push_back({"type", {any_of(reach_.messages)}});
     if (one_in(4))
-      settings.push_back({"nth", {std::to_string(between(1, 20))}});
+      settings.push_back({"nth", {std::to_string(count_up_to(20))}});
     else
       settings.push_back({"share", {some_share()}});
     return settings;
@@ -213,16 +216,34 @@ Fault some_loss(const Reach& reach, std::string id) {
   return fault;
 }
 
-FaultPlan some_plan(const Reach& reach) {
+FaultPlan single_faults(const Reach& reach) {
   FaultPlan plan;
   const Swarm swarm = some_swarm();
   if (!reach.spare.empty() && one_in(8)) plan.faults.push_back(some_loss(reach, "gone"));
-  if (plan.faults.empty() && one_in(3)) plan = some_pair(reach);
+  if (plan.faults.empty() && one_in(2)) plan = some_pair(reach);
   const auto count = static_cast<size_t>(between(1, kMostFaults));
   // A pair alone shows the most; what comes on top may hide it.
   if (!plan.faults.empty() && one_in(2)) return plan;
   while (plan.faults.size() < count)
     plan.faults.push_back(FaultMaker(reach, swarm, plan).make(fmt::format("F{}", plan.faults.size() + 1)));
+  return plan;
+}
+
+/// One fault outlasts timeouts that the others are far from.
+void make_outage(Fault& fault, const Reach& reach) {
+  if (!fault.lasting || fault.trigger.kind == Trigger::Kind::kPeriod) return;
+  fault.lasting = 1_ms * between(reach.longest / 1_ms, reach.outage / 1_ms);
+}
+
+FaultPlan some_plan(const Reach& reach) {
+  FaultPlan plan;
+  if (reach.input <= reach.outage && one_in(3)) {
+    for (int64_t i = between(1, 3); i > 0; --i) plan.faults.push_back(some_recurring_fault(reach, free_id(plan)));
+  } else {
+    plan = single_faults(reach);
+    if (one_in(4)) make_outage(plan.faults[static_cast<size_t>(between(0, std::ssize(plan.faults) - 1))], reach);
+  }
+  for (int64_t i = between(0, 2); i > 0; --i) plan.faults.push_back(some_background_fault(reach, free_id(plan)));
   return plan;
 }
 
@@ -239,7 +260,11 @@ FaultPlan without_one(const FaultPlan& plan) {
 FaultPlan like(const FaultPlan& plan, const Reach& reach) {
   FaultPlan changed = plan;
   const Swarm swarm = some_swarm();
-  const int64_t change = between(1, 5);
+  const int64_t change = between(1, 6);
+  if (change == 6 && plan.faults.size() < kMostFaults) {
+    changed.faults.push_back(some_background_fault(reach, free_id(plan)));
+    return changed;
+  }
   if (change <= 2 && plan.faults.size() < kMostFaults) {
     changed.faults.push_back(FaultMaker(reach, swarm, plan).make(free_id(plan)));
     return changed;
@@ -256,6 +281,11 @@ FaultPlan like(const FaultPlan& plan, const Reach& reach) {
   return changed;
 }
 
+bool recurs(const Fault& fault, const FaultPlan& plan) {
+  const auto cause = std::ranges::find(plan.faults, fault.trigger.fault, &Fault::id);
+  return fault.trigger.kind == Trigger::Kind::kPeriod || (cause != plan.faults.end() && recurs(*cause, plan));
+}
+
 /// Of brokers that do not sync only one may lose power: the others must have what it forgets.
 FaultPlan within_budget(FaultPlan plan, const Reach& reach) {
   if (!reach.unsynced) return plan;
@@ -265,7 +295,7 @@ FaultPlan within_budget(FaultPlan plan, const Reach& reach) {
     const std::string& nodes = fault.arguments.front().values.front();
     if (nodes.find("broker") == std::string::npos && nodes != faults::kHere) continue;
     const bool one = nodes == faults::kHere || std::ranges::find(reach.nodes, nodes) != reach.nodes.end();
-    if (one && !std::exchange(one_forgets, true)) continue;
+    if (one && !recurs(fault, plan) && !std::exchange(one_forgets, true)) continue;
     fault.kind = "kill";
     if (std::exchange(fault.permanent, false)) fault.lasting = reach.longest;
   }

@@ -8,7 +8,7 @@
 
 namespace wavetank::scenarios::search {
 
-/// A plan of one to six faults, all within the engine's fault budget: every machine comes back, nothing is permanent,
+/// A plan of a few faults, all within the engine's fault budget: every machine comes back but one that can be spared,
 /// disks keep what they synced. Swarm testing: each plan is made of a random few kinds of faults, triggers and
 /// selectors, for what is always there hides what happens without it (Groce, Zhang, Eide, Chen, Regehr: Swarm Testing,
 /// 2012). The same for the same arguments, on any machine.

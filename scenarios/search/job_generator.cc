@@ -30,11 +30,13 @@ class JobMaker {
   }
 
   Scenario make() {
-    const uint64_t sources = between(1, 3);
+    const uint64_t sources = between(1, small_ ? 1 : 3);
     for (uint64_t i = 1; i <= sources; ++i) add_source(fmt::format("in{}", i));
-    const uint64_t operators = between(0, 6);
+    const uint64_t operators = between(0, small_ ? 2 : 6);
     for (uint64_t i = 1; i <= operators; ++i) add_operator(i);
     add_sinks();
+    // Batches of a few records: a transaction has many, and so has the backlog of a source.
+    if (small_) sometimes(scenario_.engine.weight.record, {64u});
     make_input();
     make_cluster();
     make_checkpoints();
@@ -42,6 +44,7 @@ class JobMaker {
     make_channels();
     make_costs();
     make_replication();
+    make_limits();
     return std::move(scenario_);
   }
 
@@ -126,7 +129,7 @@ class JobMaker {
 
   /// Every vertex is read by somebody in the end.
   void add_sinks() {
-    const uint64_t count = between(1, 3);
+    const uint64_t count = between(1, small_ ? 2 : 3);
     std::vector<std::vector<std::string>> inputs(count);
     for (size_t i = 0; i < unread_.size(); ++i) inputs[i % count].push_back(unread_[i]);
     for (std::vector<std::string>& of_one : inputs)
@@ -152,6 +155,11 @@ class JobMaker {
     workload.linger = any_of({5_ms, 50_ms, 300_ms});
     workload.value_min = any_of<int64_t>({-50, 0, 1});
     workload.bounded = one_in(2);
+    if (small_) {
+      workload.rate = Rate{3600 * any_of<uint64_t>({5, 20, 100}) * scenario_.engine.weight.record};
+      workload.duration = any_of({6_s, 15_s, 30_s});
+      workload.linger = any_of({100_ms, 300_ms});
+    }
     return workload;
   }
 
@@ -177,9 +185,10 @@ class JobMaker {
     if (one_in(3)) cluster.workers.slots *= 2;
     sometimes(cluster.workers.cores, {1u, 4u});
     cluster.brokers = static_cast<uint32_t>(between(1, 3));
-    if (cluster.brokers == 3) cluster.replicas = any_of({1u, 3u});
+    if (cluster.brokers == 3) cluster.replicas = any_of({1u, 3u, 3u});
+    if (small_ && one_in(12)) cluster.brokers = 5, cluster.replicas = any_of({3u, 5u});
     cluster.clients = static_cast<uint32_t>(between(1, 2));
-    sometimes(cluster.coordinators, {3u});
+    sometimes(cluster.coordinators, {3u, 3u, 5u});
     sometimes(cluster.stores, {3u});
     sometimes(cluster.network.latency, {Distribution::constant(100_us), Distribution::uniform(1_ms, 20_ms)});
     sometimes(cluster.network.loss, {Probability{1'000'000}, Probability{10'000'000}});
@@ -213,9 +222,11 @@ class JobMaker {
     }
     sometimes(engine.transaction_timeout, {30_s, 60_s});
     sometimes(engine.request.timeout, {300_ms, 3_s});
-    sometimes(engine.request.delivery_timeout, {10_s});
+    if (!one_in(3)) engine.request.delivery_timeout = 10_s;
+    sometimes(engine.deployment.timeout, {15_s});
     sometimes(engine.restart.initial, {50_ms, 3_s});
     sometimes(engine.restart.max, {3_s, 10_s});
+    sometimes(engine.restart.strategy, {std::string("fixed")});
     // What Flink does otherwise.
     sometimes(engine.heartbeat.rpc_failures, {2u});
     sometimes(engine.load_balance, {std::string("none")});
@@ -230,6 +241,16 @@ class JobMaker {
     engine.channel.credits = any_of<uint32_t>({2, 8});
     engine.channel.buffer_timeout = any_of({10_ms, 100_ms});
     sometimes(engine.watermark_interval, {20_ms, 1_s});
+  }
+
+  /// So low that a recovery reaches them.
+  void make_limits() {
+    if (!small_ || !one_in(3)) return;
+    engine::EngineConfig& engine = scenario_.engine;
+    sometimes(engine.queues.broker_writes, {4u});
+    sometimes(engine.queues.store_operations, {16u});
+    sometimes(engine.queues.client_batches, {2u});
+    sometimes(engine.retry_budget.saved, {1u});
   }
 
   void make_replication() {
@@ -253,6 +274,7 @@ class JobMaker {
   }
 
   Random random_;
+  bool small_ = !one_in(3);  ///< few tasks and records, for longer: protocols take more steps for the same CPU
   Scenario scenario_;
   std::vector<std::string> readable_;
   std::vector<std::string> unread_;

@@ -73,6 +73,10 @@ Reach reach_of(const Scenario& scenario) {
   reach.checkpoint = scenario.engine.checkpoint.interval;
   reach.longest = std::min({reach.heartbeat * 2, reach.input / 2, scenario.engine.transaction_timeout / 8});
   reach.longest = std::max(reach.longest, 100_ms);
+  // Beyond the time after which requests and checkpoints are given up nothing new happens.
+  const Duration patience = std::max(scenario.engine.request.delivery_timeout, scenario.engine.checkpoint.timeout);
+  reach.outage = std::min(std::max(3 * patience, reach.input), scenario.engine.transaction_timeout / 4);
+  reach.outage = std::max(reach.outage, reach.longest);
   // Of what belongs to checkpoints there are a few for each; of what carries records, many more.
   const auto checkpoints = static_cast<uint32_t>(std::clamp<int64_t>(reach.input.ns / reach.checkpoint.ns, 1, 100));
   reach.most_effects = std::min(checkpoints * 8, kMostOccurrences);

@@ -18,10 +18,11 @@ struct EventPlace {
 };
 
 struct Reach {
-  Duration input;                  ///< how long records come in
-  Duration heartbeat;              ///< the timeout
-  Duration checkpoint;             ///< the interval
-  Duration longest;                ///< that one fault may last, so that the engine's promises hold
+  Duration input;       ///< how long records come in
+  Duration heartbeat;   ///< the timeout
+  Duration checkpoint;  ///< the interval
+  Duration longest;     ///< that most faults last
+  Duration outage;      ///< that any one may last, so that the engine's promises hold; not less than `longest`
   std::vector<std::string> nodes;  ///< every machine but the console, which is the reader of the output
   std::vector<std::string> roles;  ///< globs: "worker-*"
   std::vector<std::string> spare;  ///< of these machines any one may be lost for good, disk and all

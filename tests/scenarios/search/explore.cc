@@ -12,6 +12,7 @@
 #include "scenarios/search/draws.h"
 #include "scenarios/search/fault_pairs.h"
 #include "scenarios/search/generator.h"
+#include "scenarios/search/nemesis.h"
 #include "scenarios/search/reach.h"
 #include "scenarios/text/fault_text.h"
 #include "scenarios/text/reader.h"
@@ -41,7 +42,7 @@ Scenario base() {
 }
 
 /// Of the first twenty plans.
-constexpr uint64_t kDrawn = 17401833381819778418u;
+constexpr uint64_t kDrawn = 768998279312861008u;
 
 std::string text_of(const faults::FaultPlan& plan) {
   std::string text;
@@ -63,7 +64,7 @@ void expect_within_budget(const faults::FaultPlan& plan, const Reach& reach) {
       continue;
     }
     EXPECT_TRUE(fault.lasting || fault.kind == "reset_connections") << text;
-    EXPECT_LE(fault.lasting.value_or(Duration{}), reach.longest) << text;
+    EXPECT_LE(fault.lasting.value_or(Duration{}), reach.outage) << text;
     EXPECT_EQ(text.find("console"), std::string::npos) << text;
   }
 }
@@ -84,7 +85,7 @@ TEST(Generator, plans_are_within_what_the_engine_promises_to_survive) {
   EXPECT_GE(valid, 380u);
 }
 
-TEST(FaultPairs, strike_the_same_machine_one_after_the_other) {
+TEST(FaultPairs, mostly_strike_the_same_machine_one_after_the_other) {
   const Reach reach = reach_of(base());
   size_t same = 0;
   size_t disks = 0;
@@ -98,8 +99,33 @@ TEST(FaultPairs, strike_the_same_machine_one_after_the_other) {
     same += pair.faults[0].arguments.front() == pair.faults[1].arguments.front();
     disks += text_of(pair).find("_disk") != std::string::npos;
   }
-  EXPECT_GT(same, 150u);
+  EXPECT_GT(same, 100u);
   EXPECT_GT(disks, 80u);
+}
+
+TEST(Nemesis, a_recurring_fault_ends_within_its_period_and_one_in_the_background_outlasts_the_input) {
+  const Reach reach = reach_of(base());
+  for (uint64_t seed = 0; seed < 100; ++seed) {
+    faults::FaultPlan plan;
+    with_chance(seed, [&] { plan.faults = {some_recurring_fault(reach, "F1"), some_background_fault(reach, "F2")}; });
+    EXPECT_TRUE(is_valid(plan)) << text_of(plan);
+    EXPECT_LE(plan.faults[0].lasting, plan.faults[0].trigger.period);
+    EXPECT_GT(plan.faults[1].lasting, reach.input);
+  }
+}
+
+TEST(Generator, some_faults_recur_and_some_outlast_requests) {
+  const Reach reach = reach_of(base());
+  const Duration patience = base().engine.request.delivery_timeout;
+  size_t recurring = 0;
+  size_t outages = 0;
+  for (uint64_t seed = 0; seed < 200; ++seed)
+    for (const faults::Fault& fault : generate_plan(reach, seed).faults) {
+      recurring += fault.trigger.kind == faults::Trigger::Kind::kPeriod;
+      outages += fault.lasting > patience;
+    }
+  EXPECT_GT(recurring, 50u);
+  EXPECT_GT(outages, 5u);
 }
 
 TEST(Generator, one_seed_gives_one_plan_on_any_machine) {
@@ -114,7 +140,7 @@ TEST(Generator, one_seed_gives_one_plan_on_any_machine) {
 TEST(Generator, swarms_leave_kinds_out) {
   const Reach reach = reach_of(base());
   size_t alone = 0;
-  for (uint64_t seed = 0; seed < 200; ++seed) {
+  for (uint64_t seed = 0; seed < 1000; ++seed) {
     const faults::FaultPlan plan = generate_plan(reach, seed);
     alone += plan.faults.size() > 2 && std::ranges::all_of(plan.faults, [&](const faults::Fault& fault) {
                return fault.kind == plan.faults.front().kind;
@@ -157,6 +183,20 @@ TEST(Coverage, only_what_was_not_there_before_is_new) {
   const auto throttled = std::ranges::find(exploration.unmet, "store.throttled", &UnmetEvent::event);
   ASSERT_NE(throttled, exploration.unmet.end());
   EXPECT_EQ(throttled->setting, "engine.store.requests_per_second: 50");
+}
+
+TEST(Coverage, aims_at_what_a_run_had_and_most_at_what_few_others_had) {
+  Coverage coverage;
+  RunResult run;
+  run.event_kinds = {"job.running"};
+  for (int i = 0; i < 4; ++i) coverage.add(run);
+  run.event_kinds.emplace_back("task.failed");
+  coverage.add(run);
+  std::vector<EventPlace> places{{"job.running"}, {"task.failed"}, {"job.failed"}};
+  coverage.aim(places, run.event_kinds);
+  EXPECT_EQ(std::ranges::count(places, "job.running", &EventPlace::event), 1);
+  EXPECT_EQ(std::ranges::count(places, "task.failed", &EventPlace::event), 5);
+  EXPECT_EQ(places.size(), 6u);
 }
 
 /// Each kind of fault is an event of its own; a kill beside anything else goes wrong.
