@@ -210,8 +210,11 @@ struct Evidence {
   std::optional<Duration> silence;  ///< a worker that heard nothing for this long has ended its tasks
   Duration heard_within;            ///< the coordinator hears a worker that is well at least so often
   std::vector<DeliveryEvidence> deliveries;
-  std::vector<TroubleSpan> reader_away;   ///< when nobody was there who could see output come
-  Duration delivery_limit;                ///< for covered output to be seen, while the job runs undisturbed
+  std::vector<TroubleSpan> reader_away;  ///< when nobody was there who could see output come
+  /// When some client could not write: the job may be well then, and yet behind the run without faults.
+  std::vector<TroubleSpan> writers_away;
+  bool replicas_sync = false;  ///< those of partitions confirm only what is on their disks, as coordinators always do
+  Duration delivery_limit;     ///< for covered output to be seen, while the job runs undisturbed
   std::vector<ControlEvidence> controls;  ///< by partition and offset
   std::optional<CheckpointPace> pace;
   bool stores_sound = false;  ///< no fault can have damaged, or taken away, what a snapshot store keeps

@@ -79,8 +79,7 @@ bool Catalogue::roll_back(uint64_t committed) {
   if (retained_.empty()) return false;
   const uint64_t before = retained_.size() < 2 ? 0 : retained_[retained_.size() - 2].checkpoint;
   if (committed > before) return false;
-  // What was passed over is newer than `before`: brokers will say whether any of it is committed.
-  if (before == 0 && passed_over() == nullptr && committed_.checkpoint != 0) return false;
+  // What was dropped and is newer than `before` counts as passed over: brokers will say whether any of it is committed.
   uncommitted_.push_back(retained_.back().checkpoint);
   retained_.pop_back();
   return true;

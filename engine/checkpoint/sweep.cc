@@ -8,6 +8,8 @@ namespace {
 
 /// A message must hold them, and the store's disk does them all at once.
 constexpr size_t kNamesPerDelete = 100;
+/// What a disk has refused to delete so often is left to the next sweep: it must not keep all else from going.
+constexpr uint32_t kMostRefusals = 3;
 
 }  // namespace
 
@@ -39,7 +41,8 @@ bool Sweep::receive(const Message& message) {
   } else if (message.type == type_of<DeleteReply>) {
     const auto reply = decode<DeleteReply>(message.head);
     if (!reply || reply->request != request_) return true;
-    if (reply->status != StoreStatus::kOk) return attempts_.refused(), true;
+    const bool left = reply->status == StoreStatus::kDiskTrouble && attempts_.count() >= kMostRefusals;
+    if (reply->status != StoreStatus::kOk && !left) return attempts_.refused(), true;
     doomed_.resize(doomed_.size() - std::min(doomed_.size(), kNamesPerDelete));
   } else {
     return false;

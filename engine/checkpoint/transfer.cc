@@ -105,13 +105,18 @@ void Upload::start_over(StoreStatus why) {
 }
 
 Download::Download(std::string name, const RequestConfig& config, uint32_t weight, RetryBudget* budget)
-    : name_(std::move(name)), chunk_bytes_(chunk_bytes(weight)), attempts_(config, budget) {}
+    : name_(std::move(name)),
+      chunk_bytes_(chunk_bytes(weight)),
+      attempts_(config, budget),
+      refusal_holds_(config.delivery_timeout * 3 / 4) {}
 
 std::optional<Message> Download::poll(Time now, Random& random) {
   if (!active()) return std::nullopt;
+  // A bad sector is refused slowly, when the question has long been repeated.
+  if (std::exchange(refused_, false)) refuses_until_ = now + refusal_holds_;
   if (attempts_.expired(now)) {
     // Its disk may give the object again, or never: whoever asks decides how long that is worth waiting for.
-    failure_ = refused_ != 0 && refused_ == outstanding_ ? StoreStatus::kDiskTrouble : StoreStatus::kTimedOut;
+    failure_ = now < refuses_until_ ? StoreStatus::kDiskTrouble : StoreStatus::kTimedOut;
     return std::nullopt;
   }
   attempts_.settle(now, random);
@@ -136,7 +141,7 @@ bool Download::receive(const Message& message) {
         take_chunk(*reply, message.body);
       break;
     case StoreStatus::kDiskTrouble:
-      refused_ = reply->request;
+      refused_ = true;
       [[fallthrough]];
     case StoreStatus::kSlowDown:
       if (last) attempts_.refused();

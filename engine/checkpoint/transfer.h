@@ -188,7 +188,9 @@ class Download {
   uint64_t requests_ = 0;
   uint64_t earlier_ = 0;      ///< of these, before this try began
   uint64_t outstanding_ = 0;  ///< the last one, until it is answered
-  uint64_t refused_ = 0;      ///< the last one to which the store said that its disk refuses
+  Duration refusal_holds_;    ///< a store that says nothing for longer counts as silent
+  Time refuses_until_;
+  bool refused_ = false;  ///< by the store's disk, since the last poll()
   uint32_t restarts_ = 0;
   bool done_ = false;
 };

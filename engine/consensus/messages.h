@@ -69,7 +69,9 @@ struct InstallSnapshot {
   static constexpr std::string_view kName = "consensus.install-snapshot";
   uint64_t term = 0;
   Time sent;
-  LogSnapshot snapshot;
+  LogSnapshot snapshot;  ///< with one part of its state
+  uint32_t part = 0;
+  uint32_t parts = 1;
 };
 
 /// Leadership is handed over: begin an election now.
@@ -87,7 +89,7 @@ BOOST_DESCRIBE_STRUCT(VoteReply, (), (term, tentative, granted, recovering))
 BOOST_DESCRIBE_STRUCT(AppendEntries, (),
                       (term, previous_index, previous_term, committed, sent, boot, whole_at, entries))
 BOOST_DESCRIBE_STRUCT(AppendReply, (), (term, accepted, index, index_term, sent, boot, recovering))
-BOOST_DESCRIBE_STRUCT(InstallSnapshot, (), (term, sent, snapshot))
+BOOST_DESCRIBE_STRUCT(InstallSnapshot, (), (term, sent, snapshot, part, parts))
 BOOST_DESCRIBE_STRUCT(TimeoutNow, (), (term))
 
 }  // namespace wavetank::engine

@@ -12,6 +12,7 @@
 #include "engine/consensus/durable_state.h"
 #include "engine/consensus/entry_log.h"
 #include "engine/consensus/messages.h"
+#include "engine/consensus/snapshot_parts.h"
 #include "env/random.h"
 #include "env/time.h"
 
@@ -172,6 +173,7 @@ class Raft {
   bool unclean_ = false;
   NodeId leader_ = kNoNode;
   EntryLog log_;
+  SnapshotParts incoming_;
   uint64_t committed_;
   uint64_t applied_;  ///< up to here take() has given it out
   uint64_t first_of_term_ = 0;

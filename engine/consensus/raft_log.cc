@@ -6,7 +6,7 @@
 namespace wavetank::engine {
 namespace {
 
-/// Of entries in one message; a snapshot travels in one piece, whatever its size.
+/// Of entries in one message.
 constexpr size_t kMostBytes = size_t{64} << 10;
 /// To a member that has not answered for so much nothing more is sent: what overtakes another message is refused, and
 /// heartbeats and votes would stand in line behind all of it. As much as Kafka's followers fetch at once.
@@ -36,7 +36,8 @@ void Raft::go_back(Member& member, uint64_t next) {
 void Raft::replicate(Member& member) {
   const std::optional<uint64_t> term = log_.term_at(member.next - 1);
   if (!term) {
-    outgoing_.push_back({member.node, InstallSnapshot{term_, now_, log_.snapshot()}});
+    for (const InstallSnapshot& part : SnapshotParts::of({term_, now_, log_.snapshot()}))
+      outgoing_.push_back({member.node, part});
     member.next = log_.snapshot().index + 1;
     member.unanswered = 0;
     return;
@@ -129,7 +130,9 @@ void Raft::advance() {
 
 void Raft::handle(NodeId from, const InstallSnapshot& said) {
   if (!hear_leader(said.term, from, said.sent)) return;
-  const LogSnapshot& snapshot = said.snapshot;
+  const std::optional<LogSnapshot> whole = incoming_.add(said);
+  if (!whole) return;
+  const LogSnapshot& snapshot = *whole;
   if (log_.term_at(snapshot.index) == snapshot.term) {
     committed_ = std::max(committed_, snapshot.index);
   } else if (snapshot.index > committed_) {

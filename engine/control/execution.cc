@@ -51,7 +51,7 @@ void Execution::tasks_ended(Time now) {
 
 Execution::Actions Execution::tick(Time now) {
   if (phase_ == Phase::kTakingOver) return taken_over(now);
-  Actions actions;
+  Actions actions = before_commit(starting(), now);
   watch_slots(now);
   if (phase_ == Phase::kBackingOff && now >= resume_at_) phase_ = Phase::kWaitingForSlots;
   if (phase_ == Phase::kWaitingForSlots && slots_since_ != Time::never() && now >= slots_since_ + kSettle) {
@@ -66,6 +66,15 @@ Execution::Actions Execution::tick(Time now) {
   if (phase_ == Phase::kRunning && checkpointed_ && now >= running_since_ + config_.restart.reset_after)
     blocklist_.forget();
   return actions;
+}
+
+/// The tasks that are told again and again to start, which for sinks is an order to commit.
+std::vector<uint32_t> Execution::starting() const {
+  std::vector<uint32_t> tasks;
+  if (phase_ != Phase::kDeploying || !started_) return tasks;
+  for (uint32_t task = 1; task <= tasks_.size(); ++task)
+    if (!tasks_[task - 1].running) tasks.push_back(task);
+  return tasks;
 }
 
 void Execution::watch_slots(Time now) {
@@ -138,9 +147,10 @@ void Execution::deployed(const TaskDeployed& said, NodeId from) {
 Execution::Actions Execution::ready(const TaskReady& said, Address from, Time now) {
   if (!counts(said.attempt, said.task)) return {};
   TaskStatus& status = tasks_[said.task - 1];
-  if (phase_ != Phase::kDeploying || started_ || from.node != status.node) return {};
-  status.deployed = status.ready = true;
+  if (phase_ != Phase::kDeploying || from.node != status.node) return {};
   status.heard = now;
+  if (started_) return {};
+  status.deployed = status.ready = true;
   status.address = from;
   status.committed = said.committed;
   status.lost = said.lost;
@@ -166,10 +176,12 @@ Execution::Actions Execution::running(const TaskRunning& said, Address from, Tim
   if (taken && said.attempt == attempt_ && said.task >= 1 && said.task <= tasks_.size()) {
     tasks_[said.task - 1] = {
         .node = from.node, .worker = said.worker, .address = from, .deployed = true, .ready = true, .running = true};
+    tasks_[said.task - 1].heard = now;
     return taken_over(now);
   }
   if (!counts(said.attempt, said.task)) return {};
   tasks_[said.task - 1].running = true;
+  tasks_[said.task - 1].heard = now;
   if (phase_ != Phase::kDeploying || !std::ranges::all_of(tasks_, &TaskStatus::running)) return {};
   return run(now, {});
 }
@@ -199,6 +211,9 @@ Execution::Actions Execution::run(Time now, Running how) {
   late_orders_ = 0;
   running_since_ = now;
   checkpointed_ = false;
+  // Those that have started long ago may have committed, and have had nothing to say since.
+  if (!how.taken_over)
+    for (TaskStatus& task : tasks_) task.heard = now;
   // State that took long to read will take as long again.
   const Duration twice = 2 * (now - deployed_at_);
   while (!how.taken_over && late_deployments_ > 0 && twice < longer(config_.deployment.timeout, late_deployments_ - 1))
@@ -243,6 +258,13 @@ Execution::Actions Execution::failed(uint32_t attempt, uint32_t task, FailureRea
   return counts(attempt, task) ? fail(task, reason, now) : Actions{};
 }
 
+Execution::Actions Execution::before_commit(const std::vector<uint32_t>& sinks, Time now) {
+  for (const uint32_t task : sinks)
+    if (now > tasks_[task - 1].heard + oldest_promise(config_))
+      return failed(attempt_, task, FailureReason::kSink, now);
+  return {};
+}
+
 void Execution::peers_silent(const PeersSilent& said, Time now) {
   if (!counts(said.attempt, said.task)) return;
   for (const NodeId node : said.nodes) silent_[{tasks_[said.task - 1].node, node}] = now;
@@ -268,7 +290,9 @@ Execution::Actions Execution::fail(uint32_t task, FailureReason reason, Time now
   failure_ = reason;
   phase_ = Phase::kCancelling;
   Actions actions{Failing{task, reason}};
-  cancel_until_ = now + config_.request.delivery_timeout;
+  // A sink that lives on may still commit: not when the output of the others has expired.
+  const Duration harmless = std::max(oldest_promise(config_), config_.heartbeat.timeout);
+  cancel_until_ = now + std::min(config_.request.delivery_timeout, harmless);
   cancel_all(actions);
   if (cancelling_.empty()) back_off(now, actions);
   return actions;

@@ -113,8 +113,13 @@ class Execution {
   Actions not_running(const TaskNotRunning& said, Time now);
   /// Nobody may be started yet. What tasks have said grows old meanwhile: all have to say anew that they are ready.
   void hold() { started_ = false; }
+  /// A task that counts acknowledges a checkpoint, as it does again and again while its broker keeps its output.
+  void acknowledged(uint32_t task, Time now) { tasks_[task - 1].heard = now; }
   /// A checkpoint of this attempt is complete.
   void checkpoint_completed() { checkpointed_ = true; }
+  /// Before each order to commit, also a repeated one: `sinks` have yet to. If one of them has long not been heard, its
+  /// output may have expired: the attempt fails, and the order is not to be given.
+  Actions before_commit(const std::vector<uint32_t>& sinks, Time now);
   Actions failed(uint32_t attempt, uint32_t task, FailureReason reason, Time now);
   /// The attempt has failed for a reason that is no task's.
   Actions fail(FailureReason reason, Time now) { return fail(0, reason, now); }
@@ -160,7 +165,7 @@ class Execution {
     Address address;
     bool deployed = false;  ///< its worker has got the order
     bool ready = false;
-    Time heard;              ///< when it last said so
+    Time heard;              ///< when it last said so, that it runs, or acknowledged a checkpoint
     uint64_t committed = 0;  ///< as TaskReady
     bool lost = false;
     bool newer = false;
@@ -172,6 +177,7 @@ class Execution {
   Actions start_all();
   Actions taken_over(Time now);
   Actions run(Time now, Running how);
+  std::vector<uint32_t> starting() const;
   void watch_slots(Time now);
   void watch_deployment(Time now, Actions& actions);
   Actions fail(uint32_t task, FailureReason reason, Time now);

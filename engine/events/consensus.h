@@ -48,8 +48,9 @@ struct EntryApplied {
   int64_t term = 0;
   int64_t content = 0;  ///< a hash
   int64_t group = 0;
+  int64_t state = 0;  ///< a hash of what the entries before it have made of this member
 };
-BOOST_DESCRIBE_STRUCT(EntryApplied, (), (index, term, content, group))
+BOOST_DESCRIBE_STRUCT(EntryApplied, (), (index, term, content, group, state))
 
 struct SnapshotInstalled {
   static constexpr EventKind kKind = EventKind::kSnapshotInstalled;

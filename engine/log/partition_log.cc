@@ -122,6 +122,7 @@ MarkerWritten PartitionLog::append_abort(const Transaction& transaction, Time no
 }
 
 void PartitionLog::append(const BatchHeader& batch, const Bytes& body, Time now) {
+  if (unwritten_.size() + body.size() > kMaxBatchBytes) close_piece();
   BatchFrame frame{0, static_cast<uint32_t>(body.size()), end_offset_, batch};
   const size_t position = unwritten_.size();
   std::byte* place = unwritten_.extend(kFrameBytes + body.size());
@@ -145,17 +146,24 @@ void PartitionLog::index(const BatchHeader& batch, uint32_t piece, size_t positi
   if (batch.kind == BatchKind::kSeal) seal_end_ = end_offset_;
 }
 
-Bytes PartitionLog::take_unwritten() {
-  if (unwritten_.empty()) return {};
+void PartitionLog::close_piece() {
   pieces_.push_back(unwritten_.freeze());
   pieces_.back().weigh(std::exchange(unwritten_weight_, 1));
-  taken_end_ = end_offset_;
-  taken_bytes_ += pieces_.back().size();
-  return pieces_.back();
+  closed_ends_.push_back(end_offset_);
+}
+
+Bytes PartitionLog::take_unwritten() {
+  if (closed_ends_.empty() && !unwritten_.empty()) close_piece();
+  if (closed_ends_.empty()) return {};
+  const Bytes& piece = pieces_[pieces_.size() - closed_ends_.size()];
+  taken_end_ = closed_ends_.front();
+  taken_bytes_ += piece.size();
+  closed_ends_.erase(closed_ends_.begin());
+  return piece;
 }
 
 void PartitionLog::mark_durable() {
-  durable_pieces_ = pieces_.size();
+  durable_pieces_ = pieces_.size() - closed_ends_.size();
   durable_end_ = taken_end_;
   durable_bytes_ = taken_bytes_;
   stable_end_ = transactions_.stable_end(durable_end_);
@@ -164,6 +172,7 @@ void PartitionLog::mark_durable() {
 void PartitionLog::roll_back(Time now) {
   unwritten_ = {};
   pieces_.resize(durable_pieces_);
+  closed_ends_.clear();
   entries_.clear();
   transactions_ = {};
   seal_end_.reset();

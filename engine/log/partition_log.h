@@ -62,7 +62,8 @@ class PartitionLog {
   void renew_open(Time now) { transactions_.renew_open(now); }
 
   // The file.
-  /// Everything appended since the last call, for the end of the file; empty if nothing was.
+  /// The next of what was appended, for the end of the file: whole batches, no more than a message can bring to a
+  /// replica. Empty if all has been taken.
   Bytes take_unwritten();
   /// All that was taken is on disk for good.
   void mark_durable();
@@ -103,6 +104,7 @@ class PartitionLog {
   };
 
   void append(const BatchHeader& batch, const Bytes& body, Time now);
+  void close_piece();
   MarkerWritten append_abort(const Transaction& transaction, Time now);
   void index(const BatchHeader& batch, uint32_t piece, size_t position, Time now);
   size_t first_entry_from(uint64_t offset) const;
@@ -115,9 +117,10 @@ class PartitionLog {
 
   Transactions transactions_;
   std::vector<Entry> entries_;
-  std::vector<Bytes> pieces_;      ///< of the file, frames and bodies, as they were written or read back
-  BytesBuilder unwritten_;         ///< will be the piece after pieces_
-  uint32_t unwritten_weight_ = 1;  ///< of its heaviest batch
+  std::vector<Bytes> pieces_;          ///< of the file, frames and bodies, as they were written or read back
+  std::vector<uint64_t> closed_ends_;  ///< the end offsets of the last pieces, which have yet to be taken
+  BytesBuilder unwritten_;             ///< will be the piece after pieces_
+  uint32_t unwritten_weight_ = 1;      ///< of its heaviest batch
   std::optional<uint64_t> seal_end_;
   size_t durable_pieces_ = 0;
   uint64_t end_offset_ = 0;

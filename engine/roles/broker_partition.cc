@@ -82,8 +82,8 @@ void BrokerPartition::prepare_transactions(Address from, const PrepareTransactio
 }
 
 void BrokerPartition::keep_transactions(Address from, const KeepTransactionsRequest& request) {
+  log_.keep_open(request.producer, env_->now());  // also where it cannot promise so now: it may serve again
   if (storage_->refusal()) return;
-  log_.keep_open(request.producer, env_->now());
   env_->send(from, make_message(KeepTransactionsReply{id_, request.producer}));
 }
 

@@ -106,9 +106,9 @@ void ConsensusMember::write(Raft::Save save) {
   file_.write(std::move(save));
 }
 
-void ConsensusMember::applied(const LogEntry& entry) {
+void ConsensusMember::applied(const LogEntry& entry, uint64_t state) {
   env_->report(make_event(events::EntryApplied{static_cast<int64_t>(entry.index), static_cast<int64_t>(entry.term),
-                                               hash_of(entry), group_}));
+                                               hash_of(entry), group_, static_cast<int64_t>(state)}));
 }
 
 }  // namespace wavetank::engine

@@ -42,8 +42,8 @@ class ConsensusMember {
   Time next_wake() const { return raft_ ? std::min(raft_->next_wake(), file_.next_wake()) : Time::never(); }
   /// Writes and sends what the core wants; `committed` and `restore` are the owner's to apply.
   Raft::Ready work();
-  /// The owner acts on an entry.
-  void applied(const LogEntry& entry);
+  /// The owner acts on an entry. `state`: as in events::EntryApplied.
+  void applied(const LogEntry& entry, uint64_t state);
 
  private:
   void say_how_elections_go();

@@ -229,7 +229,7 @@ void Coordinator::repeat() {
   if (takes_over())
     for (const LiveWorker& worker : roster_.workers()) ask_again(worker.node, worker.incarnation);
   if (execution_) act(execution_->repeat());
-  if (!checkpoints_) return;
+  if (!checkpoints_ || !may_order_commits()) return;
   if (const uint64_t checkpoint = checkpoints_->triggered()) trigger(checkpoint);
   const uint64_t completed = checkpoints_->completed();
   const uint64_t aborted = checkpoints_->aborted();

@@ -98,6 +98,7 @@ class Coordinator final : public Actor {
 
   // Checkpoints (coordinator_checkpoint.cc).
   void act(const Checkpoints::Actions& actions);
+  bool may_order_commits();
   void trigger(uint64_t checkpoint);
   void store(const Manifest& manifest);
   void completed_durably(const CheckpointPointer& pointer);

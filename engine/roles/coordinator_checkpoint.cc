@@ -29,6 +29,7 @@ void Coordinator::act(const Checkpoints::Actions& actions) {
       store(manifest->manifest);
     } else if (const auto* complete = std::get_if<Checkpoints::Notify>(&action)) {
       execution_->checkpoint_completed();
+      if (!may_order_commits()) return;
       tell_all(NotifyComplete{attempt(), complete->checkpoint});
     } else if (const auto* abort = std::get_if<Checkpoints::Aborted>(&action)) {
       aborted(*abort);
@@ -37,6 +38,15 @@ void Coordinator::act(const Checkpoints::Actions& actions) {
       return act(execution_->checkpoints_failed(fail.missing, FailureReason::kCheckpoints, env_->now()));
     }
   }
+}
+
+/// False: the attempt has failed instead.
+bool Coordinator::may_order_commits() {
+  if (checkpoints_->all_confirmed()) return true;
+  std::vector<uint32_t> sinks = catalogue_->newest()->commits;
+  std::erase_if(sinks, [&](uint32_t task) { return checkpoints_->confirmed_by(task); });
+  act(execution_->before_commit(sinks, env_->now()));
+  return checkpoints_.has_value();
 }
 
 bool Coordinator::dispatch_checkpoint(const Message& message) {
@@ -48,6 +58,7 @@ bool Coordinator::dispatch_checkpoint(const Message& message) {
       if (const auto m = decode<AcknowledgeCheckpoint>(message.head); m && counts(m->attempt, m->snapshot.task)) {
         if (!checkpoints_->acknowledged_by(m->snapshot.task) && checkpoints_->triggered() == m->checkpoint)
           report(events::CheckpointAcknowledged{static_cast<int64_t>(m->checkpoint), m->snapshot.task});
+        execution_->acknowledged(m->snapshot.task, env_->now());
         act(checkpoints_->acknowledge(*m));
       }
       return true;

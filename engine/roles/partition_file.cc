@@ -95,6 +95,7 @@ void PartitionFile::serve() {
   refusals_ = 0;
   if (recovered_) return;
   recovered_ = true;
+  log_.renew_open(env_->now());  // nobody could ask for that until now
   env_->report(make_event(events::BrokerRecovered{id_.topic, id_.partition, static_cast<int64_t>(log_.durable_end())}));
 }
 

@@ -108,7 +108,7 @@ PartitionStorage::News PartitionReplica::work() {
     news.taken_back = true;
   }
   for (const LogEntry& entry : member_.work().committed) {
-    member_.applied(entry);
+    member_.applied(entry, mix64(log_.durable_end()) + log_.stable_end());
     apply(entry, news);
   }
   return news;

@@ -106,7 +106,7 @@ std::vector<Journal::News> ReplicatedJournal::work() {
 
 void ReplicatedJournal::apply(const LogEntry& entry, std::vector<News>& news) {
   applied_ = entry.index;
-  member_.applied(entry);
+  member_.applied(entry, hash_bytes(encode(state_).span()));
   if (entry.content.empty()) {
     state_.apply({.kind = JournalEntry::Kind::kEpoch, .number = entry.term});
     // The first entry of its own term: all that was decided before is in state_.

@@ -110,7 +110,7 @@ void Task::restored() {
   if (!deployment_.restore.empty())
     report(events::TaskRestored{number(), restored_checkpoint(), static_cast<int64_t>(bytes), to_commit});
   state_ = State::kOpening;
-  opening_since_ = env_->now();
+  grace_until_ = env_->now() + oldest_ready_promise(config_);
   ready_when_opened();
   flush();
 }
@@ -141,6 +141,7 @@ void Task::begin(const StartTask& start) {
   std::ranges::sort(peers_, {}, &PeerAddress::channel);
   peer_index_.note(peers_, &PeerAddress::channel);
   state_ = State::kRunning;
+  vouched_at_ = env_->now();
   if (sink_) sink_->commit_restored();
   report(events::TaskRunning{number()});
   if (source_) {
@@ -207,6 +208,9 @@ void Task::repeat() {
   if (state_ == State::kRunning && !mail_first_) tell_who_is_silent();
   if (snapshot_ && snapshot_->acknowledged) acknowledge();
   if (snapshot_ && snapshot_->declined) decline(snapshot_->checkpoint);
+  // Others are told to commit only as long as this sink is heard.
+  const bool unheard = env_->now() > vouched_at_ + oldest_ready_promise(config_) / 2;
+  if (state_ == State::kRunning && unheard && owes_commit() && !came_too_late()) say_running();
   arm_repeat();
 }
 
@@ -260,6 +264,8 @@ void Task::go_on() {
 /// Who comes much too late to what it says again and again has waited for a core, or was frozen, and its mail with it.
 void Task::begin_turn() {
   turn_began_ = env_->now();
+  if (state_ != State::kRunning && turn_began_ - repeat_at_ > oldest_ready_promise(config_) / 2)
+    grace_until_ = turn_began_ + oldest_ready_promise(config_);
   if (!mail_first_ && turn_began_ > repeat_at_ && turn_began_ - repeat_at_ > kTurn) read_mail_first();
 }
 
@@ -355,11 +361,16 @@ bool Task::follow_coordinator(const Message& message) {
     directory_.coordinates(moved->coordinator);
     deployment_.epoch = moved->epoch;
   }
-  if (state_ == State::kRunning)
+  if (state_ == State::kRunning && !came_too_late())
     say_running();
   else
     tell_coordinator(TaskNotRunning{deployment_.attempt, deployment_.task, deployment_.epoch});
   return true;
+}
+
+/// Of a checkpoint that is complete, or may be.
+bool Task::owes_commit() const {
+  return sink_ && sink_->committed() < std::max({completed_, in_doubt_, deployment_.restore_checkpoint});
 }
 
 /// Once the coordinator counts on this sink, others may commit. They may have lost their output by the time that a
@@ -367,10 +378,10 @@ bool Task::follow_coordinator(const Message& message) {
 /// while state is read for long, another worker may reach the broker that this one does not.
 bool Task::came_too_late() const {
   if (!sink_ || state_ == State::kFailed) return false;
-  // To put its state into memory may have taken long: it asks anew, and its mail may hold the answer.
-  if (state_ == State::kOpening && env_->now() < opening_since_ + oldest_ready_promise(config_)) return false;
+  // To put its state into memory may have taken long, or a neighbour's on the same core: it asks anew.
+  if (state_ != State::kRunning && env_->now() < grace_until_) return false;
   const bool acknowledged = snapshot_ && snapshot_->acknowledged;
-  const bool commits = sink_->committed() < std::max(completed_, deployment_.restore_checkpoint);
+  const bool commits = owes_commit();
   if (state_ == State::kRunning && !acknowledged && !commits) return false;
   return sink_->promise_age(env_->now()) > oldest_promise(config_);
 }

@@ -79,6 +79,7 @@ class Task final : public Actor {
   void arm_repeat();
   Duration repetition() const;
   bool keeps_its_output() const;
+  bool owes_commit() const;
   bool came_too_late() const;
 
   // Work.
@@ -119,6 +120,7 @@ class Task final : public Actor {
   void complete(uint64_t checkpoint);
   void confirm_when_committed();
   void abort(uint64_t checkpoint);
+  void doubt_snapshot();
   void forget_snapshot(uint64_t up_to);
 
   // Talk.
@@ -155,7 +157,8 @@ class Task final : public Actor {
   Duration startup_;  ///< before it reads its state
   Env* env_ = nullptr;
   State state_ = State::kRestoring;
-  Time opening_since_;
+  Time grace_until_;  ///< it could not ask its broker for long, and has until then to get a new promise
+  Time vouched_at_;   ///< when it began to run, or last acknowledged a checkpoint
   FailureReason failure_ = FailureReason::kNone;
 
   RetryBudget budget_;  ///< of everything this task repeats
@@ -183,6 +186,7 @@ class Task final : public Actor {
   std::optional<Base> base_;
   uint64_t last_checkpoint_ = 0;  ///< newest one begun here
   uint64_t completed_ = 0;        ///< newest one known to be complete
+  uint64_t in_doubt_ = 0;         ///< newest one before snapshot_ that was acknowledged, and whose end was not heard
   uint64_t confirmed_ = 0;        ///< newest one whose completion was confirmed
   uint64_t aligning_ = 0;         ///< the checkpoint whose barriers are coming in, 0 if none
   Time aligning_since_;

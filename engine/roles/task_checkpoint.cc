@@ -51,6 +51,7 @@ void Task::take_snapshot(uint64_t checkpoint) {
   outputs_.barrier(checkpoint);
   if (sink_) sink_->pre_commit(checkpoint);
 
+  if (snapshot_) doubt_snapshot();
   TaskState state;
   if (source_) state.sources = source_->positions();
   state.operators = chain_.snapshot();
@@ -58,9 +59,6 @@ void Task::take_snapshot(uint64_t checkpoint) {
   std::vector<StatePart> before;
   if (config_.checkpoint.incremental) {
     all = state.operators;
-    // If the last snapshot belongs to a complete checkpoint, which this task has not heard, the objects of the one
-    // before may go at any time.
-    if (snapshot_) base_.reset();
     if (auto changed = changes(all)) {
       state.operators = std::move(*changed);
       before = base_->parts;
@@ -149,6 +147,7 @@ void Task::acknowledge_when_stored() {
 void Task::acknowledge() {
   // Nobody may count on a sink that fails: flush() says so next.
   if (state_ == State::kFailed || came_too_late()) return;
+  vouched_at_ = env_->now();
   tell_coordinator(AcknowledgeCheckpoint{deployment_.attempt, snapshot_->checkpoint, *snapshot_->stored,
                                          snapshot_->drained, snapshot_->commits});
 }
@@ -178,6 +177,13 @@ void Task::confirm_when_committed() {
   tell_coordinator(ConfirmComplete{deployment_.attempt, confirmed_, deployment_.task});
 }
 
+/// A newer checkpoint has come, and this task has not heard how the last one ended. If that is complete, the objects of
+/// the one before may go at any time, and other sinks may commit.
+void Task::doubt_snapshot() {
+  base_.reset();
+  if (snapshot_->acknowledged) in_doubt_ = snapshot_->checkpoint;
+}
+
 void Task::forget_snapshot(uint64_t up_to) {
   if (!snapshot_ || snapshot_->checkpoint > up_to) return;
   if (!snapshot_->stored && !snapshot_->declined) tell_worker(AbandonUpload{deployment_.task});
@@ -186,8 +192,7 @@ void Task::forget_snapshot(uint64_t up_to) {
 
 /// Of that checkpoint and older ones nothing is to come from here any more, also if a trigger was late.
 void Task::abort(uint64_t checkpoint) {
-  // An older snapshot may belong to a complete checkpoint, as in take_snapshot().
-  if (snapshot_ && snapshot_->checkpoint < checkpoint) base_.reset();
+  if (snapshot_ && snapshot_->checkpoint < checkpoint) doubt_snapshot();
   forget_snapshot(checkpoint);
   if (snapshot_due_ <= checkpoint) snapshot_due_ = 0;
   last_checkpoint_ = std::max(last_checkpoint_, checkpoint);

@@ -32,8 +32,12 @@ class HeldChannels final : public Invariant {
           released(task, event.at);
         holding_.insert({task, {checkpoint, event.at}});
         break;
-      case engine::EventKind::kBarrierAligned:
       case engine::EventKind::kBarrierAbandoned:
+        if (aborted_.lower_bound(checkpoint) == aborted_.end())
+          abandoned_.add(fmt::format("{}: task {} abandons checkpoint {}, which nobody has given up",
+                                     to_string(event.at), task, checkpoint));
+        [[fallthrough]];
+      case engine::EventKind::kBarrierAligned:
         released(task, event.at);
         break;
       case engine::EventKind::kCheckpointTriggered:
@@ -60,7 +64,7 @@ class HeldChannels final : public Invariant {
 
   Finding finish(const Evidence& evidence) override {
     while (!holding_.empty()) released(holding_.begin()->first, evidence.observed_until);
-    Violations violations;
+    Violations violations = abandoned_;
     Duration longest;
     for (const Held& held : held_) {
       const Duration quiet = longest_quiet(evidence.trouble, held.since, held.until);
@@ -98,6 +102,7 @@ class HeldChannels final : public Invariant {
   std::map<int64_t, Holding> holding_;  ///< by task
   std::map<int64_t, Time> aborted_;
   int64_t triggered_ = 0;  ///< the newest
+  Violations abandoned_;
   std::vector<Held> held_;
   uint32_t failed_ = 0;  ///< the newest attempt that has failed
 };
@@ -111,7 +116,7 @@ InvariantKind held_channels_invariant() {
               "From the moment at which the coordinator gives a checkpoint up: how long tasks go on to wait for its "
               "barriers, "
               "while no fault is at work that can keep the news from them. 5 s are allowed, and the time that a task "
-              "works at a buffer: before that is done it reads nothing.",
+              "works at a buffer: before that is done it reads nothing. No task abandons one that is not given up.",
           .witness = "Names the task, the checkpoint, and since when and until when it held channels for nothing.",
           .causes = "A notification that is sent once, and lost.",
           .make = [] { return std::unique_ptr<Invariant>(new HeldChannels()); }};

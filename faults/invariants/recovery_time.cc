@@ -48,6 +48,7 @@ class RecoveryTime final : public Invariant {
     if (episodes.empty()) return violations.finding(false, "there was nothing to recover from");
     std::vector<TroubleSpan> excused = evidence.trouble;
     excused.insert(excused.end(), pauses_.begin(), pauses_.end());
+    excused.insert(excused.end(), evidence.writers_away.begin(), evidence.writers_away.end());
     const std::optional<Duration> calm = evidence.recovery_limits.calm;
     Duration worst;
     for (const Episode& episode : episodes) {

@@ -1,7 +1,9 @@
 // replicated-log: what Raft promises of a log that several machines keep together.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
+#include <set>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -19,7 +21,8 @@ namespace {
 /// stands for a whole log up to there.
 class GroupLog {
  public:
-  GroupLog(int64_t group, Violations& violations) : group_(group), violations_(violations) {}
+  GroupLog(int64_t group, bool synced, Violations& violations)
+      : group_(group), synced_(synced), violations_(violations) {}
 
   void elected(const Event& event, const engine::events::LeaderElected& leader) {
     if (const auto [winner, first] = winners_.try_emplace(leader.term, event.node); !first)
@@ -34,6 +37,9 @@ class GroupLog {
   }
 
   void appended(const Event& event, const engine::events::EntryAppended& entry) {
+    if (unaware_.erase(event.node) != 0)
+      add(fmt::format("durability: {}: node {} has forgotten that it may lack entries which it had confirmed",
+                      to_string(event.at), event.node));
     if (!winners_.empty() && winners_.rbegin()->first == entry.term && winners_.rbegin()->second == event.node) {
       if (entry.index != last_index_ + 1)
         add(fmt::format("leader append-only: {}: the leader of term {} has entry {} behind entry {}",
@@ -48,15 +54,28 @@ class GroupLog {
   }
 
   void applied(const Event& event, const engine::events::EntryApplied& entry) {
-    if (entry.index == std::ssize(applied_) + 1) applied_.emplace_back(entry.term, entry.content);
+    if (entry.index == std::ssize(applied_) + 1) {
+      applied_.emplace_back(entry.term, entry.content);
+      states_.push_back(entry.state);
+      if (synced_) count_copies(event, entry);
+    }
     if (entry.index <= std::ssize(applied_) &&
         applied_[static_cast<size_t>(entry.index) - 1] == std::pair(entry.term, entry.content))
-      return;
+      return compare_state(event, entry);
     add(fmt::format("state machine safety: {}: entry {} of term {} is applied where another was", to_string(event.at),
                     entry.index, entry.term));
   }
 
+  void recovering(const Event& event, const engine::events::MemberRecovering& /*log*/) {
+    unaware_.erase(event.node);
+    if (event.phase == 0)
+      recovering_.insert(event.node);
+    else
+      recovering_.erase(event.node);
+  }
+
   void saved(const Event& event, const engine::events::MemberSaved& now) {
+    on_disk_[event.node] = {now.last_index, now.last_term};
     auto& [term, last_term, last_index] = saved_[event.node];
     // Only a different entry is a reason to cut a log, and takes the place of what it cuts.
     if (now.last_index < last_index && term_at(now.last_index, {last_index, last_term}) == now.last_term)
@@ -67,6 +86,8 @@ class GroupLog {
 
   /// What was written behind that, and not yet said to be durable, may be there, too; it is always newer.
   void found(const Event& event, const engine::events::MemberFound& now) {
+    on_disk_[event.node] = {now.last_index, now.last_term};
+    if (recovering_.contains(event.node)) unaware_.insert(event.node);
     const auto before = saved_.find(event.node);
     if (before == saved_.end() || std::tuple(now.term, now.last_term, now.last_index) >= before->second) return;
     const auto [term, last_term, last_index] = before->second;
@@ -85,6 +106,23 @@ class GroupLog {
     int64_t previous_term = 0;
     int64_t content = 0;
   };
+
+  /// What is committed too early shows at once, and not only if just those members are lost who have it.
+  void count_copies(const Event& event, const engine::events::EntryApplied& entry) {
+    const auto copies = std::ranges::count_if(on_disk_, [&](const auto& member) {
+      return member.second.first >= entry.index && term_at(entry.index, member.second) == entry.term;
+    });
+    if (on_disk_.empty() || 2 * copies > std::ssize(on_disk_)) return;
+    add(fmt::format("durability: {}: entry {} of term {} is committed, and on the disks of {} of {} members",
+                    to_string(event.at), entry.index, entry.term, copies, on_disk_.size()));
+  }
+
+  /// A member that began from a wrong snapshot shows it at once, and not only if it ever leads.
+  void compare_state(const Event& event, const engine::events::EntryApplied& entry) {
+    if (states_[static_cast<size_t>(entry.index) - 1] == entry.state) return;
+    add(fmt::format("state machine safety: {}: before entry {} node {} is in another state than others were",
+                    to_string(event.at), entry.index, event.node));
+  }
 
   /// The term of an entry in a log that ends at `end`; -1 if not all behind it is known.
   int64_t term_at(int64_t index, Place end) const {
@@ -113,22 +151,30 @@ class GroupLog {
   }
 
   int64_t group_;
+  bool synced_;                                                    ///< members confirm only what is on their disks
+  std::map<NodeId, Place> on_disk_;                                ///< where the log of each ends there
   std::map<NodeId, std::tuple<int64_t, int64_t, int64_t>> saved_;  ///< term; term and index of the last entry
   Violations& violations_;
   std::map<int64_t, NodeId> winners_;  ///< of each term
   int64_t last_index_ = 0;             ///< of the log of the newest leader
   std::map<Place, Entry> entries_;
   std::vector<std::pair<int64_t, int64_t>> applied_;  ///< term and content, by index from 1
+  std::vector<int64_t> states_;                       ///< before each of these
+  std::set<NodeId> recovering_;
+  std::set<NodeId> unaware_;  ///< of these, in a new process that has yet to say so
 };
 
 /// The five properties of "In Search of an Understandable Consensus Algorithm" (2014), figure 3, each at the first
 /// event that contradicts it.
 class ReplicatedLog final : public Invariant {
  public:
+  void begin(const Evidence& evidence) override { replicas_sync_ = evidence.replicas_sync; }
+
   void observe(const Event& event) override {
     const auto hand_to = [&]<class Step>(void (GroupLog::*act)(const Event&, const Step&)) {
       const auto step = engine::read<Step>(event);
-      (groups_.try_emplace(step.group, step.group, violations_).first->second.*act)(event, step);
+      (groups_.try_emplace(step.group, step.group, step.group == 0 || replicas_sync_, violations_).first->second.*act)(
+          event, step);
     };
     switch (engine::kind_of(event)) {
       case engine::EventKind::kLeaderElected:
@@ -141,6 +187,8 @@ class ReplicatedLog final : public Invariant {
         return hand_to(&GroupLog::saved);
       case engine::EventKind::kMemberFound:
         return hand_to(&GroupLog::found);
+      case engine::EventKind::kMemberRecovering:
+        return hand_to(&GroupLog::recovering);
       default:
         return;
     }
@@ -158,6 +206,7 @@ class ReplicatedLog final : public Invariant {
   }
 
  private:
+  bool replicas_sync_ = false;
   std::map<int64_t, GroupLog> groups_;
   Violations violations_;
 };
@@ -171,9 +220,10 @@ InvariantKind replicated_log_invariant() {
       .checks =
           "The five safety properties of Raft: one leader a term; a leader only adds to its log; two logs with the "
           "same entry are the same up to there; a new leader has all that was committed; no two members apply "
-          "different entries at the same place. Every entry that a member takes into its log or applies is compared. "
-          "And "
-          "each member comes back with what it had on its disk.",
+          "different entries at the same place. Every entry that a member takes into its log or applies is compared, "
+          "and so is its state there: the journal's, or a partition's high watermark and last stable offset. Each "
+          "member comes back with what it had on its disk, and goes on with a recovery that it had begun. "
+          "Where members sync, what is committed is on most of their disks.",
       .witness = "Names the property, the entry and its term.",
       .causes =
           "A vote or an entry that was not durable when others were told of it, an answer that confirms more than was "

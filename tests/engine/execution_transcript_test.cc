@@ -107,6 +107,10 @@ class ExecutionScript {
       core_->deployed({attempt, task}, node);
     else if (command.name == "checkpoint-completed")
       core_->checkpoint_completed();
+    else if (command.name == "before-commit")
+      actions = core_->before_commit({task}, command.at());
+    else if (command.name == "acknowledged")
+      core_->acknowledged(task, command.at());
     else if (command.name == "silent")
       core_->peers_silent({attempt, task, {node}}, command.at());
     else if (command.name == "checkpoints-failed")

@@ -199,9 +199,10 @@ std::vector<faults::Setback> setbacks_in(const Scenario& scenario, const faults:
   }
   // Where checkpoints take about as long as they may, some expire, and their successors get more time.
   if (longest * 2 > scenario.engine.checkpoint.timeout) setbacks.clear();
-  // Nor where a message that the network loses at any time comes again only when the checkpoint is over.
+  // Nor where messages that the network loses at any time come again only when the checkpoint is over: it takes
+  // several exchanges, one after the other.
   if (scenario.cluster.network.loss > Probability::never() &&
-      answer_limit(scenario) > scenario.engine.checkpoint.timeout)
+      answer_limit(scenario) + 2 * scenario.engine.request.timeout + longest > scenario.engine.checkpoint.timeout)
     setbacks.clear();
   return setbacks;
 }
