@@ -200,8 +200,9 @@ Execution::Actions Execution::taken_over(Time now) {
     return worker != nullptr && !worker->unreachable && worker->incarnation == task.worker;
   });
   if (live && std::ranges::all_of(tasks_, &TaskStatus::running)) return run(now, {.taken_over = true});
-  // A task that puts large state into a snapshot says nothing meanwhile.
-  const Time until = live ? take_over_until_ + config_.checkpoint.timeout : take_over_until_;
+  // A task that puts large state into a snapshot says nothing meanwhile. But nobody watches the sinks for so long.
+  const Duration patience = std::min(config_.checkpoint.timeout, oldest_promise(config_));
+  const Time until = live ? take_over_until_ + patience : take_over_until_;
   return now < until ? Actions{} : fail(FailureReason::kCoordinator, now);
 }
 

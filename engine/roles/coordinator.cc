@@ -191,7 +191,9 @@ void Coordinator::watch_reach() {
   if (lacking_since_ == Time::never()) lacking_since_ = env_->now();
   const auto rounds = handed_over_ / static_cast<uint32_t>(options_.layout.coordinators.size());
   if (env_->now() < lacking_since_ + longer(config_.heartbeat.timeout, rounds)) return;
-  const bool tried = phase == Phase::kPreparing || phase == Phase::kRunning || phase == Phase::kCancelling;
+  const bool tried = phase == Phase::kPreparing || phase == Phase::kRunning;
+  // The next leader's deadlines would begin anew, and sinks live on that must end before the output of others expires.
+  if (phase == Phase::kCancelling || phase == Phase::kTakingOver) return;
   if (phase == Phase::kDeploying || (!unreached && tried)) return;
   ++handed_over_;
   handed_over_behind_ = newest_checkpoint();

@@ -61,6 +61,7 @@ void Coordinator::act(const Execution::Actions& actions) {
     } else if (const auto* cancel = std::get_if<Execution::Cancel>(&action)) {
       env_->send({cancel->node, kRoleActor}, make_message(CancelAttempt{epoch_, attempt()}));
     } else if (const auto* worker = std::get_if<Execution::GiveUp>(&action)) {
+      lacking_since_ = Time::never();  // it is to end its tasks before another leader can ask it to go on
       worker_lost(roster_.give_up(worker->node), LostReason::kNotDeploying);
     } else if (const auto* restart = std::get_if<Execution::Restarting>(&action)) {
       learned();

@@ -3,6 +3,7 @@ version: 1
 name: abort-comes-again-in-an-alignment
 summary: Late copies of the word that a checkpoint is given up reach tasks while they align a later one.
 tags: [checkpoint, duplicate]
+cluster: {workers: {count: 2, slots: 1}}
 job:
   sources: {events: {partitions: 2, out_of_order: 300ms}}
   operators: {per_key: {from: events, window: {tumbling: 1s, aggregate: sum}}}

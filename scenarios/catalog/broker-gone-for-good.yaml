@@ -11,5 +11,5 @@ job:
 workload: {rate: 400/s, keys: {count: 40}, duration: 20s, out_of_order: 200ms}
 engine: {checkpoint: {interval: 2s}}
 faults:
-  - {id: gone, at: 8s, power_off: broker-2, permanent: true}
+  - {id: gone, at: 8s, power_off: broker-1, permanent: true}
 expect: {guarantee: exactly_once, recovery_time: {max: 10s}, converge_within: 60s}

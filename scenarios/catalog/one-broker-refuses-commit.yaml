@@ -17,4 +17,5 @@ engine:
   transaction_timeout: 6s
 faults:
   - {id: F1, on: {event: checkpoint.completed, phase: before-notify, nth: 5}, fail_disk: broker-1, for: 9s}
+  - {id: unkept, after: {fault: F1, at: start}, drop: {type: log.keep-transactions}, for: 12s, must_touch: false}
 expect: {guarantee: exactly_once, converge_within: 60s}

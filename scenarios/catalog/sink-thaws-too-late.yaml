@@ -17,4 +17,5 @@ engine:
 faults:
   - {id: frozen, on: {event: checkpoint.completed, nth: 3, phase: before-notify}, pause: worker-1, for: 22s}
   - {id: off, on: {event: checkpoint.completed, nth: 3, phase: before-notify}, power_off: worker-2, restart_after: 30s}
+  - {id: unkept, after: {fault: off, at: start}, drop: {type: [log.keep-transactions, task.cancel]}, for: 30s, must_touch: false}
 expect: {guarantee: exactly_once, converge_within: 60s}
