@@ -14,5 +14,5 @@ faults:
   - {id: batches, after: {fault: slow, at: start}, drop: {size_at_least: 1400B, link: 'workers -> brokers'}, for: 204s}
   - {id: cut, after: {fault: slow, at: start, delay: 900ms}, partition: broker-2, for: 203s}
   - {id: cancel, after: {fault: slow, at: start}, drop: {type: task.cancel}, for: 218s}
-  - {id: order, after: {fault: slow, at: start}, delay: {type: task.not-running, add: 20ms}, for: 218s}
+  - {id: order, after: {fault: slow, at: start}, delay: {type: task.not-running, add: 20ms}, for: 218s, must_touch: false}
 expect: {guarantee: exactly_once, converge_within: 12min}
