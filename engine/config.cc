@@ -128,6 +128,10 @@ const OptionTable& channel_options() {
           option("buffer_timeout", &ChannelConfig::buffer_timeout, "A part-filled buffer is sent after this time."),
           option("resend", &ChannelConfig::resend, "First repetition of an unacknowledged buffer; doubles each time."),
           option("resend_max", &ChannelConfig::resend_max, "Largest time between two repetitions."),
+          option("shared_from", &ChannelConfig::shared_from,
+                 "A task with at least so many channels in one direction shares its worker's connections: what goes "
+                 "between two workers then travels together, as `channel.bundle`."),
+          option("linger", &ChannelConfig::linger, "How long a worker waits for more to put into such a bundle."),
       });
   return table;
 }

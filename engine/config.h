@@ -69,6 +69,8 @@ struct ChannelConfig {
   Duration buffer_timeout = 100_ms;
   Duration resend = 500_ms;  ///< first resend of an unacknowledged frame; doubles up to resend_max
   Duration resend_max = 5_s;
+  uint32_t shared_from = 32;  ///< channels in one direction, from which a task uses its worker's connections
+  Duration linger = 2_ms;     ///< in those, for more that goes the same way
 };
 
 /// Requests to brokers and to the snapshot store.
@@ -162,7 +164,7 @@ BOOST_DESCRIBE_STRUCT(ConsensusConfig, (), (heartbeat, election_timeout))
 BOOST_DESCRIBE_STRUCT(ReplicationConfig, (), (fsync, flush_interval, unclean_election))
 BOOST_DESCRIBE_STRUCT(DeploymentConfig, (), (timeout))
 BOOST_DESCRIBE_STRUCT(RestartConfig, (), (initial, multiplier_percent, max, jitter, reset_after))
-BOOST_DESCRIBE_STRUCT(ChannelConfig, (), (buffer, credits, buffer_timeout, resend, resend_max))
+BOOST_DESCRIBE_STRUCT(ChannelConfig, (), (buffer, credits, buffer_timeout, resend, resend_max, shared_from, linger))
 BOOST_DESCRIBE_STRUCT(RequestConfig, (), (timeout, backoff, backoff_max, delivery_timeout))
 BOOST_DESCRIBE_STRUCT(RetryBudgetConfig, (), (share, per_second, saved))
 BOOST_DESCRIBE_STRUCT(QueueConfig, (), (broker_writes, broker_fetches, store_operations, client_batches))

@@ -2,11 +2,13 @@
 #include "faults/timeline.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace wavetank::faults {
 namespace {
 
 constexpr size_t kPortion = History::kChunk;  // events that are read at once
+constexpr size_t kMostMoves = 4 * kPortion;
 
 }  // namespace
 
@@ -57,17 +59,21 @@ void Timeline::read_on() {
   for (;; ++read_.events) {
     for (; read_.marks < end_.marks && marks[read_.marks].position <= read_.events; ++read_.marks)
       insert({marks[read_.marks].at, nullptr, &marks[read_.marks], portion});
-    if (read_.events == end) return;
+    if (read_.events == end) break;
     const Event& event = portions_.back().get()[read_.events % kPortion];
     insert({event.at, &event, nullptr, portion});
   }
+  if (std::exchange(moved_, 0) > kMostMoves) std::ranges::stable_sort(items_, {}, &Item::at);
 }
 
-/// From the end: only what slow handlers have put into the future stands in the way.
+/// From the end: only what slow handlers have put into the future stands in the way. Where many have, read_on()
+/// sorts instead.
 inline void Timeline::insert(const Item& item) {
   size_t place = items_.size();
   items_.emplace_back();
-  for (; place != 0 && items_[place - 1].at > item.at; --place) items_[place] = items_[place - 1];
+  if (moved_ <= kMostMoves)
+    for (; place != 0 && items_[place - 1].at > item.at; --place) items_[place] = items_[place - 1];
+  moved_ += items_.size() - 1 - place;
   items_[place] = item;
 }
 

@@ -51,6 +51,7 @@ class Timeline {
   std::vector<Item> items_;                            ///< in order, from next_ on
   std::deque<std::shared_ptr<const Event>> portions_;  ///< the last ones that were read, with all events of items_
   size_t next_ = 0;
+  size_t moved_ = 0;  ///< items, to make room for those of this portion
 };
 
 }  // namespace wavetank::faults

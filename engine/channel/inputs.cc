@@ -13,7 +13,10 @@ Inputs::Inputs(const std::vector<uint32_t>& channels, uint32_t attempt, const Ch
       open_(channels.size()),
       acknowledge_(channels.size()),
       acknowledge_by_(channels.size()),
-      patience_(config.resend / 2) {
+      patience_(config.resend / 2),
+      shared_(channels.size() >= config.shared_from),
+      free_buffers_(std::max(config.credits / (shared_ ? 2 : 4), 1u)),
+      step_(shared_ && config.buffer_timeout <= patience_ / 2 ? config.buffer_timeout : Duration{}) {
   CHECK(std::ranges::is_sorted(channels), "channels in no order");
   channels_.reserve(channels.size());
   for (const uint32_t number : channels) channels_.push_back({number, Receiver(number, attempt, config), {}});
@@ -21,14 +24,15 @@ Inputs::Inputs(const std::vector<uint32_t>& channels, uint32_t attempt, const Ch
 }
 
 /// As TCP does it: every second frame is acknowledged, a single one after a while, what is missing or repeated at once
-/// (RFC 1122, 4.2.3.2).
+/// (RFC 1122, 4.2.3.2). Those who share connections wait for more, and until frames go the same way.
 void Inputs::owe(size_t place, Time now) {
   Channel& channel = channels_[place];
-  if (channel.receiver.urgent()) {
+  if (channel.receiver.urgent(free_buffers_)) {
     acknowledge_.set(place, true);
   } else if (!channel.owed) {
     channel.owed = true;
-    acknowledge_by_.set(place, now + patience_);
+    const Time latest = now + patience_;
+    acknowledge_by_.set(place, step_ > Duration{} ? latest + step_ - Duration{latest.ns % step_.ns} : latest);
   }
 }
 
@@ -43,7 +47,17 @@ bool Inputs::receive(Address from, const Frame& frame, Bytes records, Time now) 
   return taken;
 }
 
+bool Inputs::receive(const LooseWatermark& loose) {
+  const size_t place = index_.find(channels_, loose.channel, &Channel::number);
+  if (place == channels_.size() || channels_[place].receiver.taken() < loose.behind) return false;
+  if (aligning() != 0 && alignment_.blocked()[place]) return false;
+  const bool risen = watermarks_.advance(place, loose.watermark_ns);
+  risen_ |= risen;
+  return risen;
+}
+
 std::optional<InputStep> Inputs::take(Time now) {
+  if (std::exchange(risen_, false)) return InputStep{{}, watermarks_.minimum()};
   if (open_.empty()) return std::nullopt;
   size_t place = open_.first_from(turn_);
   if (place == ChannelSet::kNone) place = open_.first_from(0);
@@ -76,11 +90,12 @@ void Inputs::open_and_block() {
   for (size_t place = 0; place < channels_.size(); ++place) open_or_block(place);
 }
 
-void Inputs::acknowledge(Time now, std::vector<std::pair<Address, Message>>& out) {
+void Inputs::acknowledge(Time now, std::vector<OutgoingAck>& out) {
   acknowledge_by_.for_each_due(now, [&](size_t place) { acknowledge_.set(place, true); });
   acknowledge_.for_each([&](size_t place) {
     Channel& channel = channels_[place];
-    out.emplace_back(channel.sender, make_message(channel.receiver.acknowledge()));
+    const bool asked = channel.receiver.asked();
+    out.push_back({channel.sender, channel.receiver.acknowledge(), asked});
     if (std::exchange(channel.owed, false)) acknowledge_by_.set(place, Time::never());
     acknowledge_.set(place, false);
   });

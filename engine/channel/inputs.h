@@ -21,6 +21,13 @@ struct InputStep {
   Alignment::Step barrier = Alignment::Step::kIgnored;
 };
 
+/// An acknowledgement that is to be sent.
+struct OutgoingAck {
+  Address to;
+  FrameAck ack;
+  bool asked = false;  ///< for by a frame that came twice or out of order
+};
+
 /// What it costs to take a frame does not grow with the number of channels: those of which something is to be done are
 /// kept in sets.
 class Inputs {
@@ -30,7 +37,10 @@ class Inputs {
 
   /// Takes a frame that arrived; false if it was a double. `from` is where its acknowledgement goes.
   bool receive(Address from, const Frame& frame, Bytes records, Time now);
-  /// The next frame of a channel that is not blocked by alignment; channels take turns.
+  /// It counts if nothing stands before it in its channel. True if the task's watermark has risen by it.
+  bool receive(const LooseWatermark& loose);
+  /// The next frame of a channel that is not blocked by alignment; channels take turns. Before it an empty one, if
+  /// loose watermarks have raised the task's.
   std::optional<InputStep> take(Time now);
   void abort(uint64_t checkpoint);
 
@@ -38,9 +48,12 @@ class Inputs {
   /// none of them is there.
   bool reconnect(NodeId peer);
   /// Appends the acknowledgements that are due to senders.
-  void acknowledge(Time now, std::vector<std::pair<Address, Message>>& out);
+  void acknowledge(Time now, std::vector<OutgoingAck>& out);
   /// When more of them will be due.
   Time next_wake() const { return acknowledge_by_.earliest(); }
+
+  /// There are so many channels that their acknowledgements go through the worker's connections.
+  bool shared() const { return shared_; }
 
   /// One entry a channel: of everything taken so far.
   std::vector<ChannelAccount> accounts() const;
@@ -51,8 +64,7 @@ class Inputs {
   uint64_t most_held() const;
 
  private:
-  /// Nearly each frame finds its channel out of the cache: it should be two lines of it and not three.
-  struct alignas(64) Channel {
+  struct Channel {
     uint32_t number;
     Receiver receiver;
     Address sender;
@@ -71,7 +83,11 @@ class Inputs {
   ChannelSet acknowledge_;  ///< their senders are to be told now
   Deadlines acknowledge_by_;
   Duration patience_;  ///< how long an acknowledgement may wait for more to tell
+  bool shared_;
+  uint32_t free_buffers_;  ///< of which a sender is told at once
+  Duration step_;          ///< in which frames are flushed, if acknowledgements wait for that
   size_t turn_ = 0;
+  bool risen_ = false;  ///< by a loose watermark, since the last take()
 };
 
 }  // namespace wavetank::engine

@@ -2,6 +2,7 @@
 #include "engine/channel/outputs.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "engine/record/key_groups.h"
 #include "env/check.h"
@@ -12,9 +13,10 @@ Outputs::Outputs(const std::vector<OutputEdge>& edges, uint32_t attempt, uint32_
                  const ChannelConfig& config, uint32_t weight, RetryBudget* budget)
     : max_parallelism_(max_parallelism),
       weight_(weight),
-      // Room for the block's own header, so that a buffer of 32 KiB stays in the pool's class of 32 KiB.
-      buffer_bytes_(std::max<size_t>(config.buffer.bytes / weight, 2 * sizeof(Record)) / sizeof(Record) *
-                        sizeof(Record) -
+      // Room for the block's own header, so that a buffer of 32 KiB stays in the pool's class of 32 KiB. And it has
+      // to fit into a message, beside others.
+      buffer_bytes_(std::clamp<size_t>(config.buffer.bytes / weight, 2 * sizeof(Record), kMaxMessageBytes / 2) /
+                        sizeof(Record) * sizeof(Record) -
                     sizeof(Record)),
       buffer_timeout_(config.buffer_timeout),
       budget_(budget),
@@ -22,6 +24,7 @@ Outputs::Outputs(const std::vector<OutputEdge>& edges, uint32_t attempt, uint32_
   size_t channels = 0;
   for (const OutputEdge& edge : edges) channels += edge.channels.size();
   channels_.reserve(channels);
+  shared_ = channels >= config.shared_from;
   for (const OutputEdge& edge : edges) {
     Edge made{edge.ship, static_cast<uint32_t>(channels_.size()), static_cast<uint32_t>(edge.channels.size()), {}};
     for (const uint32_t number : edge.channels)
@@ -58,7 +61,7 @@ void Outputs::changed(const Channel& channel) {
 
 void Outputs::emit(Lane lane, std::span<const Record> records, Time now) {
   if (records.empty() || edges_.empty()) return;
-  flush_by(now + buffer_timeout_);
+  flush_soon(now);
   for (Edge& edge : edges_) {
     switch (edge.ship) {
       case Ship::kForward:
@@ -81,7 +84,7 @@ void Outputs::emit(Lane lane, std::span<const Record> records, Time now) {
 void Outputs::watermark(int64_t watermark_ns, Time now) {
   if (watermark_ns <= watermark_ns_) return;
   watermark_ns_ = watermark_ns;
-  flush_by(now + buffer_timeout_);
+  flush_soon(now);
 }
 
 void Outputs::close(Channel& channel, Lane lane, uint64_t barrier) {
@@ -111,7 +114,23 @@ void Outputs::barrier(uint64_t checkpoint) {
   flush_at_ = Time::never();
 }
 
-void Outputs::flush_by(Time at) { flush_at_ = std::min(flush_at_, at); }
+/// Of many channels most have no records at a time, and a frame for each watermark would be nearly all that they send.
+void Outputs::flush() {
+  const bool risen = std::exchange(flushed_ns_, watermark_ns_) < watermark_ns_;
+  for (Channel& channel : channels_) {
+    if (!shared_ || !channel.buffers.empty())
+      close_all(channel, 0);
+    else if (risen && watermark_ns_ > channel.watermark_sent)
+      loose_.push_back(channel.sender.loose(watermark_ns_));
+  }
+  flush_at_ = Time::never();
+}
+
+/// Those who share connections flush in step with their machine's clock, so that their frames meet there.
+void Outputs::flush_soon(Time now) {
+  const Duration begun{shared_ && buffer_timeout_.ns > 0 ? now.ns % buffer_timeout_.ns : 0};
+  flush_at_ = std::min(flush_at_, now + buffer_timeout_ - begun);
+}
 
 void Outputs::acknowledged(const FrameAck& ack, Time now) {
   Channel* channel = find(ack.channel);
@@ -127,18 +146,14 @@ void Outputs::reconnect(uint32_t number) {
   changed(*channel);
 }
 
-void Outputs::poll(Time now, Random& random, std::vector<ChannelMessage>& out) {
-  if (now >= flush_at_) {
-    for (Channel& channel : channels_) close_all(channel, 0);
-    flush_at_ = Time::never();
-  }
+void Outputs::poll(Time now, Random& random, std::vector<OutgoingFrame>& out) {
+  loose_.clear();
+  if (now >= flush_at_) flush();
   deadlines_.for_each_due(now, [&](size_t place) { ready_.set(place, true); });
   ready_.for_each([&](size_t place) {
     Channel& channel = channels_[place];
     const uint64_t before = channel.sender.resent();
-    scratch_.clear();
-    channel.sender.poll(now, random, scratch_);
-    for (Message& message : scratch_) out.push_back({channel.number, std::move(message)});
+    channel.sender.poll(now, random, out);
     resent_ += channel.sender.resent() - before;
     changed(channel);
   });

@@ -15,12 +15,6 @@
 
 namespace wavetank::engine {
 
-/// A message for the far end of a channel.
-struct ChannelMessage {
-  uint32_t channel = 0;
-  Message message;
-};
-
 /// What it costs to send a frame does not grow with the number of channels: only those are looked at of which something
 /// has changed, or whose time has come.
 class Outputs {
@@ -40,11 +34,16 @@ class Outputs {
   void acknowledged(const FrameAck& ack, Time now);
   /// The connection under a channel was cut.
   void reconnect(uint32_t channel);
-  /// Appends the messages due now; part-filled buffers whose time has come are closed first.
-  void poll(Time now, Random& random, std::vector<ChannelMessage>& out);
+  /// Appends the frames due now; part-filled buffers whose time has come are closed first.
+  void poll(Time now, Random& random, std::vector<OutgoingFrame>& out);
+  /// For channels that had nothing else to flush in the last poll(), if they are shared().
+  std::span<const LooseWatermark> loose_watermarks() const { return loose_; }
   Time next_wake() const;
   /// Something could be sent at once: poll() would, whatever the time.
   bool ready() const { return !ready_.empty(); }
+
+  /// There are so many channels that their frames go through the worker's connections.
+  bool shared() const { return shared_; }
 
   /// Some channel waits for credit: the task must not produce more.
   bool blocked() const { return !blocked_.empty(); }
@@ -78,7 +77,8 @@ class Outputs {
   void append(Channel& channel, Lane lane, const Record& record);
   void close(Channel& channel, Lane lane, uint64_t barrier);
   void close_all(Channel& channel, uint64_t barrier);
-  void flush_by(Time at);
+  void flush();
+  void flush_soon(Time now);
   Channel* find(uint32_t number);
   void changed(const Channel& channel);
 
@@ -86,6 +86,7 @@ class Outputs {
   uint32_t weight_;
   size_t buffer_bytes_;
   Duration buffer_timeout_;
+  bool shared_ = false;
   std::vector<Channel> channels_;
   ChannelIndex index_;
   std::vector<Edge> edges_;
@@ -96,8 +97,9 @@ class Outputs {
   Deadlines deadlines_;
   uint64_t resent_ = 0;
   int64_t watermark_ns_ = kNoWatermark;
+  int64_t flushed_ns_ = kNoWatermark;  ///< the watermark at the last flush
+  std::vector<LooseWatermark> loose_;
   Time flush_at_ = Time::never();
-  std::vector<Message> scratch_;
 };
 
 }  // namespace wavetank::engine

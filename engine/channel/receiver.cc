@@ -28,11 +28,7 @@ bool Receiver::receive(const Frame& frame, Bytes records) {
 Received Receiver::take() {
   CHECK(ready());
   Received next = std::move(*window_.front());
-  // Memory that is given back here is in the cache when the next frame comes, on whatever channel.
-  if (window_.size() == 1)
-    std::vector<std::optional<Received>>().swap(window_);
-  else
-    window_.erase(window_.begin());
+  window_.erase(window_.begin());
   ++taken_;
   --held_;
   next.fingerprint = fingerprint_sum(records_in(next.records.span()));

@@ -2,9 +2,9 @@
 #pragma once
 
 #include <algorithm>
+#include <boost/container/small_vector.hpp>
 #include <cstdint>
 #include <optional>
-#include <vector>
 
 #include "engine/channel/account.h"
 #include "engine/channel/messages.h"
@@ -31,13 +31,17 @@ class Receiver {
   const Received& front() const { return *window_.front(); }
   /// Takes the next frame in order, which frees its buffer.
   Received take();
-  /// The sender must hear at once: it repeats itself, something is missing, or enough buffers are free again.
-  bool urgent() const { return asked_ || taken_ >= told_taken_ + std::max(credits_ / 4, 1u); }
+  /// The sender must hear at once: it repeats itself, something is missing, or so many buffers are free again.
+  bool urgent(uint32_t free_buffers) const { return asked_ || taken_ >= told_taken_ + free_buffers; }
+  /// Something has come twice or out of order since the last acknowledge().
+  bool asked() const { return asked_; }
   /// What the sender should know now; urgent() no more.
   FrameAck acknowledge();
 
   ChannelAccount account() const;
 
+  /// Frames with a sequence below were taken.
+  uint64_t taken() const { return taken_; }
   uint64_t held() const { return held_; }
   /// The most it has held at once.
   uint64_t most_held() const { return most_held_; }
@@ -52,9 +56,9 @@ class Receiver {
   uint64_t received_ = 0;    ///< frames below have arrived
   uint64_t held_ = 0;
   uint64_t most_held_ = 0;
-  uint64_t records_ = 0;                         ///< in all frames taken
-  uint64_t fingerprint_ = 0;                     ///< of these records, added up
-  std::vector<std::optional<Received>> window_;  ///< from taken_ on; few, so that all lie together
+  uint64_t records_ = 0;                                               ///< in all frames taken
+  uint64_t fingerprint_ = 0;                                           ///< of these records, added up
+  boost::container::small_vector<std::optional<Received>, 1> window_;  ///< from taken_ on; mostly one at most
 };
 
 }  // namespace wavetank::engine

@@ -67,10 +67,10 @@ bool Sender::afford_repetition(Time now) {
   return allowed;
 }
 
-void Sender::poll(Time now, Random& random, std::vector<Message>& out) {
-  const auto send = [&](uint64_t sequence) {
+void Sender::poll(Time now, Random& random, std::vector<OutgoingFrame>& out) {
+  const auto send = [&](uint64_t sequence, bool repeated = true) {
     const Held& held = held_[sequence - received_];
-    out.push_back(make_message(held.frame, held.records));
+    out.push_back({held.frame, held.records, repeated});
   };
   if (gap_reported_ && received_ < sent_ && afford_repetition(now)) {
     send(received_);
@@ -97,7 +97,7 @@ void Sender::poll(Time now, Random& random, std::vector<Message>& out) {
     resend_at_ = now + backoff_.initial;
   }
   for (; sent_ < end; ++sent_) {
-    send(sent_);
+    send(sent_, false);
     if (budget_ != nullptr) budget_->first_sent();
   }
   most_in_flight_ = std::max(most_in_flight_, sent_ - received_);

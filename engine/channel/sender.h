@@ -13,7 +13,14 @@
 
 namespace wavetank::engine {
 
-/// A pure core: it is told the time and returns the messages to send. Memory is bounded by its user, who stops pushing
+/// A frame that is to be sent, with its records.
+struct OutgoingFrame {
+  Frame frame;
+  Bytes records;
+  bool repeated = false;
+};
+
+/// A pure core: it is told the time and returns the frames to send. Memory is bounded by its user, who stops pushing
 /// while blocked().
 class Sender {
  public:
@@ -26,13 +33,16 @@ class Sender {
   void acknowledged(const FrameAck& ack, Time now);
   /// Appends what must be sent now: new frames within the credit, repetitions that are due, and, when credit has run
   /// out and nothing is in flight, one frame beyond it to ask for more.
-  void poll(Time now, Random& random, std::vector<Message>& out);
+  void poll(Time now, Random& random, std::vector<OutgoingFrame>& out);
   /// The connection was cut: what is on the way may be lost, and the oldest of it is repeated now.
   void reconnect();
   /// Poll has something to send, whatever the time.
   bool ready() const { return gap_reported_ || sent_ < std::min(limit_, next_sequence_); }
   /// When poll has something to do again, if nothing arrives and the budget allows it.
   Time next_wake() const { return held_.empty() ? Time::never() : resend_at_; }
+
+  /// That watermark, behind all frames that were pushed.
+  LooseWatermark loose(int64_t watermark_ns) const { return {channel_, attempt_, next_sequence_, watermark_ns}; }
 
   /// Frames are waiting for credit: the task must stop producing.
   bool blocked() const { return next_sequence_ > limit_; }

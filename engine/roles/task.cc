@@ -135,7 +135,7 @@ void Task::say_running() {
 }
 
 void Task::begin(const StartTask& start) {
-  if (state_ == State::kRunning) say_running();
+  if (state_ == State::kRunning && !came_too_late()) say_running();
   if (state_ != State::kReady) return;
   peers_ = start.peers;
   std::ranges::sort(peers_, {}, &PeerAddress::channel);
@@ -174,10 +174,6 @@ Duration Task::repetition() const { return std::min(config_.request.timeout, old
 /// Sinks commit together: one counts as ready only as long as its broker has lately promised to keep its output.
 bool Task::keeps_its_output() const {
   return !sink_ || sink_->promise_age(env_->now()) <= oldest_ready_promise(config_);
-}
-
-Address Task::peer_of(uint32_t channel) const {
-  return peers_.at(peer_index_.find(peers_, channel, &PeerAddress::channel)).address;
 }
 
 /// Heartbeats only show whom the coordinator reaches. Who has lost whom only the two of them know.
@@ -282,22 +278,21 @@ bool Task::dispatch(Address from, const Message& message) {
   switch (message.type) {
     case type_of<Frame>: {
       const auto frame = decode<Frame>(message.head);
-      if (!frame || frame->attempt != deployment_.attempt) return false;
-      if (!inputs_.receive(from, *frame, message.body, env_->now()))
-        report(events::FrameDiscarded{number(), frame->channel, static_cast<int64_t>(frame->sequence)});
-      return true;
+      return frame && take_frame(from, *frame, message.body, env_->now());
     }
     case type_of<FrameAck>: {
       const auto ack = decode<FrameAck>(message.head);
       if (!ack || ack->attempt != deployment_.attempt) return false;
       outputs_.acknowledged(*ack, env_->now());
-      stirred_ |= was_blocked_ || outputs_.ready();
-      if (stirred_) return true;
-      // Most only say that all is well, and nobody has waited for that.
-      others_wake_ = std::min(others_wake_, outputs_.next_wake());
-      arm_poll();
-      return false;
+      return acknowledgements_matter();
     }
+    case type_of<Bundle>: {
+      const auto bundle = decode<Bundle>(message.head);
+      return bundle && take_bundle(*bundle, message.body);
+    }
+    case type_of<ConnectionCut>:
+      if (const auto cut = decode<ConnectionCut>(message.head)) disconnected(cut->peer);
+      return false;
     case type_of<NotLeading>:
       if (const auto said = decode<NotLeading>(message.head);
           !said || !directory_.not_me(said->partition, from.node, said->rather, env_->now()))
@@ -393,9 +388,7 @@ void Task::flush() {
   if (came_too_late()) return fail(FailureReason::kSink);
   const Time now = env_->now();
   Random& random = env_->random();
-  channel_out_.clear();
   broker_out_.clear();
-  acknowledgements_.clear();
 
   // Channels that wait for credit always have something to repeat: what others need of the budget comes first.
   store_out_.clear();
@@ -412,23 +405,14 @@ void Task::flush() {
     held_back_reported_ = budget_.times_held_back();
     report(events::RetriesHeldBack{number(), static_cast<int64_t>(held_back_reported_)});
   }
-  inputs_.acknowledge(now, acknowledgements_);
-  for (ChannelMessage& out : channel_out_) env_->send(peer_of(out.channel), std::move(out.message));
+  send_frames();
   for (BrokerMessage& out : broker_out_) env_->send(directory_.leader(out.partition, now), std::move(out.message));
-  for (auto& [to, message] : acknowledgements_) env_->send(to, std::move(message));
+  send_acknowledgements(now);
 
   if (source_ && source_->failure()) return fail(FailureReason::kSource);
   if (sink_ && sink_->failure()) return fail(sink_->lost_output() ? FailureReason::kOutputLost : FailureReason::kSink);
   if (download_ && download_->failure()) return fail(restore_failure());
   arm();
-}
-
-/// Nothing has come yet of the frames that were taken: only their senders are told.
-void Task::acknowledge_frames() {
-  acknowledgements_.clear();
-  inputs_.acknowledge(env_->now(), acknowledgements_);
-  for (auto& [to, message] : acknowledgements_) env_->send(to, std::move(message));
-  arm_poll();
 }
 
 void Task::arm() {

@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "engine/channel/bundler.h"
 #include "engine/channel/inputs.h"
 #include "engine/channel/outputs.h"
 #include "engine/checkpoint/copies.h"
@@ -89,9 +90,7 @@ class Task final : public Actor {
   void read_mail_first();
   void pump();
   void tell();
-  void acknowledge_frames();
   bool blocked() const;
-  Address peer_of(uint32_t channel) const;
   void take_up(InputStep step);
   void take_up(SourceBatch batch);
   void work_on();
@@ -107,6 +106,15 @@ class Task final : public Actor {
   CpuTime cost_of(size_t records, size_t bytes) const;
   void report_part(const SourceBatch& batch);
   void report_progress(const SourcePosition& position);
+
+  // Channels.
+  Address peer_of(uint32_t channel) const;
+  bool take_frame(Address from, const Frame& frame, Bytes records, Time now);
+  bool acknowledgements_matter();
+  bool take_bundle(const Bundle& bundle, const Bytes& body);
+  void send_frames();
+  void send_acknowledgements(Time now);
+  void acknowledge_frames();
 
   // Checkpoints.
   void trigger(uint64_t checkpoint);
@@ -208,10 +216,11 @@ class Task final : public Actor {
   uint64_t emitted_ = 0;        ///< and of all that went out
   size_t batches_at_work_ = 0;  ///< the most that waited for the broker when work went on
 
-  std::vector<ChannelMessage> channel_out_;
+  std::vector<OutgoingFrame> channel_out_;
   std::vector<BrokerMessage> broker_out_;
   std::vector<StoreMessage> store_out_;
-  std::vector<std::pair<Address, Message>> acknowledgements_;
+  std::vector<OutgoingAck> acknowledgements_;
+  Bundler bundler_;
 };
 
 }  // namespace wavetank::engine

@@ -29,7 +29,8 @@ constexpr auto kControl =
 constexpr auto kConsensus = names_of<RequestVote, VoteReply, AppendEntries, AppendReply, InstallSnapshot, TimeoutNow>();
 constexpr auto kCheckpointMessages = names_of<TriggerCheckpoint, AcknowledgeCheckpoint, DeclineCheckpoint,
                                               NotifyComplete, ConfirmComplete, NotifyAborted, ConfirmAborted>();
-constexpr auto kWithinWorker = names_of<UploadSnapshot, SnapshotUploaded, AbandonUpload, CoordinatorMoved>();
+constexpr auto kWithinWorker =
+    names_of<UploadSnapshot, SnapshotUploaded, AbandonUpload, CoordinatorMoved, ConnectionCut>();
 constexpr auto kStoreMessages =
     names_of<PutRequest, PutReply, GetRequest, GetReply, DeleteRequest, DeleteReply, ListRequest, ListReply>();
 constexpr auto kLog =
@@ -37,7 +38,7 @@ constexpr auto kLog =
              PrepareTransactionsReply, KeepTransactionsRequest, KeepTransactionsReply, EndTransactionRequest,
              EndTransactionReply, FetchRequest, FetchReply, ControlRequest, ControlReply, NotLeading,
              ReplicaVoteRequest, ReplicaVote, ReplicaAppend, ReplicaAppended, ReplicaLeads>();
-constexpr auto kChannel = names_of<Frame, FrameAck>();
+constexpr auto kChannel = names_of<Frame, FrameAck, Bundle>();
 
 void append(std::vector<std::string_view>& names, const auto& more) {
   names.insert(names.end(), more.begin(), more.end());

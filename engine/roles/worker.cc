@@ -11,6 +11,7 @@ namespace wavetank::engine {
 
 void Worker::start(Env& env) {
   env_ = &env;
+  connections_.emplace(env.self().node, options_.config.channel, options_.config.weight.record);
   incarnation_.process = env.incarnation();
   const Duration startup = options_.config.startup.process;
   if (startup > Duration{} && incarnation_.process > 1) return env_->arm(kJoin, env_->now() + startup);
@@ -55,6 +56,7 @@ void Worker::show_life() {
 }
 
 void Worker::wake(TimerId timer) {
+  if (timer == kBundles) return send_bundles();
   if (timer == kUpload) return upload();
   if (timer == kHeartbeat) return beat();
   join();
@@ -74,6 +76,9 @@ void Worker::beat() {
 void Worker::receive(Address from, Message message) {
   env_->spend(options_.config.costs.per_message);
   switch (message.type) {
+    case type_of<Bundle>:
+      carry(from.node, message);
+      break;
     case type_of<WorkerAccepted>:
       if (const auto accepted = decode<WorkerAccepted>(message.head); accepted && accepted->worker == incarnation_)
         heard_of(from.node, {accepted->worker, accepted->epoch, true});
@@ -227,6 +232,27 @@ void Worker::upload() {
     env_->disarm(kUpload);
   else
     env_->arm(kUpload, std::max(next, env_->now()));
+}
+
+void Worker::carry(NodeId from, const Message& bundle) {
+  auto content = decode<Bundle>(bundle.head);
+  if (!content) return;
+  const Time due = connections_->next_wake();
+  connections_->receive(from, std::move(*content), bundle.body, env_->now(), bundles_out_);
+  if (connections_->next_wake() != due) env_->arm(kBundles, connections_->next_wake());
+  send_bundles();
+}
+
+void Worker::send_bundles() {
+  connections_->poll(env_->now(), bundles_out_);
+  for (auto& [to, message] : bundles_out_) env_->send(to, std::move(message));
+  bundles_out_.clear();
+}
+
+/// Tasks that share this connection have none of their own to notice it by.
+void Worker::disconnected(NodeId peer) {
+  if (!connections_->knows(peer)) return;
+  for (const auto& [task, actor] : tasks_) env_->send({env_->self().node, actor}, make_message(ConnectionCut{peer}));
 }
 
 std::string Worker::inspect() const {

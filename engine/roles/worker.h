@@ -1,10 +1,12 @@
-// Worker: the role that offers slots, makes and ends tasks, uploads their snapshots, and gives them up when it has lost
-// its coordinator.
+// Worker: the role that offers slots, makes and ends tasks, carries their bundles, uploads their snapshots, and gives
+// them up when it has lost its coordinator.
 #pragma once
 
 #include <map>
 #include <memory>
+#include <optional>
 
+#include "engine/channel/connections.h"
 #include "engine/checkpoint/copies.h"
 #include "engine/config.h"
 #include "engine/control/messages.h"
@@ -31,10 +33,11 @@ class Worker final : public Actor {
   void start(Env& env) override;
   void receive(Address from, Message message) override;
   void wake(TimerId timer) override;
+  void disconnected(NodeId peer) override;
   std::string inspect() const override;
 
  private:
-  enum Timer : TimerId { kHeartbeat, kUpload, kJoin };
+  enum Timer : TimerId { kHeartbeat, kUpload, kJoin, kBundles };
   struct Uploading {
     Copies copies;
     bool told = false;  ///< its task knows how it ended; stores that are behind still get theirs
@@ -55,6 +58,8 @@ class Worker final : public Actor {
   bool is_of(uint32_t task, Address from) const;
   void begin_upload(Address task, const Message& message);
   void upload();
+  void carry(NodeId from, const Message& bundle);
+  void send_bundles();
 
   WorkerOptions options_;
   Directory directory_;
@@ -74,6 +79,8 @@ class Worker final : public Actor {
   std::map<uint32_t, Uploading> uploads_;  ///< by task
   std::vector<StoreMessage> store_out_;
   uint64_t held_back_reported_ = 0;
+  std::optional<Connections> connections_;  ///< from start() on
+  Connections::Outgoing bundles_out_;
 };
 
 }  // namespace wavetank::engine

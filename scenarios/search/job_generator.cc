@@ -45,6 +45,8 @@ class JobMaker {
     make_costs();
     make_replication();
     make_limits();
+    // As jobs of hundreds of tasks do, which would take too long here.
+    sometimes(scenario_.engine.channel.shared_from, {1u, 1u, 3u});
     return std::move(scenario_);
   }
 

@@ -37,9 +37,9 @@ BOOST_DESCRIBE_STRUCT(CalmRun, (), (places, after_healing, progress))
 constexpr std::array<std::string_view, 4> kProgressEvents{"source.progress", "watermark.advanced",
                                                           "ingest.acknowledged", "ingest.finished"};
 /// Records on their way, and signs of life: most of all messages, and what is lost of them is sent again.
-constexpr std::array<std::string_view, 8> kBulk{"channel.frame", "channel.acknowledge", "log.produce",
-                                                "log.produced",  "log.fetch",           "log.fetched",
-                                                "heartbeat",     "heartbeat.reply"};
+constexpr std::array<std::string_view, 9> kBulk{"channel.frame", "channel.acknowledge", "channel.bundle",
+                                                "log.produce",   "log.produced",        "log.fetch",
+                                                "log.fetched",   "heartbeat",           "heartbeat.reply"};
 
 constexpr std::string_view kMessage = "message:";
 constexpr std::string_view kDisk = "disk:";

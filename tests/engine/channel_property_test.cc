@@ -49,7 +49,7 @@ TEST(Channel, every_frame_arrives_once_and_in_order_whatever_the_network_does) {
     const uint64_t reads_in_100 = random.below(100);
     Sender sender(3, 1, config);
     Receiver receiver(3, 1, config);
-    Weather<Message> forth(random.child("forth"), true);
+    Weather<Frame> forth(random.child("forth"), true);
     Weather<FrameAck> back(random.child("back"), true);
     uint64_t pushed = 0, taken = 0;
     Time now;
@@ -63,20 +63,22 @@ TEST(Channel, every_frame_arrives_once_and_in_order_whatever_the_network_does) {
         frame.count = static_cast<uint32_t>(pushed++);
         sender.push(frame, {});
       }
-      std::vector<Message> out;
+      std::vector<OutgoingFrame> out;
       sender.poll(now, random, out);
       if (sender.blocked()) RC_ASSERT(sender.next_wake() != Time::never());
-      for (Message& message : out) forth.send(now, std::move(message));
-      for (const Message& message : forth.arrived(now)) {
-        receiver.receive(*decode<Frame>(message.head), {});
-        if (receiver.urgent() || random.below(2) == 0) back.send(now, receiver.acknowledge());
+      for (const OutgoingFrame& each : out) forth.send(now, each.frame);
+      for (const Frame& frame : forth.arrived(now)) {
+        receiver.receive(frame, {});
+        if (receiver.urgent(std::max(config.credits / 4, 1u)) || random.below(2) == 0)
+          back.send(now, receiver.acknowledge());
       }
       RC_ASSERT(receiver.held() <= config.credits);
       RC_ASSERT(sender.account().granted <= receiver.account().granted);
       while (receiver.ready() && (calm || random.below(100) < reads_in_100)) {
         RC_ASSERT(receiver.take().frame.count == taken);
         ++taken;
-        if (receiver.urgent() || random.below(2) == 0) back.send(now, receiver.acknowledge());
+        if (receiver.urgent(std::max(config.credits / 4, 1u)) || random.below(2) == 0)
+          back.send(now, receiver.acknowledge());
       }
       for (const FrameAck& ack : back.arrived(now)) sender.acknowledged(ack, now);
     }
@@ -102,8 +104,8 @@ class Shuffle {
       if (step == 2'000) forth_.clear_up(), back_.clear_up();
       now_ += 5_ms;
       for (uint32_t from = 0; from < kTasks; ++from) produce(from);
-      for (auto& [channel, message] : forth_.arrived(now_))
-        inputs_[channel % kTasks].receive({channel / kTasks, 0}, *decode<Frame>(message.head), message.body, now_);
+      for (const auto& [frame, records, repeated] : forth_.arrived(now_))
+        inputs_[frame.channel % kTasks].receive({frame.channel / kTasks, 0}, frame, records, now_);
       for (uint32_t to = 0; to < kTasks; ++to) consume(to);
       for (auto& [to, ack] : back_.arrived(now_)) outputs_[to].acknowledged(ack, now_);
     }
@@ -127,9 +129,9 @@ class Shuffle {
       outputs_[from].barrier(barrier);
       for (const ChannelAccount& account : outputs_[from].accounts()) sent_[{barrier, account.channel}] = account;
     }
-    std::vector<ChannelMessage> out;
+    std::vector<OutgoingFrame> out;
     outputs_[from].poll(now_, random_, out);
-    for (ChannelMessage& message : out) forth_.send(now_, {message.channel, std::move(message.message)});
+    for (OutgoingFrame& each : out) forth_.send(now_, std::move(each));
   }
 
   void consume(uint32_t to) {
@@ -146,9 +148,9 @@ class Shuffle {
       for (const ChannelAccount& account : inputs_[to].accounts())
         balanced(account, sent_.at({aligned_[to], account.channel}));
     }
-    std::vector<std::pair<Address, Message>> acknowledgements;
+    std::vector<OutgoingAck> acknowledgements;
     inputs_[to].acknowledge(now_, acknowledgements);
-    for (auto& [sender, message] : acknowledgements) back_.send(now_, {sender.node, *decode<FrameAck>(message.head)});
+    for (const OutgoingAck& each : acknowledgements) back_.send(now_, {each.to.node, each.ack});
   }
 
   void balanced(const ChannelAccount& taken, const ChannelAccount& sent) const {
@@ -173,7 +175,7 @@ class Shuffle {
   ChannelConfig config_;
   std::deque<Outputs> outputs_;
   std::vector<Inputs> inputs_;
-  Weather<std::pair<uint32_t, Message>> forth_;
+  Weather<OutgoingFrame> forth_;
   Weather<std::pair<uint32_t, FrameAck>> back_;
   Time now_;
   uint64_t made_[kTasks] = {};
@@ -193,14 +195,14 @@ TEST(Outputs, every_edge_gets_all_records_and_rebalancing_deals_them_in_turn) {
   std::vector<Record> records(5);
   for (size_t i = 0; i < records.size(); ++i) records[i].value = static_cast<int64_t>(i);
   outputs.emit(Lane::kResults, records, Time{});
-  std::vector<ChannelMessage> out;
+  std::vector<OutgoingFrame> out;
   Random random(1);
   outputs.poll(Time{}, random, out);
   EXPECT_TRUE(out.empty()) << "buffers wait to be filled";
   EXPECT_EQ(outputs.next_wake(), Time{} + config.buffer_timeout);
   outputs.poll(Time{} + config.buffer_timeout, random, out);
   std::map<uint32_t, uint32_t> counts;
-  for (const ChannelMessage& message : out) counts[message.channel] += decode<Frame>(message.message.head)->count;
+  for (const OutgoingFrame& each : out) counts[each.frame.channel] += each.frame.count;
   EXPECT_EQ(counts, (std::map<uint32_t, uint32_t>{{0, 5}, {1, 3}, {2, 2}}));
 }
 

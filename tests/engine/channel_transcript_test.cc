@@ -14,6 +14,7 @@ class ChannelScript {
     if (command.name == "new") {
       ChannelConfig config;
       config.credits = static_cast<uint32_t>(command.number("credits", 4));
+      free_buffers_ = std::max(config.credits / 4, 1u);
       config.resend = 200_ms;
       config.resend_max = 1_s;
       sender_.emplace(7, 1, config);
@@ -46,13 +47,12 @@ class ChannelScript {
 
  private:
   std::string poll(Time now) {
-    std::vector<Message> out;
+    std::vector<OutgoingFrame> out;
     sender_->poll(now, random_, out);
     std::vector<uint64_t> frames;
-    for (const Message& message : out) {
-      const auto frame = decode<Frame>(message.head);
-      frames.push_back(frame->sequence);
-      sent_[frame->sequence] = *frame;
+    for (const OutgoingFrame& each : out) {
+      frames.push_back(each.frame.sequence);
+      sent_[each.frame.sequence] = each.frame;
     }
     return fmt::format("sends [{}]; {}", fmt::join(frames, " "), sender());
   }
@@ -71,12 +71,13 @@ class ChannelScript {
   std::string receiver() const {
     const ChannelAccount account = receiver_->account();
     return fmt::format("received below {}, limit {}, holds {}{}", account.arrived, account.granted, account.held,
-                       receiver_->urgent() ? ", answers at once" : "");
+                       receiver_->urgent(free_buffers_) ? ", answers at once" : "");
   }
 
   std::optional<Sender> sender_;
   std::optional<Receiver> receiver_;
   std::map<uint64_t, Frame> sent_;
+  uint32_t free_buffers_ = 1;
   Random random_{1};
 };
 

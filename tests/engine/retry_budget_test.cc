@@ -101,7 +101,7 @@ TEST(RetryBudget, senders_without_answers_repeat_no_more_than_it_allows_and_neve
   }
   uint64_t late = 0;
   for (Time now = Time{} + 1_s; now < Time{} + 61_s; now += 10_ms) {
-    std::vector<Message> out;
+    std::vector<OutgoingFrame> out;
     for (Sender& sender : senders) sender.poll(now, random, out);
     if (now >= Time{} + 56_s) late += out.size();
   }

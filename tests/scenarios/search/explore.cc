@@ -42,7 +42,7 @@ Scenario base() {
 }
 
 /// Of the first twenty plans.
-constexpr uint64_t kDrawn = 768998279312861008u;
+constexpr uint64_t kDrawn = 6255136824137653205u;
 
 std::string text_of(const faults::FaultPlan& plan) {
   std::string text;
