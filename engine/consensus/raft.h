@@ -74,6 +74,10 @@ class Raft {
   void compact(uint64_t index, Bytes state);
   /// Makes that member the leader, as soon as it has the whole log; forgotten if that takes an election timeout.
   void transfer(NodeId to);
+  /// Whether that member is sent no entries for now, only heartbeats: where groups share a link.
+  void pause(NodeId member, bool paused) { find(member)->paused = paused; }
+  /// The next take() would send it entries, unless it is paused.
+  bool has_entries_for(NodeId member) { return role_ == Role::kLeader && lacks(*find(member)); }
   Ready take();
 
   Role role() const { return role_; }
@@ -106,6 +110,7 @@ class Raft {
     uint32_t boot = 0;        ///< the newest start of its machine that it has told of
     bool recovering = false;  ///< it said so last
     uint64_t whole_at = 0;    ///< if so: until its log is this one up to here
+    bool paused = false;
   };
   struct Held {
     uint64_t change;
@@ -135,6 +140,7 @@ class Raft {
   void lead();
   void append(Bytes content);
   void accept(const AppendEntries& said);
+  bool lacks(const Member& member) const;
   void replicate(Member& member);
   void go_back(Member& member, uint64_t next);
   bool of_this_boot(Member& member, const AppendReply& reply);

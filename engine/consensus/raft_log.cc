@@ -32,6 +32,10 @@ void Raft::go_back(Member& member, uint64_t next) {
   member.went_back = now_;
 }
 
+bool Raft::lacks(const Member& member) const {
+  return member.next <= log_.last_index() && member.unanswered < kMostUnanswered;
+}
+
 /// Says what stands before the next entry, too: a follower that has missed some says so, and `next` goes back.
 void Raft::replicate(Member& member) {
   const std::optional<uint64_t> term = log_.term_at(member.next - 1);
@@ -44,7 +48,7 @@ void Raft::replicate(Member& member) {
   }
   AppendEntries append{term_, member.next - 1, *term, committed_, now_};
   if (member.recovering) append.boot = member.boot, append.whole_at = member.whole_at;
-  if (member.unanswered < kMostUnanswered) append.entries = log_.from(member.next, kMostBytes);
+  if (lacks(member) && !member.paused) append.entries = log_.from(member.next, kMostBytes);
   for (const LogEntry& entry : append.entries) member.unanswered += entry.content.weighted_size();
   member.next += append.entries.size();
   outgoing_.push_back({member.node, std::move(append)});
@@ -171,7 +175,7 @@ Raft::Ready Raft::take() {
   Ready ready;
   if (role_ == Role::kLeader)
     for (Member& member : others())
-      if (member.next <= log_.last_index() && member.unanswered < kMostUnanswered) replicate(member);
+      if (lacks(member) && !member.paused) replicate(member);
   ready.messages = std::exchange(outgoing_, {});
   if (taken_ != changes_) ready.save = next_save();
   if (std::exchange(restoring_, false)) ready.restore = log_.snapshot();

@@ -122,7 +122,9 @@ MarkerWritten PartitionLog::append_abort(const Transaction& transaction, Time no
 }
 
 void PartitionLog::append(const BatchHeader& batch, const Bytes& body, Time now) {
-  if (unwritten_.size() + body.size() > kMaxBatchBytes) close_piece();
+  const size_t together = unwritten_.size() + body.size();
+  const bool heavy = !body.empty() && together * body.weight() > heaviest_piece_;
+  if (!unwritten_.empty() && (together > kMaxBatchBytes || heavy)) close_piece();
   BatchFrame frame{0, static_cast<uint32_t>(body.size()), end_offset_, batch};
   const size_t position = unwritten_.size();
   std::byte* place = unwritten_.extend(kFrameBytes + body.size());

@@ -65,6 +65,8 @@ class PartitionLog {
   /// The next of what was appended, for the end of the file: whole batches, no more than a message can bring to a
   /// replica. Empty if all has been taken.
   Bytes take_unwritten();
+  /// From now on a piece that has a batch gets no other with which it would weigh more.
+  void limit_pieces(size_t weighted_bytes) { heaviest_piece_ = weighted_bytes; }
   /// All that was taken is on disk for good.
   void mark_durable();
   /// The disk refused: forgets all that is not durable. The file must be cut to durable_bytes().
@@ -121,6 +123,7 @@ class PartitionLog {
   std::vector<uint64_t> closed_ends_;  ///< the end offsets of the last pieces, which have yet to be taken
   BytesBuilder unwritten_;             ///< will be the piece after pieces_
   uint32_t unwritten_weight_ = 1;      ///< of its heaviest batch
+  size_t heaviest_piece_ = ~size_t{0};
   std::optional<uint64_t> seal_end_;
   size_t durable_pieces_ = 0;
   uint64_t end_offset_ = 0;

@@ -27,6 +27,8 @@ class LogSink : public Sink {
  public:
   /// With so many batches on their way to the broker the task must not write more.
   static constexpr size_t kMostBatchesWaiting = 16;
+  /// Leaves room for the log's own headers, so that a batch on disk stays in the pool's class of 32 KiB.
+  static constexpr size_t kBatchRecords = 1000;
 
   explicit LogSink(const SinkOptions& options);
 
@@ -54,9 +56,6 @@ class LogSink : public Sink {
   PartitionId partition() const override { return writer_.partition(); }
 
  private:
-  // Leaves room for the log's own headers, so that a batch on disk stays in the pool's class of 32 KiB.
-  static constexpr size_t kBatchRecords = 1000;
-
   void append(Lane lane);
   std::vector<uint64_t> pending_transactions() const;
   /// Those that are not lost.

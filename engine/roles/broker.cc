@@ -20,7 +20,7 @@ class Broker final : public Actor {
     std::ranges::sort(options.partitions, {}, &HostedPartition::id);
     for (HostedPartition& hosted : options.partitions) {
       ids_.push_back(hosted.id);
-      partitions_.emplace_back(hosted.id, std::move(hosted.replicas), options.config);
+      partitions_.emplace_back(hosted.id, std::move(hosted.replicas), options.config, windows_);
     }
     operations_.resize(partitions_.size());
     wakes_ = Deadlines(partitions_.size());
@@ -123,6 +123,11 @@ class Broker final : public Actor {
     if (place == partitions_.size()) return;
     partitions_[place].hear_replica(from, message.said);
     note(place);
+    while (const std::optional<PartitionId> next = windows_.at(from).next_turn()) {
+      const size_t turn = find(*next);
+      partitions_[turn].check();
+      note(turn);
+    }
     arm();
   }
 
@@ -167,6 +172,7 @@ class Broker final : public Actor {
   EngineConfig config_;
   std::vector<std::string> topics_;
   Env* env_ = nullptr;
+  CongestionWindows windows_;
   std::deque<BrokerPartition> partitions_;  ///< by id
   std::vector<PartitionId> ids_;            ///< of each of them
   std::vector<DiskOperation> operations_;   ///< that each of them waits for; together, for there may be thousands

@@ -15,18 +15,19 @@ namespace {
 constexpr Duration kMailFirst = 100_ms;
 
 std::unique_ptr<PartitionStorage> storage_of(PartitionId id, PartitionLog& log, std::vector<NodeId> replicas,
-                                             const EngineConfig& config) {
+                                             const EngineConfig& config, CongestionWindows& windows) {
   if (replicas.size() < 2) return std::make_unique<PartitionFile>(id, log, config.request);
-  return std::make_unique<PartitionReplica>(id, log, std::move(replicas), config);
+  return std::make_unique<PartitionReplica>(id, log, std::move(replicas), config, windows);
 }
 
 }  // namespace
 
-BrokerPartition::BrokerPartition(PartitionId id, std::vector<NodeId> replicas, const EngineConfig& config)
+BrokerPartition::BrokerPartition(PartitionId id, std::vector<NodeId> replicas, const EngineConfig& config,
+                                 CongestionWindows& windows)
     : id_(id),
       transaction_timeout_(config.transaction_timeout),
       costs_(config.costs),
-      storage_(storage_of(id, log_, std::move(replicas), config)),
+      storage_(storage_of(id, log_, std::move(replicas), config, windows)),
       writes_(Queue::kBrokerWrites, config.queues.broker_writes, id),
       fetches_(Queue::kBrokerFetches, config.queues.broker_fetches, id) {}
 

@@ -8,6 +8,7 @@
 
 #include "engine/config.h"
 #include "engine/events/events.h"
+#include "engine/log/congestion_window.h"
 #include "engine/log/partition_log.h"
 #include "engine/roles/partition_storage.h"
 #include "engine/roles/queue_gauge.h"
@@ -18,14 +19,14 @@ namespace wavetank::engine {
 /// What clients ask for is done in a PartitionLog at once, and answered when its storage says that it is durable.
 class BrokerPartition {
  public:
-  /// `replicas` as in HostedPartition.
-  BrokerPartition(PartitionId id, std::vector<NodeId> replicas, const EngineConfig& config);
+  /// `replicas` as in HostedPartition. `windows` are the broker's, and outlive this.
+  BrokerPartition(PartitionId id, std::vector<NodeId> replicas, const EngineConfig& config, CongestionWindows& windows);
 
   const PartitionId& id() const { return id_; }
   /// Begins to read the file back. `env` must outlive this.
   void start(Env& env);
 
-  /// Before each request: what is answered must be true now.
+  /// Before each request: what is answered must be true now. And when it is its turn to send to a replica.
   void check();
   /// After each request: who has asked the wrong broker is told which one is right.
   void redirect(Address from, uint64_t request);

@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "engine/events/events.h"
 #include "engine/log/replication.h"
 #include "env/check.h"
@@ -20,18 +22,25 @@ int64_t group_of(PartitionId id) { return (int64_t{id.topic} + 1) << 32 | id.par
 }  // namespace
 
 PartitionReplica::PartitionReplica(PartitionId id, PartitionLog& log, std::vector<NodeId> members,
-                                   const EngineConfig& config)
+                                   const EngineConfig& config, CongestionWindows& windows)
     : id_(id),
       log_(log),
       weight_(config.weight.record),
       heartbeat_(config.consensus.heartbeat),
+      election_timeout_(config.consensus.election_timeout),
+      windows_(windows),
       member_(group_of(id), fmt::format("log/{}-{}", id.topic, id.partition), std::move(members), config.consensus,
               config.replication) {}
 
 void PartitionReplica::open(Env& env) {
   env_ = &env;
+  for (const NodeId node : member_.members())
+    if (node != env.self().node) windows_.try_emplace(node, election_timeout_);
   member_.open(env, [this](NodeId to, const RaftMessage& said) {
-    env_->send({to, kRoleActor}, to_replica(id_, said));
+    Message message = to_replica(id_, said);
+    if (const auto* append = std::get_if<AppendEntries>(&said))
+      windows_.at(to).sent(message.body.weighted_size(), append->sent);
+    env_->send({to, kRoleActor}, std::move(message));
   });
 }
 
@@ -67,6 +76,7 @@ PartitionStorage::News PartitionReplica::completed(const Result<Bytes>& outcome)
 }
 
 PartitionStorage::News PartitionReplica::receive(NodeId from, const RaftMessage& said) {
+  if (const auto* reply = std::get_if<AppendReply>(&said)) windows_.at(from).answered(reply->sent, env_->now());
   if (member_.raft() == nullptr) return {};
   member_.raft()->receive(from, said, env_->now());
   return work();
@@ -107,11 +117,28 @@ PartitionStorage::News PartitionReplica::work() {
     log_.roll_back(env_->now());
     news.taken_back = true;
   }
-  for (const LogEntry& entry : member_.work().committed) {
+  for (const LogEntry& entry : send_what_fits().committed) {
     member_.applied(entry, mix64(log_.durable_end()) + log_.stable_end());
     apply(entry, news);
   }
   return news;
+}
+
+/// Between two calls all followers are paused, so that no heartbeat takes entries past those that wait in line.
+Raft::Ready PartitionReplica::send_what_fits() {
+  Raft& raft = *member_.raft();
+  if (raft.role() != Raft::Role::kLeader) return member_.work();
+  size_t widest = 0;
+  for (const NodeId node : member_.members()) {
+    if (node == env_->self().node) continue;
+    CongestionWindow& window = windows_.at(node);
+    raft.pause(node, !raft.has_entries_for(node) || !window.admits(id_));
+    widest = std::max(widest, window.size(env_->now()));
+  }
+  log_.limit_pieces(std::min<size_t>(widest / 4, kMaxBatchBytes));
+  Raft::Ready ready = member_.work();
+  for (const NodeId node : member_.members()) raft.pause(node, true);
+  return ready;
 }
 
 void PartitionReplica::apply(const LogEntry& entry, News& news) {

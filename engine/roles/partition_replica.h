@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "engine/config.h"
+#include "engine/log/congestion_window.h"
 #include "engine/roles/consensus_member.h"
 #include "engine/roles/partition_storage.h"
 
@@ -15,8 +16,10 @@ namespace wavetank::engine {
 /// leadership takes back what is not.
 class PartitionReplica final : public PartitionStorage {
  public:
-  /// `members`: the brokers that keep it, the one first that had better lead. `log` outlives this.
-  PartitionReplica(PartitionId id, PartitionLog& log, std::vector<NodeId> members, const EngineConfig& config);
+  /// `members`: the brokers that keep it, the one first that had better lead. `log` and `windows` outlive this;
+  /// when one of those says that it is this partition's turn, check() is due.
+  PartitionReplica(PartitionId id, PartitionLog& log, std::vector<NodeId> members, const EngineConfig& config,
+                   CongestionWindows& windows);
 
   void open(Env& env) override;
   std::optional<LogStatus> refusal() const override;
@@ -32,6 +35,7 @@ class PartitionReplica final : public PartitionStorage {
 
  private:
   News work();
+  Raft::Ready send_what_fits();
   void apply(const LogEntry& entry, News& news);
   void balance();
   void begin_to_lead();
@@ -41,6 +45,8 @@ class PartitionReplica final : public PartitionStorage {
   PartitionLog& log_;
   uint32_t weight_;  ///< of records
   Duration heartbeat_;
+  Duration election_timeout_;
+  CongestionWindows& windows_;
   ConsensusMember member_;
   Env* env_ = nullptr;
   bool leads_ = false;

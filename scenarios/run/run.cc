@@ -188,6 +188,7 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   evidence.ingest = gather_ingest(context.deployment);
   if (context.deployment.whole.complete()) {
     gathered = gather(context.deployment);
+    evidence.delivery_limit += reading_time(scenario, gathered.output_records + gathered.late_records);
     const std::vector<CoveredInput> covered = covered_inputs(context.history);
     evidence.deliveries = gather_deliveries(context.deployment, covered, gathered.windows);
     if (context.driver->gave_up()) {

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "engine/operators/log_sink.h"
 #include "scenarios/text/document.h"
 
 namespace wavetank::scenarios {
@@ -22,6 +23,7 @@ class Linter {
     transactions_outlive_a_restart();
     one_lost_heartbeat_is_survived();
     another_coordinator_leads_in_time();
+    a_batch_leaves_room_for_heartbeats();
     the_pause_is_not_the_interval();
     there_is_headroom();
     if (durations_) {
@@ -112,6 +114,22 @@ class Linter {
                        for_people(engine.heartbeat.timeout), for_people(needed)),
            fmt::format("raise engine.heartbeat.timeout above {}, or lower engine.consensus.election_timeout",
                        for_people(needed)));
+  }
+
+  void a_batch_leaves_room_for_heartbeats() {
+    const engine::EngineConfig& engine = scenario_.engine;
+    const uint64_t bits_per_second = scenario_.cluster.network.bandwidth.bits_per_second;
+    if (scenario_.cluster.replicas == 1 || bits_per_second == 0) return;
+    const uint64_t bits =
+        engine.weight.batch(engine::LogSink::kBatchRecords) * engine.weight.record * sizeof(engine::Record) * 8;
+    const Duration on_the_link = static_cast<int64_t>(bits * 1000 / bits_per_second) * 1_ms;
+    if (on_the_link * 4 <= engine.consensus.election_timeout) return;
+    advise("engine.weight.record",
+           fmt::format("one full batch fills the link between two replicas for {}, and heartbeats wait behind it: with "
+                       "an election timeout of {} partitions lose their leaders again and again",
+                       for_people(on_the_link), for_people(engine.consensus.election_timeout)),
+           fmt::format("raise engine.consensus.election_timeout to {} or more, or lower engine.weight.record",
+                       for_people(on_the_link * 4)));
   }
 
   void the_pause_is_not_the_interval() {

@@ -32,7 +32,8 @@ struct PartitionOnDisk {
 
   FakeFiles files;
   uint64_t produced = 0;
-  BrokerPartition partition{{0, 0}, {}, EngineConfig{}};
+  CongestionWindows windows;
+  BrokerPartition partition{{0, 0}, {}, EngineConfig{}, windows};
   FakeEnv env{files, std::make_unique<DiskUser>([this](DiskOperation operation, const Result<Bytes>& outcome) {
                 if (operation == partition.operation()) partition.completed(outcome);
               })};

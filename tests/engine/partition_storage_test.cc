@@ -46,7 +46,8 @@ TEST(PartitionFile, says_what_is_durable_and_takes_back_what_is_refused) {
 }
 
 struct Replica {
-  Replica(NodeId node, std::vector<NodeId> members) : storage(kPartition, log, std::move(members), EngineConfig{}) {
+  Replica(NodeId node, std::vector<NodeId> members)
+      : storage(kPartition, log, std::move(members), EngineConfig{}, windows) {
     env.node = node;
     env.random() = Random(node);  // else both who are left would ask for votes at the same time, for ever
     storage.open(env);
@@ -59,6 +60,7 @@ struct Replica {
 
   FakeFiles files;
   PartitionLog log;
+  CongestionWindows windows;
   PartitionReplica storage;
   int taken_back = 0;
   FakeEnv env{files, std::make_unique<DiskUser>([this](DiskOperation operation, const Result<Bytes>& outcome) {

@@ -269,6 +269,13 @@ std::optional<Duration> calm_recovery_limit(const Scenario& scenario) {
 
 Duration delivery_limit(const Scenario& scenario) { return 5_s + answer_limit(scenario); }
 
+Duration reading_time(const Scenario& scenario, uint64_t records) {
+  const uint64_t bits_per_second = scenario.cluster.network.bandwidth.bits_per_second;
+  const auto bits =
+      static_cast<unsigned __int128>(records) * scenario.engine.weight.record * sizeof(engine::Record) * 8;
+  return bits_per_second == 0 ? 0_s : static_cast<int64_t>(bits / bits_per_second) * 1_s;
+}
+
 faults::CheckpointPace pace_of(const engine::CheckpointConfig& config) {
   return {config.interval,           config.timeout,  config.min_pause,
           config.tolerable_failures, config.retained, config.incremental ? engine::kMostStateParts : 0};

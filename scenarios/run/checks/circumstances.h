@@ -38,6 +38,8 @@ Duration restart_limit(const Scenario& scenario);
 std::optional<Duration> calm_recovery_limit(const Scenario& scenario);
 /// How long covered output may take to be seen: 5 s more than that.
 Duration delivery_limit(const Scenario& scenario);
+/// Whole seconds for which so many records fill the link of their reader: one commit may make them all readable.
+Duration reading_time(const Scenario& scenario, uint64_t records);
 
 faults::CheckpointPace pace_of(const engine::CheckpointConfig& config);
 /// The longest that a task may work before it reads what it is told, at the slowest that faults make its machine.

@@ -182,5 +182,12 @@ TEST(Lints, two_checkpoints_must_fit_into_the_time_to_converge) {
   EXPECT_EQ(advice_on(slow + "expect: {converge_within: 15min}\n"), "");
 }
 
+TEST(Lints, a_batch_must_not_hold_up_the_heartbeats_of_replicas) {
+  const std::string cluster = "cluster: {brokers: 3, replicas: 3, network: {bandwidth: 100Mbit/s}}\n";
+  EXPECT_NE(advice_on(cluster + "engine: {weight: {record: 40k}}\n").find("between two replicas for 1.64 s"),
+            std::string::npos);
+  EXPECT_EQ(advice_on(cluster + "engine: {weight: {record: 4k}}\n"), "");
+}
+
 }  // namespace
 }  // namespace wavetank::scenarios
