@@ -142,7 +142,7 @@ endif()
 # A planted defect is a patch to one .cc: wavetank-NAME links the patched object before the room's library, which then
 # has nothing left to give for it. The patched object must therefore define every symbol that the original defines.
 add_custom_target(planted)
-find_program(GOLD ld.gold)  # links in a third of the time, and there are a hundred of them
+find_program(GOLD ld.gold)  # links in a third of the time, and there are two hundred of them
 function(planted_defect name source)
   set(patch ${CMAKE_SOURCE_DIR}/tests/planted/${name}.patch)
   set(folder ${CMAKE_BINARY_DIR}/planted/${name})
@@ -156,6 +156,7 @@ function(planted_defect name source)
     VERBATIM)
   add_executable(wavetank-${name} EXCLUDE_FROM_ALL ${folder}/${source})
   target_link_libraries(wavetank-${name} main)
+  target_compile_options(wavetank-${name} PRIVATE -Og)  # each runs for less time than optimising it would take
   if(GOLD)
     target_link_options(wavetank-${name} PRIVATE -fuse-ld=gold)
   endif()

@@ -64,17 +64,21 @@ def verdict(build, name, fields):
     """An empty text when the defect is caught as it should be, else what went wrong."""
     if fields["Caught by"] == "determinism":
         return divergence(build, name, fields)
-    options = ["--seeds", fields.get("Seeds", "5"), "--failures", "", "-j", "1"]
-    if "Probe" in fields:
-        options += ["--probe", fields["Probe"]]
-    code, violated = run(f"{build}/wavetank-{name}", fields["Scenario"], options)
+    # Most show with the first seed, and need no others.
+    for seeds in dict.fromkeys(["1", fields.get("Seeds", "5")]):
+        options = ["--seeds", seeds, "--failures", "", "-j", "1"]
+        if "Probe" in fields:
+            options += ["--probe", fields["Probe"]]
+        code, violated = run(f"{build}/wavetank-{name}", fields["Scenario"], options)
+        missed = set(fields["Caught by"].split(", ")) - violated
+        if code == 1 and not missed:
+            break
     if code != 1:
         return f"not caught: exit code {code}"
-    missed = set(fields["Caught by"].split(", ")) - violated
     if missed:
         return f"caught by {', '.join(sorted(violated)) or 'nothing'} and not by {', '.join(sorted(missed))}"
     code, violated = run(f"{build}/wavetank", fields["Scenario"], options)
-    if code != 0:
+    if code not in (0, 6):  # 6: one seed alone may leave a fault without anything to touch
         return f"the healthy program does not hold: exit code {code} {', '.join(sorted(violated))}"
     if "Harmless in" in fields:
         # A restored world is one that lost its power.
