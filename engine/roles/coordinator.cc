@@ -21,6 +21,12 @@ constexpr uint32_t kMostVainOnBlamed = 2;
 /// So many heartbeats it may take until every worker has found the coordinator that leads.
 constexpr int64_t kHeartbeatsToFind = 3;
 
+/// What it says counts from its arrival: that the task's broker keeps its output.
+bool vouches_for_output(const Message& message) {
+  return message.type == type_of<TaskReady> || message.type == type_of<TaskRunning> ||
+         message.type == type_of<AcknowledgeCheckpoint>;
+}
+
 Roster empty_roster(const HeartbeatConfig& heartbeat) {
   return Roster(heartbeat.timeout, heartbeat.interval * static_cast<int64_t>(heartbeat.rpc_failures));
 }
@@ -152,10 +158,16 @@ void Coordinator::tell_failure() {
 
 void Coordinator::wake(TimerId /*timer*/) {
   // Who comes much too late has stood still: what lies in the mail comes before anybody is called silent.
-  const bool late = env_->now() > next_tick_ + config_.heartbeat.interval;
+  old_mail_ = stood_still();
+  const bool late = old_mail_ || env_->now() > next_tick_ + config_.heartbeat.interval;
   if (env_->now() >= next_tick_) next_tick_ = env_->now() + (late ? 0_s : kTickInterval);
   late ? hear(journal_->tick()) : tick();
   arm();
+}
+
+/// For so long that a broker's promise, which a task has passed on meanwhile, may have run out.
+bool Coordinator::stood_still() const {
+  return env_->now() > next_tick_ + std::max(oldest_ready_promise(config_) / 2, kTickInterval);
 }
 
 void Coordinator::tick() {
@@ -168,7 +180,8 @@ void Coordinator::tick() {
   if (checkpoints_) act(checkpoints_->tick(now));
   if (checkpoints_) watch_commits();
   if (now >= next_repeat_) {
-    next_repeat_ = now + kRepeatInterval;
+    // Sinks that have committed are heard only when they are asked.
+    next_repeat_ = now + std::min(kRepeatInterval, oldest_ready_promise(config_) / 2);
     repeat();
   }
   exchange_with_store();
@@ -254,6 +267,8 @@ void Coordinator::receive(Address from, Message message) {
       env_->send(from, make_message(NotCoordinating{leader}));
     return;
   }
+  // Tasks say so again as long as it is true.
+  if ((old_mail_ || stood_still()) && vouches_for_output(message)) return;
   if (message.type == type_of<SubmitJob>)
     submitted(from, message);
   else if (!dispatch_worker(from, message) && !dispatch_task(from, message) && !dispatch_checkpoint(message) &&

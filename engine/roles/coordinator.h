@@ -58,6 +58,7 @@ class Coordinator final : public Actor {
   void committed(const JournalEntry& entry);
   void give_up_job(FailureReason reason, const CheckpointPointer* with);
   void tell_failure();
+  bool stood_still() const;
   void tick();
   bool takes_over() const { return execution_ && execution_->phase() == Execution::Phase::kTakingOver; }
   void arm();
@@ -140,6 +141,7 @@ class Coordinator final : public Actor {
   uint32_t epoch_ = 0;
   Time next_tick_;
   Time next_repeat_;
+  bool old_mail_ = false;  ///< what comes before the next tick has lain there while it stood still
   Address console_;
   bool submitting_ = false;             ///< a job is on its way to the journal
   bool store_silent_ = false;           ///< it has not answered the last time

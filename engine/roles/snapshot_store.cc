@@ -192,7 +192,9 @@ class SnapshotStore final : public Actor {
     const FileEntry file{file_of_object(name), objects_.find(name)->size};
     disk_.then(env_->disk().read(file.name, 0, kObjectHeaderBytes), [this, name, file](const Result<Bytes>& header) {
       const StoredObject* same = objects_.find(name);
-      if (header && same != nullptr && !(same->read && same->sound)) objects_.found(file, *header);
+      if (same == nullptr || (same->read && same->sound)) return;
+      // What was misread once says nothing of a file that the disk refuses now.
+      header ? objects_.found(file, *header) : objects_.found_unreadable(file);
     });
     return StoreStatus::kDiskTrouble;
   }

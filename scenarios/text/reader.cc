@@ -31,7 +31,8 @@ constexpr std::string_view kPositive[] = {
     "engine.request.timeout",     "engine.request.backoff",           "engine.transaction_timeout",
     "engine.consensus.heartbeat", "engine.consensus.election_timeout"};
 /// Counts that cannot be zero.
-constexpr std::string_view kAtLeastOne[] = {"engine.weight.record", "engine.weight.state", "engine.channel.credits"};
+constexpr std::string_view kAtLeastOne[] = {"engine.weight.record", "engine.weight.state", "engine.channel.credits",
+                                            "engine.channel.shared_from"};
 /// Durations after which something is done again and again: shorter ones leave a run no time for anything else.
 constexpr std::string_view kNotTooOften[] = {"engine.heartbeat.interval", "engine.request.timeout",
                                              "engine.request.delivery_timeout", "engine.consensus.heartbeat"};
@@ -282,6 +283,10 @@ class ScenarioReader {
       if (node != nullptr && parse_option(node->text, value) && value < 1_ms && !reader_.reported_at(place_of(*node)))
         reader_.report(place_of(*node), fmt::format("{} must be at least 1ms", path.substr(path.rfind('.') + 1)));
     }
+    // Sinks are asked several times within a quarter of it, by a coordinator that looks around ten times a second.
+    if (const Node* node = find("engine.transaction_timeout");
+        node != nullptr && scenario_.engine.transaction_timeout < 1_s && !reader_.reported_at(place_of(*node)))
+      reader_.report(place_of(*node), "transaction_timeout must be at least 1s");
     for (std::string_view path : kAtLeastOne) {
       const Node* node = find(path);
       uint64_t value = 1;

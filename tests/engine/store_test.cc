@@ -304,5 +304,20 @@ TEST(Store, a_silent_store_is_a_failure_after_the_delivery_timeout) {
   EXPECT_EQ(download.failure(), StoreStatus::kTimedOut);
 }
 
+TEST(Store, a_header_that_was_misread_once_is_no_damage_while_the_disk_refuses) {
+  StoreServer server;
+  const Bytes object = object_of(100);
+  ASSERT_TRUE(server.upload("a", object));
+  server.boot(false);
+  server.env->misreads = 1;
+  server.env->work();
+  server.env->unreadable = true;
+  EXPECT_FALSE(server.download("a"));
+  EXPECT_FALSE(server.download("a"));
+  EXPECT_EQ(server.failure, StoreStatus::kDiskTrouble);
+  server.env->unreadable = false;
+  EXPECT_EQ(server.download("a"), object);
+}
+
 }  // namespace
 }  // namespace wavetank::engine

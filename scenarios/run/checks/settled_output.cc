@@ -20,12 +20,31 @@ class Settlement {
     for (size_t i = 0; i < run.history.size(); ++i) transactions_.observe(run.history[i]);
     for (const auto& [id, partition] : deployment.whole.partitions)
       for (const engine::ControlRecord& record : partition.control)
-        if (record.kind == engine::BatchKind::kCommit && record.offset < partition.next_offset)
-          committed_.emplace(record.producer, record.transaction);
+        if (record.kind == engine::BatchKind::kCommit)
+          committed_[{record.producer, record.transaction}] |= record.offset < partition.next_offset;
   }
 
   bool settled(const CoveredInput& covered) const {
     return std::ranges::all_of(producers_, [&](const auto& sink) { return ended(covered, sink.first, sink.second); });
+  }
+  /// Whether some of what only this checkpoint covers is committed and some aborted: the job can neither go on from it
+  /// nor go back.
+  bool torn(const CoveredInput& covered) const {
+    const faults::CoveredTransactions& before =
+        transactions_.covered_by(&covered == run_.covered.data() ? 0 : (&covered - 1)->checkpoint);
+    bool committed = false;
+    bool aborted = false;
+    for (const auto& [task, producer] : producers_) {
+      const auto chain = transactions_.chain_of(covered.checkpoint, task);
+      if (!chain) return false;
+      const uint64_t older = before.contains(task) ? before.at(task) : 0;
+      for (const faults::TransactionHistory::Range& range : *chain)
+        for (uint64_t number = std::max(range.first, older + 1); number <= range.last; ++number) {
+          committed |= committed_.contains({producer, number});
+          aborted |= transactions_.aborted(producer, number) <= run_.reading_since;
+        }
+    }
+    return committed && aborted;
   }
   /// By producer: the last transaction that the checkpoint covers.
   std::map<uint64_t, uint64_t> last_of(int64_t checkpoint) const {
@@ -45,7 +64,8 @@ class Settlement {
     return std::ranges::all_of(*chain, [&](const faults::TransactionHistory::Range& range) {
       for (uint64_t number = range.first; number <= range.last; ++number) {
         const bool lost = number <= owed && could_learn(transactions_.aborted(producer, number), judged.completed);
-        if (!lost && !committed_.contains({producer, number})) return false;
+        const auto committed = committed_.find({producer, number});
+        if (!lost && (committed == committed_.end() || !committed->second)) return false;
       }
       return true;
     });
@@ -80,8 +100,9 @@ class Settlement {
   }
 
   const RunThatGaveUp& run_;
-  std::map<int64_t, uint64_t> producers_;              // by task
-  std::set<std::pair<uint64_t, uint64_t>> committed_;  // producers and numbers of transactions
+  std::map<int64_t, uint64_t> producers_;  // by task
+  // By producer and number: whether it could be read, too, and stood behind none that is open.
+  std::map<std::pair<uint64_t, uint64_t>, bool> committed_;
   faults::TransactionHistory transactions_;
 };
 
@@ -141,7 +162,7 @@ void forgive_open_windows(const DueOutput& due, faults::OutputEvidence& output) 
 SettledOutput gather_settled(Deployment& deployment, const RunThatGaveUp& run) {
   const Settlement settlement(deployment, run);
   const auto newest = std::find_if(run.covered.rbegin(), run.covered.rend(), [&](const CoveredInput& each) {
-    return each.completed <= run.reading_since && settlement.settled(each);
+    return each.completed <= run.reading_since && (settlement.settled(each) || settlement.torn(each));
   });
   if (newest == run.covered.rend()) return {};
   ClientLog cut = cut_back(deployment.whole, *newest, settlement.last_of(newest->checkpoint));

@@ -30,8 +30,9 @@ struct RunThatGaveUp {
 
 /// Of the newest checkpoint whose transactions had all ended, and that was complete when reading began: what a newer
 /// one covers may have come to a partition after this was read. An engine may refuse to go on when brokers have aborted
-/// what a complete checkpoint covers, and is then judged by the one before; when it has completed another checkpoint
-/// though it must have known, the output is lost. Needs `deployment.whole` to be complete, and leaves it as it was.
+/// what a complete checkpoint covers, and is then judged by the one before; when it has committed some of the rest, or
+/// completed another checkpoint though it must have known, the output is lost. Needs `deployment.whole` to be complete,
+/// and leaves it as it was.
 SettledOutput gather_settled(Deployment& deployment, const RunThatGaveUp& run);
 
 /// For each sink that lacked results when reading began though complete checkpoints had covered their input: the first

@@ -35,6 +35,7 @@ bool notable(const Event& event) {
     case EventKind::kCheckpointTriggered:
     case EventKind::kCheckpointAborted:
     case EventKind::kCheckpointRolledBack:
+    case EventKind::kCheckpointUnreadable:
     case EventKind::kTransactionAborted:
     case EventKind::kProducerFenced:
     case EventKind::kBrokerRecovered:

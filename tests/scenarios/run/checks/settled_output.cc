@@ -65,8 +65,8 @@ expect: {converge_within: 10s}
 )"));
 }
 
-TEST(SettledOutput, who_refuses_to_go_on_without_what_has_expired_is_judged_by_the_checkpoint_before) {
-  expect_held(given_up(R"(version: 1
+TEST(SettledOutput, a_checkpoint_that_is_half_committed_and_half_expired_has_lost_output) {
+  const RunResult result = given_up(R"(version: 1
 name: expired
 cluster: {workers: {count: 3}, brokers: 2}
 job:
@@ -79,7 +79,11 @@ faults:
   - {id: F1, at: 5s, drop: {link: worker-* -> broker-2, type: log.end-transaction}, for: 8s}
   - {id: F2, on: {event: sink.committed, nth: 9}, kill: "coordinator-1, worker-*", restart_after: 9s}
 expect: {violated: convergence, converge_within: 20s}
-)"));
+)");
+  const faults::Finding& finding = finding_in(result, "exactly-once");
+  EXPECT_EQ(finding.verdict, faults::Verdict::kViolated) << finding.summary;
+  EXPECT_GT(finding.lost, 0u);
+  EXPECT_EQ(finding.doubled, 0u);
 }
 
 }  // namespace
