@@ -20,15 +20,26 @@ constexpr double kLn2High = 0x1.62e42fefa38p-1;  // the first 42 bits of ln 2, s
 constexpr double kLn2Low = 0x1.ef35793c7673p-45;
 constexpr double kLongest = 9.0e18;  // below 2^63 ns
 
-/// e^x for |x| below 700.
-double exponential_of(double x) {
-  const double scaled = x / (kLn2High + kLn2Low);
-  const auto k = static_cast<int64_t>(scaled < 0 ? scaled - 0.5 : scaled + 0.5);
-  const double r = (x - static_cast<double>(k) * kLn2High) - static_cast<double>(k) * kLn2Low;
-  double sum = 1.0;
-  for (int n = 16; n >= 1; --n) sum = 1.0 + sum * r / n;
-  return sum * std::bit_cast<double>(static_cast<uint64_t>(k + 1023) << 52);
+/// e^x for each |x| below 700. Several at once, for each is a chain of divisions that wait for each other.
+template <size_t N>
+std::array<double, N> exponentials_of(const std::array<double, N>& x) {
+  std::array<double, N> r;
+  std::array<double, N> power;
+  std::array<double, N> sum;
+  for (size_t i = 0; i < N; ++i) {
+    const double scaled = x[i] / (kLn2High + kLn2Low);
+    const auto k = static_cast<int64_t>(scaled < 0 ? scaled - 0.5 : scaled + 0.5);
+    r[i] = (x[i] - static_cast<double>(k) * kLn2High) - static_cast<double>(k) * kLn2Low;
+    power[i] = std::bit_cast<double>(static_cast<uint64_t>(k + 1023) << 52);
+    sum[i] = 1.0;
+  }
+  for (int n = 16; n >= 1; --n)
+    for (size_t i = 0; i < N; ++i) sum[i] = 1.0 + sum[i] * r[i] / n;
+  for (size_t i = 0; i < N; ++i) sum[i] *= power[i];
+  return sum;
 }
+
+double exponential_of(double x) { return exponentials_of<1>({x})[0]; }
 
 /// The natural logarithm of a positive normal number.
 double logarithm_of(double x) {
@@ -206,10 +217,15 @@ Distribution Distribution::lognormal(Duration p50, Duration p99) {
   // 2.3263… is the standard normal's own 99th percentile.
   const double sigma = p50.ns == 0 ? 0 : logarithm_of(static_cast<double>(p99.ns) / median) / 2.3263478740408408;
   const Table& z = normal_table();
-  for (size_t i = 0; i <= kCells; ++i) {
-    d.quantiles_.push_back(rounded(median * exponential_of(sigma * z.body[i])));
-    d.tail_.push_back(rounded(median * exponential_of(sigma * z.tail[i])));
-  }
+  const auto stretched = [&](std::array<double, kCells + 1> normal) {
+    for (double& each : normal) each = sigma * each;
+    std::vector<int64_t> quantiles;
+    quantiles.reserve(normal.size());
+    for (const double each : exponentials_of(normal)) quantiles.push_back(rounded(median * each));
+    return quantiles;
+  };
+  d.quantiles_ = stretched(z.body);
+  d.tail_ = stretched(z.tail);
   d.text_ = fmt::format("lognormal(p50: {}, p99: {})", to_string(p50), to_string(p99));
   return d;
 }

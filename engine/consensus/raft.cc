@@ -49,6 +49,8 @@ void Raft::tick(Time now) {
     if (now_ < heartbeat_at_) return;
     heartbeat_at_ = now_ + config_.heartbeat;
     for (Member& member : others()) replicate(member);
+  } else if (now_ >= election_at_ && role_ == Role::kCandidate && saved_ < term_change_) {
+    election_at_ = now_ + config_.heartbeat;  // it has not even asked yet
   } else if (now_ >= election_at_) {
     campaign(Role::kPreCandidate, false);
   }
@@ -102,6 +104,7 @@ void Raft::campaign(Role role, bool ordered) {
     vote_ = self_;
     leader_sent_ = Time::never();
     term_change_ = ++changes_;
+    voted_at_ = now_;
   }
   const uint64_t term = tentative ? term_ + 1 : term_;
   for (Member& member : members_) member.granted = false;
@@ -127,6 +130,7 @@ void Raft::handle(NodeId from, const RequestVote& asked) {
   if (grants && vote_ != from) {
     follow(term_, leader_);
     vote_ = from;
+    voted_at_ = now_;
     term_change_ = ++changes_;
   }
   promise(from, VoteReply{term_, false, grants, unsure});
@@ -213,6 +217,11 @@ void Raft::promise(NodeId to, RaftMessage message) {
 void Raft::saved(uint64_t save, Time now) {
   pass_to(now);
   saved_ = save;
+  // Other disks may take as long for their votes: an election that is given up sooner is never won.
+  if (voted_at_ != Time::never() && saved_ >= term_change_) {
+    const Duration took = now_ - std::exchange(voted_at_, Time::never());
+    election_at_ = std::max(election_at_, now_ + 2 * std::min(took, 2 * config_.election_timeout));
+  }
   std::vector<Held> held = std::exchange(held_, {});
   for (Held& each : held) {
     if (each.change > saved_)

@@ -183,11 +183,12 @@ class Raft {
   uint64_t committed_;
   uint64_t applied_;  ///< up to here take() has given it out
   uint64_t first_of_term_ = 0;
-  uint64_t led_ = 0;   ///< as in RequestVote
-  Time heard_;         ///< from a leader, or the beginning of this life
-  Time leader_sent_;   ///< when the latest that was heard from this term's leader had left it; never(): nothing was
-  Time election_at_;   ///< unless it leads
-  Time heartbeat_at_;  ///< if it leads
+  uint64_t led_ = 0;  ///< as in RequestVote
+  Time heard_;        ///< from a leader, or the beginning of this life
+  Time leader_sent_;  ///< when the latest that was heard from this term's leader had left it; never(): nothing was
+  Time election_at_;  ///< unless it leads
+  Time voted_at_ = Time::never();  ///< while its vote is on its way to the disk
+  Time heartbeat_at_;              ///< if it leads
   NodeId transfer_to_ = kNoNode;
   Time transfer_until_;
 

@@ -63,17 +63,18 @@ Execution::Actions Execution::tick(Time now) {
   // which ends them.
   if (phase_ == Phase::kCancelling && now >= cancel_until_)
     for (const NodeId node : cancelling_) actions.push_back(GiveUp{node});
-  if (phase_ == Phase::kRunning && checkpointed_ && now >= running_since_ + config_.restart.reset_after)
-    blocklist_.forget();
+  // A source that has lost its broker acknowledges barriers for as long as it asks on.
+  const Duration well_after = std::max(config_.restart.reset_after, 2 * config_.request.delivery_timeout);
+  if (phase_ == Phase::kRunning && checkpointed_ && now >= running_since_ + well_after) blocklist_.forget();
   return actions;
 }
 
-/// The tasks that are told again and again to start, which for sinks is an order to commit.
+/// All tasks, as long as some are told again and again to start, which for sinks is an order to commit: one that runs
+/// may have yet to do so, too.
 std::vector<uint32_t> Execution::starting() const {
   std::vector<uint32_t> tasks;
   if (phase_ != Phase::kDeploying || !started_) return tasks;
-  for (uint32_t task = 1; task <= tasks_.size(); ++task)
-    if (!tasks_[task - 1].running) tasks.push_back(task);
+  for (uint32_t task = 1; task <= tasks_.size(); ++task) tasks.push_back(task);
   return tasks;
 }
 

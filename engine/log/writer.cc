@@ -55,11 +55,8 @@ void PartitionWriter::queue(BatchHeader header, Bytes records) {
 void PartitionWriter::prepare(std::vector<uint64_t> transactions) {
   preparation_.reset();
   if (transactions.empty()) return;
-  preparation_.emplace(Preparation{std::move(transactions),
-                                   popped_ + queue_.size(),
-                                   {},
-                                   Attempts(options_.request, options_.budget),
-                                   Time::never()});
+  preparation_.emplace(
+      Preparation{std::move(transactions), popped_ + queue_.size(), {}, Attempts(options_.request, options_.budget)});
 }
 
 void PartitionWriter::renew(std::vector<uint64_t> transactions) { to_renew_ = std::move(transactions); }
@@ -93,10 +90,9 @@ void PartitionWriter::poll_open(Time now, Random& random, std::vector<Message>& 
   if (opening_.expired(now)) return give_up(LogStatus::kTimedOut);
   opening_.settle(now, random);
   if (!opening_.due(now)) return;
-  open_request_ = new_request();
-  open_asked_ = std::min(open_asked_, now);
-  out.push_back(
-      make_message(InitProducerRequest{open_request_, options_.partition, options_.producer, options_.epoch, keep_}));
+  openings_.push_back({new_request(), {now, keep_.empty() ? 0 : std::ranges::max(keep_)}});
+  out.push_back(make_message(
+      InitProducerRequest{openings_.back().request, options_.partition, options_.producer, options_.epoch, keep_}));
   opening_.sent(now, random);
 }
 
@@ -130,11 +126,10 @@ void PartitionWriter::poll_preparation(Time now, Random& random, std::vector<Mes
   if (attempts.expired(now)) return give_up(LogStatus::kTimedOut);
   attempts.settle(now, random);
   if (!attempts.due(now)) return;
-  preparation_->requests.push_back(new_request());
-  preparation_->asked = std::min(preparation_->asked, now);
+  preparation_->questions.push_back({new_request(), {now, std::ranges::max(preparation_->transactions)}});
   out.push_back(
-      make_message(PrepareTransactionsRequest{preparation_->requests.back(), options_.partition, options_.producer,
-                                              options_.epoch, preparation_->transactions}));
+      make_message(PrepareTransactionsRequest{preparation_->questions.back().request, options_.partition,
+                                              options_.producer, options_.epoch, preparation_->transactions}));
   attempts.sent(now, random);
 }
 
@@ -209,14 +204,16 @@ void PartitionWriter::hear_who_leads(const NotLeading& said) {
 }
 
 void PartitionWriter::opened_by(const InitProducerReply& reply) {
-  if (opened_) return;
+  const auto question = std::ranges::find(openings_, reply.request, &Question::request);
+  if (question == openings_.end()) return;
   if (may_try_again(reply.status)) {
-    if (reply.request == open_request_) opening_.refused(reply.status == LogStatus::kNotLeader);
+    if (reply.request == openings_.back().request) opening_.refused(reply.status == LogStatus::kNotLeader);
     return;
   }
   if (reply.status != LogStatus::kOk) return give_up(reply.status);
   opened_ = true;
-  if (!keep_.empty()) promise_ = {open_asked_, std::ranges::max(keep_)};
+  if (!keep_.empty()) promise_ = question->promise;
+  openings_ = std::vector<Question>();
   keep_.clear();
   kept_committed_ = reply.committed;
   kept_lost_ = reply.lost;
@@ -302,7 +299,7 @@ std::optional<size_t> PartitionWriter::in_flight(uint64_t request) const {
 
 /// A promise counts from its question.
 void PartitionWriter::prepared_by(const PrepareTransactionsReply& reply) {
-  const auto renewal = std::ranges::find(renewals_, reply.request, &Renewal::request);
+  const auto renewal = std::ranges::find(renewals_, reply.request, &Question::request);
   if (renewal != renewals_.end()) {
     if (may_try_again(reply.status)) return;  // another one asks soon
     if (reply.status != LogStatus::kOk) return give_up(reply.status);
@@ -310,14 +307,16 @@ void PartitionWriter::prepared_by(const PrepareTransactionsReply& reply) {
     renewals_.erase(renewals_.begin(), renewal + 1);
     return;
   }
-  if (!preparation_ || std::ranges::find(preparation_->requests, reply.request) == preparation_->requests.end()) return;
+  if (!preparation_) return;
+  const auto question = std::ranges::find(preparation_->questions, reply.request, &Question::request);
+  if (question == preparation_->questions.end()) return;
   if (may_try_again(reply.status)) {
-    if (reply.request == preparation_->requests.back())
+    if (reply.request == preparation_->questions.back().request)
       preparation_->attempts.refused(reply.status == LogStatus::kNotLeader);
     return;
   }
   if (reply.status != LogStatus::kOk) return give_up(reply.status);
-  const Promise promise{preparation_->asked, std::ranges::max(preparation_->transactions)};
+  const Promise promise = question->promise;
   if (promise.asked > promise_.asked || promise.up_to > promise_.up_to) promise_ = promise;
   preparation_.reset();
 }

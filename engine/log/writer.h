@@ -67,7 +67,8 @@ class PartitionWriter {
   bool prepared() const { return !preparation_.has_value(); }
   /// The newest transaction of which the broker has a batch.
   uint64_t newest_begun() const { return newest_begun_; }
-  /// The last promise: when it was first asked for, which is from when it counts, and up to which transaction.
+  /// The last promise: when the question was sent that it answers, which is from when it counts, and up to which
+  /// transaction.
   struct Promise {
     Time asked;
     uint64_t up_to = 0;  ///< 0: there was none
@@ -92,16 +93,16 @@ class PartitionWriter {
     uint64_t request = 0;              ///< of its last send; 0 if it never was
     uint64_t acknowledged_before = 0;  ///< acknowledged_ at that send: the broker may not expect less
   };
-  struct Preparation {
-    std::vector<uint64_t> transactions;
-    uint64_t after_batch;            ///< as in End
-    std::vector<uint64_t> requests;  ///< that have asked for this
-    Attempts attempts;
-    Time asked = Time::never();
-  };
-  struct Renewal {
+  /// A request for a promise, and the one that its answer gives.
+  struct Question {
     uint64_t request;
     Promise promise;
+  };
+  struct Preparation {
+    std::vector<uint64_t> transactions;
+    uint64_t after_batch;  ///< as in End
+    std::vector<Question> questions;
+    Attempts attempts;
   };
   struct End {
     uint64_t transaction;
@@ -148,7 +149,7 @@ class PartitionWriter {
   std::vector<Batch> queue_;                ///< few; the first in_flight_ of them are sent
   std::optional<Preparation> preparation_;  ///< asked for and not yet promised
   std::vector<uint64_t> to_renew_;          ///< to be asked for at the next poll()
-  std::vector<Renewal> renewals_;           ///< asked for and not answered, the oldest first
+  std::vector<Question> renewals_;          ///< asked for and not answered, the oldest first
   Promise promise_;
   uint64_t newest_begun_ = 0;
   std::vector<End> ends_;
@@ -163,8 +164,7 @@ class PartitionWriter {
   uint64_t next_ = 0;  ///< sequence of the next batch appended, relative to first_sequence_ until opened
   uint64_t base_ = 0;  ///< requests are base_ + 1, base_ + 2, …; drawn, so that incarnations differ
   uint64_t requests_ = 0;
-  uint64_t open_request_ = 0;
-  Time open_asked_ = Time::never();
+  std::vector<Question> openings_;  ///< until one is answered
   bool open_called_ = false;
   bool opened_ = false;
   bool sealing_ = false;

@@ -89,6 +89,8 @@ void Task::restore_next() {
 
 void Task::restored() {
   download_.reset();
+  // All is made of them by now, and there may be thousands of tasks. Its name stays.
+  deployment_.vertices = std::vector<VertexSpec>{{.name = deployment_.vertices.front().name}};
   const KeyGroupRange range = groups_of(deployment_.subtask, deployment_.max_parallelism, deployment_.parallelism);
   uint64_t bytes = 0;
   for (const TaskState& state : restored_) {
@@ -118,14 +120,20 @@ void Task::restored() {
 /// Only when the broker has said what became of the output that the checkpoint covers: if one sink has lost some of it,
 /// no other may commit its own.
 void Task::ready_when_opened() {
+  // A promise that takes long on its way may be new enough only between two repetitions.
+  if (state_ == State::kReady && env_->now() > vouched_at_ + repetition() && keeps_its_output()) return say_ready();
   if (state_ != State::kOpening || (sink_ && !sink_->restored())) return;
-  // The answer may have been long on its way.
-  if (!keeps_its_output()) return sink_->keep();
+  // The answer may have been long on its way. It asks anew once: else each refusal would bring more questions.
+  if (!keeps_its_output()) {
+    if (!std::exchange(asked_anew_, true)) sink_->keep();
+    return;
+  }
   state_ = State::kReady;
   say_ready();
 }
 
 void Task::say_ready() {
+  vouched_at_ = env_->now();
   const RestoredOutput output = sink_ ? *sink_->restored() : RestoredOutput{};
   tell_coordinator(TaskReady{deployment_.attempt, deployment_.task, output.committed, output.lost, output.newer});
 }
@@ -204,9 +212,10 @@ void Task::repeat() {
   if (state_ == State::kRunning && !mail_first_) tell_who_is_silent();
   if (snapshot_ && snapshot_->acknowledged) acknowledge();
   if (snapshot_ && snapshot_->declined) decline(snapshot_->checkpoint);
-  // Others are told to commit only as long as this sink is heard.
+  // Others are told to start, or to commit, only as long as this task is heard.
   const bool unheard = env_->now() > vouched_at_ + oldest_ready_promise(config_) / 2;
-  if (state_ == State::kRunning && unheard && owes_commit() && !came_too_late()) say_running();
+  const bool awaited = owes_commit() || last_checkpoint_ == 0;
+  if (state_ == State::kRunning && unheard && awaited && !came_too_late()) say_running();
   arm_repeat();
 }
 
@@ -406,13 +415,22 @@ void Task::flush() {
     report(events::RetriesHeldBack{number(), static_cast<int64_t>(held_back_reported_)});
   }
   send_frames();
-  for (BrokerMessage& out : broker_out_) env_->send(directory_.leader(out.partition, now), std::move(out.message));
+  for (BrokerMessage& out : broker_out_) send_to_broker(std::move(out), now);
   send_acknowledgements(now);
 
   if (source_ && source_->failure()) return fail(FailureReason::kSource);
   if (sink_ && sink_->failure()) return fail(sink_->lost_output() ? FailureReason::kOutputLost : FailureReason::kSink);
   if (download_ && download_->failure()) return fail(restore_failure());
   arm();
+}
+
+/// A promise that grows old is asked of all replicas: to try one after the other would take longer than it lasts.
+void Task::send_to_broker(BrokerMessage out, Time now) {
+  if (out.message.type != type_of<PrepareTransactionsRequest> ||
+      sink_->promise_age(now) <= oldest_ready_promise(config_) / 2 + repetition())
+    return env_->send(directory_.leader(out.partition, now), std::move(out.message));
+  for (const NodeId broker : directory_.layout().replicas_of(out.partition))
+    env_->send({broker, kRoleActor}, out.message);
 }
 
 void Task::arm() {

@@ -136,6 +136,7 @@ class Task final : public Actor {
   bool dispatch_control(const Message& message);
   bool follow_coordinator(const Message& message);
   void flush();
+  void send_to_broker(BrokerMessage out, Time now);
   void arm();
   void arm_poll();
   template <MessageStruct T>
@@ -165,8 +166,9 @@ class Task final : public Actor {
   Duration startup_;  ///< before it reads its state
   Env* env_ = nullptr;
   State state_ = State::kRestoring;
-  Time grace_until_;  ///< it could not ask its broker for long, and has until then to get a new promise
-  Time vouched_at_;   ///< when it began to run, or last acknowledged a checkpoint
+  Time grace_until_;         ///< it could not ask its broker for long, and has until then to get a new promise
+  Time vouched_at_;          ///< when it last said that it is ready, began to run, or acknowledged a checkpoint
+  bool asked_anew_ = false;  ///< the promise with which its sink was opened was too old
   FailureReason failure_ = FailureReason::kNone;
 
   RetryBudget budget_;  ///< of everything this task repeats

@@ -35,6 +35,7 @@ std::string words_of(const Episode& episode) {
 class RecoveryTime final : public Invariant {
  public:
   void observe(const Event& event) override {
+    if (engine::kind_of(event) == engine::EventKind::kJobDeploying) deployed_ = std::min(deployed_, event.at);
     if (engine::kind_of(event) != engine::EventKind::kJobRestarting) return;
     const Duration delay{engine::read<engine::events::JobRestarting>(event).delay_ns};
     pauses_.push_back({event.at, event.at + delay});
@@ -49,6 +50,9 @@ class RecoveryTime final : public Invariant {
     std::vector<TroubleSpan> excused = evidence.trouble;
     excused.insert(excused.end(), pauses_.begin(), pauses_.end());
     excused.insert(excused.end(), evidence.writers_away.begin(), evidence.writers_away.end());
+    // A job that has never run has no phase in which it waits for slots.
+    for (const NodeAway& away : evidence.away)
+      if (away.span.began < deployed_) excused.push_back({away.span.began, std::min(away.span.ended, deployed_)});
     const std::optional<Duration> calm = evidence.recovery_limits.calm;
     Duration worst;
     for (const Episode& episode : episodes) {
@@ -69,6 +73,7 @@ class RecoveryTime final : public Invariant {
 
  private:
   std::vector<TroubleSpan> pauses_;  ///< before restarts
+  Time deployed_ = Time::never();    ///< for the first time
 };
 
 }  // namespace

@@ -6,6 +6,10 @@
 #include <chrono>
 #include <iterator>
 
+#if __has_include(<malloc.h>)
+#include <malloc.h>
+#endif
+
 #include "engine/events/events.h"
 #include "faults/invariant.h"
 #include "faults/recovery.h"
@@ -31,6 +35,15 @@ namespace wavetank::scenarios {
 namespace {
 
 using engine::EventKind;
+
+/// The baseline, the run and its checks each need what the one before has freed. By itself glibc gives that back to the
+/// system, which has to clear each page anew.
+void keep_freed_memory() {
+#ifdef M_TRIM_THRESHOLD
+  mallopt(M_TRIM_THRESHOLD, 64 << 20);
+  mallopt(M_MMAP_THRESHOLD, 1 << 20);
+#endif
+}
 
 void count_events(const faults::History& history, RunCounts& counts) {
   uint64_t deployments = 0;
@@ -127,6 +140,7 @@ Outcome outcome_of(const std::vector<faults::Finding>& findings) {
 
 RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options) {
   const auto began = std::chrono::steady_clock::now();
+  keep_freed_memory();
   RunResult result;
   result.scenario = scenario.name;
   result.path = scenario.path;

@@ -24,6 +24,7 @@ class Linter {
     one_lost_heartbeat_is_survived();
     another_coordinator_leads_in_time();
     a_batch_leaves_room_for_heartbeats();
+    a_live_replica_is_found_in_time();
     the_pause_is_not_the_interval();
     there_is_headroom();
     if (durations_) {
@@ -130,6 +131,20 @@ class Linter {
                        for_people(on_the_link), for_people(engine.consensus.election_timeout)),
            fmt::format("raise engine.consensus.election_timeout to {} or more, or lower engine.weight.record",
                        for_people(on_the_link * 4)));
+  }
+
+  void a_live_replica_is_found_in_time() {
+    const engine::RequestConfig& request = scenario_.engine.request;
+    const uint32_t dead = scenario_.cluster.replicas / 2;
+    const Duration needed = (request.timeout + request.backoff) * int64_t{dead + 1};
+    if (dead == 0 || request.delivery_timeout >= needed) return;
+    advise("engine.request.delivery_timeout",
+           fmt::format("a new task may ask {} of {} replicas in vain, each for {}, but gives up after {}: while they "
+                       "are gone the job restarts again and again",
+                       dead, scenario_.cluster.replicas, for_people(request.timeout),
+                       for_people(request.delivery_timeout)),
+           fmt::format("raise engine.request.delivery_timeout to {} or more, or lower engine.request.timeout",
+                       for_people(needed)));
   }
 
   void the_pause_is_not_the_interval() {

@@ -44,7 +44,7 @@ class GeneratedSource final : public Workload::Source {
   }
 
   Time arrival(uint32_t partition, uint64_t index) const override {
-    return arrival_of(index, draws_.draw(counter(partition, index)));
+    return arrival_of(slot_ * index, draws_.draw(counter(partition, index)));
   }
 
   uint64_t arrived_by(uint32_t partition, Time now) const override {
@@ -69,9 +69,9 @@ class GeneratedSource final : public Workload::Source {
  private:
   static uint64_t counter(uint32_t partition, uint64_t index) { return (uint64_t{partition} << 40) | index; }
 
-  Time arrival_of(uint64_t index, uint64_t draw) const {
-    const auto begin = static_cast<int64_t>((slot_ * index) >> kFractionBits);
-    const auto end = static_cast<int64_t>((slot_ * (index + 1)) >> kFractionBits);
+  Time arrival_of(Wide slot_begins, uint64_t draw) const {
+    const auto begin = static_cast<int64_t>(slot_begins >> kFractionBits);
+    const auto end = static_cast<int64_t>((slot_begins + slot_) >> kFractionBits);
     const uint64_t jitter = Random::scale(mix64(draw ^ kJitterLane), static_cast<uint64_t>(end - begin));
     return {begin + static_cast<int64_t>(jitter)};
   }
@@ -79,7 +79,8 @@ class GeneratedSource final : public Workload::Source {
   template <class Key>
   void fill_with(uint32_t partition, uint64_t first, uint64_t count, engine::Record* __restrict out, Key key) const {
     const uint64_t first_id = engine::record_id(target().topic, partition, 0);
-    for (uint64_t i = 0; i < count; ++i) {
+    Wide slot_begins = slot_ * first;
+    for (uint64_t i = 0; i < count; ++i, slot_begins += slot_) {
       const uint64_t index = first + i;
       const uint64_t draw = draws_.draw(counter(partition, index));
       const uint64_t late = Random::scale(mix64(draw ^ kLatenessLane), lateness_);
@@ -87,7 +88,7 @@ class GeneratedSource final : public Workload::Source {
       const uint64_t value = values_ == 0 ? value_draw : Random::scale(value_draw, values_);
       engine::Record& record = out[i];
       record.key = key(draw);
-      record.time_ns = epoch_ns_ + arrival_of(index, draw).ns - static_cast<int64_t>(late);
+      record.time_ns = epoch_ns_ + arrival_of(slot_begins, draw).ns - static_cast<int64_t>(late);
       record.value = static_cast<int64_t>(static_cast<uint64_t>(least_value_) + value);
       record.fingerprint = engine::fingerprint_of(first_id + index);
     }

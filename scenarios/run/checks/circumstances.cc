@@ -75,6 +75,19 @@ void add_away(const faults::History& history, const Recoveries& recoveries, Node
   for (size_t i = before; i < spans.size(); ++i) spans[i].ended = std::min(spans[i].ended, spans[i].began + *most);
 }
 
+/// New tasks do not know that a broker is away: for so long after they begin to run they may wait for it.
+void add_first_requests(const faults::History& history, const Recoveries& recoveries, NodeId broker, Duration in_vain,
+                        std::vector<faults::TroubleSpan>& spans) {
+  std::vector<faults::TroubleSpan> away;
+  add_away(history, recoveries, broker, std::nullopt, away);
+  const faults::History& outline = history.outline();
+  for (const faults::TroubleSpan& span : away)
+    for (size_t i = 0; i < outline.size(); ++i)
+      if (const Time at = outline[i].at;
+          engine::kind_of(outline[i]) == engine::EventKind::kJobRunning && at >= span.began && at < span.ended)
+        spans.push_back({at, at + in_vain});
+}
+
 /// When too many of several nodes were away for a quorum, and until the others must have noticed that it is back.
 void add_without_quorum(const faults::History& history, const Recoveries& recoveries, const std::vector<NodeId>& nodes,
                         Duration noticed, std::vector<faults::TroubleSpan>& spans) {
@@ -122,6 +135,8 @@ std::vector<faults::TroubleSpan> trouble_in(const Deployment& deployment, const 
   const Duration noticed = engine.heartbeat.timeout + engine.heartbeat.interval + elected;
   // Whoever missed a message has asked again by then.
   const Duration repeated = engine.request.timeout + engine.request.backoff_max;
+  // A client may ask every replica that can be gone before one that is there.
+  const Duration in_vain = engine.request.timeout * int64_t{layout.replicas / 2};
   const Time end = history.empty() ? Time{} : history[history.size() - 1].at;
   for (size_t i = 0; i < ledger.size(); ++i) {
     const faults::Harm& harm = injector.harms()[i];
@@ -148,7 +163,9 @@ std::vector<faults::TroubleSpan> trouble_in(const Deployment& deployment, const 
     const bool broker = std::ranges::find(layout.brokers, node) != layout.brokers.end();
     const bool alone = (node == layout.coordinator && layout.coordinators.empty()) ||
                        (layout.stores.size() == 1 && node == layout.stores.front()) || (broker && layout.replicas == 1);
-    add_away(history, recoveries, node, alone ? std::nullopt : std::optional(noticed), trouble);
+    add_away(history, recoveries, node, alone ? std::nullopt : std::optional(broker ? noticed + in_vain : noticed),
+             trouble);
+    if (broker && !alone) add_first_requests(history, recoveries, node, in_vain, trouble);
   }
   return trouble;
 }

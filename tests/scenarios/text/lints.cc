@@ -189,5 +189,12 @@ TEST(Lints, a_batch_must_not_hold_up_the_heartbeats_of_replicas) {
   EXPECT_EQ(advice_on(cluster + "engine: {weight: {record: 4k}}\n"), "");
 }
 
+TEST(Lints, a_request_must_outlast_the_replicas_that_may_be_gone) {
+  const std::string cluster = "cluster: {brokers: 5, replicas: 5}\n";
+  EXPECT_NE(advice_on(cluster + "engine: {request: {delivery_timeout: 2s}}\n").find("ask 2 of 5 replicas in vain"),
+            std::string::npos);
+  EXPECT_EQ(advice_on(cluster + "engine: {request: {delivery_timeout: 4s}}\n"), "");
+}
+
 }  // namespace
 }  // namespace wavetank::scenarios
