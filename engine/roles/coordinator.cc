@@ -208,6 +208,8 @@ void Coordinator::watch_reach() {
   // The next leader's deadlines would begin anew, and sinks live on that must end before the output of others expires.
   if (phase == Phase::kCancelling || phase == Phase::kTakingOver) return;
   if (phase == Phase::kDeploying || (!unreached && tried)) return;
+  // It has let others try. Where nobody reaches the brokers, somebody has to read the checkpoint to its end.
+  if (phase == Phase::kPreparing && !store_silent_ && handed_over_ > 0) return;
   ++handed_over_;
   handed_over_behind_ = newest_checkpoint();
   lacking_since_ = Time::never();

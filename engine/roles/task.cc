@@ -208,6 +208,7 @@ void Task::arm_repeat() {
 void Task::repeat() {
   if (state_ == State::kReady && keeps_its_output()) say_ready();
   if (sink_) sink_->keep();
+  renewing_ = true;
   if (state_ == State::kFailed) tell_coordinator(TaskFailed{deployment_.attempt, deployment_.task, failure_});
   if (state_ == State::kRunning && !mail_first_) tell_who_is_silent();
   if (snapshot_ && snapshot_->acknowledged) acknowledge();
@@ -307,7 +308,8 @@ bool Task::dispatch(Address from, const Message& message) {
           !said || !directory_.not_me(said->partition, from.node, said->rather, env_->now()))
         return false;
       if (source_) source_->receive(message);
-      if (sink_) sink_->receive(message);
+      // What followers say to renewals that were not meant for them is no reason to repeat anything.
+      if (sink_ && !promise_grows_old()) sink_->receive(message);
       return stirred_ = true;
     default:
       break;
@@ -415,7 +417,7 @@ void Task::flush() {
     report(events::RetriesHeldBack{number(), static_cast<int64_t>(held_back_reported_)});
   }
   send_frames();
-  for (BrokerMessage& out : broker_out_) send_to_broker(std::move(out), now);
+  send_to_brokers(now);
   send_acknowledgements(now);
 
   if (source_ && source_->failure()) return fail(FailureReason::kSource);
@@ -424,13 +426,21 @@ void Task::flush() {
   arm();
 }
 
-/// A promise that grows old is asked of all replicas: to try one after the other would take longer than it lasts.
-void Task::send_to_broker(BrokerMessage out, Time now) {
-  if (out.message.type != type_of<PrepareTransactionsRequest> ||
-      sink_->promise_age(now) <= oldest_ready_promise(config_) / 2 + repetition())
-    return env_->send(directory_.leader(out.partition, now), std::move(out.message));
-  for (const NodeId broker : directory_.layout().replicas_of(out.partition))
-    env_->send({broker, kRoleActor}, out.message);
+/// Its renewals go to all replicas then: to try one after the other would take longer than it lasts.
+bool Task::promise_grows_old() const {
+  return sink_ && sink_->promise_age(env_->now()) > oldest_ready_promise(config_) / 2 + repetition();
+}
+
+/// Those in broker_out_.
+void Task::send_to_brokers(Time now) {
+  const bool to_all = std::exchange(renewing_, false) && promise_grows_old();
+  for (BrokerMessage& out : broker_out_) {
+    if (to_all && out.message.type == type_of<PrepareTransactionsRequest>)
+      for (const NodeId broker : directory_.layout().replicas_of(out.partition))
+        env_->send({broker, kRoleActor}, out.message);
+    else
+      env_->send(directory_.leader(out.partition, now), std::move(out.message));
+  }
 }
 
 void Task::arm() {
