@@ -8,33 +8,49 @@ namespace {
 
 struct FrameHeader {
   uint32_t size = 0;
-  uint64_t checksum = 0;
+  uint32_t of_content = 0;  ///< checksums
+  uint32_t of_header = 0;
+
+  uint32_t own_checksum() const { return static_cast<uint32_t>(mix64(uint64_t{size} << 32 | of_content)); }
 };
 constexpr uint32_t kReadings = 4;  // alike, before an end is believed
-constexpr size_t kFrameHeaderBytes = sizeof(uint32_t) + sizeof(uint64_t);
+
+uint32_t content_checksum(const Bytes& content) { return static_cast<uint32_t>(hash_bytes(content.span())); }
+
+/// Nothing if no whole and sound one begins there.
+std::optional<FrameHeader> header_at(const Bytes& file, uint64_t offset) {
+  if (offset + sizeof(FrameHeader) > file.size()) return std::nullopt;
+  FrameHeader header;
+  std::memcpy(&header, file.data() + offset, sizeof header);
+  return header.of_header == header.own_checksum() ? std::optional(header) : std::nullopt;
+}
 
 }  // namespace
 
 Bytes frame_bytes(const Bytes& content) {
-  const auto size = static_cast<uint32_t>(content.size());
-  const uint64_t checksum = hash_bytes(content.span());
-  BytesBuilder framed(kFrameHeaderBytes + content.size());
-  framed.append(&size, sizeof size);
-  framed.append(&checksum, sizeof checksum);
+  FrameHeader header{static_cast<uint32_t>(content.size()), content_checksum(content)};
+  header.of_header = header.own_checksum();
+  BytesBuilder framed(sizeof header + content.size());
+  framed.append(&header, sizeof header);
   framed.append(content.data(), content.size());
   return framed.freeze();
 }
 
 std::optional<Bytes> next_frame(const Bytes& file, uint64_t& offset) {
-  if (offset + kFrameHeaderBytes > file.size()) return std::nullopt;
-  FrameHeader header;
-  std::memcpy(&header.size, file.data() + offset, sizeof header.size);
-  std::memcpy(&header.checksum, file.data() + offset + sizeof header.size, sizeof header.checksum);
-  if (header.size > file.size() - offset - kFrameHeaderBytes) return std::nullopt;
-  Bytes content = file.slice(offset + kFrameHeaderBytes, header.size);
-  if (hash_bytes(content.span()) != header.checksum) return std::nullopt;
-  offset += kFrameHeaderBytes + header.size;
+  const std::optional<FrameHeader> header = header_at(file, offset);
+  if (!header || header->size > file.size() - offset - sizeof(FrameHeader)) return std::nullopt;
+  Bytes content = file.slice(offset + sizeof(FrameHeader), header->size);
+  if (content_checksum(content) != header->of_content) return std::nullopt;
+  offset += sizeof(FrameHeader) + header->size;
   return content;
+}
+
+bool sound_frame_behind(const Bytes& file, uint64_t offset) {
+  // Content may look like frames, so it is passed over where its length can be trusted.
+  if (const std::optional<FrameHeader> header = header_at(file, offset)) offset += sizeof(FrameHeader) + header->size;
+  for (; offset < file.size(); ++offset)
+    if (uint64_t end = offset; next_frame(file, end)) return true;
+  return false;
 }
 
 bool EndOfFile::confirmed(const Bytes& end) {

@@ -10,12 +10,15 @@
 
 namespace wavetank::engine {
 
-/// Length, checksum, content.
+/// Length, a checksum of the content and one of these two, content.
 Bytes frame_bytes(const Bytes& content);
 
 /// The content of the frame that begins at `offset`, which moves behind it; nothing, and `offset` stays, if no sound
 /// one begins there.
 std::optional<Bytes> next_frame(const Bytes& file, uint64_t& offset);
+
+/// Whether a sound frame follows the one that is not, at `offset`: then that one is damaged, and not a torn end.
+bool sound_frame_behind(const Bytes& file, uint64_t offset);
 
 /// Tells what a file holds from what a disk has misread: a torn or damaged end reads the same each time.
 class EndOfFile {

@@ -6,15 +6,6 @@
 #include "engine/events/events.h"
 
 namespace wavetank::engine {
-namespace {
-
-bool sound_frame_behind(const Bytes& file, uint64_t offset) {
-  for (; offset < file.size(); ++offset)
-    if (uint64_t end = offset; next_frame(file, end)) return true;
-  return false;
-}
-
-}  // namespace
 
 bool JournalEnd::may_be_cut(Env& env, const Bytes& file, uint64_t good_bytes) {
   if (good_bytes == file.size()) return true;

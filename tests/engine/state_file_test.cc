@@ -182,5 +182,22 @@ TEST(StateFile, forgets_a_torn_end_and_stays_out_when_the_middle_is_damaged) {
   EXPECT_FALSE(damaged.found);
 }
 
+TEST(StateFile, a_torn_end_whose_records_look_like_a_frame_is_no_damage) {
+  FakeFiles files;
+  {
+    FileLife life(files);
+    life.fill(1);
+    Raft::Save second = save(2);
+    second.change.entries[0].content = Bytes::copy_of(std::string(frame(uint64_t{7}).text()) + "and more");
+    life.file.write(second);
+    life.env.work();
+  }
+  files.cached["consensus"].resize(files.cached["consensus"].size() - 3);
+  FileLife torn(files);
+  torn.settle();
+  ASSERT_TRUE(torn.found);
+  EXPECT_EQ(torn.found->term, 1u);
+}
+
 }  // namespace
 }  // namespace wavetank::engine

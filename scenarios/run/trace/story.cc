@@ -40,6 +40,7 @@ bool notable(const Event& event) {
     case EventKind::kProducerFenced:
     case EventKind::kBrokerRecovered:
     case EventKind::kStoreRecovered:
+    case EventKind::kJournalDamaged:
       return true;
     case EventKind::kCheckpointCompleted:
       return event.phase == 0;
