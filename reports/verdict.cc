@@ -1,6 +1,8 @@
 // One word for each exit code, and one for what only a baseline shows.
 #include "reports/verdict.h"
 
+#include <algorithm>
+
 #include "reports/late_records.h"
 #include "reports/words.h"
 
@@ -47,6 +49,9 @@ std::string SuiteVerdict::in_a_sentence() const { return with_rest(in_small_lett
 
 SuiteVerdict verdict_of(const Contents& contents) {
   SuiteVerdict verdict = verdict_for(scenarios::exit_code(contents.suite));
+  const auto crashed = [](const scenarios::RunResult& run) { return run.outcome == scenarios::Outcome::kCrashed; };
+  if (verdict.exit_code == codes::kOwnFailure && std::ranges::none_of(contents.suite.runs, crashed))
+    verdict.word = "Too slow";
   const bool worse = contents.comparison != nullptr && contents.comparison->regressed > 0;
   if (worse && (verdict.exit_code == codes::kHeld || verdict.exit_code == codes::kInconclusive))
     return {"Worse than before", "bad", codes::kDifferent};

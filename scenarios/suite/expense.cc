@@ -48,7 +48,8 @@ std::vector<std::string> cheaper_ways(const Scenario& scenario) {
     const uint32_t each = (parallelism + workers.count - 1) / workers.count;
     const CpuTime cost{scenario.engine.costs.per_record.ps / each};
     ways.push_back(
-        fmt::format("one task for the {} slots of a worker: slots 1, a parallelism of {} for {}, and "
+        fmt::format("one task for the {} slots of a worker: cluster.workers.slots 1, a parallelism of {} for {} in "
+                    "sources and operators alike, and "
                     "engine.costs.per_record {}",
                     each, workers.count, parallelism, format_option(cost)));
   }

@@ -4,7 +4,9 @@
 #include <algorithm>
 #include <optional>
 
+#include "engine/channel/messages.h"
 #include "engine/events/events.h"
+#include "engine/job/plan.h"
 #include "scenarios/text/document.h"
 #include "scenarios/text/lints.h"
 
@@ -21,6 +23,25 @@ std::optional<Duration> input_ends(const Scenario& scenario) {
     end = std::max(end, workload.duration);
   }
   return end;
+}
+
+/// It names frames or their acknowledgements, and not the bundles that they may travel in.
+bool misses_bundles(const faults::Fault& fault) {
+  const auto type = std::ranges::find(fault.arguments, "type", &Setting::key);
+  if (type == fault.arguments.end()) return false;
+  const auto names = [&](std::string_view name) { return std::ranges::count(type->values, name) > 0; };
+  return (names(engine::Frame::kName) || names(engine::FrameAck::kName)) && !names(engine::Bundle::kName);
+}
+
+/// The most channels that a task has in one direction.
+uint32_t most_channels(const engine::JobSpec& job) {
+  const engine::Plan plan = engine::make_plan(job);
+  std::vector<uint32_t> out(plan.tasks.size() + 1);
+  std::vector<uint32_t> in(out.size());
+  uint32_t most = 0;
+  for (const engine::ChannelPlan& channel : plan.channels)
+    most = std::max({most, ++out[channel.from_task], ++in[channel.to_task]});
+  return most;
 }
 
 }  // namespace
@@ -48,6 +69,11 @@ std::vector<Problem> fault_lints(const Scenario& scenario) {
       advice.push_back(document.problem(item != nullptr ? item->line : 0, item != nullptr ? item->column : 0,
                                         "advice: " + std::move(message), std::move(hint)));
     };
+    if (misses_bundles(fault) && most_channels(scenario.job) >= scenario.engine.channel.shared_from)
+      advise(fmt::format("{} meets only what is repeated: tasks with {} channels or more send their frames and "
+                         "acknowledgements in bundles",
+                         fault.id, scenario.engine.channel.shared_from),
+             "name the type channel.bundle, or raise engine.channel.shared_from");
     // By then a checkpoint holds all that came.
     const bool late = end && fault.trigger.kind == faults::Trigger::Kind::kTime &&
                       fault.trigger.at >= *end + scenario.engine.checkpoint.interval;

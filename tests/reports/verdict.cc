@@ -82,7 +82,11 @@ TEST(Verdict, every_document_and_the_exit_code_agree) {
   SuiteResult failed = suite_of_one_bad_run();
   failed.runs.front().seed = 7;
   expect_verdict({failed}, "failed", 1);
-  expect_verdict({suite_of_many()}, "crashed", 3);
+  SuiteResult many = suite_of_many();
+  expect_verdict({many}, "crashed", 3);
+  for (RunResult& run : many.runs)
+    if (run.outcome == Outcome::kCrashed) run.outcome = Outcome::kTooSlow;
+  expect_verdict({many}, "too slow", 3);
 }
 
 TEST(Verdict, what_became_worse_than_the_baseline_is_no_pass_anywhere) {

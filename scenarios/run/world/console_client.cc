@@ -81,6 +81,9 @@ class ConsoleClient final : public Actor {
 
   PartitionReader new_reader(PartitionId id, bool committed_only, uint64_t offset) const {
     engine::ReaderOptions options{.partition = id, .committed_only = committed_only, .request = config_.request};
+    // A reader that begins anew forgets how late answers come, and on a slow link would ask faster than they do.
+    options.request.delivery_timeout =
+        std::max(options.request.delivery_timeout, engine::RequestConfig{}.delivery_timeout);
     options.max_bytes /= config_.weight.record;
     PartitionReader reader(options);
     reader.seek(offset);

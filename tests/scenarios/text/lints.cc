@@ -196,5 +196,12 @@ TEST(Lints, a_request_must_outlast_the_replicas_that_may_be_gone) {
   EXPECT_EQ(advice_on(cluster + "engine: {request: {delivery_timeout: 4s}}\n"), "");
 }
 
+TEST(Lints, a_fault_for_frames_is_told_of_bundles) {
+  const std::string fault = "faults: [{at: 1s, drop: {type: channel.frame}, for: 1s}]\n";
+  EXPECT_EQ(advice_on(fault), "");
+  EXPECT_NE(advice_on(fault + "engine: {channel: {shared_from: 1}}\n").find("name the type channel.bundle"),
+            std::string::npos);
+}
+
 }  // namespace
 }  // namespace wavetank::scenarios
