@@ -14,6 +14,8 @@ struct FrameHeader {
   uint32_t own_checksum() const { return static_cast<uint32_t>(mix64(uint64_t{size} << 32 | of_content)); }
 };
 constexpr uint32_t kReadings = 4;  // alike, before an end is believed
+/// The same from a disk that has been seen to misread: it may be asked for hours, until some misreadings are alike.
+constexpr uint32_t kReadingsInDoubt = 8;
 
 uint32_t content_checksum(const Bytes& content) { return static_cast<uint32_t>(hash_bytes(content.span())); }
 
@@ -55,8 +57,9 @@ bool sound_frame_behind(const Bytes& file, uint64_t offset) {
 
 bool EndOfFile::confirmed(const Bytes& end) {
   const uint64_t read = hash_bytes(end.span());
+  ++readings_;
   alike_ = std::exchange(last_, read) == read ? alike_ + 1 : 1;
-  return alike_ >= kReadings;
+  return alike_ >= (alike_ == readings_ ? kReadings : kReadingsInDoubt);
 }
 
 }  // namespace wavetank::engine

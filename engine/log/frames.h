@@ -29,7 +29,8 @@ class EndOfFile {
 
  private:
   std::optional<uint64_t> last_;
-  uint32_t alike_ = 0;
+  uint64_t readings_ = 0;
+  uint64_t alike_ = 0;  ///< of the last of them
 };
 
 template <class T>

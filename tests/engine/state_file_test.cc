@@ -199,5 +199,15 @@ TEST(StateFile, a_torn_end_whose_records_look_like_a_frame_is_no_damage) {
   EXPECT_EQ(torn.found->term, 1u);
 }
 
+TEST(EndOfFile, a_disk_that_misreads_for_days_confirms_nothing) {
+  const Bytes marker = Bytes::copy_of(std::string(8, 'm'));
+  Random random(1);
+  EndOfFile end;
+  for (int reading = 0; reading < 3'000'000; ++reading)
+    ASSERT_FALSE(end.confirmed(with_flipped_bit(marker, random.below(32)))) << reading;
+  for (int reading = 1; reading < 8; ++reading) EXPECT_FALSE(end.confirmed(marker));
+  EXPECT_TRUE(end.confirmed(marker));
+}
+
 }  // namespace
 }  // namespace wavetank::engine

@@ -1,8 +1,6 @@
-# yaml-language-server: $schema=./scenario.schema.json
 version: 1
-name: partitions-share-a-slow-link
+name: backlog-sent-without-answers
 summary: A window ends and many partitions have much for the same replicas at once; they take turns, and keep their leaders.
-tags: [broker, replicas]
 cluster: {workers: {count: 8, slots: 2}, brokers: 3, replicas: 3, network: {bandwidth: 2Mbit/s}}
 job:
   sources: {events: {partitions: 3}}
