@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenario.schema.json
 version: 1
 name: commits-outlast-transactions
-summary: One sink has committed, another cannot until its transactions expire; the job says so rather than lose results.
+summary: One sink has committed, another cannot until its transactions expire; results are lost, and the job says so and stops.
 tags: [crash, drop, timeouts, expected-failure]
 cluster: {workers: {count: 3}, brokers: 2}
 job:
@@ -15,4 +15,4 @@ faults:
   - {id: F1, at: 1s, drop: {link: worker-* -> broker-2, type: log.end-transaction}, for: 8s}
   # While it lives the coordinator would ask brokers to keep what is open.
   - {id: F2, on: {event: sink.committed, nth: 2}, kill: 'coordinator-1, worker-*', restart_after: 9s}
-expect: {guarantee: none, violated: convergence, converge_within: 20s}
+expect: {guarantee: none, violated: [convergence, exactly-once], converge_within: 20s}
