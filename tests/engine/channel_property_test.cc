@@ -7,6 +7,7 @@
 
 #include "engine/channel/inputs.h"
 #include "engine/channel/outputs.h"
+#include "engine/record/key_groups.h"
 
 namespace wavetank::engine {
 namespace {
