@@ -1,5 +1,6 @@
 # Proves that every planted defect is caught: runs wavetank-NAME on the scenario that its patch names, and demands
 # that the invariants it names are violated there (or that the run is not deterministic) while the healthy program holds. teeth.py BUILD [NAME…].
+# teeth.py --choose LOT only names some of them.
 import concurrent.futures
 import json
 import os
@@ -88,6 +89,14 @@ def verdict(build, name, fields):
     return ""
 
 
+def choose(lot):
+    """Every fourth defect of those that the same invariants catch, and one at least."""
+    alike = {}
+    for patch in sorted(HERE.glob("*.patch")):
+        alike.setdefault(header(patch)["Caught by"], []).append(patch.stem)
+    return sorted(name for names in alike.values() for name in names[lot % min(len(names), 4) :: 4])
+
+
 def main(build, *names):
     patches = [patch for patch in sorted(HERE.glob("*.patch")) if not names or patch.stem in names]
     headers = [header(patch) for patch in patches]
@@ -101,4 +110,7 @@ def main(build, *names):
 
 
 if __name__ == "__main__":
-    sys.exit(main(*sys.argv[1:]))
+    if sys.argv[1] == "--choose":
+        print(*choose(int(sys.argv[2])), sep="\n")
+    else:
+        sys.exit(main(*sys.argv[1:]))

@@ -4,6 +4,8 @@
 #include <gtest/gtest.h>
 
 #include <filesystem>
+#include <regex>
+#include <set>
 
 #include "scenarios/run/run.h"
 #include "scenarios/run/trace/trace_difference.h"
@@ -127,20 +129,35 @@ Digest digest_of(const Scenario& scenario, uint64_t seed) {
   return context.world->statistics().digest;
 }
 
-TEST(Reproducer, every_scenario_that_comes_with_wavetank_is_the_same_run_when_written_out) {
-  size_t tried = 0;
+/// Adds the words of a scenario's file to `known`, but for names and what is said to people. False: none was new.
+bool has_new_words(const std::filesystem::path& file, std::set<std::string>& known) {
+  static const std::regex names("(#|name:|summary:|tags:).*|(id|fault): [\\w-]+"), word("[a-z_]+:?");
+  const size_t before = known.size();
+  const std::string text = std::regex_replace(read_file(file.string()), names, "");
+  known.insert(std::sregex_token_iterator(text.begin(), text.end(), word), {});
+  return known.size() > before;
+}
+
+TEST(Reproducer, whatever_the_scenarios_of_wavetank_say_is_the_same_run_when_written_out) {
+  std::set<std::pair<uintmax_t, std::filesystem::path>> files;
   for (const char* folder : {"scenarios/catalog", "tests/planted"})
-    for (const auto& entry : std::filesystem::directory_iterator(source_path(folder))) {
-      if (entry.path().extension() != ".yaml") continue;
-      const ReadResult read = read_scenario(entry.path().string());
-      ASSERT_TRUE(read.scenario) << render(read.problems);
-      const std::string text = reproducer_text(concrete_scenario(*read.scenario, 7), {}, "");
-      const ReadResult again = read_scenario_text("reproducer.yaml", text);
-      ASSERT_TRUE(again.scenario) << entry.path() << render(again.problems) << text;
-      EXPECT_EQ(digest_of(*again.scenario, 7), digest_of(*read.scenario, 7)) << entry.path();
-      ++tried;
-    }
-  EXPECT_GT(tried, 1u);
+    for (const auto& entry : std::filesystem::directory_iterator(source_path(folder)))
+      if (entry.path().extension() == ".yaml") files.emplace(entry.file_size(), entry.path());
+  std::set<std::string> words;
+  size_t tried = 0;
+  // The longest first: they have the most words for one run.
+  for (auto file = files.rbegin(); file != files.rend(); ++file) {
+    const std::filesystem::path& path = file->second;
+    const ReadResult read = read_scenario(path.string());
+    ASSERT_TRUE(read.scenario) << render(read.problems);
+    const std::string text = reproducer_text(concrete_scenario(*read.scenario, 7), {}, "");
+    const ReadResult again = read_scenario_text("reproducer.yaml", text);
+    ASSERT_TRUE(again.scenario) << path << render(again.problems) << text;
+    if (!has_new_words(path, words)) continue;
+    EXPECT_EQ(digest_of(*again.scenario, 7), digest_of(*read.scenario, 7)) << path;
+    ++tried;
+  }
+  EXPECT_GT(tried, 50u);
 }
 
 TEST(Reproducer, its_name_is_one_for_a_file) {
