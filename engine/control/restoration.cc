@@ -184,7 +184,7 @@ void Restoration::keep_output(Time now, std::vector<BrokerMessage>& out) {
   keep_at_ = now + keep_every_;
   for (size_t i = 0; i < sinks_.size(); ++i) {
     const Output& sink = sinks_[i];
-    out.push_back({sink.partition, make_message(KeepTransactionsRequest{sink.partition, sink.producer})});
+    out.push_back({sink.partition, make_message(KeepTransactionsRequest{sink.partition, sink.producer}), true});
     silent_since_[i] = std::min(silent_since_[i], now);
   }
 }

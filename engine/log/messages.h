@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "engine/record/lane.h"
@@ -104,6 +105,12 @@ struct InitProducerReply {
   uint64_t newest_committed = 0;    ///< the last transaction that the producer has ever committed; 0: none
 };
 
+/// That a producer's transactions can be committed for a transaction timeout.
+struct Promise {
+  Time asked;          ///< it counts from when its question was sent, by the producer's clock
+  uint64_t up_to = 0;  ///< the newest of them; 0: there was none
+};
+
 /// Asks whether all of `transactions` can be committed, and if so, for the promise that they can be for a whole
 /// transaction timeout from now on. kAborted: one of them cannot.
 struct PrepareTransactionsRequest {
@@ -113,12 +120,15 @@ struct PrepareTransactionsRequest {
   uint64_t producer = 0;
   uint32_t epoch = 0;
   std::vector<uint64_t> transactions;
+  /// What it would renew, for the reply. Such a request goes to all replicas, and only who leads answers.
+  std::optional<Promise> renewal;
 };
 struct PrepareTransactionsReply {
   static constexpr std::string_view kName = "log.transactions-prepared";
   uint64_t request = 0;
   PartitionId partition;
   LogStatus status = LogStatus::kOk;
+  std::optional<Promise> renewal;  ///< as in what it answers
 };
 
 /// What the producer has left open is to be kept for a whole transaction timeout from now on. Only who leads answers.
@@ -189,8 +199,9 @@ BOOST_DESCRIBE_STRUCT(ProduceReply, (), (request, partition, status, next_sequen
 BOOST_DESCRIBE_STRUCT(InitProducerRequest, (), (request, partition, producer, epoch, keep))
 BOOST_DESCRIBE_STRUCT(InitProducerReply, (),
                       (request, partition, status, next_sequence, committed, lost, newest_committed))
-BOOST_DESCRIBE_STRUCT(PrepareTransactionsRequest, (), (request, partition, producer, epoch, transactions))
-BOOST_DESCRIBE_STRUCT(PrepareTransactionsReply, (), (request, partition, status))
+BOOST_DESCRIBE_STRUCT(Promise, (), (asked, up_to))
+BOOST_DESCRIBE_STRUCT(PrepareTransactionsRequest, (), (request, partition, producer, epoch, transactions, renewal))
+BOOST_DESCRIBE_STRUCT(PrepareTransactionsReply, (), (request, partition, status, renewal))
 BOOST_DESCRIBE_STRUCT(KeepTransactionsRequest, (), (partition, producer))
 BOOST_DESCRIBE_STRUCT(KeepTransactionsReply, (), (partition, producer))
 BOOST_DESCRIBE_STRUCT(EndTransactionRequest, (), (request, partition, producer, epoch, transaction, commit))
@@ -203,6 +214,7 @@ BOOST_DESCRIBE_STRUCT(FetchReply, (), (request, partition, offset, status, next_
 struct BrokerMessage {
   PartitionId partition;
   Message message;
+  bool to_all = false;  ///< of its replicas: to try one after the other would take too long
 };
 
 /// The partition that `reply` (any reply of this file) is about, if it is one.

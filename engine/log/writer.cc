@@ -8,11 +8,6 @@
 #include "env/check.h"
 
 namespace wavetank::engine {
-namespace {
-
-constexpr size_t kMostRenewals = 256;  // without an answer
-
-}  // namespace
 
 PartitionWriter::PartitionWriter(WriterOptions options)
     : options_(options), opening_(options.request, options.budget), sending_(options.request, options.budget) {
@@ -59,7 +54,12 @@ void PartitionWriter::prepare(std::vector<uint64_t> transactions) {
       Preparation{std::move(transactions), popped_ + queue_.size(), {}, Attempts(options_.request, options_.budget)});
 }
 
-void PartitionWriter::renew(std::vector<uint64_t> transactions) { to_renew_ = std::move(transactions); }
+Message PartitionWriter::renewal(std::vector<uint64_t> transactions, Time now) {
+  CHECK(opened_ && !transactions.empty(), "there is no promise to renew");
+  const Promise renewed{now, std::ranges::max(transactions)};
+  return make_message(PrepareTransactionsRequest{new_request(), options_.partition, options_.producer, options_.epoch,
+                                                 std::move(transactions), renewed});
+}
 
 void PartitionWriter::end(uint64_t transaction, bool commit) {
   for (const End& end : ends_) {
@@ -79,7 +79,6 @@ std::vector<Message> PartitionWriter::poll(Time now, Random& random) {
   } else {
     poll_batches(now, random, out);
     poll_preparation(now, random, out);
-    poll_renewal(now, out);
     poll_ends(now, random, out);
   }
   if (failure_) out.clear();
@@ -133,14 +132,6 @@ void PartitionWriter::poll_preparation(Time now, Random& random, std::vector<Mes
   attempts.sent(now, random);
 }
 
-void PartitionWriter::poll_renewal(Time now, std::vector<Message>& out) {
-  if (to_renew_.empty()) return;
-  if (renewals_.size() == kMostRenewals) renewals_.erase(renewals_.begin());
-  renewals_.push_back({new_request(), {now, std::ranges::max(to_renew_)}});
-  out.push_back(make_message(PrepareTransactionsRequest{renewals_.back().request, options_.partition, options_.producer,
-                                                        options_.epoch, std::exchange(to_renew_, {})}));
-}
-
 void PartitionWriter::poll_ends(Time now, Random& random, std::vector<Message>& out) {
   for (End& end : ends_) {
     if (!sendable(end)) continue;
@@ -162,7 +153,6 @@ Time PartitionWriter::next_wake() const {
   const bool window_open = in_flight_ > 0 && in_flight_ < std::min(queue_.size(), window());
   if (window_open) next = Time{};
   if (preparation_ && sendable(*preparation_)) next = std::min(next, preparation_->attempts.next());
-  if (!to_renew_.empty()) next = Time{};
   for (const End& end : ends_)
     if (sendable(end)) next = std::min(next, end.attempts.next());
   return next;
@@ -299,12 +289,10 @@ std::optional<size_t> PartitionWriter::in_flight(uint64_t request) const {
 
 /// A promise counts from its question.
 void PartitionWriter::prepared_by(const PrepareTransactionsReply& reply) {
-  const auto renewal = std::ranges::find(renewals_, reply.request, &Question::request);
-  if (renewal != renewals_.end()) {
+  if (reply.renewal) {
     if (may_try_again(reply.status)) return;  // another one asks soon
     if (reply.status != LogStatus::kOk) return give_up(reply.status);
-    if (renewal->promise.asked > promise_.asked) promise_ = renewal->promise;
-    renewals_.erase(renewals_.begin(), renewal + 1);
+    if (reply.renewal->asked > promise_.asked) promise_ = *reply.renewal;
     return;
   }
   if (!preparation_) return;

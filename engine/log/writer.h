@@ -35,9 +35,9 @@ class PartitionWriter {
   /// Asks, once all that was appended before this call is acknowledged, for the broker's promise that `transactions`
   /// can be committed (PrepareTransactionsRequest). Takes the place of what was asked before.
   void prepare(std::vector<uint64_t> transactions);
-  /// Asks for such a promise anew, at once and once: to be said again and again. Of each of `transactions` the broker
-  /// has a batch. Other questions may be on their way: on a full link an answer takes long.
-  void renew(std::vector<uint64_t> transactions);
+  /// The request for such a promise anew, to be sent to all replicas at `now`; once opened(). It is not repeated, and
+  /// its answer counts however many have followed it. Of each of `transactions`, one at least, the broker has a batch.
+  Message renewal(std::vector<uint64_t> transactions, Time now);
   /// Ends a transaction once all that was appended before this call is acknowledged. Also for kept ones.
   void end(uint64_t transaction, bool commit);
 
@@ -67,12 +67,7 @@ class PartitionWriter {
   bool prepared() const { return !preparation_.has_value(); }
   /// The newest transaction of which the broker has a batch.
   uint64_t newest_begun() const { return newest_begun_; }
-  /// The last promise: when the question was sent that it answers, which is from when it counts, and up to which
-  /// transaction.
-  struct Promise {
-    Time asked;
-    uint64_t up_to = 0;  ///< 0: there was none
-  };
+  /// The last one that the broker has given.
   const Promise& promise() const { return promise_; }
   /// Transactions told to end whose end is not yet known.
   size_t ending() const { return ends_.size(); }
@@ -120,7 +115,6 @@ class PartitionWriter {
   void poll_open(Time now, Random& random, std::vector<Message>& out);
   void poll_batches(Time now, Random& random, std::vector<Message>& out);
   void poll_preparation(Time now, Random& random, std::vector<Message>& out);
-  void poll_renewal(Time now, std::vector<Message>& out);
   void poll_ends(Time now, Random& random, std::vector<Message>& out);
   /// `what` waits for no batch any more.
   template <class T>
@@ -148,8 +142,6 @@ class PartitionWriter {
   uint64_t newest_committed_ = 0;
   std::vector<Batch> queue_;                ///< few; the first in_flight_ of them are sent
   std::optional<Preparation> preparation_;  ///< asked for and not yet promised
-  std::vector<uint64_t> to_renew_;          ///< to be asked for at the next poll()
-  std::vector<Question> renewals_;          ///< asked for and not answered, the oldest first
   Promise promise_;
   uint64_t newest_begun_ = 0;
   std::vector<End> ends_;

@@ -75,19 +75,18 @@ std::vector<uint64_t> LogSink::to_keep() const {
 
 uint64_t LogSink::appended_durably() const { return writer_.acknowledged_sequence() - writer_.next_sequence(); }
 
-void LogSink::keep() {
-  if (!writer_.opened()) return;
+void LogSink::renew(Time now, std::vector<BrokerMessage>& out) {
   std::vector<uint64_t> transactions = to_keep();
   // Also the one that is being written: the barrier may be long behind what comes before it.
   if (open_transaction_) transactions.push_back(transaction());
   // Of one whose first batch it does not have the broker knows nothing; older attempts left it those that they did.
   std::erase_if(transactions, [&](uint64_t one) { return one > std::max(first_transaction_, writer_.newest_begun()); });
-  writer_.renew(std::move(transactions));
+  if (!transactions.empty()) out.push_back({partition(), writer_.renewal(std::move(transactions), now), true});
 }
 
 Duration LogSink::promise_age(Time now) const {
   const std::vector<uint64_t>& lost = writer_.kept_lost();
-  const PartitionWriter::Promise& promise = writer_.promise();
+  const Promise& promise = writer_.promise();
   const bool keeps = std::ranges::any_of(pending_, [&](const PendingTransaction& pending) {
     return pending.transaction <= promise.up_to && std::ranges::find(lost, pending.transaction) == lost.end();
   });
@@ -171,6 +170,7 @@ uint64_t LogSink::committed() const {
 
 void LogSink::poll(Time now, Random& random, std::vector<BrokerMessage>& out) {
   for (Message& message : writer_.poll(now, random)) out.push_back({writer_.partition(), std::move(message)});
+  if (writer_.opened() && !writer_.failure() && std::exchange(renewal_due_, false)) renew(now, out);
 }
 
 }  // namespace wavetank::engine

@@ -34,7 +34,7 @@ class LogSink : public Sink {
 
   void open(std::vector<PendingTransaction> restored, std::optional<uint64_t> covered) override;
   std::optional<RestoredOutput> restored() const override;
-  void keep() override;
+  void keep() override { renewal_due_ = true; }
   Duration promise_age(Time now) const override;
   void commit_restored() override;
   void write(Lane lane, std::span<const Record> records) override;
@@ -57,6 +57,7 @@ class LogSink : public Sink {
 
  private:
   void append(Lane lane);
+  void renew(Time now, std::vector<BrokerMessage>& out);
   std::vector<uint64_t> pending_transactions() const;
   /// Those that are not lost.
   std::vector<uint64_t> to_keep() const;
@@ -72,6 +73,7 @@ class LogSink : public Sink {
   uint64_t covered_ = 0;
   std::optional<uint64_t> covered_by_restored_;  ///< if a later one may be committed
   bool open_transaction_ = false;
+  bool renewal_due_ = false;
   LaneBuffers buffers_;
   uint64_t appended_ = 0;       ///< records given to the writer
   uint64_t pre_committed_ = 0;  ///< of those, before the last barrier

@@ -54,7 +54,7 @@ class Sink {
   /// What the broker says of those that are kept, and of later ones; nothing: it has not answered yet.
   virtual std::optional<RestoredOutput> restored() const = 0;
   /// Asks the broker to keep all that can still be committed, and what is being written, for another transaction
-  /// timeout, unless it is being asked.
+  /// timeout: with the next poll(), or as soon as the broker has answered open().
   virtual void keep() = 0;
   /// How long ago the broker was asked for the last promise that it has given; nothing when none of it has still to be
   /// committed.

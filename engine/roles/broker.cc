@@ -14,6 +14,10 @@ namespace {
 
 constexpr TimerId kTimer = 0;
 
+/// Its sender need not be told who leads.
+bool asks_all(const PrepareTransactionsRequest& request) { return request.renewal.has_value(); }
+bool asks_all(const auto& /*request*/) { return false; }
+
 class Broker final : public Actor {
  public:
   explicit Broker(BrokerOptions options) : config_(options.config), topics_(std::move(options.topics)) {
@@ -107,7 +111,7 @@ class Broker final : public Actor {
     if (place < partitions_.size()) {
       partitions_[place].check();
       handler(partitions_[place], *request);
-      partitions_[place].redirect(from, request->request);
+      if (!asks_all(*request)) partitions_[place].redirect(from, request->request);
       note(place);
       return arm();
     }

@@ -76,10 +76,11 @@ void BrokerPartition::init_producer(Address from, const InitProducerRequest& req
 
 void BrokerPartition::prepare_transactions(Address from, const PrepareTransactionsRequest& request) {
   const std::optional<LogStatus> refused = storage_->refusal();
+  if (request.renewal && refused == LogStatus::kNotLeader) return;
   const LogStatus status = refused ? *refused : log_.prepare(request, env_->now());
   if (status == LogStatus::kFenced) refuse_fenced(request.producer, request.epoch);
   if (may_try_again(status)) told_to_return_ = true;
-  env_->send(from, make_message(PrepareTransactionsReply{request.request, id_, status}));
+  env_->send(from, make_message(PrepareTransactionsReply{request.request, id_, status, request.renewal}));
 }
 
 void BrokerPartition::keep_transactions(Address from, const KeepTransactionsRequest& request) {

@@ -175,8 +175,7 @@ void Coordinator::tick() {
   if (!leading_) return;
   const Time now = env_->now();
   for (const NodeId node : roster_.silent(now)) worker_lost(roster_.give_up(node), LostReason::kSilent);
-  watch_reach();  // before the next attempt begins
-  if (execution_) act(execution_->tick(now));
+  if (!watch_reach() && execution_) act(execution_->tick(now));
   if (checkpoints_) act(checkpoints_->tick(now));
   if (checkpoints_) watch_commits();
   if (now >= next_repeat_) {
@@ -191,7 +190,7 @@ void Coordinator::tick() {
 /// nobody does, leadership moves less and less often. It never moves while tasks are deployed, for nobody could take
 /// them over; nor for vain attempts while another one is tried, which may only need its time, or before its lessons are
 /// journalled.
-void Coordinator::watch_reach() {
+bool Coordinator::watch_reach() {
   using Phase = Execution::Phase;
   const Phase phase = execution_ ? execution_->phase() : Phase::kOver;
   const bool unreached = store_silent_ || (execution_ && execution_->lacks_slots()) ||
@@ -200,20 +199,23 @@ void Coordinator::watch_reach() {
   const bool vain = vain_attempts_ >= (blamed ? kMostVainOnBlamed : kMostVainAttempts);
   const bool lacking = phase != Phase::kOver && (unreached || vain);
   if (!lacking) lacking_since_ = Time::never();
-  if (!lacking || options_.layout.coordinators.empty()) return;
+  if (!lacking || options_.layout.coordinators.empty()) return false;
   if (lacking_since_ == Time::never()) lacking_since_ = env_->now();
   const auto rounds = handed_over_ / static_cast<uint32_t>(options_.layout.coordinators.size());
-  if (env_->now() < lacking_since_ + longer(config_.heartbeat.timeout, rounds)) return;
+  if (env_->now() < lacking_since_ + longer(config_.heartbeat.timeout, rounds)) return false;
   const bool tried = phase == Phase::kPreparing || phase == Phase::kRunning;
   // The next leader's deadlines would begin anew, and sinks live on that must end before the output of others expires.
-  if (phase == Phase::kCancelling || phase == Phase::kTakingOver) return;
-  if (phase == Phase::kDeploying || (!unreached && tried)) return;
+  if (phase == Phase::kCancelling || phase == Phase::kTakingOver) return false;
+  if (phase == Phase::kDeploying || (!unreached && tried)) return false;
   // It has let others try. Where nobody reaches the brokers, somebody has to read the checkpoint to its end.
-  if (phase == Phase::kPreparing && !store_silent_ && handed_over_ > 0) return;
+  if (phase == Phase::kPreparing && !store_silent_ && handed_over_ > 0) return false;
+  // The next leader would ask a worker to go on that has yet to end its tasks.
+  if (env_->now() < given_up_end_by_) return !tried;
   ++handed_over_;
   handed_over_behind_ = newest_checkpoint();
   lacking_since_ = Time::never();
   journal_->hand_over();
+  return false;
 }
 
 /// Whatever else comes, and however often, it must not put off the next look around.

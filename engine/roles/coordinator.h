@@ -62,7 +62,8 @@ class Coordinator final : public Actor {
   void tick();
   bool takes_over() const { return execution_ && execution_->phase() == Execution::Phase::kTakingOver; }
   void arm();
-  void watch_reach();
+  /// True: leadership is about to move, and no attempt is to begin.
+  bool watch_reach();
   void watch_commits();
   void repeat();
   void submitted(Address from, const Message& message);
@@ -149,6 +150,7 @@ class Coordinator final : public Actor {
   uint64_t committed_ = 0;              ///< up to here all tasks have committed, and
   Time commits_since_;                  ///< since when nothing more, though there is more
   Time lacking_since_ = Time::never();  ///< since when it misses workers or the store
+  Time given_up_end_by_;                ///< until then workers that it has given up may still have tasks
   uint32_t handed_over_ = 0;            ///< how often it has given up leadership for that
   uint64_t handed_over_behind_ = 0;     ///< the newest complete checkpoint at the last time
 

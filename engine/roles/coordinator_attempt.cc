@@ -61,7 +61,7 @@ void Coordinator::act(const Execution::Actions& actions) {
     } else if (const auto* cancel = std::get_if<Execution::Cancel>(&action)) {
       env_->send({cancel->node, kRoleActor}, make_message(CancelAttempt{epoch_, attempt()}));
     } else if (const auto* worker = std::get_if<Execution::GiveUp>(&action)) {
-      lacking_since_ = Time::never();  // it is to end its tasks before another leader can ask it to go on
+      given_up_end_by_ = env_->now() + config_.heartbeat.timeout;
       worker_lost(roster_.give_up(worker->node), LostReason::kNotDeploying);
     } else if (const auto* restart = std::get_if<Execution::Restarting>(&action)) {
       learned();
@@ -200,13 +200,9 @@ void Coordinator::exchange_for_restoration() {
   std::vector<BrokerMessage> to_brokers;
   Restoration::Outcome outcome = restoration_->poll(env_->now(), env_->random(), to_stores, to_brokers);
   for (auto& [store, message] : to_stores) env_->send(directory_.layout().store_address(store), std::move(message));
-  for (auto& [partition, message] : to_brokers) {
-    if (message.type != type_of<KeepTransactionsRequest>) {
-      env_->send(directory_.leader(partition, env_->now()), std::move(message));
-      continue;
-    }
-    for (const NodeId broker : directory_.layout().replicas_of(partition)) env_->send({broker, kRoleActor}, message);
-  }
+  for (BrokerMessage& out : to_brokers)
+    directory_.route(std::move(out), env_->now(),
+                     [&](Address to, Message message) { env_->send(to, std::move(message)); });
   act(std::move(outcome));
 }
 

@@ -5,6 +5,7 @@
 #include <map>
 #include <vector>
 
+#include "engine/log/messages.h"
 #include "engine/retry/circuit_breaker.h"
 #include "engine/roles/layout.h"
 
@@ -29,6 +30,12 @@ class Directory {
     leader.asked = true;
     circuits_[leader.node].asked(now);
     return {leader.node, kRoleActor};
+  }
+  /// Calls `send(address, message)` for that one, or for each replica.
+  template <class Send>
+  void route(BrokerMessage out, Time now, Send send) {
+    if (!out.to_all) return send(leader(out.partition, now), std::move(out.message));
+    for (const NodeId broker : layout_.replicas_of(out.partition)) send(Address{broker, kRoleActor}, out.message);
   }
   /// A broker has said something.
   void answered(NodeId broker) {

@@ -123,11 +123,7 @@ void Task::ready_when_opened() {
   // A promise that takes long on its way may be new enough only between two repetitions.
   if (state_ == State::kReady && env_->now() > vouched_at_ + repetition() && keeps_its_output()) return say_ready();
   if (state_ != State::kOpening || (sink_ && !sink_->restored())) return;
-  // The answer may have been long on its way. It asks anew once: else each refusal would bring more questions.
-  if (!keeps_its_output()) {
-    if (!std::exchange(asked_anew_, true)) sink_->keep();
-    return;
-  }
+  if (!keeps_its_output()) return;  // the answer was long on its way
   state_ = State::kReady;
   say_ready();
 }
@@ -208,7 +204,6 @@ void Task::arm_repeat() {
 void Task::repeat() {
   if (state_ == State::kReady && keeps_its_output()) say_ready();
   if (sink_) sink_->keep();
-  renewing_ = true;
   if (state_ == State::kFailed) tell_coordinator(TaskFailed{deployment_.attempt, deployment_.task, failure_});
   if (state_ == State::kRunning && !mail_first_) tell_who_is_silent();
   if (snapshot_ && snapshot_->acknowledged) acknowledge();
@@ -308,8 +303,7 @@ bool Task::dispatch(Address from, const Message& message) {
           !said || !directory_.not_me(said->partition, from.node, said->rather, env_->now()))
         return false;
       if (source_) source_->receive(message);
-      // What followers say to renewals that were not meant for them is no reason to repeat anything.
-      if (sink_ && !promise_grows_old()) sink_->receive(message);
+      if (sink_) sink_->receive(message);
       return stirred_ = true;
     default:
       break;
@@ -417,30 +411,14 @@ void Task::flush() {
     report(events::RetriesHeldBack{number(), static_cast<int64_t>(held_back_reported_)});
   }
   send_frames();
-  send_to_brokers(now);
+  for (BrokerMessage& out : broker_out_)
+    directory_.route(std::move(out), now, [&](Address to, Message message) { env_->send(to, std::move(message)); });
   send_acknowledgements(now);
 
   if (source_ && source_->failure()) return fail(FailureReason::kSource);
   if (sink_ && sink_->failure()) return fail(sink_->lost_output() ? FailureReason::kOutputLost : FailureReason::kSink);
   if (download_ && download_->failure()) return fail(restore_failure());
   arm();
-}
-
-/// Its renewals go to all replicas then: to try one after the other would take longer than it lasts.
-bool Task::promise_grows_old() const {
-  return sink_ && sink_->promise_age(env_->now()) > oldest_ready_promise(config_) / 2 + repetition();
-}
-
-/// Those in broker_out_.
-void Task::send_to_brokers(Time now) {
-  const bool to_all = std::exchange(renewing_, false) && promise_grows_old();
-  for (BrokerMessage& out : broker_out_) {
-    if (to_all && out.message.type == type_of<PrepareTransactionsRequest>)
-      for (const NodeId broker : directory_.layout().replicas_of(out.partition))
-        env_->send({broker, kRoleActor}, out.message);
-    else
-      env_->send(directory_.leader(out.partition, now), std::move(out.message));
-  }
 }
 
 void Task::arm() {

@@ -136,8 +136,6 @@ class Task final : public Actor {
   bool dispatch_control(const Message& message);
   bool follow_coordinator(const Message& message);
   void flush();
-  bool promise_grows_old() const;
-  void send_to_brokers(Time now);
   void arm();
   void arm_poll();
   template <MessageStruct T>
@@ -167,10 +165,8 @@ class Task final : public Actor {
   Duration startup_;  ///< before it reads its state
   Env* env_ = nullptr;
   State state_ = State::kRestoring;
-  Time grace_until_;         ///< it could not ask its broker for long, and has until then to get a new promise
-  Time vouched_at_;          ///< when it last said that it is ready, began to run, or acknowledged a checkpoint
-  bool asked_anew_ = false;  ///< the promise with which its sink was opened was too old
-  bool renewing_ = false;    ///< the next flush() sends a renewal
+  Time grace_until_;  ///< it could not ask its broker for long, and has until then to get a new promise
+  Time vouched_at_;   ///< when it last said that it is ready, began to run, or acknowledged a checkpoint
   FailureReason failure_ = FailureReason::kNone;
 
   RetryBudget budget_;  ///< of everything this task repeats

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenario.schema.json
 version: 1
 name: five-replicas-answer-slowly
-summary: Every replica answers so late that it is taken for gone; a sink whose promise grows old asks all of them.
+summary: Every replica answers so late that it is taken for gone; a sink asks all of them to renew its promise.
 tags: [broker, replicas, crash, delay, permanent, timeouts]
 job:
   sources: {events: {partitions: 2, out_of_order: 300ms}}

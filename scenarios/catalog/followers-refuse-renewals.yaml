@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenario.schema.json
 version: 1
 name: followers-refuse-renewals
-summary: A sink whose promises come late asks all replicas; what followers answer makes it send no batch again.
+summary: A sink asks all replicas for promises, which come late; that most do not lead makes it send no batch again.
 tags: [broker, replicas, delay, permanent, timeouts]
 cluster: {workers: {count: 1, slots: 2, cores: 4}, brokers: 3, replicas: 3}
 job:

@@ -40,7 +40,8 @@ class InstantBroker {
     }
     if (message.type == type_of<PrepareTransactionsRequest>) {
       const auto request = *decode<PrepareTransactionsRequest>(message.head);
-      return make_message(PrepareTransactionsReply{request.request, kSinkPartition, log_.prepare(request, Time{})});
+      return make_message(
+          PrepareTransactionsReply{request.request, kSinkPartition, log_.prepare(request, Time{}), request.renewal});
     }
     const auto request = *decode<EndTransactionRequest>(message.head);
     const WriteOutcome outcome = settled(log_.end_transaction(request, Time{}));
@@ -211,6 +212,30 @@ std::vector<PendingTransaction> two_pending(InstantBroker& log, uint64_t committ
   before.sink.commit(committed);
   before.talk();
   return pending;
+}
+
+TEST(LogSink, renews_with_all_replicas_as_soon_as_it_is_opened_and_heeds_an_answer_that_many_have_followed) {
+  InstantBroker log;
+  SinkBench bench(log, 2, two_pending(log, 0));
+  const auto renew = [&] {
+    std::vector<BrokerMessage> out;
+    bench.sink.keep();
+    bench.sink.poll(bench.now, bench.random, out);
+    return out;
+  };
+  const std::vector<BrokerMessage> opening = renew();
+  ASSERT_EQ(opening.size(), 1u);
+  EXPECT_FALSE(opening[0].to_all);
+  bench.sink.receive(log.answer(opening[0].message));
+
+  const Time asked = bench.now = Time{} + 7_s;
+  std::vector<BrokerMessage> first;
+  bench.sink.poll(bench.now, bench.random, first);
+  ASSERT_EQ(first.size(), 1u) << "it was due before";
+  EXPECT_TRUE(first[0].to_all);
+  for (int i = 0; i < 1000; ++i) bench.now = bench.now + 10_ms, renew();
+  bench.sink.receive(log.answer(first[0].message));
+  EXPECT_EQ(bench.sink.promise_age(bench.now), bench.now - asked);
 }
 
 TEST(LogSink, a_restored_one_says_what_became_of_its_output_before_it_commits_any) {

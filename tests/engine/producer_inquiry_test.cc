@@ -13,7 +13,7 @@ class Asked {
     std::vector<BrokerMessage> out;
     inquiry.poll(now, random_, out);
     std::vector<InitProducerRequest> questions;
-    for (const auto& [partition, message] : out) questions.push_back(*decode<InitProducerRequest>(message.head));
+    for (const BrokerMessage& each : out) questions.push_back(*decode<InitProducerRequest>(each.message.head));
     return questions;
   }
   void answer(const InitProducerRequest& question, LogStatus status, uint64_t committed) {

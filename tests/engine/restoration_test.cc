@@ -28,7 +28,7 @@ class Job {
       const Restoration::Outcome outcome = restoration_.poll(now, random_, to_stores, to_brokers);
       if (outcome.index() != 0) return outcome;
       for (const auto& [store, message] : to_stores) answer(message);
-      for (const auto& [partition, message] : to_brokers) answer(message);
+      for (const BrokerMessage& out : to_brokers) answer(out.message);
       now = now + 100_ms;
     }
     return {};

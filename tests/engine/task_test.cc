@@ -65,7 +65,8 @@ TEST(Task, keeps_its_output_while_it_reads_its_state) {
   const auto renewed = bench.env->take<PrepareTransactionsRequest>();
   ASSERT_FALSE(renewed.empty());
   EXPECT_EQ(renewed[0].transactions, (std::vector<uint64_t>{3, 4}));
-  bench.env->deliver(make_message(PrepareTransactionsReply{renewed[0].request, renewed[0].partition, LogStatus::kOk}));
+  bench.env->deliver(make_message(
+      PrepareTransactionsReply{renewed[0].request, renewed[0].partition, LogStatus::kOk, renewed[0].renewal}));
   EXPECT_TRUE(bench.env->take<TaskReady>().empty());
   bench.give({{{{0, 0}, 7, 70, false}}, {}});
   EXPECT_EQ(bench.env->take<TaskReady>().size(), 1u);
