@@ -4,6 +4,12 @@
 #include <algorithm>
 
 namespace wavetank::engine {
+namespace {
+
+/// Election timeouts after which a leader steps down whose entry some disk holds up.
+constexpr int64_t kMostHeldUp = 10;
+
+}  // namespace
 
 Raft::Raft(NodeId self, const std::vector<NodeId>& members, const ConsensusConfig& config, DurableState state,
            Random random, Time now, Unsynced unsynced)
@@ -47,6 +53,7 @@ void Raft::tick(Time now) {
     if (now_ >= lease_end()) return follow(term_, kNoNode);
     if (now_ >= transfer_until_) transfer_to_ = kNoNode;
     if (now_ < heartbeat_at_) return;
+    if (disk_holds_up()) return follow(term_, kNoNode);
     heartbeat_at_ = now_ + config_.heartbeat;
     for (Member& member : others()) replicate(member);
   } else if (now_ >= election_at_ && role_ == Role::kCandidate && saved_ < term_change_) {
@@ -54,6 +61,20 @@ void Raft::tick(Time now) {
   } else if (now_ >= election_at_) {
     campaign(Role::kPreCandidate, false);
   }
+}
+
+/// Those that it hears keep its lease, and have been sent the next entry or all that they may be, but too few of their
+/// disks take it. The lease keeps them from electing somebody together with those that it does not hear.
+bool Raft::disk_holds_up() {
+  const uint64_t next = std::max(committed_ + 1, first_of_term_);
+  const auto heard = [&](const Member& member) { return now_ < member.answered + config_.election_timeout; };
+  const auto was_sent = [&](const Member& member) { return heard(member) && (member.next > next || !lacks(member)); };
+  const bool holds_up = next <= log_.last_index() && !std::ranges::all_of(members_, heard) &&
+                        static_cast<size_t>(std::ranges::count_if(others(), was_sent)) + 1 >= quorum();
+  uint64_t taken = 0;  // also by one that catches up
+  for (const Member& member : members_) taken += std::min(member.match, next);
+  if (std::exchange(taken_so_far_, taken) != taken || !holds_up) held_up_since_ = now_;
+  return now_ >= held_up_since_ + config_.election_timeout * kMostHeldUp;
 }
 
 void Raft::receive(NodeId from, const RaftMessage& message, Time now) {
@@ -169,6 +190,7 @@ void Raft::lead() {
   role_ = Role::kLeader;
   leader_ = self_;
   led_ = term_;
+  held_up_since_ = now_;
   unclean_ = sure_votes() < quorum();
   if (recovering()) become_whole();
   heartbeat_at_ = now_ + config_.heartbeat;

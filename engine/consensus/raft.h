@@ -145,6 +145,7 @@ class Raft {
   void go_back(Member& member, uint64_t next);
   bool of_this_boot(Member& member, const AppendReply& reply);
   void advance();
+  bool disk_holds_up();
   void hand_over();
   Save next_save();
   void promise(NodeId to, RaftMessage message);
@@ -189,6 +190,8 @@ class Raft {
   Time election_at_;  ///< unless it leads
   Time voted_at_ = Time::never();  ///< while its vote is on its way to the disk
   Time heartbeat_at_;              ///< if it leads
+  Time held_up_since_;             ///< if it leads: since then only disks have kept a quorum from the entry
+  uint64_t taken_so_far_ = 0;      ///< of the entries up to that one, by all members together
   NodeId transfer_to_ = kNoNode;
   Time transfer_until_;
 

@@ -38,6 +38,16 @@ struct ReplicaLeads {
   TimeoutNow said;
 };
 
+/// A client gets no answer from the leader, and does from `rather`. It tells that one, which tells all replicas,
+/// and each of them the leader.
+struct LeaderUnreached {
+  static constexpr std::string_view kName = "log.leader-unreached";
+  PartitionId partition;
+  NodeId leader = kNoNode;
+  NodeId rather = kNoNode;
+};
+
+BOOST_DESCRIBE_STRUCT(LeaderUnreached, (), (partition, leader, rather))
 BOOST_DESCRIBE_STRUCT(ReplicaVoteRequest, (), (partition, said))
 BOOST_DESCRIBE_STRUCT(ReplicaVote, (), (partition, said))
 BOOST_DESCRIBE_STRUCT(ReplicaAppend, (), (partition, said, sizes))

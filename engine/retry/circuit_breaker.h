@@ -23,6 +23,8 @@ class CircuitBreaker {
   bool closed(Time now) const { return since_ == Time::never() || (vain_ == 0 && now <= since_ + kPatience); }
   /// It may be asked: it is closed, or half open and nobody has asked yet.
   bool allows(Time now) const { return closed(now) || now >= probe_at(); }
+  /// Questions in a row that have had no answer in time.
+  uint32_t vain() const { return vain_; }
   /// Something was sent at `now`.
   void asked(Time now) {
     if (since_ == Time::never()) {

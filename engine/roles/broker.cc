@@ -63,6 +63,9 @@ class Broker final : public Actor {
       case type_of<ControlRequest>:
         return route<ControlRequest, ControlReply>(
             from, message, [&](BrokerPartition& to, const auto& request) { to.read_control(from, request); });
+      case type_of<LeaderUnreached>:
+        if (const auto said = decode<LeaderUnreached>(message.head)) leader_unreached(from.node, *said);
+        return;
       default:
         if (const auto said = from_replica(message)) hear_replica(from.node, *said);
     }
@@ -132,6 +135,14 @@ class Broker final : public Actor {
       partitions_[turn].check();
       note(turn);
     }
+    arm();
+  }
+
+  void leader_unreached(NodeId from, const LeaderUnreached& said) {
+    const size_t place = find(said.partition);
+    if (place == partitions_.size()) return;
+    partitions_[place].leader_unreached(from, said);
+    note(place);
     arm();
   }
 

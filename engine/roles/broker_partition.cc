@@ -51,6 +51,11 @@ void BrokerPartition::hear_replica(NodeId from, const RaftMessage& said) {
   storage_->go_on();
 }
 
+void BrokerPartition::leader_unreached(NodeId from, const LeaderUnreached& said) {
+  storage_->unreached(from, said);
+  check();
+}
+
 // Requests.
 
 void BrokerPartition::produce(Address from, const ProduceRequest& request, const Bytes& body) {

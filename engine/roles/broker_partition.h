@@ -31,6 +31,7 @@ class BrokerPartition {
   /// After each request: who has asked the wrong broker is told which one is right.
   void redirect(Address from, uint64_t request);
   void hear_replica(NodeId from, const RaftMessage& said);
+  void leader_unreached(NodeId from, const LeaderUnreached& said);
 
   void produce(Address from, const ProduceRequest& request, const Bytes& body);
   void init_producer(Address from, const InitProducerRequest& request);

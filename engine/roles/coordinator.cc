@@ -17,6 +17,9 @@ constexpr Duration kRepeatInterval = 500_ms;
 constexpr uint32_t kMostVainAttempts = 4;
 /// The same where there are no workers but those that have failed before.
 constexpr uint32_t kMostVainOnBlamed = 2;
+/// And whatever the reason, when a job has been down for so many delivery timeouts. To go back to an older checkpoint
+/// takes three.
+constexpr int64_t kMostTimeoutsDown = 10;
 
 /// So many heartbeats it may take until every worker has found the coordinator that leads.
 constexpr int64_t kHeartbeatsToFind = 3;
@@ -95,7 +98,7 @@ void Coordinator::lead() {
 
 void Coordinator::step_down() {
   leading_ = store_silent_ = false;
-  lacking_since_ = Time::never();
+  lacking_since_ = down_since_ = Time::never();
   vain_attempts_ = 0;
   submitting_ = finishing_ = restore_waits_ = start_waits_ = false;
   roster_ = empty_roster(config_.heartbeat);
@@ -193,11 +196,17 @@ void Coordinator::tick() {
 bool Coordinator::watch_reach() {
   using Phase = Execution::Phase;
   const Phase phase = execution_ ? execution_->phase() : Phase::kOver;
-  const bool unreached = store_silent_ || (execution_ && execution_->lacks_slots()) ||
+  if (phase != Phase::kRunning) down_since_ = std::min(down_since_, env_->now());
+  // What it does not reach it may not know of: a console, or the only store that has a manifest.
+  const bool jobless = !journal_->state().has_job && !submitting_;
+  const bool overdue =
+      phase != Phase::kRunning &&
+      env_->now() - down_since_ >= longer(config_.request.delivery_timeout * kMostTimeoutsDown, handed_over_);
+  const bool unreached = jobless || overdue || store_silent_ || (execution_ && execution_->lacks_slots()) ||
                          (restoration_ && restoration_->some_are_silent(env_->now()));
   const bool blamed = execution_ && execution_->on_blamed_workers();
   const bool vain = vain_attempts_ >= (blamed ? kMostVainOnBlamed : kMostVainAttempts);
-  const bool lacking = phase != Phase::kOver && (unreached || vain);
+  const bool lacking = (phase != Phase::kOver || jobless) && (unreached || vain);
   if (!lacking) lacking_since_ = Time::never();
   if (!lacking || options_.layout.coordinators.empty()) return false;
   if (lacking_since_ == Time::never()) lacking_since_ = env_->now();
@@ -208,7 +217,7 @@ bool Coordinator::watch_reach() {
   if (phase == Phase::kCancelling || phase == Phase::kTakingOver) return false;
   if (phase == Phase::kDeploying || (!unreached && tried)) return false;
   // It has let others try. Where nobody reaches the brokers, somebody has to read the checkpoint to its end.
-  if (phase == Phase::kPreparing && !store_silent_ && handed_over_ > 0) return false;
+  if (phase == Phase::kPreparing && !store_silent_ && !overdue && handed_over_ > 0) return false;
   // The next leader would ask a worker to go on that has yet to end its tasks.
   if (env_->now() < given_up_end_by_) return !tried;
   ++handed_over_;

@@ -150,6 +150,7 @@ class Coordinator final : public Actor {
   uint64_t committed_ = 0;              ///< up to here all tasks have committed, and
   Time commits_since_;                  ///< since when nothing more, though there is more
   Time lacking_since_ = Time::never();  ///< since when it misses workers or the store
+  Time down_since_ = Time::never();     ///< when the job first did not run after the last complete checkpoint
   Time given_up_end_by_;                ///< until then workers that it has given up may still have tasks
   uint32_t handed_over_ = 0;            ///< how often it has given up leadership for that
   uint64_t handed_over_behind_ = 0;     ///< the newest complete checkpoint at the last time

@@ -103,7 +103,7 @@ void Coordinator::begin_checkpoints(bool taken_over) {
 }
 
 void Coordinator::attempt_fails(const Execution::Failing& failing) {
-  // What this coordinator cannot read although stores answer nobody else can.
+  // What this coordinator cannot read although most stores answer hardly another one can.
   const bool unread = failing.reason == FailureReason::kUnreadable || failing.reason == FailureReason::kReadRefused;
   if (failing.reason != FailureReason::kCoordinator && !unread) ++vain_attempts_;
   report(events::JobFailing{failing.task, static_cast<int64_t>(failing.reason)});
@@ -233,8 +233,7 @@ void Coordinator::pass_over(const Restoration::PassOver& pass) {
 
 bool Coordinator::dispatch_broker(Address from, const Message& message) {
   if (message.type == type_of<NotLeading>) {
-    if (const auto said = decode<NotLeading>(message.head))
-      directory_.not_me(said->partition, from.node, said->rather, env_->now());
+    follow_redirection(directory_, *env_, from, message);
     return true;
   }
   if (message.type != type_of<InitProducerReply> && message.type != type_of<KeepTransactionsReply>) return false;

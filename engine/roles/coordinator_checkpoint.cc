@@ -102,6 +102,7 @@ void Coordinator::completed_durably(const CheckpointPointer& pointer) {
   const Storing stored = std::move(*storing_);
   storing_.reset();
   catalogue_->completed(pointer);
+  down_since_ = Time::never();
   if (!execution_ || execution_->proven(env_->now())) vain_attempts_ = handed_over_ = 0;
   for (const TaskSnapshot& older : pointer.uses)
     report(events::CheckpointUses{static_cast<int64_t>(pointer.checkpoint), static_cast<int64_t>(older.checkpoint),

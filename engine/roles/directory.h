@@ -3,11 +3,14 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <vector>
 
 #include "engine/log/messages.h"
+#include "engine/log/replication.h"
 #include "engine/retry/circuit_breaker.h"
 #include "engine/roles/layout.h"
+#include "env/env.h"
 
 namespace wavetank::engine {
 
@@ -71,10 +74,38 @@ class Directory {
     return leader->second.node == rather;  // not so if the word is old
   }
 
+  /// What is to be answered to `asked`, if the leader that it names was named before and has since been asked in vain
+  /// again and again.
+  std::optional<LeaderUnreached> complaint(const NotLeading& said, NodeId asked) {
+    if (said.rather == kNoNode) return {};
+    const uint32_t vain = circuits_[said.rather].vain();
+    Named& named = named_[said.partition];
+    if (named.leader != said.rather || vain < named.vain) named = {said.rather, vain};
+    named.by = asked;
+    if (vain < named.vain + kMostVain) return {};
+    return LeaderUnreached{said.partition, said.rather, asked};
+  }
+
+  /// Of one that gives up, and whose successor would have no more time: of all that were named and do not answer.
+  std::vector<LeaderUnreached> last_complaints(Time now) {
+    std::vector<LeaderUnreached> all;
+    for (const auto& [partition, named] : named_)
+      if (!circuits_[named.leader].closed(now)) all.push_back({partition, named.leader, named.by});
+    return all;
+  }
+
   /// With the coordinator that is known now: for tasks, which live no longer than it leads.
   const Layout& layout() const { return layout_; }
 
  private:
+  /// That takes longer than followers need to miss a leader that is dead.
+  static constexpr uint32_t kMostVain = 2;
+
+  struct Named {
+    NodeId leader = kNoNode;
+    uint32_t vain = 0;  ///< as its circuit breaker had it when it was first named
+    NodeId by = kNoNode;
+  };
   struct Leader {
     NodeId node = kNoNode;
     bool asked = false;  ///< since it was chosen
@@ -95,6 +126,16 @@ class Directory {
   Layout layout_;
   std::map<PartitionId, Leader> leaders_;      ///< of those that were asked for, where there are replicas
   std::map<NodeId, CircuitBreaker> circuits_;  ///< of brokers, where there are replicas
+  std::map<PartitionId, Named> named_;
 };
+
+/// Tells `directory` of a NotLeading from `from`, and answers it if the leader is not reached. True: whom it names is
+/// whom to ask, so nobody needs to wait.
+inline bool follow_redirection(Directory& directory, Env& env, Address from, const Message& message) {
+  const auto said = decode<NotLeading>(message.head);
+  if (!said) return false;
+  if (const auto complaint = directory.complaint(*said, from.node)) env.send(from, make_message(*complaint));
+  return directory.not_me(said->partition, from.node, said->rather, env.now());
+}
 
 }  // namespace wavetank::engine

@@ -16,6 +16,8 @@ namespace {
 constexpr Duration kAgain = 200_ms;
 /// How often it is looked at whether another one had better lead, as Kafka does every five minutes.
 constexpr Duration kBalance = 30_s;
+/// Clients get so long to find a new leader before it heeds that they do not reach it; twice as long after each time.
+constexpr Duration kToBeFound = 5_s;
 
 int64_t group_of(PartitionId id) { return (int64_t{id.topic} + 1) << 32 | id.partition; }
 
@@ -55,7 +57,7 @@ NodeId PartitionReplica::leader() const {
 
 /// One piece at a time: what is appended while it is on its way to a quorum goes together.
 void PartitionReplica::go_on() {
-  if (!leads_ || proposed_) return;
+  if (!leads_ || proposed_ || env_->now() < holds_until_) return;
   Bytes piece = log_.take_unwritten();
   if (piece.empty()) return;
   proposed_ = true;
@@ -82,6 +84,30 @@ PartitionStorage::News PartitionReplica::receive(NodeId from, const RaftMessage&
   return work();
 }
 
+void PartitionReplica::unreached(NodeId from, const LeaderUnreached& said) {
+  if (member_.raft() == nullptr || member_.raft()->leader() != said.leader) return;
+  if (said.leader == member_.members().front()) preferred_unreached_ = true;
+  if (leads_ && env_->now() >= gives_from_) give_way(said.rather);
+  const NodeId self = env_->self().node;
+  for (const NodeId node : member_.members())
+    if (node != self && (self == said.rather || (from == said.rather && node == said.leader)))
+      env_->send({node, kRoleActor}, make_message(said));
+}
+
+/// The one that the client reaches may be unable to lead, and the only one that it asks: then each has its turn.
+void PartitionReplica::give_way(NodeId rather) {
+  const std::vector<NodeId>& members = member_.members();
+  if (std::exchange(giving_, true)) {
+    do rather = members[++offered_ % members.size()];
+    while (rather == env_->self().node);
+  } else {
+    ++given_;
+  }
+  holds_until_ = env_->now() + election_timeout_;
+  gives_from_ = holds_until_ + kToBeFound;
+  member_.raft()->transfer(rather);
+}
+
 PartitionStorage::News PartitionReplica::check() {
   if (member_.raft() == nullptr) return {};
   member_.raft()->tick(env_->now());
@@ -102,9 +128,9 @@ void PartitionReplica::balance() {
   look_at_ = env_->now() + kBalance;
   const NodeId preferred = member_.members().front();
   Raft& raft = *member_.raft();
-  if (preferred != env_->self().node)
+  if (preferred != env_->self().node && !preferred_unreached_)
     raft.transfer(preferred);
-  else if (raft.term() == 0)
+  else if (preferred == env_->self().node && raft.term() == 0)
     raft.receive(preferred, TimeoutNow{}, env_->now());
 }
 
@@ -146,6 +172,7 @@ void PartitionReplica::apply(const LogEntry& entry, News& news) {
   if (entry.content.empty()) {
     // The first entry of its own term: all that was committed before is in the log.
     if (raft.role() == Raft::Role::kLeader && entry.term == raft.term()) begin_to_lead();
+    if (entry.term == raft.term() && raft.leader() == member_.members().front()) preferred_unreached_ = false;
     // Only who leads now can have said that this is committed, and has then told. One before may have died over it.
     if (entry.term == raft.term()) told_end_ = log_.durable_end();
     return;
@@ -170,6 +197,9 @@ void PartitionReplica::apply(const LogEntry& entry, News& news) {
 
 void PartitionReplica::begin_to_lead() {
   leads_ = true;
+  gives_from_ = env_->now() + longer(kToBeFound, given_);
+  holds_until_ = {};
+  giving_ = false;
   tell_of_ends_since(told_end_);
   // What its predecessor has promised to keep open it keeps from now on.
   log_.renew_open(env_->now());

@@ -28,6 +28,7 @@ class PartitionReplica final : public PartitionStorage {
   DiskOperation operation() const override { return member_.operation(); }
   News completed(const Result<Bytes>& outcome) override;
   News receive(NodeId from, const RaftMessage& said) override;
+  void unreached(NodeId from, const LeaderUnreached& said) override;
   News check() override;
   News wake() override;
   Time next_wake() const override;
@@ -38,6 +39,7 @@ class PartitionReplica final : public PartitionStorage {
   Raft::Ready send_what_fits();
   void apply(const LogEntry& entry, News& news);
   void balance();
+  void give_way(NodeId rather);
   void begin_to_lead();
   void tell_of_ends_since(uint64_t offset);
 
@@ -53,6 +55,13 @@ class PartitionReplica final : public PartitionStorage {
   bool proposed_ = false;         ///< a piece of the log is on its way to a quorum
   uint64_t told_end_ = 0;         ///< whoever led up to here has told which transactions have ended
   Time look_at_ = Time::never();  ///< when the disk is tried again, or it is looked at who had better lead
+  // For clients that do not reach the leader.
+  bool preferred_unreached_ = false;  ///< so it was when the one that had better lead last did: it gets nothing back
+  uint32_t given_ = 0;                ///< in how many terms this one has tried to give leadership up
+  bool giving_ = false;               ///< it has in this one
+  Time gives_from_;                   ///< it does not try before then
+  Time holds_until_;                  ///< it appends nothing, so that the other one can catch up
+  size_t offered_ = 0;                ///< place among the members of the last one whose turn it was
 };
 
 }  // namespace wavetank::engine

@@ -5,6 +5,7 @@
 
 #include "engine/consensus/messages.h"
 #include "engine/log/partition_log.h"
+#include "engine/log/replication.h"
 #include "env/env.h"
 
 namespace wavetank::engine {
@@ -37,6 +38,8 @@ class PartitionStorage {
   virtual News check() { return {}; }
   /// Another replica has said something.
   virtual News receive(NodeId /*from*/, const RaftMessage& /*said*/) { return {}; }
+  /// A client does not reach who serves the partition. check() is due.
+  virtual void unreached(NodeId /*from*/, const LeaderUnreached& /*said*/) {}
   /// Who serves the partition in this broker's place; kNoNode if that is not known.
   virtual NodeId leader() const { return kNoNode; }
   /// Does what is due.

@@ -153,7 +153,7 @@ void Task::begin(const StartTask& start) {
     // What was read before is not read again: a partition at its end would never say again how far its time has come.
     advance_source();
   }
-  say_running();
+  if (!came_too_late()) say_running();  // the order may have lain in the mail of a frozen process
   pump();
 }
 
@@ -163,6 +163,8 @@ void Task::fail(FailureReason reason) {
   failure_ = reason;
   report(events::TaskFailed{number(), static_cast<int64_t>(reason)});
   tell_coordinator(TaskFailed{deployment_.attempt, deployment_.task, reason});
+  for (const LeaderUnreached& complaint : directory_.last_complaints(env_->now()))
+    env_->send({complaint.rather, kRoleActor}, make_message(complaint));
 }
 
 /// A store that does not answer may have the state all the same.
@@ -299,9 +301,7 @@ bool Task::dispatch(Address from, const Message& message) {
       if (const auto cut = decode<ConnectionCut>(message.head)) disconnected(cut->peer);
       return false;
     case type_of<NotLeading>:
-      if (const auto said = decode<NotLeading>(message.head);
-          !said || !directory_.not_me(said->partition, from.node, said->rather, env_->now()))
-        return false;
+      if (!follow_redirection(directory_, *env_, from, message)) return false;
       if (source_) source_->receive(message);
       if (sink_) sink_->receive(message);
       return stirred_ = true;

@@ -37,7 +37,7 @@ constexpr auto kLog =
     names_of<ProduceRequest, ProduceReply, InitProducerRequest, InitProducerReply, PrepareTransactionsRequest,
              PrepareTransactionsReply, KeepTransactionsRequest, KeepTransactionsReply, EndTransactionRequest,
              EndTransactionReply, FetchRequest, FetchReply, ControlRequest, ControlReply, NotLeading,
-             ReplicaVoteRequest, ReplicaVote, ReplicaAppend, ReplicaAppended, ReplicaLeads>();
+             ReplicaVoteRequest, ReplicaVote, ReplicaAppend, ReplicaAppended, ReplicaLeads, LeaderUnreached>();
 constexpr auto kChannel = names_of<Frame, FrameAck, Bundle>();
 
 void append(std::vector<std::string_view>& names, const auto& more) {

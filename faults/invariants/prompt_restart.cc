@@ -107,8 +107,8 @@ InvariantKind prompt_restart_invariant() {
           .checks =
               "The time from the end of the restart delay, or from when enough workers had registered, to the next "
               "deployment, while no fault is at work that can hold it up: at most 5 s more than the coordinator may "
-              "take to "
-              "ask the store again for the checkpoint to start from.",
+              "take to ask the store again for the checkpoint to start from, and the store to read what others had "
+              "asked for.",
           .witness = "Names since when the job could have started, and how much later it did.",
           .causes = "A recovery that waits for a worker that it does not need, or for an answer that never comes.",
           .make = [] { return std::unique_ptr<Invariant>(new PromptRestart()); }};

@@ -46,6 +46,7 @@ class GroupLog {
                         to_string(event.at), entry.term, entry.index, last_index_));
       last_index_ = entry.index;
     }
+    if (group_ != 0) follows_written(event, entry);  // a snapshot may stand before an entry of the coordinators
     const auto [known, first] =
         entries_.try_emplace({entry.index, entry.term}, Entry{entry.previous_term, entry.content});
     if (!first && (known->second.content != entry.content || known->second.previous_term != entry.previous_term))
@@ -87,6 +88,7 @@ class GroupLog {
   /// What was written behind that, and not yet said to be durable, may be there, too; it is always newer.
   void found(const Event& event, const engine::events::MemberFound& now) {
     on_disk_[event.node] = {now.last_index, now.last_term};
+    written_[event.node] = {now.last_index, now.last_term};
     if (recovering_.contains(event.node)) unaware_.insert(event.node);
     const auto before = saved_.find(event.node);
     if (before == saved_.end() || std::tuple(now.term, now.last_term, now.last_index) >= before->second) return;
@@ -106,6 +108,15 @@ class GroupLog {
     int64_t previous_term = 0;
     int64_t content = 0;
   };
+
+  /// A file that is not the log in memory shows at once, and not only if it is ever read back.
+  void follows_written(const Event& event, const engine::events::EntryAppended& entry) {
+    const Place end = std::exchange(written_[event.node], {entry.index, entry.term});
+    const int64_t term = term_at(entry.index - 1, end);
+    if (end.first >= entry.index - 1 && (term == entry.previous_term || term == -1)) return;
+    add(fmt::format("durability: {}: node {} writes entry {}, and has not written the one before it, of term {}",
+                    to_string(event.at), event.node, entry.index, entry.previous_term));
+  }
 
   /// What is committed too early shows at once, and not only if just those members are lost who have it.
   void count_copies(const Event& event, const engine::events::EntryApplied& entry) {
@@ -153,6 +164,7 @@ class GroupLog {
   int64_t group_;
   bool synced_;                                                    ///< members confirm only what is on their disks
   std::map<NodeId, Place> on_disk_;                                ///< where the log of each ends there
+  std::map<NodeId, Place> written_;                                ///< the same of what it has given to its disk
   std::map<NodeId, std::tuple<int64_t, int64_t, int64_t>> saved_;  ///< term; term and index of the last entry
   Violations& violations_;
   std::map<int64_t, NodeId> winners_;  ///< of each term
@@ -222,7 +234,8 @@ InvariantKind replicated_log_invariant() {
           "same entry are the same up to there; a new leader has all that was committed; no two members apply "
           "different entries at the same place. Every entry that a member takes into its log or applies is compared, "
           "and so is its state there: the journal's, or a partition's high watermark and last stable offset. Each "
-          "member comes back with what it had on its disk, and goes on with a recovery that it had begun. "
+          "member writes a log without gaps, comes back with what it had on its disk, and goes on with a recovery that "
+          "it had begun. "
           "Where members sync, what is committed is on most of their disks.",
       .witness = "Names the property, the entry and its term.",
       .causes =

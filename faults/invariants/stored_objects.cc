@@ -25,22 +25,35 @@ constexpr int64_t kBeingDeleted = 3;
 
 class StoredObjects final : public Invariant {
  public:
+  void begin(const Evidence& evidence) override {
+    if (evidence.topology && evidence.stores_sound) objects_each_ = std::ssize(evidence.topology->chain_of_task);
+  }
+
   void observe(const Event& event) override {
     switch (engine::kind_of(event)) {
       case engine::EventKind::kStoreHolds:
         objects_[event.node] = {engine::read<engine::events::StoreHolds>(event).objects, event.at};
+        holds_enough(event);
         break;
       case engine::EventKind::kStoreRecovered:
         objects_[event.node] = {engine::read<engine::events::StoreRecovered>(event).objects, event.at};
         break;
       case engine::EventKind::kCheckpointCompleted:
-        if (event.phase == 0) completed_.push_back(event.at);
+        if (event.phase != 0) break;
+        completed_.push_back(event.at);
+        retained_.try_emplace(engine::checkpoint_of(event));
+        count_needed();
         break;
       case engine::EventKind::kCheckpointUses:
         uses(event, engine::read<engine::events::CheckpointUses>(event));
         break;
       case engine::EventKind::kCheckpointSubsumed:
         subsumed_.insert(engine::checkpoint_of(event));
+        [[fallthrough]];
+      case engine::EventKind::kCheckpointRolledBack:
+      case engine::EventKind::kCheckpointUnreadable:
+        retained_.erase(engine::checkpoint_of(event));
+        count_needed();
         break;
       case engine::EventKind::kCoordinatorStarted:
         told_all_ &= completed_.empty();
@@ -85,6 +98,8 @@ class StoredObjects final : public Invariant {
   }
 
  private:
+  using Part = std::pair<int64_t, int64_t>;  ///< what a task has stored for a checkpoint: that, and the task
+
   /// An object stays as long as a complete checkpoint needs it that is not subsumed.
   void uses(const Event& event, const engine::events::CheckpointUses& now) {
     std::set<int64_t>& users = users_[{now.older, now.task}];
@@ -94,6 +109,24 @@ class StoredObjects final : public Invariant {
           fmt::format("{}: checkpoint {} is complete and needs what task {} stored for checkpoint {}, which is deleted",
                       to_string(event.at), now.checkpoint, now.task, now.older));
     users.insert(now.checkpoint);
+    retained_[now.checkpoint].emplace_back(now.older, now.task);
+  }
+
+  void count_needed() {
+    std::set<Part> older;
+    for (const auto& [checkpoint, parts] : retained_)
+      for (const Part& part : parts)
+        if (!retained_.contains(part.first)) older.insert(part);
+    needed_ = objects_each_ == 0 ? 0 : objects_each_ * std::ssize(retained_) + std::ssize(older);
+  }
+
+  /// What is deleted too early shows at once, and not only if the job goes back to it. One of several need not have
+  /// all.
+  void holds_enough(const Event& event) {
+    const int64_t held = objects_[event.node].objects;
+    if (told_all_ && objects_.size() == 1 && held < needed_)
+      violations_.add(fmt::format("{}: the store holds {} objects, and the retained checkpoints consist of {}",
+                                  to_string(event.at), held, needed_));
   }
 
   static bool back_since(NodeId store, Time time, const Evidence& evidence) {
@@ -109,7 +142,10 @@ class StoredObjects final : public Invariant {
   std::vector<Time> completed_;
   Time throttled_;  ///< last
   bool finished_ = false;
-  std::map<std::pair<int64_t, int64_t>, std::set<int64_t>> users_;  ///< of what a task has stored for a checkpoint
+  std::map<Part, std::set<int64_t>> users_;
+  std::map<int64_t, std::vector<Part>> retained_;  ///< complete and not given up, with what each needs of older ones
+  int64_t objects_each_ = 0;  ///< of a checkpoint itself; 0: it is not known, or disks may hide some
+  int64_t needed_ = 0;
   std::set<int64_t> subsumed_;
   bool told_all_ = true;  ///< no coordinator has gone that may have completed a checkpoint, and not have said so
   Violations violations_;
@@ -124,7 +160,8 @@ InvariantKind stored_objects_invariant() {
       .checks =
           "How many objects the store holds when the job is over, against what as many checkpoints consist of as "
           "`engine.checkpoint.retained` says, and three more, for what is being deleted. And an incremental checkpoint "
-          "needs no objects of one that was dropped.",
+          "needs no objects of one that was dropped. An only store never holds fewer than the retained ones consist "
+          "of.",
       .witness = "Says how many there are, and how many are needed; or which checkpoint needs what is deleted.",
       .causes =
           "A coordinator that dies before it has deleted what it no longer needs, and a successor that does not know; "

@@ -172,8 +172,7 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   evidence.topology = topology_of(context.deployment);
   evidence.trouble = trouble_in(context.deployment, *context.injector, context.history);
   evidence.away = nodes_away(context.history);
-  for (const faults::NodeAway& away : evidence.away)
-    if (std::ranges::count(context.deployment.clients, away.node) != 0) evidence.writers_away.push_back(away.span);
+  evidence.writers_away = writers_away(context.deployment, *context.injector, evidence.away);
   evidence.replicas_sync = durable;
   evidence.silence = scenario.engine.heartbeat.timeout + scenario.engine.heartbeat.interval;
   evidence.heard_within = scenario.engine.heartbeat.timeout - 2 * scenario.engine.heartbeat.interval;

@@ -235,6 +235,13 @@ void make_outage(Fault& fault, const Reach& reach) {
   fault.lasting = 1_ms * between(reach.longest / 1_ms, reach.outage / 1_ms);
 }
 
+/// What the others have spoilt on the disks of a role shows when all its processes read them again.
+Fault some_late_restart(const Reach& reach, std::string id) {
+  Fault fault = fault_of(std::move(id), "kill", any_of(reach.roles), time_up_to(reach.longest));
+  fault.trigger.at = 1_ms * between(reach.input / 2_ms, reach.input / 1_ms);
+  return fault;
+}
+
 FaultPlan some_plan(const Reach& reach) {
   FaultPlan plan;
   if (reach.input <= reach.outage && one_in(3)) {
@@ -243,6 +250,7 @@ FaultPlan some_plan(const Reach& reach) {
     plan = single_faults(reach);
     if (one_in(4)) make_outage(plan.faults[static_cast<size_t>(between(0, std::ssize(plan.faults) - 1))], reach);
   }
+  if (one_in(4)) plan.faults.push_back(some_late_restart(reach, free_id(plan)));
   for (int64_t i = between(0, 2); i > 0; --i) plan.faults.push_back(some_background_fault(reach, free_id(plan)));
   return plan;
 }

@@ -207,8 +207,18 @@ class JobMaker {
     checkpoint.tolerable_failures = any_of<uint32_t>({0, 3});
     checkpoint.retained = any_of<uint32_t>({1, 3});
     sometimes(checkpoint.incremental, {true});
+    if (checkpoint.incremental && one_in(2)) let_state_change_little();
     // A key's 40 bytes stand for up to 200 kB: then a snapshot travels in many chunks.
     sometimes(scenario_.engine.weight.state, {100u, 1000u, 5000u});
+  }
+
+  /// Else every incremental snapshot would hold all of it.
+  void let_state_change_little() {
+    for (VertexSpec& vertex : scenario_.job.vertices)
+      if (vertex.type == "window") vertex.settings.front().values = {"20s"};
+    scenario_.workload.keys.count = 500;
+    scenario_.workload.keys.skew = any_of({"uniform", "zipf(1.1)"});
+    scenario_.engine.checkpoint.interval = any_of({300_ms, 500_ms});
   }
 
   /// Short ones, so that faults outlast them.

@@ -20,9 +20,9 @@ constexpr std::array<std::string_view, 3> kOfSeveralCoordinators{"job.taken-over
                                                                  "worker.goes-on"};
 
 /// The same of replicas of a partition.
-constexpr std::array<std::string_view, 7> kOfReplicas{"log.request-vote", "log.vote",        "log.append-entries",
-                                                      "log.appended",     "log.timeout-now", "log.not-leading",
-                                                      "partition.led"};
+constexpr std::array<std::string_view, 8> kOfReplicas{"log.request-vote",     "log.vote",        "log.append-entries",
+                                                      "log.appended",         "log.timeout-now", "log.not-leading",
+                                                      "log.leader-unreached", "partition.led"};
 
 /// And of replicas that do not sync.
 constexpr std::array<std::string_view, 2> kOfUnsynced{"consensus.recovering", "consensus.unclean-election"};

@@ -65,6 +65,24 @@ TEST(Directory, leaves_a_dead_broker_with_all_its_partitions_and_believes_nobody
   EXPECT_FALSE(directory.not_me(PartitionId{0, 0}, 2, 3, later)) << "an old word: 5 is asked now";
 }
 
+TEST(Directory, knows_when_a_leader_that_followers_name_has_been_asked_in_vain_again_and_again) {
+  Directory directory({1, {2, 3, 5}, {4}, {}, 3});
+  Time now;
+  const auto ask_leader = [&] {
+    now += 20_s;
+    directory.not_me(PartitionId{0, 0}, directory.leader({0, 0}, now).node, 2, now);
+    directory.leader({0, 0}, now);
+  };
+  for (int i = 0; i < 5; ++i) ask_leader();
+  EXPECT_FALSE(directory.complaint({0, {0, 0}, 2}, 3)) << "it may have come back only now";
+  ask_leader();
+  EXPECT_FALSE(directory.complaint({0, {0, 0}, 2}, 3));
+  ask_leader();
+  EXPECT_TRUE(directory.complaint({0, {0, 0}, 2}, 3));
+  directory.answered(2);
+  EXPECT_FALSE(directory.complaint({0, {0, 0}, 2}, 3));
+}
+
 TEST(Directory, finds_one_that_is_back_though_another_that_knows_nothing_answers) {
   Directory directory({1, {2, 3, 5}, {4}, {}, 3});
   Time now;

@@ -142,6 +142,32 @@ TEST(PartitionReplica, whoever_is_cut_off_takes_back_what_no_quorum_has_and_gets
   EXPECT_EQ(group.at(2).storage.refusal(), std::nullopt);
 }
 
+TEST(PartitionReplica, a_leader_that_clients_do_not_reach_gives_way_for_good) {
+  Group group;
+  const LeaderUnreached said{{}, 2, 3};
+  group.pass(300_ms);
+  group.at(2).storage.unreached(3, said);
+  group.pass(6_s);
+  EXPECT_EQ(group.at(2).storage.refusal(), std::nullopt) << "they may not have found it yet";
+  group.at(3).storage.unreached(9, said);
+  ASSERT_EQ(group.at(3).env.take<LeaderUnreached>().size(), 2u);
+  group.at(2).storage.unreached(3, said);
+  group.pass(100_s);
+  EXPECT_EQ(group.at(3).storage.refusal(), std::nullopt);
+}
+
+TEST(PartitionReplica, where_the_one_that_clients_reach_cannot_lead_the_others_have_their_turn) {
+  Group group;
+  group.pass(6_s);
+  group.cut_off = 3;
+  group.append(2, 1);
+  for (int i = 0; i < 3; ++i) {
+    group.at(2).storage.unreached(3, {{}, 2, 3});
+    group.pass(7_s);
+  }
+  EXPECT_EQ(group.at(1).storage.refusal(), std::nullopt);
+}
+
 TEST(PartitionReplica, whoever_serves_next_tells_of_transactions_that_ended_meanwhile) {
   Group group;
   group.pass(300_ms);

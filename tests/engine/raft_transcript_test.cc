@@ -61,6 +61,8 @@ class Script {
       return "";
     } else if (command.name == "deliver" || command.name == "lose") {
       deliver(command);
+    } else if (command.name == "hear-only") {
+      return hear_only(member, static_cast<NodeId>(command.number("from")), Time{} + command.duration("until"));
     } else if (command.name == "slow-disk") {
       slow_disk_ = member;
     } else if (command.name == "crash") {
@@ -88,6 +90,17 @@ class Script {
   }
 
  private:
+  /// Heartbeats to one follower and their answers, which are not shown.
+  std::string hear_only(NodeId leader, NodeId follower, Time until) {
+    Raft& raft = *group_->at(leader).raft;
+    while (raft.next_wake() <= until) {
+      raft.tick(now_ = raft.next_wake());
+      work(leader);
+      for (const NodeId to : {follower, leader}) deliver({"deliver", {{"to", std::to_string(to)}}});
+    }
+    return fmt::format("{} {}\n", leader, raft.leads() ? "leads" : "does not lead");
+  }
+
   /// Those that fly now, not what comes of them; or only the first of them.
   void deliver(const Command& command) {
     std::vector<RaftGroup::Flying> now = std::exchange(flying_, {});

@@ -7,6 +7,7 @@
 #include <map>
 #include <optional>
 
+#include "engine/checkpoint/transfer.h"
 #include "engine/events/events.h"
 #include "engine/log/reader.h"
 #include "engine/operators/log_sink.h"
@@ -109,6 +110,12 @@ void add_without_quorum(const faults::History& history, const Recoveries& recove
   }
 }
 
+/// The bits a second at which a store gives out what it has; never 0.
+uint64_t store_speed(const ClusterSpec& cluster) {
+  const uint64_t disk = cluster.store_disk.read.value_or(cluster.disk.bandwidth).bits_per_second;
+  return std::max<uint64_t>(std::min(disk, cluster.network.bandwidth.bits_per_second), 1);
+}
+
 }  // namespace
 
 faults::Topology topology_of(const Deployment& deployment) {
@@ -168,6 +175,21 @@ std::vector<faults::TroubleSpan> trouble_in(const Deployment& deployment, const 
     if (broker && !alone) add_first_requests(history, recoveries, node, in_vain, trouble);
   }
   return trouble;
+}
+
+std::vector<faults::TroubleSpan> writers_away(const Deployment& deployment, const faults::Injector& injector,
+                                              const std::vector<faults::NodeAway>& away) {
+  std::vector<faults::TroubleSpan> spans;
+  for (const faults::NodeAway& each : away)
+    if (std::ranges::count(deployment.clients, each.node) != 0) spans.push_back(each.span);
+  // Messages that were missed, and whose fault was harmless to the engine from its start, are not the engine's.
+  for (size_t i = 0; i < injector.ledger().size(); ++i) {
+    const faults::Harm& harm = injector.harms()[i];
+    const Time start = injector.ledger()[i].start;
+    if (harm.over <= start && harm.last_missed > start && harm.last_missed != Time::never())
+      spans.push_back({start, harm.last_missed});
+  }
+  return spans;
 }
 
 bool stores_are_sound(const faults::Injector& injector) {
@@ -245,21 +267,23 @@ Duration answer_limit(const Scenario& scenario) {
 Duration restart_limit(const Scenario& scenario) {
   const engine::RequestConfig& request = scenario.engine.request;
   // As long as Attempts wait between two questions for something large, with their jitter.
-  return std::max(request.timeout * 8 + request.backoff_max + request.backoff_max / 5, answer_limit(scenario)) + 5_s;
+  const Duration asked_again = request.timeout * 8 + request.backoff_max + request.backoff_max / 5;
+  // The manifest is read behind the chunks that tasks of the last attempt had asked for.
+  const WorkersSpec& workers = scenario.cluster.workers;
+  const uint64_t tasks = uint64_t{workers.count} * workers.slots * scenario.job.vertices.size();
+  const Duration queued = 1_s * static_cast<int64_t>(tasks * engine::kChunkBytes * 8 / store_speed(scenario.cluster));
+  return std::max(asked_again, answer_limit(scenario)) + queued + 5_s;
 }
 
 /// At most: as if every operator kept every record. Deployments that take longer than they may are begun again, with
 /// twice the time.
 Duration restore_limit(const Scenario& scenario, uint64_t records) {
   const engine::EngineConfig& engine = scenario.engine;
-  const ClusterSpec& cluster = scenario.cluster;
-  const uint64_t bits_per_second = std::min(cluster.store_disk.read.value_or(cluster.disk.bandwidth).bits_per_second,
-                                            cluster.network.bandwidth.bits_per_second);
   const uint64_t kept = records / engine.weight.record * scenario.job.vertices.size();
   const auto bits = static_cast<unsigned __int128>(kept) * engine.weight.state * sizeof(engine::Record) * 8;
   constexpr uint64_t kLongest = 1'000'000'000;  // seconds
   const auto seconds =
-      static_cast<int64_t>(std::min<unsigned __int128>(bits / std::max<uint64_t>(bits_per_second, 1), kLongest));
+      static_cast<int64_t>(std::min<unsigned __int128>(bits / store_speed(scenario.cluster), kLongest));
   const Duration once = seconds * 1_s;
   return once < engine.deployment.timeout ? once : 4 * once;
 }

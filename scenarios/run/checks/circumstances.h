@@ -23,6 +23,9 @@ bool stores_are_sound(const faults::Injector& injector);
 
 /// Of each node, when it did not run or was cut off.
 std::vector<faults::NodeAway> nodes_away(const faults::History& history);
+/// When some client was away, or faults lost or held up its messages.
+std::vector<faults::TroubleSpan> writers_away(const Deployment& deployment, const faults::Injector& injector,
+                                              const std::vector<faults::NodeAway>& away);
 /// When faults kept the console away, which reads the output as it comes.
 std::vector<faults::TroubleSpan> console_away(const Deployment& deployment, const faults::History& history);
 /// What failed in a run without faults. Nothing, if its settings leave checkpoints too little time.
@@ -30,7 +33,8 @@ std::vector<faults::Setback> setbacks_in(const Scenario& scenario, const faults:
 /// How long an answer may take while nothing is wrong: for a request that has to be repeated after the longest pause,
 /// or as often as the network's standing loss makes it.
 Duration answer_limit(const Scenario& scenario);
-/// How long a job that is due and has its slots may take to be deployed: until the store is asked again, and 5 s.
+/// How long a job that is due and has its slots may take to be deployed: until the store is asked again and has read
+/// what was asked for before, and 5 s.
 Duration restart_limit(const Scenario& scenario);
 /// How long a recovery may go on while nothing is wrong any more and no restart is waited for: until workers and their
 /// tasks have started and have their state, have read again what the last checkpoint does not cover, and caught up.

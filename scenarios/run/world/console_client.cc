@@ -44,9 +44,7 @@ class ConsoleClient final : public Actor {
       case type_of<engine::FetchReply>:
         return take_fetched(message);
       case type_of<engine::NotLeading>:
-        if (const auto said = decode<engine::NotLeading>(message.head);
-            !said || !directory_.not_me(said->partition, from.node, said->rather, env_->now()))
-          return;
+        if (!follow_redirection(directory_, *env_, from, message)) return;
         return take_fetched(message);
       default:
         return;

@@ -100,8 +100,7 @@ class IngestClient final : public Actor {
       directory_.answered(from.node);
       return true;
     }
-    const auto said = decode<engine::NotLeading>(message.head);
-    return said && directory_.not_me(said->partition, from.node, said->rather, env_->now());
+    return follow_redirection(directory_, *env_, from, message);
   }
 
   /// Time never stands still between two incarnations, or until a writer gives up, so it makes a larger epoch for each.

@@ -5,6 +5,7 @@
 
 #include "engine/events/events.h"
 #include "engine/roles/checksums.h"
+#include "engine/roles/vocabulary.h"
 #include "scenarios/run/world/console_client.h"
 #include "scenarios/run/world/ingest_client.h"
 #include "scenarios/run/world/progress.h"
@@ -135,9 +136,12 @@ void RunDriver::observe(const Event& event) {
   switch (engine::kind_of(event)) {
     case EventKind::kJobRunning:
       running_ = true;
+      failure_ = {};
       break;
-    case EventKind::kJobDeploying:
     case EventKind::kJobFailing:
+      failure_ = engine::reason_name(EventKind::kJobFailing, engine::read<engine::events::JobFailing>(event).reason);
+      [[fallthrough]];
+    case EventKind::kJobDeploying:
     case EventKind::kCoordinatorStarted:
       running_ = false;
       break;
@@ -171,16 +175,20 @@ void RunDriver::observe(const Event& event) {
 /// job is over.
 bool RunDriver::converged() const { return missing().empty(); }
 
+std::string RunDriver::not_running() const {
+  return failure_.empty() ? "the job is not running"
+                          : fmt::format("the job is not running; its last attempt failed with the reason {}", failure_);
+}
+
 std::string RunDriver::missing() const {
   if (act_ == Act::kReading) return "the job finished, but the log could not be read back";
   if (given_up_) return "the job has failed for good: job.failed says why";
   // What has come to pass before this world began is not in its counts.
-  if (skip_convergence_)
-    return running_ ? "the job did not finish after the end of its input" : "the job is not running";
+  if (skip_convergence_) return running_ ? "the job did not finish after the end of its input" : not_running();
   const auto acknowledged = static_cast<uint64_t>(sum(acknowledged_));
   const auto processed = static_cast<uint64_t>(sum(processed_));
   if (acknowledged < records_) return fmt::format("the input log holds {} of {} records", acknowledged, records_);
-  if (!running_ && !finished_) return "the job is not running";
+  if (!running_ && !finished_) return not_running();
   if (processed < records_) return fmt::format("sources have handed on {} of {} records", processed, records_);
   if (finished_) return {};  // its input was bounded
   if (checkpoints_ < 2) return fmt::format("{} of 2 checkpoints completed after healing", checkpoints_);

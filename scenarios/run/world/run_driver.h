@@ -3,6 +3,7 @@
 
 #include <map>
 #include <string>
+#include <string_view>
 
 #include "env/cluster.h"
 #include "faults/evidence.h"
@@ -49,6 +50,7 @@ class RunDriver final : public Observer {
   void post_to_clients();
   bool converged() const;
   std::string missing() const;
+  std::string not_running() const;
 
   Cluster& cluster_;
   Deployment& deployment_;
@@ -67,6 +69,7 @@ class RunDriver final : public Observer {
   std::string missing_;
   bool gave_up_ = false;
   bool running_ = false;
+  std::string_view failure_;  ///< why the last attempt failed, unless the job has run since
   bool finished_ = false;
   bool given_up_ = false;
   uint32_t attempt_ = 0;                                         ///< the newest that has processed anything

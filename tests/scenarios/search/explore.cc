@@ -42,7 +42,7 @@ Scenario base() {
 }
 
 /// Of the first twenty plans.
-constexpr uint64_t kDrawn = 6255136824137653205u;
+constexpr uint64_t kDrawn = 6985906846804054218u;
 
 std::string text_of(const faults::FaultPlan& plan) {
   std::string text;
