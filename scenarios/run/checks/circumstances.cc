@@ -11,6 +11,7 @@
 #include "engine/events/events.h"
 #include "engine/log/reader.h"
 #include "engine/operators/log_sink.h"
+#include "engine/operators/log_source.h"
 #include "engine/record/record.h"
 #include "engine/retry/retry.h"
 #include "scenarios/text/lints.h"
@@ -296,16 +297,21 @@ std::optional<Duration> calm_recovery_limit(const Scenario& scenario) {
   // What had come in while the job stood still, and since the last checkpoint; spare speed takes it away again.
   Duration input;
   uint64_t records = 0;
+  int64_t partitions = 0;
   for (const engine::VertexSpec& vertex : scenario.job.vertices) {
     if (vertex.kind != engine::VertexKind::kSource) continue;
     const WorkloadSpec& workload = workload_of(scenario, vertex.name);
     if (!workload.file.empty()) return std::nullopt;
     input = std::max(input, workload.duration);
+    partitions +=
+        engine::settings_as<engine::LogSourceSettings>(engine::log_source_options(), vertex.settings).partitions;
     records += workload.rate.per_hour * static_cast<uint64_t>(workload.duration / 1_s + 1) / 3600;
   }
   const Duration catching_up = (input + engine.checkpoint.interval) * (2 * busy) / (100 - busy);
+  // A client may have something to repeat for each of its partitions, and has one budget for all of them.
+  const Duration repeating = 1_s * partitions / int64_t{std::max(engine.retry_budget.per_second, 1u)};
   return restart_limit(scenario) + engine.heartbeat.timeout + engine.checkpoint.timeout + engine.startup.process +
-         engine.startup.first_tasks + catching_up + restore_limit(scenario, records);
+         engine.startup.first_tasks + catching_up + repeating + restore_limit(scenario, records);
 }
 
 Duration delivery_limit(const Scenario& scenario) { return 5_s + answer_limit(scenario); }

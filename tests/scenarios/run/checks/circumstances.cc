@@ -39,19 +39,19 @@ std::vector<std::pair<int64_t, int64_t>> trouble_of(std::string_view fault,
 
 using Spans = std::vector<std::pair<int64_t, int64_t>>;
 
-TEST(ErrorCode, lasts_as_long_as_a_fault_that_can_stop_the_engine) {
+TEST(Trouble, lasts_as_long_as_a_fault_that_can_stop_the_engine) {
   EXPECT_EQ(trouble_of("for: 2s, drop: {link: worker-1 <-> store-1}"), (Spans{{1000, 3000}}));
   EXPECT_EQ(trouble_of("permanent: true, slow_cpu: worker-1"), (Spans{{1000, -1}}));
 }
 
-TEST(ErrorCode, is_none_when_a_clock_is_wrong_or_a_message_comes_twice) {
+TEST(Trouble, is_none_when_a_clock_is_wrong_or_a_message_comes_twice) {
   EXPECT_EQ(trouble_of("permanent: true, clock_skew: {nodes: worker-1, offset: 1s}"), Spans{});
   EXPECT_EQ(trouble_of("permanent: true, clock_drift: {nodes: worker-1, per_second: 1ms}"), Spans{});
   EXPECT_EQ(trouble_of("permanent: true, duplicate: all"), Spans{});
   EXPECT_EQ(trouble_of("permanent: true, drop: {link: client-1 <-> broker-*}"), Spans{}) << "there is less to read";
 }
 
-TEST(ErrorCode, is_none_when_a_fault_is_too_small_or_hits_nobody_who_matters) {
+TEST(Trouble, is_none_when_a_fault_is_too_small_or_hits_nobody_who_matters) {
   EXPECT_EQ(trouble_of("permanent: true, reorder: {link: all, window: 1us}"), Spans{});
   EXPECT_EQ(trouble_of("permanent: true, delay: {link: all, add: 100ms}"), Spans{}) << "a tenth of request.timeout";
   EXPECT_EQ(trouble_of("permanent: true, delay: {link: all, add: 101ms}"), (Spans{{1000, -1}}));
@@ -65,7 +65,7 @@ TEST(ErrorCode, is_none_when_a_fault_is_too_small_or_hits_nobody_who_matters) {
       << "the output cannot be seen";
 }
 
-TEST(ErrorCode, is_none_when_next_to_no_message_is_lost_or_late) {
+TEST(Trouble, is_none_when_next_to_no_message_is_lost_or_late) {
   EXPECT_EQ(trouble_of("permanent: true, drop: {link: all, share: 0.1%}"), Spans{});
   EXPECT_EQ(trouble_of("permanent: true, drop: {link: all, share: 1%}"), (Spans{{1000, -1}}));
   EXPECT_EQ(trouble_of("permanent: true, throttle: {link: all, rate: 1M/s}"), Spans{});
@@ -76,7 +76,7 @@ TEST(ErrorCode, is_none_when_next_to_no_message_is_lost_or_late) {
   EXPECT_EQ(trouble_of("permanent: true, drop: {link: all, size_at_least: 1GB}, must_touch: false"), Spans{});
 }
 
-TEST(ErrorCode, of_a_worker_that_is_cut_off_is_that_of_one_that_stands_still) {
+TEST(Trouble, of_a_worker_that_is_cut_off_is_that_of_one_that_stands_still) {
   EXPECT_EQ(trouble_of("for: 9s, partition: worker-1"), (Spans{{1000, 3500}}));
   EXPECT_EQ(trouble_of("for: 9s, pause: worker-1"), (Spans{{1000, 3500}}));
   EXPECT_EQ(trouble_of("for: 4s, partition: [[worker-1], [coordinator-1]]"), (Spans{{1000, 5000}}));
@@ -84,14 +84,14 @@ TEST(ErrorCode, of_a_worker_that_is_cut_off_is_that_of_one_that_stands_still) {
       << "they have nothing to tell each other";
 }
 
-TEST(ErrorCode, of_a_lost_worker_ends_when_the_job_must_have_noticed) {
+TEST(Trouble, of_a_lost_worker_ends_when_the_job_must_have_noticed) {
   EXPECT_EQ(trouble_of("permanent: true, kill: worker-1"), (Spans{{1000, 3500}}));
   EXPECT_EQ(trouble_of("kill: worker-1, restart_after: 1s"), (Spans{{1000, 2000}}));
   EXPECT_EQ(trouble_of("kill: broker-1, restart_after: 3s"), (Spans{{1000, 4002}})) << "it reads its log back";
   EXPECT_EQ(trouble_of("kill: client-1, restart_after: 2s"), Spans{}) << "sources have read what there is";
 }
 
-TEST(ErrorCode, of_a_broker_lasts_until_it_has_read_its_log) {
+TEST(Trouble, of_a_broker_lasts_until_it_has_read_its_log) {
   const std::string_view kill = "kill: broker-1, restart_after: 1s";
   EXPECT_EQ(trouble_of(kill), (Spans{{1000, 2002}}));
   const Spans slow = trouble_of(kill, {"cluster.disk.latency=300ms"});
@@ -113,7 +113,18 @@ TEST(DeliveryLimit, grows_with_what_the_network_always_loses) {
   EXPECT_LT(limit("20%"), 80_s);
 }
 
-TEST(ErrorCode, ends_with_the_last_message_that_a_fault_could_hit) {
+TEST(CalmRecoveryLimit, leaves_a_client_the_time_to_repeat_something_for_each_partition) {
+  const auto limit = [](std::string_view per_second) {
+    const ReadResult read = read_scenario_text("small.yaml", std::string(kTroubledJob) + "kill: worker-1}\n",
+                                               {"job.sources.events.partitions=100", "cluster.workers.slots=100",
+                                                "engine.retry_budget.per_second=" + std::string(per_second)});
+    EXPECT_TRUE(read.scenario.has_value()) << render(read.problems);
+    return calm_recovery_limit(*read.scenario).value();
+  };
+  EXPECT_EQ(limit("1") - limit("10"), 90_s);
+}
+
+TEST(Trouble, ends_with_the_last_message_that_a_fault_could_hit) {
   const Spans spans = trouble_of("permanent: true, drop: {link: coordinator-1 -> worker-1, nth: 3}");
   ASSERT_EQ(spans.size(), 1u);
   EXPECT_GT(spans[0].second, 1000);
