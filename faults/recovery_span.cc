@@ -2,6 +2,7 @@
 #include "faults/recovery_span.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <set>
 
@@ -60,7 +61,7 @@ class SpanWalk {
       else
         begin(item.at, {mark.fault}, item.position);
     } else if (mark.kind == FaultMark::Kind::kEnded && active_.erase(mark.fault) > 0) {
-      last_mark_ = item.at;
+      last_mark_ = ended_[mark.fault] = item.at;
     }
   }
 
@@ -93,9 +94,19 @@ class SpanWalk {
     return !active_.empty() || (last_mark_ != Time::never() && now_ - last_mark_ <= options_.reach);
   }
 
+  /// Those of the last episode. Another one that still lasts says nothing of them.
+  bool its_faults_are_near() const {
+    return !spans_.empty() && std::ranges::any_of(spans_.back().faults, [&](const std::string& fault) {
+      const auto ended = ended_.find(fault);
+      return ended == ended_.end() || now_ - ended->second <= options_.reach;
+    });
+  }
+
   void failed_unexpectedly(const Timeline::Item& item) {
-    if (fault_is_near() && !spans_.empty() && !spans_.back().restarted)
+    if (its_faults_are_near() && !spans_.back().restarted)
       reopen();
+    else if (!its_faults_are_near() && !active_.empty())
+      begin(item.at, {active_.begin(), active_.end()}, item.position);
     else if (fault_is_near() && !spans_.empty())
       begin(item.at, spans_.back().faults, item.position);
     else
@@ -105,7 +116,7 @@ class SpanWalk {
   /// Progress falls behind while a fault is at work whose episode seemed over.
   void fell_behind() {
     if (spans_.empty()) return;
-    if (!spans_.back().restarted && spans_.back().began == spans_.back().ended)
+    if (its_faults_are_near() && !spans_.back().restarted && spans_.back().began == spans_.back().ended)
       reopen();
     else
       begin(now_, {active_.begin(), active_.end()}, timeline_.next().position);
@@ -180,7 +191,8 @@ class SpanWalk {
   Time level_since_;
   bool unsettled_ = false;
   Time last_mark_ = Time::never();
-  std::set<std::string> active_;  // faults that have had an effect and are not over
+  std::set<std::string> active_;       // faults that have had an effect and are not over
+  std::map<std::string, Time> ended_;  // the others that have had one
   std::optional<RecoverySpan> open_;
   std::vector<Effect> pending_;
   std::vector<RecoverySpan> spans_;

@@ -277,6 +277,22 @@ TEST(Recovery, an_episode_goes_on_when_its_job_fails_only_later) {
   EXPECT_EQ(episodes[0].ended, Time{} + 18500_ms);
 }
 
+TEST(Recovery, a_fault_that_is_long_over_is_not_blamed_because_another_still_lasts) {
+  Script script;
+  script.effect(50, "lasting");
+  script.steady(100, 10'000, 1, 0);
+  script.effect(10'000, "brief").ended(10'001, "brief");
+  script.steady(10'100, 45'000, 1, 1000);
+  script.event(45'000, EventKind::kJobFailing, 1);
+  script.event(46'000, EventKind::kJobDeploying, 2);
+  script.event(47'000, EventKind::kJobRunning, 2);
+  script.progress(47'500, 2, 4750);
+  script.steady(47'600, 60'000, 2, 4750);
+  const Episode last = episodes_of(script).back();
+  EXPECT_EQ(last.began, Time{} + 45_s);
+  EXPECT_EQ(last.faults, Words{"lasting"});
+}
+
 TEST(Recovery, a_coordinator_that_starts_anew_decides_when_nothing_fails_before) {
   Script script;
   script.steady(100, 10'000, 1, 0);
