@@ -82,6 +82,18 @@ class DiskRule {
   virtual DiskAction judge(const DiskRequest& request) = 0;
 };
 
+/// What becomes of one block of each file that is hit, whether it was synced or not. The file keeps its length.
+struct DiskDamage {
+  enum class Kind : unsigned char {
+    kFlipped,      ///< one bit
+    kTorn,         ///< from some place on it holds zeros
+    kMisdirected,  ///< it holds what was meant for another block of this disk
+  };
+  Kind kind = Kind::kFlipped;
+  std::string_view prefix;                    ///< only files whose name starts so
+  Probability share = Probability::always();  ///< of them
+};
+
 /// What an actor is about to do to the world outside of it: a message is to leave, or a disk operation to begin.
 struct Effect {
   Time at;
@@ -119,6 +131,10 @@ class Cluster {
   virtual void power_off(NodeId node) = 0;  ///< nothing survives but what was synced; no peer is told
   virtual void pause(NodeId node) = 0;      ///< nothing runs, sockets stay open, clocks go on
   virtual void resume(NodeId node) = 0;
+  virtual void replace(
+      NodeId node) = 0;  ///< of one that is down: a machine with an empty disk has its name from now on
+  /// Returns how many files are not as they were.
+  virtual uint64_t corrupt_disk(NodeId node, const DiskDamage& damage, Random& chance) = 0;
 
   // The weather. Rules are asked in the order they were added.
   virtual void add_rule(MessageRule* rule) = 0;

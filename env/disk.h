@@ -12,8 +12,9 @@ namespace wavetank {
 using DiskOperation = uint64_t;
 
 /// Operations of one actor take effect in the order they were issued. Until a `sync` of that file has completed,
-/// its appends, its creation, its renaming and its removal may be lost by a power failure, and its last append torn;
-/// a process that dies loses nothing that had completed. Failures: kNotFound, kFull, kInputOutput.
+/// its appends, its creation, its renaming and its removal may be lost by a power failure, and its last append torn:
+/// only a beginning of it is there. A process that dies loses nothing that had completed. Failures: kNotFound, kFull,
+/// kInputOutput.
 class Disk {
  public:
   virtual ~Disk() = default;

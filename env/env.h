@@ -29,6 +29,8 @@ class Env {
   virtual uint32_t incarnation() const = 0;
   /// Which start of this node's machine this is. While it is the same, all that was written is there, synced or not.
   virtual uint32_t boot() const = 0;
+  /// This machine has taken the place of one that was lost, and its disk began empty: so its operator has told it.
+  virtual bool replacement() const = 0;
 
   /// Monotonic time of this node, including what this handler has spent so far.
   virtual Time now() const = 0;

@@ -217,6 +217,7 @@ struct Evidence {
   Duration delivery_limit;     ///< for covered output to be seen, while the job runs undisturbed
   std::vector<ControlEvidence> controls;  ///< by partition and offset
   std::optional<CheckpointPace> pace;
+  bool disks_keep = false;    ///< no fault has damaged or replaced a disk
   bool stores_sound = false;  ///< no fault can have damaged, or taken away, what a snapshot store keeps
   std::optional<std::vector<Setback>> setbacks;  ///< of the same scenario and seed without faults
   uint32_t slots_needed = 0;                     ///< by the job

@@ -58,6 +58,7 @@ class ActorCell final : public Env, private Disk {
   Address self() const override { return self_; }
   uint32_t incarnation() const override { return parts_.table.status[self_.node].incarnation; }
   uint32_t boot() const override { return parts_.table.status[self_.node].boot; }
+  bool replacement() const override { return parts_.disks.contents(self_.node).replacement(); }
   Time now() const override { return parts_.kernel.now + spent_; }
   Time wall_clock() const override;
   void arm(TimerId timer, Time at) override;

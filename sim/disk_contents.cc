@@ -6,6 +6,16 @@
 #include "env/check.h"
 
 namespace wavetank::sim {
+namespace {
+
+constexpr uint64_t kBlockBytes = 4096;
+
+/// Where one of the blocks of a file begins that is not empty.
+uint64_t some_block_of(const FileBytes& file, Random& chance) {
+  return chance.below(file.size()) / kBlockBytes * kBlockBytes;
+}
+
+}  // namespace
 
 void FileBytes::append(Bytes bytes) {
   if (bytes.empty()) return;
@@ -72,6 +82,20 @@ FileBytes FileBytes::tail(uint64_t offset) const {
     rest.append(chunks_[i].slice(skipped, chunks_[i].size() - skipped));
   }
   return rest;
+}
+
+void FileBytes::overwrite(uint64_t offset, std::string_view bytes) {
+  for (size_t i = 0; i < chunks_.size(); ++i) {
+    const uint64_t start = ends_[i] - chunks_[i].size();
+    const uint64_t from = std::max(start, offset);
+    const uint64_t end = std::min<uint64_t>(ends_[i], offset + bytes.size());
+    if (from >= end) continue;
+    std::string copy(chunks_[i].text());  // others share the chunk
+    copy.replace(from - start, end - from, bytes.substr(from - offset, end - from));
+    const uint32_t weight = chunks_[i].weight();
+    chunks_[i] = Bytes::copy_of(copy);
+    chunks_[i].weigh(weight);
+  }
 }
 
 DiskContents::FileNumber DiskContents::number_of(std::string_view file) const {
@@ -231,6 +255,45 @@ void DiskContents::lose_power(Random chance) {
   used_ = 0;
   for (const auto& [name, number] : cached_names_) used_ += files_[number].cached.weighted_size();
   forget_unreachable();
+}
+
+uint64_t DiskContents::corrupt(const DiskDamage& damage, Random& chance) {
+  uint64_t changed = 0;
+  for (const FileEntry& entry : list(damage.prefix).files) {
+    if (entry.size_bytes == 0 || chance.below(Probability::always().ppb) >= damage.share.ppb) continue;
+    FileBytes& file = files_[number_of(entry.name)].cached;
+    const uint64_t offset = some_block_of(file, chance);
+    const Bytes before = file.read(offset, kBlockBytes);
+    std::string block;
+    switch (damage.kind) {
+      case DiskDamage::Kind::kFlipped:
+        block = with_flipped_bit(before, chance.below(before.size() * 8)).text();
+        break;
+      case DiskDamage::Kind::kTorn:
+        block = before.text().substr(0, chance.below(before.size()));
+        break;
+      case DiskDamage::Kind::kMisdirected:
+        block = some_block(chance);
+        break;
+    }
+    block.resize(before.size());
+    if (block == before.text()) continue;
+    file.overwrite(offset, block);
+    ++changed;
+  }
+  return changed;
+}
+
+/// Of any file; there is one.
+std::string DiskContents::some_block(Random& chance) const {
+  const auto name = std::next(cached_names_.begin(), static_cast<std::ptrdiff_t>(chance.below(cached_names_.size())));
+  const FileBytes& file = files_.at(name->second).cached;
+  return file.size() == 0 ? "" : std::string(file.read(some_block_of(file, chance), kBlockBytes).text());
+}
+
+void DiskContents::replace() {
+  *this = DiskContents(capacity_);
+  replacement_ = true;
 }
 
 void DiskContents::forget_unreachable() {

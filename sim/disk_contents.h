@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "env/bytes.h"
+#include "env/cluster.h"
 #include "env/codec.h"
 #include "env/random.h"
 #include "env/result.h"
@@ -29,6 +30,8 @@ class FileBytes {
   /// The part from `offset` on, sharing chunks.
   FileBytes tail(uint64_t offset) const;
   void append(const FileBytes& other);
+  /// `bytes` take the place of as many from `offset` on, which must be there, and weigh as those did.
+  void overwrite(uint64_t offset, std::string_view bytes);
 
  private:
   std::vector<Bytes> chunks_;
@@ -56,6 +59,11 @@ class DiskContents {
   /// What is left when the power fails: all that was synced, and of the rest what chance leaves. Files whose creation,
   /// renaming or removal was not synced may have it undone; unsynced appends keep any part of their beginning.
   void lose_power(Random chance);
+  /// As Cluster::corrupt_disk.
+  uint64_t corrupt(const DiskDamage& damage, Random& chance);
+  /// An empty disk of the same size takes the place of this one.
+  void replace();
+  bool replacement() const { return replacement_; }
 
   uint64_t used_bytes() const { return used_; }
   uint64_t capacity_bytes() const { return capacity_; }
@@ -80,9 +88,11 @@ class DiskContents {
   FileNumber number_of(std::string_view file) const;  // 0: no such file
   void make_names_durable(std::string_view name);
   void forget_unreachable();
+  std::string some_block(Random& chance) const;
   void apply(const NameChange& change, Names& names) const;
 
   uint64_t capacity_;
+  bool replacement_ = false;
   uint64_t used_ = 0;
   FileNumber last_number_ = 0;
   std::map<FileNumber, File> files_;

@@ -64,6 +64,13 @@ class Simulation final : public World {
     note(node, NodeStep::kResumed);
     nodes_.resume(node);
   }
+  void replace(NodeId node) override {
+    CHECK(status(node).state == NodeState::kDown, "node {} is replaced while it runs", node);
+    parts_.disks.contents(node).replace();
+  }
+  uint64_t corrupt_disk(NodeId node, const DiskDamage& damage, Random& chance) override {
+    return parts_.disks.contents(checked(node)).corrupt(damage, chance);
+  }
 
   void add_rule(MessageRule* rule) override { parts_.network.add_rule(rule); }
   void remove_rule(MessageRule* rule) override { parts_.network.remove_rule(rule); }

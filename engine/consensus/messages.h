@@ -80,7 +80,20 @@ struct TimeoutNow {
   uint64_t term = 0;
 };
 
-using RaftMessage = std::variant<RequestVote, VoteReply, AppendEntries, AppendReply, InstallSnapshot, TimeoutNow>;
+/// The sender has lost what it had on its disk: nobody may count on what it has confirmed.
+struct RecoveryRequest {
+  static constexpr std::string_view kName = "consensus.recovery-request";
+  uint64_t nonce = 0;  ///< of this life of the sender
+};
+struct RecoveryReply {
+  static constexpr std::string_view kName = "consensus.recovery-reply";
+  uint64_t nonce = 0;
+  uint64_t term = 0;
+  uint64_t last_index = 0;  ///< of the log of who leads that term; 0: the sender does not
+};
+
+using RaftMessage = std::variant<RequestVote, VoteReply, AppendEntries, AppendReply, InstallSnapshot, TimeoutNow,
+                                 RecoveryRequest, RecoveryReply>;
 
 BOOST_DESCRIBE_STRUCT(LogEntry, (), (index, term, content))
 BOOST_DESCRIBE_STRUCT(LogSnapshot, (), (index, term, state))
@@ -91,5 +104,7 @@ BOOST_DESCRIBE_STRUCT(AppendEntries, (),
 BOOST_DESCRIBE_STRUCT(AppendReply, (), (term, accepted, index, index_term, sent, boot, recovering))
 BOOST_DESCRIBE_STRUCT(InstallSnapshot, (), (term, sent, snapshot, part, parts))
 BOOST_DESCRIBE_STRUCT(TimeoutNow, (), (term))
+BOOST_DESCRIBE_STRUCT(RecoveryRequest, (), (nonce))
+BOOST_DESCRIBE_STRUCT(RecoveryReply, (), (nonce, term, last_index))
 
 }  // namespace wavetank::engine

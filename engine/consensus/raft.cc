@@ -33,6 +33,11 @@ Raft::Raft(NodeId self, const std::vector<NodeId>& members, const ConsensusConfi
   for (const NodeId node : members)
     if (node != self) members_.push_back({.node = node});
   follow(term_, kNoNode);
+  if (state.amnesic) {
+    amnesia_ = Amnesia{.nonce = random_.next() + static_cast<uint64_t>(now.ns), .term = term_};
+    whole_in_ = unsynced_.boot;  // what it must catch up with includes all that a power failure can have taken
+    election_at_ = now;
+  }
   // Without a word on its disk it has never confirmed anything.
   if (whole_in_ == 0 && recovering()) become_whole();
 }
@@ -49,7 +54,9 @@ void Raft::pass_to(Time now) {
 
 void Raft::tick(Time now) {
   pass_to(now);
-  if (role_ == Role::kLeader) {
+  if (asking()) {
+    if (now_ >= election_at_) ask_for_recovery();
+  } else if (role_ == Role::kLeader) {
     if (now_ >= lease_end()) return follow(term_, kNoNode);
     if (now_ >= transfer_until_) transfer_to_ = kNoNode;
     if (now_ < heartbeat_at_) return;
@@ -80,6 +87,8 @@ bool Raft::disk_holds_up() {
 void Raft::receive(NodeId from, const RaftMessage& message, Time now) {
   pass_to(now);
   if (find(from) == nullptr) return;
+  if (asking() && !std::holds_alternative<RecoveryReply>(message) && !std::holds_alternative<RecoveryRequest>(message))
+    return;
   // Whoever has slept must not answer as the leader that it was.
   if (role_ == Role::kLeader && now_ >= lease_end()) follow(term_, kNoNode);
   std::visit([&](const auto& content) { handle(from, content); }, message);
@@ -117,7 +126,7 @@ bool Raft::hear_leader(uint64_t term, NodeId leader, Time sent) {
 void Raft::campaign(Role role, bool ordered) {
   follow(term_, kNoNode);
   const bool unsure = unsure_of(log_.last_term(), log_.last_index(), led_);
-  if (unsure && !unsynced_.unclean_election) return;
+  if (amnesia_ || (unsure && !unsynced_.unclean_election)) return;
   role_ = role;
   const bool tentative = role == Role::kPreCandidate;
   if (!tentative) {
@@ -140,7 +149,7 @@ void Raft::handle(NodeId from, const RequestVote& asked) {
   const bool has_leader = role_ == Role::kLeader || now_ < heard_ + config_.election_timeout;
   if (has_leader && !asked.ordered && asked.term >= term_) return;
   const bool unsure = unsure_of(asked.last_term, asked.last_index, asked.led);
-  if (unsure && !unsynced_.unclean_election) return;
+  if (amnesia_ || (unsure && !unsynced_.unclean_election)) return;
   const bool complete = std::pair(asked.last_term, asked.last_index) >= std::pair(log_.last_term(), log_.last_index());
   if (asked.tentative) {
     const bool would = asked.term > term_ && complete;

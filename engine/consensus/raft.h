@@ -31,6 +31,10 @@ struct Unsynced {
 /// Cowling, "Viewstamped Replication Revisited" (2012), 4.3: until it has all again that it may have confirmed, it
 /// votes only for a log that surely has.
 ///
+/// A member whose disk is new or damaged is amnesic: it has forgotten its votes, too. It takes no part until all others
+/// have told it their terms, and the newest term's leader how long its log is. Then it follows, and votes again when
+/// it has that much.
+///
 /// Every call may change what take() returns, which is to be called after it. What promises something to others is held
 /// back until saved() says that it is durable, so whatever take() names as a message can be sent at once.
 ///
@@ -85,6 +89,7 @@ class Raft {
   bool leads() const { return role_ == Role::kLeader && applied_ >= first_of_term_; }
   /// It may lack entries that it has confirmed.
   bool recovering() const { return unsynced_.boot != whole_in_; }
+  bool amnesic() const { return amnesia_.has_value(); }
   /// It leads though entries that only members in recovery had confirmed may be lost.
   bool unclean() const { return unclean_; }
   /// The member that leads in this term, also this one; kNoNode: not known.
@@ -111,6 +116,14 @@ class Raft {
     bool recovering = false;  ///< it said so last
     uint64_t whole_at = 0;    ///< if so: until its log is this one up to here
     bool paused = false;
+    Time forgot;  ///< when it last said that it is amnesic: answers to what was sent before say nothing of its log
+  };
+  struct Amnesia {
+    uint64_t nonce = 0;
+    bool asking = true;       ///< who has answered is Member::granted
+    uint64_t term = 0;        ///< the newest that any member has told of
+    NodeId leader = kNoNode;  ///< of that term, if it has said so
+    uint64_t last_index = 0;  ///< of its log then
   };
   struct Held {
     uint64_t change;
@@ -123,6 +136,8 @@ class Raft {
   void handle(NodeId from, const AppendReply& reply);
   void handle(NodeId from, const InstallSnapshot& said);
   void handle(NodeId from, const TimeoutNow& said);
+  void handle(NodeId from, const RecoveryRequest& asked);
+  void handle(NodeId from, const RecoveryReply& reply);
 
   void pass_to(Time now);
   void follow(uint64_t term, NodeId leader);
@@ -131,6 +146,9 @@ class Raft {
   bool elected() const;
   size_t sure_votes() const;
   void become_whole();
+  bool asking() const { return amnesia_ && amnesia_->asking; }
+  void ask_for_recovery();
+  void end_amnesia_if_caught_up();
   /// Whether a log that ends there may lack what this member had confirmed, though it has forgotten that. What it
   /// confirms in a term is in the log of that term's leader, and what was committed before, too: `led` is the newest
   /// term that the log's owner has led since it last lost anything.
@@ -178,6 +196,7 @@ class Raft {
   uint32_t whole_in_;                         ///< as DurableState::boot
   std::pair<uint64_t, uint64_t> whole_from_;  ///< a log with an entry of that term and index has all of that
   bool unclean_ = false;
+  std::optional<Amnesia> amnesia_;
   NodeId leader_ = kNoNode;
   EntryLog log_;
   SnapshotParts incoming_;

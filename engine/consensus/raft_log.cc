@@ -74,6 +74,7 @@ void Raft::handle(NodeId from, const AppendEntries& said) {
     if (reply.accepted && reply.index >= said.whole_at) become_whole();
   }
   reply.recovering = recovering();
+  end_amnesia_if_caught_up();
   // Whether it hears its leader has nothing to do with its disk, once it is sure of the term.
   if (said.entries.empty() && saved_ != changes_ && saved_ >= term_change_)
     outgoing_.push_back({from, AppendReply{.term = term_,
@@ -100,7 +101,7 @@ void Raft::handle(NodeId from, const AppendReply& reply) {
   if (role_ != Role::kLeader || reply.term != term_) return;
   Member& member = *find(from);
   member.answered = std::max(member.answered, reply.sent);
-  if (!of_this_boot(member, reply)) return;
+  if (reply.sent < member.forgot || !of_this_boot(member, reply)) return;
   if (reply.accepted) {
     member.match = std::max(member.match, reply.index);
     member.next = std::max(member.next, member.match + 1);
@@ -163,7 +164,10 @@ void Raft::compact(uint64_t index, Bytes state) {
 Raft::Save Raft::next_save() {
   const LogSnapshot& snapshot = log_.snapshot();
   const uint64_t first_new = std::min(std::max(unsaved_index_, snapshot.index + 1), log_.last_index() + 1);
-  Save save{changes_, first_new, {.term = term_, .vote = vote_, .boot = whole_in_}, taken_ < term_change_};
+  Save save{changes_,
+            first_new,
+            {.term = term_, .vote = vote_, .boot = whole_in_, .amnesic = amnesic()},
+            taken_ < term_change_};
   if (std::exchange(unsaved_snapshot_, false)) save.change.snapshot = snapshot;
   save.change.entries = log_.from(save.change.snapshot ? snapshot.index + 1 : first_new);
   taken_ = changes_;

@@ -98,6 +98,18 @@ struct MemberRecovering {
 };
 BOOST_DESCRIBE_STRUCT(MemberRecovering, (), (last_index, last_term, group))
 
+struct MemberAmnesia {
+  static constexpr EventKind kKind = EventKind::kMemberAmnesia;
+  static constexpr std::string_view kName = "consensus.amnesia";
+  static constexpr std::string_view kSummary =
+      "A member's disk is new or damaged: it votes for nobody until the others have given it all again.";
+  static constexpr std::array<std::string_view, 2> kPhases = {"begins", "ends"};
+  int64_t last_index = 0;  ///< what its log ends with at that moment
+  int64_t last_term = 0;
+  int64_t group = 0;
+};
+BOOST_DESCRIBE_STRUCT(MemberAmnesia, (), (last_index, last_term, group))
+
 struct UncleanElection {
   static constexpr EventKind kKind = EventKind::kUncleanElection;
   static constexpr std::string_view kName = "consensus.unclean-election";
@@ -112,7 +124,7 @@ struct JournalDamaged {
   static constexpr EventKind kKind = EventKind::kJournalDamaged;
   static constexpr std::string_view kName = "journal.damaged";
   static constexpr std::string_view kSummary =
-      "What a member of a group had written durably cannot be read: it takes no part until it can.";
+      "What a coordinator or a replica had written durably is damaged or gone. An only coordinator cannot go on.";
   int64_t good_bytes = 0;  ///< at the front of the file
   int64_t bytes = 0;       ///< of the file
 };

@@ -97,6 +97,10 @@ enum class EventKind : uint16_t {
   kUncleanElection,
   // Incremental checkpoints.
   kCheckpointUses,
+  // Disks that are damaged or new.
+  kMemberAmnesia,
+  kLogDamaged,
+  kStoreRefilled,
   kCount
 };
 

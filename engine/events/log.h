@@ -154,5 +154,25 @@ struct StoreHolds {
 };
 BOOST_DESCRIBE_STRUCT(StoreHolds, (), (objects))
 
+struct StoreRefilled {
+  static constexpr EventKind kKind = EventKind::kStoreRefilled;
+  static constexpr std::string_view kName = "store.refilled";
+  static constexpr std::string_view kSummary = "A store on a new machine has all that one of the others could give it.";
+  int64_t from = 0;     ///< that one's node
+  int64_t objects = 0;  ///< that were copied from there
+};
+BOOST_DESCRIBE_STRUCT(StoreRefilled, (), (from, objects))
+
+struct LogDamaged {
+  static constexpr EventKind kKind = EventKind::kLogDamaged;
+  static constexpr std::string_view kName = "log.damaged";
+  static constexpr std::string_view kSummary =
+      "The only copy of a partition is damaged or gone: its broker does not serve it.";
+  int64_t topic = 0;
+  int64_t partition = 0;
+  int64_t offset = 0;  ///< up to here it can be read
+};
+BOOST_DESCRIBE_STRUCT(LogDamaged, (), (topic, partition, offset))
+
 }  // namespace events
 }  // namespace wavetank::engine

@@ -11,7 +11,10 @@ struct FrameHeader {
   uint32_t of_content = 0;  ///< checksums
   uint32_t of_header = 0;
 
-  uint32_t own_checksum() const { return static_cast<uint32_t>(mix64(uint64_t{size} << 32 | of_content)); }
+  uint32_t own_checksum(FramePlace place) const {
+    return static_cast<uint32_t>(
+        mix64(mix64(hash_name(place.file) + place.offset) ^ (uint64_t{size} << 32 | of_content)));
+  }
 };
 constexpr uint32_t kReadings = 4;  // alike, before an end is believed
 /// The same from a disk that has been seen to misread: it may be asked for hours, until some misreadings are alike.
@@ -20,39 +23,38 @@ constexpr uint32_t kReadingsInDoubt = 8;
 uint32_t content_checksum(const Bytes& content) { return static_cast<uint32_t>(hash_bytes(content.span())); }
 
 /// Nothing if no whole and sound one begins there.
-std::optional<FrameHeader> header_at(const Bytes& file, uint64_t offset) {
-  if (offset + sizeof(FrameHeader) > file.size()) return std::nullopt;
+std::optional<FrameHeader> header_at(const Bytes& file, FramePlace place) {
+  if (place.offset + sizeof(FrameHeader) > file.size()) return std::nullopt;
   FrameHeader header;
-  std::memcpy(&header, file.data() + offset, sizeof header);
-  return header.of_header == header.own_checksum() ? std::optional(header) : std::nullopt;
+  std::memcpy(&header, file.data() + place.offset, sizeof header);
+  return header.of_header == header.own_checksum(place) ? std::optional(header) : std::nullopt;
 }
 
 }  // namespace
 
-Bytes frame_bytes(const Bytes& content) {
+Bytes frame_bytes(const Bytes& content, FramePlace place) {
   FrameHeader header{static_cast<uint32_t>(content.size()), content_checksum(content)};
-  header.of_header = header.own_checksum();
+  header.of_header = header.own_checksum(place);
   BytesBuilder framed(sizeof header + content.size());
   framed.append(&header, sizeof header);
   framed.append(content.data(), content.size());
   return framed.freeze();
 }
 
-std::optional<Bytes> next_frame(const Bytes& file, uint64_t& offset) {
-  const std::optional<FrameHeader> header = header_at(file, offset);
-  if (!header || header->size > file.size() - offset - sizeof(FrameHeader)) return std::nullopt;
-  Bytes content = file.slice(offset + sizeof(FrameHeader), header->size);
+std::optional<Bytes> next_frame(const Bytes& file, FramePlace& place) {
+  const std::optional<FrameHeader> header = header_at(file, place);
+  if (!header || header->size > file.size() - place.offset - sizeof(FrameHeader)) return std::nullopt;
+  Bytes content = file.slice(place.offset + sizeof(FrameHeader), header->size);
   if (content_checksum(content) != header->of_content) return std::nullopt;
-  offset += sizeof(FrameHeader) + header->size;
+  place.offset += sizeof(FrameHeader) + header->size;
   return content;
 }
 
-bool sound_frame_behind(const Bytes& file, uint64_t offset) {
-  // Content may look like frames, so it is passed over where its length can be trusted.
-  if (const std::optional<FrameHeader> header = header_at(file, offset)) offset += sizeof(FrameHeader) + header->size;
-  for (; offset < file.size(); ++offset)
-    if (uint64_t end = offset; next_frame(file, end)) return true;
-  return false;
+bool torn_frame(const Bytes& file, FramePlace place) {
+  const uint64_t rest = file.size() - place.offset;
+  if (rest < sizeof(FrameHeader)) return true;
+  const std::optional<FrameHeader> header = header_at(file, place);
+  return header && rest < sizeof(FrameHeader) + header->size;
 }
 
 bool EndOfFile::confirmed(const Bytes& end) {

@@ -25,12 +25,12 @@ BatchFrame frame_at(const Bytes& piece, size_t position) {
 }
 
 /// The frame at `position`, if all of it is there and it is what was written for `base_offset`.
-std::optional<BatchFrame> sound_frame_at(const Bytes& piece, size_t position, uint64_t base_offset) {
+std::optional<BatchFrame> sound_frame_at(const Bytes& piece, size_t position, uint64_t base_offset, uint64_t salt) {
   if (piece.size() - position < kFrameBytes) return std::nullopt;
   const BatchFrame frame = frame_at(piece, position);
   if (frame.base_offset != base_offset || frame.batch.kind > BatchKind::kEpoch) return std::nullopt;
   if (piece.size() - position - kFrameBytes < frame.body_bytes) return std::nullopt;
-  if (frame.checksum != hash_bytes(checked_part(piece.data() + position, frame.body_bytes))) return std::nullopt;
+  if (frame.checksum != salt + hash_bytes(checked_part(piece.data() + position, frame.body_bytes))) return std::nullopt;
   return frame;
 }
 
@@ -135,7 +135,7 @@ void PartitionLog::append(const BatchHeader& batch, const Bytes& body, Time now)
     std::memcpy(place + kFrameBytes, body.data(), body.size());
     unwritten_weight_ = std::max(unwritten_weight_, body.weight());
   }
-  const uint64_t checksum = hash_bytes(checked_part(place, body.size()));
+  const uint64_t checksum = salt_ + hash_bytes(checked_part(place, body.size()));
   std::memcpy(place, &checksum, sizeof checksum);
   index(batch, static_cast<uint32_t>(pieces_.size()), position, now);
 }
@@ -194,7 +194,7 @@ void PartitionLog::roll_back(Time now) {
 size_t PartitionLog::recover(const Bytes& piece, Time now) {
   CHECK(end_offset_ == durable_end_, "recovery of a log that was written to");
   size_t position = 0;
-  while (const auto frame = sound_frame_at(piece, position, end_offset_)) {
+  while (const auto frame = sound_frame_at(piece, position, end_offset_, salt_)) {
     index(frame->batch, static_cast<uint32_t>(pieces_.size()), position, now);
     position += kFrameBytes + frame->body_bytes;
   }
@@ -204,6 +204,14 @@ size_t PartitionLog::recover(const Bytes& piece, Time now) {
   taken_bytes_ += position;
   mark_durable();
   return position;
+}
+
+bool PartitionLog::torn(const Bytes& rest) const {
+  if (rest.size() < kFrameBytes) return true;
+  // No checksum vouches for the length before all of the batch is there; the count of its records does.
+  const BatchFrame frame = frame_at(rest, 0);
+  return frame.base_offset == end_offset_ && frame.body_bytes == uint64_t{frame.batch.count} * sizeof(Record) &&
+         rest.size() < kFrameBytes + frame.body_bytes;
 }
 
 size_t PartitionLog::first_entry_from(uint64_t offset) const {

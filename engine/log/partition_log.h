@@ -41,6 +41,9 @@ struct MarkerWritten {
 /// durable.
 class PartitionLog {
  public:
+  /// `id` goes into the checksums: another partition's batches are not sound here.
+  explicit PartitionLog(PartitionId id = {}) : salt_(uint64_t{id.topic} << 32 | id.partition) {}
+
   /// A produce request that makes sense: records as many as counted and not too many, or a bare seal.
   static bool well_formed(const BatchHeader& batch, const Bytes& body);
 
@@ -74,6 +77,9 @@ class PartitionLog {
   /// Reads back a piece of the file that begins at durable_bytes(); returns how many of its bytes were whole, sound
   /// batches, which then count as durable. The rest is torn, or needs a piece that begins where this ended.
   size_t recover(const Bytes& piece, Time now);
+  /// Whether `rest`, with which the file ends behind durable_bytes(), is the beginning of the next batch. Else it is
+  /// damaged, and may have been durable.
+  bool torn(const Bytes& rest) const;
 
   // Reading.
   /// Fills everything of the reply but request and partition; the records of its runs, one after the other.
@@ -117,6 +123,7 @@ class PartitionLog {
   Bytes gather(const FetchReply& reply, size_t first_entry, size_t bytes) const;
   Bytes body_of(const Entry& entry, uint64_t from_offset) const;
 
+  uint64_t salt_;
   Transactions transactions_;
   std::vector<Entry> entries_;
   std::vector<Bytes> pieces_;          ///< of the file, frames and bodies, as they were written or read back

@@ -63,6 +63,12 @@ Message to_replica(PartitionId partition, const RaftMessage& said) {
     Message operator()(const AppendEntries& content) const { return to_replica(partition, AppendEntries(content)); }
     Message operator()(const AppendReply& content) const { return make_message(ReplicaAppended{partition, content}); }
     Message operator()(const TimeoutNow& content) const { return make_message(ReplicaLeads{partition, content}); }
+    Message operator()(const RecoveryRequest& content) const {
+      return make_message(ReplicaRecoveryRequest{partition, content});
+    }
+    Message operator()(const RecoveryReply& content) const {
+      return make_message(ReplicaRecoveryReply{partition, content});
+    }
     Message operator()(const InstallSnapshot&) const {
       CHECK(false, "a partition with a snapshot");
       return {};
@@ -83,6 +89,10 @@ std::optional<ReplicaMessage> from_replica(const Message& message) {
       return unwrapped<ReplicaAppended>(message);
     case type_of<ReplicaLeads>:
       return unwrapped<ReplicaLeads>(message);
+    case type_of<ReplicaRecoveryRequest>:
+      return unwrapped<ReplicaRecoveryRequest>(message);
+    case type_of<ReplicaRecoveryReply>:
+      return unwrapped<ReplicaRecoveryReply>(message);
     default:
       return std::nullopt;
   }

@@ -37,6 +37,16 @@ struct ReplicaLeads {
   PartitionId partition;
   TimeoutNow said;
 };
+struct ReplicaRecoveryRequest {
+  static constexpr std::string_view kName = "log.recovery-request";
+  PartitionId partition;
+  RecoveryRequest said;
+};
+struct ReplicaRecoveryReply {
+  static constexpr std::string_view kName = "log.recovery-reply";
+  PartitionId partition;
+  RecoveryReply said;
+};
 
 /// A client gets no answer from the leader, and does from `rather`. It tells that one, which tells all replicas,
 /// and each of them the leader.
@@ -53,6 +63,8 @@ BOOST_DESCRIBE_STRUCT(ReplicaVote, (), (partition, said))
 BOOST_DESCRIBE_STRUCT(ReplicaAppend, (), (partition, said, sizes))
 BOOST_DESCRIBE_STRUCT(ReplicaAppended, (), (partition, said))
 BOOST_DESCRIBE_STRUCT(ReplicaLeads, (), (partition, said))
+BOOST_DESCRIBE_STRUCT(ReplicaRecoveryRequest, (), (partition, said))
+BOOST_DESCRIBE_STRUCT(ReplicaRecoveryReply, (), (partition, said))
 
 /// As it goes over the network. Partitions keep no snapshots, so that there is none to install.
 Message to_replica(PartitionId partition, const RaftMessage& said);

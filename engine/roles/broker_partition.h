@@ -92,7 +92,7 @@ class BrokerPartition {
   Time expired_seen_ = Time::never();  ///< when a transaction was found to have expired that is still open
   CostConfig costs_;
   Env* env_ = nullptr;
-  PartitionLog log_;
+  PartitionLog log_{id_};
   std::unique_ptr<PartitionStorage> storage_;
   std::deque<Pending> pending_;  ///< by `end`
   uint64_t writes_waiting_ = 0;  ///< clients' part of them

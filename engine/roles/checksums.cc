@@ -40,6 +40,7 @@ class SealingEnv final : public Env {
   Address self() const override { return world_->self(); }
   uint32_t incarnation() const override { return world_->incarnation(); }
   uint32_t boot() const override { return world_->boot(); }
+  bool replacement() const override { return world_->replacement(); }
   Time now() const override { return world_->now(); }
   Time wall_clock() const override { return world_->wall_clock(); }
   void arm(TimerId timer, Time at) override { world_->arm(timer, at); }

@@ -38,6 +38,10 @@ bool ConsensusMember::completed(DiskOperation operation, const Result<Bytes>& ou
     raft_.emplace(env_->self().node, members_, config_, std::move(found->state),
                   group_ == 0 ? chance : chance.child(static_cast<uint64_t>(group_)), env_->now(),
                   Unsynced{patience_of(replication_) == Duration{} ? 0 : env_->boot(), replication_.unclean_election});
+    amnesic_ = raft_->amnesic();
+    if (amnesic_)
+      env_->report(make_event(events::MemberAmnesia{static_cast<int64_t>(raft_->log().last_index()),
+                                                    static_cast<int64_t>(raft_->log().last_term()), group_}));
     env_->report(make_event(events::MemberFound{static_cast<int64_t>(raft_->term()),
                                                 static_cast<int64_t>(raft_->log().last_index()),
                                                 static_cast<int64_t>(raft_->log().last_term()), group_}));
@@ -48,7 +52,12 @@ bool ConsensusMember::completed(DiskOperation operation, const Result<Bytes>& ou
   while (writing_.front().first < written->save) writing_.pop_front();
   // It is told once nothing can take it away any more.
   if (written->synced) {
-    env_->report(make_event(writing_.front().second));
+    const events::MemberSaved& saved = writing_.front().second;
+    if (written->save >= amnesia_ends_with_) {
+      amnesia_ends_with_ = kNoSave;
+      env_->report(make_event(events::MemberAmnesia{saved.last_index, saved.last_term, group_}, 0, 1));
+    }
+    env_->report(make_event(saved));
     writing_.pop_front();
   }
   raft_->saved(written->save, env_->now());
@@ -103,6 +112,7 @@ void ConsensusMember::write(Raft::Save save) {
   writing_.emplace_back(save.number, events::MemberSaved{static_cast<int64_t>(save.change.term),
                                                          static_cast<int64_t>(raft_->log().last_index()),
                                                          static_cast<int64_t>(raft_->log().last_term()), group_});
+  if (std::exchange(amnesic_, save.change.amnesic) && !amnesic_) amnesia_ends_with_ = save.number;
   file_.write(std::move(save));
 }
 

@@ -26,7 +26,7 @@ class ConsensusMember {
 
   /// First, once. `env` and what `send` refers to outlive this.
   void open(Env& env, Send send);
-  /// What the owner does with it takes effect with the next work(). nullptr: the disk has not told yet, or is damaged.
+  /// What the owner does with it takes effect with the next work(). nullptr: the disk has not told yet.
   Raft* raft() { return raft_ ? &*raft_ : nullptr; }
   const Raft* raft() const { return raft_ ? &*raft_ : nullptr; }
   const std::vector<NodeId>& members() const { return members_; }
@@ -46,6 +46,8 @@ class ConsensusMember {
   void applied(const LogEntry& entry, uint64_t state);
 
  private:
+  static constexpr uint64_t kNoSave = ~uint64_t{0};
+
   void say_how_elections_go();
   void say_how_recovery_goes();
   void write(Raft::Save save);
@@ -59,6 +61,8 @@ class ConsensusMember {
   Env* env_ = nullptr;
   std::optional<Raft> raft_;
   bool recovering_ = false;                                       ///< as was told
+  bool amnesic_ = false;                                          ///< as its disk was last told
+  uint64_t amnesia_ends_with_ = kNoSave;                          ///< when that save is durable
   bool patient_ = true;                                           ///< no election of its own is under way
   uint64_t elected_ = 0;                                          ///< the last term that this member won
   std::deque<std::pair<uint64_t, events::MemberSaved>> writing_;  ///< not yet synced, by number of the save

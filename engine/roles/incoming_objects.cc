@@ -60,7 +60,7 @@ IncomingObjects::Upload IncomingObjects::begin(const Key& key, uint64_t size, ui
   disk_.then(env_->disk().remove(upload->file), [this, upload](const Result<Bytes>& outcome) {
     if (!outcome && !missing(outcome)) fail(upload, StoreStatus::kDiskTrouble);
   });
-  disk_.then(env_->disk().append(upload->file, encode(ObjectHeader{key.second, size, chunk_bytes})),
+  disk_.then(env_->disk().append(upload->file, encode(ObjectHeader{key.first, key.second, size, chunk_bytes})),
              [this, upload](const Result<Bytes>& outcome) {
                if (!outcome) fail(upload, StoreStatus::kDiskTrouble);
              });

@@ -7,13 +7,14 @@
 
 namespace wavetank::engine {
 
-bool JournalEnd::may_be_cut(Env& env, const Bytes& file, uint64_t good_bytes) {
-  if (good_bytes == file.size()) return true;
-  if (!end_.confirmed(file.slice(good_bytes, file.size() - good_bytes))) return false;
-  if (!sound_frame_behind(file, good_bytes)) return true;
+JournalEnd::Verdict JournalEnd::judge(Env& env, const Bytes& file, FramePlace end) {
+  const Bytes rest = file.slice(end.offset, file.size() - end.offset);
+  if (!rest.empty() && !end_.confirmed(rest)) return Verdict::kReadAgain;
+  const bool gone = end.offset == 0 && env.replacement();
+  if (torn_frame(file, end) && !gone) return Verdict::kMayBeCut;
   if (!std::exchange(damage_told_, true))
-    env.report(make_event(events::JournalDamaged{static_cast<int64_t>(good_bytes), static_cast<int64_t>(file.size())}));
-  return false;
+    env.report(make_event(events::JournalDamaged{static_cast<int64_t>(end.offset), static_cast<int64_t>(file.size())}));
+  return Verdict::kDamaged;
 }
 
 }  // namespace wavetank::engine

@@ -1,4 +1,4 @@
-// JournalEnd: whether what stands behind the last sound entry of a coordinator's file may be cut off.
+// JournalEnd: what it is that stands behind the last sound entry of a coordinator's or a replica's file.
 #pragma once
 
 #include "engine/log/frames.h"
@@ -6,12 +6,17 @@
 
 namespace wavetank::engine {
 
-/// Only the last write can be torn. Where a sound entry follows a damaged one, time or the device has damaged what was
-/// durable, and to go on without it would be to forget what others were told.
+/// Only the last write can be torn. Whatever else is not sound, time or the device has damaged, and to go on without it
+/// would be to forget what others were told.
 class JournalEnd {
  public:
-  /// False: the file is to be read again, for its disk may have misread it, or it is damaged. That is reported once.
-  bool may_be_cut(Env& env, const Bytes& file, uint64_t good_bytes);
+  enum class Verdict : uint8_t {
+    kMayBeCut,   ///< nothing, or what was never durable
+    kReadAgain,  ///< the disk may have misread it
+    kDamaged,    ///< also a file without an entry on a machine that replaces another; reported once
+  };
+  /// `end`: where the sound entries of `file` end.
+  Verdict judge(Env& env, const Bytes& file, FramePlace end);
 
  private:
   EndOfFile end_;

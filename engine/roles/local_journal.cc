@@ -24,7 +24,7 @@ void LocalJournal::append_next() {
     return;
   }
   step_ = Step::kAppend;
-  awaited_ = env_->disk().append(kFile, frame(queue_.front()));
+  awaited_ = env_->disk().append(kFile, frame(queue_.front(), {kFile, good_bytes_}));
 }
 
 /// Cuts off whatever a failed append may have left behind the last good entry.
@@ -40,8 +40,8 @@ std::vector<Journal::News> LocalJournal::tick() {
 
 /// Whoever reads the file begins an epoch, and leads as soon as that is durable.
 void LocalJournal::recovered(const Bytes& file) {
-  const std::vector<JournalEntry> entries = read_frames<JournalEntry>(file, good_bytes_);
-  if (!end_.may_be_cut(*env_, file, good_bytes_)) {
+  const std::vector<JournalEntry> entries = read_frames<JournalEntry>(file, kFile, good_bytes_);
+  if (end_.judge(*env_, file, {kFile, good_bytes_}) != JournalEnd::Verdict::kMayBeCut) {
     step_ = Step::kRefused;
     return;
   }
@@ -57,7 +57,7 @@ void LocalJournal::recovered(const Bytes& file) {
 Journal::News LocalJournal::committed() {
   JournalEntry entry = std::move(queue_.front());
   queue_.pop_front();
-  good_bytes_ += frame(entry).size();
+  good_bytes_ += frame(entry, {kFile, good_bytes_}).size();
   state_.apply(entry);
   append_next();
   if (entry.kind == JournalEntry::Kind::kEpoch) return Leads{};

@@ -72,17 +72,25 @@ PartitionStorage::News PartitionFile::completed(const Result<Bytes>& outcome) {
 
 void PartitionFile::read(const Result<Bytes>& outcome) {
   if (!outcome) {
-    if (outcome.error().code == ErrorCode::kNotFound && log_.durable_bytes() == 0) return serve();
-    return try_again_later();
+    if (outcome.error().code != ErrorCode::kNotFound || log_.durable_bytes() != 0) return try_again_later();
+    return env_->replacement() ? damaged() : serve();
   }
   const size_t sound = log_.recover(*outcome, env_->now());
   if (sound > 0 && outcome->size() == kReadBytes) return read_on();
-  // What cannot be read any more is cut off, but not what the disk gives back wrongly for a while.
-  if (sound < outcome->size() && !end_.confirmed(outcome->slice(sound, outcome->size() - sound))) {
+  // A torn end is cut off, but not what the disk gives back wrongly for a while.
+  const Bytes rest = outcome->slice(sound, outcome->size() - sound);
+  if (!rest.empty() && !end_.confirmed(rest)) {
     refusals_ = 0;  // the disk has answered
     return try_again_later();
   }
-  cut();
+  log_.torn(rest) ? cut() : damaged();
+}
+
+/// To serve what is left would take back what writers and readers were told.
+void PartitionFile::damaged() {
+  if (!std::exchange(damage_told_, true))
+    env_->report(make_event(events::LogDamaged{id_.topic, id_.partition, static_cast<int64_t>(log_.durable_end())}));
+  try_again_later();
 }
 
 void PartitionFile::cut() {

@@ -11,7 +11,7 @@ namespace wavetank::engine {
 
 /// One disk operation at a time: what is appended while one is under way is written and synced together by the next.
 /// After a crash, also one of the process only, the file is synced before anything in it is shown or built upon; after
-/// a refusal of the disk it is cut back to what is durable.
+/// a refusal of the disk it is cut back to what is durable. A file that is damaged is not served.
 class PartitionFile final : public PartitionStorage {
  public:
   /// `log` outlives this.
@@ -31,6 +31,7 @@ class PartitionFile final : public PartitionStorage {
 
   void read_on();
   void read(const Result<Bytes>& outcome);
+  void damaged();
   void cut();
   void serve();
   News written();
@@ -46,6 +47,7 @@ class PartitionFile final : public PartitionStorage {
   Step step_ = Step::kReading;
   EndOfFile end_;
   bool recovered_ = false;
+  bool damage_told_ = false;
   uint32_t refusals_ = 0;  ///< of recovery or repair, in a row
   Time retry_at_ = Time::never();
 };

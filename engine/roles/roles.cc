@@ -83,7 +83,9 @@ std::unique_ptr<Actor> make_broker(uint32_t index, const Plan& plan, const Engin
   return behind_checksums(make_broker(std::move(options)));
 }
 
-std::unique_ptr<Actor> make_store(const EngineConfig& config) { return behind_checksums(make_snapshot_store(config)); }
+std::unique_ptr<Actor> make_store(const EngineConfig& config, const Layout& layout) {
+  return behind_checksums(make_snapshot_store(config, layout.stores));
+}
 
 std::unique_ptr<Actor> make_console(const JobSpec& job, const Layout& layout) {
   return std::make_unique<Console>(job, layout);

@@ -19,7 +19,7 @@ std::unique_ptr<Actor> make_worker(uint32_t slots, const EngineConfig& config, c
                                    Lineage* lineage = nullptr);
 /// Keeps those partitions of the plan's topics that fall to broker `index` of `layout.brokers`.
 std::unique_ptr<Actor> make_broker(uint32_t index, const Plan& plan, const EngineConfig& config, const Layout& layout);
-std::unique_ptr<Actor> make_store(const EngineConfig& config);
+std::unique_ptr<Actor> make_store(const EngineConfig& config, const Layout& layout);
 /// Submits `job`. To be spawned by a client that is itself behind checksums (engine/roles/checksums.h).
 std::unique_ptr<Actor> make_console(const JobSpec& job, const Layout& layout);
 

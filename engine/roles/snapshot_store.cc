@@ -7,6 +7,7 @@
 #include <optional>
 #include <utility>
 
+#include "engine/checkpoint/refill.h"
 #include "engine/checkpoint/transfer.h"
 #include "engine/events/events.h"
 #include "engine/retry/retry_budget.h"
@@ -19,15 +20,16 @@
 namespace wavetank::engine {
 namespace {
 
-enum Timer : TimerId { kRecover, kCleanUp };
+enum Timer : TimerId { kRecover, kCleanUp, kRefill };
 
 /// Of a chunk that does not match its checksum, before it is answered as it is.
 constexpr uint32_t kReadings = 4;
 
 class SnapshotStore final : public Actor {
  public:
-  explicit SnapshotStore(EngineConfig config)
+  SnapshotStore(EngineConfig config, std::vector<NodeId> stores)
       : config_(std::move(config)),
+        stores_(std::move(stores)),
         backoff_(backoff_of(config_.request)),
         incoming_(objects_, disk_, config_.request.delivery_timeout, kCleanUp),
         operations_(Queue::kStoreOperations, config_.queues.store_operations) {
@@ -54,11 +56,17 @@ class SnapshotStore final : public Actor {
     else if (message.type == type_of<ListRequest>)
       route<ListRequest, ListReply>(
           from, message, [&](const ListRequest& list) { env_->send(from, make_message(objects_.list(list))); });
+    else if (std::ranges::any_of(sources_, [&](Source& source) { return source.refill.receive(message); }))
+      refill();
   }
 
   void completed(DiskOperation operation, Result<Bytes> outcome) override { disk_.completed(operation, outcome); }
 
-  void wake(TimerId timer) override { timer == kCleanUp ? incoming_.clean_up() : recover(); }
+  void wake(TimerId timer) override {
+    if (timer == kRecover) recover();
+    if (timer == kCleanUp) incoming_.clean_up();
+    if (timer == kRefill) refill();
+  }
 
   std::string inspect() const override {
     return fmt::format("{} objects, {} arriving\n", objects_.size(), incoming_.size());
@@ -71,6 +79,12 @@ class SnapshotStore final : public Actor {
     std::string name;
     uint64_t offset;
     friend bool operator==(const Reading&, const Reading&) = default;
+  };
+  /// Another store, from which this one is refilled.
+  struct Source {
+    NodeId store;
+    Refill refill;
+    bool told = false;  ///< that it is done
   };
   struct Removal {
     Address from;
@@ -129,6 +143,31 @@ class SnapshotStore final : public Actor {
   void serve() {
     serving_ = true;
     env_->report(make_event(events::StoreRecovered{static_cast<int64_t>(objects_.size())}));
+    if (env_->replacement()) begin_refill();
+  }
+
+  // Refill: with each start, for nothing says how far an earlier process has come.
+
+  void begin_refill() {
+    const auto has = [this](const std::string& name) {
+      const StoredObject* const object = objects_.find(name);
+      return object != nullptr && object->sound && object->durable;
+    };
+    for (const NodeId store : stores_)
+      if (store != env_->self().node) sources_.push_back({store, Refill(config_, has, env_->now())});
+    refill();
+  }
+
+  void refill() {
+    Time next = Time::never();
+    for (auto& [store, refill, told] : sources_) {
+      if (auto request = refill.poll(env_->now(), env_->random()))
+        env_->send(request->to_own ? env_->self() : Address{store, kRoleActor}, std::move(request->message));
+      if (refill.done() && !std::exchange(told, true))
+        env_->report(make_event(events::StoreRefilled{store, static_cast<int64_t>(refill.copied())}));
+      next = std::min(next, refill.next_wake());
+    }
+    if (next != Time::never()) env_->arm(kRefill, std::max(next, env_->now()));
   }
 
   // Get.
@@ -136,7 +175,9 @@ class SnapshotStore final : public Actor {
   void get(Address from, const GetRequest& request) {
     GetReply reply{.request = request.request, .offset = request.offset};
     const StoredObject* object = objects_.find(request.name);
-    if (object == nullptr || object->deleting)
+    if (object == nullptr && !std::ranges::all_of(sources_, &Source::told))
+      reply.status = StoreStatus::kDiskTrouble;  // the old machine may have had it: three "not found" drop a checkpoint
+    else if (object == nullptr || object->deleting)
       reply.status = StoreStatus::kNotFound;
     else if (!object->read)
       reply.status = read_again(request.name);
@@ -246,6 +287,8 @@ class SnapshotStore final : public Actor {
   }
 
   EngineConfig config_;
+  std::vector<NodeId> stores_;
+  std::vector<Source> sources_;
   Backoff backoff_;
   Env* env_ = nullptr;
   StoredObjects objects_;
@@ -262,8 +305,8 @@ class SnapshotStore final : public Actor {
 
 }  // namespace
 
-std::unique_ptr<Actor> make_snapshot_store(EngineConfig config) {
-  return std::make_unique<SnapshotStore>(std::move(config));
+std::unique_ptr<Actor> make_snapshot_store(EngineConfig config, std::vector<NodeId> stores) {
+  return std::make_unique<SnapshotStore>(std::move(config), std::move(stores));
 }
 
 }  // namespace wavetank::engine

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <vector>
 
 #include "engine/config.h"
 #include "env/env.h"
@@ -10,6 +11,7 @@ namespace wavetank::engine {
 
 /// Answers the messages of engine/checkpoint/transfer.h. Reports kStoreRecovered once it serves what its disk holds;
 /// until then it answers kDiskTrouble. To more requests than engine.store and engine.queues allow it answers kSlowDown.
-std::unique_ptr<Actor> make_snapshot_store(EngineConfig config);
+/// On a machine that replaces another it copies what the other `stores` have.
+std::unique_ptr<Actor> make_snapshot_store(EngineConfig config, std::vector<NodeId> stores = {});
 
 }  // namespace wavetank::engine

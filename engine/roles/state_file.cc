@@ -2,8 +2,22 @@
 #include "engine/roles/state_file.h"
 
 #include <algorithm>
+#include <span>
+
+#include "env/hash.h"
 
 namespace wavetank::engine {
+namespace {
+
+/// What each file begins with: a state without anything, in a frame that is longer than a block and like no other. A
+/// file and the one that takes its place have one name, and a block of one must not pass for the start of the other.
+DurableChange preamble(Time now) {
+  std::vector<uint64_t> filler(4096 / sizeof(uint64_t), mix64(static_cast<uint64_t>(now.ns)));
+  return {.snapshot = LogSnapshot{.state = Bytes::copy_of(std::as_bytes(std::span(filler)))}};
+}
+
+}  // namespace
+
 void StateFile::open(Env& env) {
   env_ = &env;
   ask(Step::kRead);
@@ -49,19 +63,25 @@ void StateFile::write(Raft::Save save) {
   if (step_ == Step::kNone) write_next();
 }
 
-/// A snapshot begins a new file, and what was to be written before it is in it.
+/// A snapshot begins a new file, and what was to be written before it is in it. So does the first write: no file
+/// begins with a torn frame.
 void StateFile::write_next() {
   step_ = Step::kNone;
   if (queue_.empty()) return;
   const auto snapshot = std::ranges::find_if(queue_.rbegin(), queue_.rend(),
                                              [](const Raft::Save& save) { return save.change.snapshot.has_value(); });
-  anew_ = snapshot != queue_.rend();
+  const auto first = snapshot != queue_.rend() ? snapshot.base() - 1 : queue_.begin();
+  anew_ = good_bytes_ == 0 || snapshot != queue_.rend();
   sync_ = anew_ || patience_ == Duration{} || std::ranges::any_of(queue_, &Raft::Save::sync);
   BytesBuilder frames;
   uint32_t weight = 1;
-  for (auto save = anew_ ? snapshot.base() - 1 : queue_.begin(); save != queue_.end(); ++save) {
-    const Bytes bytes = frame(save->change);
+  const auto add = [&](const DurableChange& change) {
+    const Bytes bytes = frame(change, {file_, (anew_ ? 0 : good_bytes_) + frames.size()});
     frames.append(bytes.data(), bytes.size());
+  };
+  if (anew_) add(preamble(env_->now()));
+  for (auto save = first; save != queue_.end(); ++save) {
+    add(save->change);
     for (const LogEntry& entry : save->change.entries) weight = std::max(weight, entry.content.weight());
   }
   frames_ = frames.freeze();
@@ -91,10 +111,17 @@ void StateFile::tick() {
 
 StateFile::News StateFile::found(const Bytes& file) {
   state_ = {};
-  for (DurableChange& change : read_frames<DurableChange>(file, good_bytes_)) state_.apply(std::move(change));
-  refused_ = !end_.may_be_cut(*env_, file, good_bytes_);
+  for (DurableChange& change : read_frames<DurableChange>(file, file_, good_bytes_)) state_.apply(std::move(change));
+  const JournalEnd::Verdict verdict = end_.judge(*env_, file, {file_, good_bytes_});
+  refused_ = verdict == JournalEnd::Verdict::kReadAgain;
   if (refused_) return {};
-  ask(good_bytes_ < file.size() ? Step::kRepair : Step::kSyncFound);
+  const bool damaged = verdict == JournalEnd::Verdict::kDamaged || (good_bytes_ == 0 && !file.empty());
+  if (damaged) {
+    state_ = {.amnesic = true};
+    good_bytes_ = 0;
+  }
+  // A damaged file stays as it is until another takes its place: so a later life comes to the same verdict.
+  ask(!damaged && good_bytes_ < file.size() ? Step::kRepair : Step::kSyncFound);
   return {};
 }
 

@@ -35,8 +35,8 @@ class StateFile {
   };
   using News = std::variant<std::monostate, Found, Written>;
 
-  /// First, once: begins to read what there is. `env` outlives this. Where what was durable is damaged, Found never
-  /// comes unless the file can be read again: what is lost may be what the member has promised to others.
+  /// First, once: begins to read what there is. `env` outlives this. Where what was durable is damaged or gone,
+  /// an amnesic state is found: what is lost may be what the member has promised to others.
   void open(Env& env);
   /// After Found, in the order of their numbers.
   void write(Raft::Save save);

@@ -13,18 +13,19 @@ namespace {
 
 constexpr size_t kNamesPerReply = 1000;
 
-uint64_t checksum_of(const ObjectHeader& header) {
-  return hash_bytes(std::as_bytes(std::span(&header.digest, 1))) ^ mix64(header.size) ^ mix64(~header.chunk_bytes);
+uint64_t checksum_of(const ObjectHeader& header, std::string_view name) {
+  return hash_name(name) ^ hash_bytes(std::as_bytes(std::span(&header.digest, 1))) ^ mix64(header.size) ^
+         mix64(~header.chunk_bytes);
 }
 
 std::span<const std::byte> bytes_of(const std::vector<uint64_t>& values) { return std::as_bytes(std::span(values)); }
 
 }  // namespace
 
-ObjectHeader::ObjectHeader(const Digest& digest, uint64_t size, uint64_t chunk_bytes)
-    : digest(digest), size(size), chunk_bytes(chunk_bytes), checksum(checksum_of(*this)) {}
+ObjectHeader::ObjectHeader(std::string_view name, const Digest& digest, uint64_t size, uint64_t chunk_bytes)
+    : digest(digest), size(size), chunk_bytes(chunk_bytes), checksum(checksum_of(*this, name)) {}
 
-bool ObjectHeader::sound() const { return checksum == checksum_of(*this); }
+bool ObjectHeader::sound(std::string_view name) const { return checksum == checksum_of(*this, name); }
 
 Bytes ChunkChecksums::encoded() const {
   const uint64_t own = hash_bytes(bytes_of(all_));
@@ -59,7 +60,7 @@ void StoredObjects::found(const FileEntry& file, const Bytes& header) {
   StoredObject& object = objects_[std::string(object_in_file(file.name))];
   object.read = true;
   object.sound =
-      read && read->sound() &&
+      read && read->sound(object_in_file(file.name)) &&
       file.size_bytes == kObjectHeaderBytes + read->size + ChunkChecksums::encoded_bytes(read->size, read->chunk_bytes);
   object.digest = object.sound ? read->digest : Digest{};
   object.size = object.sound ? read->size : file.size_bytes;

@@ -16,13 +16,14 @@ namespace wavetank::engine {
 /// At the front of an object's file. Behind it come the object's bytes, and then the ChunkChecksums.
 struct ObjectHeader {
   ObjectHeader() = default;
-  ObjectHeader(const Digest& digest, uint64_t size, uint64_t chunk_bytes);
-  bool sound() const;
+  ObjectHeader(std::string_view name, const Digest& digest, uint64_t size, uint64_t chunk_bytes);
+  /// It is whole, and that of the object of this name.
+  bool sound(std::string_view name) const;
 
   Digest digest;
   uint64_t size = 0;
   uint64_t chunk_bytes = 0;
-  uint64_t checksum = 0;  ///< of the others
+  uint64_t checksum = 0;  ///< of the others, and of the object's name
 };
 BOOST_DESCRIBE_STRUCT(ObjectHeader, (), (digest, size, chunk_bytes, checksum))
 constexpr uint64_t kObjectHeaderBytes = 40;

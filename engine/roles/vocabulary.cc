@@ -26,7 +26,8 @@ constexpr auto kControl =
     names_of<SubmitJob, JobAccepted, NotCoordinating, RegisterWorker, WorkerAccepted, Heartbeat, HeartbeatReply,
              RegisterAgain, WorkerGoesOn, DeployTask, TaskDeployed, TaskReady, StartTask, TaskRunning, TaskNotRunning,
              TaskFailed, PeersSilent, CancelAttempt, AttemptCancelled>();
-constexpr auto kConsensus = names_of<RequestVote, VoteReply, AppendEntries, AppendReply, InstallSnapshot, TimeoutNow>();
+constexpr auto kConsensus = names_of<RequestVote, VoteReply, AppendEntries, AppendReply, InstallSnapshot, TimeoutNow,
+                                     RecoveryRequest, RecoveryReply>();
 constexpr auto kCheckpointMessages = names_of<TriggerCheckpoint, AcknowledgeCheckpoint, DeclineCheckpoint,
                                               NotifyComplete, ConfirmComplete, NotifyAborted, ConfirmAborted>();
 constexpr auto kWithinWorker =
@@ -37,7 +38,8 @@ constexpr auto kLog =
     names_of<ProduceRequest, ProduceReply, InitProducerRequest, InitProducerReply, PrepareTransactionsRequest,
              PrepareTransactionsReply, KeepTransactionsRequest, KeepTransactionsReply, EndTransactionRequest,
              EndTransactionReply, FetchRequest, FetchReply, ControlRequest, ControlReply, NotLeading,
-             ReplicaVoteRequest, ReplicaVote, ReplicaAppend, ReplicaAppended, ReplicaLeads, LeaderUnreached>();
+             ReplicaVoteRequest, ReplicaVote, ReplicaAppend, ReplicaAppended, ReplicaLeads, ReplicaRecoveryRequest,
+             ReplicaRecoveryReply, LeaderUnreached>();
 constexpr auto kChannel = names_of<Frame, FrameAck, Bundle>();
 
 void append(std::vector<std::string_view>& names, const auto& more) {

@@ -21,10 +21,13 @@ namespace {
 /// stands for a whole log up to there.
 class GroupLog {
  public:
-  GroupLog(int64_t group, bool synced, Violations& violations)
-      : group_(group), synced_(synced), violations_(violations) {}
+  GroupLog(int64_t group, bool synced, bool disks_keep, Violations& violations)
+      : group_(group), synced_(synced), disks_keep_(disks_keep), violations_(violations) {}
 
   void elected(const Event& event, const engine::events::LeaderElected& leader) {
+    if (amnesic_.contains(event.node))
+      add(fmt::format("election safety: {}: node {} wins term {}, and does not know whom it has voted for",
+                      to_string(event.at), event.node, leader.term));
     if (const auto [winner, first] = winners_.try_emplace(leader.term, event.node); !first)
       add(fmt::format("election safety: {}: node {} wins term {}, which node {} had won", to_string(event.at),
                       event.node, leader.term, winner->second));
@@ -75,6 +78,21 @@ class GroupLog {
       recovering_.erase(event.node);
   }
 
+  /// Nothing that it had on its disk is asked of it any more, but all that was committed by then before it votes again.
+  void amnesia(const Event& event, const engine::events::MemberAmnesia& log) {
+    if (event.phase == 0) {
+      if (disks_keep_)
+        add(fmt::format("durability: {}: node {} cannot read what it has written, and no fault has touched that",
+                        to_string(event.at), event.node));
+      amnesic_.try_emplace(event.node, Amnesic{std::ssize(applied_)}).first->second.aware = true;
+      saved_.erase(event.node);
+      recovering_.erase(event.node);
+      unaware_.erase(event.node);
+    } else {
+      votes_again(event, log.last_index);
+    }
+  }
+
   void saved(const Event& event, const engine::events::MemberSaved& now) {
     on_disk_[event.node] = {now.last_index, now.last_term};
     auto& [term, last_term, last_index] = saved_[event.node];
@@ -87,7 +105,11 @@ class GroupLog {
 
   /// What was written behind that, and not yet said to be durable, may be there, too; it is always newer.
   void found(const Event& event, const engine::events::MemberFound& now) {
-    on_disk_[event.node] = {now.last_index, now.last_term};
+    // Its last process may have written that it has all, and have died before it said so.
+    if (amnesic_.contains(event.node) && !std::exchange(amnesic_[event.node].aware, false))
+      votes_again(event, now.last_index);
+    // A leader counts on what an amnesic member has confirmed until it is told.
+    if (!amnesic_.contains(event.node)) on_disk_[event.node] = {now.last_index, now.last_term};
     written_[event.node] = {now.last_index, now.last_term};
     if (recovering_.contains(event.node)) unaware_.insert(event.node);
     const auto before = saved_.find(event.node);
@@ -108,6 +130,20 @@ class GroupLog {
     int64_t previous_term = 0;
     int64_t content = 0;
   };
+
+  struct Amnesic {
+    int64_t committed = 0;  ///< when it began
+    bool aware = false;     ///< a new process has said that it is
+  };
+
+  void votes_again(const Event& event, int64_t last_index) {
+    const int64_t due = amnesic_[event.node].committed;
+    amnesic_.erase(event.node);
+    if (last_index < due)
+      add(fmt::format(
+          "durability: {}: node {} has lost its disk, and votes again with entry {}; it may have confirmed entry {}",
+          to_string(event.at), event.node, last_index, due));
+  }
 
   /// A file that is not the log in memory shows at once, and not only if it is ever read back.
   void follows_written(const Event& event, const engine::events::EntryAppended& entry) {
@@ -162,7 +198,9 @@ class GroupLog {
   }
 
   int64_t group_;
-  bool synced_;                                                    ///< members confirm only what is on their disks
+  bool synced_;  ///< members confirm only what is on their disks
+  bool disks_keep_;
+  std::map<NodeId, Amnesic> amnesic_;
   std::map<NodeId, Place> on_disk_;                                ///< where the log of each ends there
   std::map<NodeId, Place> written_;                                ///< the same of what it has given to its disk
   std::map<NodeId, std::tuple<int64_t, int64_t, int64_t>> saved_;  ///< term; term and index of the last entry
@@ -180,13 +218,16 @@ class GroupLog {
 /// event that contradicts it.
 class ReplicatedLog final : public Invariant {
  public:
-  void begin(const Evidence& evidence) override { replicas_sync_ = evidence.replicas_sync; }
+  void begin(const Evidence& evidence) override {
+    replicas_sync_ = evidence.replicas_sync;
+    disks_keep_ = evidence.disks_keep;
+  }
 
   void observe(const Event& event) override {
     const auto hand_to = [&]<class Step>(void (GroupLog::*act)(const Event&, const Step&)) {
       const auto step = engine::read<Step>(event);
-      (groups_.try_emplace(step.group, step.group, step.group == 0 || replicas_sync_, violations_).first->second.*act)(
-          event, step);
+      const bool synced = step.group == 0 || replicas_sync_;
+      (groups_.try_emplace(step.group, step.group, synced, disks_keep_, violations_).first->second.*act)(event, step);
     };
     switch (engine::kind_of(event)) {
       case engine::EventKind::kLeaderElected:
@@ -201,6 +242,8 @@ class ReplicatedLog final : public Invariant {
         return hand_to(&GroupLog::found);
       case engine::EventKind::kMemberRecovering:
         return hand_to(&GroupLog::recovering);
+      case engine::EventKind::kMemberAmnesia:
+        return hand_to(&GroupLog::amnesia);
       default:
         return;
     }
@@ -219,6 +262,7 @@ class ReplicatedLog final : public Invariant {
 
  private:
   bool replicas_sync_ = false;
+  bool disks_keep_ = false;
   std::map<int64_t, GroupLog> groups_;
   Violations violations_;
 };
@@ -235,7 +279,7 @@ InvariantKind replicated_log_invariant() {
           "different entries at the same place. Every entry that a member takes into its log or applies is compared, "
           "and so is its state there: the journal's, or a partition's high watermark and last stable offset. Each "
           "member writes a log without gaps, comes back with what it had on its disk, and goes on with a recovery that "
-          "it had begun. "
+          "it had begun. One whose disk is new or damaged has all that was committed again before it votes. "
           "Where members sync, what is committed is on most of their disks.",
       .witness = "Names the property, the entry and its term.",
       .causes =

@@ -6,6 +6,7 @@
 #define WAVETANK_FAULT_KINDS(KIND) \
   KIND(kill)                       \
   KIND(power_off)                  \
+  KIND(replace)                    \
   KIND(pause)                      \
   KIND(slow_cpu)                   \
   KIND(clock_skew)                 \
@@ -23,7 +24,8 @@
   KIND(slow_disk)                  \
   KIND(stall_disk)                 \
   KIND(fail_disk)                  \
-  KIND(misread_disk)
+  KIND(misread_disk)               \
+  KIND(corrupt_disk)
 
 namespace wavetank::faults {
 

@@ -23,7 +23,7 @@ class MisreadDisk final : public FaultEffect {
   void start(Injection& injection) override {
     install_disk(injection, settings_, [](uint64_t draw) {
       DiskAction action;
-      action.misread = draw | 1;
+      action.misread = std::max<uint64_t>(draw, 1);
       return action;
     });
   }

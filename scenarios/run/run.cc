@@ -160,7 +160,9 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   RunContext context(scenario, seed, {.digest_payloads = options.digest_payloads, .trace_file = options.trace_file},
                      true);
   RestoreProbe probe(*context.world, context.deployment.ingest, seed, options.probe_every);
-  const bool chosen = Random(seed).child("probed").child(scenario.name).chance(options.probe_share);
+  // Where the job is expected not to come back, it may not from a checkpoint either: a disk may be lost.
+  const bool chosen = std::ranges::count(scenario.expect.violated, "convergence") == 0 &&
+                      Random(seed).child("probed").child(scenario.name).chance(options.probe_share);
   // All disks as they would be if every machine lost power: where brokers do not sync, nobody promises anything then.
   const bool durable = scenario.cluster.replicas == 1 || scenario.engine.replication.fsync == "each";
   if (durable && (options.probe_restore || chosen)) context.world->cluster().watch(&probe);
@@ -179,6 +181,7 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   evidence.reader_away = console_away(context.deployment, context.history);
   evidence.delivery_limit = delivery_limit(scenario);
   evidence.pace = pace_of(scenario.engine.checkpoint);
+  evidence.disks_keep = disks_keep(*context.injector);
   evidence.stores_sound = stores_are_sound(*context.injector);
   evidence.setbacks = scenario.faults.faults.empty() ? setbacks_in(scenario, context.history) : std::move(setbacks);
   evidence.slots_needed = context.deployment.plan.slots;

@@ -13,7 +13,10 @@ namespace wavetank::scenarios::search {
 namespace {
 
 /// The settings without which an event does not come.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 16> kSettings{{
+constexpr std::array<std::pair<std::string_view, std::string_view>, 19> kSettings{{
+    {"journal.damaged", "cluster.coordinators: 3"},
+    {"store.refilled", "cluster.stores: 3"},
+    {"log.damaged", "corrupt_disk of a broker without replicas, in a run of its own"},
     {"consensus.snapshot-installed", "cluster.coordinators: 3, and a longer workload.duration"},
     {"consensus.recovering", "cluster.replicas: 3 and engine.replication.fsync: never"},
     {"consensus.unclean-election", "engine.replication: {fsync: never, unclean_election: true}"},

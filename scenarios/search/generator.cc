@@ -34,6 +34,9 @@ struct Swarm {
 Swarm some_swarm() {
   std::vector<std::string> kinds;
   for (const faults::FaultKind& kind : faults::fault_kinds()) kinds.emplace_back(kind.name);
+  // What these take is gone for good: see some_loss().
+  std::erase(kinds, "replace");
+  std::erase(kinds, "corrupt_disk");
   Swarm swarm;
   swarm.kinds = some_of(kinds);
   // Most of what other faults spoil shows only in a recovery.
@@ -204,22 +207,29 @@ std::string free_id(const FaultPlan& plan) {
   }
 }
 
-/// A machine is gone for good, where the others can do without it. A second one might be one too many.
-Fault some_loss(const Reach& reach, std::string id) {
-  Fault fault;
-  fault.id = std::move(id);
-  fault.kind = "power_off";
-  fault.arguments = {{"nodes", {any_of(reach.spare)}}};
-  fault.permanent = true;
-  fault.must_touch = false;
-  fault.trigger = one_in(2) ? search::some_event(reach) : some_message(reach);
-  return fault;
+/// What a machine holds is gone for good, where the others can do without it: the machine stays away, a new one takes
+/// its place, or its disk is damaged and then read. A second one might be one too many.
+FaultPlan some_loss(const Reach& reach) {
+  const std::string& node = any_of(reach.spare);
+  const auto kind = any_of<std::string>({"power_off", "power_off", "replace", "replace", "corrupt_disk"});
+  Fault loss = fault_of("gone", kind, node, time_up_to(reach.longest));
+  loss.trigger = one_in(2) ? search::some_event(reach) : some_message(reach);
+  loss.permanent = kind == "power_off";
+  if (kind != "replace") loss.lasting.reset();
+  FaultPlan plan;
+  plan.faults.push_back(loss);
+  if (kind != "corrupt_disk") return plan;
+  plan.faults.back().arguments.push_back({"block", {any_of<std::string>({"flipped", "torn", "misdirected"})}});
+  Fault restart = fault_of("F2", "kill", node.starts_with("store") ? "worker-*" : node, time_up_to(reach.longest));
+  restart.trigger = {.kind = Trigger::Kind::kFaultStart, .fault = loss.id};
+  plan.faults.push_back(std::move(restart));
+  return plan;
 }
 
 FaultPlan single_faults(const Reach& reach) {
   FaultPlan plan;
   const Swarm swarm = some_swarm();
-  if (!reach.spare.empty() && one_in(8)) plan.faults.push_back(some_loss(reach, "gone"));
+  if (!reach.spare.empty() && one_in(6)) plan = some_loss(reach);
   if (plan.faults.empty() && one_in(2)) plan = some_pair(reach);
   const auto count = static_cast<size_t>(between(1, kMostFaults));
   // A pair alone shows the most; what comes on top may hide it.
@@ -294,12 +304,13 @@ bool recurs(const Fault& fault, const FaultPlan& plan) {
   return fault.trigger.kind == Trigger::Kind::kPeriod || (cause != plan.faults.end() && recurs(*cause, plan));
 }
 
-/// Of brokers that do not sync only one may lose power: the others must have what it forgets.
+/// Of brokers that do not sync only one may lose power: the others must have what it forgets. The loss of a disk
+/// comes first in a plan, and so is never the one too many.
 FaultPlan within_budget(FaultPlan plan, const Reach& reach) {
   if (!reach.unsynced) return plan;
   bool one_forgets = false;
   for (Fault& fault : plan.faults) {
-    if (fault.kind != "power_off") continue;
+    if (fault.kind != "power_off" && fault.kind != "replace" && fault.kind != "corrupt_disk") continue;
     const std::string& nodes = fault.arguments.front().values.front();
     if (nodes.find("broker") == std::string::npos && nodes != faults::kHere) continue;
     const bool one = nodes == faults::kHere || std::ranges::find(reach.nodes, nodes) != reach.nodes.end();

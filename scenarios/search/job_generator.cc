@@ -233,6 +233,8 @@ class JobMaker {
       engine.heartbeat.timeout = std::max(engine.heartbeat.timeout, heartbeat + 1_s);
     }
     sometimes(engine.transaction_timeout, {30_s, 60_s});
+    // What hangs until a timeout ends it can be told from what is slow only where that is long.
+    if (engine.transaction_timeout > 60_s) sometimes(engine.checkpoint.timeout, {60_s});
     sometimes(engine.request.timeout, {300_ms, 3_s});
     if (!one_in(3)) engine.request.delivery_timeout = 10_s;
     sometimes(engine.deployment.timeout, {15_s});
@@ -257,7 +259,7 @@ class JobMaker {
 
   /// So low that a recovery reaches them.
   void make_limits() {
-    if (!small_ || !one_in(3)) return;
+    if (!small_ || !one_in(2)) return;
     engine::EngineConfig& engine = scenario_.engine;
     sometimes(engine.queues.broker_writes, {4u});
     sometimes(engine.queues.store_operations, {16u});

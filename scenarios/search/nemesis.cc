@@ -54,7 +54,13 @@ faults::Fault some_background_fault(const Reach& reach, std::string id) {
   faults::Fault fault = fault_of(std::move(id), kind, disks, std::min(reach.input + reach.longest, reach.outage));
   std::vector<Setting>& settings = fault.arguments;
   if (kind.ends_with("_disk")) {
-    settings.push_back(share_up_to(kind == "fail_disk" ? 15 : 100));
+    // Where only some operations fail, many of them may: also those that clean up after the others.
+    const bool few_operations = kind == "fail_disk" && one_in(2);
+    if (few_operations) {
+      const auto write = any_of<std::string>({"append", "sync", "rename"});
+      settings.push_back({"operation", {write, any_of<std::string>({"truncate", "remove"})}});
+    }
+    settings.push_back(share_up_to(few_operations ? 60 : kind == "fail_disk" ? 15 : 100));
     if (kind == "slow_disk") settings.push_back({"add", {spread_up_to(200_ms)}});
     return fault;
   }

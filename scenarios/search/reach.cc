@@ -20,15 +20,19 @@ constexpr std::array<std::string_view, 3> kOfSeveralCoordinators{"job.taken-over
                                                                  "worker.goes-on"};
 
 /// The same of replicas of a partition.
-constexpr std::array<std::string_view, 8> kOfReplicas{"log.request-vote",     "log.vote",        "log.append-entries",
-                                                      "log.appended",         "log.timeout-now", "log.not-leading",
-                                                      "log.leader-unreached", "partition.led"};
+constexpr std::array<std::string_view, 10> kOfReplicas{
+    "log.recovery-request", "log.recovery-reply", "log.request-vote", "log.vote",
+    "log.append-entries",   "log.appended",       "log.timeout-now",  "log.not-leading",
+    "log.leader-unreached", "partition.led"};
 
 /// And of replicas that do not sync.
 constexpr std::array<std::string_view, 2> kOfUnsynced{"consensus.recovering", "consensus.unclean-election"};
 
 /// What is only said while a job does not run for long.
 constexpr std::array<std::string_view, 2> kOfUnreadable{"log.keep-transactions", "log.transactions-kept"};
+
+/// What only a disk brings about that is beyond repair.
+constexpr std::string_view kOfOnlyCopy = "log.damaged";
 
 constexpr std::array<std::string_view, 5> kBooks{"snapshot.flow", "task.buffered", "channel.flow", "channel.credit",
                                                  "checkpoint.uses"};
@@ -106,7 +110,8 @@ Reach reach_of(const Scenario& scenario) {
     return (one_coordinator && (message || one_replica) && name.starts_with("consensus.")) ||
            (one_coordinator && is_among(name, kOfSeveralCoordinators)) ||
            (one_replica && is_among(name, kOfReplicas)) || (!reach.unsynced && is_among(name, kOfUnsynced)) ||
-           is_among(name, kOfUnreadable);
+           is_among(name, kOfUnreadable) || name == kOfOnlyCopy ||
+           (scenario.cluster.stores == 1 && name == "store.refilled");
   };
   std::erase_if(reach.messages, [&](const auto& name) { return never_comes(name, true); });
   std::erase_if(reach.events, [&](const EventPlace& place) { return never_comes(place.event, false); });

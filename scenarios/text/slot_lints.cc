@@ -23,7 +23,7 @@ struct Advice {
 /// The nodes that a fault kills, stops or cuts off from all others, as the scenario names them. Of several groups that
 /// are cut apart, any may be the one that goes on.
 std::vector<std::string> nodes_taken(const faults::Fault& fault) {
-  constexpr std::string_view kTaking[] = {"kill", "power_off", "pause", "partition"};
+  constexpr std::string_view kTaking[] = {"kill", "power_off", "replace", "pause", "partition"};
   if (std::ranges::find(kTaking, fault.kind) == std::end(kTaking)) return {};
   for (const Setting& setting : fault.arguments)
     if (setting.key == "nodes" || (setting.key == "groups" && setting.values.size() == 1)) return setting.values;

@@ -30,7 +30,7 @@ std::string describe_state(const JournalState& state) {
 
 JournalState replayed(const Bytes& file, uint64_t& good_bytes) {
   JournalState state;
-  for (const JournalEntry& entry : read_frames<JournalEntry>(file, good_bytes)) state.apply(entry);
+  for (const JournalEntry& entry : read_frames<JournalEntry>(file, "journal", good_bytes)) state.apply(entry);
   return state;
 }
 
@@ -58,7 +58,7 @@ class JournalScript {
       entry.pointer = {entry.number, command.text("object"), list(command.text("commits"))};
       for (const uint32_t kept : list(command.text("kept"))) entry.kept.push_back(kept);
       entry.job.vertices.resize(command.number("vertices"));
-      file_ += frame(entry).text();
+      file_ += frame(entry, {"journal", file_.size()}).text();
     } else {
       return "unknown command";
     }
@@ -82,13 +82,13 @@ TEST(Journal, cut_at_any_byte_keeps_every_whole_entry_and_nothing_of_the_torn_on
   std::string file;
   std::vector<size_t> ends = {0};
   for (const JournalEntry& entry : entries) {
-    file += frame(entry).text();
+    file += frame(entry, {"journal", file.size()}).text();
     ends.push_back(file.size());
   }
   for (size_t size = 0; size <= file.size(); ++size) {
     const auto whole = static_cast<size_t>(std::upper_bound(ends.begin(), ends.end(), size) - ends.begin()) - 1;
     uint64_t good_bytes = 0;
-    const auto read = read_frames<JournalEntry>(Bytes::copy_of(file.substr(0, size)), good_bytes);
+    const auto read = read_frames<JournalEntry>(Bytes::copy_of(file.substr(0, size)), "journal", good_bytes);
     ASSERT_EQ(read.size(), whole) << size;
     ASSERT_EQ(good_bytes, ends[whole]) << size;
     for (size_t i = 0; i < whole; ++i) ASSERT_EQ(encode(read[i]), encode(entries[i]));
@@ -98,13 +98,14 @@ TEST(Journal, cut_at_any_byte_keeps_every_whole_entry_and_nothing_of_the_torn_on
 TEST(Journal, any_damaged_byte_ends_it_before_the_entry_that_it_is_in) {
   std::string file;
   for (uint64_t number = 1; number <= 3; ++number)
-    file += frame(JournalEntry{.kind = JournalEntry::Kind::kAttempt, .number = number}).text();
+    file +=
+        frame(JournalEntry{.kind = JournalEntry::Kind::kAttempt, .number = number}, {"journal", file.size()}).text();
   const size_t entry_bytes = file.size() / 3;
   for (size_t byte = 0; byte < file.size(); ++byte) {
     std::string damaged = file;
     damaged[byte] = static_cast<char>(damaged[byte] ^ 0x10);
     uint64_t good_bytes = 0;
-    read_frames<JournalEntry>(Bytes::copy_of(damaged), good_bytes);
+    read_frames<JournalEntry>(Bytes::copy_of(damaged), "journal", good_bytes);
     ASSERT_EQ(good_bytes, byte / entry_bytes * entry_bytes) << byte;
   }
 }

@@ -5,6 +5,8 @@
 
 #include <array>
 
+#include "engine/checkpoint/catalogue.h"
+#include "engine/checkpoint/refill.h"
 #include "engine/roles/snapshot_store.h"
 #include "engine/roles/stored_objects.h"
 #include "tests/engine/fake_env.h"
@@ -87,6 +89,79 @@ TEST(Copies, any_of_them_will_do) {
   EXPECT_FALSE(stores.read(0));
   EXPECT_EQ(stores.failure, StoreStatus::kTimedOut) << "those that are gone may have it";
   EXPECT_FALSE(ThreeStores().read(1));
+}
+
+TEST(Copies, a_file_that_holds_another_object_is_damaged) {
+  ThreeStores stores;
+  for (const char* name : {"a", "b"}) {
+    Copies copies(name, name[0] == 'a' ? kObject : Bytes::copy_of("other"), 3, RequestConfig{});
+    stores.talk(copies, [&] { return copies.over(); });
+  }
+  stores.files[0].cached[file_of_object("a")] = stores.files[0].cached[file_of_object("b")];
+  stores.start(0);
+  EXPECT_EQ(stores.read(0), kObject);
+}
+
+/// As a client of the stores: it refills the first from the second.
+struct Refilling {
+  explicit Refilling(ThreeStores& stores)
+      : refill(
+            config,
+            [&stores](const std::string& name) { return stores.files[0].durable.contains(file_of_object(name)); },
+            stores.now) {}
+  void poll(Time now, Random& random, std::vector<StoreMessage>& out) {
+    if (auto request = refill.poll(now, random)) out.emplace_back(request->to_own ? 0 : 1, std::move(request->message));
+    answered = false;
+  }
+  void receive(const Message& message) { answered |= refill.receive(message); }
+  Time next_wake() const { return answered ? Time{} : refill.next_wake(); }
+
+  EngineConfig config;
+  Refill refill;
+  bool answered = false;
+};
+
+TEST(Refill, is_not_done_while_something_cannot_be_read) {
+  ThreeStores stores({1, 2});
+  const auto put = [&](uint64_t checkpoint) {
+    Copies copies(manifest_of_checkpoint(checkpoint, 1), kObject, 3, RequestConfig{});
+    stores.talk(copies, [&] { return copies.done(); });
+    return file_of_object(manifest_of_checkpoint(checkpoint, 1));
+  };
+  const std::string damaged = put(1);
+  const std::string sound = put(2);
+  stores.files[1].cached[damaged][5'000] ^= 1;
+  stores.start(0);
+  stores.env[1].reset();
+  Refilling refilling(stores);
+  const Time back = stores.now + 30_s;
+  stores.talk(refilling, [&] { return stores.now > back; });
+  EXPECT_FALSE(refilling.refill.done()) << "the other store is away";
+  stores.start(1);
+  stores.talk(refilling, [&] { return stores.now > back + 200_s; });
+  EXPECT_EQ(stores.files[0].durable.at(sound), stores.files[1].durable.at(sound));
+  EXPECT_FALSE(stores.files[0].durable.contains(damaged));
+  EXPECT_FALSE(refilling.refill.done()) << "its disk may only misread that one";
+  stores.files[1].cached[damaged][5'000] ^= 1;
+  stores.talk(refilling, [&] { return refilling.refill.done(); });
+  EXPECT_TRUE(stores.files[0].durable.contains(damaged));
+  EXPECT_EQ(refilling.refill.copied(), 2u);
+}
+
+TEST(Refill, is_not_done_before_what_was_on_its_way_has_come) {
+  ThreeStores stores;
+  Refilling refilling(stores);
+  const Time began = stores.now;
+  stores.talk(refilling, [&] { return refilling.next_wake() > began + 1_s; });
+  stores.now = began + 100_s;
+  stores.env[0].reset();
+  Copies late(manifest_of_checkpoint(1, 1), kObject, 3, RequestConfig{});
+  stores.talk(late, [&] { return late.done(); });
+  stores.start(0);
+  EXPECT_FALSE(refilling.refill.done());
+  stores.talk(refilling, [&] { return refilling.refill.done(); });
+  EXPECT_TRUE(refilling.refill.done());
+  EXPECT_EQ(refilling.refill.copied(), 1u);
 }
 
 TEST(Copies, those_that_misread_are_asked_again_while_another_is_waited_for) {

@@ -22,6 +22,7 @@ struct FakeFiles {
   std::map<std::string, std::string> durable;
   std::map<std::string, std::string> renamed;  ///< to → from, until synced
   uint32_t boot = 1;
+  bool replacement = false;
 
   void sync(const std::string& file) {
     if (const auto from = renamed.find(file); from != renamed.end()) {
@@ -118,6 +119,7 @@ class FakeEnv final : public Env, public Disk {
   Address self() const override { return {node, 0}; }
   uint32_t incarnation() const override { return 1; }
   uint32_t boot() const override { return files_.boot; }
+  bool replacement() const override { return files_.replacement; }
   Time now() const override { return now_; }
   Time wall_clock() const override { return now_; }
   void arm(TimerId timer, Time at) override { timers_[timer] = at; }

@@ -85,7 +85,7 @@ TEST(LocalJournal, what_a_refused_write_has_left_is_cut_off_before_it_is_tried_a
   EXPECT_EQ(disk.committed(), 1u);
   uint64_t good_bytes = 0;
   const Bytes file = Bytes::copy_of(disk.files.durable["journal"]);
-  EXPECT_EQ(read_frames<JournalEntry>(file, good_bytes).size(), 2u) << "the epoch and the attempt";
+  EXPECT_EQ(read_frames<JournalEntry>(file, "journal", good_bytes).size(), 2u) << "the epoch and the attempt";
   EXPECT_EQ(good_bytes, file.size());
 }
 

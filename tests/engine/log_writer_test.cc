@@ -63,7 +63,7 @@ class BrokerModel {
   }
   void crash() {
     waiting_.clear();
-    log = {};
+    log = PartitionLog();
     log.recover(Bytes::copy_of(file), now);
   }
 
@@ -434,7 +434,7 @@ TEST(LogWriter, it_fails_when_the_broker_has_lost_what_it_acknowledged) {
   bench.open();
   bench.writer.append(Lane::kResults, 0, 3, records(0, 3));
   bench.exchange();
-  bench.broker.log = {};
+  bench.broker.log = PartitionLog();
   std::vector<MarkerWritten> aborted;
   bench.broker.log.init_producer({1, kWritten, 9, 1, {}}, bench.now, aborted);
   bench.writer.append(Lane::kResults, 0, 1, records(3, 1));

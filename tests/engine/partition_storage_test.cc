@@ -45,6 +45,43 @@ TEST(PartitionFile, says_what_is_durable_and_takes_back_what_is_refused) {
   EXPECT_EQ(log.end_offset(), 1u);
 }
 
+/// A broker's life with the only copy of a partition: it reads the file, and appends so many batches.
+struct OnlyCopy {
+  OnlyCopy(FakeFiles& files, uint32_t batches, PartitionId id = kPartition)
+      : log(id), env(files, std::make_unique<DiskUser>([this](DiskOperation, const Result<Bytes>& outcome) {
+                       storage.completed(outcome);
+                     })) {
+    storage.open(env);
+    for (int readings = 0; readings < 10; ++readings) env.work(), env.advance(10_s), storage.wake();
+    for (uint32_t epoch = 1; epoch <= batches; ++epoch) append_to(log, epoch), storage.go_on(), env.work();
+  }
+  bool damaged() const { return storage.unreadable() && env.events_of(EventKind::kLogDamaged).size() == 1; }
+
+  PartitionLog log;
+  PartitionFile storage{kPartition, log, RequestConfig{}};
+  FakeEnv env;
+};
+
+TEST(PartitionFile, cuts_off_a_torn_end_and_serves_nothing_that_is_damaged_or_gone) {
+  FakeFiles files;
+  ASSERT_EQ(OnlyCopy(files, 2).log.durable_end(), 2u);
+  std::string& file = files.cached["log/0-2"];
+  const std::string whole = file;
+  EXPECT_TRUE(OnlyCopy(files, 0, {0, 3}).damaged()) << "these are another partition's batches";
+  for (size_t place = 0; place < whole.size(); ++place) {
+    file = whole;
+    file[place] ^= 1;
+    EXPECT_TRUE(OnlyCopy(files, 0).damaged()) << place;
+    EXPECT_EQ(file.size(), whole.size()) << place;
+  }
+  file = whole.substr(0, whole.size() - 1);
+  EXPECT_FALSE(OnlyCopy(files, 0).damaged());
+  EXPECT_EQ(file.size(), kFrameBytes);
+  FakeFiles empty;
+  empty.replacement = true;
+  EXPECT_TRUE(OnlyCopy(empty, 0).damaged());
+}
+
 struct Replica {
   Replica(NodeId node, std::vector<NodeId> members)
       : storage(kPartition, log, std::move(members), EngineConfig{}, windows) {

@@ -79,10 +79,16 @@ class RaftGroup {
     for (const DurableChange& change : std::exchange(member.unsynced, {})) member.disk.apply(change);
     member.synced = member.disk;
   }
+  /// It comes back with an empty one, and knows that.
+  void lose_disk(NodeId node) {
+    lose_power(node);
+    GroupMember& member = members_[node];
+    member.disk = member.synced = {.amnesic = true};
+  }
   /// Nothing that it has confirmed is missing.
   bool whole(NodeId node) {
     const GroupMember& member = members_[node];
-    return syncs_ || member.disk.boot == 0 || member.disk.boot == member.boot;
+    return !member.disk.amnesic && (syncs_ || member.disk.boot == 0 || member.disk.boot == member.boot);
   }
   /// The oldest save gets to the disk.
   void save(NodeId node, Time now) {

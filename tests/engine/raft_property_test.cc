@@ -1,5 +1,5 @@
-// Raft's five safety properties, on networks that lose, double, delay and reorder, with members that crash and sleep;
-// and that a group makes progress once it is calm.
+// Raft's five safety properties, on networks that lose, double, delay and reorder, with members that crash, sleep
+// and lose their disks; and that a group makes progress once it is calm.
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
 
@@ -146,7 +146,9 @@ class Voyage {
     if (!group_.up(node)) {
       if (chance(3)) group_.start(node, now_);
     } else if (strikes()) {
-      if (chance(50) && may_lose_power(node))
+      if (chance(30) && may_lose_disk(node))
+        group_.lose_disk(node);
+      else if (chance(50) && may_lose_power(node))
         group_.lose_power(node, random_.below(group_.at(node).unsynced.size() + 1));
       else
         group_.crash(node, random_.below(group_.at(node).saves.size() + 1));
@@ -163,6 +165,11 @@ class Voyage {
     const auto lack =
         std::ranges::count_if(group_.nodes(), [&](NodeId other) { return other == node || !group_.whole(other); });
     return static_cast<size_t>(lack) <= (group_.nodes().size() - 1) / 2;
+  }
+  /// One at a time: two would wait for each other's answer.
+  bool may_lose_disk(NodeId node) {
+    const auto another = [&](NodeId other) { return other != node && group_.at(other).disk.amnesic; };
+    return may_lose_power(node) && std::ranges::none_of(group_.nodes(), another);
   }
   bool strikes() { return random_.below(2'000) < trouble_; }
 

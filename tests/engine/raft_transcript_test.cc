@@ -40,6 +40,11 @@ std::string shown(const InstallSnapshot& m) {
                      m.snapshot.state.text());
 }
 std::string shown(const TimeoutNow& m) { return fmt::format("lead in my place, term {}", m.term); }
+std::string shown(const RecoveryRequest& /*m*/) { return "I have lost my disk"; }
+std::string shown(const RecoveryReply& m) {
+  return fmt::format("it is term {}{}", m.term,
+                     m.last_index == 0 ? "" : fmt::format(", I lead, log up to {}", m.last_index));
+}
 
 /// Messages wait until they are delivered or lost; disks are quick unless told otherwise.
 class Script {
@@ -69,6 +74,8 @@ class Script {
       group_->crash(member);
     } else if (command.name == "lose-power") {
       group_->lose_power(member);
+    } else if (command.name == "lose-disk") {
+      group_->lose_disk(member);
     } else if (command.name == "start") {
       group_->start(member, now_);
       work(member);
@@ -141,8 +148,9 @@ class Script {
 
   static std::string written(const Raft::Save& save) {
     const DurableChange& change = save.change;
-    return fmt::format(" term {}{}{}", change.term, change.vote == kNoNode ? "" : fmt::format(", vote {}", change.vote),
-                       change.entries.empty() ? "" : "," + shown(change.entries));
+    return fmt::format(" term {}{}{}{}", change.term,
+                       change.vote == kNoNode ? "" : fmt::format(", vote {}", change.vote),
+                       change.amnesic ? ", amnesic" : "", change.entries.empty() ? "" : "," + shown(change.entries));
   }
 
   template <class... Parts>
@@ -168,6 +176,7 @@ TEST(RaftTranscripts, copies_that_come_late) { play("raft-copies.txt", Script())
 TEST(RaftTranscripts, a_member_that_is_behind) { play("raft-behind.txt", Script()); }
 TEST(RaftTranscripts, leadership_is_handed_over) { play("raft-transfer.txt", Script()); }
 TEST(RaftTranscripts, a_member_recovers_what_was_not_synced) { play("raft-recovery.txt", Script()); }
+TEST(RaftTranscripts, a_member_that_has_lost_its_disk) { play("raft-amnesia.txt", Script()); }
 
 }  // namespace
 }  // namespace wavetank::engine

@@ -92,28 +92,28 @@ TEST(StateFile, syncs_what_a_killed_process_had_only_written_before_it_counts) {
   FakeFiles files;
   {
     FileLife life(files);
-    life.env.work();
-    life.file.write(save(1));
+    life.fill(1);
+    life.file.write(save(2));
     life.env.work_once();
-    EXPECT_EQ(life.written, 0u) << "it is written, and not yet synced";
+    EXPECT_EQ(life.written, 1u) << "the second is written, and not yet synced";
   }
   FileLife life(files);
   life.env.work();
   ASSERT_TRUE(life.found);
-  EXPECT_EQ(life.found->term, 1u);
+  EXPECT_EQ(life.found->term, 2u);
   EXPECT_EQ(files.durable["consensus"], files.cached["consensus"]);
 }
 
 TEST(StateFile, what_need_not_be_synced_counts_as_written_at_once_and_waits_for_no_longer_than_it_may) {
   FakeFiles files;
   FileLife life(files, 1_s);
-  life.env.work();
-  Raft::Save unsynced = save(1);
+  life.fill(1);
+  Raft::Save unsynced = save(2);
   unsynced.sync = false;
   life.file.write(unsynced);
   life.env.work();
-  EXPECT_EQ(life.written, 1u);
-  EXPECT_TRUE(files.durable["consensus"].empty());
+  EXPECT_EQ(life.written, 2u);
+  EXPECT_NE(files.durable["consensus"], files.cached["consensus"]);
   EXPECT_EQ(life.file.next_wake(), life.env.now() + 1_s);
   life.env.advance(1_s);
   life.file.tick();
@@ -121,17 +121,17 @@ TEST(StateFile, what_need_not_be_synced_counts_as_written_at_once_and_waits_for_
   life.env.work();
   EXPECT_EQ(files.durable["consensus"], files.cached["consensus"]);
   // A vote is never only in memory, and takes along what was written before.
-  Raft::Save entry = save(2);
+  Raft::Save entry = save(3);
   entry.sync = false;
   life.file.write(entry);
   life.env.work();
-  life.file.write(save(3));
+  life.file.write(save(4));
   life.env.work();
   files.lose_power();
   FileLife next(files, 1_s);
   next.env.work();
   ASSERT_TRUE(next.found);
-  EXPECT_EQ(next.found->entries.size(), 3u);
+  EXPECT_EQ(next.found->entries.size(), 4u);
 }
 
 TEST(StateFile, writes_again_what_the_disk_refused) {
@@ -148,7 +148,7 @@ TEST(StateFile, writes_again_what_the_disk_refused) {
       EXPECT_EQ(life.written, 2u) << failures;
       uint64_t good_bytes = 0;
       const Bytes file = Bytes::copy_of(files.durable["consensus"]);
-      EXPECT_EQ(read_frames<DurableChange>(file, good_bytes).size(), snapshot ? 1u : 2u) << failures;
+      EXPECT_EQ(read_frames<DurableChange>(file, "consensus", good_bytes).size(), snapshot ? 2u : 3u) << failures;
       EXPECT_EQ(good_bytes, file.size()) << failures;
     }
 }
@@ -164,7 +164,7 @@ TEST(StateFile, a_file_that_is_misread_is_read_again) {
   EXPECT_TRUE(next.env.events_of(EventKind::kJournalDamaged).empty());
 }
 
-TEST(StateFile, forgets_a_torn_end_and_stays_out_when_the_middle_is_damaged) {
+TEST(StateFile, forgets_a_torn_end_and_is_amnesic_after_any_damage) {
   FakeFiles files;
   FileLife(files).fill(3);
   const std::string whole = files.cached["consensus"];
@@ -174,12 +174,72 @@ TEST(StateFile, forgets_a_torn_end_and_stays_out_when_the_middle_is_damaged) {
   ASSERT_TRUE(torn.found);
   EXPECT_EQ(torn.found->term, 2u);
 
-  files.cached["consensus"] = whole;
-  files.cached["consensus"][whole.size() / 2] ^= 1;
-  FileLife damaged(files);
-  damaged.settle();
-  EXPECT_EQ(damaged.env.events_of(EventKind::kJournalDamaged).size(), 1u);
-  EXPECT_FALSE(damaged.found);
+  for (const size_t place : {size_t{0}, whole.size() / 2, whole.size() - 1}) {
+    files.cached["consensus"] = whole;
+    files.cached["consensus"][place] ^= 1;
+    FileLife damaged(files);
+    damaged.settle();
+    EXPECT_EQ(damaged.env.events_of(EventKind::kJournalDamaged).size(), 1u) << place;
+    ASSERT_TRUE(damaged.found) << place;
+    EXPECT_TRUE(damaged.found->amnesic) << place;
+    EXPECT_EQ(damaged.found->term, 0u) << place;
+  }
+}
+
+TEST(StateFile, what_is_written_after_damage_takes_the_place_of_the_file) {
+  FakeFiles files;
+  FileLife(files).fill(3);
+  files.cached["consensus"].back() ^= 1;
+  {
+    FileLife life(files);
+    life.settle();
+    life.fill(1);
+  }
+  FileLife next(files);
+  next.settle();
+  ASSERT_TRUE(next.found);
+  EXPECT_EQ(next.found->entries.size(), 1u);
+  EXPECT_FALSE(next.found->amnesic);
+}
+
+TEST(StateFile, the_first_block_of_the_file_before_does_not_pass_for_its_own) {
+  FakeFiles files;
+  std::string before;
+  {
+    FileLife life(files);
+    life.fill(20);
+    before = files.cached["consensus"];
+    life.env.advance(1_s);
+    life.file.write(save(21, true));
+    life.env.work();
+  }
+  std::string& file = files.cached["consensus"];
+  const size_t block = std::min<size_t>(4096, file.size());
+  file.replace(0, block, before, 0, block);
+  FileLife next(files);
+  next.settle();
+  ASSERT_TRUE(next.found);
+  EXPECT_TRUE(next.found->amnesic);
+}
+
+TEST(StateFile, a_replacement_is_amnesic_until_it_has_written_something) {
+  FakeFiles files;
+  files.replacement = true;
+  for (const bool amnesic : {true, false}) {
+    FileLife life(files);
+    life.settle();
+    ASSERT_TRUE(life.found);
+    EXPECT_EQ(life.found->amnesic, amnesic);
+    if (amnesic) life.fill(1);
+  }
+}
+
+TEST(Frames, are_sound_only_where_they_belong) {
+  const std::string first(frame(uint64_t{7}, {"a"}).text());
+  uint64_t good_bytes = 0;
+  EXPECT_EQ(read_frames<uint64_t>(Bytes::copy_of(first + first), "a", good_bytes).size(), 1u);
+  EXPECT_EQ(read_frames<uint64_t>(Bytes::copy_of(first), "b", good_bytes).size(), 0u);
+  EXPECT_FALSE(torn_frame(Bytes::copy_of(first), {"b"}));
 }
 
 TEST(StateFile, a_torn_end_whose_records_look_like_a_frame_is_no_damage) {
@@ -188,7 +248,8 @@ TEST(StateFile, a_torn_end_whose_records_look_like_a_frame_is_no_damage) {
     FileLife life(files);
     life.fill(1);
     Raft::Save second = save(2);
-    second.change.entries[0].content = Bytes::copy_of(std::string(frame(uint64_t{7}).text()) + "and more");
+    second.change.entries[0].content =
+        Bytes::copy_of(std::string(frame(uint64_t{7}, {"consensus"}).text()) + "and more");
     life.file.write(second);
     life.env.work();
   }

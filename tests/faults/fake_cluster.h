@@ -51,6 +51,11 @@ class FakeCluster final : public Cluster {
   void power_off(NodeId node) override { enter(node, NodeState::kDown, "power_off"); }
   void pause(NodeId node) override { enter(node, NodeState::kPaused, "pause"); }
   void resume(NodeId node) override { enter(node, NodeState::kUp, "resume"); }
+  void replace(NodeId node) override { enter(node, NodeState::kDown, "replace"); }
+  uint64_t corrupt_disk(NodeId node, const DiskDamage& damage, Random& /*chance*/) override {
+    corrupted.emplace_back(node, damage.kind);
+    return 2;
+  }
 
   void add_rule(MessageRule* rule) override { message_rules.push_back(rule); }
   void remove_rule(MessageRule* rule) override { std::erase(message_rules, rule); }
@@ -122,6 +127,7 @@ class FakeCluster final : public Cluster {
   std::map<NodeId, Duration> skews;
   std::map<NodeId, uint32_t> speeds;
   std::vector<std::pair<NodeId, NodeId>> resets;
+  std::vector<std::pair<NodeId, DiskDamage::Kind>> corrupted;
   engine::EventKind dying_word = engine::EventKind::kNone;
 
  private:

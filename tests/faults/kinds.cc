@@ -172,6 +172,13 @@ TEST(FaultKinds, disks_are_slow_stalled_or_failing) {
   EXPECT_EQ(misread.cluster.operate(5, Kind::kAppend).misread, 0u);
 }
 
+TEST(FaultKinds, corrupt_disk_damages_once_and_counts_the_files) {
+  OneFault fault("corrupt_disk", {setting("nodes", {"broker-0"}), setting("block", {"torn"})});
+  EXPECT_EQ(fault.cluster.corrupted, (std::vector<std::pair<NodeId, DiskDamage::Kind>>{{5, DiskDamage::Kind::kTorn}}));
+  EXPECT_TRUE(fault.entry().ended);
+  EXPECT_EQ(fault.entry().touched, 2u);
+}
+
 TEST(FaultKinds, each_has_a_summary_and_a_key_for_its_scalar) {
   for (const FaultKind& kind : fault_kinds()) {
     EXPECT_FALSE(kind.summary.empty()) << kind.name;

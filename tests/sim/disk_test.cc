@@ -367,5 +367,39 @@ TEST(PowerOff, also_of_a_killed_node_loses_what_was_not_synced) {
   EXPECT_LT(complete, 20u);
 }
 
+TEST(DiskContents, damage_is_in_one_block_of_each_file_that_is_meant_and_outlasts_a_power_failure) {
+  using Kind = DiskDamage::Kind;
+  for (const Kind kind : {Kind::kFlipped, Kind::kTorn, Kind::kMisdirected}) {
+    size_t changed = 0;
+    for (uint64_t seed = 1; seed <= 20; ++seed) {
+      DiskContents disk;
+      for (const char* file : {"log/a", "log/a", "other"})
+        ASSERT_TRUE(disk.append(file, Bytes::copy_of(std::string(5'000, file[0]))) && disk.sync(file));
+      const DiskContents before = disk;
+      Random chance(seed);
+      const uint64_t hit = disk.corrupt({kind, "log/"}, chance);
+      disk.lose_power(chance);
+      uint64_t blocks = 0;
+      for (const uint64_t offset : {0u, 4096u, 8192u})
+        blocks += *disk.read("log/a", offset, 4096) == *before.read("log/a", offset, 4096) ? 0 : 1;
+      EXPECT_EQ(blocks, hit);
+      EXPECT_EQ(disk.size_of("log/a"), 10'000u);
+      EXPECT_EQ(*disk.read("other", 0, 5'000), *before.read("other", 0, 5'000));
+      changed += hit;
+    }
+    EXPECT_GT(changed, 5u);
+  }
+}
+
+TEST(DiskContents, a_replacement_is_empty_and_says_what_it_is) {
+  DiskContents disk(100);
+  ASSERT_TRUE(disk.append("a", Bytes::copy_of("x")) && disk.sync("a"));
+  EXPECT_FALSE(disk.replacement());
+  disk.replace();
+  EXPECT_TRUE(disk.replacement());
+  EXPECT_TRUE(disk.list("").files.empty());
+  EXPECT_EQ(disk.capacity_bytes(), 100u);
+}
+
 }  // namespace
 }  // namespace wavetank::sim

@@ -90,11 +90,42 @@ void add_first_requests(const faults::History& history, const Recoveries& recove
         spans.push_back({at, at + in_vain});
 }
 
+/// When a node had no vote in some group, for its disk was new or damaged.
+std::vector<faults::TroubleSpan> amnesia_of(const faults::History& outline, NodeId node) {
+  std::vector<faults::TroubleSpan> spans;
+  std::map<int64_t, size_t> open;  // by group
+  for (size_t i = 0; i < outline.size(); ++i) {
+    const Event& event = outline[i];
+    if (event.node != node || engine::kind_of(event) != engine::EventKind::kMemberAmnesia) continue;
+    const int64_t group = engine::read<engine::events::MemberAmnesia>(event).group;
+    if (event.phase == 0 && open.try_emplace(group, spans.size()).second) spans.push_back({event.at});
+    if (event.phase == 1) spans[open.extract(group).mapped()].ended = event.at;
+  }
+  return spans;
+}
+
+/// Adds `some` to `spans`, those that overlap as one.
+void add_joined(std::vector<faults::TroubleSpan> some, std::vector<faults::TroubleSpan>& spans) {
+  const size_t before = spans.size();
+  std::ranges::sort(some, {}, &faults::TroubleSpan::began);
+  for (const faults::TroubleSpan& span : some)
+    if (spans.size() > before && span.began <= spans.back().ended)
+      spans.back().ended = std::max(spans.back().ended, span.ended);
+    else
+      spans.push_back(span);
+}
+
 /// When too many of several nodes were away for a quorum, and until the others must have noticed that it is back.
 void add_without_quorum(const faults::History& history, const Recoveries& recoveries, const std::vector<NodeId>& nodes,
                         Duration noticed, std::vector<faults::TroubleSpan>& spans) {
   std::vector<faults::TroubleSpan> away;
-  for (const NodeId node : nodes) add_away(history, recoveries, node, std::nullopt, away);
+  for (const NodeId node : nodes) {
+    std::vector<faults::TroubleSpan> own = amnesia_of(history.outline(), node);
+    std::vector<faults::TroubleSpan> down;
+    add_away(history, recoveries, node, std::nullopt, down);
+    own.insert(own.end(), down.begin(), down.end());
+    add_joined(std::move(own), away);
+  }
   std::vector<std::pair<Time, int>> changes;
   for (const faults::TroubleSpan& span : away) {
     changes.emplace_back(span.began, 1);
@@ -193,12 +224,18 @@ std::vector<faults::TroubleSpan> writers_away(const Deployment& deployment, cons
   return spans;
 }
 
-bool stores_are_sound(const faults::Injector& injector) {
+bool disks_keep(const faults::Injector& injector) {
   return std::ranges::none_of(injector.ledger(), [](const faults::LedgerEntry& entry) {
-    const bool disk = entry.kind == "misread_disk" || entry.kind == "fail_disk";
-    const bool gone = entry.kind == "power_off" && entry.end == Time::never();
-    return entry.touched > 0 && (disk || gone);
+    return entry.touched > 0 && (entry.kind == "corrupt_disk" || entry.kind == "replace");
   });
+}
+
+bool stores_are_sound(const faults::Injector& injector) {
+  return disks_keep(injector) && std::ranges::none_of(injector.ledger(), [](const faults::LedgerEntry& entry) {
+           const bool disk = entry.kind == "misread_disk" || entry.kind == "fail_disk";
+           const bool gone = entry.kind == "power_off" && entry.end == Time::never();
+           return entry.touched > 0 && (disk || gone);
+         });
 }
 
 std::vector<faults::NodeAway> nodes_away(const faults::History& history) {

@@ -20,6 +20,8 @@ std::vector<faults::TroubleSpan> trouble_in(const Deployment& deployment, const 
                                             const faults::History& history);
 /// False if a fault has touched disks, or a machine did not come back: then a checkpoint may be unreadable.
 bool stores_are_sound(const faults::Injector& injector);
+/// As Evidence::disks_keep.
+bool disks_keep(const faults::Injector& injector);
 
 /// Of each node, when it did not run or was cut off.
 std::vector<faults::NodeAway> nodes_away(const faults::History& history);

@@ -41,6 +41,9 @@ bool notable(const Event& event) {
     case EventKind::kBrokerRecovered:
     case EventKind::kStoreRecovered:
     case EventKind::kJournalDamaged:
+    case EventKind::kLogDamaged:
+    case EventKind::kMemberAmnesia:
+    case EventKind::kStoreRefilled:
       return true;
     case EventKind::kCheckpointCompleted:
       return event.phase == 0;

@@ -168,7 +168,7 @@ void deploy(Deployment& deployment, Cluster& cluster, const std::function<void()
     deployment.layout.brokers.push_back(machines.add("broker", i, std::move(broker), spec.zones));
   }
   for (uint32_t i = 0; i < spec.stores; ++i) {
-    NodeSpec store{.disk_capacity_bytes = disk_bytes, .boot = [&] { return engine::make_store(config); }};
+    NodeSpec store{.disk_capacity_bytes = disk_bytes, .boot = [&] { return engine::make_store(config, layout); }};
     deployment.layout.stores.push_back(machines.add("store", i, std::move(store), spec.zones));
   }
   for (uint32_t i = 0; i < spec.clients; ++i) {

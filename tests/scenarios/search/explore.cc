@@ -42,7 +42,7 @@ Scenario base() {
 }
 
 /// Of the first twenty plans.
-constexpr uint64_t kDrawn = 6985906846804054218u;
+constexpr uint64_t kDrawn = 7200077205418739236u;
 
 std::string text_of(const faults::FaultPlan& plan) {
   std::string text;
@@ -55,12 +55,16 @@ bool is_valid(const faults::FaultPlan& plan) {
 }
 
 void expect_within_budget(const faults::FaultPlan& plan, const Reach& reach) {
-  EXPECT_LE(std::ranges::count(plan.faults, true, &faults::Fault::permanent), 1);
+  const auto takes_disk = [](const faults::Fault& fault) {
+    return fault.permanent || fault.kind == "replace" || fault.kind == "corrupt_disk";
+  };
+  EXPECT_LE(std::ranges::count_if(plan.faults, takes_disk), 1);
   for (const faults::Fault& fault : plan.faults) {
     const std::string text = fault_text(fault);
-    if (fault.permanent) {
+    if (takes_disk(fault)) {
       const std::string& lost = fault.arguments.at(0).values.at(0);
-      EXPECT_TRUE(fault.kind == "power_off" && std::ranges::count(reach.spare, lost) == 1) << text;
+      EXPECT_EQ(fault.permanent, fault.kind == "power_off") << text;
+      EXPECT_EQ(std::ranges::count(reach.spare, lost), 1) << text;
       continue;
     }
     EXPECT_TRUE(fault.lasting || fault.kind == "reset_connections") << text;
@@ -74,7 +78,7 @@ TEST(Generator, plans_are_within_what_the_engine_promises_to_survive) {
   size_t valid = 0;
   std::set<std::string> kinds;
   faults::FaultPlan plan;
-  for (uint64_t seed = 0; seed < 400; ++seed) {
+  for (uint64_t seed = 0; seed < 800; ++seed) {
     plan = seed % 2 == 0 || plan.faults.empty() ? generate_plan(reach, seed) : mutate_plan(plan, reach, seed);
     ASSERT_FALSE(plan.faults.empty());
     expect_within_budget(plan, reach);
@@ -82,7 +86,7 @@ TEST(Generator, plans_are_within_what_the_engine_promises_to_survive) {
     valid += is_valid(plan);
   }
   EXPECT_EQ(kinds.size(), faults::fault_kinds().size());
-  EXPECT_GE(valid, 380u);
+  EXPECT_GE(valid, 760u);
 }
 
 TEST(FaultPairs, mostly_strike_the_same_machine_one_after_the_other) {
