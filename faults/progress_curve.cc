@@ -13,6 +13,8 @@ void ProgressCurve::observe(const Event& event) {
   Partition& partition = partitions_[{read.topic, read.partition}];
   if (event.attempt < partition.attempt) return;
   partition.attempt = event.attempt;
+  // A log begins with its producer's epoch. Where no record follows, that is read only when the input is sealed.
+  if (read.offset == 1 && partition.offset == 0) return;
   total_ += read.offset - partition.offset;
   partition.offset = read.offset;
   // Who observes a run while it goes on sees events in the order of execution: their times may fall.

@@ -177,7 +177,9 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   evidence.writers_away = writers_away(context.deployment, *context.injector, evidence.away);
   evidence.replicas_sync = durable;
   evidence.silence = scenario.engine.heartbeat.timeout + scenario.engine.heartbeat.interval;
-  evidence.heard_within = scenario.engine.heartbeat.timeout - 2 * scenario.engine.heartbeat.interval;
+  // A network that loses messages at any time loses some heartbeats in a row, sooner or later.
+  if (scenario.cluster.network.loss == Probability::never())
+    evidence.heard_within = scenario.engine.heartbeat.timeout - 2 * scenario.engine.heartbeat.interval;
   evidence.reader_away = console_away(context.deployment, context.history);
   evidence.delivery_limit = delivery_limit(scenario);
   evidence.pace = pace_of(scenario.engine.checkpoint);

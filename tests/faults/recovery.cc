@@ -68,6 +68,10 @@ TEST(Progress, is_the_sum_over_partitions_of_what_the_newest_attempt_has_read) {
   EXPECT_EQ(curve.at(Time{} + 999_ms), 50);  // partition 0 went back to 20; attempt 1 no longer counts
 }
 
+TEST(Progress, a_partition_without_records_makes_none) {
+  EXPECT_EQ(progress_of(Script().progress(100, 1, 50, 0).progress(9'000, 1, 1, 1).history).total(), 50);
+}
+
 /// A worker dies at 10.05 s with 1000 records read, and the job comes back from a checkpoint at record 800.
 Script crash_and_recovery() {
   Script script;
