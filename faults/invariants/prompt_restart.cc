@@ -66,8 +66,9 @@ class PromptRestart final : public Invariant {
       const Duration still = longest_quiet(evidence.trouble, from, wait.until);
       longest = std::max(longest, still);
       if (still <= evidence.restart_limit) continue;
-      violations.add(fmt::format("the job was to start again from {} on and had {} slots, and was deployed {} later",
-                                 to_string(from), needed_, for_people(wait.until - from)));
+      violations.add(fmt::format("the job was to start again from {} on and had {} slots, and was {}deployed {} later",
+                                 to_string(from), needed_, wait.until == evidence.observed_until ? "still not " : "",
+                                 for_people(wait.until - from)));
     }
     return violations.finding(!waits_.empty(), fmt::format("{} restarts, the longest wait without a reason took {}",
                                                            waits_.size(), for_people(longest)));
