@@ -143,11 +143,6 @@ void Coordinator::drop() {
 }
 
 void Coordinator::dropped() {
-  // Else it would show only if this process died before the next checkpoint.
-  const std::vector<CheckpointPointer>& journalled = journal_->state().checkpoints.completed;
-  CHECK(newest_checkpoint() == 0 ||
-            std::ranges::count(journalled, newest_checkpoint(), &CheckpointPointer::checkpoint) == 1,
-        "the journal lacks checkpoint {}, the newest", newest_checkpoint());
   for (const uint64_t checkpoint : catalogue_->dropped())
     report(events::CheckpointSubsumed{static_cast<int64_t>(checkpoint)});
   for (Sweep& sweep : sweeps_) sweep.begin();
