@@ -11,6 +11,6 @@ cluster: {workers: {count: 2, slots: 1}, brokers: 5, replicas: 5}
 workload: {rate: 20/s, keys: {count: 20}, duration: 40s}
 engine: {checkpoint: {interval: 5s}, transaction_timeout: 20s}
 faults:
-  - {id: far, at: 0s, delay: {link: broker-* -> worker-*, add: 1800ms}, permanent: true}
+  - {id: far, at: 0s, delay: {link: broker-* -> worker-*, add: 1950ms}, permanent: true}
   - {id: crash, at: 30s, kill: worker-2, restart_after: 1s}
 expect: {guarantee: exactly_once, converge_within: 4min}
