@@ -100,12 +100,15 @@ def choose(lot):
 def main(build, *names):
     patches = [patch for patch in sorted(HERE.glob("*.patch")) if not names or patch.stem in names]
     headers = [header(patch) for patch in patches]
-    failed = 0
+    failed = []
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         verdicts = pool.map(lambda patch, fields: verdict(build, patch.stem, fields), patches, headers)
         for patch, fields, trouble in zip(patches, headers, verdicts):
-            failed += bool(trouble)
-            print(f"  {patch.stem:<34} {trouble or 'caught by ' + fields['Caught by']}", flush=True)
+            if trouble:
+                failed.append(patch.stem)
+            said = f"FAILED: {trouble}" if trouble else f"caught by {fields['Caught by']}"
+            print(f"  {patch.stem:<34} {said}", flush=True)
+    print(f"  {len(patches) - len(failed)} of {len(patches)} are caught as their patches say", *failed, sep="; not ")
     return 1 if failed else 0
 
 
