@@ -12,6 +12,9 @@
 namespace wavetank::faults {
 namespace {
 
+/// A job that has kept level beside a fault for longer has not been recovering all that time.
+constexpr Duration kSlowestEffect = 10_s;
+
 /// What happens at one time is applied first and judged together in settle(), so that order within it cannot matter.
 class SpanWalk {
  public:
@@ -116,7 +119,8 @@ class SpanWalk {
   /// Progress falls behind while a fault is at work whose episode seemed over.
   void fell_behind() {
     if (spans_.empty()) return;
-    if (its_faults_are_near() && !spans_.back().restarted && spans_.back().began == spans_.back().ended)
+    const RecoverySpan& last = spans_.back();
+    if (its_faults_are_near() && !last.restarted && last.began == last.ended && now_ - last.began <= kSlowestEffect)
       reopen();
     else
       begin(now_, {active_.begin(), active_.end()}, timeline_.next().position);

@@ -281,6 +281,17 @@ TEST(Recovery, an_episode_goes_on_when_its_job_fails_only_later) {
   EXPECT_EQ(episodes[0].ended, Time{} + 18500_ms);
 }
 
+TEST(Recovery, a_job_that_falls_behind_late_in_a_long_fault_was_not_recovering_before) {
+  const auto began = [](int64_t stall_ms) {
+    Script script;
+    script.effect(50, "lasting").steady(100, stall_ms, 1, 0);
+    script.steady(stall_ms + 1'000, 60'000, 1, (stall_ms + 900) / 10);
+    return episodes_of(script).back().began - Time{};
+  };
+  EXPECT_EQ(began(5'000), 50_ms);
+  EXPECT_EQ(began(30'000), 30'600_ms);
+}
+
 TEST(Recovery, a_fault_that_is_long_over_is_not_blamed_because_another_still_lasts) {
   Script script;
   script.effect(50, "lasting");
