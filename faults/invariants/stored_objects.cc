@@ -32,11 +32,11 @@ class StoredObjects final : public Invariant {
   void observe(const Event& event) override {
     switch (engine::kind_of(event)) {
       case engine::EventKind::kStoreHolds:
-        objects_[event.node] = {engine::read<engine::events::StoreHolds>(event).objects, event.at};
+        holds(event, engine::read<engine::events::StoreHolds>(event).objects);
         holds_enough(event);
         break;
       case engine::EventKind::kStoreRecovered:
-        objects_[event.node] = {engine::read<engine::events::StoreRecovered>(event).objects, event.at};
+        holds(event, engine::read<engine::events::StoreRecovered>(event).objects);
         break;
       case engine::EventKind::kCheckpointCompleted:
         if (event.phase != 0) break;
@@ -99,6 +99,12 @@ class StoredObjects final : public Invariant {
 
  private:
   using Part = std::pair<int64_t, int64_t>;  ///< what a task has stored for a checkpoint: that, and the task
+
+  /// A late copy of an upload brings its object back. When the job is over nobody deletes that again.
+  void holds(const Event& event, int64_t objects) {
+    Held& held = objects_.try_emplace(event.node, Held{objects, event.at}).first->second;
+    held = {finished_ ? std::min(held.objects, objects) : objects, event.at};
+  }
 
   /// An object stays as long as a complete checkpoint needs it that is not subsumed.
   void uses(const Event& event, const engine::events::CheckpointUses& now) {

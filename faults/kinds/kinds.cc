@@ -14,6 +14,7 @@
   KIND(partition)                  \
   KIND(delay)                      \
   KIND(duplicate)                  \
+  KIND(echo)                       \
   KIND(drop)                       \
   KIND(reorder)                    \
   KIND(corrupt)                    \

@@ -107,8 +107,60 @@ FaultPlan death_while_held_up(const Reach& reach) {
   return {{hold, death}};
 }
 
+/// Some machines cannot have what they need of others: the way is cut, one type of message is lost, or a disk gives
+/// nothing.
+Fault some_lack(std::string id, const Reach& reach, Duration lasting) {
+  const auto giver = any_of<std::string>({"store-*", "store-*", "broker-*", "coordinator-*"});
+  const std::string givers = one_in(3) ? "any 1 of " + giver : giver;
+  Fault lack = fault_of(
+      std::move(id),
+      any_of<std::string>({"partition", "partition", "drop", "drop", "fail_disk", "stall_disk", "misread_disk"}),
+      givers, lasting);
+  if (lack.kind == "partition") {
+    const auto takers = any_of<std::string>({"any 1 of owner-of(*)", "worker-*", "leader-of(coordinator-*)"});
+    lack.arguments = {{"groups", {takers, givers}},
+                      {"direction", {any_of<std::string>({"both", "forward", "backward"})}}};
+  } else if (lack.kind == "drop") {
+    const auto link = any_of<std::string>({"all", "all", "any 1 of owner-of(*)", givers});
+    lack.arguments = {{"link", {link}}, {"type", {any_of(reach.messages)}}};
+  } else if (lack.kind == "misread_disk") {
+    lack.arguments = {{"nodes", {"store-*"}}, {"share", {any_of<std::string>({"100%", "50%"})}}};
+  } else {
+    lack.arguments.push_back(
+        {"operation", {any_of<std::string>({"read", "read", "append", "sync", "rename", "remove"})}});
+  }
+  return lack;
+}
+
+/// Of the first one; the job's start has such steps, too.
+Trigger some_step_of_recovery() {
+  Trigger trigger;
+  trigger.kind = Trigger::Kind::kEvent;
+  trigger.event = any_of<std::string>({"job.deploying", "job.deploying", "job.running"});
+  trigger.nth = 2;
+  return trigger;
+}
+
+/// The job must recover while something that it needs is gone, often for longer than requests and deployments wait.
+FaultPlan death_in_outage(const Reach& reach) {
+  Fault lack = some_lack("F1", reach, 1_ms * between(reach.longest / 1_ms, reach.outage / 1_ms));
+  const auto victim = any_of<std::string>(
+      {"any 1 of owner-of(*)", "any 1 of owner-of(*)", "leader-of(coordinator-*)", "any 1 of broker-*"});
+  Fault death = some_death("F2", victim, reach);
+  if (one_in(2)) {
+    lack.trigger = some_moment(reach);
+    death.trigger = follow("F1", Trigger::Kind::kFaultStart, one_in(2) ? Duration{} : time_up_to(*lack.lasting));
+  } else {
+    // What is gone before keeps the recovery from its later steps.
+    lack.trigger = some_step_of_recovery();
+    death.trigger.at = 1_ms * between(reach.input / 4_ms, reach.input / 1_ms);
+  }
+  return {{lack, death}};
+}
+
 FaultPlan two_faults(const Reach& reach) {
-  const int64_t which = between(1, 8);
+  const int64_t which = between(1, 13);
+  if (which > 8) return death_in_outage(reach);
   if (which > 5) return death_while_held_up(reach);
   if (which <= 2) return death_after_refusal(reach);
   const Trigger moment = some_moment(reach);

@@ -10,8 +10,9 @@ namespace wavetank::scenarios::search {
 
 /// Two faults of one machine whose second meets it while it is weak from the first: its disk is slow, stands still or
 /// refuses while it starts; a write is refused and then the process dies; a process dies and then its machine loses
-/// power; or it dies once more while it recovers. Or a step hangs, and any machine dies meanwhile. Chance alone hardly
-/// ever brings these together. Sometimes a third one, after which the job must go back to what they have left.
+/// power; or it dies once more while it recovers. Or a step hangs, or what the job needs is gone for long, and any
+/// machine dies meanwhile. Chance alone hardly ever brings these together. Sometimes a third one, after which the job
+/// must go back to what they have left.
 faults::FaultPlan some_pair(const Reach& reach);
 
 /// An event of the engine, or some time after it.

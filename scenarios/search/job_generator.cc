@@ -234,10 +234,12 @@ class JobMaker {
     }
     sometimes(engine.transaction_timeout, {30_s, 60_s});
     // What hangs until a timeout ends it can be told from what is slow only where that is long.
-    if (engine.transaction_timeout > 60_s) sometimes(engine.checkpoint.timeout, {60_s});
-    sometimes(engine.request.timeout, {300_ms, 3_s});
-    if (!one_in(3)) engine.request.delivery_timeout = 10_s;
-    sometimes(engine.deployment.timeout, {15_s});
+    if (engine.transaction_timeout > 60_s && !one_in(3)) engine.checkpoint.timeout = 60_s;
+    engine.request.timeout = any_of({300_ms, 300_ms, 1_s, 1_s, 1_s, 3_s});
+    // Three tries are too few for a network that always loses some.
+    const bool few_tries = engine.request.timeout > 1_s && scenario_.cluster.network.loss > Probability::never();
+    if (!one_in(3) && !few_tries) engine.request.delivery_timeout = engine.request.timeout < 1_s ? 5_s : 10_s;
+    sometimes(engine.deployment.timeout, {5_s, 15_s});
     sometimes(engine.restart.initial, {50_ms, 3_s});
     sometimes(engine.restart.max, {3_s, 10_s});
     sometimes(engine.restart.strategy, {std::string("fixed")});
@@ -265,6 +267,7 @@ class JobMaker {
     sometimes(engine.queues.store_operations, {16u});
     sometimes(engine.queues.client_batches, {2u});
     sometimes(engine.retry_budget.saved, {1u});
+    sometimes(engine.store, {engine::StoreConfig{.requests_per_second = 200, .burst = 2}});
   }
 
   void make_replication() {

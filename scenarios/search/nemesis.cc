@@ -48,8 +48,7 @@ faults::Fault some_recurring_fault(const Reach& reach, std::string id) {
 }
 
 faults::Fault some_background_fault(const Reach& reach, std::string id) {
-  const auto kind =
-      any_of<std::string>({"duplicate", "duplicate", "duplicate", "delay", "drop", "slow_disk", "fail_disk"});
+  const auto kind = any_of<std::string>({"duplicate", "echo", "echo", "delay", "drop", "slow_disk", "fail_disk"});
   const auto disks = any_of<std::string>({"coordinator-*", "broker-*", "store-*"});
   faults::Fault fault = fault_of(std::move(id), kind, disks, std::min(reach.input + reach.longest, reach.outage));
   std::vector<Setting>& settings = fault.arguments;
@@ -65,6 +64,13 @@ faults::Fault some_background_fault(const Reach& reach, std::string id) {
     return fault;
   }
   settings = {{"link", {"all"}}};
+  if (kind == "echo") {
+    // Long enough for copies to meet the next attempt, and the next leader.
+    const Duration within = any_of<Duration>({reach.checkpoint * 2, reach.heartbeat * 4, reach.input + 5_s});
+    settings.push_back({"copies", {any_of<std::string>({"10", "30", "100"})}});
+    settings.push_back({"after", {format_option(Distribution::uniform(1_ms, within))}});
+    return fault;
+  }
   const bool few_types = one_in(2) && kind != "duplicate";
   if (few_types) settings.push_back({"type", some_of(reach.messages)});
   if (kind != "duplicate") settings.push_back(share_up_to(few_types ? 60 : 15));

@@ -3,6 +3,7 @@
 
 #include "faults/injector.h"
 #include "faults/kind.h"
+#include "faults/kinds/echo.h"
 #include "tests/faults/fake_cluster.h"
 
 namespace wavetank::faults {
@@ -127,6 +128,20 @@ TEST(FaultKinds, a_share_of_messages_is_about_that_share) {
   EXPECT_GT(dropped, 850);
   EXPECT_LT(dropped, 1150);
   EXPECT_EQ(fault.entry().touched, static_cast<uint64_t>(dropped));
+}
+
+TEST(FaultKinds, echo_has_an_nth_of_the_copies_for_the_nth_message_of_a_type) {
+  // Each copy comes a millisecond later, and the delays of all rules are added up.
+  OneFault echo("echo", {setting("link", {"worker-0"}), setting("copies", {"12"}), setting("after", {"1ms"})});
+  for (const int64_t copies : {12, 6, 4, 3}) EXPECT_EQ(echo.cluster.send(0, 1).delay, copies * 1_ms);
+  EXPECT_EQ(echo.cluster.send(2, 1).kind, Action::kPass);
+  EXPECT_EQ(echo.cluster.send(0, 1, "test.rare").delay, 12_ms);
+  EXPECT_EQ(echo.entry().touched, 5u);
+}
+
+TEST(FaultKinds, the_last_echo_comes_as_late_as_its_distribution_allows) {
+  EXPECT_EQ(last_echo(fault_at("F1", 1_s, "echo", {setting("after", {"3s"})})), 3_s);
+  EXPECT_GT(last_echo(fault_at("F1", 1_s, "echo", {})), 9'990_ms);
 }
 
 TEST(FaultKinds, duplicate_reorder_and_corrupt_give_their_verdicts) {

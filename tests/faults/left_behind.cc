@@ -100,6 +100,8 @@ TEST(StoredObjects, are_those_that_the_retained_checkpoints_need) {
                  {EventKind::kJobFinished, 1, {}}};
   EXPECT_EQ(judged("stored-objects", steps, evidence).verdict, Verdict::kHolds);
   steps.push_back({kStore, 0, {16}});
+  EXPECT_EQ(judged("stored-objects", steps, evidence).verdict, Verdict::kHolds) << "it came when the job was over";
+  steps[2] = steps.back();
   EXPECT_EQ(judged("stored-objects", steps, evidence).witnesses,
             Words{"the store holds 16 objects at the end, where the retained checkpoints need 6"});
   evidence.trouble = {{Time{} + 1_s, Time{} + 2_s}};

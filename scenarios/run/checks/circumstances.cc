@@ -14,6 +14,7 @@
 #include "engine/operators/log_source.h"
 #include "engine/record/record.h"
 #include "engine/retry/retry.h"
+#include "faults/kinds/echo.h"
 #include "scenarios/text/lints.h"
 
 namespace wavetank::scenarios {
@@ -148,6 +149,24 @@ uint64_t store_speed(const ClusterSpec& cluster) {
   return std::max<uint64_t>(std::min(disk, cluster.network.bandwidth.bits_per_second), 1);
 }
 
+/// How much later than a message its last echo may arrive, and then `repeated`; 0 without echoes. So long a machine
+/// that is gone seems to answer.
+Duration echoing(const faults::FaultPlan& plan, Duration repeated) {
+  Duration longest;
+  for (const faults::Fault& fault : plan.faults)
+    if (fault.kind == "echo") longest = std::max(longest, faults::last_echo(fault) + repeated);
+  return longest;
+}
+
+/// For `records` to pass one channel, which carries its credit in each round trip.
+Duration passing_time(const Scenario& scenario, uint64_t records) {
+  const engine::EngineConfig& engine = scenario.engine;
+  const uint64_t in_buffer =
+      std::max<uint64_t>(engine.channel.buffer.bytes / sizeof(engine::Record), 2 * uint64_t{engine.weight.record});
+  const Duration round_trip = 2 * scenario.cluster.network.latency.quantile(UINT64_MAX / 4 * 3);
+  return round_trip * static_cast<int64_t>(records / (in_buffer * engine.channel.credits));
+}
+
 }  // namespace
 
 faults::Topology topology_of(const Deployment& deployment) {
@@ -176,13 +195,14 @@ std::vector<faults::TroubleSpan> trouble_in(const Deployment& deployment, const 
   const Duration repeated = engine.request.timeout + engine.request.backoff_max;
   // A client may ask every replica that can be gone before one that is there.
   const Duration in_vain = engine.request.timeout * int64_t{layout.replicas / 2};
+  const Duration missed = noticed + echoing(deployment.scenario->faults, repeated);
   const Time end = history.empty() ? Time{} : history[history.size() - 1].at;
   for (size_t i = 0; i < ledger.size(); ++i) {
     const faults::Harm& harm = injector.harms()[i];
     if (ledger[i].touched == 0) continue;
     // What became of nodes that are killed or stopped is told below; those that are cut off are up all the time.
     if (harm.standstill == faults::Standstill::kWhileNodesAreAway && ledger[i].kind == "partition")
-      trouble.push_back({ledger[i].start, std::min(ledger[i].end, ledger[i].start + noticed)});
+      trouble.push_back({ledger[i].start, std::min(ledger[i].end, ledger[i].start + missed)});
     if (harm.standstill != faults::Standstill::kWhileItLasts) continue;
     if (harm.last_missed == Time{}) continue;
     const bool to_the_end = harm.last_missed == Time::never() || harm.last_missed + repeated >= end;
@@ -202,7 +222,7 @@ std::vector<faults::TroubleSpan> trouble_in(const Deployment& deployment, const 
     const bool broker = std::ranges::find(layout.brokers, node) != layout.brokers.end();
     const bool alone = (node == layout.coordinator && layout.coordinators.empty()) ||
                        (layout.stores.size() == 1 && node == layout.stores.front()) || (broker && layout.replicas == 1);
-    add_away(history, recoveries, node, alone ? std::nullopt : std::optional(broker ? noticed + in_vain : noticed),
+    add_away(history, recoveries, node, alone ? std::nullopt : std::optional(broker ? missed + in_vain : missed),
              trouble);
     if (broker && !alone) add_first_requests(history, recoveries, node, in_vain, trouble);
   }
@@ -276,6 +296,11 @@ std::vector<faults::Setback> setbacks_in(const Scenario& scenario, const faults:
   }
   // Where checkpoints take about as long as they may, some expire, and their successors get more time.
   if (longest * 2 > scenario.engine.checkpoint.timeout) setbacks.clear();
+  // Nor where channels carry less than comes in, so that barriers wait behind records.
+  for (const engine::VertexSpec& vertex : scenario.job.vertices)
+    if (vertex.kind == engine::VertexKind::kSource &&
+        passing_time(scenario, workload_of(scenario, vertex.name).rate.per_hour / 3600) > 1_s)
+      setbacks.clear();
   // Nor where messages that the network loses at any time come again only when the checkpoint is over: it takes
   // several exchanges, one after the other.
   if (scenario.cluster.network.loss > Probability::never() &&
@@ -348,7 +373,8 @@ std::optional<Duration> calm_recovery_limit(const Scenario& scenario) {
   // A client may have something to repeat for each of its partitions, and has one budget for all of them.
   const Duration repeating = 1_s * partitions / int64_t{std::max(engine.retry_budget.per_second, 1u)};
   return restart_limit(scenario) + engine.heartbeat.timeout + engine.checkpoint.timeout + engine.startup.process +
-         engine.startup.first_tasks + catching_up + repeating + restore_limit(scenario, records);
+         engine.startup.first_tasks + catching_up + repeating + passing_time(scenario, records) +
+         restore_limit(scenario, records);
 }
 
 Duration delivery_limit(const Scenario& scenario) { return 5_s + answer_limit(scenario); }

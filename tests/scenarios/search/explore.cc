@@ -42,7 +42,7 @@ Scenario base() {
 }
 
 /// Of the first twenty plans.
-constexpr uint64_t kDrawn = 7200077205418739236u;
+constexpr uint64_t kDrawn = 11814158549636597057u;
 
 std::string text_of(const faults::FaultPlan& plan) {
   std::string text;
@@ -89,21 +89,26 @@ TEST(Generator, plans_are_within_what_the_engine_promises_to_survive) {
   EXPECT_GE(valid, 760u);
 }
 
-TEST(FaultPairs, mostly_strike_the_same_machine_one_after_the_other) {
+TEST(FaultPairs, strike_one_machine_twice_or_one_that_dies_in_an_outage) {
   const Reach reach = reach_of(base());
   size_t same = 0;
   size_t disks = 0;
+  size_t outages = 0;
   for (uint64_t seed = 0; seed < 200; ++seed) {
     faults::FaultPlan pair;
     with_chance(seed, [&] { pair = some_pair(reach); });
     ASSERT_GE(pair.faults.size(), 2u);
     expect_within_budget(pair, reach);
     EXPECT_TRUE(is_valid(pair)) << text_of(pair);
-    EXPECT_EQ(pair.faults[1].trigger.fault, "F1");
+    // The second follows the first, unless that waits for the recovery from it.
+    const bool in_recovery = pair.faults[1].trigger.fault.empty();
+    EXPECT_TRUE(in_recovery ? pair.faults[0].trigger.event.starts_with("job.") : pair.faults[1].trigger.fault == "F1");
+    outages += pair.faults[0].lasting > reach.longest;
     same += pair.faults[0].arguments.front() == pair.faults[1].arguments.front();
     disks += text_of(pair).find("_disk") != std::string::npos;
   }
-  EXPECT_GT(same, 100u);
+  EXPECT_GT(same, 50u);
+  EXPECT_GT(outages, 50u);
   EXPECT_GT(disks, 80u);
 }
 

@@ -51,6 +51,16 @@ TEST(Trouble, is_none_when_a_clock_is_wrong_or_a_message_comes_twice) {
   EXPECT_EQ(trouble_of("permanent: true, drop: {link: client-1 <-> broker-*}"), Spans{}) << "there is less to read";
 }
 
+TEST(Trouble, of_a_machine_that_is_gone_lasts_until_its_echoes_are_over) {
+  const auto ended = [](std::string_view after) {
+    return trouble_of("permanent: true, power_off: worker-1}\n  - {at: 0s, for: 1s, echo: {copies: 1, after: " +
+                      std::string(after) + "}")
+        .at(0)
+        .second;
+  };
+  EXPECT_EQ(ended("9s") - ended("2s"), 7000);
+}
+
 TEST(Trouble, is_none_when_a_fault_is_too_small_or_hits_nobody_who_matters) {
   EXPECT_EQ(trouble_of("permanent: true, reorder: {link: all, window: 1us}"), Spans{});
   EXPECT_EQ(trouble_of("permanent: true, delay: {link: all, add: 100ms}"), Spans{}) << "a tenth of request.timeout";
@@ -122,6 +132,19 @@ TEST(CalmRecoveryLimit, leaves_a_client_the_time_to_repeat_something_for_each_pa
     return calm_recovery_limit(*read.scenario).value();
   };
   EXPECT_EQ(limit("1") - limit("10"), 90_s);
+}
+
+TEST(CalmRecoveryLimit, leaves_the_input_the_round_trips_that_its_credit_takes) {
+  const auto limit = [](std::string_view latency) {
+    const ReadResult read =
+        read_scenario_text("small.yaml", std::string(kTroubledJob) + "kill: worker-1}\n",
+                           {"workload.rate=1000/s", "workload.duration=9s", "engine.channel.credits=2",
+                            "engine.channel.buffer=" + std::to_string(50 * sizeof(engine::Record)) + "B",
+                            "cluster.network.latency=" + std::string(latency)});
+    EXPECT_TRUE(read.scenario.has_value()) << render(read.problems);
+    return calm_recovery_limit(*read.scenario).value();
+  };
+  EXPECT_EQ(limit("21ms") - limit("1ms"), 100 * 40_ms);
 }
 
 TEST(Trouble, ends_with_the_last_message_that_a_fault_could_hit) {
