@@ -56,9 +56,10 @@ struct RecoveryOptions {
 /// An episode begins at the first effect of a fault and ends at the start of the first window of length `hold` in which
 /// the run is *level* throughout: progress(t) ≥ baseline(t − slack), and the job not between failing and running.
 /// Faults with a first effect before that end belong to the same episode. When a job fails only after its fault's
-/// episode seemed over (a dead worker whose tasks were idle), that episode goes on; when it fails with no fault near,
-/// an episode begins there that is blamed on nobody. At the end of observation a run that is level and has reached the
-/// baseline's final progress has ended its episode; otherwise the episode is censored.
+/// episode seemed over (a dead worker whose tasks were idle), that episode goes on, unless a later checkpoint has
+/// completed; when it fails with no fault near, an episode begins there that is blamed on nobody. At the end of
+/// observation a run that is level and has reached the baseline's final progress has ended its episode; otherwise the
+/// episode is censored.
 ///
 /// Phases: elect is the time in which a coordinator that came to lead had wanted to, whatever else it belongs to;
 /// detect until job.failing, or, when a new coordinator or a lost worker leads to a deployment without it, until that;

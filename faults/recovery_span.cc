@@ -73,6 +73,9 @@ class SpanWalk {
       case engine::EventKind::kSourceProgress:
         progress_.observe(event);
         break;
+      case engine::EventKind::kCheckpointCompleted:
+        well_at_ = item.at - Duration{engine::read<engine::events::CheckpointCompleted>(event).duration_ns};
+        break;
       case engine::EventKind::kJobFailing:
         if (!open_) failed_unexpectedly(item);
         [[fallthrough]];
@@ -105,8 +108,9 @@ class SpanWalk {
     });
   }
 
+  /// A job that has taken a whole checkpoint since its last episode was not waiting for a failure to be noticed.
   void failed_unexpectedly(const Timeline::Item& item) {
-    if (its_faults_are_near() && !spans_.back().restarted)
+    if (its_faults_are_near() && !spans_.back().restarted && well_at_ <= spans_.back().ended + options_.hold)
       reopen();
     else if (!its_faults_are_near() && !active_.empty())
       begin(item.at, {active_.begin(), active_.end()}, item.position);
@@ -194,6 +198,7 @@ class SpanWalk {
   bool level_ = false;
   Time level_since_;
   bool unsettled_ = false;
+  Time well_at_;  // when the newest complete checkpoint was triggered
   Time last_mark_ = Time::never();
   std::set<std::string> active_;       // faults that have had an effect and are not over
   std::map<std::string, Time> ended_;  // the others that have had one

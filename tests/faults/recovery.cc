@@ -72,6 +72,18 @@ TEST(Progress, a_partition_without_records_makes_none) {
   EXPECT_EQ(progress_of(Script().progress(100, 1, 50, 0).progress(9'000, 1, 1, 1).history).total(), 50);
 }
 
+TEST(Recovery, a_failure_after_a_whole_checkpoint_was_not_being_detected_since_the_fault) {
+  for (const bool checkpoint : {false, true}) {
+    Script script;
+    script.steady(100, 5'000, 1, 0).effect(5'050, "F1").ended(5'060, "F1").steady(5'100, 20'000, 1, 500);
+    if (checkpoint) script.event(20'010, EventKind::kCheckpointCompleted, 1, {4, (10_ms).ns});
+    script.event(20'050, EventKind::kJobFailing, 1);
+    const Episode last = episodes_of(script, 21_s).back();
+    EXPECT_EQ(last.faults, Words{"F1"});
+    EXPECT_EQ(last.began, Time{} + (checkpoint ? 20'050_ms : 5'050_ms));
+  }
+}
+
 /// A worker dies at 10.05 s with 1000 records read, and the job comes back from a checkpoint at record 800.
 Script crash_and_recovery() {
   Script script;
