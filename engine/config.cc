@@ -63,6 +63,13 @@ const OptionTable& consensus_options() {
                  "Time between two heartbeats of the leading coordinator to the others."),
           option("election_timeout", &ConsensusConfig::election_timeout,
                  "Silence after which another coordinator wants to lead; by chance up to twice as long."),
+          option("remove_after", &ConsensusConfig::remove_after,
+                 "Silence after which one of five coordinators loses its vote, until it is back and has caught up. "
+                 "Three always keep theirs. 0s: never."),
+          option("reads", &ConsensusConfig::reads,
+                 "How a broker knows that it still leads before it promises to keep a transaction: by its `lease`, or "
+                 "by a round of heartbeats (Raft's read `index`), which trusts no clock.")
+              .one_of({"lease", "index"}),
       });
   return table;
 }
@@ -82,6 +89,19 @@ const OptionTable& replication_options() {
               "unclean_election", &ReplicationConfig::unclean_election,
               "Whether replicas that may have lost confirmed writes elect a leader nevertheless, once all of them are "
               "there and no other way is left; else the partition waits."),
+          option("max_lag", &ReplicationConfig::max_lag,
+                 "With `cluster.min_in_sync`: a replica that has not caught up for so long is no longer in sync, and "
+                 "writes no longer wait for it."),
+      });
+  return table;
+}
+
+const OptionTable& retention_options() {
+  static const OptionTable table(
+      "engine.retention",
+      {
+          option("size", &RetentionConfig::size, "What is beyond the newest so many bytes may go; 0B is no bound."),
+          option("time", &RetentionConfig::time, "What is older may go; 0s is no bound."),
       });
   return table;
 }
@@ -249,9 +269,12 @@ const OptionTable& engine_options() {
           section("heartbeat", &EngineConfig::heartbeat, heartbeat_options(), "How lost workers are found."),
           section("startup", &EngineConfig::startup, startup_options(), "What starting costs in time."),
           section("consensus", &EngineConfig::consensus, consensus_options(),
-                  "How several coordinators choose the one that leads."),
+                  "How several coordinators, and the replicas of a partition, choose the one that leads."),
           section("replication", &EngineConfig::replication, replication_options(),
                   "How brokers keep the replicas of a partition."),
+          section("retention", &EngineConfig::retention, retention_options(),
+                  "How much brokers keep of each partition. What a retained checkpoint, an open transaction or the "
+                  "console still needs stays in any case."),
           section("deployment", &EngineConfig::deployment, deployment_options(), "How hanging deployments are found."),
           section("restart", &EngineConfig::restart, restart_options(), "When a job that has failed is started again."),
           section("channel", &EngineConfig::channel, channel_options(),

@@ -33,10 +33,12 @@ struct StartupConfig {
   Duration snapshot;     ///< until the first snapshot of a process begins to be stored
 };
 
-/// How several coordinators choose the one that leads.
+/// How several coordinators, and the replicas of a partition, choose the one that leads.
 struct ConsensusConfig {
   Duration heartbeat = 100_ms;
   Duration election_timeout = 1_s;  ///< the least; up to twice as long by chance
+  Duration remove_after;            ///< silence after which a coordinator loses its vote; 0: never
+  std::string reads = "lease";      ///< or index: how a broker knows that it leads before it promises something
 };
 
 /// How brokers keep a partition together, where it has replicas.
@@ -44,6 +46,16 @@ struct ReplicationConfig {
   std::string fsync = "each";  ///< or interval, never: what is confirmed may then be in memory only
   Duration flush_interval = 1_s;
   bool unclean_election = false;
+  Duration max_lag = 5_s;    ///< who has not caught up for so long is not in sync
+  uint32_t min_in_sync = 0;  ///< as Layout has it, and no setting here; 0: a write waits for any quorum
+};
+
+/// How much of a partition is kept that all its consumers have read.
+struct RetentionConfig {
+  ByteSize size;  ///< 0: no bound
+  Duration time;  ///< 0: no bound
+
+  bool bounded() const { return size.bytes != 0 || time != Duration{}; }
 };
 
 /// What is asked of workers when a job is deployed.
@@ -129,6 +141,7 @@ struct EngineConfig {
   StartupConfig startup;
   ConsensusConfig consensus;
   ReplicationConfig replication;
+  RetentionConfig retention;
   DeploymentConfig deployment;
   RestartConfig restart;
   ChannelConfig channel;
@@ -160,8 +173,9 @@ BOOST_DESCRIBE_STRUCT(CheckpointConfig, (),
                        incremental))
 BOOST_DESCRIBE_STRUCT(HeartbeatConfig, (), (interval, timeout, rpc_failures))
 BOOST_DESCRIBE_STRUCT(StartupConfig, (), (process, first_tasks, tasks, snapshot))
-BOOST_DESCRIBE_STRUCT(ConsensusConfig, (), (heartbeat, election_timeout))
-BOOST_DESCRIBE_STRUCT(ReplicationConfig, (), (fsync, flush_interval, unclean_election))
+BOOST_DESCRIBE_STRUCT(ConsensusConfig, (), (heartbeat, election_timeout, remove_after, reads))
+BOOST_DESCRIBE_STRUCT(ReplicationConfig, (), (fsync, flush_interval, unclean_election, max_lag))
+BOOST_DESCRIBE_STRUCT(RetentionConfig, (), (size, time))
 BOOST_DESCRIBE_STRUCT(DeploymentConfig, (), (timeout))
 BOOST_DESCRIBE_STRUCT(RestartConfig, (), (initial, multiplier_percent, max, jitter, reset_after))
 BOOST_DESCRIBE_STRUCT(ChannelConfig, (), (buffer, credits, buffer_timeout, resend, resend_max, shared_from, linger))
@@ -172,8 +186,8 @@ BOOST_DESCRIBE_STRUCT(StoreConfig, (), (requests_per_second, burst))
 BOOST_DESCRIBE_STRUCT(CostConfig, (), (per_record, per_byte_serialised, per_snapshot_byte, per_message))
 BOOST_DESCRIBE_STRUCT(WeightConfig, (), (record, state))
 BOOST_DESCRIBE_STRUCT(EngineConfig, (),
-                      (profile, protocol, load_balance, checkpoint, heartbeat, consensus, replication, startup,
-                       deployment, restart, channel, request, retry_budget, queues, weight, store, costs,
+                      (profile, protocol, load_balance, checkpoint, heartbeat, consensus, replication, retention,
+                       startup, deployment, restart, channel, request, retry_budget, queues, weight, store, costs,
                        watermark_interval, transaction_timeout))
 
 }  // namespace wavetank::engine

@@ -133,6 +133,11 @@ class Cluster {
   virtual void resume(NodeId node) = 0;
   virtual void replace(
       NodeId node) = 0;  ///< of one that is down: a machine with an empty disk has its name from now on
+  /// Of one that is up, outside of any handler: the role boots once more, and takes over its address and the disk. The
+  /// process that ran there is displaced, and nobody is told: it runs on and sends, and actors that it has spawned are
+  /// still reached. Nobody sees its role's events any more.
+  virtual void start_second(NodeId node) = 0;
+  virtual void end_displaced(NodeId node) = 0;  ///< all of them; nobody is told either
   /// Returns how many files are not as they were.
   virtual uint64_t corrupt_disk(NodeId node, const DiskDamage& damage, Random& chance) = 0;
 

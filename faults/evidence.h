@@ -173,6 +173,12 @@ struct CheckpointPace {
   uint32_t used = 0;  ///< older checkpoints, at most, of which one needs objects
 };
 
+/// What brokers may keep of a partition that nobody needs.
+struct RetentionLimits {
+  std::optional<int64_t> records;
+  std::optional<Duration> time;
+};
+
 /// What failed in a run without faults.
 struct Setback {
   Time at;
@@ -214,7 +220,9 @@ struct Evidence {
   /// When some client could not write: the job may be well then, and yet behind the run without faults.
   std::vector<TroubleSpan> writers_away;
   bool replicas_sync = false;  ///< those of partitions confirm only what is on their disks, as coordinators always do
-  Duration delivery_limit;     ///< for covered output to be seen, while the job runs undisturbed
+  uint32_t min_in_sync = 0;    ///< replicas that have what is committed; 0: most of them
+  std::optional<RetentionLimits> retention;
+  Duration delivery_limit;                ///< for covered output to be seen, while the job runs undisturbed
   std::vector<ControlEvidence> controls;  ///< by partition and offset
   std::optional<CheckpointPace> pace;
   bool disks_keep = false;    ///< no fault has damaged or replaced a disk

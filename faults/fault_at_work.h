@@ -37,6 +37,7 @@ class FaultAtWork final : public Injection {
   void hit(const RuleAction& verdict) override;
   void again_after(Duration span) override { scene_.appoint(index_, Appointment::kAgain, span); }
   void take_down(NodeId node, bool power) override;
+  void start_second(NodeId node) override { scene_.claims.start_second(node, *this); }
   void release_down(NodeId node) override;
   void pause(NodeId node) override;
   void resume(NodeId node) override;

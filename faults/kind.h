@@ -50,6 +50,8 @@ class Injection {
   /// has released it. Touches, if it was up.
   virtual void take_down(NodeId node, bool power) = 0;
   virtual void release_down(NodeId node) = 0;
+  /// As Cluster::start_second, if the node is up; only from FaultEffect::again(). Touches.
+  virtual void start_second(NodeId node) = 0;
   virtual void pause(NodeId node) = 0;
   virtual void resume(NodeId node) = 0;
   /// Says that the fault, by its rules, cuts these nodes off until it ends. For the run's chronicle.

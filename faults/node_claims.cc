@@ -32,6 +32,15 @@ void NodeClaims::release_down(NodeId node, const Injection& by) {
   chronicle(node, by);
 }
 
+/// For whoever asks who serves there, it is a restart that takes no time.
+void NodeClaims::start_second(NodeId node, Injection& by) {
+  if (cluster_.state(node) != NodeState::kUp) return;
+  by.touched();
+  if (history_ != nullptr) history_->mark({by.now(), node, NodeState::kDown, nodes_[node].cut_off});
+  cluster_.start_second(node);
+  chronicle(node, by);
+}
+
 void NodeClaims::pause(NodeId node, Injection& by) {
   ++nodes_[node].paused;
   if (cluster_.state(node) != NodeState::kUp) return;

@@ -22,6 +22,7 @@ class NodeClaims {
   /// `by` has touched the node if that changes it.
   void take_down(NodeId node, bool power, Injection& by);
   void release_down(NodeId node, const Injection& by);
+  void start_second(NodeId node, Injection& by);
   void pause(NodeId node, Injection& by);
   void resume(NodeId node, const Injection& by);
   void cut_off(NodeId node, const Injection& by);

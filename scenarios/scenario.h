@@ -52,7 +52,8 @@ struct ClusterSpec {
   uint32_t coordinators = 1;
   WorkersSpec workers;
   uint32_t brokers = 1;
-  uint32_t replicas = 1;  ///< of each partition of the log
+  uint32_t replicas = 1;     ///< of each partition of the log
+  uint32_t min_in_sync = 0;  ///< of them, for a write to be taken; 0: it waits for any quorum
   uint32_t stores = 1;
   uint32_t clients = 1;  ///< the machines that send the workload; one more is the console
   NetworkSpec network;
@@ -69,6 +70,13 @@ struct KeysSpec {
   friend bool operator==(const KeysSpec&, const KeysSpec&) = default;
 };
 
+/// Partitions whose records stop coming.
+struct SilentSpec {
+  uint32_t partitions = 0;  ///< the last so many
+  Duration after;
+  friend bool operator==(const SilentSpec&, const SilentSpec&) = default;
+};
+
 /// A source's records: generated, or read from a file.
 struct WorkloadSpec {
   // Generated.
@@ -79,6 +87,7 @@ struct WorkloadSpec {
   Duration ahead;           ///< and run ahead of the run's own clock by this; only tunings set it
   Duration linger = 50_ms;  ///< clients wait this long for more records before they send a batch
   bool bounded = false;     ///< the input ends behind the last record, whatever is wrong then
+  SilentSpec silent;
   int64_t value_min = 1;
   int64_t value_max = 100;
   // From a file, if `file` is given; `rate` then paces it if `pace` is "rate".

@@ -7,7 +7,7 @@ namespace wavetank::sim {
 namespace {
 
 Random stream_of(const Parts& parts, Address self) {
-  const uint32_t incarnation = parts.table.status[self.node].incarnation;
+  const uint32_t incarnation = parts.table.status[self.node].processes();
   return Random(parts.seed).child("actor").child(self.node).child(incarnation).child(self.actor);
 }
 
@@ -19,6 +19,7 @@ ActorCell::ActorCell(Parts& parts, Nodes& nodes, Address self, CellReference ref
       actor_(std::move(actor)),
       self_(self),
       reference_(reference),
+      incarnation_(parts.table.status[self.node].processes()),
       random_(stream_of(parts, self)) {}
 
 Time ActorCell::wall_clock() const { return now() + nodes_.clock_offset(self_.node); }
@@ -87,7 +88,7 @@ void ActorCell::spend(CpuTime work) {
 }
 
 void ActorCell::report(Event event) {
-  if (!alive_) return;
+  if (!alive_ || displaced_) return;
   event.at = now();
   event.node = self_.node;
   event.actor = self_.actor;
@@ -98,13 +99,14 @@ void ActorCell::report(Event event) {
 }
 
 bool ActorCell::announce(const Effect& effect) {
+  if (displaced_) return true;
   for (size_t i = 0; i < parts_.effect_observers.size(); ++i) parts_.effect_observers[i]->about_to(effect);
   return alive_;
 }
 
 DiskOperation ActorCell::issue(DiskJob job) {
   const DiskOperation number = ++disk_order_.last_number;
-  if (!alive_) return number;
+  if (!alive_ || displaced_) return number;
   if (!parts_.effect_observers.empty() && !announce({now(), self_.node, 0, kNoNode, job.kind, job.file})) return number;
   job.number = number;
   job.node = self_.node;

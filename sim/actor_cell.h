@@ -56,7 +56,7 @@ class ActorCell final : public Env, private Disk {
   ActorCell(Parts& parts, Nodes& nodes, Address self, CellReference reference, std::unique_ptr<Actor> actor);
 
   Address self() const override { return self_; }
-  uint32_t incarnation() const override { return parts_.table.status[self_.node].incarnation; }
+  uint32_t incarnation() const override { return incarnation_; }
   uint32_t boot() const override { return parts_.table.status[self_.node].boot; }
   bool replacement() const override { return parts_.disks.contents(self_.node).replacement(); }
   Time now() const override { return parts_.kernel.now + spent_; }
@@ -94,9 +94,11 @@ class ActorCell final : public Env, private Disk {
   Address self_;
   CellReference reference_;
   bool alive_ = true;
-  bool running_ = false;  // its handler is on the stack
-  bool busy_ = false;     // it spent CPU and its core is not free yet
-  bool ready_ = false;    // it waits for a core
+  bool running_ = false;    // its handler is on the stack
+  bool busy_ = false;       // it spent CPU and its core is not free yet
+  bool ready_ = false;      // it waits for a core
+  bool displaced_ = false;  // a role whose address and disk are another's now
+  uint32_t incarnation_;
   Mailbox mailbox_;
   ActorCell* next_ready_ = nullptr;
   Duration spent_;                   // by the handler that runs

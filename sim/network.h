@@ -18,10 +18,13 @@ namespace wavetank::sim {
 
 struct NodeStatus {
   NodeState state = NodeState::kDown;
-  bool host_up = true;       ///< false after a power failure, until the next start: nobody answers for its process
-  uint16_t pauses = 0;       ///< how many are over, in its low bits
-  uint32_t incarnation = 0;  ///< counts starts of the process; 0: never started
-  uint32_t boot = 1;         ///< grows with each power failure
+  bool host_up = true;            ///< false after a power failure, until the next start: nobody answers for its process
+  uint16_t pauses = 0;            ///< how many are over, in its low bits
+  uint32_t incarnation = 0;       ///< counts starts of the process; 0: never started
+  uint32_t boot = 1;              ///< grows with each power failure
+  uint32_t second_processes = 0;  ///< that have displaced another: connections and cores stay as they are
+
+  uint32_t processes() const { return incarnation + second_processes; }  ///< as Env::incarnation
 };
 
 /// As Wakeup::flags have it.

@@ -57,7 +57,7 @@ void Nodes::timer_due(uint32_t slot) {
 void Nodes::disk_done(uint32_t slot) {
   const DiskDue& due = parts_.kernel.pool[slot].disk;
   ActorCell* cell = find(due.cell);
-  if (cell == nullptr) return give_back(slot);
+  if (cell == nullptr || cell->displaced_) return give_back(slot);
   parts_.disks.finish(due.request);
   put(*cell, slot);
 }
@@ -195,6 +195,8 @@ void Nodes::leave_ready(Node& node, ActorCell& cell) {
 
 ActorCell* Nodes::next_to_run(Node& node) {
   if (node.role && node.role->ready_) return node.role.get();
+  for (const auto& role : node.displaced)
+    if (role->ready_) return role.get();
   if (node.first_ready == nullptr || node.busy_cores >= node.cores) return nullptr;
   return std::exchange(node.first_ready, node.first_ready->next_ready_);
 }

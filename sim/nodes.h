@@ -25,6 +25,9 @@ class Nodes {
   void start(NodeId node);
   /// All actors end at once. The one whose handler is running is destroyed when that returns.
   void end_process(NodeId node);
+  /// As in Cluster. The role actor that is to take over is booted.
+  void start_second(NodeId node);
+  void end_displaced(NodeId node);
   /// To be called while it still runs.
   void pause(NodeId node);
   /// What a handler was working on is over later by the length of the pause.
@@ -105,6 +108,8 @@ class Nodes {
     Time paused_at;
     std::vector<Duration> stood;  // how long it has stood still in all, after each pause; before the first: 0
     std::vector<Spending> spending;
+    std::vector<std::unique_ptr<ActorCell>> displaced;  // role actors
+    ActorId displaced_below = 0;                        // what they have spawned
   };
   struct CellEntry {
     ActorCell* cell = nullptr;

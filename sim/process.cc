@@ -34,6 +34,37 @@ void Nodes::start(NodeId id) {
   schedule_start(*node.role);
 }
 
+void Nodes::start_second(NodeId id) {
+  std::unique_ptr<Actor> actor = parts_.table.specs[id].boot();
+  Node& node = nodes_[id];
+  ActorCell& first = *node.displaced.emplace_back(std::move(node.role));
+  CHECK(!first.running_, "node {} starts a second process from a handler of the first", id);
+  first.displaced_ = true;
+  // Of its mail only timers stay: nobody would see what it does about the rest.
+  Mailbox mail = std::exchange(first.mailbox_, {});
+  while (!mail.empty()) {
+    const uint32_t slot = mail.pop(parts_.kernel.pool);
+    const Wakeup::Kind kind = parts_.kernel.pool[slot].kind;
+    const bool stays = kind == Wakeup::Kind::kTimer || kind == Wakeup::Kind::kStart;
+    stays ? first.mailbox_.push(parts_.kernel.pool, slot) : give_back(slot);
+  }
+  if (first.mailbox_.empty()) first.ready_ = false;
+  node.displaced_below = node.next_actor;
+  node.role = make_cell({id, kRoleActor}, std::move(actor));
+  schedule_start(*node.role);
+}
+
+void Nodes::end_displaced(NodeId id) {
+  Node& node = nodes_[id];
+  for (ActorId actor = node.first_spawned; actor < node.displaced_below; ++actor) stop(id, actor);
+  for (auto& role : std::exchange(node.displaced, {})) {
+    // The end of its work finds no role any more, and frees a core.
+    const auto its = [&](const Spending& spending) { return find(spending.cell) == role.get(); };
+    if (std::erase_if(node.spending, its) == 0 && role->busy_) ++node.busy_cores;
+    end(std::move(role));
+  }
+}
+
 ActorId Nodes::spawn(NodeId id, std::unique_ptr<Actor> actor) {
   Node& node = nodes_[id];
   const ActorId number = node.next_actor++;
@@ -83,6 +114,7 @@ void Nodes::end_process(NodeId id) {
   for (auto& cell : spawned)
     if (cell) end(std::move(cell));
   if (role) end(std::move(role));
+  for (auto& cell : std::exchange(nodes_[id].displaced, {})) end(std::move(cell));
   for (auto [at, slot] : std::exchange(nodes_[id].held, {})) {
     while (slot != kNoSlot) {
       const uint32_t next = parts_.kernel.pool[slot].next;

@@ -120,7 +120,7 @@ bool Network::stream_arrives(uint32_t slot) {
   if (receiver.state != NodeState::kDown && known == 0) known = receiver.incarnation;
   if (receiver.state != NodeState::kDown && known == receiver.incarnation) return true;
   // The host answers that nobody there knows this connection.
-  const uint32_t died = known == 0 ? receiver.incarnation : known;
+  const uint32_t died = (known == 0 ? receiver.incarnation : known) + receiver.second_processes;
   drop(slot, DropReason::kConnectionReset);
   reset_connection(from, to);
   hint_through_network(from, to, died, HintOf::kProcess);
@@ -185,7 +185,7 @@ void Network::process_died(NodeId node) {
   const std::vector<NodeId> peers = outgoing_[node].peers;
   for (NodeId peer : peers) {
     reset_connection(node, peer);
-    hint_through_network(peer, node, nodes_.status[node].incarnation, HintOf::kProcess);
+    hint_through_network(peer, node, nodes_.status[node].processes(), HintOf::kProcess);
     for (Link* link : {find_link(node, peer), find_link(peer, node)}) {
       if (link == nullptr) continue;
       link->speakers.clear();

@@ -27,7 +27,7 @@ class Simulation final : public World {
   }
   std::span<const NodeSpec> nodes() const override { return parts_.table.specs; }
   NodeState state(NodeId node) const override { return status(node).state; }
-  uint32_t incarnation(NodeId node) const override { return status(node).incarnation; }
+  uint32_t incarnation(NodeId node) const override { return status(node).processes(); }
 
   void start(NodeId node) override {
     NodeStatus& node_status = status(node);
@@ -68,6 +68,14 @@ class Simulation final : public World {
     CHECK(status(node).state == NodeState::kDown, "node {} is replaced while it runs", node);
     parts_.disks.contents(node).replace();
   }
+  void start_second(NodeId node) override {
+    CHECK(status(node).state == NodeState::kUp, "node {} does not run", node);
+    ++status(node).second_processes;
+    note(node, NodeStep::kStarted);
+    parts_.disks.process_died(node);
+    nodes_.start_second(node);
+  }
+  void end_displaced(NodeId node) override { nodes_.end_displaced(checked(node)); }
   uint64_t corrupt_disk(NodeId node, const DiskDamage& damage, Random& chance) override {
     return parts_.disks.contents(checked(node)).corrupt(damage, chance);
   }
@@ -130,7 +138,7 @@ class Simulation final : public World {
   const NodeStatus& status(NodeId node) const { return parts_.table.status[checked(node)]; }
 
   void note(NodeId node, NodeStep step) {
-    const uint32_t incarnation = status(node).incarnation;
+    const uint32_t incarnation = status(node).processes();
     parts_.kernel.digest.changed(now(), node, incarnation, step);
     if (parts_.kernel.sink) parts_.kernel.sink->changed(now(), node, incarnation, step);
   }

@@ -90,6 +90,14 @@ struct ConfirmComplete {
   uint32_t task = 0;
 };
 
+/// To the tasks with sources, where logs are trimmed: the job will not go back behind `checkpoint`. The next one makes
+/// up for one that is lost.
+struct NotifyOldest {
+  static constexpr std::string_view kName = "checkpoint.notify-oldest";
+  uint32_t attempt = 0;
+  uint64_t checkpoint = 0;
+};
+
 /// To all tasks: `checkpoint` and whatever is older and not complete is given up. Repeated until confirmed.
 struct NotifyAborted {
   static constexpr std::string_view kName = "checkpoint.notify-aborted";
@@ -124,6 +132,7 @@ BOOST_DESCRIBE_STRUCT(AcknowledgeCheckpoint, (), (attempt, checkpoint, snapshot,
 BOOST_DESCRIBE_STRUCT(DeclineCheckpoint, (), (attempt, checkpoint, task))
 BOOST_DESCRIBE_STRUCT(NotifyComplete, (), (attempt, checkpoint))
 BOOST_DESCRIBE_STRUCT(ConfirmComplete, (), (attempt, checkpoint, task))
+BOOST_DESCRIBE_STRUCT(NotifyOldest, (), (attempt, checkpoint))
 BOOST_DESCRIBE_STRUCT(NotifyAborted, (), (attempt, checkpoint))
 BOOST_DESCRIBE_STRUCT(ConfirmAborted, (), (attempt, checkpoint, task))
 BOOST_DESCRIBE_STRUCT(Manifest, (), (checkpoint, attempt, final, commits, snapshots))

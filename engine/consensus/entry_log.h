@@ -15,7 +15,9 @@ class EntryLog {
  public:
   EntryLog(LogSnapshot snapshot, std::vector<LogEntry> entries)
       : snapshot_(std::move(snapshot)),
-        entries_(std::make_move_iterator(entries.begin()), std::make_move_iterator(entries.end())) {}
+        entries_(std::make_move_iterator(entries.begin()), std::make_move_iterator(entries.end())) {
+    changed_at_ = last_change(last_index());
+  }
 
   const LogSnapshot& snapshot() const { return snapshot_; }
   uint64_t last_index() const { return snapshot_.index + entries_.size(); }
@@ -28,6 +30,11 @@ class EntryLog {
   }
   const LogEntry& at(uint64_t index) const { return entries_[index - snapshot_.index - 1]; }
 
+  /// As the newest entry has them that names any, committed or not; 0: all members.
+  Voters voters() const { return voters_of(changed_at_); }
+  /// The index of that entry; 0: it is not there any more, or never was.
+  uint64_t changed_at() const { return changed_at_; }
+
   /// The last index up to `index` whose term is at most `term`: what another log may have in common with this one. May
   /// be one that is not there any more.
   uint64_t last_up_to(uint64_t index, uint64_t term) const {
@@ -37,12 +44,19 @@ class EntryLog {
   }
 
   /// Behind the last one.
-  void append(LogEntry entry) { entries_.push_back(std::move(entry)); }
+  void append(LogEntry entry) {
+    if (entry.voters != 0) changed_at_ = entry.index;
+    entries_.push_back(std::move(entry));
+  }
   /// Removes the entry at `index` and all behind it.
-  void cut(uint64_t index) { entries_.resize(index - snapshot_.index - 1); }
+  void cut(uint64_t index) {
+    entries_.resize(index - snapshot_.index - 1);
+    if (changed_at_ >= index) changed_at_ = last_change(index - 1);
+  }
   /// `state` takes the place of all entries up to `index`.
   void compact(uint64_t index, Bytes state) {
-    const LogSnapshot snapshot{index, *term_at(index), std::move(state)};
+    const LogSnapshot snapshot{index, *term_at(index), std::move(state), voters_of(last_change(index))};
+    if (changed_at_ <= index) changed_at_ = 0;
     entries_.erase(entries_.begin(), entries_.begin() + static_cast<std::ptrdiff_t>(index - snapshot_.index));
     snapshot_ = snapshot;
   }
@@ -50,6 +64,7 @@ class EntryLog {
   void restore(LogSnapshot snapshot) {
     snapshot_ = std::move(snapshot);
     entries_.clear();
+    changed_at_ = 0;
   }
 
   /// Of all entries from `index` on that are still there, up to the one before `end`.
@@ -72,8 +87,15 @@ class EntryLog {
   }
 
  private:
+  uint64_t last_change(uint64_t up_to) const {
+    while (up_to > snapshot_.index && at(up_to).voters == 0) --up_to;
+    return up_to > snapshot_.index ? up_to : 0;
+  }
+  Voters voters_of(uint64_t change) const { return change == 0 ? snapshot_.voters : at(change).voters; }
+
   LogSnapshot snapshot_;
   std::deque<LogEntry> entries_;
+  uint64_t changed_at_ = 0;
 };
 
 }  // namespace wavetank::engine

@@ -10,11 +10,18 @@
 
 namespace wavetank::engine {
 
+/// Those members of a group whose votes and copies count: bit n stands for node n.
+using Voters = uint32_t;
+constexpr Voters voter(NodeId node) { return node < 32 ? Voters{1} << node : 0; }
+
 /// Its index and its term together name it for ever.
 struct LogEntry {
   uint64_t index = 0;  ///< from 1
   uint64_t term = 0;
-  Bytes content;  ///< empty: the entry with which a leader begins its term
+  Bytes content;      ///< empty: the entry with which a leader begins its term, or one that changes the voters
+  Voters voters = 0;  ///< from this entry on; 0: as before
+
+  bool begins_term() const { return content.empty() && voters == 0; }
 };
 
 /// All entries up to `index` in one piece.
@@ -22,6 +29,7 @@ struct LogSnapshot {
   uint64_t index = 0;  ///< 0: there is none
   uint64_t term = 0;   ///< of the entry at `index`
   Bytes state;
+  Voters voters = 0;  ///< at `index`; 0: all members
 };
 
 struct RequestVote {
@@ -95,8 +103,8 @@ struct RecoveryReply {
 using RaftMessage = std::variant<RequestVote, VoteReply, AppendEntries, AppendReply, InstallSnapshot, TimeoutNow,
                                  RecoveryRequest, RecoveryReply>;
 
-BOOST_DESCRIBE_STRUCT(LogEntry, (), (index, term, content))
-BOOST_DESCRIBE_STRUCT(LogSnapshot, (), (index, term, state))
+BOOST_DESCRIBE_STRUCT(LogEntry, (), (index, term, content, voters))
+BOOST_DESCRIBE_STRUCT(LogSnapshot, (), (index, term, state, voters))
 BOOST_DESCRIBE_STRUCT(RequestVote, (), (term, last_index, last_term, led, tentative, ordered))
 BOOST_DESCRIBE_STRUCT(VoteReply, (), (term, tentative, granted, recovering))
 BOOST_DESCRIBE_STRUCT(AppendEntries, (),

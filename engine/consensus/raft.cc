@@ -73,11 +73,13 @@ void Raft::tick(Time now) {
 /// Those that it hears keep its lease, and have been sent the next entry or all that they may be, but too few of their
 /// disks take it. The lease keeps them from electing somebody together with those that it does not hear.
 bool Raft::disk_holds_up() {
-  const uint64_t next = std::max(committed_ + 1, first_of_term_);
+  const uint64_t next = std::max({committed_ + 1, reached(&Member::match) + 1, first_of_term_});
   const auto heard = [&](const Member& member) { return now_ < member.answered + config_.election_timeout; };
-  const auto was_sent = [&](const Member& member) { return heard(member) && (member.next > next || !lacks(member)); };
-  const bool holds_up = next <= log_.last_index() && !std::ranges::all_of(members_, heard) &&
-                        static_cast<size_t>(std::ranges::count_if(others(), was_sent)) + 1 >= quorum();
+  const auto was_sent = [&](const Member& member) {
+    return member.node == self_ || (heard(member) && (member.next > next || !lacks(member)));
+  };
+  const bool holds_up =
+      next <= log_.last_index() && count_voters(heard) < voters() && count_voters(was_sent) >= quorum();
   uint64_t taken = 0;  // also by one that catches up
   for (const Member& member : members_) taken += std::min(member.match, next);
   if (std::exchange(taken_so_far_, taken) != taken || !holds_up) held_up_since_ = now_;
@@ -103,6 +105,7 @@ void Raft::follow(uint64_t term, NodeId leader) {
   }
   role_ = Role::kFollower;
   leader_ = leader;
+  reads_.clear();
   transfer_to_ = kNoNode;
   const auto more = static_cast<int64_t>(random_.below(static_cast<uint64_t>(config_.election_timeout.ns)));
   election_at_ = now_ + config_.election_timeout + Duration{more};
@@ -122,7 +125,8 @@ bool Raft::hear_leader(uint64_t term, NodeId leader, Time sent) {
   return true;
 }
 
-/// First without a new term, so that a member that cannot win disturbs nobody.
+/// First without a new term, so that a member that cannot win disturbs nobody. Also one without a vote: the entry that
+/// took it away may be in no other log, and then nobody else can win (4.2.2).
 void Raft::campaign(Role role, bool ordered) {
   follow(term_, kNoNode);
   const bool unsure = unsure_of(log_.last_term(), log_.last_index(), led_);
@@ -189,8 +193,7 @@ void Raft::handle(NodeId from, const VoteReply& reply) {
 bool Raft::elected() const { return sure_votes() >= quorum() || std::ranges::all_of(members_, &Member::granted); }
 
 size_t Raft::sure_votes() const {
-  const auto sure = [](const Member& member) { return member.granted && member.sure; };
-  return static_cast<size_t>(std::ranges::count_if(members_, sure));
+  return count_voters([](const Member& member) { return member.granted && member.sure; });
 }
 
 /// What earlier leaders have left can be counted as committed only together with an entry of this term (Raft, 5.4.2):
@@ -229,6 +232,11 @@ void Raft::hand_over() {
 Time Raft::lease_end() const { return reached(&Member::answered) + config_.election_timeout; }
 
 Time Raft::next_wake() const { return role_ == Role::kLeader ? std::min(heartbeat_at_, lease_end()) : election_at_; }
+
+Raft::Progress Raft::progress(NodeId member) const {
+  const Member& found = *std::ranges::find(members_, member, &Member::node);
+  return {found.match, found.answered};
+}
 
 Raft::Member* Raft::find(NodeId node) {
   const auto place = std::ranges::find(members_, node, &Member::node);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <bit>
 #include <cstdint>
 #include <optional>
 #include <span>
@@ -25,7 +26,8 @@ struct Unsynced {
 };
 
 /// Ongaro, "Consensus: Bridging Theory and Practice" (2014), with pre-vote (9.6), a leader that steps down when it has
-/// not heard from a quorum for an election timeout (6.2), and leadership transfer (3.10). The members are fixed.
+/// not heard from a quorum for an election timeout (6.2), leadership transfer (3.10), changes of membership by one
+/// server at a time (4.1), and reads by index (6.4). All members get the log; which of them vote may change.
 ///
 /// Where what is confirmed need not be synced, a member whose machine has lost power recovers first, as in Liskov and
 /// Cowling, "Viewstamped Replication Revisited" (2012), 4.3: until it has all again that it may have confirmed, it
@@ -53,7 +55,18 @@ class Raft {
     uint64_t number = 0;
     uint64_t first_new = 0;  ///< entries before that index were in an earlier one, too
     DurableChange change;
-    bool sync = true;  ///< also where entries need not be
+    bool sync = true;            ///< also where entries need not be
+    bool only_compacts = false;  ///< its snapshot stands for entries that were all in earlier ones
+  };
+  /// When it was asked for, nobody had committed anything behind `index`.
+  struct Read {
+    Time asked;
+    uint64_t index = 0;
+  };
+  /// What a leader knows of a member.
+  struct Progress {
+    uint64_t match = 0;  ///< up to here its log is the leader's, durably
+    Time answered;       ///< when the latest was sent that it has answered; at first, when the term was won
   };
   /// What is to be done, each thing once.
   struct Ready {
@@ -61,6 +74,7 @@ class Raft {
     std::optional<Save> save;            ///< to be made durable in this order, and then told to saved()
     std::optional<LogSnapshot> restore;  ///< takes the place of all that was applied
     std::vector<LogEntry> committed;     ///< to be applied, in this order, after `restore`
+    std::vector<Read> reads;             ///< may be answered after that, in the order of read()
   };
 
   /// `members` include `self`. What the member applied in an earlier life is to be applied anew.
@@ -74,6 +88,14 @@ class Raft {
   /// Appends `content`, which must not be empty; only while leads(). It is committed when `committed` brings it: if
   /// another leads by then, it may also be lost.
   void propose(Bytes content);
+  /// Asks a quorum whether this member still leads, which takes no trust in clocks; only while leads(). `reads` bring
+  /// the answer, unless it stops leading first.
+  void read(Time now);
+  /// Gives that member a vote, or takes it away; only in a group that syncs. False: not now, for this member does not
+  /// lead, the last change is not committed, or the one that is to vote lacks entries. A leader keeps its own vote.
+  bool change_voter(NodeId member, bool votes);
+  /// Nothing behind `index` counts as committed from now on, though a quorum has it.
+  void commit_at_most(uint64_t index);
   /// All that was committed up to `index` is in `state`, which others may get in its place.
   void compact(uint64_t index, Bytes state);
   /// Makes that member the leader, as soon as it has the whole log; forgotten if that takes an election timeout.
@@ -98,6 +120,9 @@ class Raft {
   uint64_t committed() const { return committed_; }
   /// Of a leader: the entry with which its term begins.
   uint64_t first_of_term() const { return first_of_term_; }
+  bool votes(NodeId member) const { return log_.voters() == 0 || (log_.voters() & voter(member)) != 0; }
+  size_t voters() const { return log_.voters() == 0 ? members_.size() : size_t(std::popcount(log_.voters())); }
+  Progress progress(NodeId member) const;
   const EntryLog& log() const { return log_; }
   /// When tick() has something to do.
   Time next_wake() const;
@@ -156,7 +181,7 @@ class Raft {
     return recovering() && std::max(std::pair(last_term, last_index), std::pair(led + 1, uint64_t{0})) < whole_from_;
   }
   void lead();
-  void append(Bytes content);
+  void append(Bytes content, Voters voters = 0);
   void accept(const AppendEntries& said);
   bool lacks(const Member& member) const;
   void replicate(Member& member);
@@ -169,16 +194,19 @@ class Raft {
   void promise(NodeId to, RaftMessage message);
   Time lease_end() const;
   Member* find(NodeId node);
-  size_t quorum() const { return members_.size() / 2 + 1; }
+  size_t quorum() const { return voters() / 2 + 1; }
   std::span<Member> others() { return std::span(members_).subspan(1); }
+  size_t count_voters(auto is) const {
+    const auto counts = [&](const Member& member) { return is(member) && votes(member.node); };
+    return static_cast<size_t>(std::ranges::count_if(members_, counts));
+  }
   /// The largest value that a quorum has reached.
   template <class Value>
   Value reached(Value Member::*value) const {
     Value most{};
     for (const Member& member : members_) {
-      const auto there =
-          std::ranges::count_if(members_, [&](const Member& other) { return other.*value >= member.*value; });
-      if (static_cast<size_t>(there) >= quorum()) most = std::max(most, member.*value);
+      if (count_voters([&](const Member& other) { return other.*value >= member.*value; }) >= quorum())
+        most = std::max(most, member.*value);
     }
     return most;
   }
@@ -203,8 +231,10 @@ class Raft {
   uint64_t committed_;
   uint64_t applied_;  ///< up to here take() has given it out
   uint64_t first_of_term_ = 0;
-  uint64_t led_ = 0;  ///< as in RequestVote
-  Time heard_;        ///< from a leader, or the beginning of this life
+  uint64_t commit_limit_ = ~uint64_t{0};
+  std::vector<Read> reads_;  ///< that wait for a quorum
+  uint64_t led_ = 0;         ///< as in RequestVote
+  Time heard_;               ///< from a leader, or the beginning of this life
   Time leader_sent_;  ///< when the latest that was heard from this term's leader had left it; never(): nothing was
   Time election_at_;  ///< unless it leads
   Time voted_at_ = Time::never();  ///< while its vote is on its way to the disk

@@ -19,8 +19,33 @@ void Raft::propose(Bytes content) {
   append(std::move(content));
 }
 
-void Raft::append(Bytes content) {
-  log_.append({log_.last_index() + 1, term_, std::move(content)});
+/// Only answers to what is sent later count: a clock that stands still must not make an old one pass for new.
+void Raft::read(Time now) {
+  CHECK(leads(), "member {} reads in term {}", self_, term_);
+  pass_to(now);
+  reads_.push_back({now_, committed_});
+  heartbeat_at_ = std::min(heartbeat_at_, now_ + 1_ns);
+}
+
+/// Quorums of two sets that differ by one member overlap. That no other change can still take effect is sure only when
+/// an entry of this term is committed (Ongaro, "Bug in single-server membership changes", 2015).
+bool Raft::change_voter(NodeId member, bool votes_then) {
+  CHECK(unsynced_.boot == 0 && voter(member) != 0, "the vote of member {} cannot change", member);
+  if (!leads() || log_.changed_at() > committed_ || votes(member) == votes_then) return false;
+  if (votes_then ? find(member)->match < committed_ : member == self_) return false;
+  Voters now = 0;
+  for (const Member& each : members_) now |= votes(each.node) ? voter(each.node) : 0;
+  append({}, now ^ voter(member));
+  return true;
+}
+
+void Raft::commit_at_most(uint64_t index) {
+  commit_limit_ = index;
+  if (role_ == Role::kLeader) advance();
+}
+
+void Raft::append(Bytes content, Voters voters) {
+  log_.append({log_.last_index() + 1, term_, std::move(content), voters});
   ++changes_;
   promise(self_, AppendReply{.term = term_, .accepted = true, .index = log_.last_index(), .sent = now_});
 }
@@ -129,7 +154,7 @@ bool Raft::of_this_boot(Member& member, const AppendReply& reply) {
 /// An entry is committed when a quorum has it, but only one of this term: an older one, though on a quorum, could still
 /// be overwritten (Raft, figure 8).
 void Raft::advance() {
-  const uint64_t index = reached(&Member::match);
+  const uint64_t index = std::min(reached(&Member::match), commit_limit_);
   if (index > committed_ && index >= first_of_term_) committed_ = index;
 }
 
@@ -144,6 +169,7 @@ void Raft::handle(NodeId from, const InstallSnapshot& said) {
     log_.restore(snapshot);
     committed_ = applied_ = snapshot.index;
     unsaved_snapshot_ = restoring_ = true;
+    unsaved_index_ = 0;
     ++changes_;
   }
   promise(from, AppendReply{.term = term_,
@@ -168,6 +194,7 @@ Raft::Save Raft::next_save() {
             first_new,
             {.term = term_, .vote = vote_, .boot = whole_in_, .amnesic = amnesic()},
             taken_ < term_change_};
+  save.only_compacts = unsaved_snapshot_ && unsaved_index_ > snapshot.index;
   if (std::exchange(unsaved_snapshot_, false)) save.change.snapshot = snapshot;
   save.change.entries = log_.from(save.change.snapshot ? snapshot.index + 1 : first_new);
   taken_ = changes_;
@@ -184,6 +211,10 @@ Raft::Ready Raft::take() {
   if (taken_ != changes_) ready.save = next_save();
   if (std::exchange(restoring_, false)) ready.restore = log_.snapshot();
   while (applied_ < committed_) ready.committed.push_back(log_.at(++applied_));
+  while (!reads_.empty() && reads_.front().asked < reached(&Member::answered)) {
+    ready.reads.push_back(reads_.front());
+    reads_.erase(reads_.begin());
+  }
   return ready;
 }
 

@@ -38,7 +38,7 @@ class SnapshotParts {
     BytesBuilder state;
     for (const auto& [part, bytes] : std::exchange(parts_, {}))
       if (!bytes.empty()) state.append(bytes.data(), bytes.size());
-    return LogSnapshot{said.snapshot.index, said.snapshot.term, state.freeze()};
+    return LogSnapshot{said.snapshot.index, said.snapshot.term, state.freeze(), said.snapshot.voters};
   }
 
  private:

@@ -59,8 +59,36 @@ struct SnapshotInstalled {
       "A member goes on from a snapshot: its own after a start, or a leader's.";
   int64_t index = 0;
   int64_t term = 0;
+  int64_t group = 0;
 };
-BOOST_DESCRIBE_STRUCT(SnapshotInstalled, (), (index, term))
+BOOST_DESCRIBE_STRUCT(SnapshotInstalled, (), (index, term, group))
+
+struct VotersChanged {
+  static constexpr EventKind kKind = EventKind::kVotersChanged;
+  static constexpr std::string_view kName = "consensus.voters-changed";
+  static constexpr std::string_view kSummary = "A coordinator loses its vote, or gets it back.";
+  enum Phase : uint16_t { kProposed, kCommitted };
+  static constexpr std::array<std::string_view, 2> kPhases = {"proposed", "committed"};
+  int64_t index = 0;  ///< of the entry that says so
+  int64_t term = 0;
+  int64_t voters = 0;  ///< from there on: bit n stands for node n
+  int64_t group = 0;
+};
+BOOST_DESCRIBE_STRUCT(VotersChanged, (), (index, term, voters, group))
+
+struct InSyncChanged {
+  static constexpr EventKind kKind = EventKind::kInSyncChanged;
+  static constexpr std::string_view kName = "partition.in-sync";
+  static constexpr std::string_view kSummary =
+      "The leader of a partition no longer waits for a replica, or does so from now on.";
+  enum Phase : uint16_t { kShrinks, kExpands };
+  static constexpr std::array<std::string_view, 2> kPhases = {"shrinks", "expands"};
+  int64_t replica = 0;  ///< its node
+  int64_t in_sync = 0;  ///< how many are now
+  int64_t term = 0;
+  int64_t group = 0;
+};
+BOOST_DESCRIBE_STRUCT(InSyncChanged, (), (replica, in_sync, term, group))
 
 struct MemberSaved {
   static constexpr EventKind kKind = EventKind::kMemberSaved;

@@ -27,7 +27,8 @@ using Steps = boost::mp11::mp_list<
     events::BarrierAbandoned, events::StoreHolds, events::CheckpointRolledBack, events::LeaderElected,
     events::EntryAppended, events::EntryApplied, events::SnapshotInstalled, events::JobTakenOver, events::ElectionBegun,
     events::JournalDamaged, events::PartitionLed, events::MemberSaved, events::MemberFound, events::MemberRecovering,
-    events::UncleanElection, events::CheckpointUses, events::MemberAmnesia, events::LogDamaged, events::StoreRefilled>;
+    events::UncleanElection, events::CheckpointUses, events::MemberAmnesia, events::LogDamaged, events::StoreRefilled,
+    events::VotersChanged, events::InSyncChanged, events::OffsetCommitted, events::LogTrimmed>;
 
 template <template <class...> class List, class... Members>
 constexpr std::array<std::string_view, sizeof...(Members)> names_of(List<Members...>) {

@@ -101,6 +101,11 @@ enum class EventKind : uint16_t {
   kMemberAmnesia,
   kLogDamaged,
   kStoreRefilled,
+  // Groups whose members change, and logs that are shortened.
+  kVotersChanged,
+  kInSyncChanged,
+  kOffsetCommitted,
+  kLogTrimmed,
   kCount
 };
 

@@ -174,5 +174,27 @@ struct LogDamaged {
 };
 BOOST_DESCRIBE_STRUCT(LogDamaged, (), (topic, partition, offset))
 
+struct OffsetCommitted {
+  static constexpr EventKind kKind = EventKind::kOffsetCommitted;
+  static constexpr std::string_view kName = "console.offset-committed";
+  static constexpr std::string_view kSummary = "The console tells brokers that it has all of a partition below here.";
+  int64_t topic = 0;
+  int64_t partition = 0;
+  int64_t offset = 0;
+};
+BOOST_DESCRIBE_STRUCT(OffsetCommitted, (), (topic, partition, offset))
+
+struct LogTrimmed {
+  static constexpr EventKind kKind = EventKind::kLogTrimmed;
+  static constexpr std::string_view kName = "log.trimmed";
+  static constexpr std::string_view kSummary =
+      "A broker has given up the oldest part of a partition, and goes on to remove it from its disk.";
+  int64_t topic = 0;
+  int64_t partition = 0;
+  int64_t start_offset = 0;  ///< of what is left
+  int64_t end_offset = 0;
+};
+BOOST_DESCRIBE_STRUCT(LogTrimmed, (), (topic, partition, start_offset, end_offset))
+
 }  // namespace events
 }  // namespace wavetank::engine

@@ -23,6 +23,7 @@ enum class BatchKind : uint8_t {
   kAbort,   ///< ends a transaction: its records never are
   kSeal,    ///< no records follow in this partition
   kEpoch,   ///< written by the broker: the producer's epoch begins, older ones are fenced
+  kStart,   ///< first in a file that was trimmed, and takes no offset: what the removed batches said of producers
 };
 
 /// Before each batch in the log. Records take one offset each, the other kinds one offset a batch.
@@ -43,16 +44,19 @@ enum class LogStatus : uint8_t {
   kAborted,        ///< the transaction was aborted: it cannot be committed or added to
   kUnknownPartition,
   kSealed,
-  kDiskTrouble,  ///< not written; try again
-  kCommitted,    ///< the transaction was committed: it cannot be aborted
-  kTimedOut,     ///< said by clients: no answer within the delivery timeout; the outcome is unknown
-  kBusy,         ///< too much waits already; try again
-  kNotLeader,    ///< another replica serves the partition: NotLeading says which, if that is known
+  kDiskTrouble,        ///< not written; try again
+  kCommitted,          ///< the transaction was committed: it cannot be aborted
+  kTimedOut,           ///< said by clients: no answer within the delivery timeout; the outcome is unknown
+  kBusy,               ///< too much waits already; try again
+  kNotLeader,          ///< another replica serves the partition: NotLeading says which, if that is known
+  kNotEnoughReplicas,  ///< too few are in sync; try again
+  kOutOfRange,         ///< retention has removed that offset: the reply's `next_offset` is the first that is left
 };
 
 /// Nothing was done, and the same request may succeed later.
 constexpr bool may_try_again(LogStatus status) {
-  return status == LogStatus::kDiskTrouble || status == LogStatus::kBusy || status == LogStatus::kNotLeader;
+  return status == LogStatus::kDiskTrouble || status == LogStatus::kBusy || status == LogStatus::kNotLeader ||
+         status == LogStatus::kNotEnoughReplicas;
 }
 
 /// Follows an answer of kNotLeader.
@@ -191,6 +195,18 @@ struct FetchReply {
   std::vector<FetchedRun> runs;
 };
 
+/// Who reads partitions: the job its input, the console all of them.
+enum class Consumer : uint8_t { kJob, kConsole };
+
+/// To all replicas, without an answer: that consumer will never again need anything below `offset`.
+struct CommitOffset {
+  static constexpr std::string_view kName = "log.commit-offset";
+  PartitionId partition;
+  Consumer consumer = Consumer::kJob;
+  uint64_t offset = 0;
+};
+
+BOOST_DESCRIBE_STRUCT(CommitOffset, (), (partition, consumer, offset))
 BOOST_DESCRIBE_STRUCT(PartitionId, (), (topic, partition))
 BOOST_DESCRIBE_STRUCT(BatchHeader, (), (kind, lane, producer, epoch, sequence, transaction, count))
 BOOST_DESCRIBE_STRUCT(NotLeading, (), (request, partition, rather))

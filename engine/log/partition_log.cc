@@ -24,11 +24,22 @@ BatchFrame frame_at(const Bytes& piece, size_t position) {
   return frame;
 }
 
+/// Adds a batch with its frame to the end of `file`.
+void add_batch(BytesBuilder& file, uint64_t offset, const BatchHeader& batch, const Bytes& body, uint64_t salt) {
+  std::byte* place = file.extend(kFrameBytes + body.size());
+  std::memset(place, 0, kFrameBytes);
+  codec::Writer writer(place);
+  codec::put(writer, BatchFrame{0, static_cast<uint32_t>(body.size()), offset, batch});
+  if (!body.empty()) std::memcpy(place + kFrameBytes, body.data(), body.size());
+  const uint64_t checksum = salt + hash_bytes(checked_part(place, body.size()));
+  std::memcpy(place, &checksum, sizeof checksum);
+}
+
 /// The frame at `position`, if all of it is there and it is what was written for `base_offset`.
 std::optional<BatchFrame> sound_frame_at(const Bytes& piece, size_t position, uint64_t base_offset, uint64_t salt) {
   if (piece.size() - position < kFrameBytes) return std::nullopt;
   const BatchFrame frame = frame_at(piece, position);
-  if (frame.base_offset != base_offset || frame.batch.kind > BatchKind::kEpoch) return std::nullopt;
+  if (frame.base_offset != base_offset || frame.batch.kind > BatchKind::kStart) return std::nullopt;
   if (piece.size() - position - kFrameBytes < frame.body_bytes) return std::nullopt;
   if (frame.checksum != salt + hash_bytes(checked_part(piece.data() + position, frame.body_bytes))) return std::nullopt;
   return frame;
@@ -125,18 +136,9 @@ void PartitionLog::append(const BatchHeader& batch, const Bytes& body, Time now)
   const size_t together = unwritten_.size() + body.size();
   const bool heavy = !body.empty() && together * body.weight() > heaviest_piece_;
   if (!unwritten_.empty() && (together > kMaxBatchBytes || heavy)) close_piece();
-  BatchFrame frame{0, static_cast<uint32_t>(body.size()), end_offset_, batch};
   const size_t position = unwritten_.size();
-  std::byte* place = unwritten_.extend(kFrameBytes + body.size());
-  std::memset(place, 0, kFrameBytes);
-  codec::Writer writer(place);
-  codec::put(writer, frame);
-  if (!body.empty()) {
-    std::memcpy(place + kFrameBytes, body.data(), body.size());
-    unwritten_weight_ = std::max(unwritten_weight_, body.weight());
-  }
-  const uint64_t checksum = salt_ + hash_bytes(checked_part(place, body.size()));
-  std::memcpy(place, &checksum, sizeof checksum);
+  add_batch(unwritten_, end_offset_, batch, body, salt_);
+  if (!body.empty()) unwritten_weight_ = std::max(unwritten_weight_, body.weight());
   index(batch, static_cast<uint32_t>(pieces_.size()), position, now);
 }
 
@@ -176,9 +178,9 @@ void PartitionLog::roll_back(Time now) {
   pieces_.resize(durable_pieces_);
   closed_ends_.clear();
   entries_.clear();
-  transactions_ = {};
+  transactions_ = trimmed_transactions(now);
   seal_end_.reset();
-  end_offset_ = 0;
+  end_offset_ = start_offset_;
   for (uint32_t piece = 0; piece < pieces_.size(); ++piece)
     for (size_t position = 0; position < pieces_[piece].size();) {
       const BatchFrame frame = frame_at(pieces_[piece], position);
@@ -193,6 +195,8 @@ void PartitionLog::roll_back(Time now) {
 
 size_t PartitionLog::recover(const Bytes& piece, Time now) {
   CHECK(end_offset_ == durable_end_, "recovery of a log that was written to");
+  if (const size_t start = end_offset_ == 0 ? recover_start(piece, now) : 0; start != 0)
+    return start + recover(piece.slice(start, piece.size() - start), now);
   size_t position = 0;
   while (const auto frame = sound_frame_at(piece, position, end_offset_, salt_)) {
     index(frame->batch, static_cast<uint32_t>(pieces_.size()), position, now);
@@ -206,6 +210,80 @@ size_t PartitionLog::recover(const Bytes& piece, Time now) {
   return position;
 }
 
+/// The bytes of the start batch with which `piece` begins; 0: with none.
+size_t PartitionLog::recover_start(const Bytes& piece, Time now) {
+  if (piece.size() < kFrameBytes) return 0;
+  const BatchFrame frame = frame_at(piece, 0);
+  if (frame.batch.kind != BatchKind::kStart || !sound_frame_at(piece, 0, frame.base_offset, salt_)) return 0;
+  start_batch_ = Bytes::copy_of(piece.span().first(kFrameBytes + frame.body_bytes));
+  start_offset_ = end_offset_ = taken_end_ = frame.base_offset;
+  taken_bytes_ = start_batch_.size();
+  transactions_ = trimmed_transactions(now);
+  mark_durable();
+  return start_batch_.size();
+}
+
+Transactions PartitionLog::trimmed_transactions(Time now) const {
+  if (start_batch_.empty()) return {};
+  return Transactions::load(start_batch_.slice(kFrameBytes, frame_at(start_batch_, 0).batch.sequence), now);
+}
+
+size_t PartitionLog::bytes_of(const Entry& entry) const { return kFrameBytes + entry.count * sizeof(Record); }
+
+bool PartitionLog::trim(uint64_t offset) {
+  CHECK(offset <= durable_end_, "trimmed up to {} of {}", offset, durable_end_);
+  const size_t gone = first_entry_from(offset);
+  if (gone == 0) return false;
+  Transactions trimmed = trimmed_transactions(Time{});
+  for (const Entry& entry : std::span(entries_).first(gone))
+    trimmed.apply(frame_at(pieces_[entry.piece], entry.position).batch, entry.base_offset, Time{});
+  const Entry last = entries_[gone - 1];
+  start_offset_ = last.next();
+  // Padded, for records are read where they lie.
+  const Bytes saved = trimmed.save();
+  std::vector<std::byte> body((saved.size() / kFrameBytes + 1) * kFrameBytes);
+  std::ranges::copy(saved.span(), body.begin());
+  BytesBuilder start;
+  add_batch(start, start_offset_, {.kind = BatchKind::kStart, .sequence = saved.size()}, Bytes::copy_of(body), salt_);
+  start_batch_ = start.freeze();
+
+  const auto cut = static_cast<uint32_t>(last.position + bytes_of(last));
+  Bytes& first = pieces_[last.piece];
+  first = first.slice(cut, first.size() - cut);
+  pieces_.erase(pieces_.begin(), pieces_.begin() + last.piece);
+  durable_pieces_ -= last.piece;
+  entries_.erase(entries_.begin(), entries_.begin() + static_cast<std::ptrdiff_t>(gone));
+  for (Entry& entry : entries_) {
+    entry.piece -= last.piece;
+    if (entry.piece == 0) entry.position -= cut;
+  }
+  return true;
+}
+
+Bytes PartitionLog::rewritten() const {
+  BytesBuilder file;
+  file.append(start_batch_.data(), start_batch_.size());
+  uint32_t weight = 1;
+  for (const Bytes& piece : std::span(pieces_).first(durable_pieces_)) {
+    if (!piece.empty()) file.append(piece.data(), piece.size());
+    weight = std::max(weight, piece.weight());
+  }
+  Bytes bytes = file.freeze();
+  bytes.weigh(weight);
+  return bytes;
+}
+
+void PartitionLog::clear() { *this = PartitionLog({static_cast<uint32_t>(salt_ >> 32), static_cast<uint32_t>(salt_)}); }
+
+uint64_t PartitionLog::start_of_newest(uint64_t weighted_bytes) const {
+  uint64_t bytes = 0;
+  for (size_t i = first_entry_from(durable_end_); i-- > 0;) {
+    bytes += bytes_of(entries_[i]) * pieces_[entries_[i].piece].weight();
+    if (bytes >= weighted_bytes) return entries_[i].base_offset;
+  }
+  return start_offset_;
+}
+
 bool PartitionLog::torn(const Bytes& rest) const {
   if (rest.size() < kFrameBytes) return true;
   // No checksum vouches for the length before all of the batch is there; the count of its records does.
@@ -216,7 +294,7 @@ bool PartitionLog::torn(const Bytes& rest) const {
 
 size_t PartitionLog::first_entry_from(uint64_t offset) const {
   // Readers that keep up ask for the last batch, or wait behind it.
-  if (offset >= end_offset_) return entries_.size();
+  if (offset >= end_offset_ || entries_.empty()) return entries_.size();
   if (offset >= entries_.back().base_offset) return entries_.size() - 1;
   const auto later = std::upper_bound(entries_.begin(), entries_.end(), offset,
                                       [](uint64_t wanted, const Entry& entry) { return wanted < entry.base_offset; });
@@ -239,6 +317,11 @@ Bytes PartitionLog::fetch(const FetchRequest& request, FetchReply& reply) const 
   reply.next_offset = request.offset;
   reply.end_offset = end;
   reply.runs.clear();
+  if (request.offset < start_offset_) {
+    reply.status = LogStatus::kOutOfRange;
+    reply.next_offset = start_offset_;
+    return {};
+  }
   for (size_t i = first; i < entries_.size() && entries_[i].base_offset < end; ++i) {
     const Entry& entry = entries_[i];
     if (visible(entry, request.committed_only)) {
@@ -262,6 +345,11 @@ bool PartitionLog::is_control(const Entry& entry) const {
 void PartitionLog::read_control(const ControlRequest& request, ControlReply& reply) const {
   reply.next_offset = request.offset;
   reply.end_offset = durable_end_;
+  if (request.offset < start_offset_) {
+    reply.status = LogStatus::kOutOfRange;
+    reply.next_offset = start_offset_;
+    return;
+  }
   for (size_t i = first_entry_from(request.offset); i < entries_.size() && entries_[i].base_offset < durable_end_;
        ++i) {
     const Entry& entry = entries_[i];
@@ -302,7 +390,7 @@ Bytes PartitionLog::body_of(const Entry& entry, uint64_t from_offset) const {
 
 bool PartitionLog::readable(const FetchRequest& request) const {
   const uint64_t end = limit(request.committed_only);
-  if (seal_end_ && end >= *seal_end_) return true;
+  if (request.offset < start_offset_ || (seal_end_ && end >= *seal_end_)) return true;
   for (size_t i = first_entry_from(request.offset); i < entries_.size() && entries_[i].base_offset < end; ++i)
     if (visible(entries_[i], request.committed_only)) return true;
   return false;

@@ -81,13 +81,31 @@ class PartitionLog {
   /// damaged, and may have been durable.
   bool torn(const Bytes& rest) const;
 
+  // Retention.
+  /// Forgets the batches that end at `offset` or before, which is at most trimmable_end(). Their producers it does not
+  /// forget: a late batch or marker is judged as before (KAFKA-7190). False: there are none.
+  bool trim(uint64_t offset);
+  /// What stands for them: the first batch of a file that is written anew, or what a replica is given in their place.
+  const Bytes& start_batch() const { return start_batch_; }
+  /// The durable log as such a file.
+  Bytes rewritten() const;
+  /// The file is what rewritten() gave, and nothing was taken since.
+  void file_replaced(uint64_t bytes) { taken_bytes_ = durable_bytes_ = bytes; }
+  /// Forgets everything, as if it had not been read back yet.
+  void clear();
+  /// Neither an open transaction nor the seal stands below.
+  uint64_t trimmable_end() const { return seal_end_ ? std::min(stable_end_, *seal_end_ - 1) : stable_end_; }
+  /// Where the fewest batches begin that end the durable log and weigh so much; start_offset() if all weigh less.
+  uint64_t start_of_newest(uint64_t weighted_bytes) const;
+  uint64_t start_offset() const { return start_offset_; }  ///< of the first batch that is left
+
   // Reading.
   /// Fills everything of the reply but request and partition; the records of its runs, one after the other.
-  /// A fetch beyond the end gives no runs and its own offset back.
+  /// A fetch beyond the end gives no runs and its own offset back, one before the start kOutOfRange.
   Bytes fetch(const FetchRequest& request, FetchReply& reply) const;
   /// Fills in the control records from `request.offset` on, as they stand in the file, and where they end.
   void read_control(const ControlRequest& request, ControlReply& reply) const;
-  /// Whether fetch() would give records, or the seal.
+  /// Whether fetch() would give records, the seal, or a refusal.
   bool readable(const FetchRequest& request) const;
 
   uint64_t end_offset() const { return end_offset_; }        ///< of the next batch
@@ -113,6 +131,9 @@ class PartitionLog {
 
   void append(const BatchHeader& batch, const Bytes& body, Time now);
   void close_piece();
+  size_t recover_start(const Bytes& piece, Time now);
+  Transactions trimmed_transactions(Time now) const;
+  size_t bytes_of(const Entry& entry) const;
   MarkerWritten append_abort(const Transaction& transaction, Time now);
   void index(const BatchHeader& batch, uint32_t piece, size_t position, Time now);
   size_t first_entry_from(uint64_t offset) const;
@@ -133,6 +154,8 @@ class PartitionLog {
   size_t heaviest_piece_ = ~size_t{0};
   std::optional<uint64_t> seal_end_;
   size_t durable_pieces_ = 0;
+  Bytes start_batch_;  ///< empty: nothing was trimmed
+  uint64_t start_offset_ = 0;
   uint64_t end_offset_ = 0;
   uint64_t taken_end_ = 0;
   uint64_t taken_bytes_ = 0;

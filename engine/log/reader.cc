@@ -50,6 +50,10 @@ std::optional<Fetched> PartitionReader::receive(const Message& message) {
     if (last) refused(reply->status);
     return std::nullopt;
   }
+  if (reply->status == LogStatus::kOutOfRange) {
+    if (reply->offset != position_) return std::nullopt;
+    first_left_ = reply->next_offset;
+  }
   if (reply->status != LogStatus::kOk) {
     failure_ = reply->status;
     return std::nullopt;

@@ -49,8 +49,9 @@ class PartitionReader {
   uint64_t position() const { return position_; }  ///< the next offset to fetch
   bool paused() const { return paused_; }
   bool sealed() const { return sealed_; }  ///< everything was read, nothing follows ever
-  /// kUnknownPartition, or kTimedOut: no answer within the delivery timeout.
+  /// kUnknownPartition, kOutOfRange, or kTimedOut: no answer within the delivery timeout.
   std::optional<LogStatus> failure() const { return failure_; }
+  uint64_t first_left() const { return first_left_; }  ///< after kOutOfRange: where the log begins
 
  private:
   bool active() const { return !sealed_ && !failure_; }
@@ -60,6 +61,7 @@ class PartitionReader {
   Attempts attempts_;
   std::optional<LogStatus> failure_;
   uint64_t position_ = 0;
+  uint64_t first_left_ = 0;
   uint64_t base_ = 0;  ///< drawn, so that incarnations differ
   uint64_t requests_ = 0;
   uint64_t outstanding_ = 0;  ///< request number of the fetch sent, 0: none

@@ -3,8 +3,6 @@
 
 #include <algorithm>
 
-#include "env/check.h"
-
 namespace wavetank::engine {
 namespace {
 
@@ -69,9 +67,8 @@ Message to_replica(PartitionId partition, const RaftMessage& said) {
     Message operator()(const RecoveryReply& content) const {
       return make_message(ReplicaRecoveryReply{partition, content});
     }
-    Message operator()(const InstallSnapshot&) const {
-      CHECK(false, "a partition with a snapshot");
-      return {};
+    Message operator()(const InstallSnapshot& content) const {
+      return make_message(ReplicaSnapshot{partition, content});
     }
   };
   return std::visit(Wrap{partition}, said);
@@ -87,6 +84,8 @@ std::optional<ReplicaMessage> from_replica(const Message& message) {
       return with_contents(message);
     case type_of<ReplicaAppended>:
       return unwrapped<ReplicaAppended>(message);
+    case type_of<ReplicaSnapshot>:
+      return unwrapped<ReplicaSnapshot>(message);
     case type_of<ReplicaLeads>:
       return unwrapped<ReplicaLeads>(message);
     case type_of<ReplicaRecoveryRequest>:

@@ -32,6 +32,11 @@ struct ReplicaAppended {
   PartitionId partition;
   AppendReply said;
 };
+struct ReplicaSnapshot {
+  static constexpr std::string_view kName = "log.install-snapshot";
+  PartitionId partition;
+  InstallSnapshot said;
+};
 struct ReplicaLeads {
   static constexpr std::string_view kName = "log.timeout-now";
   PartitionId partition;
@@ -62,11 +67,12 @@ BOOST_DESCRIBE_STRUCT(ReplicaVoteRequest, (), (partition, said))
 BOOST_DESCRIBE_STRUCT(ReplicaVote, (), (partition, said))
 BOOST_DESCRIBE_STRUCT(ReplicaAppend, (), (partition, said, sizes))
 BOOST_DESCRIBE_STRUCT(ReplicaAppended, (), (partition, said))
+BOOST_DESCRIBE_STRUCT(ReplicaSnapshot, (), (partition, said))
 BOOST_DESCRIBE_STRUCT(ReplicaLeads, (), (partition, said))
 BOOST_DESCRIBE_STRUCT(ReplicaRecoveryRequest, (), (partition, said))
 BOOST_DESCRIBE_STRUCT(ReplicaRecoveryReply, (), (partition, said))
 
-/// As it goes over the network. Partitions keep no snapshots, so that there is none to install.
+/// As it goes over the network.
 Message to_replica(PartitionId partition, const RaftMessage& said);
 
 struct ReplicaMessage {

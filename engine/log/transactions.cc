@@ -14,6 +14,40 @@ constexpr Ruling refuse(LogStatus status) { return {status, false}; }
 
 }  // namespace
 
+struct SavedProducer {
+  uint64_t id = 0;
+  uint32_t epoch = 0;
+  uint64_t next_sequence = 0;
+};
+struct SavedTransactions {
+  std::vector<SavedProducer> producers;
+  std::vector<Transaction> all;
+  bool sealed = false;
+};
+BOOST_DESCRIBE_STRUCT(SavedProducer, (), (id, epoch, next_sequence))
+BOOST_DESCRIBE_STRUCT(SavedTransactions, (), (producers, all, sealed))
+
+Bytes Transactions::save() const {
+  SavedTransactions saved{.all = all_, .sealed = sealed_};
+  for (const auto& [id, producer] : producers_) saved.producers.push_back({id, producer.epoch, producer.next_sequence});
+  return encode(saved);
+}
+
+Transactions Transactions::load(const Bytes& bytes, Time now) {
+  SavedTransactions saved = decode<SavedTransactions>(bytes).value();
+  Transactions loaded;
+  loaded.sealed_ = saved.sealed;
+  loaded.all_ = std::move(saved.all);
+  for (const SavedProducer& each : saved.producers) loaded.producers_[each.id] = {each.epoch, each.next_sequence, {}};
+  for (TransactionIndex index = 0; index < loaded.all_.size(); ++index) {
+    const Transaction& use = loaded.all_[index];
+    loaded.producers_[use.producer].transactions[use.number] = index;
+    if (use.state == TransactionState::kOpen) loaded.unsettled_.push_back(index);
+  }
+  loaded.renew_open(now);
+  return loaded;
+}
+
 const Transactions::Producer* Transactions::find(uint64_t producer) const {
   const auto place = producers_.find(producer);
   return place == producers_.end() ? nullptr : &place->second;
@@ -93,6 +127,8 @@ TransactionIndex Transactions::apply(const BatchHeader& batch, uint64_t offset, 
     case BatchKind::kEpoch:
       producer.epoch = batch.epoch;
       return kNoTransaction;
+    case BatchKind::kStart:
+      CHECK(false, "a start batch at offset {}", offset);
   }
   return kNoTransaction;
 }

@@ -23,6 +23,8 @@ struct Transaction {
   Time timeout_from;          ///< when it began, or was last prepared
 };
 
+BOOST_DESCRIBE_STRUCT(Transaction, (), (producer, number, epoch, state, first_offset, end_offset))
+
 /// Names an entry of Transactions::at.
 using TransactionIndex = uint32_t;
 constexpr TransactionIndex kNoTransaction = 0xFFFFFFFF;
@@ -38,6 +40,11 @@ struct Ruling {
 /// (KAFKA-14402, KAFKA-17754) then meets its own transaction and no other.
 class Transactions {
  public:
+  /// All that it knows but the timeouts.
+  Bytes save() const;
+  /// From what save() gave. The timeouts of open transactions begin `now`.
+  static Transactions load(const Bytes& saved, Time now);
+
   /// Records or a seal. A batch wholly below the expected sequence is a duplicate: kOk, not appended.
   Ruling rule_on_batch(const BatchHeader& batch) const;
   /// kOk without append: ended so before. An end of a transaction without records is appended too.

@@ -223,6 +223,7 @@ void PartitionWriter::produced(const ProduceReply& reply) {
     case LogStatus::kDiskTrouble:
     case LogStatus::kBusy:
     case LogStatus::kNotLeader:
+    case LogStatus::kNotEnoughReplicas:
       if (in_flight(reply.request)) {
         in_flight_ = 0;
         sending_.refused(reply.status == LogStatus::kNotLeader);

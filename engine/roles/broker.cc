@@ -25,6 +25,7 @@ class Broker final : public Actor {
     for (HostedPartition& hosted : options.partitions) {
       ids_.push_back(hosted.id);
       partitions_.emplace_back(hosted.id, std::move(hosted.replicas), options.config, windows_);
+      if (!hosted.input) partitions_.back().commit_offset(Consumer::kJob, ~uint64_t{0});
     }
     operations_.resize(partitions_.size());
     wakes_ = Deadlines(partitions_.size());
@@ -63,6 +64,9 @@ class Broker final : public Actor {
       case type_of<ControlRequest>:
         return route<ControlRequest, ControlReply>(
             from, message, [&](BrokerPartition& to, const auto& request) { to.read_control(from, request); });
+      case type_of<CommitOffset>:
+        if (const auto said = decode<CommitOffset>(message.head)) commit_offset(*said);
+        return;
       case type_of<LeaderUnreached>:
         if (const auto said = decode<LeaderUnreached>(message.head)) leader_unreached(from.node, *said);
         return;
@@ -142,6 +146,15 @@ class Broker final : public Actor {
     const size_t place = find(said.partition);
     if (place == partitions_.size()) return;
     partitions_[place].leader_unreached(from, said);
+    note(place);
+    arm();
+  }
+
+  void commit_offset(const CommitOffset& said) {
+    const size_t place = find(said.partition);
+    if (place == partitions_.size()) return;
+    partitions_[place].commit_offset(said.consumer, said.offset);
+    partitions_[place].trim();
     note(place);
     arm();
   }

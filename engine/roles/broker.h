@@ -14,6 +14,7 @@ namespace wavetank::engine {
 struct HostedPartition {
   PartitionId id;
   std::vector<NodeId> replicas;  ///< this broker and others, the one first that had better serve it; one: only here
+  bool input = false;            ///< the job reads it
 };
 
 struct BrokerOptions {

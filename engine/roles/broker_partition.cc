@@ -28,6 +28,7 @@ BrokerPartition::BrokerPartition(PartitionId id, std::vector<NodeId> replicas, c
       transaction_timeout_(config.transaction_timeout),
       costs_(config.costs),
       storage_(storage_of(id, log_, std::move(replicas), config, windows)),
+      retention_(config.retention),
       writes_(Queue::kBrokerWrites, config.queues.broker_writes, id),
       fetches_(Queue::kBrokerFetches, config.queues.broker_fetches, id) {}
 
@@ -85,13 +86,27 @@ void BrokerPartition::prepare_transactions(Address from, const PrepareTransactio
   const LogStatus status = refused ? *refused : log_.prepare(request, env_->now());
   if (status == LogStatus::kFenced) refuse_fenced(request.producer, request.epoch);
   if (may_try_again(status)) told_to_return_ = true;
-  env_->send(from, make_message(PrepareTransactionsReply{request.request, id_, status, request.renewal}));
+  Message reply = make_message(PrepareTransactionsReply{request.request, id_, status, request.renewal});
+  status == LogStatus::kOk ? promise(from, std::move(reply)) : env_->send(from, std::move(reply));
 }
 
 void BrokerPartition::keep_transactions(Address from, const KeepTransactionsRequest& request) {
   log_.keep_open(request.producer, env_->now());  // also where it cannot promise so now: it may serve again
   if (storage_->refusal()) return;
-  env_->send(from, make_message(KeepTransactionsReply{id_, request.producer}));
+  promise(from, make_message(KeepTransactionsReply{id_, request.producer}));
+}
+
+/// Nothing is written for it, so no quorum would tell a leader that it has been replaced.
+void BrokerPartition::promise(Address to, Message reply) {
+  if (storage_->confirm())
+    env_->send(to, std::move(reply));
+  else
+    promises_.emplace_back(to, std::move(reply));
+}
+
+void BrokerPartition::trim() {
+  storage_->trim(retention_.due(log_, env_->now()));
+  check();
 }
 
 void BrokerPartition::end_transaction(Address from, const EndTransactionRequest& request) {
@@ -233,10 +248,15 @@ void BrokerPartition::completed(const Result<Bytes>& outcome) {
 void BrokerPartition::act_on(PartitionStorage::News news) {
   if (news.taken_back) {
     writes_waiting_ = 0;
+    promises_.clear();
     const LogStatus why = storage_->refusal().value_or(LogStatus::kDiskTrouble);
     for (const Pending& pending : std::exchange(pending_, {})) answer(pending, why);
     if (const auto unreadable = storage_->unreadable())
       for (const Waiting& each : std::exchange(waiting_, {})) refuse_fetch(each.from, each.request, *unreadable);
+  }
+  for (; news.confirmed > 0; --news.confirmed) {
+    env_->send(promises_.front().first, std::move(promises_.front().second));
+    promises_.erase(promises_.begin());
   }
   if (!news.durable) return;
   while (!pending_.empty() && pending_.front().end <= log_.durable_end()) {

@@ -10,6 +10,7 @@
 #include "engine/events/events.h"
 #include "engine/log/congestion_window.h"
 #include "engine/log/partition_log.h"
+#include "engine/log/retention.h"
 #include "engine/roles/partition_storage.h"
 #include "engine/roles/queue_gauge.h"
 #include "env/env.h"
@@ -40,6 +41,9 @@ class BrokerPartition {
   void end_transaction(Address from, const EndTransactionRequest& request);
   void fetch(Address from, const FetchRequest& request);
   void read_control(Address from, const ControlRequest& request);
+  void commit_offset(Consumer consumer, uint64_t offset) { retention_.commit(consumer, offset); }
+  /// Removes what retention does not keep.
+  void trim();
   void forget(NodeId peer);  ///< its process died: it waits for no fetch any more
 
   /// The one disk operation that it waits for; 0: none.
@@ -77,6 +81,7 @@ class BrokerPartition {
   std::optional<LogStatus> refusal() const;
   void settle(const WriteOutcome& outcome, Pending pending);
   void answer(const Pending& pending, LogStatus status);
+  void promise(Address to, Message reply);
   void answer_producer(const Pending& pending, LogStatus status);
   void refuse_fenced(uint64_t producer, uint32_t epoch);
   void pend_aborts(const std::vector<MarkerWritten>& aborted);
@@ -97,6 +102,8 @@ class BrokerPartition {
   std::deque<Pending> pending_;  ///< by `end`
   uint64_t writes_waiting_ = 0;  ///< clients' part of them
   std::vector<Waiting> waiting_;
+  std::vector<std::pair<Address, Message>> promises_;  ///< that wait until it is sure that this broker serves
+  Retention retention_;
   QueueGauge writes_;
   QueueGauge fetches_;
 };

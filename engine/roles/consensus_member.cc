@@ -7,7 +7,7 @@
 namespace wavetank::engine {
 namespace {
 
-int64_t hash_of(const LogEntry& entry) { return static_cast<int64_t>(hash_bytes(entry.content.span())); }
+int64_t hash_of(const LogEntry& entry) { return static_cast<int64_t>(hash_bytes(entry.content.span()) + entry.voters); }
 
 /// How long a confirmed write may wait for its sync.
 Duration patience_of(const ReplicationConfig& config) {
@@ -75,6 +75,9 @@ Raft::Ready ConsensusMember::work() {
   say_how_elections_go();
   if (ready.save) write(std::move(*ready.save));
   for (const Raft::Outgoing& each : ready.messages) send_(each.to, each.message);
+  if (ready.restore)
+    env_->report(make_event(events::SnapshotInstalled{static_cast<int64_t>(ready.restore->index),
+                                                      static_cast<int64_t>(ready.restore->term), group_}));
   return ready;
 }
 
@@ -108,6 +111,7 @@ void ConsensusMember::write(Raft::Save save) {
     env_->report(make_event(events::EntryAppended{
         static_cast<int64_t>(entry.index), static_cast<int64_t>(entry.term),
         static_cast<int64_t>(raft_->log().term_at(entry.index - 1).value_or(0)), hash_of(entry), group_}));
+    say_who_votes(entry, events::VotersChanged::kProposed);
   }
   writing_.emplace_back(save.number, events::MemberSaved{static_cast<int64_t>(save.change.term),
                                                          static_cast<int64_t>(raft_->log().last_index()),
@@ -119,6 +123,14 @@ void ConsensusMember::write(Raft::Save save) {
 void ConsensusMember::applied(const LogEntry& entry, uint64_t state) {
   env_->report(make_event(events::EntryApplied{static_cast<int64_t>(entry.index), static_cast<int64_t>(entry.term),
                                                hash_of(entry), group_, static_cast<int64_t>(state)}));
+  say_who_votes(entry, events::VotersChanged::kCommitted);
+}
+
+void ConsensusMember::say_who_votes(const LogEntry& entry, uint16_t phase) {
+  if (entry.voters == 0) return;
+  const events::VotersChanged changed{static_cast<int64_t>(entry.index), static_cast<int64_t>(entry.term), entry.voters,
+                                      group_};
+  env_->report(make_event(changed, 0, phase));
 }
 
 }  // namespace wavetank::engine

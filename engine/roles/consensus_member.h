@@ -50,6 +50,7 @@ class ConsensusMember {
 
   void say_how_elections_go();
   void say_how_recovery_goes();
+  void say_who_votes(const LogEntry& entry, uint16_t phase);
   void write(Raft::Save save);
 
   int64_t group_;

@@ -107,6 +107,7 @@ class Coordinator final : public Actor {
   void aborted(const Checkpoints::Aborted& aborted);
   void drop();
   void dropped();
+  void tell_oldest();
   template <class Transfer>
   void poll(Transfer& transfer) {
     std::vector<StoreMessage> out;

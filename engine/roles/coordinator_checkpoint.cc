@@ -145,10 +145,20 @@ void Coordinator::drop() {
 void Coordinator::dropped() {
   for (const uint64_t checkpoint : catalogue_->dropped())
     report(events::CheckpointSubsumed{static_cast<int64_t>(checkpoint)});
+  if (config_.retention.bounded()) tell_oldest();
   for (Sweep& sweep : sweeps_) sweep.begin();
   drop();
   if (restore_waits_) restore();
   exchange_with_store();
+}
+
+/// As the journal has it, which the next coordinator reads. Before its output is committed, the job may yet go back to
+/// its beginning.
+void Coordinator::tell_oldest() {
+  const std::vector<CheckpointPointer>& kept = journal_->state().checkpoints.completed;
+  if (!checkpoints_ || kept.empty() || kept.front().checkpoint > checkpoints_->committed()) return;
+  for (const uint32_t task : tasks_with_sources(journal_->state().job, plan_))
+    tell_task(task, NotifyOldest{attempt(), kept.front().checkpoint});
 }
 
 /// Where to look first: not the same for all, and one that answers.

@@ -18,6 +18,7 @@ struct Layout {
   std::vector<NodeId> stores;        ///< each keeps a copy of every snapshot
   std::vector<NodeId> coordinators;  ///< all of them, if there are several
   uint32_t replicas = 1;             ///< of each partition, on as many brokers
+  uint32_t min_in_sync = 0;          ///< of them, for a write to be taken; 0: it waits for any quorum
   uint32_t zones = 1;                ///< to which the brokers are dealt in turn
 
   Address coordinator_address() const { return {coordinator, kRoleActor}; }

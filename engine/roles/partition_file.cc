@@ -15,7 +15,11 @@ constexpr uint64_t kReadBytes = 4 * 1024 * 1024;
 }  // namespace
 
 PartitionFile::PartitionFile(PartitionId id, PartitionLog& log, const RequestConfig& request)
-    : id_(id), log_(log), backoff_(backoff_of(request)), file_(fmt::format("log/{}-{}", id.topic, id.partition)) {}
+    : id_(id),
+      log_(log),
+      backoff_(backoff_of(request)),
+      file_(fmt::format("log/{}-{}", id.topic, id.partition)),
+      read_bytes_(kReadBytes) {}
 
 void PartitionFile::open(Env& env) {
   env_ = &env;
@@ -23,7 +27,8 @@ void PartitionFile::open(Env& env) {
 }
 
 std::optional<LogStatus> PartitionFile::refusal() const {
-  if (step_ == Step::kIdle || step_ == Step::kAppending || step_ == Step::kSyncing) return std::nullopt;
+  if (step_ == Step::kIdle || step_ == Step::kAppending || step_ == Step::kSyncing || step_ >= Step::kClearingNew)
+    return std::nullopt;
   return LogStatus::kDiskTrouble;
 }
 
@@ -33,7 +38,7 @@ std::optional<LogStatus> PartitionFile::unreadable() const {
 
 void PartitionFile::read_on() {
   step_ = Step::kReading;
-  operation_ = env_->disk().read(file_, log_.durable_bytes(), kReadBytes);
+  operation_ = env_->disk().read(file_, log_.durable_bytes(), read_bytes_);
 }
 
 PartitionStorage::News PartitionFile::completed(const Result<Bytes>& outcome) {
@@ -62,6 +67,12 @@ PartitionStorage::News PartitionFile::completed(const Result<Bytes>& outcome) {
       break;
     case Step::kSyncing:
       return outcome ? written() : write_refused();
+    case Step::kClearingNew:
+    case Step::kFillingNew:
+    case Step::kSyncingNew:
+    case Step::kRenaming:
+      rewrite(outcome);
+      break;
     case Step::kIdle:
     case Step::kToCut:
     case Step::kRefused:
@@ -76,7 +87,10 @@ void PartitionFile::read(const Result<Bytes>& outcome) {
     return env_->replacement() ? damaged() : serve();
   }
   const size_t sound = log_.recover(*outcome, env_->now());
-  if (sound > 0 && outcome->size() == kReadBytes) return read_on();
+  if (outcome->size() == read_bytes_ && (sound > 0 || log_.durable_bytes() == 0)) {
+    if (sound == 0) read_bytes_ *= 2;  // a start batch may have any size
+    return read_on();
+  }
   // A torn end is cut off, but not what the disk gives back wrongly for a while.
   const Bytes rest = outcome->slice(sound, outcome->size() - sound);
   if (!rest.empty() && !end_.confirmed(rest)) {
@@ -110,10 +124,45 @@ void PartitionFile::serve() {
 void PartitionFile::go_on() {
   if (step_ == Step::kToCut) return cut();
   if (step_ != Step::kIdle) return;
+  if (std::exchange(trimmed_, false)) {
+    step_ = Step::kClearingNew;
+    operation_ = env_->disk().truncate(file_ + ".new", 0);
+    return;
+  }
   Bytes unwritten = log_.take_unwritten();
   if (unwritten.empty()) return;
   step_ = Step::kAppending;
   operation_ = env_->disk().append(file_, std::move(unwritten));
+}
+
+void PartitionFile::trim(uint64_t offset) {
+  trimmed_ |= std::exchange(rewrite_refused_, false);
+  if (!recovered_ || !log_.trim(offset)) return;
+  trimmed_ = true;
+  report_trimmed(*env_, id_, log_);
+}
+
+/// The old file will do until the next time, if the disk refuses; and if a power failure brings it back, for the next
+/// write syncs the new name.
+void PartitionFile::rewrite(const Result<Bytes>& outcome) {
+  const std::string name = file_ + ".new";
+  const Step done = std::exchange(step_, Step::kIdle);
+  if (!outcome && (done != Step::kClearingNew || outcome.error().code != ErrorCode::kNotFound)) {
+    rewrite_refused_ = true;
+  } else if (done == Step::kClearingNew) {
+    Bytes file = log_.rewritten();
+    new_bytes_ = file.size();
+    step_ = Step::kFillingNew;
+    operation_ = env_->disk().append(name, std::move(file));
+  } else if (done == Step::kFillingNew) {
+    step_ = Step::kSyncingNew;
+    operation_ = env_->disk().sync(name);
+  } else if (done == Step::kSyncingNew) {
+    step_ = Step::kRenaming;
+    operation_ = env_->disk().rename(name, file_);
+  } else {
+    log_.file_replaced(new_bytes_);
+  }
 }
 
 PartitionStorage::News PartitionFile::written() {

@@ -30,6 +30,9 @@ PartitionReplica::PartitionReplica(PartitionId id, PartitionLog& log, std::vecto
       weight_(config.weight.record),
       heartbeat_(config.consensus.heartbeat),
       election_timeout_(config.consensus.election_timeout),
+      reads_by_index_(config.consensus.reads == "index"),
+      is_trimmed_(config.retention.bounded()),
+      replication_(config.replication),
       windows_(windows),
       member_(group_of(id), fmt::format("log/{}-{}", id.topic, id.partition), std::move(members), config.consensus,
               config.replication) {}
@@ -47,6 +50,10 @@ void PartitionReplica::open(Env& env) {
 }
 
 std::optional<LogStatus> PartitionReplica::refusal() const {
+  return leads_ && in_sync_ && !in_sync_->enough() ? LogStatus::kNotEnoughReplicas : unreadable();
+}
+
+std::optional<LogStatus> PartitionReplica::unreadable() const {
   return leads_ ? std::nullopt : std::optional(LogStatus::kNotLeader);
 }
 
@@ -63,6 +70,45 @@ void PartitionReplica::go_on() {
   proposed_ = true;
   member_.raft()->propose(std::move(piece));
   work();
+}
+
+bool PartitionReplica::confirm() {
+  if (reads_by_index_) member_.raft()->read(env_->now());
+  return !reads_by_index_;
+}
+
+/// The group's snapshot is what the log keeps of the entries that are gone.
+void PartitionReplica::trim(uint64_t offset) {
+  std::pair<uint64_t, uint64_t> end;
+  for (; !entry_ends_.empty() && entry_ends_.front().first <= offset; entry_ends_.pop_front())
+    end = entry_ends_.front();
+  if (!log_.trim(end.first)) return;
+  member_.raft()->compact(end.second, log_.start_batch());
+  report_trimmed(*env_, id_, log_);
+}
+
+void PartitionReplica::restore(const LogSnapshot& snapshot) {
+  log_.clear();
+  log_.recover(snapshot.state, env_->now());
+  entry_ends_.clear();
+  told_end_ = std::max(told_end_, log_.start_offset());
+}
+
+void PartitionReplica::watch_in_sync() {
+  Raft& raft = *member_.raft();
+  if (raft.role() != Raft::Role::kLeader) {
+    in_sync_.reset();
+    return raft.commit_at_most(0);
+  }
+  if (!in_sync_) in_sync_.emplace(member_.members(), replication_);
+  const InSyncReplicas::Log log{raft.log().last_index(), std::max(raft.committed(), raft.first_of_term())};
+  for (const NodeId node : member_.members())
+    if (const std::optional<bool> joins = in_sync_->update(node, raft.progress(node), log, env_->now())) {
+      const events::InSyncChanged changed{node, static_cast<int64_t>(in_sync_->size()),
+                                          static_cast<int64_t>(raft.term()), group_of(id_)};
+      env_->report(make_event(changed, 0, *joins ? changed.kExpands : changed.kShrinks));
+    }
+  raft.commit_at_most(in_sync_->high_watermark());
 }
 
 PartitionStorage::News PartitionReplica::completed(const Result<Bytes>& outcome) {
@@ -87,7 +133,9 @@ PartitionStorage::News PartitionReplica::receive(NodeId from, const RaftMessage&
 void PartitionReplica::unreached(NodeId from, const LeaderUnreached& said) {
   if (member_.raft() == nullptr || member_.raft()->leader() != said.leader) return;
   if (said.leader == member_.members().front()) preferred_unreached_ = true;
-  if (leads_ && env_->now() >= gives_from_) give_way(said.rather);
+  // A client whose write waits for a replica hears nothing either.
+  const bool waits = in_sync_ && in_sync_->lags_since(env_->now() - election_timeout_);
+  if (leads_ && !waits && env_->now() >= gives_from_) give_way(said.rather);
   const NodeId self = env_->self().node;
   for (const NodeId node : member_.members())
     if (node != self && (self == said.rather || (from == said.rather && node == said.leader)))
@@ -128,6 +176,7 @@ void PartitionReplica::balance() {
   look_at_ = env_->now() + kBalance;
   const NodeId preferred = member_.members().front();
   Raft& raft = *member_.raft();
+  if (in_sync_ && !in_sync_->enough()) return;  // the next leader could not even serve readers
   if (preferred != env_->self().node && !preferred_unreached_)
     raft.transfer(preferred);
   else if (preferred == env_->self().node && raft.term() == 0)
@@ -143,10 +192,15 @@ PartitionStorage::News PartitionReplica::work() {
     log_.roll_back(env_->now());
     news.taken_back = true;
   }
-  for (const LogEntry& entry : send_what_fits().committed) {
+  if (replication_.min_in_sync != 0) watch_in_sync();
+  const Raft::Ready ready = send_what_fits();
+  if (ready.restore) restore(*ready.restore);
+  for (const LogEntry& entry : ready.committed) {
     member_.applied(entry, mix64(log_.durable_end()) + log_.stable_end());
     apply(entry, news);
+    if (is_trimmed_) entry_ends_.emplace_back(log_.durable_end(), entry.index);
   }
+  news.confirmed = ready.reads.size();
   return news;
 }
 
@@ -169,7 +223,7 @@ Raft::Ready PartitionReplica::send_what_fits() {
 
 void PartitionReplica::apply(const LogEntry& entry, News& news) {
   const Raft& raft = *member_.raft();
-  if (entry.content.empty()) {
+  if (entry.begins_term()) {
     // The first entry of its own term: all that was committed before is in the log.
     if (raft.role() == Raft::Role::kLeader && entry.term == raft.term()) begin_to_lead();
     if (entry.term == raft.term() && raft.leader() == member_.members().front()) preferred_unreached_ = false;

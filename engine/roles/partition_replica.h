@@ -1,10 +1,12 @@
 // PartitionReplica: a partition's log on several brokers, of which a quorum chooses the one that serves it.
 #pragma once
 
+#include <deque>
 #include <vector>
 
 #include "engine/config.h"
 #include "engine/log/congestion_window.h"
+#include "engine/log/in_sync_replicas.h"
 #include "engine/roles/consensus_member.h"
 #include "engine/roles/partition_storage.h"
 
@@ -13,7 +15,7 @@ namespace wavetank::engine {
 /// Each partition is a consensus group of its own, as in Redpanda; Kafka has in-sync replicas, and a controller that
 /// chooses among them. An entry of the group's log is a piece of the partition's log. The one that leads appends to it,
 /// and what it appends is durable when a quorum has it on disk; the others append what is committed. Whoever loses the
-/// leadership takes back what is not.
+/// leadership takes back what is not. With `min_in_sync` it also waits for all that are in sync.
 class PartitionReplica final : public PartitionStorage {
  public:
   /// `members`: the brokers that keep it, the one first that had better lead. `log` and `windows` outlive this;
@@ -23,8 +25,10 @@ class PartitionReplica final : public PartitionStorage {
 
   void open(Env& env) override;
   std::optional<LogStatus> refusal() const override;
-  std::optional<LogStatus> unreadable() const override { return refusal(); }
+  std::optional<LogStatus> unreadable() const override;
   void go_on() override;
+  bool confirm() override;
+  void trim(uint64_t offset) override;
   DiskOperation operation() const override { return member_.operation(); }
   News completed(const Result<Bytes>& outcome) override;
   News receive(NodeId from, const RaftMessage& said) override;
@@ -38,6 +42,8 @@ class PartitionReplica final : public PartitionStorage {
   News work();
   Raft::Ready send_what_fits();
   void apply(const LogEntry& entry, News& news);
+  void restore(const LogSnapshot& snapshot);
+  void watch_in_sync();
   void balance();
   void give_way(NodeId rather);
   void begin_to_lead();
@@ -48,9 +54,14 @@ class PartitionReplica final : public PartitionStorage {
   uint32_t weight_;  ///< of records
   Duration heartbeat_;
   Duration election_timeout_;
+  bool reads_by_index_;
+  bool is_trimmed_;  ///< now and then
+  ReplicationConfig replication_;
   CongestionWindows& windows_;
   ConsensusMember member_;
   Env* env_ = nullptr;
+  std::optional<InSyncReplicas> in_sync_;                 ///< of a leader whose writes wait for them
+  std::deque<std::pair<uint64_t, uint64_t>> entry_ends_;  ///< where it may be trimmed: offsets, and the entries before
   bool leads_ = false;
   bool proposed_ = false;         ///< a piece of the log is on its way to a quorum
   uint64_t told_end_ = 0;         ///< whoever led up to here has told which transactions have ended

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "engine/consensus/messages.h"
+#include "engine/events/events.h"
 #include "engine/log/partition_log.h"
 #include "engine/log/replication.h"
 #include "env/env.h"
@@ -18,6 +19,7 @@ class PartitionStorage {
   struct News {
     bool taken_back = false;  ///< the log has forgotten what was not durable: its senders are to be told refusal()
     bool durable = false;     ///< more of the log is durable
+    size_t confirmed = 0;     ///< so many of the oldest calls of confirm() have their answer
   };
 
   virtual ~PartitionStorage() = default;
@@ -30,6 +32,13 @@ class PartitionStorage {
   virtual std::optional<LogStatus> unreadable() const = 0;
   /// Begins what is to be done next. Also to be called after each append.
   virtual void go_on() = 0;
+
+  /// Makes sure that this broker has served the partition up to now. True: that is sure at once. Else News tell when it
+  /// is, or that all is taken back.
+  virtual bool confirm() { return true; }
+  /// Trims the log below `offset` or a little before, and what keeps it; maybe later. To be called now and then, also
+  /// with 0. go_on() is due.
+  virtual void trim(uint64_t offset) = 0;
 
   /// The one disk operation that it waits for; 0: none.
   virtual DiskOperation operation() const = 0;
@@ -47,5 +56,10 @@ class PartitionStorage {
   /// When wake() is needed next.
   virtual Time next_wake() const = 0;
 };
+
+inline void report_trimmed(Env& env, PartitionId id, const PartitionLog& log) {
+  env.report(make_event(events::LogTrimmed{id.topic, id.partition, static_cast<int64_t>(log.start_offset()),
+                                           static_cast<int64_t>(log.durable_end())}));
+}
 
 }  // namespace wavetank::engine

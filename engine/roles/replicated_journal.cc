@@ -6,13 +6,15 @@
 
 #include <algorithm>
 
-#include "engine/events/events.h"
+#include "env/hash.h"
 
 namespace wavetank::engine {
 namespace {
 
 /// So many entries are kept before a snapshot takes their place.
 constexpr uint64_t kMostEntries = 50;
+/// Two would survive no loss at all.
+constexpr size_t kFewestVoters = 3;
 
 template <class... Contents>
 std::optional<RaftMessage> read_message(const Message& message, const std::variant<Contents...>* /*any of them*/) {
@@ -70,7 +72,18 @@ std::vector<Journal::News> ReplicatedJournal::receive(Address from, const Messag
 
 std::vector<Journal::News> ReplicatedJournal::tick() {
   member_.tick();
-  return member_.raft() != nullptr ? work() : std::vector<News>();
+  if (member_.raft() == nullptr) return {};
+  if (remove_after_ != Duration{}) change_voters();
+  return work();
+}
+
+/// As Consul's autopilot removes dead servers: a smaller group needs fewer for its quorum.
+void ReplicatedJournal::change_voters() {
+  Raft& raft = *member_.raft();
+  for (const NodeId node : member_.members()) {
+    const bool silent = env_->now() >= raft.progress(node).answered + remove_after_;
+    if (!silent || raft.voters() > kFewestVoters) raft.change_voter(node, !silent);
+  }
 }
 
 Time ReplicatedJournal::next_wake() const {
@@ -97,8 +110,6 @@ std::vector<Journal::News> ReplicatedJournal::work() {
   if (ready.restore) {
     applied_ = ready.restore->index;
     state_ = decode<JournalState>(ready.restore->state).value();
-    env_->report(make_event(events::SnapshotInstalled{static_cast<int64_t>(ready.restore->index),
-                                                      static_cast<int64_t>(ready.restore->term)}));
   }
   for (const LogEntry& entry : ready.committed) apply(entry, news);
   return news;
@@ -107,7 +118,8 @@ std::vector<Journal::News> ReplicatedJournal::work() {
 void ReplicatedJournal::apply(const LogEntry& entry, std::vector<News>& news) {
   applied_ = entry.index;
   member_.applied(entry, hash_bytes(encode(state_).span()));
-  if (entry.content.empty()) {
+  if (entry.voters != 0) return;
+  if (entry.begins_term()) {
     state_.apply({.kind = JournalEntry::Kind::kEpoch, .number = entry.term});
     // The first entry of its own term: all that was decided before is in state_.
     if (member_.raft()->role() == Raft::Role::kLeader && entry.term == member_.raft()->term()) {

@@ -14,7 +14,7 @@ class ReplicatedJournal final : public Journal {
  public:
   /// `members`: the nodes of all coordinators, also this one.
   ReplicatedJournal(std::vector<NodeId> members, const ConsensusConfig& config)
-      : member_(0, "consensus", std::move(members), config) {}
+      : member_(0, "consensus", std::move(members), config), remove_after_(config.remove_after) {}
 
   void open(Env& env) override;
   void append(JournalEntry entry) override;
@@ -27,10 +27,12 @@ class ReplicatedJournal final : public Journal {
   NodeId leader() const override;
 
  private:
+  void change_voters();
   std::vector<News> work();
   void apply(const LogEntry& entry, std::vector<News>& news);
 
   ConsensusMember member_;
+  Duration remove_after_;
   Env* env_ = nullptr;
   JournalState state_;
   uint64_t applied_ = 0;      ///< the last entry that is in it

@@ -72,11 +72,12 @@ std::unique_ptr<Actor> make_worker(uint32_t slots, const EngineConfig& config, c
 
 std::unique_ptr<Actor> make_broker(uint32_t index, const Plan& plan, const EngineConfig& config, const Layout& layout) {
   BrokerOptions options{{}, config, {}};
+  options.config.replication.min_in_sync = layout.min_in_sync;
   const NodeId self = layout.brokers.at(index);
   for (const TopicPlan& topic : plan.topics) {
     options.topics.push_back(topic.vertex);
     for (uint32_t partition = 0; partition < topic.partitions; ++partition)
-      if (HostedPartition hosted{{topic.topic, partition}, layout.replicas_of({topic.topic, partition})};
+      if (HostedPartition hosted{{topic.topic, partition}, layout.replicas_of({topic.topic, partition}), topic.input};
           std::ranges::find(hosted.replicas, self) != hosted.replicas.end())
         options.partitions.push_back(std::move(hosted));
   }

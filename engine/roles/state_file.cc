@@ -87,8 +87,22 @@ void StateFile::write_next() {
   frames_ = frames.freeze();
   frames_.weigh(weight);
   writing_ = queue_.back().number;
+  std::swap(under_way_, queue_);
   queue_.clear();
   ask(anew_ ? Step::kClear : Step::kAppend);
+}
+
+/// A disk that has no room for a second file may have enough for what is new. False: the old file will not do.
+bool StateFile::write_without_compaction() {
+  const auto needs_new_file = [](const Raft::Save& save) { return save.change.snapshot && !save.only_compacts; };
+  if (good_bytes_ == 0 || std::ranges::any_of(under_way_, needs_new_file)) return false;
+  for (Raft::Save& save : under_way_) {
+    save.change.snapshot.reset();
+    std::erase_if(save.change.entries, [&](const LogEntry& entry) { return entry.index < save.first_new; });
+  }
+  queue_.insert(queue_.begin(), under_way_.begin(), under_way_.end());
+  write_next();
+  return true;
 }
 
 Time StateFile::next_wake() const {
@@ -139,7 +153,8 @@ StateFile::News StateFile::completed(DiskOperation operation, const Result<Bytes
   awaited_ = 0;
   const bool missing = !outcome && outcome.error().code == ErrorCode::kNotFound;
   if (!outcome && !missing) {
-    refused_ = true;
+    const bool no_room = step_ == Step::kFill && outcome.error().code == ErrorCode::kFull;
+    refused_ = !no_room || !write_without_compaction();
     return {};
   }
   switch (step_) {
@@ -166,6 +181,7 @@ StateFile::News StateFile::completed(DiskOperation operation, const Result<Bytes
       ask(Step::kRename);
       break;
     case Step::kRename:
+      good_bytes_ = 0;  // the old file is gone, whatever comes of the sync
       ask(Step::kSync);
       break;
     case Step::kSync:

@@ -68,6 +68,7 @@ class StateFile {
   void ask(Step step);
   News found(const Bytes& file);
   void write_next();
+  bool write_without_compaction();
   News written(bool synced);
 
   std::string file_;
@@ -83,10 +84,11 @@ class StateFile {
   JournalEnd end_;
   DurableState state_;  ///< as found, until it is told
   std::vector<Raft::Save> queue_;
-  bool anew_ = false;     ///< `frames_` are to be a new file
-  bool sync_ = true;      ///< they are to be synced before they count as written
-  uint64_t writing_ = 0;  ///< the last save among `frames_`
-  Bytes frames_;          ///< on their way
+  std::vector<Raft::Save> under_way_;  ///< those of `frames_`
+  bool anew_ = false;                  ///< `frames_` are to be a new file
+  bool sync_ = true;                   ///< they are to be synced before they count as written
+  uint64_t writing_ = 0;               ///< the last save among `frames_`
+  Bytes frames_;                       ///< on their way
 };
 
 }  // namespace wavetank::engine

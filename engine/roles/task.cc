@@ -347,6 +347,8 @@ bool Task::dispatch_control(const Message& message) {
       return handle(&Task::trigger, static_cast<TriggerCheckpoint*>(nullptr));
     case type_of<NotifyComplete>:
       return handle(&Task::complete, static_cast<NotifyComplete*>(nullptr));
+    case type_of<NotifyOldest>:
+      return handle(&Task::commit_offsets, static_cast<NotifyOldest*>(nullptr));
     case type_of<NotifyAborted>:
       return handle(&Task::abort, static_cast<NotifyAborted*>(nullptr));
     default:

@@ -1,6 +1,7 @@
 // Task: the actor that runs one chain: its source, channels, operators and sink, and its part in checkpoints.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -128,6 +129,7 @@ class Task final : public Actor {
   void complete(uint64_t checkpoint);
   void confirm_when_committed();
   void abort(uint64_t checkpoint);
+  void commit_offsets(uint64_t oldest);
   void doubt_snapshot();
   void forget_snapshot(uint64_t up_to);
 
@@ -192,11 +194,12 @@ class Task final : public Actor {
   std::vector<TaskState> restored_;
   std::optional<Snapshot> snapshot_;
   std::optional<Base> base_;
-  uint64_t last_checkpoint_ = 0;  ///< newest one begun here
-  uint64_t completed_ = 0;        ///< newest one known to be complete
-  uint64_t in_doubt_ = 0;         ///< newest one before snapshot_ that was acknowledged, and whose end was not heard
-  uint64_t confirmed_ = 0;        ///< newest one whose completion was confirmed
-  uint64_t aligning_ = 0;         ///< the checkpoint whose barriers are coming in, 0 if none
+  std::map<uint64_t, std::vector<SourcePosition>> positions_;  ///< of checkpoints, where logs are trimmed
+  uint64_t last_checkpoint_ = 0;                               ///< newest one begun here
+  uint64_t completed_ = 0;                                     ///< newest one known to be complete
+  uint64_t in_doubt_ = 0;   ///< newest one before snapshot_ that was acknowledged, and whose end was not heard
+  uint64_t confirmed_ = 0;  ///< newest one whose completion was confirmed
+  uint64_t aligning_ = 0;   ///< the checkpoint whose barriers are coming in, 0 if none
   Time aligning_since_;
   int64_t watermark_ns_ = kNoWatermark;
   Time watermark_at_;          ///< when the source may tell its next one

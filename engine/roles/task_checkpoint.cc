@@ -54,6 +54,7 @@ void Task::take_snapshot(uint64_t checkpoint) {
   if (snapshot_) doubt_snapshot();
   TaskState state;
   if (source_) state.sources = source_->positions();
+  if (source_ && config_.retention.bounded()) positions_[checkpoint] = state.sources;
   state.operators = chain_.snapshot();
   std::vector<Bytes> all;
   std::vector<StatePart> before;
@@ -175,6 +176,17 @@ void Task::confirm_when_committed() {
   if (done <= confirmed_) return;
   confirmed_ = done;
   tell_coordinator(ConfirmComplete{deployment_.attempt, confirmed_, deployment_.task});
+}
+
+/// Of the oldest checkpoint that is kept, not of the newest as in Flink: brokers remove what is below.
+void Task::commit_offsets(uint64_t oldest) {
+  const auto known = positions_.find(oldest);
+  if (known == positions_.end()) return;
+  for (const SourcePosition& position : known->second)
+    directory_.route(
+        {position.partition, make_message(CommitOffset{position.partition, Consumer::kJob, position.offset}), true},
+        env_->now(), [&](Address to, Message message) { env_->send(to, std::move(message)); });
+  positions_.erase(positions_.begin(), known);
 }
 
 /// A newer checkpoint has come, and this task has not heard how the last one ended. If that is complete, the objects of

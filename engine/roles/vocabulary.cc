@@ -28,8 +28,9 @@ constexpr auto kControl =
              TaskFailed, PeersSilent, CancelAttempt, AttemptCancelled>();
 constexpr auto kConsensus = names_of<RequestVote, VoteReply, AppendEntries, AppendReply, InstallSnapshot, TimeoutNow,
                                      RecoveryRequest, RecoveryReply>();
-constexpr auto kCheckpointMessages = names_of<TriggerCheckpoint, AcknowledgeCheckpoint, DeclineCheckpoint,
-                                              NotifyComplete, ConfirmComplete, NotifyAborted, ConfirmAborted>();
+constexpr auto kCheckpointMessages =
+    names_of<TriggerCheckpoint, AcknowledgeCheckpoint, DeclineCheckpoint, NotifyComplete, ConfirmComplete,
+             NotifyAborted, ConfirmAborted, NotifyOldest>();
 constexpr auto kWithinWorker =
     names_of<UploadSnapshot, SnapshotUploaded, AbandonUpload, CoordinatorMoved, ConnectionCut>();
 constexpr auto kStoreMessages =
@@ -39,7 +40,7 @@ constexpr auto kLog =
              PrepareTransactionsReply, KeepTransactionsRequest, KeepTransactionsReply, EndTransactionRequest,
              EndTransactionReply, FetchRequest, FetchReply, ControlRequest, ControlReply, NotLeading,
              ReplicaVoteRequest, ReplicaVote, ReplicaAppend, ReplicaAppended, ReplicaLeads, ReplicaRecoveryRequest,
-             ReplicaRecoveryReply, LeaderUnreached>();
+             ReplicaRecoveryReply, LeaderUnreached, ReplicaSnapshot, CommitOffset>();
 constexpr auto kChannel = names_of<Frame, FrameAck, Bundle>();
 
 void append(std::vector<std::string_view>& names, const auto& more) {

@@ -34,6 +34,7 @@
   INVARIANT(prompt_restart)            \
   INVARIANT(held_channels)             \
   INVARIANT(stored_objects)            \
+  INVARIANT(retention)                 \
   INVARIANT(restorable)
 
 namespace wavetank::faults {

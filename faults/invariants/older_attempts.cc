@@ -19,7 +19,8 @@ namespace {
 /// For a heartbeat's answer that tells a worker that it is given up.
 constexpr Duration kNewsTravels = 5_s;
 
-/// A task lives from its deployment until its worker has ended it, or until a new process takes the worker's place.
+/// A task lives from its deployment until its worker has ended it, or until a new process takes the worker's place
+/// and it shows no sign of life any more.
 class OlderAttempts final : public Invariant {
  public:
   void observe(const Event& event) override {
@@ -41,11 +42,17 @@ class OlderAttempts final : public Invariant {
         const auto registered = engine::read<engine::events::WorkerRegistered>(event);
         if (int64_t& process = processes_[registered.worker]; process != registered.process) {
           process = registered.process;
-          std::erase_if(living_, [&](const auto& each) { return std::get<0>(each.first) == registered.worker; });
+          std::erase_if(living_, [&](const auto& each) {
+            if (std::get<0>(each.first) != registered.worker) return false;
+            orphans_[each.first] = {each.first, each.second, each.second};
+            return true;
+          });
         }
         break;
       }
       default:
+        if (const auto orphan = orphans_.find(task); orphan != orphans_.end() && event.actor != kRoleActor)
+          orphan->second.ended = event.at;
         break;
     }
   }
@@ -54,6 +61,7 @@ class OlderAttempts final : public Invariant {
     Violations violations;
     if (!evidence.silence) return violations.finding(false, "how long workers wait for a word is not known");
     for (const auto& [task, since] : living_) lives_.push_back({task, since, evidence.observed_until});
+    for (const auto& [task, life] : orphans_) lives_.push_back(life);
     uint64_t older = 0;
     for (const Life& life : lives_) {
       const auto& [node, attempt, number] = life.task;
@@ -85,6 +93,7 @@ class OlderAttempts final : public Invariant {
   std::map<uint32_t, Time> deployed_;  ///< attempts
   std::map<Task, Time> living_;
   std::vector<Life> lives_;
+  std::map<Task, Life> orphans_;
   std::map<int64_t, int64_t> processes_;  ///< of workers
 };
 

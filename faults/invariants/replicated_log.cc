@@ -2,7 +2,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <bit>
 #include <map>
+#include <ranges>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -21,8 +23,12 @@ namespace {
 /// stands for a whole log up to there.
 class GroupLog {
  public:
-  GroupLog(int64_t group, bool synced, bool disks_keep, Violations& violations)
-      : group_(group), synced_(synced), disks_keep_(disks_keep), violations_(violations) {}
+  GroupLog(int64_t group, bool synced, const Evidence& evidence, Violations& violations)
+      : group_(group),
+        synced_(synced),
+        disks_keep_(evidence.disks_keep),
+        min_in_sync_(group == 0 ? 0 : evidence.min_in_sync),
+        violations_(violations) {}
 
   void elected(const Event& event, const engine::events::LeaderElected& leader) {
     if (amnesic_.contains(event.node))
@@ -63,6 +69,7 @@ class GroupLog {
       states_.push_back(entry.state);
       if (synced_) count_copies(event, entry);
     }
+    applied_term_[event.node] = entry.term;
     if (entry.index <= std::ssize(applied_) &&
         applied_[static_cast<size_t>(entry.index) - 1] == std::pair(entry.term, entry.content))
       return compare_state(event, entry);
@@ -121,6 +128,41 @@ class GroupLog {
         to_string(event.at), event.node, now.term, now.last_index, now.last_term, term, last_index, last_term));
   }
 
+  void installed(const Event& event, const engine::events::SnapshotInstalled& snapshot) {
+    Place& end = written_[event.node];
+    if (end.first < snapshot.index || term_at(snapshot.index, end) != snapshot.term)
+      end = {snapshot.index, snapshot.term};
+  }
+
+  /// Quorums overlap only between neighbours, and only if no other change is under way.
+  void voters_changed(const Event& event, const engine::events::VotersChanged& change) {
+    if (change.index <= voters_index_) return;
+    if (event.phase == change.kCommitted) {
+      voters_index_ = change.index;
+      voters_ = change.voters;
+      std::erase_if(proposed_, [&](const auto& each) { return each.term < change.term || each.index <= change.index; });
+      return;
+    }
+    const auto same = [&](const auto& other) { return other.index == change.index && other.term == change.term; };
+    if (std::ranges::any_of(proposed_, same)) return;
+    const bool leader = winners_.contains(change.term) && winners_[change.term] == event.node;
+    const bool neighbours = voters_ == 0 || std::popcount(static_cast<uint64_t>(voters_ ^ change.voters)) == 1;
+    const bool alone = std::ranges::count(proposed_, change.term, &engine::events::VotersChanged::term) == 0;
+    if (leader && (!neighbours || !alone || applied_term_[event.node] != change.term))
+      add(
+          fmt::format("membership: {}: the leader of term {} changes the voters with entry {} while another change may "
+                      "be under way",
+                      to_string(event.at), change.term, change.index));
+    proposed_.push_back(change);
+  }
+
+  void in_sync_changed(const Event& event, const engine::events::InSyncChanged& change) {
+    if (event.phase == change.kExpands)
+      in_sync_[change.term].insert(static_cast<NodeId>(change.replica));
+    else
+      in_sync_[change.term].erase(static_cast<NodeId>(change.replica));
+  }
+
   size_t elections() const { return winners_.size(); }
   size_t committed() const { return applied_.size(); }
 
@@ -156,10 +198,26 @@ class GroupLog {
 
   /// What is committed too early shows at once, and not only if just those members are lost who have it.
   void count_copies(const Event& event, const engine::events::EntryApplied& entry) {
-    const auto copies = std::ranges::count_if(on_disk_, [&](const auto& member) {
-      return member.second.first >= entry.index && term_at(entry.index, member.second) == entry.term;
-    });
-    if (on_disk_.empty() || 2 * copies > std::ssize(on_disk_)) return;
+    const auto has_it = [&](NodeId node) {
+      const auto end = on_disk_.find(node);
+      return end != on_disk_.end() && end->second.first >= entry.index &&
+             term_at(entry.index, end->second) == entry.term;
+    };
+    const auto copies = std::ranges::count_if(on_disk_ | std::views::keys, has_it);
+    const auto most_of = [&](int64_t voters) {
+      if (voters == 0) return 2 * copies > std::ssize(on_disk_);
+      const auto counts = [&](NodeId node) { return (voters >> node & 1) != 0 && has_it(node); };
+      return 2 * std::ranges::count_if(on_disk_ | std::views::keys, counts) >
+             std::popcount(static_cast<uint64_t>(voters));
+    };
+    if (min_in_sync_ != 0 && !winners_.empty() && winners_.rbegin()->second == event.node)
+      for (const NodeId node : in_sync_[winners_.rbegin()->first])
+        if (!has_it(node))
+          add(fmt::format("durability: {}: entry {} of term {} is committed, and node {} is in sync without it",
+                          to_string(event.at), entry.index, entry.term, node));
+    const bool quorum =
+        most_of(voters_) || std::ranges::any_of(proposed_, most_of, &engine::events::VotersChanged::voters);
+    if (on_disk_.empty() || (quorum && copies >= min_in_sync_)) return;
     add(fmt::format("durability: {}: entry {} of term {} is committed, and on the disks of {} of {} members",
                     to_string(event.at), entry.index, entry.term, copies, on_disk_.size()));
   }
@@ -200,6 +258,12 @@ class GroupLog {
   int64_t group_;
   bool synced_;  ///< members confirm only what is on their disks
   bool disks_keep_;
+  int64_t min_in_sync_;
+  std::map<int64_t, std::set<NodeId>> in_sync_;          ///< by term
+  int64_t voters_ = 0;                                   ///< as committed; 0: all
+  int64_t voters_index_ = 0;                             ///< by that entry
+  std::vector<engine::events::VotersChanged> proposed_;  ///< since then
+  std::map<NodeId, int64_t> applied_term_;               ///< of the last entry that each has applied
   std::map<NodeId, Amnesic> amnesic_;
   std::map<NodeId, Place> on_disk_;                                ///< where the log of each ends there
   std::map<NodeId, Place> written_;                                ///< the same of what it has given to its disk
@@ -218,16 +282,13 @@ class GroupLog {
 /// event that contradicts it.
 class ReplicatedLog final : public Invariant {
  public:
-  void begin(const Evidence& evidence) override {
-    replicas_sync_ = evidence.replicas_sync;
-    disks_keep_ = evidence.disks_keep;
-  }
+  void begin(const Evidence& evidence) override { evidence_ = &evidence; }
 
   void observe(const Event& event) override {
     const auto hand_to = [&]<class Step>(void (GroupLog::*act)(const Event&, const Step&)) {
       const auto step = engine::read<Step>(event);
-      const bool synced = step.group == 0 || replicas_sync_;
-      (groups_.try_emplace(step.group, step.group, synced, disks_keep_, violations_).first->second.*act)(event, step);
+      const bool synced = step.group == 0 || evidence_->replicas_sync;
+      (groups_.try_emplace(step.group, step.group, synced, *evidence_, violations_).first->second.*act)(event, step);
     };
     switch (engine::kind_of(event)) {
       case engine::EventKind::kLeaderElected:
@@ -244,6 +305,12 @@ class ReplicatedLog final : public Invariant {
         return hand_to(&GroupLog::recovering);
       case engine::EventKind::kMemberAmnesia:
         return hand_to(&GroupLog::amnesia);
+      case engine::EventKind::kSnapshotInstalled:
+        return hand_to(&GroupLog::installed);
+      case engine::EventKind::kVotersChanged:
+        return hand_to(&GroupLog::voters_changed);
+      case engine::EventKind::kInSyncChanged:
+        return hand_to(&GroupLog::in_sync_changed);
       default:
         return;
     }
@@ -261,8 +328,7 @@ class ReplicatedLog final : public Invariant {
   }
 
  private:
-  bool replicas_sync_ = false;
-  bool disks_keep_ = false;
+  const Evidence* evidence_ = nullptr;
   std::map<int64_t, GroupLog> groups_;
   Violations violations_;
 };
@@ -280,7 +346,9 @@ InvariantKind replicated_log_invariant() {
           "and so is its state there: the journal's, or a partition's high watermark and last stable offset. Each "
           "member writes a log without gaps, comes back with what it had on its disk, and goes on with a recovery that "
           "it had begun. One whose disk is new or damaged has all that was committed again before it votes. "
-          "Where members sync, what is committed is on most of their disks.",
+          "Where members sync, what is committed is on the disks of most that vote, and with `min_in_sync` of all that "
+          "are in sync and "
+          "no fewer than that. Voters change one at a time.",
       .witness = "Names the property, the entry and its term.",
       .causes =
           "A vote or an entry that was not durable when others were told of it, an answer that confirms more than was "

@@ -90,7 +90,11 @@ class StoredObjects final : public Invariant {
     const Time last_rounds = completed_[completed_.size() - kRounds];
     for (const auto& [store, held] : objects_)
       if (held.said > last_rounds && !back_since(store, last_rounds, evidence)) most = std::max(most, held.objects);
-    if (most > needed + kBeingDeleted * each)
+    // On a network that loses messages, one of the last orders to delete may have to be given again.
+    const bool lossy = evidence.silence && evidence.heard_within == 0_s;
+    const auto meanwhile = std::ranges::count_if(
+        completed_, [&](Time at) { return lossy && at + evidence.delivery_limit > completed_.back(); });
+    if (most > needed + (kBeingDeleted + meanwhile) * each)
       violations.add(
           fmt::format("the store holds {} objects at the end, where the retained checkpoints need {}", most, needed));
     return violations.finding(
@@ -165,7 +169,8 @@ InvariantKind stored_objects_invariant() {
       .sentence = "The snapshot store keeps what checkpoints need, and not what was left behind.",
       .checks =
           "How many objects the store holds when the job is over, against what as many checkpoints consist of as "
-          "`engine.checkpoint.retained` says, and three more, for what is being deleted. And an incremental checkpoint "
+          "`engine.checkpoint.retained` says, and three more, for what is being deleted; on a lossy network also "
+          "those of the last seconds. And an incremental checkpoint "
           "needs no objects of one that was dropped. An only store never holds fewer than the retained ones consist "
           "of.",
       .witness = "Says how many there are, and how many are needed; or which checkpoint needs what is deleted.",

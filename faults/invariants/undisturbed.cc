@@ -115,7 +115,8 @@ InvariantKind undisturbed_invariant() {
       .sentence = "Where no fault strikes, no attempt fails and no checkpoint is given up.",
       .checks =
           "The run without faults that recoveries are compared with, of the same seed; or the run itself, if the "
-          "scenario has no faults. Not where a checkpoint takes more than half of `engine.checkpoint.timeout`. "
+          "scenario has no faults. Not where a checkpoint takes more than half of `engine.checkpoint.timeout`, "
+          "nor on a lossy network where a request has fewer than four tries. "
           "With `expect.recovery_time.calm` also the run with faults: no checkpoint expires, and no source or sink "
           "gives up, when nothing has been wrong for that long, less a checkpoint's timeout; and nothing else fails "
           "once a checkpoint has been taken after the faults, if all machines are there and the network loses nothing.",

@@ -7,6 +7,7 @@
   KIND(kill)                       \
   KIND(power_off)                  \
   KIND(replace)                    \
+  KIND(second_instance)            \
   KIND(pause)                      \
   KIND(slow_cpu)                   \
   KIND(clock_skew)                 \

@@ -159,7 +159,7 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
 
   RunContext context(scenario, seed, {.digest_payloads = options.digest_payloads, .trace_file = options.trace_file},
                      true);
-  RestoreProbe probe(*context.world, context.deployment.ingest, seed, options.probe_every);
+  RestoreProbe probe(*context.world, context.deployment, seed, options.probe_every);
   // Where the job is expected not to come back, it may not from a checkpoint either: a disk may be lost.
   const bool chosen = std::ranges::count(scenario.expect.violated, "convergence") == 0 &&
                       Random(seed).child("probed").child(scenario.name).chance(options.probe_share);
@@ -176,6 +176,8 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   evidence.away = nodes_away(context.history);
   evidence.writers_away = writers_away(context.deployment, *context.injector, evidence.away);
   evidence.replicas_sync = durable;
+  evidence.min_in_sync = scenario.cluster.min_in_sync;
+  evidence.retention = retention_of(scenario);
   evidence.silence = scenario.engine.heartbeat.timeout + scenario.engine.heartbeat.interval;
   // A network that loses messages at any time loses some heartbeats in a row, sooner or later.
   if (scenario.cluster.network.loss == Probability::never())

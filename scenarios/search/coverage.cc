@@ -13,13 +13,17 @@ namespace wavetank::scenarios::search {
 namespace {
 
 /// The settings without which an event does not come.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 19> kSettings{{
+constexpr std::array<std::pair<std::string_view, std::string_view>, 23> kSettings{{
     {"journal.damaged", "cluster.coordinators: 3"},
     {"store.refilled", "cluster.stores: 3"},
     {"log.damaged", "corrupt_disk of a broker without replicas, in a run of its own"},
     {"consensus.snapshot-installed", "cluster.coordinators: 3, and a longer workload.duration"},
     {"consensus.recovering", "cluster.replicas: 3 and engine.replication.fsync: never"},
     {"consensus.unclean-election", "engine.replication: {fsync: never, unclean_election: true}"},
+    {"consensus.voters-changed", "cluster.coordinators: 5 and engine.consensus.remove_after: 2s"},
+    {"partition.in-sync", "cluster.brokers: {count: 3, replicas: 3, min_in_sync: 2}"},
+    {"log.trimmed", "engine.retention.time: 1s"},
+    {"console.offset-committed", "engine.retention.time: 1s"},
     {"consensus.", "cluster.coordinators: 3"},
     {"partition.led", "cluster.brokers: 3 and cluster.replicas: 3"},
     {"job.taken-over", "cluster.coordinators: 3"},

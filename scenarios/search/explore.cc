@@ -271,6 +271,8 @@ Scenario with_plan(const Scenario& base, const faults::FaultPlan& plan, const st
   // A job that may be given up would be, by chance.
   scenario.engine.restart.attempts = 0;
   if (scenario.engine.restart.strategy == "none") scenario.engine.restart.strategy = "exponential";
+  // So would a disk be filled for good, that is large enough only as long as consumers keep up.
+  if (scenario.engine.retention.bounded()) scenario.cluster.disk.capacity = {};
   if (!plan.faults.empty()) scenario.expect.recovery_time.calm = calm_recovery_limit(scenario);
   scenario.expect.violated.clear();
   scenario.expect.results.reset();

@@ -166,7 +166,8 @@ class FaultMaker {
     };
     if (kind == "partition") return some_partition();
     if (kind == "reset_connections") return {{"link", {some_link()}}};
-    if (kind == "kill" || kind == "power_off" || kind == "pause") return {{"nodes", {some_nodes()}}};
+    if (kind == "kill" || kind == "power_off" || kind == "pause" || kind == "second_instance")
+      return {{"nodes", {some_nodes()}}};
     if (kind == "slow_cpu") return {{"nodes", {some_nodes()}}, {"percent", {std::to_string(between(110, 2000))}}};
     if (kind == "clock_skew") {
       const Duration offset = time_up_to(reach_.input);

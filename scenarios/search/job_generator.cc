@@ -47,6 +47,7 @@ class JobMaker {
     make_limits();
     // As jobs of hundreds of tasks do, which would take too long here.
     sometimes(scenario_.engine.channel.shared_from, {1u, 1u, 3u});
+    make_upkeep();
     return std::move(scenario_);
   }
 
@@ -162,6 +163,7 @@ class JobMaker {
       workload.duration = any_of({6_s, 15_s, 30_s});
       workload.linger = any_of({100_ms, 300_ms});
     }
+    if (one_in(8)) workload.silent = {1, any_of({0_s, 2_s})};
     return workload;
   }
 
@@ -275,6 +277,18 @@ class JobMaker {
     engine::ReplicationConfig& replication = scenario_.engine.replication;
     sometimes(replication.fsync, {std::string("never"), std::string("interval")});
     if (replication.fsync == "interval") replication.flush_interval = any_of({50_ms, 1_s});
+  }
+
+  /// What a cluster does by itself in the long run.
+  void make_upkeep() {
+    engine::EngineConfig& engine = scenario_.engine;
+    ClusterSpec& cluster = scenario_.cluster;
+    if (one_in(5)) engine.retention = any_of<engine::RetentionConfig>({{.size = {1024}}, {.time = 1_s}});
+    if (cluster.coordinators == 5 && one_in(2)) engine.consensus.remove_after = any_of({300_ms, 1_s});
+    if (cluster.replicas == 1) return;
+    sometimes(engine.consensus.reads, {std::string("index")});
+    sometimes(cluster.min_in_sync, {cluster.replicas / 2 + 1, cluster.replicas / 2 + 1, cluster.replicas});
+    if (cluster.min_in_sync != 0) engine.replication.max_lag = any_of({400_ms, 1_s});
   }
 
   /// Tasks that are busy have a backlog after each recovery, and let barriers wait.

@@ -34,8 +34,12 @@ constexpr std::array<std::string_view, 2> kOfUnreadable{"log.keep-transactions",
 /// What only a disk brings about that is beyond repair.
 constexpr std::string_view kOfOnlyCopy = "log.damaged";
 
-constexpr std::array<std::string_view, 5> kBooks{"snapshot.flow", "task.buffered", "channel.flow", "channel.credit",
-                                                 "checkpoint.uses"};
+/// What is only said where logs are trimmed.
+constexpr std::array<std::string_view, 4> kOfRetention{"log.commit-offset", "log.install-snapshot", "log.trimmed",
+                                                       "checkpoint.notify-oldest"};
+
+constexpr std::array<std::string_view, 6> kBooks{
+    "console.offset-committed", "snapshot.flow", "task.buffered", "channel.flow", "channel.credit", "checkpoint.uses"};
 
 bool is_place(const engine::EventDescription& event, bool bounded) {
   const faults::EventReach::Met met = faults::reach_of(event.kind).met;
@@ -91,7 +95,8 @@ Reach reach_of(const Scenario& scenario) {
     const ClusterSpec& cluster = scenario.cluster;
     const bool slots_enough = (cluster.workers.count - 1) * cluster.workers.slots >= plan.slots;
     if ((node.role == "coordinator" && cluster.coordinators > 1) || (node.role == "store" && cluster.stores > 1) ||
-        (node.role == "broker" && cluster.replicas > 1) || (node.role == "worker" && slots_enough))
+        (node.role == "broker" && cluster.replicas > std::max(cluster.min_in_sync, 1u)) ||
+        (node.role == "worker" && slots_enough))
       reach.spare.push_back(node.name);
     if (const std::string glob = node.role + "-*"; std::ranges::find(reach.roles, glob) == reach.roles.end())
       reach.roles.push_back(glob);
@@ -110,6 +115,10 @@ Reach reach_of(const Scenario& scenario) {
     return (one_coordinator && (message || one_replica) && name.starts_with("consensus.")) ||
            (one_coordinator && is_among(name, kOfSeveralCoordinators)) ||
            (one_replica && is_among(name, kOfReplicas)) || (!reach.unsynced && is_among(name, kOfUnsynced)) ||
+           (!scenario.engine.retention.bounded() && is_among(name, kOfRetention)) ||
+           (one_replica && name == "log.install-snapshot") ||
+           (scenario.cluster.min_in_sync == 0 && name == "partition.in-sync") ||
+           (scenario.engine.consensus.remove_after == 0_s && name == "consensus.voters-changed") ||
            is_among(name, kOfUnreadable) || name == kOfOnlyCopy ||
            (scenario.cluster.stores == 1 && name == "store.refilled");
   };

@@ -106,6 +106,15 @@ const OptionTable& keys_options() {
   return table;
 }
 
+const OptionTable& silent_options() {
+  static const OptionTable table(
+      "silent", {
+                    option("partitions", &SilentSpec::partitions, "How many of a source's partitions, the last ones."),
+                    option("after", &SilentSpec::after, "From when on; 0s: they never get a record."),
+                });
+  return table;
+}
+
 const OptionTable& recovery_options() {
   static const OptionTable table(
       "recovery_time",
@@ -132,9 +141,13 @@ const OptionTable& cluster_options() {
           option("coordinators", &ClusterSpec::coordinators,
                  "Machines that coordinate the job: 1, or 3 or 5 that elect the one that leads."),
           section("workers", &ClusterSpec::workers, workers_options(), "Machines that run tasks."),
-          option("brokers", &ClusterSpec::brokers, "Machines that keep the log."),
+          option("brokers", &ClusterSpec::brokers,
+                 "Machines that keep the log. `{count: 4, replicas: 3, min_in_sync: 2}` gives the next two with it."),
           option("replicas", &ClusterSpec::replicas,
                  "Brokers that keep a copy of each partition: 1, or 3 or 5 that elect the one that serves it."),
+          option("min_in_sync", &ClusterSpec::min_in_sync,
+                 "If given, a write waits for all replicas that are in sync, as in Kafka, and is refused while fewer "
+                 "than so many are. Else it waits for the fastest majority."),
           option("stores", &ClusterSpec::stores, "Machines that keep snapshots: 1, or 3 or 5 that have a copy each."),
           option("clients", &ClusterSpec::clients, "Machines that send the workload."),
           section("network", &ClusterSpec::network, network_options(), "Every link between two machines."),
@@ -154,6 +167,9 @@ const OptionTable& workload_options() {
           section("keys", &W::keys, keys_options(), "The keys of generated records."),
           option("duration", &W::duration, "How long generated records come."),
           option("out_of_order", &W::out_of_order, "Event times trail arrival by up to this much, by chance."),
+          section("silent", &W::silent, silent_options(),
+                  "Partitions whose generated records stop coming. They hold the watermark back until the input ends; "
+                  "if it is `bounded`, they end first."),
           option("value_min", &W::value_min, "Smallest generated value."),
           option("value_max", &W::value_max, "Largest generated value."),
           option("file", &W::file, "Events to read in place of generated ones, relative to the scenario's folder."),

@@ -142,6 +142,8 @@ void MapSchema::add(const OptionTable& table, const std::string& path) {
     Json schema = option.section != nullptr             ? table_schema(*option.section, name)
                   : option.type == OptionType::kSection ? collection_schema(name)
                                                         : type_schema(option);
+    if (name == "cluster.brokers")
+      schema = either(schema, MapSchema{{{"count", schema}, {"replicas", schema}, {"min_in_sync", schema}}}.schema());
     properties[option.name] = described(std::move(schema), option.summary);
     if (option.required) required.push_back(option.name);
   }

@@ -25,6 +25,7 @@ class Linter {
     another_coordinator_leads_in_time();
     a_batch_leaves_room_for_heartbeats();
     a_live_replica_is_found_in_time();
+    a_write_outlasts_a_dead_replica();
     the_pause_is_not_the_interval();
     there_is_headroom();
     if (durations_) {
@@ -145,6 +146,16 @@ class Linter {
                        for_people(request.delivery_timeout)),
            fmt::format("raise engine.request.delivery_timeout to {} or more, or lower engine.request.timeout",
                        for_people(needed)));
+  }
+
+  void a_write_outlasts_a_dead_replica() {
+    const engine::EngineConfig& engine = scenario_.engine;
+    if (scenario_.cluster.min_in_sync < 2 || engine.replication.max_lag < engine.request.delivery_timeout) return;
+    advise("engine.replication.max_lag",
+           fmt::format("a write waits {} for a replica that is gone, but is given up after {}: each such loss restarts "
+                       "the job",
+                       for_people(engine.replication.max_lag), for_people(engine.request.delivery_timeout)),
+           "lower engine.replication.max_lag, or raise engine.request.delivery_timeout");
   }
 
   void the_pause_is_not_the_interval() {

@@ -37,7 +37,7 @@ constexpr std::string_view kAtLeastOne[] = {"engine.weight.record", "engine.weig
 constexpr std::string_view kNotTooOften[] = {"engine.heartbeat.interval", "engine.request.timeout",
                                              "engine.request.delivery_timeout", "engine.consensus.heartbeat"};
 /// Keys of a workload that only a generated one has, and those that only a file has.
-constexpr std::string_view kGenerated[] = {"keys", "duration", "out_of_order", "value_min", "value_max"};
+constexpr std::string_view kGenerated[] = {"keys", "duration", "out_of_order", "silent", "value_min", "value_max"};
 constexpr std::string_view kFromFile[] = {"format", "key", "time", "value", "time_format", "pace", "bad_lines"};
 
 class ScenarioReader {
@@ -68,6 +68,7 @@ class ScenarioReader {
     check_size();
     check_heartbeat();
     check_elections();
+    check_silences();
     check_failures();
     check_expectations();
     return std::move(scenario_);
@@ -115,6 +116,7 @@ class ScenarioReader {
                 "1, or 3 or 5, of which 1 or 2 may be lost");
       scenario_.cluster.stores = 1;
     }
+    check_in_sync();
     if (cluster.replicas != 1 && cluster.replicas != 3 && cluster.replicas != 5) {
       report_at("cluster.replicas",
                 fmt::format("of {} replicas no majority is left when one is lost", cluster.replicas),
@@ -137,6 +139,23 @@ class ScenarioReader {
     limit_machines("cluster.workers.count", scenario_.cluster.workers.count);
     limit_machines("cluster.brokers", scenario_.cluster.brokers);
     limit_machines("cluster.clients", scenario_.cluster.clients);
+  }
+
+  void check_in_sync() {
+    const uint32_t asked = scenario_.cluster.min_in_sync;
+    const uint32_t most = scenario_.cluster.replicas;
+    const uint32_t least = most / 2 + 1;
+    if (asked > most)
+      report_at("cluster.min_in_sync",
+                fmt::format("{} replicas cannot be in sync where a partition has {}", asked, most),
+                fmt::format("replicas: {}", asked | 1));
+    else if (asked != 0 && asked < least)
+      report_at(
+          "cluster.min_in_sync",
+          fmt::format(
+              "{} of {} replicas are too few: most of them elect the leader, and one of these must have each write",
+              asked, most),
+          fmt::format("{} to {}", least, most));
   }
 
   void limit_machines(std::string_view path, uint32_t& count) {
@@ -336,6 +355,21 @@ class ScenarioReader {
               "several heartbeats, such as " + format_option(consensus.heartbeat * 10));
   }
 
+  /// Else replicas and coordinators that are well would leave and join all the time.
+  void check_silences() {
+    const engine::EngineConfig& engine = scenario_.engine;
+    const Duration least = 4 * engine.consensus.heartbeat;
+    const auto check = [&](std::string_view path, Duration given) {
+      if (given >= least) return;
+      report_at(find(path) != nullptr ? path : "engine.consensus.heartbeat",
+                fmt::format("{} ({}) must be at least four times engine.consensus.heartbeat ({})", path,
+                            format_option(given), format_option(engine.consensus.heartbeat)));
+    };
+    if (scenario_.cluster.min_in_sync != 0) check("engine.replication.max_lag", engine.replication.max_lag);
+    if (engine.consensus.remove_after != Duration{})
+      check("engine.consensus.remove_after", engine.consensus.remove_after);
+  }
+
   void check_failures() {
     const FailureSpec& failures = scenario_.failures;
     if (const Result<double> shape = parse_failure_shape(failures.distribution); !shape)
@@ -412,9 +446,8 @@ ReadResult read_scenario_text(const std::string& path, std::string_view text,
     return result;
   }
   if (readable) {
-    for (size_t i = 0; i < overrides.size(); ++i)
-      apply_override(document.root, overrides[i], static_cast<int>(i) + 1, result.problems);
     SectionReader reader(document, overrides);
+    apply_overrides(document.root, overrides, reader, result.problems);
     ScenarioReader scenario_reader(document.root, reader, std::filesystem::path(path).parent_path());
     Scenario scenario = scenario_reader.read();
     scenario.path = path;

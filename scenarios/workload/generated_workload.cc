@@ -28,6 +28,11 @@ class GeneratedSource final : public Workload::Source {
         draws_(stream),
         slot_((Wide{kHourNs} << kFractionBits) / std::max<uint64_t>(spec.rate.per_hour, 1) * target.partitions),
         total_(static_cast<uint64_t>(Wide{spec.rate.per_hour} * static_cast<uint64_t>(spec.duration.ns) / kHourNs)),
+        silent_partitions_(spec.silent.partitions),
+        before_silence_(static_cast<uint64_t>(
+                            Wide{spec.rate.per_hour} *
+                            static_cast<uint64_t>(std::clamp(spec.silent.after, 0_s, spec.duration).ns) / kHourNs) /
+                        target.partitions),
         keys_(std::max<uint64_t>(spec.keys.count, 1)),
         epoch_ns_(kEventEpochNs + spec.ahead.ns),
         lateness_(static_cast<uint64_t>(spec.out_of_order.ns) + 1),
@@ -40,7 +45,8 @@ class GeneratedSource final : public Workload::Source {
   }
 
   uint64_t count(uint32_t partition) const override {
-    return total_ / target().partitions + (partition < total_ % target().partitions ? 1 : 0);
+    const uint64_t all = total_ / target().partitions + (partition < total_ % target().partitions ? 1 : 0);
+    return target().partitions - partition > silent_partitions_ ? all : std::min(all, before_silence_);
   }
 
   Time arrival(uint32_t partition, uint64_t index) const override {
@@ -97,6 +103,8 @@ class GeneratedSource final : public Workload::Source {
   KeyedRandom draws_;
   Wide slot_;  // length of a partition's slots, in 2^-20 ns
   uint64_t total_;
+  uint32_t silent_partitions_;
+  uint64_t before_silence_;  // records of each of them
   uint64_t keys_;
   int64_t epoch_ns_;
   uint64_t lateness_;

@@ -17,10 +17,10 @@ TEST(Directory, believes_only_whom_it_would_ask) {
 
 TEST(Layout, keeps_a_partition_in_as_many_zones_as_there_are) {
   // Brokers 2 and 5 are in one zone, 3 and 4 in the others.
-  const Layout zones{1, {2, 3, 4, 5}, {}, {}, 3, 3};
+  const Layout zones{.brokers = {2, 3, 4, 5}, .replicas = 3, .zones = 3};
   EXPECT_EQ(zones.replicas_of({0, 0}), (std::vector<NodeId>{2, 3, 4}));
   EXPECT_EQ(zones.replicas_of({0, 2}), (std::vector<NodeId>{4, 5, 3})) << "2 is next, and in the zone of 5";
-  const Layout two{1, {2, 3, 4, 5}, {}, {}, 3, 2};
+  const Layout two{.brokers = {2, 3, 4, 5}, .replicas = 3, .zones = 2};
   EXPECT_EQ(two.replicas_of({0, 0}), (std::vector<NodeId>{2, 3, 4})) << "there are not zones enough";
 }
 

@@ -61,7 +61,7 @@ class FakeEnv final : public Env, public Disk {
     Result<Bytes> outcome;
     if (failures > 0 && operation.kind != 'r' && operation.kind != 'l') {
       --failures;
-      outcome = make_error(ErrorCode::kInputOutput, "injected");
+      outcome = make_error(failure, "injected");
       if (operation.kind == 'a') files_.cached[operation.file] += operation.bytes.text().substr(0, 5);
     } else {
       outcome = perform(operation);
@@ -110,9 +110,10 @@ class FakeEnv final : public Env, public Disk {
 
   std::vector<Sent> sent;
   std::vector<Event> events;
-  int failures = 0;         ///< so many of the next writing operations fail
-  int misreads = 0;         ///< so many reads have wrong bits, different ones each
-  bool unreadable = false;  ///< every read fails
+  int failures = 0;                             ///< so many of the next writing operations fail
+  ErrorCode failure = ErrorCode::kInputOutput;  ///< with that
+  int misreads = 0;                             ///< so many reads have wrong bits, different ones each
+  bool unreadable = false;                      ///< every read fails
   NodeId node = 1;
 
   // Env.

@@ -336,5 +336,45 @@ TEST(LogPartition, a_fetch_beyond_the_end_gives_its_own_offset_back) {
   EXPECT_FALSE(reply.sealed);
 }
 
+/// What it answers to readers from `offset` on, and what it would to producers.
+std::vector<Bytes> answers_of(const PartitionLog& log, uint64_t offset) {
+  std::vector<Bytes> answers{log.transactions().save()};
+  for (const bool committed_only : {false, true}) {
+    FetchReply reply;
+    answers.push_back(log.fetch({1, {}, offset, kMaxBatchBytes, committed_only, {}}, reply));
+    answers.push_back(encode(reply));
+  }
+  ControlReply control;
+  log.read_control({.offset = offset}, control);
+  answers.push_back(encode(control));
+  return answers;
+}
+
+TEST(LogPartition, a_trimmed_one_and_its_new_file_answer_like_a_whole_one_for_what_is_left) {
+  ASSERT_TRUE(rc::check([](uint64_t seed) {
+    Driven whole(seed);
+    Driven trimmed(seed);
+    Random random(seed);
+    for (int i = 0; i < 120; ++i) {
+      whole.step();
+      trimmed.step();
+      if (random.below(10) == 0) trimmed.log.trim(random.below(trimmed.log.trimmable_end() + 1));
+      const uint64_t start = trimmed.log.start_offset();
+      RC_ASSERT(answers_of(trimmed.log, start) == answers_of(whole.log, start));
+    }
+    whole.sync();
+    trimmed.sync();
+    PartitionLog recovered;
+    const Bytes file = trimmed.log.rewritten();
+    RC_ASSERT(recovered.recover(file, Time{}) == file.size());
+    const uint64_t start = trimmed.log.start_offset();
+    RC_ASSERT(answers_of(recovered, start) == answers_of(whole.log, start));
+    if (start == 0) return;
+    FetchReply reply;
+    recovered.fetch({1, {}, start - 1, kMaxBatchBytes, false, {}}, reply);
+    RC_ASSERT(reply.status == LogStatus::kOutOfRange && reply.next_offset == start);
+  }));
+}
+
 }  // namespace
 }  // namespace wavetank::engine

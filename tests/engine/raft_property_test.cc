@@ -19,6 +19,7 @@ class Promises {
     if (ready.save)
       for (const LogEntry& entry : ready.save->change.entries) log_matching(raft.log(), entry);
     for (const LogEntry& entry : ready.committed) state_machine_safety(entry);
+    for (const Raft::Read& read : ready.reads) RC_ASSERT(read.index >= applied_when_asked_.at({node, read.asked}));
     if (ready.restore) snapshot_is_what_was_applied(*ready.restore);
     if (raft.role() != Raft::Role::kLeader) {
       leading_.erase(node);
@@ -36,6 +37,8 @@ class Promises {
     RC_ASSERT(raft.log().last_index() >= last_index);
     place->second = {raft.log().last_index(), raft.log().last_term()};
   }
+  /// A read sees all that anybody had applied before it was asked for.
+  void asked(NodeId node, Time at) { applied_when_asked_[{node, at}] = applied_.size(); }
   void crashed(NodeId node) { leading_.erase(node); }
   size_t applied() const { return applied_.size(); }
 
@@ -72,6 +75,7 @@ class Promises {
   std::map<std::pair<uint64_t, uint64_t>, std::pair<Bytes, uint64_t>>
       entries_;                    ///< content, and term of the one before
   std::vector<LogEntry> applied_;  ///< by anybody
+  std::map<std::pair<NodeId, Time>, size_t> applied_when_asked_;
 };
 
 class Voyage {
@@ -80,7 +84,8 @@ class Voyage {
       : random_(seed),
         group_(members, {20_ms, 150_ms}, random_.child("group").next(), seed % 2 == 0),
         trouble_(1 + random_.below(30)),
-        busy_(1 + random_.below(20)) {}
+        busy_(1 + random_.below(20)),
+        changes_voters_(seed % 4 == 0) {}
 
   void run() {
     go_on(5'000);
@@ -126,6 +131,13 @@ class Voyage {
     member.raft->tick(now_);
     work(node);
     if (member.raft->leads() && !ends_ && chance(stormy_ ? busy_ : 20)) member.raft->propose(next_content());
+    if (member.raft->leads() && chance(5)) {
+      promises_.asked(node, now_);
+      member.raft->read(now_);
+    }
+    // Who has lost its disk needs others that can lead without it.
+    if (changes_voters_ && !ends_ && chance(3))
+      member.raft->change_voter(any(), member.raft->voters() <= 3 || chance(40));
     if (chance(2)) member.raft->compact(member.applied_index, Bytes::copy_of(member.applied));
     if (stormy_ && random_.below(500) == 0) member.raft->transfer(any());
     work(node);
@@ -201,6 +213,7 @@ class Voyage {
   RaftGroup group_;
   uint64_t trouble_;
   uint64_t busy_;  ///< how much is proposed: only where logs are the same for long can any member be elected
+  bool changes_voters_;
   Promises promises_;
   Time now_;
   std::multimap<Time, RaftGroup::Flying> flying_;

@@ -10,9 +10,13 @@ namespace {
 
 std::string shown(const std::vector<LogEntry>& entries) {
   std::string text;
-  for (const LogEntry& entry : entries)
-    text += fmt::format(" {}.{}{}{}", entry.term, entry.index, entry.content.empty() ? "" : ":",
-                        RaftGroup::effect_of(entry));
+  for (const LogEntry& entry : entries) {
+    text +=
+        fmt::format(" {}.{}{}{}", entry.term, entry.index, entry.begins_term() ? "" : ":", RaftGroup::effect_of(entry));
+    if (entry.voters != 0) text += "voters=";
+    for (NodeId node = 1; node <= 5; ++node)
+      if ((entry.voters & voter(node)) != 0) text += std::to_string(node);
+  }
   return text;
 }
 
@@ -90,6 +94,9 @@ class Script {
       if (command.name == "compact")
         raft.compact(group_->at(member).applied_index, Bytes::copy_of(group_->at(member).applied));
       if (command.name == "transfer") raft.transfer(static_cast<NodeId>(command.number("to")));
+      if (command.name == "read") raft.read(now_);
+      if (const bool add = command.name == "add"; add || command.name == "remove")
+        if (!raft.change_voter(static_cast<NodeId>(command.number("voter")), add)) say("not now");
       if (command.name == "saved") slow_disk_ = kNoNode;
       work(member);
     }
@@ -135,6 +142,7 @@ class Script {
         say("{} writes{}{}", node, ready.save->change.snapshot ? " a snapshot" : "", written(*ready.save));
       if (ready.restore) say("{} restores {}", node, ready.restore->state.text());
       if (!ready.committed.empty()) say("{} applies{}", node, shown(ready.committed));
+      for (const Raft::Read& read : ready.reads) say("{} reads at index {}", node, read.index);
       for (const Raft::Outgoing& each : ready.messages) {
         say("{} → {}: {}", node, each.to, std::visit([](const auto& m) { return shown(m); }, each.message));
         flying_.push_back({node, each.to, each.message});
@@ -177,6 +185,8 @@ TEST(RaftTranscripts, a_member_that_is_behind) { play("raft-behind.txt", Script(
 TEST(RaftTranscripts, leadership_is_handed_over) { play("raft-transfer.txt", Script()); }
 TEST(RaftTranscripts, a_member_recovers_what_was_not_synced) { play("raft-recovery.txt", Script()); }
 TEST(RaftTranscripts, a_member_that_has_lost_its_disk) { play("raft-amnesia.txt", Script()); }
+TEST(RaftTranscripts, voters_change_one_at_a_time) { play("raft-membership.txt", Script()); }
+TEST(RaftTranscripts, a_read_by_index) { play("raft-read-index.txt", Script()); }
 
 }  // namespace
 }  // namespace wavetank::engine

@@ -88,6 +88,36 @@ TEST(StateFile, loses_nothing_that_it_called_written_whenever_the_power_fails) {
   }
 }
 
+TEST(StateFile, a_compaction_gives_way_to_a_full_disk_but_not_once_the_old_file_is_gone) {
+  for (const bool renamed : {false, true}) {
+    FakeFiles files;
+    {
+      FileLife life(files);
+      life.fill(2);
+      Raft::Save compaction = save(3, true);
+      compaction.only_compacts = true;
+      life.file.write(compaction);
+      if (renamed) {
+        for (int step = 0; step < 4; ++step) life.env.work_once();  // clear, fill, sync, rename
+        life.env.failures = 1;
+        life.env.work_once();
+        life.file.tick();
+      }
+      life.env.work_once();
+      life.env.failures = 1;
+      life.env.failure = ErrorCode::kFull;
+      life.settle();
+      EXPECT_EQ(life.written, 3u);
+    }
+    files.lose_power();
+    FileLife life(files);
+    life.settle();
+    ASSERT_TRUE(life.found && !life.found->amnesic) << renamed;
+    EXPECT_EQ(life.found->snapshot.index, renamed ? 2u : 0u);
+    EXPECT_EQ(life.found->snapshot.index + life.found->entries.size(), 3u);
+  }
+}
+
 TEST(StateFile, syncs_what_a_killed_process_had_only_written_before_it_counts) {
   FakeFiles files;
   {

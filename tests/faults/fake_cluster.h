@@ -52,6 +52,8 @@ class FakeCluster final : public Cluster {
   void pause(NodeId node) override { enter(node, NodeState::kPaused, "pause"); }
   void resume(NodeId node) override { enter(node, NodeState::kUp, "resume"); }
   void replace(NodeId node) override { enter(node, NodeState::kDown, "replace"); }
+  void start_second(NodeId node) override { enter(node, NodeState::kUp, "start second"); }
+  void end_displaced(NodeId node) override { enter(node, state(node), "end displaced"); }
   uint64_t corrupt_disk(NodeId node, const DiskDamage& damage, Random& /*chance*/) override {
     corrupted.emplace_back(node, damage.kind);
     return 2;

@@ -240,5 +240,40 @@ TEST(Crash, an_actor_that_stops_itself_is_destroyed_after_its_handler_and_gets_n
   EXPECT_EQ(world->state(node), NodeState::kUp);
 }
 
+TEST(Crash, a_displaced_process_runs_on_without_its_address_and_its_disk) {
+  auto world = make_world({});
+  std::vector<std::string> told;
+  const auto tell = [&](const char* what, Env& env) { told.push_back(what + std::to_string(env.incarnation())); };
+  const NodeId peer = add_started(*world, "peer", {.receive = [&](Env& env, Address from, Message message) {
+    told.push_back("sent by " + std::to_string(message.type));
+    env.send(from, note(0));
+    env.send({from.node, 1}, note(0));
+  }});
+  const Script task{.receive = [&](Env& env, Address, Message) { tell("task of ", env); }};
+  const NodeId node = add_started(*world, "node",
+                                  {.start =
+                                       [&](Env& env) {
+                                         if (env.incarnation() != 1) return;
+                                         env.spawn(scripted(task));
+                                         env.arm(1, env.now() + 2_s);
+                                       },
+                                   .receive = [&](Env& env, Address, Message) { tell("answered to ", env); },
+                                   .wake =
+                                       [&](Env& env, TimerId) {
+                                         env.send({peer, 0}, note(env.incarnation()));
+                                         env.disk().append("file", Bytes::copy_of("lost"));
+                                         env.report(step(1));
+                                         env.arm(1, env.now() + 2_s);
+                                       }});
+  Later later(*world);
+  later.at(1_s, [&] { world->start_second(node); });
+  later.at(3_s, [&] { world->end_displaced(node); });
+  world->run_until(Time{} + 10_s);
+  std::ranges::sort(told);
+  EXPECT_EQ(told, (std::vector<std::string>{"answered to 2", "sent by 1", "task of 1"}));
+  EXPECT_EQ(world->disk_contents(node).size_of("file"), 0u);
+  EXPECT_EQ(world->counters().events, 0u);
+}
+
 }  // namespace
 }  // namespace wavetank::sim

@@ -91,14 +91,17 @@ void add_first_requests(const faults::History& history, const Recoveries& recove
         spans.push_back({at, at + in_vain});
 }
 
-/// When a node had no vote in some group, for its disk was new or damaged.
+/// When a node had no vote in some group, for its disk was new or damaged; or none to count on, for it had lost
+/// what was not synced.
 std::vector<faults::TroubleSpan> amnesia_of(const faults::History& outline, NodeId node) {
   std::vector<faults::TroubleSpan> spans;
-  std::map<int64_t, size_t> open;  // by group
+  std::map<std::pair<uint16_t, int64_t>, size_t> open;  // by kind and group
   for (size_t i = 0; i < outline.size(); ++i) {
     const Event& event = outline[i];
-    if (event.node != node || engine::kind_of(event) != engine::EventKind::kMemberAmnesia) continue;
-    const int64_t group = engine::read<engine::events::MemberAmnesia>(event).group;
+    const bool amnesia = engine::kind_of(event) == engine::EventKind::kMemberAmnesia;
+    if (event.node != node || (!amnesia && engine::kind_of(event) != engine::EventKind::kMemberRecovering)) continue;
+    const std::pair group(event.kind, amnesia ? engine::read<engine::events::MemberAmnesia>(event).group
+                                              : engine::read<engine::events::MemberRecovering>(event).group);
     if (event.phase == 0 && open.try_emplace(group, spans.size()).second) spans.push_back({event.at});
     if (event.phase == 1) spans[open.extract(group).mapped()].ended = event.at;
   }
@@ -116,9 +119,11 @@ void add_joined(std::vector<faults::TroubleSpan> some, std::vector<faults::Troub
       spans.push_back(span);
 }
 
-/// When too many of several nodes were away for a quorum, and until the others must have noticed that it is back.
+/// When too many of several nodes were away for a quorum, or for `least` of them, and until the others must have
+/// noticed that they are back.
 void add_without_quorum(const faults::History& history, const Recoveries& recoveries, const std::vector<NodeId>& nodes,
-                        Duration noticed, std::vector<faults::TroubleSpan>& spans) {
+                        Duration noticed, std::vector<faults::TroubleSpan>& spans, size_t least = 0) {
+  const size_t spare = nodes.size() - std::max(least, nodes.size() / 2 + 1);
   std::vector<faults::TroubleSpan> away;
   for (const NodeId node : nodes) {
     std::vector<faults::TroubleSpan> own = amnesia_of(history.outline(), node);
@@ -130,16 +135,43 @@ void add_without_quorum(const faults::History& history, const Recoveries& recove
   std::vector<std::pair<Time, int>> changes;
   for (const faults::TroubleSpan& span : away) {
     changes.emplace_back(span.began, 1);
-    changes.emplace_back(span.ended, -1);
+    changes.emplace_back(std::max(span.ended, span.began + 1_ns), -1);
   }
   std::ranges::sort(changes);
   size_t gone = 0;
   for (const auto& [at, change] : changes) {
-    const bool before = 2 * gone < nodes.size();
+    const bool before = gone <= spare;
     gone += static_cast<size_t>(change);
-    const bool quorum = 2 * gone < nodes.size();
+    const bool quorum = gone <= spare;
     if (before && !quorum) spans.push_back({at});
     if (!before && quorum && at != Time::never()) spans.back().ended = at + noticed;
+  }
+}
+
+/// The same of the coordinators that voted, or may have: a change is in doubt from its proposal until one is committed.
+void add_without_voters(const faults::History& history, const Recoveries& recoveries, const std::vector<NodeId>& all,
+                        Duration noticed, std::vector<faults::TroubleSpan>& spans) {
+  std::vector<std::pair<int64_t, faults::TroubleSpan>> groups{{-1, {}}};
+  int64_t committed = 0;
+  const faults::History& outline = history.outline();
+  for (size_t i = 0; i < outline.size(); ++i) {
+    if (engine::kind_of(outline[i]) != engine::EventKind::kVotersChanged) continue;
+    const auto changed = engine::read<engine::events::VotersChanged>(outline[i]);
+    if (changed.index <= committed) continue;
+    if (outline[i].phase == changed.kCommitted) {
+      committed = changed.index;
+      for (auto& [voters, when] : groups) when.ended = std::min(when.ended, outline[i].at + noticed);
+    }
+    groups.push_back({changed.voters, {outline[i].at}});
+  }
+  for (const auto& [voters, when] : groups) {
+    std::vector<NodeId> nodes = all;
+    std::erase_if(nodes, [voters = voters](NodeId node) { return (voters >> node & 1) == 0; });
+    std::vector<faults::TroubleSpan> own;
+    add_without_quorum(history, recoveries, nodes, noticed, own);
+    for (const faults::TroubleSpan& span : own)
+      if (span.began < when.ended && when.began < span.ended)
+        spans.push_back({std::max(span.began, when.began), std::min(span.ended, when.ended)});
   }
 }
 
@@ -196,13 +228,27 @@ std::vector<faults::TroubleSpan> trouble_in(const Deployment& deployment, const 
   // A client may ask every replica that can be gone before one that is there.
   const Duration in_vain = engine.request.timeout * int64_t{layout.replicas / 2};
   const Duration missed = noticed + echoing(deployment.scenario->faults, repeated);
+  // Writes wait for a replica until it is out of sync.
+  const Duration in_sync = layout.min_in_sync > 1 ? engine.replication.max_lag + repeated : 0_s;
+  // Which coordinators can be spared is not known where votes come and go.
+  const auto cuts_voters_off = [&](Time at) {
+    return engine.consensus.remove_after != 0_s &&
+           std::ranges::any_of(history.node_marks(), [&](const faults::NodeMark& mark) {
+             return mark.at == at && mark.partitions > 0 && std::ranges::count(layout.coordinators, mark.node) != 0;
+           });
+  };
   const Time end = history.empty() ? Time{} : history[history.size() - 1].at;
   for (size_t i = 0; i < ledger.size(); ++i) {
     const faults::Harm& harm = injector.harms()[i];
     if (ledger[i].touched == 0) continue;
     // What became of nodes that are killed or stopped is told below; those that are cut off are up all the time.
     if (harm.standstill == faults::Standstill::kWhileNodesAreAway && ledger[i].kind == "partition")
-      trouble.push_back({ledger[i].start, std::min(ledger[i].end, ledger[i].start + missed)});
+      trouble.push_back({ledger[i].start, !cuts_voters_off(ledger[i].start)
+                                              ? std::min(ledger[i].end, ledger[i].start + missed)
+                                              : ledger[i].end});
+    // Until the new process of a worker has registered the old one may do so again, and is given up in its time.
+    if (ledger[i].kind == "second_instance" && engine.startup.process > 0_s)
+      trouble.push_back({ledger[i].start, ledger[i].start + engine.startup.process + noticed});
     if (harm.standstill != faults::Standstill::kWhileItLasts) continue;
     if (harm.last_missed == Time{}) continue;
     const bool to_the_end = harm.last_missed == Time::never() || harm.last_missed + repeated >= end;
@@ -210,20 +256,20 @@ std::vector<faults::TroubleSpan> trouble_in(const Deployment& deployment, const 
     if (ended > ledger[i].start) trouble.push_back({ledger[i].start, ended});
   }
   const Recoveries recoveries(deployment, history.outline());
-  add_without_quorum(history, recoveries, layout.coordinators, noticed, trouble);
+  if (!layout.coordinators.empty()) add_without_voters(history, recoveries, layout.coordinators, noticed, trouble);
   if (layout.stores.size() > 1) add_without_quorum(history, recoveries, layout.stores, repeated, trouble);
   // Partitions that begin with the same broker have the same replicas.
   if (layout.replicas > 1)
     for (uint32_t first = 0; first < layout.brokers.size(); ++first)
       add_without_quorum(history, recoveries, layout.replicas_of({0, first}),
-                         6 * engine.consensus.election_timeout + repeated, trouble);
+                         6 * engine.consensus.election_timeout + repeated, trouble, layout.min_in_sync);
   for (NodeId node = 0; node < deployment.node_names.size(); ++node) {
     if (node == deployment.console || std::ranges::find(deployment.clients, node) != deployment.clients.end()) continue;
     const bool broker = std::ranges::find(layout.brokers, node) != layout.brokers.end();
     const bool alone = (node == layout.coordinator && layout.coordinators.empty()) ||
                        (layout.stores.size() == 1 && node == layout.stores.front()) || (broker && layout.replicas == 1);
-    add_away(history, recoveries, node, alone ? std::nullopt : std::optional(broker ? missed + in_vain : missed),
-             trouble);
+    add_away(history, recoveries, node,
+             alone ? std::nullopt : std::optional(broker ? missed + in_vain + in_sync : missed), trouble);
     if (broker && !alone) add_first_requests(history, recoveries, node, in_vain, trouble);
   }
   return trouble;
@@ -305,6 +351,10 @@ std::vector<faults::Setback> setbacks_in(const Scenario& scenario, const faults:
   // several exchanges, one after the other.
   if (scenario.cluster.network.loss > Probability::never() &&
       answer_limit(scenario) + 2 * scenario.engine.request.timeout + longest > scenario.engine.checkpoint.timeout)
+    setbacks.clear();
+  // Nor where a request has so few tries that the network now and then loses all of them.
+  const engine::RequestConfig& request = scenario.engine.request;
+  if (scenario.cluster.network.loss > Probability::never() && request.delivery_timeout < 4 * request.timeout)
     setbacks.clear();
   return setbacks;
 }
@@ -389,6 +439,16 @@ Duration reading_time(const Scenario& scenario, uint64_t records) {
 faults::CheckpointPace pace_of(const engine::CheckpointConfig& config) {
   return {config.interval,           config.timeout,  config.min_pause,
           config.tolerable_failures, config.retained, config.incremental ? engine::kMostStateParts : 0};
+}
+
+std::optional<faults::RetentionLimits> retention_of(const Scenario& scenario) {
+  const engine::RetentionConfig& config = scenario.engine.retention;
+  if (!config.bounded()) return std::nullopt;
+  faults::RetentionLimits limits;
+  // A log that was read back from a disk may not know its weight.
+  if (config.size.bytes != 0) limits.records = config.size.bytes / sizeof(engine::Record);
+  if (config.time != Duration{}) limits.time = config.time;
+  return limits;
 }
 
 Duration longest_work(const Deployment& deployment) {

@@ -51,5 +51,7 @@ faults::CheckpointPace pace_of(const engine::CheckpointConfig& config);
 /// The longest that a task may work before it reads what it is told, at the slowest that faults make its machine.
 Duration longest_work(const Deployment& deployment);
 faults::BufferLimits buffers_of(const engine::EngineConfig& config);
+/// Nothing where logs are never trimmed.
+std::optional<faults::RetentionLimits> retention_of(const Scenario& scenario);
 
 }  // namespace wavetank::scenarios

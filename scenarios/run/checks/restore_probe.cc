@@ -17,9 +17,10 @@ namespace {
 constexpr int64_t kNeedsNone = -1;
 
 /// Runs a world that starts from `disks` to its end, and judges what it has come to from the checkpoint that is to be
-/// `restored`, given what that and the newest cover. `ingest` is what clients had done by then.
+/// `restored`, given what that and the newest cover. `ingest` and `archive` are what clients had done by then.
 faults::RestoreEvidence try_out(const Scenario& scenario, uint64_t seed, std::shared_ptr<const DiskImages> disks,
-                                const IngestLog& ingest, const faults::CoveredTransactions& restored,
+                                const IngestLog& ingest, const ClientLog& archive,
+                                const faults::CoveredTransactions& restored,
                                 const faults::CoveredTransactions& newest) {
   faults::RestoreEvidence evidence;
   // The newer output that is written again is taken out below.
@@ -27,6 +28,7 @@ faults::RestoreEvidence try_out(const Scenario& scenario, uint64_t seed, std::sh
   doubling.engine.checkpoint.may_double = true;
   RunContext context(doubling, seed, {.disks = std::move(disks)}, false);
   context.deployment.ingest = ingest;
+  context.deployment.archive = archive;
   context.driver->skip_convergence();
   context.driver->run(true);
   for (size_t i = 0; i < context.history.size(); ++i) {
@@ -58,8 +60,11 @@ faults::RestoreEvidence try_out(const Scenario& scenario, uint64_t seed, std::sh
 
 }  // namespace
 
-RestoreProbe::RestoreProbe(SimulatedWorld& world, const IngestLog& ingest, uint64_t seed, bool every_moment)
-    : world_(world), ingest_(ingest), random_(Random(seed).child("restore-probe")), every_moment_(every_moment) {}
+RestoreProbe::RestoreProbe(SimulatedWorld& world, const Deployment& deployment, uint64_t seed, bool every_moment)
+    : world_(world),
+      deployment_(deployment),
+      random_(Random(seed).child("restore-probe")),
+      every_moment_(every_moment) {}
 
 void RestoreProbe::observe(const Event& event) {
   transactions_.observe(event);
@@ -100,7 +105,7 @@ void RestoreProbe::observe(const Event& event) {
   // The nth of them replaces the one chosen so far with probability 1/n.
   if (!every_moment_ && random_.below(seen_[kind]) != 0) return;
   if (!every_moment_) moments_[kind].clear();
-  moments_[kind].push_back({event.at, retained_, world_.copy_disks(), ingest_});
+  moments_[kind].push_back({event.at, retained_, world_.copy_disks(), deployment_.ingest, deployment_.archive});
 }
 
 std::vector<RestoreProbe::Moment> RestoreProbe::chosen_moments() const {
@@ -150,7 +155,7 @@ std::vector<faults::RestoreEvidence> RestoreProbe::judge(const Scenario& scenari
       if (aborted_before(moment, checkpoint, producers))
         evidence.aborted = true;
       else
-        evidence = try_out(scenario, seed, disks_for(moment, checkpoint), moment.ingest,
+        evidence = try_out(scenario, seed, disks_for(moment, checkpoint), moment.ingest, moment.archive,
                            transactions_.covered_by(checkpoint), transactions_.covered_by(moment.retained.back()));
       evidence.checkpoint = checkpoint;
       if (evidence.restored == kNeedsNone) evidence.restored = checkpoint;

@@ -10,6 +10,7 @@
 #include "env/cluster.h"
 #include "faults/evidence.h"
 #include "scenarios/run/checks/newer_output.h"
+#include "scenarios/run/world/deployment.h"
 #include "scenarios/run/world/simulated_world.h"
 #include "scenarios/scenario.h"
 
@@ -25,8 +26,8 @@ namespace wavetank::scenarios {
 /// again, so that it is taken out of the output before that is judged.
 class RestoreProbe final : public Observer {
  public:
-  /// `world` and what its clients know of the input, `ingest`, must outlive the watching.
-  RestoreProbe(SimulatedWorld& world, const IngestLog& ingest, uint64_t seed, bool every_moment);
+  /// `world` and `deployment`, in which its clients keep what they know, must outlive the watching.
+  RestoreProbe(SimulatedWorld& world, const Deployment& deployment, uint64_t seed, bool every_moment);
 
   void observe(const Event& event) override;
 
@@ -44,6 +45,7 @@ class RestoreProbe final : public Observer {
     std::vector<int64_t> retained;  ///< checkpoints, oldest first
     std::shared_ptr<const DiskImages> disks;
     IngestLog ingest;
+    ClientLog archive;
   };
   /// Those that are tried.
   std::vector<Moment> chosen_moments() const;
@@ -52,7 +54,7 @@ class RestoreProbe final : public Observer {
   bool aborted_before(const Moment& moment, int64_t checkpoint, const std::map<int64_t, uint64_t>& producers) const;
 
   SimulatedWorld& world_;
-  const IngestLog& ingest_;
+  const Deployment& deployment_;
   Random random_;
   bool every_moment_;
   std::vector<int64_t> retained_;

@@ -21,9 +21,20 @@ std::string topic_name(const Deployment& deployment, int64_t number) {
   return std::to_string(number);
 }
 
+std::string named_voters(const Deployment& deployment, int64_t voters) {
+  std::string names;
+  for (const NodeId node : deployment.layout.coordinators)
+    if ((voters >> node & 1) != 0) names += (names.empty() ? "" : ",") + deployment.node_names[node];
+  return names;
+}
+
 std::string value_text(const Event& event, std::string_view name, int64_t value, const Deployment& deployment) {
   if (name == "task") return value == 0 ? "none" : numbered(deployment.task_names(), value);
-  if (name == "worker") return numbered(deployment.node_names, value);
+  if (name == "group")
+    return value == 0 ? "coordinators"
+                      : fmt::format("{}/{}", topic_name(deployment, (value >> 32) - 1), value & 0xFFFFFFFF);
+  if (name == "voters") return named_voters(deployment, value);
+  if (name == "worker" || name == "replica") return numbered(deployment.node_names, value);
   if (name == "topic") return topic_name(deployment, value);
   if (name == "delay_ns" || name == "duration_ns" || name == "alignment_ns") return for_people(Duration{value});
   if (name == "reason")

@@ -15,7 +15,7 @@ namespace {
 
 using engine::EventKind;
 
-enum class Feature : uint64_t { kCount, kStep, kAfterFault, kQueue };
+enum class Feature : uint64_t { kCount, kStep, kAfterFault, kQueue, kRoleQueue };
 
 class Walk {
  public:
@@ -27,6 +27,11 @@ class Walk {
         // The first value is the task.
         for (size_t i = 1; i < event.values.size(); ++i) note(Feature::kQueue, i, magnitude(event.values[i]));
         return;
+      case EventKind::kQueueGrown: {
+        const auto grown = engine::read<engine::events::QueueGrown>(event);
+        note(Feature::kRoleQueue, static_cast<uint64_t>(grown.queue), magnitude(grown.waiting));
+        break;
+      }
       case EventKind::kSourceProgress:
       case EventKind::kWatermarkAdvanced:
       case EventKind::kIngestAcknowledged:

@@ -46,7 +46,10 @@ bool notable(const Event& event) {
     case EventKind::kStoreRefilled:
       return true;
     case EventKind::kCheckpointCompleted:
+    case EventKind::kInSyncChanged:
       return event.phase == 0;
+    case EventKind::kVotersChanged:
+      return event.phase == 1;
     case EventKind::kPartitionLed:
       return engine::read<engine::events::PartitionLed>(event).term > 1;
     default:

@@ -42,6 +42,26 @@ struct ReadPartition {
     return place == ends.end() ? now : place->second;
   }
 
+  void add_control(const std::vector<engine::ControlRecord>& records, uint64_t next) {
+    control.insert(control.end(), records.begin(), records.end());
+    next_control = next;
+  }
+  /// Goes on up to `end`, where a batch begins, by what another reader has. False: that has not come so far.
+  bool take_runs_from(const ReadPartition& other, uint64_t end) {
+    if (other.next_offset < end) return false;
+    for (const ReadRun& read : other.runs)
+      if (read.run.offset >= next_offset && read.run.offset < end) runs.push_back(read);
+    next_offset = end;
+    return true;
+  }
+  bool take_control_from(const ReadPartition& other, uint64_t end) {
+    if (other.next_control < end) return false;
+    for (const engine::ControlRecord& record : other.control)
+      if (record.offset >= next_control && record.offset < end) control.push_back(record);
+    next_control = end;
+    return true;
+  }
+
   /// All records whose lane is `wanted`, one after the other.
   template <class Wanted>
   std::vector<engine::Record> collect(Wanted wanted) const {

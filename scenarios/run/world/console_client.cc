@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "engine/events/events.h"
 #include "engine/log/reader.h"
 #include "engine/retry/deadlines.h"
 #include "engine/roles/checksums.h"
@@ -19,17 +20,30 @@ namespace {
 using engine::PartitionId;
 using engine::PartitionReader;
 
+/// As Kafka's consumers commit every five seconds.
+constexpr Duration kCommitInterval = 1_s;
+
 class ConsoleClient final : public Actor {
  public:
   ConsoleClient(const engine::JobSpec& job, const engine::Plan& plan, const engine::EngineConfig& config,
-                const engine::Layout& layout, ClientLog& tail, ClientLog& whole)
-      : job_(job), plan_(plan), config_(config), directory_(layout), tail_(tail), whole_(whole) {}
+                const engine::Layout& layout, ConsoleLogs logs)
+      : job_(job),
+        plan_(plan),
+        config_(config),
+        directory_(layout),
+        tail_(logs.tail),
+        whole_(logs.whole),
+        archive_(logs.archive) {}
 
   void start(Env& env) override {
     env_ = &env;
     env.spawn(engine::make_console(job_, directory_.layout()));
     for (const engine::TopicPlan& topic : plan_.topics)
       if (!topic.input) follow(topic, tail_);
+    if (config_.retention.bounded()) {
+      for (const engine::TopicPlan& topic : plan_.topics) follow(topic, archive_);
+      env.arm(kCommit, env.now() + kCommitInterval);
+    }
     work_on_all();
   }
 
@@ -53,7 +67,8 @@ class ConsoleClient final : public Actor {
 
   void unreachable(NodeId peer, uint32_t /*incarnation*/) override { directory_.lost(peer, env_->now()); }
 
-  void wake(TimerId /*timer*/) override {
+  void wake(TimerId timer) override {
+    if (timer == kCommit) return commit_offsets();
     due_.clear();
     wakes_.for_each_due(env_->now(), [&](size_t place) { due_.push_back(place); });
     for (const size_t place : due_) work_on(place);
@@ -61,11 +76,12 @@ class ConsoleClient final : public Actor {
   }
 
  private:
+  enum Timer : TimerId { kRead, kCommit };
   struct Reading {
+    ClientLog* log;
     ReadPartition* into;
     PartitionReader reader;
     bool committed_only;
-    bool to_the_end;  ///< stop where the log ends now
   };
 
   void follow(const engine::TopicPlan& topic, ClientLog& log) {
@@ -73,7 +89,8 @@ class ConsoleClient final : public Actor {
       const PartitionId id{topic.topic, p};
       ReadPartition& into = log.partitions[id];
       readers_of_[id].push_back(readings_.size());
-      readings_.push_back({&into, new_reader(id, !topic.input, into.next_offset), !topic.input, &log == &whole_});
+      readings_.push_back({&log, &into, new_reader(id, !topic.input, into.next_offset), !topic.input});
+      if (&log != &tail_ && !topic.input) into.reads_control = true;
     }
   }
 
@@ -91,31 +108,61 @@ class ConsoleClient final : public Actor {
   void read_everything() {
     if (!reading_everything_) {
       reading_everything_ = true;
-      for (const engine::TopicPlan& topic : plan_.topics) {
-        follow(topic, whole_);
-        for (uint32_t p = 0; p < topic.partitions && !topic.input; ++p)
-          whole_.partitions[{topic.topic, p}].reads_control = true;
-      }
+      for (const engine::TopicPlan& topic : plan_.topics) follow(topic, whole_);
     }
     // Whoever wants everything says so until it is there: what was lost is asked for again.
-    for (const auto& [id, partition] : whole_.partitions) ask_for_control(id, partition);
+    for (const auto& [id, partition] : whole_.partitions) ask_for_control(whole_, id);
   }
 
-  void ask_for_control(PartitionId id, const ReadPartition& partition) {
-    if (partition.reads_control)
+  /// Brokers may remove what all its readers have.
+  void commit_offsets() {
+    for (const auto& [id, archived] : archive_.partitions) {
+      uint64_t offset = archived.next_offset;
+      if (archived.reads_control) offset = std::min({offset, archived.next_control, tail_.partitions[id].next_offset});
+      env_->report(
+          engine::make_event(engine::events::OffsetCommitted{id.topic, id.partition, static_cast<int64_t>(offset)}));
+      directory_.route({id, make_message(engine::CommitOffset{id, engine::Consumer::kConsole, offset}), true},
+                       env_->now(), [&](Address to, Message message) { env_->send(to, std::move(message)); });
+      ask_for_control(archive_, id);
+    }
+    env_->arm(kCommit, env_->now() + kCommitInterval);
+  }
+
+  /// A late answer to the archive's question would name an end that is long past.
+  uint64_t control_request(const ClientLog& log, const ReadPartition& partition) const {
+    return 2 * partition.next_control + (&log == &archive_ ? 1 : 0);
+  }
+
+  void ask_for_control(const ClientLog& log, PartitionId id) {
+    if (const ReadPartition& partition = log.partitions.at(id); partition.reads_control)
       env_->send(directory_.leader(id, env_->now()),
-                 make_message(engine::ControlRequest{partition.next_control, id, partition.next_control}));
+                 make_message(engine::ControlRequest{control_request(log, partition), id, partition.next_control}));
   }
 
   void take_control(const Message& message) {
     const auto reply = decode<engine::ControlReply>(message.head);
-    if (!reply || reply->status != engine::LogStatus::kOk) return;
-    ReadPartition& partition = whole_.partitions[reply->partition];
-    if (!partition.reads_control || reply->request != partition.next_control) return;
-    partition.control.insert(partition.control.end(), reply->records.begin(), reply->records.end());
-    partition.next_control = reply->next_offset;
-    partition.reads_control = reply->next_offset < reply->end_offset;
-    ask_for_control(reply->partition, partition);
+    if (!reply) return;
+    if (ReadPartition* const archived = awaiting(*reply, archive_); archived && reply->status == engine::LogStatus::kOk)
+      archived->add_control(reply->records, reply->next_offset);
+    ReadPartition* const partition = awaiting(*reply, whole_);
+    if (partition == nullptr) return;
+    if (reply->status == engine::LogStatus::kOutOfRange) {
+      if (!partition->take_control_from(archive_.partitions[reply->partition], reply->next_offset)) return;
+    } else if (reply->status == engine::LogStatus::kOk) {
+      partition->add_control(reply->records, reply->next_offset);
+      partition->reads_control = reply->next_offset < reply->end_offset;
+    } else {
+      return;
+    }
+    ask_for_control(whole_, reply->partition);
+  }
+
+  /// The partition of `log` whose next control records these are, if any.
+  ReadPartition* awaiting(const engine::ControlReply& reply, ClientLog& log) const {
+    const auto found = log.partitions.find(reply.partition);
+    if (found == log.partitions.end()) return nullptr;
+    return found->second.reads_control && reply.request == control_request(log, found->second) ? &found->second
+                                                                                               : nullptr;
   }
 
   void take_fetched(const Message& message) {
@@ -132,7 +179,7 @@ class ConsoleClient final : public Actor {
   }
 
   void take(Reading& reading, const engine::Fetched& fetched) {
-    ClientLog& log = reading.to_the_end ? whole_ : tail_;
+    ClientLog& log = *reading.log;
     uint64_t records = log.growth.empty() ? 0 : log.growth.back().records;
     size_t place = 0;
     for (const engine::FetchedRun& run : fetched.reply.runs) {
@@ -146,7 +193,7 @@ class ConsoleClient final : public Actor {
     reading.into->next_offset = fetched.reply.next_offset;
     reading.into->note_end(fetched.reply.end_offset, env_->now());
     if (fetched.reply.sealed || fetched.reply.next_offset >= fetched.reply.end_offset) reading.into->complete = true;
-    if (reading.to_the_end && reading.into->complete) reading.reader.pause();
+    if (&log == &whole_ && reading.into->complete) reading.reader.pause();
   }
 
   void work_on_all() {
@@ -159,8 +206,11 @@ class ConsoleClient final : public Actor {
     const Time now = env_->now();
     Reading& reading = readings_[place];
     std::optional<Message> message = reading.reader.poll(now, env_->random());
+    const bool archived =
+        reading.reader.failure() == engine::LogStatus::kOutOfRange && reading.log != &archive_ &&
+        reading.into->take_runs_from(archive_.partitions[reading.reader.partition()], reading.reader.first_left());
     // A broker may be away for longer than a reader tries; whoever watches the output tries on.
-    if (reading.reader.failure() == engine::LogStatus::kTimedOut) {
+    if (archived || reading.reader.failure() == engine::LogStatus::kTimedOut) {
       reading.reader = new_reader(reading.reader.partition(), reading.committed_only, reading.into->next_offset);
       message = reading.reader.poll(now, env_->random());
     }
@@ -169,7 +219,7 @@ class ConsoleClient final : public Actor {
   }
 
   void arm() {
-    if (wakes_.earliest() != Time::never()) env_->arm(0, std::max(wakes_.earliest(), env_->now()));
+    if (wakes_.earliest() != Time::never()) env_->arm(kRead, std::max(wakes_.earliest(), env_->now()));
   }
 
   const engine::JobSpec& job_;
@@ -178,6 +228,7 @@ class ConsoleClient final : public Actor {
   engine::Directory directory_;
   ClientLog& tail_;
   ClientLog& whole_;
+  ClientLog& archive_;
   Env* env_ = nullptr;
   std::vector<Reading> readings_;
   std::map<PartitionId, std::vector<size_t>> readers_of_;  ///< places in readings_
@@ -190,8 +241,8 @@ class ConsoleClient final : public Actor {
 
 std::unique_ptr<Actor> make_console_client(const engine::JobSpec& job, const engine::Plan& plan,
                                            const engine::EngineConfig& config, const engine::Layout& layout,
-                                           ClientLog& tail, ClientLog& whole) {
-  return engine::behind_checksums(std::make_unique<ConsoleClient>(job, plan, config, layout, tail, whole));
+                                           ConsoleLogs logs) {
+  return engine::behind_checksums(std::make_unique<ConsoleClient>(job, plan, config, layout, logs));
 }
 
 }  // namespace wavetank::scenarios

@@ -20,11 +20,17 @@ struct ReadEverything {
 };
 BOOST_DESCRIBE_STRUCT(ReadEverything, (), (unused))
 
+/// What the console fills; all are the caller's.
+struct ConsoleLogs {
+  ClientLog& tail;     ///< the committed output as it appears
+  ClientLog& whole;    ///< everything, once ReadEverything was said
+  ClientLog& archive;  ///< where logs are trimmed: everything as it appears. `whole` takes from it what is gone by then
+};
+
 /// Input topics are read as they are, output topics as a reader of committed data sees them, and at the end also with
-/// their control records. `tail` gets the committed
-/// output as it appears during the run, `whole` everything once ReadEverything was said; both are the caller's.
+/// their control records.
 std::unique_ptr<Actor> make_console_client(const engine::JobSpec& job, const engine::Plan& plan,
                                            const engine::EngineConfig& config, const engine::Layout& layout,
-                                           ClientLog& tail, ClientLog& whole);
+                                           ConsoleLogs logs);
 
 }  // namespace wavetank::scenarios

@@ -161,6 +161,7 @@ void deploy(Deployment& deployment, Cluster& cluster, const std::function<void()
     machines.add("worker", i, std::move(worker), spec.worker_zones());
   }
   deployment.layout.replicas = spec.replicas;
+  deployment.layout.min_in_sync = spec.min_in_sync;
   deployment.layout.zones = std::max<uint32_t>(static_cast<uint32_t>(spec.zones.size()), 1);
   for (uint32_t i = 0; i < spec.brokers; ++i) {
     NodeSpec broker{.disk_capacity_bytes = disk_bytes,
@@ -183,7 +184,8 @@ void deploy(Deployment& deployment, Cluster& cluster, const std::function<void()
     deployment.clients.push_back(machines.add("client", i, std::move(client)));
   }
   NodeSpec console{.boot = [&] {
-    return make_console_client(deployment.job, deployment.plan, config, layout, deployment.tail, deployment.whole);
+    return make_console_client(deployment.job, deployment.plan, config, layout,
+                               {deployment.tail, deployment.whole, deployment.archive});
   }};
   deployment.console = machines.add("console", 0, std::move(console));
   for (const NodeSpec& node : cluster.nodes()) deployment.node_names.push_back(node.name);

@@ -51,6 +51,7 @@ struct Deployment {
   IngestLog ingest_before_reading;      ///< the same, as it was when the reading of everything began
   ClientLog tail;                       ///< the committed output as it appeared
   ClientLog whole;                      ///< everything, as read at the end
+  ClientLog archive;                    ///< where logs are trimmed: everything as it appeared
 
   /// "per_key/2", for people; index: task number, from 1.
   std::vector<std::string> task_names() const;

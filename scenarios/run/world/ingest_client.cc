@@ -115,10 +115,12 @@ class IngestClient final : public Actor {
   }
 
   /// A writer that had no answer for too long leaves an unknown outcome behind: the broker tells the next one where it
-  /// stands. Other failures are the log's, and stay.
+  /// stands. An earlier process that still runs gives up so, too, and fences this one. Other failures are the log's,
+  /// and stay.
   std::vector<Message> poll(Partition& partition, Time now) {
     std::vector<Message> messages = partition.writer.poll(now, env_->random());
-    if (partition.writer.failure() != engine::LogStatus::kTimedOut) return messages;
+    const bool fenced = partition.writer.failure() == engine::LogStatus::kFenced && env_->incarnation() > 1;
+    if (!fenced && partition.writer.failure() != engine::LogStatus::kTimedOut) return messages;
     partition.writer = new_writer(partition.writer.partition());
     partition.opened = false;
     partition.sealed = false;

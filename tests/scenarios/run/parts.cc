@@ -120,7 +120,7 @@ TEST(Rows, are_all_that_the_sinks_hold_a_line_each) {
 
 TEST(RestoreProbe, judges_each_retained_checkpoint_of_the_moments_that_it_kept) {
   RunApart run(false);
-  RestoreProbe probe(*run.context.world, run.context.deployment.ingest, 1, true);
+  RestoreProbe probe(*run.context.world, run.context.deployment, 1, true);
   run.context.world->cluster().watch(&probe);
   run.context.driver->run(true);
   const std::vector<faults::RestoreEvidence> restores = probe.judge(*run.read.scenario, 1);

@@ -42,7 +42,7 @@ Scenario base() {
 }
 
 /// Of the first twenty plans.
-constexpr uint64_t kDrawn = 11814158549636597057u;
+constexpr uint64_t kDrawn = 11462488890802500690u;
 
 std::string text_of(const faults::FaultPlan& plan) {
   std::string text;

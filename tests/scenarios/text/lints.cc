@@ -196,6 +196,13 @@ TEST(Lints, a_request_must_outlast_the_replicas_that_may_be_gone) {
   EXPECT_EQ(advice_on(cluster + "engine: {request: {delivery_timeout: 4s}}\n"), "");
 }
 
+TEST(Lints, a_write_must_outlast_a_dead_replica_that_is_in_sync) {
+  const std::string cluster = "cluster: {brokers: {count: 3, replicas: 3, min_in_sync: 2}}\n";
+  EXPECT_NE(advice_on(cluster + "engine: {replication: {max_lag: 3min}}\n").find("for a replica that is gone"),
+            std::string::npos);
+  EXPECT_EQ(advice_on(cluster), "");
+}
+
 TEST(Lints, a_fault_for_frames_is_told_of_bundles) {
   const std::string fault = "faults: [{at: 1s, drop: {type: channel.frame}, for: 1s}]\n";
   EXPECT_EQ(advice_on(fault), "");

@@ -370,5 +370,22 @@ TEST(Reader, groups_of_a_partition_are_taken_as_reports_write_them) {
       << groups("worker-1 | nobody").front();
 }
 
+TEST(Reader, brokers_are_a_number_or_a_map) {
+  const std::string map = std::string(kSmall) + "cluster: {brokers: {count: 4, replicas: 3, min_in_sync: 2}}\n";
+  const std::string flat = std::string(kSmall) + "cluster: {brokers: 4, replicas: 3, min_in_sync: 2}\n";
+  EXPECT_EQ(read_valid(map).cluster, read_valid(flat).cluster);
+  for (const std::string& text : {map, flat}) {
+    EXPECT_EQ(read_valid(text, {"cluster.brokers=5"}).cluster.replicas, 3u);
+    EXPECT_EQ(read_valid(text, {"cluster.brokers.min_in_sync=3"}).cluster,
+              read_valid(flat, {"cluster.min_in_sync=3"}).cluster);
+  }
+  const auto says = [](const std::string& cluster, const char* what) {
+    EXPECT_NE(problems_of(kSmall + cluster).find(what), std::string::npos) << problems_of(kSmall + cluster);
+  };
+  says("cluster: {brokers: {count: 3, replica: 3}}", "10:31: unknown key 'replica' in brokers");
+  says("cluster: {brokers: {count: 3, replicas: 3}, replicas: 1}", "'replicas' is given twice");
+  says("cluster: {brokers: {count: 3, replicas: 3, min_in_sync: 1}}", "1 of 3 replicas are too few");
+}
+
 }  // namespace
 }  // namespace wavetank::scenarios

@@ -46,6 +46,16 @@ TEST(Workload, has_rate_times_duration_records_dealt_evenly) {
   EXPECT_EQ(workload.count(3), 250u);
 }
 
+TEST(Workload, the_last_partitions_fall_silent) {
+  WorkloadSpec spec = small_spec();
+  spec.silent = {2, 1_s};
+  const Workload workload = generated(spec, 4);
+  EXPECT_EQ(workload.count(1), 2500u);
+  EXPECT_EQ(workload.count(2), 250u);
+  EXPECT_EQ(workload.arrived_by(3, Time{} + 1_s), 250u);
+  EXPECT_EQ(workload.total(), 5500u);
+}
+
 TEST(Workload, arrivals_never_decrease_and_are_counted_at_every_instant) {
   const Workload workload = generated(small_spec(), 3);
   Time before;

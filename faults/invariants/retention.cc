@@ -1,0 +1,178 @@
+// retention: brokers remove nothing that is still needed, and do not keep much more than they are told to.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "engine/events/events.h"
+#include "faults/invariant.h"
+#include "faults/quiet.h"
+
+namespace wavetank::faults {
+
+InvariantKind retention_invariant();
+
+namespace {
+
+/// For offsets to be committed by all consumers, also if some such words are lost.
+constexpr Duration kToBeHeard = 5_s;
+/// Logs are cut between batches only.
+constexpr int64_t kBatch = 1024;
+
+class Retention final : public Invariant {
+ public:
+  void begin(const Evidence& evidence) override { evidence_ = &evidence; }
+
+  void observe(const Event& event) override {
+    if (!evidence_->retention) return;
+    switch (engine::kind_of(event)) {
+      case engine::EventKind::kSourceProgress: {
+        const auto read = engine::read<engine::events::SourceProgress>(event);
+        read_[{event.attempt, read.task}][{read.topic, read.partition}] = read.offset;
+        break;
+      }
+      case engine::EventKind::kIngestAcknowledged: {
+        const auto [topic, partition, records] = engine::read<engine::events::IngestAcknowledged>(event);
+        ends_[{topic, partition}] = records;
+        break;
+      }
+      case engine::EventKind::kSnapshotTaken:
+        for (const auto& [partition, offset] : read_[{event.attempt, engine::task_of(event)}])
+          checkpoints_[engine::checkpoint_of(event)][partition] = offset;
+        break;
+      case engine::EventKind::kCheckpointCompleted:
+        if (event.phase == 0) retained_.insert(engine::checkpoint_of(event));
+        completed_ = true;
+        break;
+      case engine::EventKind::kJobTakenOver:
+      case engine::EventKind::kJobDeploying:  // whoever led before may have died before it said that it is complete
+        if (engine::checkpoint_of(event) != 0) retained_.insert(engine::checkpoint_of(event));
+        completed_ |= !retained_.empty();
+        moments_.clear();
+        break;
+      case engine::EventKind::kCheckpointSubsumed:
+        retained_.erase(engine::checkpoint_of(event));
+        look_for_surplus(event.at);
+        break;
+      case engine::EventKind::kCheckpointUnreadable:
+      case engine::EventKind::kCheckpointRolledBack:
+        retained_.erase(engine::checkpoint_of(event));
+        break;
+      case engine::EventKind::kOffsetCommitted: {
+        const auto [topic, partition, offset] = engine::read<engine::events::OffsetCommitted>(event);
+        console_[{topic, partition}] = std::max(console_[{topic, partition}], offset);
+        break;
+      }
+      case engine::EventKind::kLogTrimmed:
+        trimmed(event.at, engine::read<engine::events::LogTrimmed>(event));
+        break;
+      default:
+        break;
+    }
+  }
+
+  Finding finish(const Evidence& /*evidence*/) override {
+    return violations_.finding(trims_ > 0,
+                               fmt::format("logs were trimmed {} times, {} breaches", trims_, violations_.count()));
+  }
+
+ private:
+  using Partition = std::pair<int64_t, int64_t>;
+  using Offsets = std::map<Partition, int64_t>;
+  /// When a checkpoint was dropped.
+  struct Moment {
+    Time at;
+    Offsets needed;  ///< by the oldest that was left, and by the console
+    Offsets ends;
+  };
+
+  void trimmed(Time at, const engine::events::LogTrimmed& log) {
+    const Partition partition{log.topic, log.partition};
+    ++trims_;
+    starts_[partition] = std::max(starts_[partition], log.start_offset);
+    const auto too_far = [&](const std::string& who, int64_t needed) {
+      if (log.start_offset > needed)
+        violations_.add(fmt::format("{}: {} is trimmed up to offset {}; {} needs it from offset {} on", to_string(at),
+                                    name_of(partition), log.start_offset, who, needed));
+    };
+    too_far("the console", console_[partition]);
+    if (!ends_.contains(partition)) return;
+    if (!completed_) too_far("a job without a checkpoint", 0);
+    for (const int64_t checkpoint : retained_)
+      too_far(fmt::format("checkpoint {}", checkpoint), checkpoints_[checkpoint][partition]);
+  }
+
+  /// What could have gone a good while ago is less than half of a partition of the input.
+  void look_for_surplus(Time now) {
+    if (retained_.empty()) return;
+    Moment& present = moments_.emplace_back(Moment{now, checkpoints_[*retained_.begin()], ends_});
+    for (auto& [partition, offset] : present.needed) offset = std::min(offset, console_[partition]);
+    const RetentionLimits& limits = *evidence_->retention;
+    if (Moment* const then = calm_since(now, kToBeHeard); then != nullptr && limits.records)
+      for (const auto& [partition, needed] : then->needed)
+        expect_gone(now, partition, std::min(needed, then->ends[partition] - *limits.records));
+    if (Moment* const then = limits.time ? calm_since(now, kToBeHeard + *limits.time) : nullptr)
+      for (const auto& [partition, needed] : then->needed) expect_gone(now, partition, needed);
+  }
+
+  /// The last moment that is so long ago, and several checkpoints, if nothing was wrong since.
+  Moment* calm_since(Time now, Duration ago) {
+    constexpr size_t kCheckpoints = 3;
+    size_t later = moments_.size() - std::min(moments_.size(), kCheckpoints);
+    while (later > 0 && moments_[later - 1].at + ago > now) --later;
+    if (later == 0) return nullptr;
+    Moment& then = moments_[later - 1];
+    std::vector<TroubleSpan> trouble = evidence_->trouble;
+    for (const NodeAway& away : evidence_->away) trouble.push_back(away.span);
+    trouble.insert(trouble.end(), evidence_->writers_away.begin(), evidence_->writers_away.end());
+    return longest_quiet(std::move(trouble), then.at, now) >= now - then.at ? &then : nullptr;
+  }
+
+  void expect_gone(Time now, Partition partition, int64_t below) {
+    const int64_t start = starts_[partition];
+    if (below - start <= (ends_[partition] - start) / 2 + kBatch) return;
+    violations_.add(fmt::format("{}: {} is kept from offset {} to {}; below {} it has long been free to go",
+                                to_string(now), name_of(partition), start, ends_[partition], below));
+  }
+
+  std::string name_of(Partition partition) const {
+    return fmt::format("{}/{}", evidence_->topology->topic_names.at(static_cast<size_t>(partition.first)),
+                       partition.second);
+  }
+
+  const Evidence* evidence_ = nullptr;
+  std::map<std::pair<uint32_t, int64_t>, Offsets> read_;  ///< by attempt and task
+  std::map<int64_t, Offsets> checkpoints_;
+  std::set<int64_t> retained_;
+  bool completed_ = false;  ///< any checkpoint, ever
+  Offsets console_;
+  Offsets starts_;               ///< of the replica that has trimmed most
+  Offsets ends_;                 ///< of the input
+  std::vector<Moment> moments_;  ///< of the attempt that runs
+  uint64_t trims_ = 0;
+  Violations violations_;
+};
+
+}  // namespace
+
+InvariantKind retention_invariant() {
+  return {
+      .name = "retention",
+      .sentence = "Brokers remove nothing that is still needed, and do not keep much more than they are told to.",
+      .checks =
+          "With `engine.retention`: wherever a broker trims a partition, against where the sources stood in each "
+          "retained checkpoint, and against what the console has. And while nothing is wrong, that what could have "
+          "gone "
+          "three checkpoints and 5 s ago is less than half of what is kept of a partition of the input.",
+      .witness = "Names the partition, the offset up to which it is gone, and who needs it; or what is kept too long.",
+      .causes =
+          "Offsets that are committed for the newest checkpoint while older ones are retained, a cleaner that waits "
+          "for "
+          "one consumer only, or for one that never speaks.",
+      .make = [] { return std::unique_ptr<Invariant>(new Retention()); }};
+}
+
+}  // namespace wavetank::faults
