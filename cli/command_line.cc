@@ -78,7 +78,8 @@ void describe_run(CLI::App& run, Request& request, Texts& texts) {
   run.add_option(
          "--probe", texts.probe,
          "restore: also restores the retained checkpoints of one moment, each in a copy of the world, and judges "
-         "that; restore=all: of every moment at which one completes; restore=20%: in this share of the runs, which "
+         "that; restore=all: of every moment at which one begins, completes or is committed, or the store changes; "
+         "restore=20%: in this share of the runs, which "
          "scenario and seed choose (10%, unless told); none: in no run")
       ->type_name("restore|restore=all|restore=SHARE|none");
   add_documents(run, request);

@@ -47,8 +47,8 @@ std::string understand(const Request& request, ExploreOptions& options) {
   options.shard = request.shard.index;
   options.shards = request.shard.count;
   const uint64_t most = request.explore.most_runs;
-  if (most > 0 && most < request.shard.count)
-    return fmt::format("--runs {} are too few for {} shards", most, request.shard.count);
+  if (most > 0 && most < request.shard.index)
+    return fmt::format("--runs {} leave none for shard {}", most, to_string(request.shard));
   // Plan number `index` is the first one of this shard.
   options.trials.most_runs = most == 0 ? 0 : (most - request.shard.index) / request.shard.count + 1;
   options.trials.jobs = request.jobs == 0 ? processors() : request.jobs;

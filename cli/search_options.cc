@@ -55,7 +55,8 @@ void describe_sweep(CLI::App& sweep, Request& request, std::string& seed) {
   sweep
       .add_option(
           "--at", request.sweep.places,
-          "every:event: each event of the engine but those of progress (unless told); every:message, every:disk: "
+          "every:event: each event of the engine but those of progress and of the books (unless told); every:message, "
+          "every:disk: "
           "before each message between machines but records and heartbeats, or each disk operation but those on the "
           "input; or a glob: "
           "'checkpoint.*' of events, 'message:store.*', 'disk:sync'; several mean any of them")

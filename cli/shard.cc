@@ -41,8 +41,9 @@ std::optional<uint32_t> number(std::string_view text) {
 
 Result<Shard> checked(const std::string& from, uint32_t index, uint32_t count) {
   if (count == 0 || index == 0 || index > count)
-    return wavetank::make_error(ErrorCode::kInvalid,
-                                fmt::format("{} is no part: of 4 parts they are 1/4 to 4/4", from));
+    return wavetank::make_error(
+        ErrorCode::kInvalid,
+        fmt::format("{0} is no part: of {1} parts they are 1/{1} to {1}/{1}", from, count == 0 ? 4 : count));
   return Shard{index, count};
 }
 

@@ -1,0 +1,12 @@
+# Strikes every step of commits and every write of journal and manifest, with the program given: tests/cli/sweeps.sh PROGRAM.
+set -eu
+for scenario in $(grep -lE '^tags:.*\bsweep\b' scenarios/catalog/*.yaml); do
+  table=$("$1" sweep "$scenario" --fault kill --fault power_off --failures '' \
+    --at 'checkpoint.*' --at 'sink.*' --at 'transaction.*' --at job.finished --at every:disk) || { echo "$table"; exit 1; }
+  for place in sink.pre-committed checkpoint.completed transaction.committed sink.committed job.finished \
+    'append by coordinators' 'sync by coordinators' 'append by stores' 'rename by stores'; do
+    grep -qF "$place" <<<"$table" || { echo "$scenario is not struck at $place:"; echo "$table"; exit 1; }
+  done
+  swept=yes
+done
+[[ -n ${swept-} ]]
