@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <bit>
 #include <map>
-#include <ranges>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -203,12 +202,11 @@ class GroupLog {
       return end != on_disk_.end() && end->second.first >= entry.index &&
              term_at(entry.index, end->second) == entry.term;
     };
-    const auto copies = std::ranges::count_if(on_disk_ | std::views::keys, has_it);
+    const auto copies = std::ranges::count_if(on_disk_, [&](const auto& member) { return has_it(member.first); });
     const auto most_of = [&](int64_t voters) {
       if (voters == 0) return 2 * copies > std::ssize(on_disk_);
-      const auto counts = [&](NodeId node) { return (voters >> node & 1) != 0 && has_it(node); };
-      return 2 * std::ranges::count_if(on_disk_ | std::views::keys, counts) >
-             std::popcount(static_cast<uint64_t>(voters));
+      const auto counts = [&](const auto& member) { return (voters >> member.first & 1) != 0 && has_it(member.first); };
+      return 2 * std::ranges::count_if(on_disk_, counts) > std::popcount(static_cast<uint64_t>(voters));
     };
     if (min_in_sync_ != 0 && !winners_.empty() && winners_.rbegin()->second == event.node)
       for (const NodeId node : in_sync_[winners_.rbegin()->first])
