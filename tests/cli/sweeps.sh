@@ -2,8 +2,8 @@
 set -eu
 for scenario in $(grep -lE '^tags:.*\bsweep\b' scenarios/catalog/*.yaml); do
   table=$("$1" sweep "$scenario" --fault kill --fault power_off --failures '' \
-    --at 'checkpoint.*' --at 'sink.*' --at 'transaction.*' --at job.finished --at every:disk) || { echo "$table"; exit 1; }
-  for place in sink.pre-committed checkpoint.completed transaction.committed sink.committed job.finished \
+    --at every:event --at every:disk) || { echo "$table"; exit 1; }
+  for place in sink.pre-committed snapshot.stored checkpoint.completed transaction.committed sink.committed job.finished \
     'append by coordinators' 'sync by coordinators' 'append by stores' 'rename by stores'; do
     grep -qF "$place" <<<"$table" || { echo "$scenario is not struck at $place:"; echo "$table"; exit 1; }
   done
