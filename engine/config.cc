@@ -135,6 +135,10 @@ const OptionTable& restart_options() {
           option("max", &RestartConfig::max, "Largest delay."),
           option("jitter", &RestartConfig::jitter, "Share of the delay that is added or taken away by chance."),
           option("reset_after", &RestartConfig::reset_after, "Time without a failure after which delays start anew."),
+          option("quarantine", &RestartConfig::quarantine,
+                 "The loss of a worker counts against it, as a task that fails there does. When that has ended two "
+                 "attempts it gets no more tasks, as long as the others suffice, until the job has run for "
+                 "`reset_after`."),
       });
   return table;
 }

@@ -73,6 +73,7 @@ struct RestartConfig {
   Duration max = 60_s;
   Probability jitter{100'000'000};
   Duration reset_after = 3600_s;
+  bool quarantine = false;  ///< of workers that two attempts have lost
 };
 
 struct ChannelConfig {

@@ -13,6 +13,9 @@ namespace wavetank {
 class Env;
 using TimerId = uint32_t;
 
+/// Posted to a role from outside, it stands for the signal SIGTERM.
+constexpr MessageType kTerminate = message_type("process.terminate");
+
 /// Handles one thing at a time. The Env passed to start() stays valid until the actor is destroyed.
 class Actor {
  public:
@@ -31,6 +34,8 @@ class Actor {
   /// A hint: the connection with that node was cut, and what was on its way in it, either way, is lost. The process
   /// there lives on, for all that is known.
   virtual void disconnected(NodeId /*peer*/) {}
+  /// Its process has got kTerminate, and is about to be ended on purpose.
+  virtual void terminating() {}
 
   /// Its state in a few lines, for people. No invariant may read it.
   virtual std::string inspect() const { return {}; }

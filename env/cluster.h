@@ -25,7 +25,6 @@ struct NodeSpec {
   uint32_t index = 0;  ///< within the role, from 0
   uint32_t cores = 1;
   std::string zone;
-  std::string rack;
   uint64_t disk_capacity_bytes = ~uint64_t{0};
   std::function<std::unique_ptr<Actor>()> boot;
 };

@@ -21,6 +21,7 @@ bool is_detail(const Event& event) {
     case engine::EventKind::kEntryAppended:
     case engine::EventKind::kEntryApplied:
     case engine::EventKind::kMemberSaved:
+    case engine::EventKind::kHighWatermark:
       return true;
     default:
       return false;

@@ -12,9 +12,9 @@
 namespace wavetank::faults {
 
 struct Selector::Term {
-  enum class Kind : uint8_t { kUnion, kAny, kName, kZone, kRack, kLeader, kOwner };
+  enum class Kind : uint8_t { kUnion, kAny, kName, kZone, kLeader, kOwner };
   Kind kind = Kind::kName;
-  std::string text;    // of kName, kZone, kRack, kOwner
+  std::string text;    // of kName, kZone, kOwner
   uint32_t count = 0;  // of kAny
   std::vector<Term> parts;
 };
@@ -105,8 +105,8 @@ Result<Term> parse_item(std::string_view text) {
     return make_error(ErrorCode::kInvalid, "`rest` has a meaning only as a whole group of a partition");
   if (text.starts_with("any ")) return parse_any(text);
   if (text.front() == '(' && text.back() == ')') return parse_union(text.substr(1, text.size() - 2));
-  for (const auto& [word, kind] : {std::pair{"zone", Kind::kZone}, std::pair{"rack", Kind::kRack}})
-    if (const auto inside = argument(text, word)) return Term{kind, std::string(*inside), 0, {}};
+  for (const char* word : {"zone", "rack"})
+    if (const auto inside = argument(text, word)) return Term{Kind::kZone, std::string(*inside), 0, {}};
   if (const auto inside = argument(text, "owner-of")) return Term{Kind::kOwner, std::string(*inside), 0, {}};
   if (const auto inside = argument(text, "leader-of")) {
     auto inner = parse_union(*inside);
@@ -116,7 +116,7 @@ Result<Term> parse_item(std::string_view text) {
   if (text.find_first_of(" ():<>") != std::string_view::npos)
     return make_error(ErrorCode::kInvalid,
                       fmt::format("`{}` is not a node selector; write a name, a role, a glob, `any 2 of worker-*`, "
-                                  "`zone: a`, `rack: r`, `leader-of(coordinators)` or `owner-of(TASK)`",
+                                  "`zone: a`, `leader-of(coordinators)` or `owner-of(TASK)`",
                                   text));
   return Term{Kind::kName, std::string(text), 0, {}};
 }
@@ -208,9 +208,6 @@ std::vector<NodeId> resolved(const Term& term, const Population& population, Ran
     case Kind::kZone:
       nodes = placed(roster, &NodePlace::zone, term.text);
       break;
-    case Kind::kRack:
-      nodes = placed(roster, &NodePlace::rack, term.text);
-      break;
     case Kind::kLeader: {
       const std::vector<NodeId> candidates = resolved(term.parts[0], population, random);
       for (auto leader = population.leaders.rbegin(); leader != population.leaders.rend() && nodes.empty(); ++leader)
@@ -272,8 +269,6 @@ Result<void> validate_term(const Term& term, const Roster& roster, std::span<con
   if (term.kind == Kind::kOwner) return validate_owner(term.text, roster);
   if (term.kind == Kind::kZone && placed(roster, &NodePlace::zone, term.text).empty())
     return matches_nothing(term.text, "zone", distinct(roster, &NodePlace::zone));
-  if (term.kind == Kind::kRack && placed(roster, &NodePlace::rack, term.text).empty())
-    return matches_nothing(term.text, "rack", distinct(roster, &NodePlace::rack));
   for (const Term& part : term.parts)
     if (auto valid = validate_term(part, roster, bound); !valid) return valid;
   return {};
@@ -283,7 +278,7 @@ Result<void> validate_term(const Term& term, const Roster& roster, std::span<con
 
 Roster roster_of(std::span<const NodeSpec> nodes) {
   Roster roster;
-  for (const NodeSpec& node : nodes) roster.nodes.push_back({node.name, node.role, node.zone, node.rack});
+  for (const NodeSpec& node : nodes) roster.nodes.push_back({node.name, node.role, node.zone});
   return roster;
 }
 

@@ -20,7 +20,6 @@ struct NodePlace {
   std::string name;
   std::string role;
   std::string zone;
-  std::string rack;
 };
 
 /// Every name that a task goes by: of each vertex it runs, alone ("per_key") and with the task's place ("per_key/2").
@@ -51,7 +50,7 @@ struct Population {
 ///   A, B          everybody in A or in B
 ///   any 2 of A    two nodes of A, by chance (fewer when there are no two)
 ///   worker-1      a node; `worker` and `workers` a role; `worker-*` a glob (`*`, `?`); `all`, `*` everybody
-///   zone: a       the nodes of a zone; `rack: r` of a rack
+///   zone: a       the nodes of a zone; `rack: a` is the same
 ///   leader-of(A)  the node of A that led last; owner-of(7) the worker that runs task 7 (or a task's name or glob,
 ///                 or a vertex: all its tasks)
 ///   victim        what an earlier fault bound with `as: victim`

@@ -172,6 +172,17 @@ std::string elections_sentence(const SuiteResult& suite) {
       quantile(50), quantile(90), for_people(all.back()), grouped(all.size()));
 }
 
+/// The same of the time until the next leader was at work; the report on a single run has each.
+std::string takeovers_sentence(const SuiteResult& suite) {
+  std::vector<Duration> all;
+  for (const scenarios::RunResult& run : suite.runs)
+    for (const scenarios::Takeover& takeover : run.takeovers) all.push_back(takeover.total());
+  if (suite.scenarios.size() != 1 || all.size() < 2) return {};
+  std::ranges::sort(all);
+  return fmt::format("Others had taken a lost leader's work over after {} in the median, {} at worst ({} times).",
+                     for_people(all[(all.size() - 1) / 2]), for_people(all.back()), grouped(all.size()));
+}
+
 /// Runs whose faults struck only workers without a task, and that had nothing to recover from: they prove little.
 std::string idle_sentence(const SuiteResult& suite) {
   std::string example;
@@ -255,6 +266,7 @@ std::vector<std::string> summary_of(const Contents& contents) {
   add(nothing_lost_sentence(suite));
   add(recovery_sentence(suite));
   add(elections_sentence(suite));
+  add(takeovers_sentence(suite));
   add(idle_sentence(suite));
   add(after_input_sentence(suite));
   add_year(contents, sentences);

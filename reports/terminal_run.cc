@@ -170,6 +170,15 @@ std::string blame(const faults::Episode& episode) {
   return text.empty() ? "no fault known" : text;
 }
 
+std::string takeovers(const RunResult& run, const Ink& ink) {
+  std::string text;
+  for (const scenarios::Takeover& each : run.takeovers)
+    text += fmt::format("  {} at {}: {}, then {}\n    detect {}  elect {}  take over {}\n", each.node,
+                        seconds(each.began), ink.strong(for_people(each.total())), printable(each.outcome),
+                        for_people(each.detect), for_people(each.elect), for_people(each.take_over));
+  return text;
+}
+
 std::string recoveries(const RunResult& run, const Ink& ink) {
   Duration longest;
   for (const faults::Episode& episode : run.episodes) longest = std::max(longest, episode.total());
@@ -227,6 +236,7 @@ std::string render_run(const Contents& contents, const TerminalOptions& options)
   if (!scenarios::has_no_result(run.outcome)) {
     text += fmt::format("\n{}\n{}", ink.strong("What went wrong"), ledger(run, ink));
     if (!run.findings.empty()) text += fmt::format("\n{}\n{}", ink.strong("What must stay true"), findings(run, ink));
+    if (!run.takeovers.empty()) text += fmt::format("\n{}\n{}", ink.strong("Takeover"), takeovers(run, ink));
     if (!run.episodes.empty()) text += fmt::format("\n{}\n{}", ink.strong("Recovery"), recoveries(run, ink));
     text += fmt::format("\n{}\n{}", ink.strong("Totals"), totals(run));
     text += fmt::format("  digest       {}\n", to_string(run.digest));

@@ -94,6 +94,18 @@ struct ShrunkFailure {
   std::string file;       ///< the scenario file that keeps it; "" : none
 };
 
+/// How another machine came to do what one had led that went away or was cut off. Of a broker's partitions the slowest.
+struct Takeover {
+  std::string node;  ///< that was lost
+  Time began;
+  Duration detect;      ///< until the first of the others wanted to lead
+  Duration elect;       ///< until one had the votes
+  Duration take_over;   ///< until it served the partition, or went on with the job or gave its attempt up
+  std::string outcome;  ///< in words
+
+  Duration total() const { return detect + elect + take_over; }
+};
+
 struct RunResult {
   std::string scenario;  ///< its name
   std::string path;      ///< its file
@@ -106,6 +118,7 @@ struct RunResult {
   std::vector<faults::Finding> findings;
   std::vector<faults::Episode> episodes;  ///< those that count, in order of time
   std::vector<Duration> elections;        ///< how long coordinators had no leader, each time that one was lost
+  std::vector<Takeover> takeovers;        ///< in order of time
   std::vector<faults::LedgerEntry> ledger;
   std::vector<FaultAnchor> anchors;   ///< of a failing run
   std::vector<std::string> timeline;  ///< the engine's notable events, for a failing run's story
@@ -329,10 +342,11 @@ BOOST_DESCRIBE_STRUCT(RunCounts, (),
 BOOST_DESCRIBE_STRUCT(SmallerSetting, (), (what, before, after))
 BOOST_DESCRIBE_STRUCT(ShrunkFailure, (),
                       (seed, violated, faults, faults_before, smaller, runs, wall_time, complete, file))
+BOOST_DESCRIBE_STRUCT(Takeover, (), (node, began, detect, elect, take_over, outcome))
 BOOST_DESCRIBE_STRUCT(RunResult, (),
                       (scenario, path, seed, outcome, digest, payload_digest, virtual_time, wall_time, findings,
-                       episodes, elections, ledger, anchors, timeline, story, progress, steps, chronicle, encounters,
-                       event_kinds, reached, counts, trouble, options, reproducer, shrunk))
+                       episodes, elections, takeovers, ledger, anchors, timeline, story, progress, steps, chronicle,
+                       encounters, event_kinds, reached, counts, trouble, options, reproducer, shrunk))
 BOOST_DESCRIBE_STRUCT(InvariantTally, (),
                       (invariant, sentence, held, violated, not_exercised, required, expected_violated))
 BOOST_DESCRIBE_STRUCT(FaultTally, (), (id, kind, runs_started, runs_touched, touched, must_touch, vacuous))

@@ -73,6 +73,29 @@ struct AppendReply {
   bool recovering = false;  ///< it may have lost entries that it had confirmed before
 };
 
+/// Where followers fetch, in place of an AppendReply: the sender's log ends there, durably, and it asks for what
+/// follows.
+struct Fetch {
+  static constexpr std::string_view kName = "consensus.fetch";
+  uint64_t term = 0;
+  uint64_t last_index = 0;
+  uint64_t last_term = 0;
+  Time sent;  ///< this and the next two as in AppendReply
+  uint32_t boot = 0;
+  bool recovering = false;
+  bool leaving = false;  ///< the sender is about to stop: nobody should wait for it
+};
+/// To a Fetch from a log whose last entry the leader does not have (Kafka's KIP-595). An epoch is a term.
+struct DivergingEpoch {
+  static constexpr std::string_view kName = "consensus.diverging-epoch";
+  uint64_t term = 0;
+  Time sent;
+  uint64_t last_index = 0;  ///< both as in the Fetch
+  uint64_t last_term = 0;
+  uint64_t epoch = 0;      ///< the newest in the leader's log that the two may share
+  uint64_t end_index = 0;  ///< and up to where
+};
+
 struct InstallSnapshot {
   static constexpr std::string_view kName = "consensus.install-snapshot";
   uint64_t term = 0;
@@ -101,7 +124,7 @@ struct RecoveryReply {
 };
 
 using RaftMessage = std::variant<RequestVote, VoteReply, AppendEntries, AppendReply, InstallSnapshot, TimeoutNow,
-                                 RecoveryRequest, RecoveryReply>;
+                                 RecoveryRequest, RecoveryReply, Fetch, DivergingEpoch>;
 
 BOOST_DESCRIBE_STRUCT(LogEntry, (), (index, term, content, voters))
 BOOST_DESCRIBE_STRUCT(LogSnapshot, (), (index, term, state, voters))
@@ -110,6 +133,8 @@ BOOST_DESCRIBE_STRUCT(VoteReply, (), (term, tentative, granted, recovering))
 BOOST_DESCRIBE_STRUCT(AppendEntries, (),
                       (term, previous_index, previous_term, committed, sent, boot, whole_at, entries))
 BOOST_DESCRIBE_STRUCT(AppendReply, (), (term, accepted, index, index_term, sent, boot, recovering))
+BOOST_DESCRIBE_STRUCT(Fetch, (), (term, last_index, last_term, sent, boot, recovering, leaving))
+BOOST_DESCRIBE_STRUCT(DivergingEpoch, (), (term, sent, last_index, last_term, epoch, end_index))
 BOOST_DESCRIBE_STRUCT(InstallSnapshot, (), (term, sent, snapshot, part, parts))
 BOOST_DESCRIBE_STRUCT(TimeoutNow, (), (term))
 BOOST_DESCRIBE_STRUCT(RecoveryRequest, (), (nonce))

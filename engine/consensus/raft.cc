@@ -12,10 +12,11 @@ constexpr int64_t kMostHeldUp = 10;
 }  // namespace
 
 Raft::Raft(NodeId self, const std::vector<NodeId>& members, const ConsensusConfig& config, DurableState state,
-           Random random, Time now, Unsynced unsynced)
+           Random random, Time now, Unsynced unsynced, Replication replication)
     : self_(self),
       config_(config),
       unsynced_(unsynced),
+      replication_(replication),
       random_(random),
       now_(now),
       term_(state.term),
@@ -62,7 +63,7 @@ void Raft::tick(Time now) {
     if (now_ < heartbeat_at_) return;
     if (disk_holds_up()) return follow(term_, kNoNode);
     heartbeat_at_ = now_ + config_.heartbeat;
-    for (Member& member : others()) replicate(member);
+    for (Member& member : others()) beat(member);
   } else if (now_ >= election_at_ && role_ == Role::kCandidate && saved_ < term_change_) {
     election_at_ = now_ + config_.heartbeat;  // it has not even asked yet
   } else if (now_ >= election_at_) {
@@ -209,6 +210,8 @@ void Raft::lead() {
   first_of_term_ = log_.last_index() + 1;
   for (Member& member : members_) member = {.node = member.node, .next = first_of_term_, .answered = now_};
   append({});
+  if (fetching())  // nobody fetches from a leader of whom it does not know
+    for (Member& member : others()) beat(member);
 }
 
 void Raft::handle(NodeId /*from*/, const TimeoutNow& said) {
@@ -235,7 +238,7 @@ Time Raft::next_wake() const { return role_ == Role::kLeader ? std::min(heartbea
 
 Raft::Progress Raft::progress(NodeId member) const {
   const Member& found = *std::ranges::find(members_, member, &Member::node);
-  return {found.match, found.answered};
+  return {found.match, found.answered, found.leaving};
 }
 
 Raft::Member* Raft::find(NodeId node) {

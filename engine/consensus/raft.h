@@ -25,6 +25,13 @@ struct Unsynced {
   bool unclean_election = false;  ///< members that may have forgotten some elect a leader if all of them are there
 };
 
+/// How entries get to followers.
+enum class Replication : uint8_t {
+  kPush,  ///< the leader sends them as they come, without waiting for answers
+  kFetch  ///< as in Kafka: each follower asks for what is behind its log, and the leader sends nothing else but
+          ///< heartbeats
+};
+
 /// Ongaro, "Consensus: Bridging Theory and Practice" (2014), with pre-vote (9.6), a leader that steps down when it has
 /// not heard from a quorum for an election timeout (6.2), leadership transfer (3.10), changes of membership by one
 /// server at a time (4.1), and reads by index (6.4). All members get the log; which of them vote may change.
@@ -65,8 +72,14 @@ class Raft {
   };
   /// What a leader knows of a member.
   struct Progress {
-    uint64_t match = 0;  ///< up to here its log is the leader's, durably
-    Time answered;       ///< when the latest was sent that it has answered; at first, when the term was won
+    uint64_t match = 0;    ///< up to here its log is the leader's, durably
+    Time answered;         ///< when the latest was sent that it has answered; at first, when the term was won
+    bool leaving = false;  ///< so it has said with its latest fetch
+  };
+  /// The first of the entries that a follower has dropped, because its leader does not have them.
+  struct Truncation {
+    uint64_t index = 0;
+    uint64_t term = 0;
   };
   /// What is to be done, each thing once.
   struct Ready {
@@ -75,11 +88,12 @@ class Raft {
     std::optional<LogSnapshot> restore;  ///< takes the place of all that was applied
     std::vector<LogEntry> committed;     ///< to be applied, in this order, after `restore`
     std::vector<Read> reads;             ///< may be answered after that, in the order of read()
+    std::vector<Truncation> truncations;
   };
 
   /// `members` include `self`. What the member applied in an earlier life is to be applied anew.
   Raft(NodeId self, const std::vector<NodeId>& members, const ConsensusConfig& config, DurableState state,
-       Random random, Time now, Unsynced unsynced = {});
+       Random random, Time now, Unsynced unsynced = {}, Replication replication = Replication::kPush);
 
   void tick(Time now);
   void receive(NodeId from, const RaftMessage& message, Time now);
@@ -100,8 +114,12 @@ class Raft {
   void compact(uint64_t index, Bytes state);
   /// Makes that member the leader, as soon as it has the whole log; forgotten if that takes an election timeout.
   void transfer(NodeId to);
+  /// This member is about to stop; where it fetches, it tells its leader so.
+  void leave() { leaving_ = true; }
   /// Whether that member is sent no entries for now, only heartbeats: where groups share a link.
   void pause(NodeId member, bool paused) { find(member)->paused = paused; }
+  /// How many weighted bytes of entries that member gets for one fetch; one entry at least.
+  void limit_fetches(NodeId member, size_t bytes) { find(member)->fetch_bytes = bytes; }
   /// The next take() would send it entries, unless it is paused.
   bool has_entries_for(NodeId member) { return role_ == Role::kLeader && lacks(*find(member)); }
   Ready take();
@@ -141,7 +159,10 @@ class Raft {
     bool recovering = false;  ///< it said so last
     uint64_t whole_at = 0;    ///< if so: until its log is this one up to here
     bool paused = false;
+    bool leaving = false;
     Time forgot;  ///< when it last said that it is amnesic: answers to what was sent before say nothing of its log
+    std::optional<Fetch> fetch;  ///< that waits for an answer
+    size_t fetch_bytes = size_t{64} << 10;
   };
   struct Amnesia {
     uint64_t nonce = 0;
@@ -159,6 +180,8 @@ class Raft {
   void handle(NodeId from, const VoteReply& reply);
   void handle(NodeId from, const AppendEntries& said);
   void handle(NodeId from, const AppendReply& reply);
+  void handle(NodeId from, const Fetch& asked);
+  void handle(NodeId from, const DivergingEpoch& said);
   void handle(NodeId from, const InstallSnapshot& said);
   void handle(NodeId from, const TimeoutNow& said);
   void handle(NodeId from, const RecoveryRequest& asked);
@@ -185,6 +208,12 @@ class Raft {
   void accept(const AppendEntries& said);
   bool lacks(const Member& member) const;
   void replicate(Member& member);
+  void send_snapshot(Member& member);
+  AppendEntries append_behind(uint64_t index, const Member& member) const;
+  bool fetching() const { return replication_ == Replication::kFetch; }
+  void beat(Member& member);
+  void answer_fetch(Member& member);
+  void answer(NodeId leader, const AppendReply& reply);
   void go_back(Member& member, uint64_t next);
   bool of_this_boot(Member& member, const AppendReply& reply);
   void advance();
@@ -214,6 +243,7 @@ class Raft {
   const NodeId self_;
   const ConsensusConfig config_;
   const Unsynced unsynced_;
+  const Replication replication_;
   Random random_;
   Time now_;
   std::vector<Member> members_;  ///< this one first
@@ -224,6 +254,7 @@ class Raft {
   uint32_t whole_in_;                         ///< as DurableState::boot
   std::pair<uint64_t, uint64_t> whole_from_;  ///< a log with an entry of that term and index has all of that
   bool unclean_ = false;
+  bool leaving_ = false;
   std::optional<Amnesia> amnesia_;
   NodeId leader_ = kNoNode;
   EntryLog log_;
@@ -245,6 +276,7 @@ class Raft {
   Time transfer_until_;
 
   std::vector<Outgoing> outgoing_;
+  std::vector<Truncation> truncations_;
   std::vector<Held> held_;    ///< until the change of that number is durable
   uint64_t changes_ = 0;      ///< of what must be durable
   uint64_t term_change_ = 0;  ///< the last of them that concerned term or vote

@@ -58,21 +58,36 @@ void Raft::go_back(Member& member, uint64_t next) {
 }
 
 bool Raft::lacks(const Member& member) const {
+  if (fetching())
+    return member.fetch && (member.fetch->last_index != log_.last_index() || member.fetch->last_term != term_);
   return member.next <= log_.last_index() && member.unanswered < kMostUnanswered;
+}
+
+void Raft::send_snapshot(Member& member) {
+  for (const InstallSnapshot& part : SnapshotParts::of({term_, now_, log_.snapshot()}))
+    outgoing_.push_back({member.node, part});
+  member.next = log_.snapshot().index + 1;
+  member.unanswered = 0;
+}
+
+/// Without entries so far.
+AppendEntries Raft::append_behind(uint64_t index, const Member& member) const {
+  AppendEntries append{term_, index, log_.term_at(index).value_or(0), committed_, now_};
+  if (member.recovering) append.boot = member.boot, append.whole_at = member.whole_at;
+  return append;
+}
+
+/// To one that fetches it says only what the two are known to share. Its answer repeats a fetch that was lost.
+void Raft::beat(Member& member) {
+  if (!fetching()) return replicate(member);
+  outgoing_.push_back({member.node, append_behind(log_.term_at(member.match) ? member.match : 0, member)});
 }
 
 /// Says what stands before the next entry, too: a follower that has missed some says so, and `next` goes back.
 void Raft::replicate(Member& member) {
-  const std::optional<uint64_t> term = log_.term_at(member.next - 1);
-  if (!term) {
-    for (const InstallSnapshot& part : SnapshotParts::of({term_, now_, log_.snapshot()}))
-      outgoing_.push_back({member.node, part});
-    member.next = log_.snapshot().index + 1;
-    member.unanswered = 0;
-    return;
-  }
-  AppendEntries append{term_, member.next - 1, *term, committed_, now_};
-  if (member.recovering) append.boot = member.boot, append.whole_at = member.whole_at;
+  if (fetching()) return answer_fetch(member);
+  if (!log_.term_at(member.next - 1)) return send_snapshot(member);
+  AppendEntries append = append_behind(member.next - 1, member);
   if (lacks(member) && !member.paused) append.entries = log_.from(member.next, kMostBytes);
   for (const LogEntry& entry : append.entries) member.unanswered += entry.content.weighted_size();
   member.next += append.entries.size();
@@ -107,7 +122,7 @@ void Raft::handle(NodeId from, const AppendEntries& said) {
                                            .sent = said.sent,
                                            .boot = unsynced_.boot,
                                            .recovering = reply.recovering}});
-  promise(from, reply);
+  answer(from, reply);
 }
 
 /// Only a different entry is a reason to cut: a message that comes late may end before this log does.
@@ -172,12 +187,12 @@ void Raft::handle(NodeId from, const InstallSnapshot& said) {
     unsaved_index_ = 0;
     ++changes_;
   }
-  promise(from, AppendReply{.term = term_,
-                            .accepted = true,
-                            .index = snapshot.index,
-                            .sent = said.sent,
-                            .boot = unsynced_.boot,
-                            .recovering = recovering()});
+  answer(from, AppendReply{.term = term_,
+                           .accepted = true,
+                           .index = snapshot.index,
+                           .sent = said.sent,
+                           .boot = unsynced_.boot,
+                           .recovering = recovering()});
 }
 
 void Raft::compact(uint64_t index, Bytes state) {
@@ -208,6 +223,7 @@ Raft::Ready Raft::take() {
     for (Member& member : others())
       if (lacks(member) && !member.paused) replicate(member);
   ready.messages = std::exchange(outgoing_, {});
+  ready.truncations = std::exchange(truncations_, {});
   if (taken_ != changes_) ready.save = next_save();
   if (std::exchange(restoring_, false)) ready.restore = log_.snapshot();
   while (applied_ < committed_) ready.committed.push_back(log_.at(++applied_));

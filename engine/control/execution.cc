@@ -189,7 +189,7 @@ Execution::Actions Execution::running(const TaskRunning& said, Address from, Tim
 
 Execution::Actions Execution::not_running(const TaskNotRunning& said, Time now) {
   const bool taken = phase_ == Phase::kTakingOver && said.epoch == epoch_ && said.attempt == attempt_;
-  return taken ? fail(FailureReason::kCoordinator, now) : Actions{};
+  return taken ? fail(said.task, FailureReason::kTaskGone, now) : Actions{};
 }
 
 /// The journal names the attempt, and the tasks are the ones to know whether it is whole. Their workers must count,
@@ -204,7 +204,10 @@ Execution::Actions Execution::taken_over(Time now) {
   // A task that puts large state into a snapshot says nothing meanwhile. But nobody watches the sinks for so long.
   const Duration patience = std::min(config_.checkpoint.timeout, oldest_promise(config_));
   const Time until = live ? take_over_until_ + patience : take_over_until_;
-  return now < until ? Actions{} : fail(FailureReason::kCoordinator, now);
+  if (now < until) return {};
+  const auto silent = std::ranges::find(tasks_, false, &TaskStatus::running);
+  if (silent == tasks_.end()) return fail(FailureReason::kTaskGone, now);  // with its worker, since it has answered
+  return fail(static_cast<uint32_t>(silent - tasks_.begin()) + 1, FailureReason::kTaskSilent, now);
 }
 
 Execution::Actions Execution::run(Time now, Running how) {
@@ -321,6 +324,10 @@ void Execution::no_more_on(NodeId node, Time now, Actions& actions) {
 
 Execution::Actions Execution::worker_lost(NodeId node, Time now) {
   Actions actions;
+  // Also while the attempt is being cancelled: its other tasks may have missed the worker first.
+  const bool in_use = phase_ != Phase::kBackingOff && phase_ != Phase::kWaitingForSlots && phase_ != Phase::kPreparing;
+  if (config_.restart.quarantine && in_use && std::ranges::count(tasks_, node, &TaskStatus::node) != 0)
+    blocklist_.failed(node, attempt_);
   no_more_on(node, now, actions);
   for (uint32_t task = 1; task <= tasks_.size(); ++task)
     if ((phase_ == Phase::kTakingOver || counts(attempt_, task)) && tasks_[task - 1].node == node)
@@ -333,7 +340,7 @@ void Execution::back_off(Time now, Actions& actions) {
   // To go back to an older checkpoint, or to read one again, has limits of its own.
   const bool unread = failure_ == FailureReason::kUnreadable || failure_ == FailureReason::kReadRefused ||
                       failure_ == FailureReason::kRestore;
-  const bool at_once = failure_ == FailureReason::kCoordinator || failure_ == FailureReason::kOutputExpired;
+  const bool at_once = not_taken_over(failure_) || failure_ == FailureReason::kOutputExpired;
   const bool missing = tasks_.empty() && failure_ == FailureReason::kWorkerLost;  // waited for as it is
   std::optional<Duration> delay = 0_s;
   if (!unread && !at_once && !tasks_.empty())

@@ -16,6 +16,11 @@
 
 namespace wavetank::engine {
 
+/// An attempt that ends for that reason may have been sound: a new coordinator could merely not go on with it.
+constexpr bool not_taken_over(FailureReason reason) {
+  return reason == FailureReason::kTaskGone || reason == FailureReason::kTaskSilent;
+}
+
 /// A pure core: each call returns what must be done, in order.
 ///
 /// The life of an attempt: enough slots → kBegin (its number must be durable first) → begun() → its owner finds the

@@ -90,6 +90,30 @@ struct InSyncChanged {
 };
 BOOST_DESCRIBE_STRUCT(InSyncChanged, (), (replica, in_sync, term, group))
 
+struct ReplicaTruncated {
+  static constexpr EventKind kKind = EventKind::kReplicaTruncated;
+  static constexpr std::string_view kName = "partition.truncated";
+  static constexpr std::string_view kSummary =
+      "A follower drops the end of its log, which its leader does not have, and will fetch from there.";
+  int64_t index = 0;  ///< of the first entry that it drops
+  int64_t term = 0;   ///< of that entry
+  int64_t leader_term = 0;
+  int64_t group = 0;
+};
+BOOST_DESCRIBE_STRUCT(ReplicaTruncated, (), (index, term, leader_term, group))
+
+struct HighWatermark {
+  static constexpr EventKind kKind = EventKind::kHighWatermark;
+  static constexpr std::string_view kName = "partition.high-watermark";
+  static constexpr std::string_view kSummary =
+      "The leader of a partition with replicas lets readers see it up to here.";
+  int64_t offset = 0;
+  int64_t stable_offset = 0;  ///< for those that read only what is committed
+  int64_t term = 0;
+  int64_t group = 0;
+};
+BOOST_DESCRIBE_STRUCT(HighWatermark, (), (offset, stable_offset, term, group))
+
 struct MemberSaved {
   static constexpr EventKind kKind = EventKind::kMemberSaved;
   static constexpr std::string_view kName = "consensus.saved";
@@ -98,8 +122,9 @@ struct MemberSaved {
   int64_t last_index = 0;
   int64_t last_term = 0;
   int64_t group = 0;
+  int64_t applied_entries = 0;  ///< that the log still holds, for no snapshot has taken their place
 };
-BOOST_DESCRIBE_STRUCT(MemberSaved, (), (term, last_index, last_term, group))
+BOOST_DESCRIBE_STRUCT(MemberSaved, (), (term, last_index, last_term, group, applied_entries))
 
 struct MemberFound {
   static constexpr EventKind kKind = EventKind::kMemberFound;

@@ -28,7 +28,8 @@ using Steps = boost::mp11::mp_list<
     events::EntryAppended, events::EntryApplied, events::SnapshotInstalled, events::JobTakenOver, events::ElectionBegun,
     events::JournalDamaged, events::PartitionLed, events::MemberSaved, events::MemberFound, events::MemberRecovering,
     events::UncleanElection, events::CheckpointUses, events::MemberAmnesia, events::LogDamaged, events::StoreRefilled,
-    events::VotersChanged, events::InSyncChanged, events::OffsetCommitted, events::LogTrimmed>;
+    events::VotersChanged, events::InSyncChanged, events::OffsetCommitted, events::LogTrimmed, events::ReplicaTruncated,
+    events::HighWatermark>;
 
 template <template <class...> class List, class... Members>
 constexpr std::array<std::string_view, sizeof...(Members)> names_of(List<Members...>) {

@@ -28,6 +28,8 @@ enum class FailureReason : uint8_t {
   kNoRestart,      ///< it has failed more often than the restart strategy allows
   kReadRefused,    ///< a store's disk refuses to read the state to start from, which may be whole
   kCommits,        ///< sinks have long not committed what complete checkpoints cover
+  kTaskGone,       ///< a new coordinator hears that a task of the attempt does not run
+  kTaskSilent,     ///< or does not hear from it in time
 };
 
 namespace events {

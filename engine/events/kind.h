@@ -106,6 +106,9 @@ enum class EventKind : uint16_t {
   kInSyncChanged,
   kOffsetCommitted,
   kLogTrimmed,
+  // Replicas as Kafka has them.
+  kReplicaTruncated,
+  kHighWatermark,
   kCount
 };
 

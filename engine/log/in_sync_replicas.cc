@@ -19,7 +19,7 @@ std::optional<bool> InSyncReplicas::update(NodeId member, Raft::Progress progres
     replica.goal = log.last_index;
     replica.goal_at = now;
   }
-  const bool in_sync = now < replica.expires && (replica.in_sync || progress.match >= log.needed);
+  const bool in_sync = !progress.leaving && now < replica.expires && (replica.in_sync || progress.match >= log.needed);
   if (in_sync == std::exchange(replica.in_sync, in_sync)) return std::nullopt;
   return in_sync;
 }

@@ -11,7 +11,8 @@ namespace wavetank::engine {
 
 /// A pure core, for one term. As in Kafka (KIP-16), a replica is in sync while it has had all that the leader had a
 /// short time ago, and the high watermark is what all of those have. With too few of them it stands still (KIP-966).
-/// The leader is one like the others: its disk may lag, too. At first nobody is in sync.
+/// The leader is one like the others: its disk may lag, too. At first nobody is in sync, nor is one that is about to
+/// stop.
 class InSyncReplicas {
  public:
   /// Where the leader's log stands.

@@ -60,6 +60,10 @@ Message to_replica(PartitionId partition, const RaftMessage& said) {
     Message operator()(const VoteReply& content) const { return make_message(ReplicaVote{partition, content}); }
     Message operator()(const AppendEntries& content) const { return to_replica(partition, AppendEntries(content)); }
     Message operator()(const AppendReply& content) const { return make_message(ReplicaAppended{partition, content}); }
+    Message operator()(const Fetch& content) const { return make_message(ReplicaFetch{partition, content}); }
+    Message operator()(const DivergingEpoch& content) const {
+      return make_message(ReplicaDiverges{partition, content});
+    }
     Message operator()(const TimeoutNow& content) const { return make_message(ReplicaLeads{partition, content}); }
     Message operator()(const RecoveryRequest& content) const {
       return make_message(ReplicaRecoveryRequest{partition, content});
@@ -84,6 +88,10 @@ std::optional<ReplicaMessage> from_replica(const Message& message) {
       return with_contents(message);
     case type_of<ReplicaAppended>:
       return unwrapped<ReplicaAppended>(message);
+    case type_of<ReplicaFetch>:
+      return unwrapped<ReplicaFetch>(message);
+    case type_of<ReplicaDiverges>:
+      return unwrapped<ReplicaDiverges>(message);
     case type_of<ReplicaSnapshot>:
       return unwrapped<ReplicaSnapshot>(message);
     case type_of<ReplicaLeads>:

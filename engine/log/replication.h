@@ -32,6 +32,16 @@ struct ReplicaAppended {
   PartitionId partition;
   AppendReply said;
 };
+struct ReplicaFetch {
+  static constexpr std::string_view kName = "log.replica-fetch";
+  PartitionId partition;
+  Fetch said;
+};
+struct ReplicaDiverges {
+  static constexpr std::string_view kName = "log.diverging-epoch";
+  PartitionId partition;
+  DivergingEpoch said;
+};
 struct ReplicaSnapshot {
   static constexpr std::string_view kName = "log.install-snapshot";
   PartitionId partition;
@@ -67,6 +77,8 @@ BOOST_DESCRIBE_STRUCT(ReplicaVoteRequest, (), (partition, said))
 BOOST_DESCRIBE_STRUCT(ReplicaVote, (), (partition, said))
 BOOST_DESCRIBE_STRUCT(ReplicaAppend, (), (partition, said, sizes))
 BOOST_DESCRIBE_STRUCT(ReplicaAppended, (), (partition, said))
+BOOST_DESCRIBE_STRUCT(ReplicaFetch, (), (partition, said))
+BOOST_DESCRIBE_STRUCT(ReplicaDiverges, (), (partition, said))
 BOOST_DESCRIBE_STRUCT(ReplicaSnapshot, (), (partition, said))
 BOOST_DESCRIBE_STRUCT(ReplicaLeads, (), (partition, said))
 BOOST_DESCRIBE_STRUCT(ReplicaRecoveryRequest, (), (partition, said))

@@ -101,6 +101,15 @@ class Broker final : public Actor {
     }
   }
 
+  /// As Kafka's controlled shutdown.
+  void terminating() override {
+    for (size_t place = 0; place < partitions_.size(); ++place) {
+      partitions_[place].leave();
+      note(place);
+    }
+    arm();
+  }
+
   std::string inspect() const override {
     std::string text;
     for (const BrokerPartition& partition : partitions_)

@@ -57,6 +57,11 @@ void BrokerPartition::leader_unreached(NodeId from, const LeaderUnreached& said)
   check();
 }
 
+void BrokerPartition::leave() {
+  storage_->leave();
+  check();
+}
+
 // Requests.
 
 void BrokerPartition::produce(Address from, const ProduceRequest& request, const Bytes& body) {

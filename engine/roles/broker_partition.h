@@ -33,6 +33,8 @@ class BrokerPartition {
   void redirect(Address from, uint64_t request);
   void hear_replica(NodeId from, const RaftMessage& said);
   void leader_unreached(NodeId from, const LeaderUnreached& said);
+  /// The broker is about to stop: others had better serve the partition.
+  void leave();
 
   void produce(Address from, const ProduceRequest& request, const Bytes& body);
   void init_producer(Address from, const InitProducerRequest& request);

@@ -69,6 +69,7 @@ class BehindChecksums final : public Actor {
     actor_->start(env_);
   }
   void receive(Address from, Message message) override {
+    if (message.type == kTerminate) return actor_->terminating();
     if (!unseal(message)) return env_.report(make_event(events::MessageDamaged{from.node}));
     actor_->receive(from, std::move(message));
   }

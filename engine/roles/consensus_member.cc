@@ -37,7 +37,8 @@ bool ConsensusMember::completed(DiskOperation operation, const Result<Bytes>& ou
     const Random chance = env_->random().child("consensus");
     raft_.emplace(env_->self().node, members_, config_, std::move(found->state),
                   group_ == 0 ? chance : chance.child(static_cast<uint64_t>(group_)), env_->now(),
-                  Unsynced{patience_of(replication_) == Duration{} ? 0 : env_->boot(), replication_.unclean_election});
+                  Unsynced{patience_of(replication_) == Duration{} ? 0 : env_->boot(), replication_.unclean_election},
+                  replication_.min_in_sync == 0 ? Replication::kPush : Replication::kFetch);
     amnesic_ = raft_->amnesic();
     if (amnesic_)
       env_->report(make_event(events::MemberAmnesia{static_cast<int64_t>(raft_->log().last_index()),
@@ -73,6 +74,10 @@ Raft::Ready ConsensusMember::work() {
   Raft::Ready ready = raft_->take();
   say_how_recovery_goes();
   say_how_elections_go();
+  for (const Raft::Truncation& first : ready.truncations)
+    env_->report(
+        make_event(events::ReplicaTruncated{static_cast<int64_t>(first.index), static_cast<int64_t>(first.term),
+                                            static_cast<int64_t>(raft_->term()), group_}));
   if (ready.save) write(std::move(*ready.save));
   for (const Raft::Outgoing& each : ready.messages) send_(each.to, each.message);
   if (ready.restore)
@@ -113,14 +118,17 @@ void ConsensusMember::write(Raft::Save save) {
         static_cast<int64_t>(raft_->log().term_at(entry.index - 1).value_or(0)), hash_of(entry), group_}));
     say_who_votes(entry, events::VotersChanged::kProposed);
   }
-  writing_.emplace_back(save.number, events::MemberSaved{static_cast<int64_t>(save.change.term),
-                                                         static_cast<int64_t>(raft_->log().last_index()),
-                                                         static_cast<int64_t>(raft_->log().last_term()), group_});
+  writing_.emplace_back(
+      save.number,
+      events::MemberSaved{static_cast<int64_t>(save.change.term), static_cast<int64_t>(raft_->log().last_index()),
+                          static_cast<int64_t>(raft_->log().last_term()), group_,
+                          static_cast<int64_t>(applied_ - std::min(applied_, raft_->log().snapshot().index))});
   if (std::exchange(amnesic_, save.change.amnesic) && !amnesic_) amnesia_ends_with_ = save.number;
   file_.write(std::move(save));
 }
 
 void ConsensusMember::applied(const LogEntry& entry, uint64_t state) {
+  applied_ = entry.index;
   env_->report(make_event(events::EntryApplied{static_cast<int64_t>(entry.index), static_cast<int64_t>(entry.term),
                                                hash_of(entry), group_, static_cast<int64_t>(state)}));
   say_who_votes(entry, events::VotersChanged::kCommitted);

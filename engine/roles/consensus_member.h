@@ -65,6 +65,7 @@ class ConsensusMember {
   bool amnesic_ = false;                                          ///< as its disk was last told
   uint64_t amnesia_ends_with_ = kNoSave;                          ///< when that save is durable
   bool patient_ = true;                                           ///< no election of its own is under way
+  uint64_t applied_ = 0;                                          ///< the last entry that the owner has acted on
   uint64_t elected_ = 0;                                          ///< the last term that this member won
   std::deque<std::pair<uint64_t, events::MemberSaved>> writing_;  ///< not yet synced, by number of the save
 };

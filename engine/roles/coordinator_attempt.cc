@@ -105,7 +105,7 @@ void Coordinator::begin_checkpoints(bool taken_over) {
 void Coordinator::attempt_fails(const Execution::Failing& failing) {
   // What this coordinator cannot read although most stores answer hardly another one can.
   const bool unread = failing.reason == FailureReason::kUnreadable || failing.reason == FailureReason::kReadRefused;
-  if (failing.reason != FailureReason::kCoordinator && !unread) ++vain_attempts_;
+  if (!not_taken_over(failing.reason) && !unread) ++vain_attempts_;
   report(events::JobFailing{failing.task, static_cast<int64_t>(failing.reason)});
   // More time does not help those that have lost each other. But those that seem to have may only have a link that is
   // full: so they get more every other time.

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <tuple>
 
 #include "engine/events/events.h"
 #include "engine/log/replication.h"
@@ -125,7 +126,10 @@ PartitionStorage::News PartitionReplica::completed(const Result<Bytes>& outcome)
 
 PartitionStorage::News PartitionReplica::receive(NodeId from, const RaftMessage& said) {
   if (const auto* reply = std::get_if<AppendReply>(&said)) windows_.at(from).answered(reply->sent, env_->now());
+  if (const auto* fetch = std::get_if<Fetch>(&said)) windows_.at(from).answered(fetch->sent, env_->now());
   if (member_.raft() == nullptr) return {};
+  if (std::holds_alternative<TimeoutNow>(said)) handed_by_ = from;
+  if (leaving_) member_.raft()->leave();
   member_.raft()->receive(from, said, env_->now());
   return work();
 }
@@ -154,6 +158,18 @@ void PartitionReplica::give_way(NodeId rather) {
   holds_until_ = env_->now() + election_timeout_;
   gives_from_ = holds_until_ + kToBeFound;
   member_.raft()->transfer(rather);
+}
+
+/// To the follower that lacks least, of those that answer. Not back: that one may be about to stop, too.
+void PartitionReplica::hand_to_nearest() {
+  Raft& raft = *member_.raft();
+  const auto nearness = [&](NodeId node) {
+    const Raft::Progress progress = raft.progress(node);
+    return std::tuple(node != env_->self().node, env_->now() < progress.answered + 3 * heartbeat_,
+                      !progress.leaving && node != handed_by_, progress.match);
+  };
+  holds_until_ = env_->now() + election_timeout_;
+  raft.transfer(*std::ranges::max_element(member_.members(), {}, nearness));
 }
 
 PartitionStorage::News PartitionReplica::check() {
@@ -187,6 +203,7 @@ Time PartitionReplica::next_wake() const { return std::min(look_at_, member_.nex
 
 PartitionStorage::News PartitionReplica::work() {
   News news;
+  if (leaving_ && leads_ && env_->now() >= holds_until_) hand_to_nearest();
   if (leads_ && member_.raft()->role() != Raft::Role::kLeader) {
     leads_ = proposed_ = false;
     log_.roll_back(env_->now());
@@ -200,6 +217,10 @@ PartitionStorage::News PartitionReplica::work() {
     apply(entry, news);
     if (is_trimmed_) entry_ends_.emplace_back(log_.durable_end(), entry.index);
   }
+  if (leads_ && !ready.committed.empty())
+    env_->report(make_event(events::HighWatermark{static_cast<int64_t>(log_.durable_end()),
+                                                  static_cast<int64_t>(log_.stable_end()),
+                                                  static_cast<int64_t>(member_.raft()->term()), group_of(id_)}));
   news.confirmed = ready.reads.size();
   return news;
 }
@@ -213,6 +234,7 @@ Raft::Ready PartitionReplica::send_what_fits() {
     if (node == env_->self().node) continue;
     CongestionWindow& window = windows_.at(node);
     raft.pause(node, !raft.has_entries_for(node) || !window.admits(id_));
+    raft.limit_fetches(node, window.size(env_->now()) / 2);
     widest = std::max(widest, window.size(env_->now()));
   }
   log_.limit_pieces(std::min<size_t>(widest / 4, kMaxBatchBytes));

@@ -15,7 +15,7 @@ namespace wavetank::engine {
 /// Each partition is a consensus group of its own, as in Redpanda; Kafka has in-sync replicas, and a controller that
 /// chooses among them. An entry of the group's log is a piece of the partition's log. The one that leads appends to it,
 /// and what it appends is durable when a quorum has it on disk; the others append what is committed. Whoever loses the
-/// leadership takes back what is not. With `min_in_sync` it also waits for all that are in sync.
+/// leadership takes back what is not. With `min_in_sync` the others fetch, and it waits for all that are in sync.
 class PartitionReplica final : public PartitionStorage {
  public:
   /// `members`: the brokers that keep it, the one first that had better lead. `log` and `windows` outlive this;
@@ -33,6 +33,7 @@ class PartitionReplica final : public PartitionStorage {
   News completed(const Result<Bytes>& outcome) override;
   News receive(NodeId from, const RaftMessage& said) override;
   void unreached(NodeId from, const LeaderUnreached& said) override;
+  void leave() override { leaving_ = true; }
   News check() override;
   News wake() override;
   Time next_wake() const override;
@@ -46,6 +47,7 @@ class PartitionReplica final : public PartitionStorage {
   void watch_in_sync();
   void balance();
   void give_way(NodeId rather);
+  void hand_to_nearest();
   void begin_to_lead();
   void tell_of_ends_since(uint64_t offset);
 
@@ -63,6 +65,8 @@ class PartitionReplica final : public PartitionStorage {
   std::optional<InSyncReplicas> in_sync_;                 ///< of a leader whose writes wait for them
   std::deque<std::pair<uint64_t, uint64_t>> entry_ends_;  ///< where it may be trimmed: offsets, and the entries before
   bool leads_ = false;
+  bool leaving_ = false;
+  NodeId handed_by_ = kNoNode;    ///< who has last handed leadership to this one
   bool proposed_ = false;         ///< a piece of the log is on its way to a quorum
   uint64_t told_end_ = 0;         ///< whoever led up to here has told which transactions have ended
   Time look_at_ = Time::never();  ///< when the disk is tried again, or it is looked at who had better lead

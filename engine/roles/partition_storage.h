@@ -49,6 +49,8 @@ class PartitionStorage {
   virtual News receive(NodeId /*from*/, const RaftMessage& /*said*/) { return {}; }
   /// A client does not reach who serves the partition. check() is due.
   virtual void unreached(NodeId /*from*/, const LeaderUnreached& /*said*/) {}
+  /// From now on it hands the partition to another replica whenever it serves it. check() is due.
+  virtual void leave() {}
   /// Who serves the partition in this broker's place; kNoNode if that is not known.
   virtual NodeId leader() const { return kNoNode; }
   /// Does what is due.

@@ -27,7 +27,7 @@ constexpr auto kControl =
              RegisterAgain, WorkerGoesOn, DeployTask, TaskDeployed, TaskReady, StartTask, TaskRunning, TaskNotRunning,
              TaskFailed, PeersSilent, CancelAttempt, AttemptCancelled>();
 constexpr auto kConsensus = names_of<RequestVote, VoteReply, AppendEntries, AppendReply, InstallSnapshot, TimeoutNow,
-                                     RecoveryRequest, RecoveryReply>();
+                                     RecoveryRequest, RecoveryReply, Fetch, DivergingEpoch>();
 constexpr auto kCheckpointMessages =
     names_of<TriggerCheckpoint, AcknowledgeCheckpoint, DeclineCheckpoint, NotifyComplete, ConfirmComplete,
              NotifyAborted, ConfirmAborted, NotifyOldest>();
@@ -40,7 +40,7 @@ constexpr auto kLog =
              PrepareTransactionsReply, KeepTransactionsRequest, KeepTransactionsReply, EndTransactionRequest,
              EndTransactionReply, FetchRequest, FetchReply, ControlRequest, ControlReply, NotLeading,
              ReplicaVoteRequest, ReplicaVote, ReplicaAppend, ReplicaAppended, ReplicaLeads, ReplicaRecoveryRequest,
-             ReplicaRecoveryReply, LeaderUnreached, ReplicaSnapshot, CommitOffset>();
+             ReplicaRecoveryReply, LeaderUnreached, ReplicaSnapshot, CommitOffset, ReplicaFetch, ReplicaDiverges>();
 constexpr auto kChannel = names_of<Frame, FrameAck, Bundle>();
 
 void append(std::vector<std::string_view>& names, const auto& more) {
@@ -105,6 +105,10 @@ std::string_view name_of(FailureReason reason) {
       return "read-refused";
     case FailureReason::kCommits:
       return "commits";
+    case FailureReason::kTaskGone:
+      return "task-gone";
+    case FailureReason::kTaskSilent:
+      return "task-silent";
   }
   return {};
 }

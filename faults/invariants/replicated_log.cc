@@ -18,6 +18,9 @@ InvariantKind replicated_log_invariant();
 
 namespace {
 
+/// Twice as many as coordinators keep before a snapshot takes their place.
+constexpr int64_t kMostAppliedEntries = 100;
+
 /// The log of one group. Every entry is known from the moment at which some member had it, so a pair of index and term
 /// stands for a whole log up to there.
 class GroupLog {
@@ -36,6 +39,7 @@ class GroupLog {
     if (const auto [winner, first] = winners_.try_emplace(leader.term, event.node); !first)
       add(fmt::format("election safety: {}: node {} wins term {}, which node {} had won", to_string(event.at),
                       event.node, leader.term, winner->second));
+    elected_with_[leader.term] = {leader.last_index, leader.last_term};
     // Votes may come so late that a newer term has its leader already: this one will never commit anything.
     if (leader.term < winners_.rbegin()->first) return;
     last_index_ = leader.last_index;
@@ -99,13 +103,30 @@ class GroupLog {
     }
   }
 
+  /// What its leader has, the follower may have confirmed.
+  void truncated(const Event& event, const engine::events::ReplicaTruncated& first) {
+    const Place leaders = elected_with_[first.leader_term];
+    if (first.term == first.leader_term ||
+        (first.index <= leaders.first && term_at(first.index, leaders) == first.term))
+      add(fmt::format("log matching: {}: node {} truncates entry {} of term {}, which the leader of term {} has",
+                      to_string(event.at), event.node, first.index, first.term, first.leader_term));
+    truncated_[event.node][{first.index, first.term}] = first.leader_term;
+  }
+
   void saved(const Event& event, const engine::events::MemberSaved& now) {
+    if (group_ == 0 && now.applied_entries > kMostAppliedEntries)
+      add(fmt::format("compaction: {}: node {} keeps {} entries of the journal that it has applied",
+                      to_string(event.at), event.node, now.applied_entries));
     on_disk_[event.node] = {now.last_index, now.last_term};
     auto& [term, last_term, last_index] = saved_[event.node];
     // Only a different entry is a reason to cut a log, and takes the place of what it cuts.
-    if (now.last_index < last_index && term_at(now.last_index, {last_index, last_term}) == now.last_term)
+    const Place before{last_index, last_term};
+    const Place kept = now.last_index < last_index ? without_truncated(event.node, before) : before;
+    if (now.last_index < kept.first && term_at(now.last_index, kept) == now.last_term)
       add(fmt::format("log matching: {}: node {} has thrown entries {} to {} away, and has nothing in their place",
                       to_string(event.at), event.node, now.last_index + 1, last_index));
+    // What it has now it has from that leader or a later one, who may have given the same entries back.
+    std::erase_if(truncated_[event.node], [&](const auto& each) { return now.last_term >= each.second; });
     std::tie(term, last_term, last_index) = std::tuple(now.term, now.last_term, now.last_index);
   }
 
@@ -119,8 +140,10 @@ class GroupLog {
     written_[event.node] = {now.last_index, now.last_term};
     if (recovering_.contains(event.node)) unaware_.insert(event.node);
     const auto before = saved_.find(event.node);
-    if (before == saved_.end() || std::tuple(now.term, now.last_term, now.last_index) >= before->second) return;
+    if (before == saved_.end()) return;
     const auto [term, last_term, last_index] = before->second;
+    const Place kept = without_truncated(event.node, {last_index, last_term});
+    if (std::tuple(now.term, now.last_term, now.last_index) >= std::tuple(term, kept.second, kept.first)) return;
     add(fmt::format(
         "durability: {}: node {} comes back with term {} and entry {} of term {}; it had term {} and entry {} "
         "of term {} on its disk",
@@ -160,6 +183,19 @@ class GroupLog {
       in_sync_[change.term].insert(static_cast<NodeId>(change.replica));
     else
       in_sync_[change.term].erase(static_cast<NodeId>(change.replica));
+  }
+
+  /// A leader that has been replaced may tell late, but not of more than a later one has.
+  void high_watermark(const Event& event, const engine::events::HighWatermark& now) {
+    const bool newest = now.term >= readable_.term;
+    const auto& [earlier, later] =
+        newest ? std::tie(std::as_const(readable_), now) : std::tie(now, std::as_const(readable_));
+    for (const auto& [name, offset] : {std::pair{"high watermark", &engine::events::HighWatermark::offset},
+                                       std::pair{"last stable offset", &engine::events::HighWatermark::stable_offset}})
+      if (later.*offset < earlier.*offset)
+        add(fmt::format("{}: {}: it goes back from {} in term {} to {} in term {}", name, to_string(event.at),
+                        earlier.*offset, earlier.term, later.*offset, later.term));
+    if (newest) readable_ = now;
   }
 
   size_t elections() const { return winners_.size(); }
@@ -237,6 +273,14 @@ class GroupLog {
     return end.second;
   }
 
+  /// Where that node's log that ends at `end` does so without what it has truncated.
+  Place without_truncated(NodeId node, Place end) {
+    for (const auto& [first, leader_term] : truncated_[node])
+      if (const auto [index, term] = first; index <= end.first && term_at(index, end) == term)
+        return {index - 1, term_at(index - 1, end)};
+    return end;
+  }
+
   /// Whether a log that ends there holds the last entry that anybody has applied.
   bool has_all_applied(Place place) const {
     while (place.first > std::ssize(applied_)) {
@@ -267,11 +311,14 @@ class GroupLog {
   std::map<NodeId, Place> written_;                                ///< the same of what it has given to its disk
   std::map<NodeId, std::tuple<int64_t, int64_t, int64_t>> saved_;  ///< term; term and index of the last entry
   Violations& violations_;
-  std::map<int64_t, NodeId> winners_;  ///< of each term
-  int64_t last_index_ = 0;             ///< of the log of the newest leader
+  std::map<int64_t, NodeId> winners_;                     ///< of each term
+  int64_t last_index_ = 0;                                ///< of the log of the newest leader
+  std::map<int64_t, Place> elected_with_;                 ///< where the log of each term's leader ended then
+  std::map<NodeId, std::map<Place, int64_t>> truncated_;  ///< the first entry of each truncation, and the leader's term
   std::map<Place, Entry> entries_;
   std::vector<std::pair<int64_t, int64_t>> applied_;  ///< term and content, by index from 1
   std::vector<int64_t> states_;                       ///< before each of these
+  engine::events::HighWatermark readable_;            ///< as the newest leader has told
   std::set<NodeId> recovering_;
   std::set<NodeId> unaware_;  ///< of these, in a new process that has yet to say so
 };
@@ -309,6 +356,10 @@ class ReplicatedLog final : public Invariant {
         return hand_to(&GroupLog::voters_changed);
       case engine::EventKind::kInSyncChanged:
         return hand_to(&GroupLog::in_sync_changed);
+      case engine::EventKind::kReplicaTruncated:
+        return hand_to(&GroupLog::truncated);
+      case engine::EventKind::kHighWatermark:
+        return hand_to(&GroupLog::high_watermark);
       default:
         return;
     }
@@ -345,8 +396,9 @@ InvariantKind replicated_log_invariant() {
           "member writes a log without gaps, comes back with what it had on its disk, and goes on with a recovery that "
           "it had begun. One whose disk is new or damaged has all that was committed again before it votes. "
           "Where members sync, what is committed is on the disks of most that vote, and with `min_in_sync` of all that "
-          "are in sync and "
-          "no fewer than that. Voters change one at a time.",
+          "are in sync and no fewer than that. A follower truncates nothing that its leader has. Voters change one at "
+          "a time. The high watermark and the last stable offset never go back, under one leader or the next. "
+          "Coordinators compact their journal.",
       .witness = "Names the property, the entry and its term.",
       .causes =
           "A vote or an entry that was not durable when others were told of it, an answer that confirms more than was "

@@ -5,6 +5,7 @@
 
 #define WAVETANK_FAULT_KINDS(KIND) \
   KIND(kill)                       \
+  KIND(stop)                       \
   KIND(power_off)                  \
   KIND(replace)                    \
   KIND(second_instance)            \

@@ -16,6 +16,7 @@ constexpr std::string_view kResultsSchema = "wavetank.results/1";
 /// Members that came after the format was first published: older files lack them.
 constexpr std::string_view kAddedLater[] = {
     "build",
+    "takeovers",
     "settings_before",
     "options",
     "must_touch",

@@ -12,5 +12,5 @@ workload: {rate: 400/s, keys: {count: 40}, duration: 20s, out_of_order: 200ms}
 engine: {checkpoint: {interval: 2s}}
 faults:
   - {id: leader, at: 8s, kill: leader-of(coordinators), restart_after: 2s}
-  - {id: zone, on: {event: consensus.election-begun, by: coordinators}, power_off: 'zone: b', permanent: true}
+  - {id: zone, on: {event: consensus.election-begun, by: coordinators, nth: 2}, power_off: 'zone: b', permanent: true}
 expect: {guarantee: exactly_once, recovery_time: {max: 70s}, converge_within: 2min}

@@ -29,6 +29,7 @@
 #include "scenarios/run/trace/record_story.h"
 #include "scenarios/run/trace/rows.h"
 #include "scenarios/run/trace/story.h"
+#include "scenarios/run/trace/takeovers.h"
 #include "scenarios/run/world/run_context.h"
 
 namespace wavetank::scenarios {
@@ -253,6 +254,8 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   if (evidence.episodes) result.episodes = *evidence.episodes;
   if (!context.deployment.layout.coordinators.empty())
     result.elections = find_elections(context.history, evidence.away);
+  result.takeovers = find_takeovers(context.history.outline(), evidence.away, context.deployment.node_names,
+                                    evidence.topology->task_names);
   result.ledger = context.injector->ledger();
   if (result.outcome != Outcome::kHeld) result.anchors = find_anchors(context.history, result.ledger);
   result.timeline = tell_timeline(context.history, context.deployment);

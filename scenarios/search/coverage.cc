@@ -13,7 +13,7 @@ namespace wavetank::scenarios::search {
 namespace {
 
 /// The settings without which an event does not come.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 23> kSettings{{
+constexpr std::array<std::pair<std::string_view, std::string_view>, 24> kSettings{{
     {"journal.damaged", "cluster.coordinators: 3"},
     {"store.refilled", "cluster.stores: 3"},
     {"log.damaged", "corrupt_disk of a broker without replicas, in a run of its own"},
@@ -22,6 +22,7 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 23> kSetting
     {"consensus.unclean-election", "engine.replication: {fsync: never, unclean_election: true}"},
     {"consensus.voters-changed", "cluster.coordinators: 5 and engine.consensus.remove_after: 2s"},
     {"partition.in-sync", "cluster.brokers: {count: 3, replicas: 3, min_in_sync: 2}"},
+    {"partition.truncated", "cluster.brokers: {count: 3, replicas: 3, min_in_sync: 2}"},
     {"log.trimmed", "engine.retention.time: 1s"},
     {"console.offset-committed", "engine.retention.time: 1s"},
     {"consensus.", "cluster.coordinators: 3"},

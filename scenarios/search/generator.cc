@@ -66,7 +66,7 @@ class FaultMaker {
     const faults::FaultKind& kind = *faults::find_fault_kind(fault.kind);
     if (!kind.lasting_key.empty()) fault.lasting = time_up_to(reach_.longest);
     // What a machine's death or a clogged link ends with must be known beforehand.
-    const bool open_end = fault.lasting && fault.kind != "kill" && fault.kind != "power_off" && fault.kind != "clog";
+    const bool open_end = fault.lasting && kind.lasting_key != "restart_after" && fault.kind != "clog";
     if (open_end && one_in(6)) fault.until = some_event();
     return fault;
   }
@@ -168,6 +168,7 @@ class FaultMaker {
     if (kind == "reset_connections") return {{"link", {some_link()}}};
     if (kind == "kill" || kind == "power_off" || kind == "pause" || kind == "second_instance")
       return {{"nodes", {some_nodes()}}};
+    if (kind == "stop") return {{"nodes", {some_nodes()}}, {"grace", {format_option(time_up_to(500_ms))}}};
     if (kind == "slow_cpu") return {{"nodes", {some_nodes()}}, {"percent", {std::to_string(between(110, 2000))}}};
     if (kind == "clock_skew") {
       const Duration offset = time_up_to(reach_.input);
@@ -254,8 +255,11 @@ Fault some_late_restart(const Reach& reach, std::string id) {
 }
 
 FaultPlan some_plan(const Reach& reach) {
+  if (reach.expiry != 0_s && one_in(15)) return transactions_expire(reach);
   FaultPlan plan;
-  if (reach.input <= reach.outage && one_in(3)) {
+  if (reach.replicas && one_in(6)) {
+    plan = leaders_cut_off(reach);
+  } else if (reach.input <= reach.outage && one_in(3)) {
     for (int64_t i = between(1, 3); i > 0; --i) plan.faults.push_back(some_recurring_fault(reach, free_id(plan)));
   } else {
     plan = single_faults(reach);
@@ -277,6 +281,7 @@ FaultPlan without_one(const FaultPlan& plan) {
 }
 
 FaultPlan like(const FaultPlan& plan, const Reach& reach) {
+  if (!plan.faults.empty() && plan.faults.front().lasting == reach.expiry) return some_plan(reach);
   FaultPlan changed = plan;
   const Swarm swarm = some_swarm();
   const int64_t change = between(1, 6);

@@ -285,6 +285,7 @@ class JobMaker {
     ClusterSpec& cluster = scenario_.cluster;
     if (one_in(5)) engine.retention = any_of<engine::RetentionConfig>({{.size = {1024}}, {.time = 1_s}});
     if (cluster.coordinators == 5 && one_in(2)) engine.consensus.remove_after = any_of({300_ms, 1_s});
+    sometimes(engine.restart.quarantine, {true});
     if (cluster.replicas == 1) return;
     sometimes(engine.consensus.reads, {std::string("index")});
     sometimes(cluster.min_in_sync, {cluster.replicas / 2 + 1, cluster.replicas / 2 + 1, cluster.replicas});

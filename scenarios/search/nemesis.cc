@@ -47,6 +47,35 @@ faults::Fault some_recurring_fault(const Reach& reach, std::string id) {
   return fault;
 }
 
+faults::FaultPlan leaders_cut_off(const Reach& reach) {
+  faults::FaultPlan plan;
+  const auto cut_off = [&](const std::string& node) -> faults::Trigger& {
+    const Duration lasting = 1_ms * between(reach.longest / 4_ms, reach.longest / 1_ms);
+    plan.faults.push_back(fault_of(fmt::format("F{}", plan.faults.size() + 1), "partition", node, lasting));
+    plan.faults.back().arguments = {{"groups", {node, "rest"}}};
+    return plan.faults.back().trigger;
+  };
+  cut_off("any 1 of broker-*").at = 1_ms * between(reach.input / 4_ms, reach.input / 1_ms);
+  // The first elections are those at the start, one for each partition.
+  for (int64_t i = between(0, 2); i > 0; --i) {
+    faults::Trigger& elected = cut_off("here");
+    elected.kind = faults::Trigger::Kind::kEvent;
+    elected.event = "consensus.elected";
+    elected.by = "broker-*";
+    elected.nth = static_cast<uint32_t>(between(3, 16));
+  }
+  return plan;
+}
+
+faults::FaultPlan transactions_expire(const Reach& reach) {
+  faults::Fault outage = fault_of("F1", one_in(2) ? "kill" : "power_off", "coordinator-*", reach.expiry);
+  outage.trigger.kind = faults::Trigger::Kind::kEvent;
+  outage.trigger.event = "checkpoint.completed";
+  outage.trigger.phase = "before-notify";
+  outage.trigger.nth = static_cast<uint32_t>(between(1, std::max<int64_t>(reach.input / reach.checkpoint, 1)));
+  return {{outage}};
+}
+
 faults::Fault some_background_fault(const Reach& reach, std::string id) {
   const auto kind = any_of<std::string>({"duplicate", "echo", "echo", "delay", "drop", "slow_disk", "fail_disk"});
   const auto disks = any_of<std::string>({"coordinator-*", "broker-*", "store-*"});

@@ -25,6 +25,13 @@ constexpr std::array<std::string_view, 10> kOfReplicas{
     "log.append-entries",   "log.appended",       "log.timeout-now",  "log.not-leading",
     "log.leader-unreached", "partition.led"};
 
+/// And of those that fetch.
+constexpr std::array<std::string_view, 4> kOfInSync{"partition.in-sync", "partition.truncated", "log.replica-fetch",
+                                                    "log.diverging-epoch"};
+
+/// Coordinators never do.
+constexpr std::array<std::string_view, 2> kOfNoCoordinator{"consensus.fetch", "consensus.diverging-epoch"};
+
 /// And of replicas that do not sync.
 constexpr std::array<std::string_view, 2> kOfUnsynced{"consensus.recovering", "consensus.unclean-election"};
 
@@ -38,8 +45,9 @@ constexpr std::string_view kOfOnlyCopy = "log.damaged";
 constexpr std::array<std::string_view, 4> kOfRetention{"log.commit-offset", "log.install-snapshot", "log.trimmed",
                                                        "checkpoint.notify-oldest"};
 
-constexpr std::array<std::string_view, 6> kBooks{
-    "console.offset-committed", "snapshot.flow", "task.buffered", "channel.flow", "channel.credit", "checkpoint.uses"};
+constexpr std::array<std::string_view, 7> kBooks{
+    "partition.high-watermark", "console.offset-committed", "snapshot.flow", "task.buffered", "channel.flow",
+    "channel.credit",           "checkpoint.uses"};
 
 bool is_place(const engine::EventDescription& event, bool bounded) {
   const faults::EventReach::Met met = faults::reach_of(event.kind).met;
@@ -103,6 +111,10 @@ Reach reach_of(const Scenario& scenario) {
   }
   for (const faults::TaskNames& names : names_of_tasks(scenario.job))
     if (!names.empty()) reach.tasks.push_back(names.back());
+  reach.replicas = scenario.cluster.replicas > 1;
+  // Where messages are lost, the checkpoint before may be half committed then, which nothing mends.
+  if (scenario.engine.transaction_timeout <= 60_s && scenario.cluster.network.loss == Probability::never())
+    reach.expiry = scenario.engine.transaction_timeout + 2 * reach.heartbeat + 2 * scenario.engine.request.timeout;
   reach.unsynced = scenario.cluster.replicas > 1 && scenario.engine.replication.fsync != "each";
   reach.messages = roster.messages;
   reach.events = places(checkpoints, static_cast<uint32_t>(plan.tasks.size()), has_bounded_input(scenario));
@@ -117,7 +129,7 @@ Reach reach_of(const Scenario& scenario) {
            (one_replica && is_among(name, kOfReplicas)) || (!reach.unsynced && is_among(name, kOfUnsynced)) ||
            (!scenario.engine.retention.bounded() && is_among(name, kOfRetention)) ||
            (one_replica && name == "log.install-snapshot") ||
-           (scenario.cluster.min_in_sync == 0 && name == "partition.in-sync") ||
+           (scenario.cluster.min_in_sync == 0 && is_among(name, kOfInSync)) || is_among(name, kOfNoCoordinator) ||
            (scenario.engine.consensus.remove_after == 0_s && name == "consensus.voters-changed") ||
            is_among(name, kOfUnreadable) || name == kOfOnlyCopy ||
            (scenario.cluster.stores == 1 && name == "store.refilled");

@@ -26,7 +26,9 @@ struct Reach {
   std::vector<std::string> nodes;  ///< every machine but the console, which is the reader of the output
   std::vector<std::string> roles;  ///< globs: "worker-*"
   std::vector<std::string> spare;  ///< of these machines any one may be lost for good, disk and all
-  bool unsynced = false;           ///< brokers confirm what they have not synced
+  bool replicas = false;           ///< partitions have several
+  Duration expiry;        ///< an outage that outlasts transactions; 0: it would take too long, or might lose output
+  bool unsynced = false;  ///< brokers confirm what they have not synced
   std::vector<std::string> tasks;  ///< "per_key/2"
   std::vector<std::string> messages;
   std::vector<EventPlace> events;

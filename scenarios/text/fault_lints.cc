@@ -74,6 +74,9 @@ std::vector<Problem> fault_lints(const Scenario& scenario) {
                          "acknowledgements in bundles",
                          fault.id, scenario.engine.channel.shared_from),
              "name the type channel.bundle, or raise engine.channel.shared_from");
+    if (fault.permanent && fault.lasting)
+      advise(fmt::format("{} ends after {}, though it is permanent", fault.id, to_string(*fault.lasting)),
+             "leave out one of the two");
     // By then a checkpoint holds all that came.
     const bool late = end && fault.trigger.kind == faults::Trigger::Kind::kTime &&
                       fault.trigger.at >= *end + scenario.engine.checkpoint.interval;

@@ -13,7 +13,7 @@ faults::Roster roster_of(const ClusterSpec& cluster) {
   const auto add = [&roster](const char* role, uint32_t count, const std::vector<std::string>& zones = {}) {
     for (uint32_t i = 0; i < count; ++i)
       roster.nodes.push_back(
-          {fmt::format("{}-{}", role, i + 1), role, zones.empty() ? std::string() : zones[i % zones.size()], {}});
+          {fmt::format("{}-{}", role, i + 1), role, zones.empty() ? std::string() : zones[i % zones.size()]});
   };
   add("coordinator", cluster.coordinators, cluster.zones);
   add("worker", cluster.workers.count, cluster.worker_zones());

@@ -23,7 +23,7 @@ struct Advice {
 /// The nodes that a fault kills, stops or cuts off from all others, as the scenario names them. Of several groups that
 /// are cut apart, any may be the one that goes on.
 std::vector<std::string> nodes_taken(const faults::Fault& fault) {
-  constexpr std::string_view kTaking[] = {"kill", "power_off", "replace", "pause", "partition"};
+  constexpr std::string_view kTaking[] = {"kill", "stop", "power_off", "replace", "pause", "partition"};
   if (std::ranges::find(kTaking, fault.kind) == std::end(kTaking)) return {};
   for (const Setting& setting : fault.arguments)
     if (setting.key == "nodes" || (setting.key == "groups" && setting.values.size() == 1)) return setting.values;
@@ -83,11 +83,29 @@ std::optional<Advice> may_strike_idle_workers(const Scenario& scenario, const fa
                 fmt::format("`any {} of owner-of(*)` always strikes workers that run some", taken)};
 }
 
-/// A partition has one broker: as long as that is away nothing of it is read, and no restart helps.
+/// A zone may hold most of a role where there are few zones.
+std::optional<Advice> takes_a_quorum(const Scenario& scenario, const faults::Fault& fault,
+                                     const faults::Roster& roster) {
+  const ClusterSpec& cluster = scenario.cluster;
+  if (!fault.permanent || std::ranges::count(scenario.expect.violated, "convergence") != 0) return std::nullopt;
+  // Of more brokers than replicas it depends on which.
+  const uint32_t brokers = cluster.brokers == cluster.replicas ? cluster.brokers : 1;
+  for (const auto& [role, all] :
+       {std::pair{"coordinator", cluster.coordinators}, {"broker", brokers}, {"store", cluster.stores}})
+    if (const uint32_t taken = count_of(role, nodes_taken(fault), roster); all > 1 && 2 * taken > all)
+      return Advice{
+          fmt::format("{} takes {} of {} {}s away for good: the others are no quorum, and the job cannot go on",
+                      fault.id, taken, all, role),
+          "take fewer (a zone is few enough where cluster.zones has three); if the job is meant to stand still, "
+          "say so with expect.violated: [convergence]"};
+  return std::nullopt;
+}
+
+/// Without replicas a partition has one broker: as long as that is away nothing of it is read, and no restart helps.
 std::optional<Advice> uses_up_the_limit(const Scenario& scenario, const faults::Fault& fault,
                                         const faults::Roster& roster) {
   const std::optional<Duration> limit = scenario.expect.recovery_time.max;
-  if (!limit || !fault.lasting || *fault.lasting < *limit) return std::nullopt;
+  if (scenario.cluster.replicas > 1 || !limit || !fault.lasting || *fault.lasting < *limit) return std::nullopt;
   const uint32_t brokers = count_of("broker", nodes_taken(fault), roster);
   if (brokers == 0) return std::nullopt;
   return Advice{fmt::format("{} takes {} away for {}: nobody can read its partitions until it is back, and by then "
@@ -116,6 +134,7 @@ std::vector<Problem> slot_lints(const Scenario& scenario) {
     const uint32_t taken = count_of("worker", nodes_taken(fault), roster);
     advise(waits_for_machines(scenario, fault, taken, needed));
     advise(may_strike_idle_workers(scenario, fault, taken, needed));
+    advise(takes_a_quorum(scenario, fault, roster));
     advise(uses_up_the_limit(scenario, fault, roster));
   }
   return problems;

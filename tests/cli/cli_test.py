@@ -365,6 +365,37 @@ class CommandLine(unittest.TestCase):
         done = self.wavetank("run", self.kept_with(), "--failures", "")
         self.assertEqual(done.stdout.count("See it again"), 1, done.stdout)
 
+    def test_a_broker_that_stands_still_is_asked_far_less_with_a_circuit_breaker(self):
+        def requests(*settings):
+            self.wavetank("run", "recovering-broker-is-not-drowned", *settings, "--json", self.path("r.json"))
+            with open(self.path("r.json"), encoding="utf-8") as file:
+                return json.load(file)["runs"][0]["ledger"][1]["touched"]
+
+        # Without replicas there is none.
+        self.assertLess(3 * requests(), requests("--set", "cluster.replicas=1"))
+
+    def test_each_pattern_of_shipped_bugs_has_two_scenarios(self):
+        with open(os.path.join(CATALOGUE, "../../docs/writing-a-scenario.md"), encoding="utf-8") as page:
+            tags = re.findall(r"^\| `([a-z-]+)` \|", page.read().partition("| tag | pattern |")[2], re.M)
+        self.assertEqual(len(tags), 14)
+        for tag in tags:
+            listed = self.wavetank("list", "--tag", tag).stdout
+            names = [name for name in re.findall(r"^\S+", listed, re.M) if os.path.exists(f"{CATALOGUE}/{name}.yaml")]
+            self.assertGreaterEqual(len(names), 2, tag)
+
+    def test_a_broker_that_is_stopped_holds_nobody_up_as_a_killed_one_does(self):
+        def longest_recovery_s(text):
+            self.wavetank("run", self.path("s.yaml", text), "--json", self.path("r.json"))
+            with open(self.path("r.json"), encoding="utf-8") as file:
+                episodes = json.load(file)["runs"][0]["episodes"]
+            return max((each["ended_ns"] - each["began_ns"] for each in episodes), default=0) / 1e9
+
+        for name in ("brokers-stop-in-turn", "in-sync-brokers-stop-in-turn"):
+            with open(os.path.join(CATALOGUE, name + ".yaml"), encoding="utf-8") as file:
+                text = file.read()
+            self.assertLess(longest_recovery_s(text), 0.5, name)
+            self.assertGreater(longest_recovery_s(text.replace("stop: ", "kill: ")), 1, name)
+
     def test_scenarios_are_chosen_by_tag_and_name(self):
         listed = self.wavetank("list", "--tag", "smoke").stdout.splitlines()
         self.assertTrue(listed[0].startswith("smoke "), listed)

@@ -35,8 +35,9 @@ class RaftGroup {
   };
 
   /// With `syncs` false entries are confirmed before they are synced.
-  RaftGroup(size_t count, ConsensusConfig config, uint64_t seed, bool syncs = true, bool unclean_election = false)
-      : config_(config), syncs_(syncs), unclean_election_(unclean_election), random_(seed) {
+  RaftGroup(size_t count, ConsensusConfig config, uint64_t seed, bool syncs = true, bool unclean_election = false,
+            Replication replication = Replication::kPush)
+      : config_(config), replication_(replication), syncs_(syncs), unclean_election_(unclean_election), random_(seed) {
     for (NodeId node = 1; node <= count; ++node) nodes_.push_back(node);
     for (const NodeId node : nodes_) start(node, {});
   }
@@ -57,7 +58,7 @@ class RaftGroup {
     member.applied.clear();
     member.applied_index = 0;
     member.raft.emplace(node, nodes_, config_, member.disk, random_.child(node).child(++member.lives), now,
-                        Unsynced{syncs_ ? 0 : member.boot, unclean_election_});
+                        Unsynced{syncs_ ? 0 : member.boot, unclean_election_}, replication_);
   }
   /// Of the saves that are on their way the first `written` still get to the disk.
   void crash(NodeId node, size_t written = 0) {
@@ -125,6 +126,7 @@ class RaftGroup {
   }
 
   ConsensusConfig config_;
+  Replication replication_;
   bool syncs_;
   bool unclean_election_;
   Random random_;

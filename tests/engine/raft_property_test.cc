@@ -80,9 +80,9 @@ class Promises {
 
 class Voyage {
  public:
-  Voyage(size_t members, uint64_t seed)
+  Voyage(size_t members, uint64_t seed, Replication replication)
       : random_(seed),
-        group_(members, {20_ms, 150_ms}, random_.child("group").next(), seed % 2 == 0),
+        group_(members, {20_ms, 150_ms}, random_.child("group").next(), seed % 2 == 0, false, replication),
         trouble_(1 + random_.below(30)),
         busy_(1 + random_.below(20)),
         changes_voters_(seed % 4 == 0) {}
@@ -225,7 +225,11 @@ class Voyage {
 };
 
 TEST(Raft, a_group_keeps_its_promises_in_any_weather_and_goes_on_when_it_is_calm) {
-  ASSERT_TRUE(rc::check([](uint64_t seed) { Voyage(1 + 2 * (seed % 3), seed).run(); }));
+  ASSERT_TRUE(rc::check([](uint64_t seed) { Voyage(1 + 2 * (seed % 3), seed, Replication::kPush).run(); }));
+}
+
+TEST(Raft, so_does_a_group_whose_followers_fetch) {
+  ASSERT_TRUE(rc::check([](uint64_t seed) { Voyage(1 + 2 * (seed % 3), seed, Replication::kFetch).run(); }));
 }
 
 }  // namespace

@@ -39,6 +39,14 @@ std::string shown(const AppendReply& m) {
                      : fmt::format("not so, maybe up to {}.{}, term {}", m.index_term, m.index, m.term)) +
          (m.recovering ? ", recovering" : "");
 }
+std::string shown(const Fetch& m) {
+  return fmt::format("fetch behind {}.{}, term {}{}", m.last_term, m.last_index, m.term,
+                     m.recovering ? ", recovering" : "");
+}
+std::string shown(const DivergingEpoch& m) {
+  return fmt::format("{}.{} diverges: epoch {} up to {}, term {}", m.last_term, m.last_index, m.epoch, m.end_index,
+                     m.term);
+}
 std::string shown(const InstallSnapshot& m) {
   return fmt::format("snapshot up to {}.{} in term {}: {}", m.snapshot.term, m.snapshot.index, m.term,
                      m.snapshot.state.text());
@@ -58,7 +66,8 @@ class Script {
     if (command.has("at")) now_ = command.at();
     const auto member = static_cast<NodeId>(command.number("member"));
     if (command.name == "group") {
-      group_.emplace(command.number("members"), ConsensusConfig{}, 1, !command.has("unsynced"), command.has("unclean"));
+      group_.emplace(command.number("members"), ConsensusConfig{}, 1, !command.has("unsynced"), command.has("unclean"),
+                     command.has("fetch") ? Replication::kFetch : Replication::kPush);
       flying_.clear();
       roles_.clear();
       if (command.has("unsynced"))  // each notes the start of its machine
@@ -138,6 +147,8 @@ class Script {
     for (bool first = true; first || (node != slow_disk_ && !member.saves.empty()); first = false) {
       if (!first) group_->save(node, now_);
       const Raft::Ready ready = group_->work(node);
+      for (const Raft::Truncation& first : ready.truncations)
+        say("{} truncates from {}.{}", node, first.term, first.index);
       if (ready.save)
         say("{} writes{}{}", node, ready.save->change.snapshot ? " a snapshot" : "", written(*ready.save));
       if (ready.restore) say("{} restores {}", node, ready.restore->state.text());
@@ -186,6 +197,8 @@ TEST(RaftTranscripts, leadership_is_handed_over) { play("raft-transfer.txt", Scr
 TEST(RaftTranscripts, a_member_recovers_what_was_not_synced) { play("raft-recovery.txt", Script()); }
 TEST(RaftTranscripts, a_member_that_has_lost_its_disk) { play("raft-amnesia.txt", Script()); }
 TEST(RaftTranscripts, voters_change_one_at_a_time) { play("raft-membership.txt", Script()); }
+TEST(RaftTranscripts, followers_fetch) { play("raft-fetch.txt", Script()); }
+TEST(RaftTranscripts, a_log_diverges_over_several_epochs) { play("raft-diverging-epochs.txt", Script()); }
 TEST(RaftTranscripts, a_read_by_index) { play("raft-read-index.txt", Script()); }
 
 }  // namespace

@@ -17,20 +17,19 @@ class FakeCluster final : public Cluster {
  public:
   /// Three workers (0–2, zones a, b, a), two coordinators (3, 4), one broker (5).
   FakeCluster() {
-    const auto add = [this](const char* name, const char* role, const char* zone, const char* rack) {
+    const auto add = [this](const char* name, const char* role, const char* zone) {
       NodeSpec spec;
       spec.name = name;
       spec.role = role;
       spec.zone = zone;
-      spec.rack = rack;
       start(add_node(spec));
     };
-    add("worker-0", "worker", "a", "r1");
-    add("worker-1", "worker", "b", "r2");
-    add("worker-2", "worker", "a", "r1");
-    add("coordinator-0", "coordinator", "a", "r1");
-    add("coordinator-1", "coordinator", "b", "r2");
-    add("broker-0", "broker", "", "");
+    add("worker-0", "worker", "a");
+    add("worker-1", "worker", "b");
+    add("worker-2", "worker", "a");
+    add("coordinator-0", "coordinator", "a");
+    add("coordinator-1", "coordinator", "b");
+    add("broker-0", "broker", "");
     done.clear();
   }
 

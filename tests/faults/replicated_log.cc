@@ -34,6 +34,25 @@ TEST(ReplicatedLog, lets_a_leader_of_an_old_term_come_too_late) {
   EXPECT_EQ(witness({{kElected, 0, {3, 2, 1}}, {kAppended, 0, {3, 3, 1, 80}}, {kElected, 0, {2, 1, 1}}}), "");
 }
 
+TEST(ReplicatedLog, readers_never_see_less_than_before) {
+  constexpr auto kUpTo = engine::EventKind::kHighWatermark;
+  EXPECT_EQ(witness({{kUpTo, 0, {10, 5, 1}}, {kUpTo, 0, {20, 9, 2}}, {kUpTo, 0, {12, 5, 1}}}), "");
+  EXPECT_EQ(witness({{kUpTo, 0, {10, 5, 1}}, {kUpTo, 0, {9, 5, 2}}}),
+            "high watermark: 9 s: it goes back from 10 in term 1 to 9 in term 2");
+  EXPECT_EQ(witness({{kUpTo, 0, {10, 5, 2}}, {kUpTo, 0, {10, 6, 1}}}),
+            "last stable offset: 9 s: it goes back from 6 in term 1 to 5 in term 2");
+}
+
+TEST(ReplicatedLog, a_follower_truncates_only_what_its_leader_lacks) {
+  constexpr auto kTruncated = engine::EventKind::kReplicaTruncated;
+  constexpr auto kSaved = engine::EventKind::kMemberSaved;
+  EXPECT_EQ(
+      witness({{kSaved, 0, {1, 3, 1}}, {kElected, 0, {2, 2, 1}}, {kTruncated, 0, {3, 1, 2}}, {kSaved, 0, {2, 2, 1}}}),
+      "");
+  EXPECT_TRUE(witness({{kElected, 0, {2, 3, 1}}, {kTruncated, 0, {3, 1, 2}}})
+                  .ends_with("truncates entry 3 of term 1, which the leader of term 2 has"));
+}
+
 TEST(ReplicatedLog, names_the_property_that_is_broken) {
   EXPECT_EQ(witness({{kElected, 0, {1, 2, 1}}}).substr(0, 15), "election safety");
   EXPECT_EQ(witness({{kAppended, 0, {3, 1, 1, 72}}}),

@@ -44,6 +44,7 @@ bool notable(const Event& event) {
     case EventKind::kLogDamaged:
     case EventKind::kMemberAmnesia:
     case EventKind::kStoreRefilled:
+    case EventKind::kReplicaTruncated:
       return true;
     case EventKind::kCheckpointCompleted:
     case EventKind::kInSyncChanged:

@@ -42,7 +42,7 @@ Scenario base() {
 }
 
 /// Of the first twenty plans.
-constexpr uint64_t kDrawn = 11462488890802500690u;
+constexpr uint64_t kDrawn = 8734515430884532613u;
 
 std::string text_of(const faults::FaultPlan& plan) {
   std::string text;

@@ -203,6 +203,15 @@ TEST(Lints, a_write_must_outlast_a_dead_replica_that_is_in_sync) {
   EXPECT_EQ(advice_on(cluster), "");
 }
 
+TEST(Lints, a_zone_that_holds_a_quorum_is_not_to_be_lost) {
+  const std::string fault = "faults: [{at: 1s, power_off: 'zone: a', permanent: true}]\n";
+  const auto advice = [&](const std::string& zones) {
+    return advice_on(fault + "cluster: {coordinators: 3, workers: {count: 6}, zones: " + zones + "}\n");
+  };
+  EXPECT_NE(advice("[a, b]").find("takes 2 of 3 coordinators away for good"), std::string::npos);
+  EXPECT_EQ(advice("[a, b, c]").find("no quorum"), std::string::npos);
+}
+
 TEST(Lints, a_fault_for_frames_is_told_of_bundles) {
   const std::string fault = "faults: [{at: 1s, drop: {type: channel.frame}, for: 1s}]\n";
   EXPECT_EQ(advice_on(fault), "");
