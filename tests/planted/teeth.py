@@ -71,6 +71,8 @@ def verdict(build, name, fields):
         if "Probe" in fields:
             options += ["--probe", fields["Probe"]]
         code, violated = run(f"{build}/wavetank-{name}", fields["Scenario"], options)
+        if code == 3:
+            code, violated = 1, violated | {"crash"}
         missed = set(fields["Caught by"].split(", ")) - violated
         if code == 1 and not missed:
             break
