@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "faults/selector.h"
 #include "faults/trigger.h"
 #include "scenarios/search/ddmin.h"
 #include "scenarios/search/draws.h"
