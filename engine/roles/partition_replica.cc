@@ -139,6 +139,7 @@ void PartitionReplica::unreached(NodeId from, const LeaderUnreached& said) {
   if (said.leader == member_.members().front()) preferred_unreached_ = true;
   // A client whose write waits for a replica hears nothing either.
   const bool waits = in_sync_ && in_sync_->lags_since(env_->now() - election_timeout_);
+  complained_ |= leads_ && !waits;
   if (leads_ && !waits && env_->now() >= gives_from_) give_way(said.rather);
   const NodeId self = env_->self().node;
   for (const NodeId node : member_.members())
@@ -193,6 +194,12 @@ void PartitionReplica::balance() {
   const NodeId preferred = member_.members().front();
   Raft& raft = *member_.raft();
   if (in_sync_ && !in_sync_->enough()) return;  // the next leader could not even serve readers
+  // That one cannot win, and each try begins a term in which clients get their time to find this one anew.
+  if (leads_ && complained_ && handed_back_in_ != 0 && handed_back_in_ < raft.term()) {
+    giving_ = true;
+    return give_way(preferred);
+  }
+  if (leads_ && preferred != env_->self().node && !preferred_unreached_) handed_back_in_ = raft.term();
   if (preferred != env_->self().node && !preferred_unreached_)
     raft.transfer(preferred);
   else if (preferred == env_->self().node && raft.term() == 0)
@@ -275,7 +282,7 @@ void PartitionReplica::begin_to_lead() {
   leads_ = true;
   gives_from_ = env_->now() + longer(kToBeFound, given_);
   holds_until_ = {};
-  giving_ = false;
+  giving_ = complained_ = false;
   tell_of_ends_since(told_end_);
   // What its predecessor has promised to keep open it keeps from now on.
   log_.renew_open(env_->now());

@@ -74,6 +74,8 @@ class PartitionReplica final : public PartitionStorage {
   bool preferred_unreached_ = false;  ///< so it was when the one that had better lead last did: it gets nothing back
   uint32_t given_ = 0;                ///< in how many terms this one has tried to give leadership up
   bool giving_ = false;               ///< it has in this one
+  bool complained_ = false;           ///< a client has in this one
+  uint64_t handed_back_in_ = 0;       ///< the last term that it led and offered to the one that had better lead
   Time gives_from_;                   ///< it does not try before then
   Time holds_until_;                  ///< it appends nothing, so that the other one can catch up
   size_t offered_ = 0;                ///< place among the members of the last one whose turn it was

@@ -9,7 +9,9 @@ job:
   operators: {per_key: {from: events, window: {tumbling: 1s, aggregate: sum}}}
   sinks: {totals: {from: per_key, partitions: 3}}
 workload: {rate: 400/s, keys: {count: 40}, duration: 50s, out_of_order: 200ms}
-engine: {checkpoint: {interval: 2s}, heartbeat: {interval: 1s, timeout: 5s, rpc_failures: 0}, startup: {process: 0s, first_tasks: 0s, tasks: 0s, snapshot: 0s}}
+# After a split vote, too, another one leads before workers give up.
+engine: {checkpoint: {interval: 2s}, consensus: {election_timeout: 400ms},
+  heartbeat: {interval: 1s, timeout: 5s, rpc_failures: 0}, startup: {process: 0s, first_tasks: 0s, tasks: 0s, snapshot: 0s}}
 faults:
   - {id: first, at: 6s, partition: [coordinator-1, rest], for: 9s}
   - {id: second, at: 20s, partition: [leader-of(coordinators), rest], for: 9s}
