@@ -161,11 +161,16 @@ void Nodes::continue_jobs(const std::vector<uint32_t>& jobs) {
 void Nodes::put(ActorCell& cell, uint32_t slot) {
   const NodeId id = cell.self_.node;
   Node& node = nodes_[id];
-  settle(id);
+  if (!node.spending.empty()) settle(id);
   const bool idle = !cell.busy_ && !cell.ready_;
   if (idle && may_run(node, cell) && parts_.table.status[id].state == NodeState::kUp) return run(cell, slot);
+  enqueue(cell, slot);
+}
+
+void Nodes::enqueue(ActorCell& cell, uint32_t slot) {
+  const NodeId id = cell.self_.node;
   cell.mailbox_.push(parts_.kernel.pool, slot);
-  if (idle) make_ready(node, cell);
+  if (!cell.busy_ && !cell.ready_) make_ready(nodes_[id], cell);
   dispatch(id);
   await_ends(id);
 }

@@ -95,6 +95,7 @@ class Nodes {
   };
   struct alignas(64) Node {
     std::unique_ptr<ActorCell> role;
+    std::vector<Spending> spending;  // every wake-up looks at it: in the first cache line
     ActorId next_actor = 1;
     ActorId first_spawned = 1;                        // of this incarnation
     std::vector<std::unique_ptr<ActorCell>> spawned;  // by number - first_spawned; null once stopped
@@ -107,7 +108,6 @@ class Nodes {
     std::vector<std::pair<Time, uint32_t>> held;  // wake-ups that came during a pause, and when
     Time paused_at;
     std::vector<Duration> stood;  // how long it has stood still in all, after each pause; before the first: 0
-    std::vector<Spending> spending;
     std::vector<std::unique_ptr<ActorCell>> displaced;  // role actors
     ActorId displaced_below = 0;                        // what they have spawned
   };
@@ -146,7 +146,9 @@ class Nodes {
   void make_ready(Node& node, ActorCell& cell);
   void leave_ready(Node& node, ActorCell& cell);
   void run(ActorCell& cell, uint32_t slot);
-  void spend(ActorCell& cell);
+  // Not inlined: the way of a message to an idle actor would save registers for them.
+  [[gnu::noinline]] void enqueue(ActorCell& cell, uint32_t slot);
+  [[gnu::noinline]] void spend(ActorCell& cell);
   void settle(NodeId id);
   void await_ends(NodeId id);
   void handle(ActorCell& cell, uint32_t slot);

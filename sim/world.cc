@@ -150,7 +150,7 @@ class Simulation final : public World {
   }
   void deliver(uint32_t slot);
   void happen(uint32_t slot);
-  void prefetch_upcoming();
+  [[gnu::noinline]] void prefetch_upcoming();
   WakeupKey peek();
 
   Parts parts_;
@@ -202,7 +202,6 @@ void Simulation::happen(uint32_t slot) {
 
 void Simulation::prefetch_upcoming() {
   Kernel& kernel = parts_.kernel;
-  if (kernel.queue.size() < kPrefetchFrom && !nodes_.many_actors()) return;
   if (const uint32_t slot = kernel.queue.upcoming(10); slot != kNoSlot) kernel.pool.prefetch(slot);
   if (const uint32_t slot = kernel.queue.upcoming(6); slot != kNoSlot) nodes_.prefetch_node(kernel.pool[slot]);
   if (const uint32_t slot = kernel.queue.upcoming(3); slot != kNoSlot) nodes_.prefetch_cell(kernel.pool[slot]);
@@ -226,7 +225,7 @@ bool Simulation::run_until(Time until) {
     const WakeupKey key = peek();
     if (time_of(key) > until) break;
     kernel.queue.pop();
-    prefetch_upcoming();
+    if (kernel.queue.size() >= kPrefetchFrom || nodes_.many_actors()) prefetch_upcoming();
     kernel.now = time_of(key);
     ++kernel.counters.wakeups;
     happen(slot_of(key));
