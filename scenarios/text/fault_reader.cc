@@ -154,6 +154,9 @@ class FaultReader {
       remember(field);
       if (const Option* option = kind_->arguments->find(field.key))
         add_setting(*option, field);
+      else if (field.key == "zone" || field.key == "rack")
+        reader_.report(place_of(field), fmt::format("unknown key '{}' in {}", field.key, kind_->name),
+                       fmt::format("a selector is one text, as in {}: \"{}: a\"", kind_->name, field.key));
       else
         reader_.unknown_key(field, kind_->name, keys_of(*kind_->arguments));
     }

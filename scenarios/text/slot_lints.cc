@@ -44,6 +44,20 @@ uint32_t count_of(std::string_view role, const std::vector<std::string>& selecto
   return std::max(static_cast<uint32_t>(nodes.size()), static_cast<uint32_t>(some_owner));
 }
 
+/// How many workers leave enough of them: of more, a fault may take more, as that of a zone does.
+uint32_t workers_enough(const Scenario& scenario, const faults::Fault& fault, uint32_t needed) {
+  ClusterSpec cluster = scenario.cluster;
+  WorkersSpec& workers = cluster.workers;
+  const uint32_t left = (needed + workers.slots - 1) / workers.slots;
+  // Of two zones one takes half.
+  for (const uint32_t most = 2 * (workers.count + left); workers.count < most;) {
+    const uint32_t enough = left + count_of("worker", nodes_taken(fault), roster_of(cluster));
+    if (enough <= workers.count) break;
+    workers.count = enough;
+  }
+  return workers.count;
+}
+
 /// A job whose workers that are left have too few slots waits for those that are away.
 std::optional<Advice> waits_for_machines(const Scenario& scenario, const faults::Fault& fault, uint32_t taken,
                                          uint32_t needed) {
@@ -65,7 +79,7 @@ std::optional<Advice> waits_for_machines(const Scenario& scenario, const faults:
                   fault.permanent ? "from then on" : "until enough are back"),
       fmt::format("to let it go on without them raise cluster.workers.count to {}, or cluster.workers.slots "
                   "to {}",
-                  (needed + workers.slots - 1) / workers.slots + taken, (needed + others - 1) / others)};
+                  workers_enough(scenario, fault, needed), (needed + others - 1) / others)};
 }
 
 /// Slots are dealt to workers in turn: where the job needs fewer than there are workers, some run nothing.

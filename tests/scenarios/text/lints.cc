@@ -142,6 +142,11 @@ TEST(Lints, a_job_without_spare_slots_waits_for_the_machine_that_it_lost) {
                         "2 slots and the job needs 4, so that it stands still until enough are back\n"))
       << waits;
   EXPECT_TRUE(waits.ends_with("raise cluster.workers.count to 3, or cluster.workers.slots to 4\n")) << waits;
+  EXPECT_NE(advice("{count: 4, slots: 1}, zones: [a, b, c]", "kill: 'zone: a', permanent: true").find("count to 6,"),
+            std::string::npos)
+      << "of five the zone has two";
+  EXPECT_NE(advice(two, "kill: worker-1, restart_after: 2s, permanent: true").find("though it is permanent"),
+            std::string::npos);
   EXPECT_NE(advice(two, "kill: any 1 of owner-of(*), permanent: true").find("away for good"), std::string::npos);
   EXPECT_NE(advice(two, "partition: worker-2, for: 20s").find("away for 20s"), std::string::npos);
   EXPECT_EQ(advice(two, "kill: worker-1, restart_after: 2s"), "");
