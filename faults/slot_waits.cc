@@ -29,7 +29,7 @@ class SlotWatch {
         count(at);
         break;
       case EventKind::kCoordinatorStarted:
-        begins(Time::never(), at);
+        if (!lacks_ || due_ > at) begins(Time::never(), at);  // else the job goes on waiting under this one
         workers_.clear();
         count(at);
         leads_anew_ = true;
@@ -42,6 +42,7 @@ class SlotWatch {
       case EventKind::kJobRestarting:
         begins(at + Duration{engine::read<engine::events::JobRestarting>(event).delay_ns}, at);
         break;
+      case EventKind::kJobFailed:
       case EventKind::kJobDeploying:
         begins(Time::never(), at);
         leads_anew_ = false;
@@ -52,7 +53,7 @@ class SlotWatch {
   }
 
   std::vector<SlotWait> finish() {
-    if (lacks_ && due_ != Time::never()) waits_.push_back({std::max(due_, since_), Time::never(), slots_});
+    over(Time::never());
     return std::move(waits_);
   }
 
@@ -78,7 +79,11 @@ class SlotWatch {
   /// If the job was waiting, it is not any more.
   void over(Time at) {
     const Time from = std::max(due_, since_);
-    if (lacks_ && from < at) waits_.push_back({from, at, slots_});
+    if (!lacks_ || from >= at) return;
+    if (!waits_.empty() && waits_.back().until == from && waits_.back().slots == slots_)
+      waits_.back().until = at;
+    else
+      waits_.push_back({from, at, slots_});
   }
 
   uint32_t needed_;

@@ -173,16 +173,13 @@ TEST(Recovery, a_job_whose_machine_never_comes_back_waits_to_the_end) {
 
 TEST(Recovery, workers_that_register_with_a_new_coordinator_are_waited_for) {
   Script script = lost_machine();
-  script.event(15'000, EventKind::kCoordinatorStarted, 0, {2}).event(15'000, EventKind::kJobFailing, 1);
+  script.event(15'000, EventKind::kCoordinatorStarted, 0, {2}).event(15'200, EventKind::kJobFailing, 1);
   script.event(15'300, EventKind::kWorkerRegistered, 0, {2, 1}).event(15'600, EventKind::kWorkerRegistered, 0, {1, 1});
   const std::vector<SlotWait> waits = slot_waits(script.history, 2);
-  ASSERT_EQ(waits.size(), 2u);
+  ASSERT_EQ(waits.size(), 1u) << "also while the new one looks for tasks";
   EXPECT_EQ(waits[0].from, Time{} + 13_s);
-  EXPECT_EQ(waits[0].until, Time{} + 15_s);
+  EXPECT_EQ(waits[0].until, Time{} + 15600_ms);
   EXPECT_EQ(waits[0].slots, 1u);
-  EXPECT_EQ(waits[1].from, Time{} + 15_s);
-  EXPECT_EQ(waits[1].until, Time{} + 15600_ms);
-  EXPECT_EQ(waits[1].slots, 0u);
 }
 
 TEST(Recovery, being_level_for_less_than_the_hold_does_not_end_it) {
