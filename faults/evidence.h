@@ -141,6 +141,7 @@ struct Topology {
   std::vector<Link> channels;  ///< between tasks, by the channel's number
   std::vector<std::string> task_names;
   std::vector<std::string> topic_names;  ///< the source or sink, by the topic's number
+  std::vector<int64_t> output_topics;
 };
 
 /// What a task may hold.
@@ -224,7 +225,9 @@ struct Evidence {
   std::optional<RetentionLimits> retention;
   Duration delivery_limit;                ///< for covered output to be seen, while the job runs undisturbed
   std::vector<ControlEvidence> controls;  ///< by partition and offset
+  Duration transaction_timeout;
   std::optional<CheckpointPace> pace;
+  uint32_t stores = 1;
   bool disks_keep = false;    ///< no fault has damaged or replaced a disk
   bool stores_sound = false;  ///< no fault can have damaged, or taken away, what a snapshot store keeps
   std::optional<std::vector<Setback>> setbacks;  ///< of the same scenario and seed without faults
@@ -243,6 +246,7 @@ struct Evidence {
   std::optional<ConvergenceFacts> convergence;
   std::optional<std::vector<Episode>> episodes;
   RecoveryLimits recovery_limits;
+  bool spare_lost = false;  ///< while input came, one of several coordinators, stores or replicas went away
 };
 
 }  // namespace wavetank::faults

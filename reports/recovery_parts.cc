@@ -60,6 +60,13 @@ PartLengths lengths_of(const faults::Episode& episode, const faults::LedgerEntry
   return lengths;
 }
 
+/// A machine that is gone for good is not what the job has waited for.
+std::string name_of_wait(const faults::LedgerEntry& fault, const faults::Episode& episode) {
+  const bool gone = fault.end == Time::never() && (fault.kind == "power_off" || fault.kind == "kill");
+  return gone && !episode.censored ? fmt::format("until others make up for {}", fault.id)
+                                   : fmt::format("while {} lasts", fault.id);
+}
+
 std::vector<RecoveryPart> without_empty(const PartLengths& lengths) {
   std::vector<RecoveryPart> parts;
   for (size_t part = 0; part < kParts; ++part)
@@ -73,7 +80,7 @@ std::vector<RecoveryPart> parts_of(const scenarios::RunResult& run, const faults
   const faults::LedgerEntry* const fault = longest_fault(run, episode);
   std::vector<RecoveryPart> parts = without_empty(lengths_of(episode, fault));
   for (RecoveryPart& part : parts)
-    if (part.style == named(kWait, {}).style) part.name = fmt::format("while {} lasts", fault->id);
+    if (part.style == named(kWait, {}).style) part.name = name_of_wait(*fault, episode);
   return parts;
 }
 

@@ -9,6 +9,7 @@
 #include "reports/ink.h"
 #include "reports/late_records.h"
 #include "reports/over_limit.h"
+#include "reports/takeover_kinds.h"
 #include "reports/words.h"
 
 namespace wavetank::reports {
@@ -156,33 +157,6 @@ std::string after_input_sentence(const SuiteResult& suite) {
       grouped(static_cast<uint64_t>(after)), counted(suite.runs.size(), "run"), example);
 }
 
-/// Of one scenario: in a suite each has lost its leaders in another way.
-std::string elections_sentence(const SuiteResult& suite) {
-  std::vector<Duration> all;
-  for (const scenarios::RunResult& run : suite.runs) all.insert(all.end(), run.elections.begin(), run.elections.end());
-  if (suite.scenarios.size() != 1 || all.empty()) return {};
-  std::ranges::sort(all);
-  const auto quantile = [&](uint32_t percent) {
-    return for_people(all[(all.size() * percent + 99) / 100 - 1]);  // the nearest rank
-  };
-  if (all.size() == 1) return fmt::format("The coordinators had a new leader after {}.", for_people(all.front()));
-  return fmt::format(
-      "The coordinators had a new leader after {} in the median, {} in nine of ten times, {} at worst "
-      "(lost {} times).",
-      quantile(50), quantile(90), for_people(all.back()), grouped(all.size()));
-}
-
-/// The same of the time until the next leader was at work; the report on a single run has each.
-std::string takeovers_sentence(const SuiteResult& suite) {
-  std::vector<Duration> all;
-  for (const scenarios::RunResult& run : suite.runs)
-    for (const scenarios::Takeover& takeover : run.takeovers) all.push_back(takeover.total());
-  if (suite.scenarios.size() != 1 || all.size() < 2) return {};
-  std::ranges::sort(all);
-  return fmt::format("Others had taken a lost leader's work over after {} in the median, {} at worst ({} times).",
-                     for_people(all[(all.size() - 1) / 2]), for_people(all.back()), grouped(all.size()));
-}
-
 /// Runs whose faults struck only workers without a task, and that had nothing to recover from: they prove little.
 std::string idle_sentence(const SuiteResult& suite) {
   std::string example;
@@ -265,8 +239,7 @@ std::vector<std::string> summary_of(const Contents& contents) {
   if (const scenarios::RunResult* late = most_late(suite)) add(late_advice(*late));
   add(nothing_lost_sentence(suite));
   add(recovery_sentence(suite));
-  add(elections_sentence(suite));
-  add(takeovers_sentence(suite));
+  for (std::string& sentence : takeover_sentences(suite)) add(std::move(sentence));
   add(idle_sentence(suite));
   add(after_input_sentence(suite));
   add_year(contents, sentences);

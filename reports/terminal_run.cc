@@ -172,10 +172,17 @@ std::string blame(const faults::Episode& episode) {
 
 std::string takeovers(const RunResult& run, const Ink& ink) {
   std::string text;
-  for (const scenarios::Takeover& each : run.takeovers)
-    text += fmt::format("  {} at {}: {}, then {}\n    detect {}  elect {}  take over {}\n", each.node,
-                        seconds(each.began), ink.strong(for_people(each.total())), printable(each.outcome),
-                        for_people(each.detect), for_people(each.elect), for_people(each.take_over));
+  for (const scenarios::Takeover& each : run.takeovers) {
+    const std::string length = for_people(each.total());
+    text += fmt::format("  {} at {}: ", each.node, seconds(each.began));
+    text += each.censored ? ink.bad(fmt::format("after {} {}", length, printable(each.outcome))) + "\n"
+                          : fmt::format("{}, then {}\n    detect {}  elect {}  take over {}\n", ink.strong(length),
+                                        printable(each.outcome), for_people(each.detect), for_people(each.elect),
+                                        for_people(each.take_over));
+    if (each.kept_in_sync > 0_s)
+      text += fmt::format("    where it followed, writes waited until it was out of sync: {}\n",
+                          for_people(each.kept_in_sync));
+  }
   return text;
 }
 
@@ -198,8 +205,10 @@ std::string recoveries(const RunResult& run, const Ink& ink) {
 
 std::string totals(const RunResult& run) {
   const scenarios::RunCounts& counts = run.counts;
-  std::string text = fmt::format("  records      {} in, {} out, {} late\n", grouped(counts.input_records),
-                                 grouped(counts.output_records), grouped(counts.late_records));
+  const std::string out =
+      counts.unread ? "and the log could not be read back"
+                    : fmt::format("{} out, {} late", grouped(counts.output_records), grouped(counts.late_records));
+  std::string text = fmt::format("  records      {} in, {}\n", grouped(counts.input_records), out);
   text += fmt::format("  checkpoints  {} completed, {} aborted\n", grouped(counts.checkpoints),
                       grouped(counts.aborted_checkpoints));
   text += fmt::format("  restarts     {}\n", grouped(counts.restarts));

@@ -72,6 +72,7 @@ struct RunCounts {
   uint64_t message_bytes = 0;
   uint64_t frames_resent = 0;
   uint64_t frames_discarded = 0;
+  bool unread = false;  ///< the log could not be read back: output and late records are not known
 };
 
 /// One setting of a scenario that was made smaller.
@@ -98,10 +99,13 @@ struct ShrunkFailure {
 struct Takeover {
   std::string node;  ///< that was lost
   Time began;
-  Duration detect;      ///< until the first of the others wanted to lead
-  Duration elect;       ///< until one had the votes
-  Duration take_over;   ///< until it served the partition, or went on with the job or gave its attempt up
-  std::string outcome;  ///< in words
+  Duration detect;         ///< until the first of the others wanted to lead
+  Duration elect;          ///< until one had the votes
+  Duration take_over;      ///< until it served the partition, or went on with the job or gave its attempt up
+  std::string outcome;     ///< in words
+  bool of_broker = false;  ///< else of a coordinator
+  bool censored = false;   ///< nobody had taken over when observation ended
+  Duration kept_in_sync;   ///< for so long other leaders went on waiting for a broker; 0s: none did
 
   Duration total() const { return detect + elect + take_over; }
 };
@@ -117,7 +121,6 @@ struct RunResult {
   Duration wall_time;
   std::vector<faults::Finding> findings;
   std::vector<faults::Episode> episodes;  ///< those that count, in order of time
-  std::vector<Duration> elections;        ///< how long coordinators had no leader, each time that one was lost
   std::vector<Takeover> takeovers;        ///< in order of time
   std::vector<faults::LedgerEntry> ledger;
   std::vector<FaultAnchor> anchors;   ///< of a failing run
@@ -337,16 +340,16 @@ BOOST_DESCRIBE_STRUCT(ProgressSample, (),
 BOOST_DESCRIBE_STRUCT(EngineStep, (), (at, node, task, event))
 BOOST_DESCRIBE_STRUCT(RunCounts, (),
                       (input_records, output_records, late_records, late_inputs, late_by, checkpoints,
-                       aborted_checkpoints, restarts, wakeups, messages, message_bytes, frames_resent,
-                       frames_discarded))
+                       aborted_checkpoints, restarts, wakeups, messages, message_bytes, frames_resent, frames_discarded,
+                       unread))
 BOOST_DESCRIBE_STRUCT(SmallerSetting, (), (what, before, after))
 BOOST_DESCRIBE_STRUCT(ShrunkFailure, (),
                       (seed, violated, faults, faults_before, smaller, runs, wall_time, complete, file))
-BOOST_DESCRIBE_STRUCT(Takeover, (), (node, began, detect, elect, take_over, outcome))
+BOOST_DESCRIBE_STRUCT(Takeover, (), (node, began, detect, elect, take_over, outcome, of_broker, censored, kept_in_sync))
 BOOST_DESCRIBE_STRUCT(RunResult, (),
                       (scenario, path, seed, outcome, digest, payload_digest, virtual_time, wall_time, findings,
-                       episodes, elections, takeovers, ledger, anchors, timeline, story, progress, steps, chronicle,
-                       encounters, event_kinds, reached, counts, trouble, options, reproducer, shrunk))
+                       episodes, takeovers, ledger, anchors, timeline, story, progress, steps, chronicle, encounters,
+                       event_kinds, reached, counts, trouble, options, reproducer, shrunk))
 BOOST_DESCRIBE_STRUCT(InvariantTally, (),
                       (invariant, sentence, held, violated, not_exercised, required, expected_violated))
 BOOST_DESCRIBE_STRUCT(FaultTally, (), (id, kind, runs_started, runs_touched, touched, must_touch, vacuous))

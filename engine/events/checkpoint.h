@@ -62,8 +62,9 @@ struct SnapshotStored {
   int64_t checkpoint = 0;
   int64_t task = 0;
   int64_t bytes = 0;
+  int64_t object = 0;  ///< as in StoreHolds
 };
-BOOST_DESCRIBE_STRUCT(SnapshotStored, (), (checkpoint, task, bytes))
+BOOST_DESCRIBE_STRUCT(SnapshotStored, (), (checkpoint, task, bytes, object))
 
 struct CheckpointAcknowledged {
   static constexpr EventKind kKind = EventKind::kCheckpointAcknowledged;

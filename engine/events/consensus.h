@@ -8,12 +8,17 @@
 
 namespace wavetank::engine::events {
 
+/// The `group` of a partition's replicas, and back. That of the coordinators is 0.
+constexpr int64_t group_of(int64_t topic, int64_t partition) { return (topic + 1) << 32 | partition; }
+constexpr int64_t topic_of(int64_t group) { return (group >> 32) - 1; }
+constexpr int64_t partition_of(int64_t group) { return group & 0xFFFFFFFF; }
+
 struct ElectionBegun {
   static constexpr EventKind kKind = EventKind::kElectionBegun;
   static constexpr std::string_view kName = "consensus.election-begun";
   static constexpr std::string_view kSummary = "A member has missed the leader for too long, and would like to lead.";
-  int64_t term = 0;   ///< the one that it would win
-  int64_t group = 0;  ///< 0: the coordinators'; else a partition's: topic + 1, and its number in the low 32 bits
+  int64_t term = 0;  ///< the one that it would win
+  int64_t group = 0;
 };
 BOOST_DESCRIBE_STRUCT(ElectionBegun, (), (term, group))
 

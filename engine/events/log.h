@@ -151,8 +151,9 @@ struct StoreHolds {
   static constexpr std::string_view kName = "store.holds";
   static constexpr std::string_view kSummary = "The snapshot store has taken an object in, or deleted some.";
   int64_t objects = 0;
+  int64_t object = 0;  ///< a hash of the name of the one that was taken in
 };
-BOOST_DESCRIBE_STRUCT(StoreHolds, (), (objects))
+BOOST_DESCRIBE_STRUCT(StoreHolds, (), (objects, object))
 
 struct StoreRefilled {
   static constexpr EventKind kKind = EventKind::kStoreRefilled;

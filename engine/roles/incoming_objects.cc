@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "engine/events/events.h"
+#include "env/hash.h"
 
 namespace wavetank::engine {
 
@@ -43,6 +44,7 @@ void IncomingObjects::acknowledge_existing(const Asker& asker, const PutRequest&
     const bool good = outcome && same != nullptr;
     if (good) {
       same->durable = true;
+      report_stored(request.name);
       finished_.add(request.upload);
     }
     answer(asker, good ? StoreStatus::kOk : StoreStatus::kDiskTrouble, 0, good);
@@ -165,11 +167,16 @@ void IncomingObjects::sync_object(const Upload& upload) {
     // Not found: it was there, and was deleted since.
     if (!outcome && !missing(outcome)) return fail(upload, StoreStatus::kDiskTrouble);
     if (StoredObject* object = stored_.find(upload->key.first, upload->key.second)) object->durable = true;
-    env_->report(make_event(events::StoreHolds{static_cast<int64_t>(stored_.size())}));
+    report_stored(upload->key.first);
     for (uint64_t number : upload->uploads) finished_.add(number);
     uploads_.erase(upload->key);
     for (const Asker& asker : upload->askers) answer(asker, StoreStatus::kOk, upload->size, true);
   });
+}
+
+void IncomingObjects::report_stored(const std::string& name) {
+  env_->report(
+      make_event(events::StoreHolds{static_cast<int64_t>(stored_.size()), static_cast<int64_t>(hash_name(name))}));
 }
 
 void IncomingObjects::fail(const Upload& upload, StoreStatus status) {

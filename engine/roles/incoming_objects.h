@@ -71,6 +71,7 @@ class IncomingObjects {
   void sync_incoming(const Upload& upload);
   void rename(const Upload& upload);
   void sync_object(const Upload& upload);
+  void report_stored(const std::string& name);
   void fail(const Upload& upload, StoreStatus status);
   void drop(const Upload& upload);
   /// Drops uploads of which nothing was heard for so long.

@@ -20,7 +20,7 @@ constexpr Duration kBalance = 30_s;
 /// Clients get so long to find a new leader before it heeds that they do not reach it; twice as long after each time.
 constexpr Duration kToBeFound = 5_s;
 
-int64_t group_of(PartitionId id) { return (int64_t{id.topic} + 1) << 32 | id.partition; }
+int64_t group_of(PartitionId id) { return events::group_of(id.topic, id.partition); }
 
 }  // namespace
 

@@ -5,6 +5,7 @@
 #include "engine/checkpoint/catalogue.h"
 #include "engine/events/events.h"
 #include "engine/roles/task.h"
+#include "env/hash.h"
 
 namespace wavetank::engine {
 
@@ -131,8 +132,9 @@ void Task::acknowledge_when_stored() {
   if (sink_ && sink_->promise_age(env_->now()) > oldest_promise(config_)) return;
   snapshot_->acknowledged = true;
   const auto checkpoint = static_cast<int64_t>(snapshot_->checkpoint);
-  const auto size = static_cast<int64_t>(snapshot_->stored->bytes);
-  report(events::SnapshotStored{checkpoint, number(), size}, 0);
+  const events::SnapshotStored stored{checkpoint, number(), static_cast<int64_t>(snapshot_->stored->bytes),
+                                      static_cast<int64_t>(hash_name(snapshot_->stored->object))};
+  report(stored, 0);
   const auto pre_committed = [&](uint16_t phase) {
     if (!sink_) return;
     report(events::SinkPreCommitted{checkpoint, number(), sink_->partition().topic, sink_->partition().partition,
@@ -140,7 +142,7 @@ void Task::acknowledge_when_stored() {
            phase);
   };
   pre_committed(0);
-  report(events::SnapshotStored{checkpoint, number(), size}, 1);
+  report(stored, 1);
   acknowledge();
   pre_committed(1);
 }

@@ -61,6 +61,7 @@ class GroupLog {
     if (group_ != 0) follows_written(event, entry);  // a snapshot may stand before an entry of the coordinators
     const auto [known, first] =
         entries_.try_emplace({entry.index, entry.term}, Entry{entry.previous_term, entry.content});
+    if (!synced_) known->second.takers.insert(event.node);
     if (!first && (known->second.content != entry.content || known->second.previous_term != entry.previous_term))
       add(fmt::format("log matching: {}: entry {} of term {} is not the same in two logs", to_string(event.at),
                       entry.index, entry.term));
@@ -70,7 +71,7 @@ class GroupLog {
     if (entry.index == std::ssize(applied_) + 1) {
       applied_.emplace_back(entry.term, entry.content);
       states_.push_back(entry.state);
-      if (synced_) count_copies(event, entry);
+      count_copies(event, entry);
     }
     applied_term_[event.node] = entry.term;
     if (entry.index <= std::ssize(applied_) &&
@@ -196,6 +197,14 @@ class GroupLog {
         add(fmt::format("{}: {}: it goes back from {} in term {} to {} in term {}", name, to_string(event.at),
                         earlier.*offset, earlier.term, later.*offset, later.term));
     if (newest) readable_ = now;
+    highest_ = std::max(highest_, now.offset);
+  }
+
+  /// What a client is told or given too early shows at once, and not only if the leader is lost just then.
+  void known_up_to(const Event& event, std::string_view how, int64_t offset) {
+    if (offset > highest_)
+      add(fmt::format("high watermark: {}: it has not been beyond {}, and {} {}", to_string(event.at), highest_, how,
+                      offset));
   }
 
   size_t elections() const { return winners_.size(); }
@@ -206,6 +215,7 @@ class GroupLog {
   struct Entry {
     int64_t previous_term = 0;
     int64_t content = 0;
+    std::set<NodeId> takers;  ///< where members do not sync
   };
 
   struct Amnesic {
@@ -231,9 +241,11 @@ class GroupLog {
                     to_string(event.at), event.node, entry.index, entry.previous_term));
   }
 
-  /// What is committed too early shows at once, and not only if just those members are lost who have it.
+  /// What is committed too early shows at once, and not only if just those members are lost who have it. Members that
+  /// do not sync count if they ever had it: the leader does not hear at once that they have lost power.
   void count_copies(const Event& event, const engine::events::EntryApplied& entry) {
     const auto has_it = [&](NodeId node) {
+      if (!synced_) return entries_[{entry.index, entry.term}].takers.contains(node);
       const auto end = on_disk_.find(node);
       return end != on_disk_.end() && end->second.first >= entry.index &&
              term_at(entry.index, end->second) == entry.term;
@@ -252,11 +264,12 @@ class GroupLog {
     const bool quorum =
         most_of(voters_) || std::ranges::any_of(proposed_, most_of, &engine::events::VotersChanged::voters);
     if (on_disk_.empty() || (quorum && copies >= min_in_sync_)) return;
-    add(fmt::format("durability: {}: entry {} of term {} is committed, and on the disks of {} of {} members",
-                    to_string(event.at), entry.index, entry.term, copies, on_disk_.size()));
+    add(fmt::format("durability: {}: entry {} of term {} is committed, and {} of {} of {} members", to_string(event.at),
+                    entry.index, entry.term, synced_ ? "on the disks" : "in the logs", copies, on_disk_.size()));
   }
 
-  /// A member that began from a wrong snapshot shows it at once, and not only if it ever leads.
+  /// A coordinator that began from a wrong snapshot shows it at once, and not only if it ever leads. Of a partition
+  /// only the offsets are compared: what a replica knows of producers shows when it leads.
   void compare_state(const Event& event, const engine::events::EntryApplied& entry) {
     if (states_[static_cast<size_t>(entry.index) - 1] == entry.state) return;
     add(fmt::format("state machine safety: {}: before entry {} node {} is in another state than others were",
@@ -292,8 +305,10 @@ class GroupLog {
   }
 
   void add(const std::string& what) {
-    const std::string whose =
-        group_ == 0 ? "" : fmt::format(" (partition {} of topic {})", group_ & 0xFFFFFFFF, (group_ >> 32) - 1);
+    const std::string whose = group_ == 0
+                                  ? ""
+                                  : fmt::format(" (partition {} of topic {})", engine::events::partition_of(group_),
+                                                engine::events::topic_of(group_));
     violations_.add(what + whose);
   }
 
@@ -319,6 +334,7 @@ class GroupLog {
   std::vector<std::pair<int64_t, int64_t>> applied_;  ///< term and content, by index from 1
   std::vector<int64_t> states_;                       ///< before each of these
   engine::events::HighWatermark readable_;            ///< as the newest leader has told
+  int64_t highest_ = 0;                               ///< high watermark
   std::set<NodeId> recovering_;
   std::set<NodeId> unaware_;  ///< of these, in a new process that has yet to say so
 };
@@ -360,6 +376,18 @@ class ReplicatedLog final : public Invariant {
         return hand_to(&GroupLog::truncated);
       case engine::EventKind::kHighWatermark:
         return hand_to(&GroupLog::high_watermark);
+      case engine::EventKind::kIngestAcknowledged: {
+        const auto told = engine::read<engine::events::IngestAcknowledged>(event);
+        if (GroupLog* log = log_of(told.topic, told.partition))
+          log->known_up_to(event, "a client is told that the log holds", told.records);
+        return;
+      }
+      case engine::EventKind::kSourceProgress: {
+        const auto read = engine::read<engine::events::SourceProgress>(event);
+        if (GroupLog* log = log_of(read.topic, read.partition))
+          log->known_up_to(event, "a source has read up to", read.offset);
+        return;
+      }
       default:
         return;
     }
@@ -377,6 +405,12 @@ class ReplicatedLog final : public Invariant {
   }
 
  private:
+  /// nullptr: it has no replicas.
+  GroupLog* log_of(int64_t topic, int64_t partition) {
+    const auto group = groups_.find(engine::events::group_of(topic, partition));
+    return group == groups_.end() ? nullptr : &group->second;
+  }
+
   const Evidence* evidence_ = nullptr;
   std::map<int64_t, GroupLog> groups_;
   Violations violations_;
@@ -395,9 +429,11 @@ InvariantKind replicated_log_invariant() {
           "and so is its state there: the journal's, or a partition's high watermark and last stable offset. Each "
           "member writes a log without gaps, comes back with what it had on its disk, and goes on with a recovery that "
           "it had begun. One whose disk is new or damaged has all that was committed again before it votes. "
-          "Where members sync, what is committed is on the disks of most that vote, and with `min_in_sync` of all that "
+          "What is committed is in the logs of most that vote, where they sync on their disks, and with `min_in_sync` "
+          "of all that "
           "are in sync and no fewer than that. A follower truncates nothing that its leader has. Voters change one at "
-          "a time. The high watermark and the last stable offset never go back, under one leader or the next. "
+          "a time. The high watermark and the last stable offset never go back, under one leader or the next, and no "
+          "client hears of input beyond the first. "
           "Coordinators compact their journal.",
       .witness = "Names the property, the entry and its term.",
       .causes =

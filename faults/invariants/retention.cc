@@ -21,6 +21,8 @@ namespace {
 constexpr Duration kToBeHeard = 5_s;
 /// Logs are cut between batches only.
 constexpr int64_t kBatch = 1024;
+/// A follower that keeps up hears with the next entries that the last ones are committed.
+constexpr int64_t kEntriesUnderWay = 4;
 
 class Retention final : public Invariant {
  public:
@@ -64,10 +66,29 @@ class Retention final : public Invariant {
       case engine::EventKind::kOffsetCommitted: {
         const auto [topic, partition, offset] = engine::read<engine::events::OffsetCommitted>(event);
         console_[{topic, partition}] = std::max(console_[{topic, partition}], offset);
+        output_reaches({topic, partition}, offset);
         break;
       }
+      case engine::EventKind::kTransactionCommitted: {
+        const auto marker = engine::read<engine::events::TransactionCommitted>(event);
+        output_reaches({marker.topic, marker.partition}, marker.offset + 1);
+        break;
+      }
+      case engine::EventKind::kBrokerRecovered: {
+        const auto found = engine::read<engine::events::BrokerRecovered>(event);
+        replicas_[{found.topic, found.partition}][event.node].applied = 0;
+        break;
+      }
+      case engine::EventKind::kEntryApplied:
+        if (const auto entry = engine::read<engine::events::EntryApplied>(event); entry.group != 0)
+          replicas_[partition_of(entry.group)][event.node].applied = entry.index;
+        break;
+      case engine::EventKind::kSnapshotInstalled:
+        if (const auto snapshot = engine::read<engine::events::SnapshotInstalled>(event); snapshot.group != 0)
+          takes_snapshot(replicas_[partition_of(snapshot.group)], event.node);
+        break;
       case engine::EventKind::kLogTrimmed:
-        trimmed(event.at, engine::read<engine::events::LogTrimmed>(event));
+        trimmed(event.at, event.node, engine::read<engine::events::LogTrimmed>(event));
         break;
       default:
         break;
@@ -82,40 +103,66 @@ class Retention final : public Invariant {
  private:
   using Partition = std::pair<int64_t, int64_t>;
   using Offsets = std::map<Partition, int64_t>;
+  struct Replica {
+    int64_t start = 0;
+    int64_t applied = 0;  ///< entries; an only one has none
+  };
+  using Replicas = std::map<NodeId, Replica>;
   /// When a checkpoint was dropped.
   struct Moment {
     Time at;
     Offsets needed;  ///< by the oldest that was left, and by the console
     Offsets ends;
+    std::map<Partition, Replicas> replicas;
   };
 
-  void trimmed(Time at, const engine::events::LogTrimmed& log) {
+  static Partition partition_of(int64_t group) {
+    return {engine::events::topic_of(group), engine::events::partition_of(group)};
+  }
+
+  bool is_output(Partition partition) const {
+    return std::ranges::count(evidence_->topology->output_topics, partition.first) != 0;
+  }
+
+  void output_reaches(Partition partition, int64_t offset) {
+    if (is_output(partition)) ends_[partition] = std::max(ends_[partition], offset);
+  }
+
+  /// It is that of one of the others.
+  static void takes_snapshot(Replicas& replicas, NodeId node) {
+    Replica& taker = replicas[node];
+    for (const auto& [other, replica] : replicas) taker.start = std::max(taker.start, replica.start);
+  }
+
+  void trimmed(Time at, NodeId node, const engine::events::LogTrimmed& log) {
     const Partition partition{log.topic, log.partition};
     ++trims_;
-    starts_[partition] = std::max(starts_[partition], log.start_offset);
+    replicas_[partition][node].start = log.start_offset;
     const auto too_far = [&](const std::string& who, int64_t needed) {
       if (log.start_offset > needed)
         violations_.add(fmt::format("{}: {} is trimmed up to offset {}; {} needs it from offset {} on", to_string(at),
                                     name_of(partition), log.start_offset, who, needed));
     };
     too_far("the console", console_[partition]);
-    if (!ends_.contains(partition)) return;
+    if (!ends_.contains(partition) || is_output(partition)) return;
     if (!completed_) too_far("a job without a checkpoint", 0);
     for (const int64_t checkpoint : retained_)
       too_far(fmt::format("checkpoint {}", checkpoint), checkpoints_[checkpoint][partition]);
   }
 
-  /// What could have gone a good while ago is less than half of a partition of the input.
+  /// What could have gone a good while ago is less than half of what a replica keeps.
   void look_for_surplus(Time now) {
     if (retained_.empty()) return;
-    Moment& present = moments_.emplace_back(Moment{now, checkpoints_[*retained_.begin()], ends_});
+    Moment& present = moments_.emplace_back(Moment{now, checkpoints_[*retained_.begin()], ends_, replicas_});
     for (auto& [partition, offset] : present.needed) offset = std::min(offset, console_[partition]);
+    for (const auto& [partition, offset] : console_)
+      if (is_output(partition)) present.needed[partition] = offset;
     const RetentionLimits& limits = *evidence_->retention;
     if (Moment* const then = calm_since(now, kToBeHeard); then != nullptr && limits.records)
       for (const auto& [partition, needed] : then->needed)
-        expect_gone(now, partition, std::min(needed, then->ends[partition] - *limits.records));
+        expect_gone(now, *then, partition, std::min(needed, then->ends[partition] - *limits.records));
     if (Moment* const then = limits.time ? calm_since(now, kToBeHeard + *limits.time) : nullptr)
-      for (const auto& [partition, needed] : then->needed) expect_gone(now, partition, needed);
+      for (const auto& [partition, needed] : then->needed) expect_gone(now, *then, partition, needed);
   }
 
   /// The last moment that is so long ago, and several checkpoints, if nothing was wrong since.
@@ -131,11 +178,17 @@ class Retention final : public Invariant {
     return longest_quiet(std::move(trouble), then.at, now) >= now - then.at ? &then : nullptr;
   }
 
-  void expect_gone(Time now, Partition partition, int64_t below) {
-    const int64_t start = starts_[partition];
-    if (below - start <= (ends_[partition] - start) / 2 + kBatch) return;
-    violations_.add(fmt::format("{}: {} is kept from offset {} to {}; below {} it has long been free to go",
-                                to_string(now), name_of(partition), start, ends_[partition], below));
+  /// Not of a replica that was still catching up `then`.
+  void expect_gone(Time now, Moment& then, Partition partition, int64_t below) {
+    int64_t newest = 0;
+    for (const auto& [node, replica] : then.replicas[partition]) newest = std::max(newest, replica.applied);
+    for (const auto& [node, replica] : then.replicas[partition]) {
+      const int64_t start = replicas_[partition][node].start;
+      if (replica.applied + kEntriesUnderWay < newest || below - start <= (ends_[partition] - start) / 2 + kBatch)
+        continue;
+      violations_.add(fmt::format("{}: node {} keeps {} from offset {} to {}; below {} it has long been free to go",
+                                  to_string(now), node, name_of(partition), start, ends_[partition], below));
+    }
   }
 
   std::string name_of(Partition partition) const {
@@ -149,8 +202,8 @@ class Retention final : public Invariant {
   std::set<int64_t> retained_;
   bool completed_ = false;  ///< any checkpoint, ever
   Offsets console_;
-  Offsets starts_;               ///< of the replica that has trimmed most
-  Offsets ends_;                 ///< of the input
+  std::map<Partition, Replicas> replicas_;
+  Offsets ends_;                 ///< of the output, without what open transactions have added
   std::vector<Moment> moments_;  ///< of the attempt that runs
   uint64_t trims_ = 0;
   Violations violations_;
@@ -165,8 +218,7 @@ InvariantKind retention_invariant() {
       .checks =
           "With `engine.retention`: wherever a broker trims a partition, against where the sources stood in each "
           "retained checkpoint, and against what the console has. And while nothing is wrong, that what could have "
-          "gone "
-          "three checkpoints and 5 s ago is less than half of what is kept of a partition of the input.",
+          "gone three checkpoints and 5 s ago is less than half of what each replica keeps of a partition.",
       .witness = "Names the partition, the offset up to which it is gone, and who needs it; or what is kept too long.",
       .causes =
           "Offsets that are committed for the newest checkpoint while older ones are retained, a cleaner that waits "

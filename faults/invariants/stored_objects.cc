@@ -26,6 +26,7 @@ constexpr int64_t kBeingDeleted = 3;
 class StoredObjects final : public Invariant {
  public:
   void begin(const Evidence& evidence) override {
+    stores_ = evidence.stores;
     if (evidence.topology && evidence.stores_sound) objects_each_ = std::ssize(evidence.topology->chain_of_task);
   }
 
@@ -34,9 +35,17 @@ class StoredObjects final : public Invariant {
       case engine::EventKind::kStoreHolds:
         holds(event, engine::read<engine::events::StoreHolds>(event).objects);
         holds_enough(event);
+        if (stores_ > 1) copies_[engine::read<engine::events::StoreHolds>(event).object].insert(event.node);
+        break;
+      case engine::EventKind::kCheckpointTriggered:
+        triggered_[engine::checkpoint_of(event)] = event.at;
+        break;
+      case engine::EventKind::kSnapshotStored:
+        if (event.phase == 0 && stores_ > 1) count_copies(event, engine::read<engine::events::SnapshotStored>(event));
         break;
       case engine::EventKind::kStoreRecovered:
         holds(event, engine::read<engine::events::StoreRecovered>(event).objects);
+        recovered_[event.node] = event.at;
         break;
       case engine::EventKind::kCheckpointCompleted:
         if (event.phase != 0) break;
@@ -71,7 +80,7 @@ class StoredObjects final : public Invariant {
 
   Finding finish(const Evidence& evidence) override {
     Violations violations = std::move(violations_);
-    if (violations.count() > 0) return violations.finding(true, "what a checkpoint needs was deleted");
+    if (violations.count() > 0) return violations.finding(true, "what a checkpoint needs is not there");
     if (!evidence.topology || !evidence.pace) return violations.finding(false, "what a checkpoint needs is not known");
     Time calm;
     // What a disk has long been too slow for it still has to do.
@@ -134,9 +143,22 @@ class StoredObjects final : public Invariant {
   /// all.
   void holds_enough(const Event& event) {
     const int64_t held = objects_[event.node].objects;
-    if (told_all_ && objects_.size() == 1 && held < needed_)
+    if (told_all_ && stores_ == 1 && held < needed_)
       violations_.add(fmt::format("{}: the store holds {} objects, and the retained checkpoints consist of {}",
                                   to_string(event.at), held, needed_));
+  }
+
+  /// Too few show at once, and not only if just those stores are lost. One that has started anew meanwhile may have
+  /// the object, and have died before it said so.
+  void count_copies(const Event& event, const engine::events::SnapshotStored& stored) {
+    std::set<NodeId> stores = std::move(copies_[stored.object]);
+    copies_.erase(stored.object);
+    for (const auto& [store, at] : recovered_)
+      if (at >= triggered_[stored.checkpoint]) stores.insert(store);
+    if (2 * stores.size() > stores_) return;
+    violations_.add(
+        fmt::format("{}: the snapshot of task {} for checkpoint {} counts as stored, and is on {} of {} stores",
+                    to_string(event.at), stored.task, stored.checkpoint, stores.size(), stores_));
   }
 
   static bool back_since(NodeId store, Time time, const Evidence& evidence) {
@@ -148,7 +170,11 @@ class StoredObjects final : public Invariant {
     int64_t objects = 0;
     Time said;
   };
-  std::map<NodeId, Held> objects_;  ///< of each store
+  uint32_t stores_ = 1;
+  std::map<NodeId, Held> objects_;              ///< of each store
+  std::map<NodeId, Time> recovered_;            ///< last
+  std::map<int64_t, std::set<NodeId>> copies_;  ///< who has taken each object in
+  std::map<int64_t, Time> triggered_;           ///< by checkpoint
   std::vector<Time> completed_;
   Time throttled_;  ///< last
   bool finished_ = false;
@@ -172,8 +198,10 @@ InvariantKind stored_objects_invariant() {
           "`engine.checkpoint.retained` says, and three more, for what is being deleted; on a lossy network also "
           "those of the last seconds. And an incremental checkpoint "
           "needs no objects of one that was dropped. An only store never holds fewer than the retained ones consist "
-          "of.",
-      .witness = "Says how many there are, and how many are needed; or which checkpoint needs what is deleted.",
+          "of. Of several, most have a snapshot durably before its task acknowledges it.",
+      .witness =
+          "Says how many there are, and how many are needed; which checkpoint needs what is deleted; or which snapshot "
+          "has too few copies.",
       .causes =
           "A coordinator that dies before it has deleted what it no longer needs, and a successor that does not know; "
           "a task that builds on a checkpoint which it does not know to be subsumed.",

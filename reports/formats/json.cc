@@ -17,6 +17,10 @@ constexpr std::string_view kResultsSchema = "wavetank.results/1";
 constexpr std::string_view kAddedLater[] = {
     "build",
     "takeovers",
+    "of_broker",
+    "censored",
+    "kept_in_sync_ns",
+    "unread",
     "settings_before",
     "options",
     "must_touch",

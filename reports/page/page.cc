@@ -168,6 +168,7 @@ std::string html_page(const Contents& page) {
   return document(page.title.empty() ? title_of(page.suite) : page.title, depth.data, [&](Html& html) {
     write_verdict(html, page);
     write_failure_kinds(html, page);
+    write_takeovers(html, page);
     write_year(html, page);
     write_failures(html, page);
     write_comparison(html, page);

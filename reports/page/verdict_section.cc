@@ -101,6 +101,14 @@ std::vector<Tile> tiles_of(const SuiteResult& suite) {
   for (const RunResult& run : suite.runs)
     for (const faults::Finding& finding : run.findings) lost += finding.lost, doubled += finding.doubled;
   const RunResult* late = most_late(suite);
+  const auto unread =
+      static_cast<uint64_t>(std::ranges::count_if(suite.runs, [](const RunResult& run) { return run.counts.unread; }));
+  // Where nothing could be compared, to have found nothing says nothing.
+  const auto found = [&](const char* name, uint64_t records, std::string what, const char* tone) {
+    if (records > 0 || unread == 0) return Tile{name, grouped(records), std::move(what), records > 0 ? "bad" : tone};
+    return Tile{name, unread == suite.runs.size() ? "?" : "0",
+                fmt::format("the log of {} could not be read", counted(unread, "run")), "doubt"};
+  };
   return {
       {"Passed", grouped(passed), fmt::format("of {}", counted(suite.scenarios.size(), "scenario")),
        passed == suite.scenarios.size() && passed > 0 ? "good" : ""},
@@ -108,13 +116,11 @@ std::vector<Tile> tiles_of(const SuiteResult& suite) {
       {"Vacuous", grouped(vacuous), fmt::format("of {} never struck anything", counted(faults, "fault")),
        vacuous > 0 ? "doubt" : ""},
       worst_tile(suite),
-      {"Duplicates", grouped(doubled), "records counted twice", doubled > 0 ? "bad" : ""},
-      {"Losses", grouped(lost),
-       late ? fmt::format("and {} that came too late", grouped(late->counts.late_inputs))
-            : "records missing in the results",
-       lost > 0 ? "bad"
-       : late   ? "doubt"
-                : ""}};
+      found("Duplicates", doubled, "records counted twice", ""),
+      found("Losses", lost,
+            late ? fmt::format("and {} that came too late", grouped(late->counts.late_inputs))
+                 : "records missing in the results",
+            late ? "doubt" : "")};
 }
 
 /// The sentences, and a button that copies them with the verdict, to be sent on.

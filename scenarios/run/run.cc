@@ -1,6 +1,8 @@
 // A run: its baseline without faults, itself, and its checks.
 #include "scenarios/run/run.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -13,6 +15,7 @@
 #include "engine/events/events.h"
 #include "faults/invariant.h"
 #include "faults/recovery.h"
+#include "faults/slot_waits.h"
 #include "scenarios/run/checks/circumstances.h"
 #include "scenarios/run/checks/deliveries.h"
 #include "scenarios/run/checks/gathering.h"
@@ -23,13 +26,13 @@
 #include "scenarios/run/checks/settled_output.h"
 #include "scenarios/run/trace/anchor.h"
 #include "scenarios/run/trace/chronicling.h"
-#include "scenarios/run/trace/elections.h"
 #include "scenarios/run/trace/engine_steps.h"
 #include "scenarios/run/trace/reached.h"
 #include "scenarios/run/trace/record_story.h"
 #include "scenarios/run/trace/rows.h"
 #include "scenarios/run/trace/story.h"
 #include "scenarios/run/trace/takeovers.h"
+#include "scenarios/run/trace/unclean_losses.h"
 #include "scenarios/run/world/run_context.h"
 
 namespace wavetank::scenarios {
@@ -124,6 +127,16 @@ void forget_other_promises(const Expectations& expect, std::vector<faults::Findi
   });
 }
 
+faults::ConvergenceFacts convergence_of(const RunContext& context) {
+  faults::ConvergenceFacts facts = context.driver->convergence();
+  if (facts.converged != Time::never()) return facts;
+  const uint32_t needed = context.deployment.plan.slots;
+  if (const auto waits = faults::slot_waits(context.history, needed);
+      !waits.empty() && waits.back().until == Time::never())
+    facts.missing += fmt::format("; it waits for slots: it needs {}, and there are {}", needed, waits.back().slots);
+  return facts;
+}
+
 Outcome outcome_of(const std::vector<faults::Finding>& findings) {
   bool violated = false;
   bool converged = true;
@@ -176,6 +189,8 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   evidence.trouble = trouble_in(context.deployment, *context.injector, context.history);
   evidence.away = nodes_away(context.history);
   evidence.writers_away = writers_away(context.deployment, *context.injector, evidence.away);
+  evidence.spare_lost = spare_lost(context.deployment, evidence.away);
+  evidence.transaction_timeout = scenario.engine.transaction_timeout;
   evidence.replicas_sync = durable;
   evidence.min_in_sync = scenario.cluster.min_in_sync;
   evidence.retention = retention_of(scenario);
@@ -186,6 +201,7 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   evidence.reader_away = console_away(context.deployment, context.history);
   evidence.delivery_limit = delivery_limit(scenario);
   evidence.pace = pace_of(scenario.engine.checkpoint);
+  evidence.stores = scenario.cluster.stores;
   evidence.disks_keep = disks_keep(*context.injector);
   evidence.stores_sound = stores_are_sound(*context.injector);
   evidence.setbacks = scenario.faults.faults.empty() ? setbacks_in(scenario, context.history) : std::move(setbacks);
@@ -194,7 +210,7 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   evidence.buffers = buffers_of(scenario.engine);
   evidence.longest_work = longest_work(context.deployment);
   evidence.observed_until = end;
-  evidence.convergence = context.driver->convergence();
+  evidence.convergence = convergence_of(context);
   evidence.recovery_limits = scenario.expect.recovery_time;
   if (!scenario.faults.faults.empty()) {
     evidence.episodes = faults::find_episodes(context.history, baseline,
@@ -252,11 +268,11 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   result.payload_digest = statistics.payload_digest;
   result.virtual_time = end - Time{};
   if (evidence.episodes) result.episodes = *evidence.episodes;
-  if (!context.deployment.layout.coordinators.empty())
-    result.elections = find_elections(context.history, evidence.away);
-  result.takeovers = find_takeovers(context.history.outline(), evidence.away, context.deployment.node_names,
-                                    evidence.topology->task_names);
+  result.takeovers = find_takeovers(context.history.outline(), evidence, context.deployment.node_names,
+                                    scenario.engine.consensus.election_timeout);
   result.ledger = context.injector->ledger();
+  if (scenario.engine.replication.unclean_election)
+    name_unclean_losses(context.history, evidence.topology->topic_names, result.ledger);
   if (result.outcome != Outcome::kHeld) result.anchors = find_anchors(context.history, result.ledger);
   result.timeline = tell_timeline(context.history, context.deployment);
   result.progress = sample_progress(context, progress, baseline, end);
@@ -269,6 +285,7 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   }
   if (options.keep_steps) result.steps = engine_steps(context.history, context.deployment);
   result.counts.input_records = context.deployment.inputs.records();
+  result.counts.unread = !context.deployment.whole.complete();
   result.counts.output_records = gathered.output_records;
   result.counts.late_records = gathered.late_records;
   result.counts.late_inputs = late_inputs(gathered.late);

@@ -101,6 +101,22 @@ TEST(Invariants, no_transaction_is_open_when_the_job_is_over) {
             Words{"totals/0 offset 11: transaction 1.1 of producer 0000000000000007 begins here and does not end"});
   evidence.convergence->converged = Time::never();
   EXPECT_EQ(judged("transactions-ended", {}, evidence).verdict, Verdict::kNotExercised);
+
+  const Step failed{EventKind::kJobFailed, 1, {}};
+  evidence.transaction_timeout = 2_s;
+  EXPECT_EQ(judged("transactions-ended", {failed}, evidence).verdict, Verdict::kViolated);
+  EXPECT_EQ(judged("transactions-ended", {failed, {EventKind::kPartitionLed, 0, {}, 6}}, evidence).verdict,
+            Verdict::kNotExercised)
+      << "a new leader has begun the timeout anew";
+}
+
+TEST(Invariants, a_lost_machine_that_cost_nothing_is_within_any_limit) {
+  Evidence evidence;
+  evidence.episodes.emplace();
+  evidence.recovery_limits.max = 1_s;
+  EXPECT_EQ(judged("recovery-time", {}, evidence).verdict, Verdict::kNotExercised);
+  evidence.spare_lost = true;
+  EXPECT_EQ(judged("recovery-time", {}, evidence).verdict, Verdict::kHolds);
 }
 
 TEST(Invariants, a_sink_commits_after_its_checkpoint_or_a_restore_from_it) {

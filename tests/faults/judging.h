@@ -19,6 +19,7 @@ struct Step {
   std::array<int64_t, 5> values;
   int64_t second = 0;  ///< 0: one after the step before
   uint16_t phase = 0;
+  NodeId node = Event{}.node;
 };
 
 inline Finding judged(std::string_view invariant, const std::vector<Step>& steps, const Evidence& evidence = {}) {
@@ -28,6 +29,7 @@ inline Finding judged(std::string_view invariant, const std::vector<Step>& steps
     second = step.second == 0 ? second + 1 : step.second;
     Event event = engine::make_event(step.kind, step.attempt, step.values, step.phase);
     event.at = Time{} + 1_s * second;
+    event.node = step.node;
     history.append(event);
   }
   return judge(*find_invariant(invariant), history, evidence);

@@ -28,6 +28,24 @@ TEST(Quiet, is_the_longest_time_without_trouble) {
   EXPECT_EQ(longest_quiet({{at(11), at(12)}}, at(1), at(10)), 9_s);
 }
 
+TEST(StoredObjects, are_on_most_stores_before_they_count) {
+  const auto witnesses = [](const Steps& meanwhile) {
+    Steps steps;
+    for (NodeId store = 0; store < 3; ++store) steps.push_back({EventKind::kStoreRecovered, 0, {}, 0, 0, store});
+    steps.push_back({EventKind::kCheckpointTriggered, 1, {5}});
+    steps.push_back({kStore, 0, {1, 77}, 0, 0, 0});
+    steps.insert(steps.end(), meanwhile.begin(), meanwhile.end());
+    steps.push_back({EventKind::kSnapshotStored, 1, {5, 1, 100, 77}, 9});
+    Evidence evidence;
+    evidence.stores = 3;
+    return judged("stored-objects", steps, evidence).witnesses;
+  };
+  EXPECT_EQ(witnesses({{kStore, 0, {1, 77}, 0, 0, 1}}), Words{});
+  EXPECT_EQ(witnesses({{EventKind::kStoreRecovered, 0, {1}, 0, 0, 1}}), Words{}) << "it may have had no time to tell";
+  EXPECT_EQ(witnesses({{kStore, 0, {1, 78}, 0, 0, 1}}),
+            Words{"9 s: the snapshot of task 1 for checkpoint 5 counts as stored, and is on 1 of 3 stores"});
+}
+
 TEST(WorkerLives, follow_each_other) {
   const Steps steps = {{kRegistered, 0, {2, 1, 1, 1}},
                        {kLost, 0, {2, kSilent, 1, 1}},

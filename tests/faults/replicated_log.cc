@@ -43,6 +43,35 @@ TEST(ReplicatedLog, readers_never_see_less_than_before) {
             "last stable offset: 9 s: it goes back from 6 in term 1 to 5 in term 2");
 }
 
+TEST(ReplicatedLog, clients_hear_of_nothing_beyond_the_high_watermark) {
+  const Step up_to_10{engine::EventKind::kHighWatermark, 0, {10, 10, 1, engine::events::group_of(0, 2)}};
+  const auto told = [&](int64_t records) {
+    return witness({up_to_10, {engine::EventKind::kIngestAcknowledged, 0, {0, 2, records}}});
+  };
+  const auto read = [&](int64_t offset) {
+    return witness({up_to_10, {engine::EventKind::kSourceProgress, 0, {1, 2, offset}}});
+  };
+  EXPECT_EQ(told(10) + read(10), "");
+  EXPECT_EQ(told(11),
+            "high watermark: 9 s: it has not been beyond 10, and a client is told that the log holds 11 (partition 2 "
+            "of topic 0)");
+  EXPECT_NE(read(11), "");
+}
+
+TEST(ReplicatedLog, copies_are_counted_where_replicas_do_not_sync) {
+  constexpr int64_t kGroup = engine::events::group_of(0, 0);
+  const auto verdict = [&](NodeId takers) {
+    Story story;
+    for (NodeId node = 0; node < 3; ++node)
+      story.push_back({engine::EventKind::kMemberFound, 0, {0, 0, 0, kGroup}, 0, 0, node});
+    for (NodeId node = 0; node < takers; ++node) story.push_back({kAppended, 0, {1, 1, 0, 70, kGroup}, 0, 0, node});
+    story.push_back({kApplied, 0, {1, 1, 70, kGroup}, 0, 0, 0});
+    return judged("replicated-log", story).verdict;
+  };
+  EXPECT_EQ(verdict(2), Verdict::kHolds);
+  EXPECT_EQ(verdict(1), Verdict::kViolated);
+}
+
 TEST(ReplicatedLog, a_follower_truncates_only_what_its_leader_lacks) {
   constexpr auto kTruncated = engine::EventKind::kReplicaTruncated;
   constexpr auto kSaved = engine::EventKind::kMemberSaved;

@@ -208,7 +208,10 @@ faults::Topology topology_of(const Deployment& deployment) {
   for (const engine::EdgePlan& edge : deployment.plan.edges) topology.edges.push_back({edge.from_chain, edge.to_chain});
   for (const engine::ChannelPlan& channel : deployment.plan.channels)
     topology.channels.push_back({channel.from_task, channel.to_task});
-  for (const engine::TopicPlan& topic : deployment.plan.topics) topology.topic_names.push_back(topic.vertex);
+  for (const engine::TopicPlan& topic : deployment.plan.topics) {
+    topology.topic_names.push_back(topic.vertex);
+    if (!topic.input) topology.output_topics.push_back(topic.topic);
+  }
   topology.task_names = deployment.task_names();
   return topology;
 }
@@ -288,6 +291,16 @@ std::vector<faults::TroubleSpan> writers_away(const Deployment& deployment, cons
       spans.push_back({start, harm.last_missed});
   }
   return spans;
+}
+
+bool spare_lost(const Deployment& deployment, const std::vector<faults::NodeAway>& away) {
+  const engine::Layout& layout = deployment.layout;
+  return std::ranges::any_of(away, [&](const faults::NodeAway& each) {
+    const auto among = [&](const std::vector<NodeId>& nodes) { return std::ranges::count(nodes, each.node) != 0; };
+    return each.span.began < deployment.inputs.end() &&
+           (among(layout.coordinators) || (layout.stores.size() > 1 && among(layout.stores)) ||
+            (layout.replicas > 1 && among(layout.brokers)));
+  });
 }
 
 bool disks_keep(const faults::Injector& injector) {

@@ -25,6 +25,8 @@ bool disks_keep(const faults::Injector& injector);
 
 /// Of each node, when it did not run or was cut off.
 std::vector<faults::NodeAway> nodes_away(const faults::History& history);
+/// As Evidence::spare_lost.
+bool spare_lost(const Deployment& deployment, const std::vector<faults::NodeAway>& away);
 /// When some client was away, or faults lost or held up its messages.
 std::vector<faults::TroubleSpan> writers_away(const Deployment& deployment, const faults::Injector& injector,
                                               const std::vector<faults::NodeAway>& away);

@@ -32,7 +32,8 @@ std::string value_text(const Event& event, std::string_view name, int64_t value,
   if (name == "task") return value == 0 ? "none" : numbered(deployment.task_names(), value);
   if (name == "group")
     return value == 0 ? "coordinators"
-                      : fmt::format("{}/{}", topic_name(deployment, (value >> 32) - 1), value & 0xFFFFFFFF);
+                      : fmt::format("{}/{}", topic_name(deployment, engine::events::topic_of(value)),
+                                    engine::events::partition_of(value));
   if (name == "voters") return named_voters(deployment, value);
   if (name == "worker" || name == "replica") return numbered(deployment.node_names, value);
   if (name == "topic") return topic_name(deployment, value);
@@ -44,6 +45,11 @@ std::string value_text(const Event& event, std::string_view name, int64_t value,
   return engine::value_text(name, value);
 }
 
+/// How much of what a replica has read is committed it hears from its leader.
+bool learns_its_end(const Event& event, const Deployment& deployment) {
+  return engine::kind_of(event) == engine::EventKind::kBrokerRecovered && deployment.layout.replicas > 1;
+}
+
 }  // namespace
 
 std::string event_text(const Event& event, const Deployment& deployment) {
@@ -52,6 +58,7 @@ std::string event_text(const Event& event, const Deployment& deployment) {
   if (event.phase < description.phases.size()) text += fmt::format(" {}", description.phases[event.phase]);
   for (size_t i = 0; i < description.values.size(); ++i) {
     std::string_view name = description.values[i];
+    if (name == "end_offset" && learns_its_end(event, deployment)) continue;
     const std::string value = value_text(event, name, event.values[i], deployment);
     if (name.ends_with("_ns")) name.remove_suffix(3);
     text += fmt::format(" {}={}", name, value);

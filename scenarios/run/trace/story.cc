@@ -45,6 +45,7 @@ bool notable(const Event& event) {
     case EventKind::kMemberAmnesia:
     case EventKind::kStoreRefilled:
     case EventKind::kReplicaTruncated:
+    case EventKind::kUncleanElection:
       return true;
     case EventKind::kCheckpointCompleted:
     case EventKind::kInSyncChanged:

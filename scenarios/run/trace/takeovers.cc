@@ -16,14 +16,13 @@ namespace {
 using engine::EventKind;
 namespace events = engine::events;
 
-/// After it is back: a process that has restarted at once leads no more, and is missed only later.
-constexpr Duration kToBeMissed = 5_s;
-
 class TakeoverWalk {
  public:
-  TakeoverWalk(const std::vector<faults::NodeAway>& away, const std::vector<std::string>& node_names,
-               const std::vector<std::string>& task_names)
-      : away_(away), node_names_(node_names), task_names_(task_names) {}
+  TakeoverWalk(const faults::Evidence& evidence, const std::vector<std::string>& node_names, Duration election_timeout)
+      : away_(evidence.away),
+        node_names_(node_names),
+        task_names_(evidence.topology->task_names),
+        to_be_missed_(5 * election_timeout) {}
 
   void observe(const Event& event) {
     switch (engine::kind_of(event)) {
@@ -34,8 +33,16 @@ class TakeoverWalk {
         return elected(event, engine::read<events::LeaderElected>(event));
       case EventKind::kPartitionLed: {
         const auto led = engine::read<events::PartitionLed>(event);
-        return at_work(event, (led.topic + 1) << 32 | led.partition, "serves the last of its partitions");
+        return at_work(event, events::group_of(led.topic, led.partition), "serves the last of its partitions");
       }
+      case EventKind::kInSyncChanged:
+        if (event.phase == events::InSyncChanged::kShrinks)
+          fell_out(event.at, engine::read<events::InSyncChanged>(event).replica);
+        return;
+      case EventKind::kJobFinished:
+      case EventKind::kJobFailed:
+        job_over_ = true;
+        return;
       case EventKind::kJobTakenOver:
         return at_work(event, 0, "goes on with the job");
       case EventKind::kJobFailing:
@@ -47,13 +54,12 @@ class TakeoverWalk {
     }
   }
 
-  /// Not of a broker one of whose partitions nobody has served again.
-  std::vector<Takeover> takeovers() {
-    for (const auto& [number, group] : groups_)
-      if (const faults::NodeAway* loss = group.open ? group.loss : loss_of(group, Time::never()))
-        slowest_.erase(loss - away_.data());
+  std::vector<Takeover> takeovers(const std::vector<faults::NodeMark>& marks, Time end) {
+    std::map<NodeId, bool> down;
+    for (const faults::NodeMark& mark : marks) down[mark.node] = mark.state != NodeState::kUp;
+    for (auto& [number, group] : groups_) censor(number, group, down[group.leader], end);
     std::vector<Takeover> all;
-    for (const auto& [loss, takeover] : slowest_) all.push_back(takeover);
+    for (const auto& [loss, takeover] : slowest_) all.emplace_back(takeover).kept_in_sync = kept_in_sync_[loss];
     return all;
   }
 
@@ -67,12 +73,14 @@ class TakeoverWalk {
     const faults::NodeAway* loss = nullptr;  ///< that it is for
   };
 
-  /// The last time that its leader went away, unless it was back long before anybody wanted its place.
+  /// The last time that its leader went away, unless it was back long before anybody wanted its place: a
+  /// process that has restarted at once leads no more, and is missed only later.
   const faults::NodeAway* loss_of(const Group& group, Time until) const {
     const faults::NodeAway* last = nullptr;
     for (const faults::NodeAway& each : away_)
       if (each.node == group.leader && each.span.began >= group.since && each.span.began <= until) last = &each;
-    return last != nullptr && missed(group, last->span.began, until) - kToBeMissed <= last->span.ended ? last : nullptr;
+    return last != nullptr && missed(group, last->span.began, until) - to_be_missed_ <= last->span.ended ? last
+                                                                                                         : nullptr;
   }
 
   static Time missed(const Group& group, Time since, Time until) {
@@ -84,16 +92,43 @@ class TakeoverWalk {
   void elected(const Event& event, const events::LeaderElected& leader) {
     Group& group = groups_[leader.group];
     if (leader.term < group.term) return;  // its votes came late
-    if (const faults::NodeAway* loss = loss_of(group, event.at); loss != nullptr && !group.open) {
-      const Time began = loss->span.began;
-      group.open = Takeover{node_names_.at(group.leader), began, missed(group, began, event.at) - began};
-      group.loss = loss;
-    }
+    if (const faults::NodeAway* loss = loss_of(group, event.at); loss != nullptr && !group.open)
+      open(leader.group, *loss, event.at);
     if (group.open) group.open->elect = event.at - group.open->began - group.open->detect;
     group.leader = event.node;
     group.term = leader.term;
     group.since = event.at;
     group.campaigns.clear();
+  }
+
+  void open(int64_t number, const faults::NodeAway& loss, Time now) {
+    Group& group = groups_[number];
+    const Time began = loss.span.began;
+    const Time wanted = missed(group, began, now);
+    group.open = Takeover{.node = node_names_.at(loss.node),
+                          .began = began,
+                          .detect = wanted - began,
+                          .elect = now - wanted,
+                          .of_broker = number != 0};
+    group.loss = &loss;
+  }
+
+  /// A leader that runs may still be at work, though it is cut off from some; a job that is over needs no coordinator.
+  void censor(int64_t number, Group& group, bool leader_is_down, Time end) {
+    if (number == 0 && job_over_) return;
+    if (const faults::NodeAway* loss = loss_of(group, end); !group.open && loss != nullptr && leader_is_down)
+      open(number, *loss, end);
+    if (!group.open) return;
+    Takeover& takeover = slowest_[group.loss - away_.data()] = *group.open;
+    takeover.take_over = end - takeover.began - takeover.detect - takeover.elect;
+    takeover.censored = true;
+    takeover.outcome = number == 0 ? "nobody has taken its place" : "some of its partitions are still not served";
+  }
+
+  void fell_out(Time at, int64_t broker) {
+    for (const faults::NodeAway& each : away_)
+      if (each.node == broker && each.span.began <= at && at < each.span.ended)
+        kept_in_sync_[&each - away_.data()] = at - each.span.began;
   }
 
   void at_work(const Event& event, int64_t number, const std::string& what) {
@@ -120,18 +155,20 @@ class TakeoverWalk {
   const std::vector<faults::NodeAway>& away_;
   const std::vector<std::string>& node_names_;
   const std::vector<std::string>& task_names_;
+  Duration to_be_missed_;
+  bool job_over_ = false;
   std::map<int64_t, Group> groups_;
-  std::map<ptrdiff_t, Takeover> slowest_;  ///< by place in `away`
+  std::map<ptrdiff_t, Takeover> slowest_;       ///< by place in `away`
+  std::map<ptrdiff_t, Duration> kept_in_sync_;  ///< the same
 };
 
 }  // namespace
 
-std::vector<Takeover> find_takeovers(const faults::History& history, const std::vector<faults::NodeAway>& away,
-                                     const std::vector<std::string>& node_names,
-                                     const std::vector<std::string>& task_names) {
-  TakeoverWalk walk(away, node_names, task_names);
+std::vector<Takeover> find_takeovers(const faults::History& history, const faults::Evidence& evidence,
+                                     const std::vector<std::string>& node_names, Duration election_timeout) {
+  TakeoverWalk walk(evidence, node_names, election_timeout);
   for (size_t i = 0; i < history.size(); ++i) walk.observe(history[i]);
-  return walk.takeovers();
+  return walk.takeovers(history.node_marks(), evidence.observed_until);
 }
 
 }  // namespace wavetank::scenarios

@@ -10,10 +10,9 @@
 
 namespace wavetank::scenarios {
 
-/// One for each time that a coordinator or a broker which led went away, and a leader was elected after that. `away`:
-/// of each node, in the order of time. Names are by number.
-std::vector<Takeover> find_takeovers(const faults::History& history, const std::vector<faults::NodeAway>& away,
-                                     const std::vector<std::string>& node_names,
-                                     const std::vector<std::string>& task_names);
+/// One for each time that a coordinator or a broker which led went away, and another was wanted in its place. Of the
+/// evidence it reads who was away, the names of tasks, and when observation ended. Nodes are named by number.
+std::vector<Takeover> find_takeovers(const faults::History& history, const faults::Evidence& evidence,
+                                     const std::vector<std::string>& node_names, Duration election_timeout);
 
 }  // namespace wavetank::scenarios

@@ -2,6 +2,7 @@
 #include "scenarios/run/world/run_driver.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "engine/events/events.h"
 #include "engine/roles/checksums.h"
@@ -139,7 +140,9 @@ void RunDriver::observe(const Event& event) {
       failure_ = {};
       break;
     case EventKind::kJobFailing:
-      failure_ = engine::reason_name(EventKind::kJobFailing, engine::read<engine::events::JobFailing>(event).reason);
+      // Each new coordinator finds out again that the attempt is gone.
+      if (std::exchange(failed_attempt_, event.attempt) != event.attempt || failure_.empty())
+        failure_ = engine::reason_name(EventKind::kJobFailing, engine::read<engine::events::JobFailing>(event).reason);
       [[fallthrough]];
     case EventKind::kJobDeploying:
     case EventKind::kCoordinatorStarted:
@@ -187,7 +190,8 @@ std::string RunDriver::missing() const {
   if (skip_convergence_) return running_ ? "the job did not finish after the end of its input" : not_running();
   const auto acknowledged = static_cast<uint64_t>(sum(acknowledged_));
   const auto processed = static_cast<uint64_t>(sum(processed_));
-  if (acknowledged < records_) return fmt::format("the input log holds {} of {} records", acknowledged, records_);
+  if (acknowledged < records_)
+    return fmt::format("brokers have acknowledged only {} of {} records", acknowledged, records_);
   if (!running_ && !finished_) return not_running();
   if (processed < records_) return fmt::format("sources have handed on {} of {} records", processed, records_);
   if (finished_) return {};  // its input was bounded

@@ -70,6 +70,7 @@ class RunDriver final : public Observer {
   bool gave_up_ = false;
   bool running_ = false;
   std::string_view failure_;  ///< why the last attempt failed, unless the job has run since
+  uint32_t failed_attempt_ = 0;
   bool finished_ = false;
   bool given_up_ = false;
   uint32_t attempt_ = 0;                                         ///< the newest that has processed anything

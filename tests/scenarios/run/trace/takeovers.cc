@@ -12,15 +12,20 @@ namespace events = engine::events;
 
 class Story {
  public:
-  void add(Duration at, NodeId node, const auto& step) {
-    Event event = engine::make_event(step);
+  void add(Duration at, NodeId node, const auto& step, uint16_t phase = 0) {
+    Event event = engine::make_event(step, 0, phase);
     event.node = node;
     event.at = Time{} + at;
     history_.append(event);
   }
+  void goes_down() { history_.mark(faults::NodeMark{.node = 0, .state = NodeState::kDown}); }
   /// Of node 0.
-  std::vector<Takeover> after_loss_at(Duration at, Time back = Time::never()) const {
-    return find_takeovers(history_, {{0, {Time{} + at, back}}}, {"a", "b", "c"}, {"", "sink/0"});
+  std::vector<Takeover> after_loss_at(Duration at, Time back = Time::never(), Duration election_timeout = 1_s) const {
+    faults::Evidence evidence;
+    evidence.away = {{0, {Time{} + at, back}}};
+    evidence.topology.emplace().task_names = {"", "sink/0"};
+    evidence.observed_until = Time{} + 60_s;
+    return find_takeovers(history_, evidence, {"a", "b", "c"}, election_timeout);
   }
 
  private:
@@ -50,10 +55,22 @@ TEST(Takeovers, a_leader_that_was_back_long_before_was_not_lost) {
   story.add(32_s, 1, events::JobTakenOver{});
   EXPECT_EQ(story.after_loss_at(4_s).size(), 1u);
   EXPECT_TRUE(story.after_loss_at(4_s, Time{} + 5_s).empty());
+  EXPECT_EQ(story.after_loss_at(4_s, Time{} + 5_s, 20_s).size(), 1u) << "so long it may take to miss it";
+}
+
+TEST(Takeovers, one_that_never_ends_lasts_as_long_as_it_was_watched) {
+  Story story;
+  story.add(1_s, 0, events::LeaderElected{});
+  story.add(5_s, 1, events::ElectionBegun{});
+  EXPECT_TRUE(story.after_loss_at(4_s).empty()) << "only one is cut off from it";
+  story.goes_down();
+  const std::vector<Takeover> found = story.after_loss_at(4_s);
+  ASSERT_EQ(found.size(), 1u);
+  EXPECT_EQ(std::tuple(found[0].censored, found[0].detect, found[0].elect), std::tuple(true, 1_s, 55_s));
 }
 
 TEST(Takeovers, of_a_broker_the_slowest_partition_counts) {
-  constexpr int64_t kFirst = int64_t{1} << 32;
+  constexpr int64_t kFirst = events::group_of(0, 0);
   Story story;
   for (const int64_t partition : {0, 1}) story.add(1_s, 0, events::LeaderElected{.group = kFirst + partition});
   for (const int64_t partition : {0, 1}) {
@@ -62,9 +79,11 @@ TEST(Takeovers, of_a_broker_the_slowest_partition_counts) {
     story.add(at + 10_ms, 2, events::LeaderElected{.group = kFirst + partition});
     story.add(at + 30_ms, 2, events::PartitionLed{0, partition});
   }
+  story.add(9_s, 1, events::InSyncChanged{.replica = 0}, events::InSyncChanged::kShrinks);
   const std::vector<Takeover> found = story.after_loss_at(4_s);
   ASSERT_EQ(found.size(), 1u);
   EXPECT_EQ(std::tuple(found[0].detect, found[0].elect, found[0].take_over), std::tuple(3_s, 10_ms, 20_ms));
+  EXPECT_EQ(found[0].kept_in_sync, 5_s);
 }
 
 }  // namespace

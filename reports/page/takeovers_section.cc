@@ -1,0 +1,65 @@
+// How long others take to replace a leader: for each scenario and role, phase by phase.
+#include <algorithm>
+
+#include "reports/ink.h"
+#include "reports/page/sections.h"
+#include "reports/takeover_kinds.h"
+
+namespace wavetank::reports {
+namespace {
+
+constexpr size_t kMostTakeoverRows = 12;
+
+void write_takeover_row(Html& html, const TakeoverKind& kind, bool name_scenario) {
+  const scenarios::Takeover& typical = kind.typical();
+  html.in("tr", {}, [&] {
+    html.in("th", {{"scope", "row"}}, [&] {
+      html.text(name_scenario ? kind.scenario + " " : kind.role());
+      if (name_scenario) html.element("span", {{"class", "detail"}}, kind.role());
+    });
+    const auto cell = [&](const std::string& text, bool bad = false) {
+      html.element("td", {{"class", bad ? "number bad" : "number"}}, text);
+    };
+    cell(grouped(kind.all.size()));
+    for (const Duration phase : {typical.detect, typical.elect, typical.take_over})
+      cell(phase == 0_s ? "–" : for_people(phase));
+    cell(length_of(typical), typical.censored);
+    cell(length_of(kind.longest()), kind.longest().censored);
+    html.element("td", kind.longest().outcome);
+  });
+}
+
+}  // namespace
+
+void write_takeovers(Html& html, const Contents& page) {
+  // The faults of an exploration are others in each run.
+  if (page.suite.exploration || page.suite.sweep) return;
+  const std::vector<TakeoverKind> kinds = takeover_kinds(page.suite);
+  if (kinds.empty()) return;
+  html.in("section", {{"id", "takeovers"}, {"aria-labelledby", "takeovers-title"}}, [&] {
+    write_heading(html, "takeovers", "How long each takeover takes",
+                  "From the loss of a machine that led until another does its work. The phases are those of the "
+                  "typical one.");
+    write_table(
+        html, "Table of takeovers", "Takeovers from each role",
+        [&] {
+          html.element("th", {{"scope", "col"}}, "Who is lost");
+          html.element("th", {{"scope", "col"}, {"class", "number"}}, "Times");
+          for (const char* name : {"Detect", "Elect", "Take over"})
+            html.element("th", explained(name, {{"scope", "col"}, {"class", "number"}}), name);
+          for (const char* name : {"Typical", "Longest"})
+            html.element("th", {{"scope", "col"}, {"class", "number"}}, name);
+          html.element("th", {{"scope", "col"}}, "After the longest");
+        },
+        [&] {
+          for (size_t i = 0; i < std::min(kinds.size(), kMostTakeoverRows); ++i)
+            write_takeover_row(html, kinds[i], page.suite.scenarios.size() > 1);
+        });
+    if (kinds.size() > kMostTakeoverRows)
+      html.element(
+          "p", {{"class", "quiet"}},
+          fmt::format("{} more are not shown; none of them takes longer.", grouped(kinds.size() - kMostTakeoverRows)));
+  });
+}
+
+}  // namespace wavetank::reports

@@ -1,0 +1,78 @@
+// Takeovers by scenario and role.
+#include "reports/takeover_kinds.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+#include <utility>
+
+#include "reports/ink.h"
+
+namespace wavetank::reports {
+namespace {
+
+using scenarios::Takeover;
+
+std::pair<bool, Duration> rank_of(const Takeover* takeover) { return {takeover->censored, takeover->total()}; }
+
+/// "" unless several leaders were elected.
+std::string elections_sentence(const TakeoverKind& kind) {
+  std::vector<Duration> all;
+  for (const Takeover* each : kind.all)
+    if (!each->censored) all.push_back(each->detect + each->elect);
+  if (all.size() < 2) return {};
+  std::ranges::sort(all);
+  const auto quantile = [&](uint32_t percent) {
+    return for_people(all[(all.size() * percent + 99) / 100 - 1]);  // the nearest rank
+  };
+  return fmt::format("The coordinators had a new leader after {} in the median, {} in nine of ten times, {} at worst.",
+                     quantile(50), quantile(90), for_people(all.back()));
+}
+
+std::string sentence_of(const TakeoverKind& kind) {
+  const Takeover& typical = kind.typical();
+  const auto never = static_cast<uint64_t>(std::ranges::count(kind.all, true, &Takeover::censored));
+  const std::string lost = kind.all.size() == 1 ? "once" : grouped(kind.all.size()) + " times";
+  if (typical.censored)
+    return fmt::format("A {} that led was lost {}, and {} not replaced.", kind.role(), lost,
+                       never == kind.all.size() ? "was" : grouped(never) + " times");
+  return fmt::format("A {} that led was lost {}; others had taken over after {} (detect {}, elect {}, take over {}){}.",
+                     kind.role(), lost, length_of(typical), for_people(typical.detect), for_people(typical.elect),
+                     for_people(typical.take_over),
+                     kind.all.size() == 1 ? "" : fmt::format(" in the median, {} at worst", length_of(kind.longest())));
+}
+
+}  // namespace
+
+std::vector<TakeoverKind> takeover_kinds(const scenarios::SuiteResult& suite) {
+  std::map<std::tuple<std::string, std::string, bool>, std::vector<const Takeover*>> found;
+  for (const scenarios::RunResult& run : suite.runs)
+    for (const Takeover& each : run.takeovers) found[{run.scenario, run.path, each.of_broker}].push_back(&each);
+  std::vector<TakeoverKind> kinds;
+  for (auto& [key, all] : found) {
+    std::ranges::stable_sort(all, {}, rank_of);
+    kinds.push_back({std::get<0>(key), std::get<2>(key), std::move(all)});
+  }
+  std::ranges::stable_sort(kinds, std::ranges::greater(),
+                           [](const TakeoverKind& kind) { return rank_of(&kind.longest()); });
+  return kinds;
+}
+
+std::string length_of(const Takeover& takeover) {
+  return (takeover.censored ? "> " : "") + for_people(takeover.total());
+}
+
+std::vector<std::string> takeover_sentences(const scenarios::SuiteResult& suite) {
+  std::vector<std::string> sentences;
+  if (suite.scenarios.size() != 1) return sentences;
+  for (const TakeoverKind& kind : takeover_kinds(suite)) {
+    sentences.push_back(sentence_of(kind));
+    if (std::string elections = kind.of_broker ? "" : elections_sentence(kind); !elections.empty())
+      sentences.push_back(std::move(elections));
+  }
+  return sentences;
+}
+
+}  // namespace wavetank::reports

@@ -1,0 +1,33 @@
+// TakeoverKinds: how long others take to replace a leader of each role, over all runs of a suite.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "scenarios/result.h"
+
+namespace wavetank::reports {
+
+/// Takeovers from one role in one scenario.
+struct TakeoverKind {
+  std::string scenario;
+  bool of_broker = false;
+  std::vector<const scenarios::Takeover*> all;  ///< some; the shortest first, those that never ended last
+
+  const char* role() const { return of_broker ? "broker" : "coordinator"; }
+  /// The median. It is one that happened, so that its phases add up.
+  const scenarios::Takeover& typical() const { return *all[(all.size() - 1) / 2]; }
+  const scenarios::Takeover& longest() const { return *all.back(); }
+};
+
+/// The one with the longest takeover first. `suite` must outlive them.
+std::vector<TakeoverKind> takeover_kinds(const scenarios::SuiteResult& suite);
+
+/// "2.01 s"; "> 2.01 s" of one that never ended.
+std::string length_of(const scenarios::Takeover& takeover);
+
+/// Of a suite of one scenario: one for each kind, and the distribution of the coordinators' elections.
+std::vector<std::string> takeover_sentences(const scenarios::SuiteResult& suite);
+
+}  // namespace wavetank::reports

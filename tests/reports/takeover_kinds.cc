@@ -1,0 +1,43 @@
+// Takeovers over all runs: the typical one of each role, in sentences and on the page.
+#include "reports/takeover_kinds.h"
+
+#include <gtest/gtest.h>
+
+#include "reports/page/page.h"
+
+namespace wavetank::reports {
+namespace {
+
+scenarios::SuiteResult suite_with(const std::vector<scenarios::Takeover>& takeovers) {
+  scenarios::SuiteResult suite;
+  suite.scenarios.emplace_back().name = "orders";
+  for (const scenarios::Takeover& takeover : takeovers)
+    suite.runs.push_back({.scenario = "orders", .takeovers = {takeover}});
+  return suite;
+}
+
+TEST(TakeoverKinds, tell_the_phases_of_the_median_one) {
+  const auto suite = suite_with({{"a", {}, 3_s, 1_s, 1_s, "b restarts the job"},
+                                 {"a", {}, 1_s, 10_ms, 2_s, ""},
+                                 {"a", {}, 2_s, 20_ms, 100_ms, ""}});
+  EXPECT_EQ(
+      takeover_sentences(suite),
+      (std::vector<std::string>{"A coordinator that led was lost 3 times; others had taken over after 3.01 s (detect "
+                                "1.00 s, elect 10.0 ms, take over 2.00 s) in the median, 5.00 s at worst.",
+                                "The coordinators had a new leader after 2.02 s in the median, 4.00 s in nine of ten "
+                                "times, 4.00 s at worst."}));
+  EXPECT_NE(html_page({suite}).find("<td>b restarts the job</td>"), std::string::npos);
+}
+
+TEST(TakeoverKinds, one_that_never_ended_is_the_longest) {
+  const auto suite = suite_with(
+      {{"a", {}, 9_s, {}, {}, ""}, {"c", {}, 2_s, {}, {}, "", true, true}, {"c", {}, 3_s, {}, {}, "", true}});
+  const std::vector<TakeoverKind> kinds = takeover_kinds(suite);
+  ASSERT_EQ(kinds.size(), 2u);
+  EXPECT_TRUE(kinds[0].of_broker);
+  EXPECT_EQ(length_of(kinds[0].typical()), "3.00 s");
+  EXPECT_EQ(length_of(kinds[0].longest()), "> 2.00 s");
+}
+
+}  // namespace
+}  // namespace wavetank::reports
