@@ -36,8 +36,8 @@ std::string sentence_of(const TakeoverKind& kind) {
   const auto never = static_cast<uint64_t>(std::ranges::count(kind.all, true, &Takeover::censored));
   const std::string lost = kind.all.size() == 1 ? "once" : grouped(kind.all.size()) + " times";
   if (typical.censored)
-    return fmt::format("A {} that led was lost {}, and {} not replaced.", kind.role(), lost,
-                       never == kind.all.size() ? "was" : grouped(never) + " times");
+    return fmt::format("A {} that led was lost {}; {}nobody took over.", kind.role(), lost,
+                       never == kind.all.size() ? "" : grouped(never) + " times ");
   return fmt::format("A {} that led was lost {}; others had taken over after {} (detect {}, elect {}, take over {}){}.",
                      kind.role(), lost, length_of(typical), for_people(typical.detect), for_people(typical.elect),
                      for_people(typical.take_over),

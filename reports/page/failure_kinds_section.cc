@@ -22,7 +22,7 @@ void write_kind(Html& html, const FailureKind& kind, bool name_scenario, bool to
     const auto cell = [&](const std::string& text, const char* tone = "") {
       html.element("td", {{"class", fmt::format("number {}", tone)}}, text);
     };
-    cell(for_people(kind.typical));
+    cell((2 * kind.unfinished > kind.recoveries ? "> " : "") + for_people(kind.typical));
     cell((kind.unfinished > 0 ? "> " : "") + for_people(kind.longest));
     const std::optional<Duration>& limit = kind.scenario->recovery_limit;
     cell(limit ? for_people(*limit) : "–");
