@@ -228,6 +228,7 @@ struct Evidence {
   Duration transaction_timeout;
   std::optional<CheckpointPace> pace;
   uint32_t stores = 1;
+  bool displaced = false;     ///< some process was, by a second instance: it went on, and has reported nothing more
   bool disks_keep = false;    ///< no fault has damaged or replaced a disk
   bool stores_sound = false;  ///< no fault can have damaged, or taken away, what a snapshot store keeps
   std::optional<std::vector<Setback>> setbacks;  ///< of the same scenario and seed without faults

@@ -405,10 +405,10 @@ class ReplicatedLog final : public Invariant {
   }
 
  private:
-  /// nullptr: it has no replicas.
+  /// nullptr: it has no replicas, or a leader may have moved its high watermark unseen.
   GroupLog* log_of(int64_t topic, int64_t partition) {
     const auto group = groups_.find(engine::events::group_of(topic, partition));
-    return group == groups_.end() ? nullptr : &group->second;
+    return group == groups_.end() || evidence_->displaced ? nullptr : &group->second;
   }
 
   const Evidence* evidence_ = nullptr;
@@ -429,12 +429,10 @@ InvariantKind replicated_log_invariant() {
           "and so is its state there: the journal's, or a partition's high watermark and last stable offset. Each "
           "member writes a log without gaps, comes back with what it had on its disk, and goes on with a recovery that "
           "it had begun. One whose disk is new or damaged has all that was committed again before it votes. "
-          "What is committed is in the logs of most that vote, where they sync on their disks, and with `min_in_sync` "
-          "of all that "
-          "are in sync and no fewer than that. A follower truncates nothing that its leader has. Voters change one at "
-          "a time. The high watermark and the last stable offset never go back, under one leader or the next, and no "
-          "client hears of input beyond the first. "
-          "Coordinators compact their journal.",
+          "What is committed is in the logs of most that vote, and with `min_in_sync` of all that are in sync and no "
+          "fewer than that; where members sync, on their disks. A follower truncates nothing that its leader has. "
+          "Voters change one at a time. The high watermark and the last stable offset never go back, under one leader "
+          "or the next, and no client hears of input beyond the high watermark. Coordinators compact their journal.",
       .witness = "Names the property, the entry and its term.",
       .causes =
           "A vote or an entry that was not durable when others were told of it, an answer that confirms more than was "

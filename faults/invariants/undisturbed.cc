@@ -116,7 +116,8 @@ InvariantKind undisturbed_invariant() {
       .checks =
           "The run without faults that recoveries are compared with, of the same seed; or the run itself, if the "
           "scenario has no faults. Not where a checkpoint takes more than half of `engine.checkpoint.timeout`, "
-          "nor on a lossy network where a request has fewer than four tries. "
+          "nor on a lossy network where a request has fewer than four tries; and there one worker may be lost by "
+          "chance. "
           "With `expect.recovery_time.calm` also the run with faults: no checkpoint expires, and no source or sink "
           "gives up, when nothing has been wrong for that long, less a checkpoint's timeout; and nothing else fails "
           "once a checkpoint has been taken after the faults, if all machines are there and the network loses nothing.",

@@ -23,6 +23,7 @@
 #include "scenarios/run/checks/on_time_records.h"
 #include "scenarios/run/checks/readings.h"
 #include "scenarios/run/checks/restore_probe.h"
+#include "scenarios/run/checks/setbacks.h"
 #include "scenarios/run/checks/settled_output.h"
 #include "scenarios/run/trace/anchor.h"
 #include "scenarios/run/trace/chronicling.h"
@@ -202,6 +203,7 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   evidence.delivery_limit = delivery_limit(scenario);
   evidence.pace = pace_of(scenario.engine.checkpoint);
   evidence.stores = scenario.cluster.stores;
+  evidence.displaced = has_displaced(*context.injector);
   evidence.disks_keep = disks_keep(*context.injector);
   evidence.stores_sound = stores_are_sound(*context.injector);
   evidence.setbacks = scenario.faults.faults.empty() ? setbacks_in(scenario, context.history) : std::move(setbacks);

@@ -190,15 +190,6 @@ Duration echoing(const faults::FaultPlan& plan, Duration repeated) {
   return longest;
 }
 
-/// For `records` to pass one channel, which carries its credit in each round trip.
-Duration passing_time(const Scenario& scenario, uint64_t records) {
-  const engine::EngineConfig& engine = scenario.engine;
-  const uint64_t in_buffer =
-      std::max<uint64_t>(engine.channel.buffer.bytes / sizeof(engine::Record), 2 * uint64_t{engine.weight.record});
-  const Duration round_trip = 2 * scenario.cluster.network.latency.quantile(UINT64_MAX / 4 * 3);
-  return round_trip * static_cast<int64_t>(records / (in_buffer * engine.channel.credits));
-}
-
 }  // namespace
 
 faults::Topology topology_of(const Deployment& deployment) {
@@ -309,6 +300,12 @@ bool disks_keep(const faults::Injector& injector) {
   });
 }
 
+bool has_displaced(const faults::Injector& injector) {
+  return std::ranges::any_of(injector.ledger(), [](const faults::LedgerEntry& entry) {
+    return entry.touched > 0 && entry.kind == "second_instance";
+  });
+}
+
 bool stores_are_sound(const faults::Injector& injector) {
   return disks_keep(injector) && std::ranges::none_of(injector.ledger(), [](const faults::LedgerEntry& entry) {
            const bool disk = entry.kind == "misread_disk" || entry.kind == "fail_disk";
@@ -340,36 +337,12 @@ std::vector<faults::TroubleSpan> console_away(const Deployment& deployment, cons
   return away;
 }
 
-std::vector<faults::Setback> setbacks_in(const Scenario& scenario, const faults::History& undisturbed) {
-  std::vector<faults::Setback> setbacks;
-  Duration longest;  // that a checkpoint took
-  for (size_t i = 0; i < undisturbed.size(); ++i) {
-    const Event& event = undisturbed[i];
-    const engine::EventKind kind = engine::kind_of(event);
-    if (kind == engine::EventKind::kCheckpointCompleted)
-      longest = std::max(longest, Duration{engine::read<engine::events::CheckpointCompleted>(event).duration_ns});
-    if (kind == engine::EventKind::kJobFailing)
-      setbacks.push_back({event.at, fmt::format("attempt {} failed", event.attempt)});
-    if (kind == engine::EventKind::kCheckpointAborted)
-      setbacks.push_back({event.at, fmt::format("checkpoint {} was given up", engine::checkpoint_of(event))});
-  }
-  // Where checkpoints take about as long as they may, some expire, and their successors get more time.
-  if (longest * 2 > scenario.engine.checkpoint.timeout) setbacks.clear();
-  // Nor where channels carry less than comes in, so that barriers wait behind records.
-  for (const engine::VertexSpec& vertex : scenario.job.vertices)
-    if (vertex.kind == engine::VertexKind::kSource &&
-        passing_time(scenario, workload_of(scenario, vertex.name).rate.per_hour / 3600) > 1_s)
-      setbacks.clear();
-  // Nor where messages that the network loses at any time come again only when the checkpoint is over: it takes
-  // several exchanges, one after the other.
-  if (scenario.cluster.network.loss > Probability::never() &&
-      answer_limit(scenario) + 2 * scenario.engine.request.timeout + longest > scenario.engine.checkpoint.timeout)
-    setbacks.clear();
-  // Nor where a request has so few tries that the network now and then loses all of them.
-  const engine::RequestConfig& request = scenario.engine.request;
-  if (scenario.cluster.network.loss > Probability::never() && request.delivery_timeout < 4 * request.timeout)
-    setbacks.clear();
-  return setbacks;
+Duration passing_time(const Scenario& scenario, uint64_t records) {
+  const engine::EngineConfig& engine = scenario.engine;
+  const uint64_t in_buffer =
+      std::max<uint64_t>(engine.channel.buffer.bytes / sizeof(engine::Record), 2 * uint64_t{engine.weight.record});
+  const Duration round_trip = 2 * scenario.cluster.network.latency.quantile(UINT64_MAX / 4 * 3);
+  return round_trip * static_cast<int64_t>(records / (in_buffer * engine.channel.credits));
 }
 
 Duration answer_limit(const Scenario& scenario) {

@@ -20,6 +20,8 @@ std::vector<faults::TroubleSpan> trouble_in(const Deployment& deployment, const 
                                             const faults::History& history);
 /// False if a fault has touched disks, or a machine did not come back: then a checkpoint may be unreadable.
 bool stores_are_sound(const faults::Injector& injector);
+/// As Evidence::displaced.
+bool has_displaced(const faults::Injector& injector);
 /// As Evidence::disks_keep.
 bool disks_keep(const faults::Injector& injector);
 
@@ -32,8 +34,8 @@ std::vector<faults::TroubleSpan> writers_away(const Deployment& deployment, cons
                                               const std::vector<faults::NodeAway>& away);
 /// When faults kept the console away, which reads the output as it comes.
 std::vector<faults::TroubleSpan> console_away(const Deployment& deployment, const faults::History& history);
-/// What failed in a run without faults. Nothing, if its settings leave checkpoints too little time.
-std::vector<faults::Setback> setbacks_in(const Scenario& scenario, const faults::History& undisturbed);
+/// For `records` to pass one channel, which carries its credit in each round trip.
+Duration passing_time(const Scenario& scenario, uint64_t records);
 /// How long an answer may take while nothing is wrong: for a request that has to be repeated after the longest pause,
 /// or as often as the network's standing loss makes it.
 Duration answer_limit(const Scenario& scenario);
