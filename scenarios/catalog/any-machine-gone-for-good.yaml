@@ -3,7 +3,7 @@ version: 1
 name: any-machine-gone-for-good
 summary: One machine of the cluster, whichever the seed chooses, is lost for good.
 tags: [permanent, power, replicas, in-sync]
-cluster: {coordinators: 3, stores: 3, workers: {count: 3, slots: 2}, brokers: {count: 4, replicas: 3, min_in_sync: 2}}
+cluster: {coordinators: 3, stores: 3, workers: {count: 2, slots: 2}, brokers: {count: 4, replicas: 3, min_in_sync: 2}}
 job:
   sources: {events: {partitions: 2, out_of_order: 300ms}}
   operators: {per_key: {from: events, window: {tumbling: 1s, aggregate: sum}}}
