@@ -203,7 +203,7 @@ class Retention final : public Invariant {
   bool completed_ = false;  ///< any checkpoint, ever
   Offsets console_;
   std::map<Partition, Replicas> replicas_;
-  Offsets ends_;                 ///< of the output, without what open transactions have added
+  Offsets ends_;                 ///< of input and output, but for what open transactions have added
   std::vector<Moment> moments_;  ///< of the attempt that runs
   uint64_t trims_ = 0;
   Violations violations_;
