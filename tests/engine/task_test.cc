@@ -130,7 +130,8 @@ struct WindowTaskBench {
   static constexpr uint32_t kCredits = 2;
   static constexpr int64_t kBufferRecords = 32;
 
-  WindowTaskBench() {
+  explicit WindowTaskBench(CpuTime per_record = CostConfig{}.per_record) {
+    config.costs.per_record = per_record;
     config.channel.buffer = {kBufferRecords * sizeof(Record)};
     config.channel.credits = kCredits;
     DeployTask deployment;
@@ -199,6 +200,18 @@ TEST(Task, the_word_that_a_checkpoint_was_given_up_opens_channels_and_is_confirm
   EXPECT_EQ(bench.limit_of(3), 2 + WindowTaskBench::kCredits);
   bench.env->deliver(make_message(NotifyAborted{2, 1}));
   EXPECT_EQ(bench.env->take<ConfirmAborted>().size(), 2u);
+}
+
+TEST(Task, a_late_word_of_an_older_checkpoint_abandons_no_newer_one) {
+  WindowTaskBench bench(CpuTime::of(5_ms));
+  for (const uint32_t channel : {3u, 4u}) bench.receive({.channel = channel, .watermark_ns = (1_s).ns});
+  bench.receive({.channel = 3, .sequence = 1, .barrier = 2});
+  bench.receive({.channel = 4, .sequence = 1, .barrier = 2}, 1000);  // late, and more than there is credit for
+  ASSERT_TRUE(bench.env->events_of(EventKind::kBarrierAligned).empty()) << "its records are still at hand";
+  bench.env->deliver(make_message(NotifyAborted{2, 1}));
+  EXPECT_TRUE(bench.env->events_of(EventKind::kBarrierAbandoned).empty());
+  bench.env->deliver(make_message(NotifyAborted{2, 2}));
+  EXPECT_EQ(bench.env->events_of(EventKind::kBarrierAbandoned).size(), 1u);
 }
 
 TEST(Task, words_of_another_attempt_are_not_for_it) {
