@@ -210,9 +210,11 @@ void Task::abort(uint64_t checkpoint) {
   forget_snapshot(checkpoint);
   if (snapshot_due_ <= checkpoint) snapshot_due_ = 0;
   last_checkpoint_ = std::max(last_checkpoint_, checkpoint);
+  const uint64_t holding = inputs_.aligning();
   inputs_.abort(checkpoint);
   // A newer one may be aligned there already, while records before its last barrier are still being worked on.
-  const uint64_t abandoned = aligning_ <= checkpoint ? std::exchange(aligning_, inputs_.aligning()) : 0;
+  const bool ends = aligning_ <= checkpoint || inputs_.aligning() != holding;
+  const uint64_t abandoned = ends ? std::exchange(aligning_, inputs_.aligning()) : 0;
   if (abandoned != 0 && aligning_ == 0) report(events::BarrierAbandoned{static_cast<int64_t>(abandoned), number()});
   tell_coordinator(ConfirmAborted{deployment_.attempt, checkpoint, deployment_.task});
 }
