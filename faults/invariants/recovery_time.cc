@@ -47,7 +47,7 @@ class RecoveryTime final : public Invariant {
     const std::vector<Episode>& episodes = *evidence.episodes;
     const std::optional<Duration> limit = evidence.recovery_limits.max;
     if (episodes.empty() && limit && evidence.spare_lost)
-      return violations.finding(true, "a machine was lost, and the job never fell behind");
+      return violations.finding(true, "a machine was away or cut off, and the job never fell behind");
     if (episodes.empty()) return violations.finding(false, "there was nothing to recover from");
     std::vector<TroubleSpan> excused = evidence.trouble;
     excused.insert(excused.end(), pauses_.begin(), pauses_.end());
