@@ -26,6 +26,10 @@ find_package(OpenSSL REQUIRED)
 find_package(CURL REQUIRED)
 find_package(SQLite3 REQUIRED)
 find_package(muparser REQUIRED)
+find_package(simdjson REQUIRED)
+find_package(ZLIB REQUIRED)
+find_package(Iconv REQUIRED)
+find_library(zstd zstd REQUIRED)
 find_package(Threads REQUIRED)
 include(CheckCXXCompilerFlag)
 include(GoogleTest)
@@ -62,6 +66,7 @@ endif()
 # One precompiled header for all rooms, built with env: what nearly every file includes and hardly anybody edits.
 # Each file still includes what it uses.
 file(GLOB waist RELATIVE ${CMAKE_SOURCE_DIR} CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/env/*.h)
+list(REMOVE_ITEM waist env/escape.h env/limits.h)  # few files need them
 list(TRANSFORM waist REPLACE "^.+" "\"\\0\"")  # in quotes it stays as it is, and names no folder of this machine
 set(precompiled_headers
     <algorithm> <array> <cstdint> <deque> <functional> <map> <memory> <optional> <set> <span> <string> <string_view>
@@ -109,6 +114,8 @@ room(faults BUSY faults/*.cc LINK env engine)
 room(scenarios WITHOUT scenarios/search scenarios/tuning
      BUSY scenarios/run/world/*.cc scenarios/run/checks/*.cc scenarios/workload/*.cc
      LINK env sim engine faults yaml-cpp muparser::muparser)
+# Linked privately, so that the compile flags of these libraries reach no other module.
+target_link_libraries(scenarios PRIVATE $<LINK_ONLY:simdjson::simdjson> ZLIB::ZLIB Iconv::Iconv ${zstd})
 room(scenarios/search LINK scenarios rapidcheck)
 room(scenarios/tuning LINK scenarios muparser::muparser)
 room(reports BUSY reports/page/assets.cc LINK scenarios_tuning nlohmann_json::nlohmann_json pugixml SQLite::SQLite3 OpenSSL::Crypto)
@@ -216,7 +223,9 @@ room_tests(cli cli)
 
 # tests/cli/*_test.py and tests/cli/*.sh drive the program itself, whose path is their first argument.
 if(TARGET wavetank)
-  foreach(name cli report import)
+  file(GLOB programs CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/tests/cli/*_test.py)
+  foreach(program ${programs})
+    string(REGEX REPLACE "^.*/(.+)_test\\.py$" "\\1" name ${program})
     add_test(NAME ${name}_program
              COMMAND python3 tests/cli/${name}_test.py $<TARGET_FILE:wavetank> scenarios/catalog
              WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})

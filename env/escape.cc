@@ -1,0 +1,137 @@
+// Escaping of untrusted text.
+#include "env/escape.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdint>
+
+namespace wavetank::escape {
+namespace {
+
+constexpr char32_t kReplacement = 0xFFFD;
+
+struct Character {
+  char32_t code = kReplacement;
+  size_t length = 1;                        ///< bytes consumed from the input
+  std::string_view bytes = "\xEF\xBF\xBD";  ///< always valid UTF-8
+};
+
+/// Decodes the first character of a non-empty text (RFC 3629).
+Character first_character(std::string_view text) {
+  const auto lead = static_cast<unsigned char>(text.front());
+  if (lead < 0x80) return {lead, 1, text.substr(0, 1)};
+  if (lead < 0xC2 || lead > 0xF4) return {};
+  const size_t length = lead >= 0xF0 ? 4 : lead >= 0xE0 ? 3 : 2;
+  if (text.size() < length) return {};
+  char32_t code = lead & (0x7FU >> length);
+  for (size_t i = 1; i < length; ++i) {
+    const auto byte = static_cast<unsigned char>(text[i]);
+    if ((byte & 0xC0U) != 0x80) return {};
+    code = (code << 6U) | (byte & 0x3FU);
+  }
+  const char32_t least = length == 2 ? 0x80 : length == 3 ? 0x800 : 0x10000;
+  if (code < least || code > 0x10FFFF || (code >= 0xD800 && code <= 0xDFFF)) return {};
+  return {code, length, text.substr(0, length)};
+}
+
+/// Concatenates `replace(character)` over all characters of `text`.
+template <class Replace>
+std::string map_characters(std::string_view text, const Replace& replace) {
+  std::string out;
+  while (!text.empty()) {
+    const Character character = first_character(text);
+    out += replace(character);
+    text.remove_prefix(character.length);
+  }
+  return out;
+}
+
+/// C0 and C1 controls, line and paragraph separators, and the overrides of text direction.
+bool is_control(char32_t code) {
+  return code < 0x20 || (code >= 0x7F && code <= 0x9F) || (code >= 0x2028 && code <= 0x202E) ||
+         (code >= 0x2066 && code <= 0x2069);
+}
+
+bool is_one_of(char32_t code, std::string_view ascii) {
+  return code < 0x80 && ascii.find(static_cast<char>(code)) != std::string_view::npos;
+}
+
+bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; }
+bool is_digit(char c) { return c >= '0' && c <= '9'; }
+
+bool consists_of_word_characters(std::string_view text, std::string_view punctuation) {
+  return std::ranges::all_of(
+      text, [&](char c) { return is_letter(c) || is_digit(c) || punctuation.find(c) != std::string_view::npos; });
+}
+
+/// The backslash notation that terminal output, YAML and `$'…'` have in common.
+std::string visible(const Character& character) {
+  const auto code = static_cast<uint32_t>(character.code);
+  if (!is_control(character.code)) return std::string(character.bytes);
+  if (code == '\n') return "\\n";
+  if (code == '\r') return "\\r";
+  if (code == '\t') return "\\t";
+  return code < 0x80 ? fmt::format("\\x{:02x}", code) : fmt::format("\\u{:04x}", code);
+}
+
+/// `terminal(text)`, with a backslash before each character of `special`.
+std::string backslashed(std::string_view text, std::string_view special) {
+  return map_characters(text, [&](const Character& character) {
+    return is_one_of(character.code, special) ? fmt::format("\\{}", character.bytes) : visible(character);
+  });
+}
+
+bool is_signed_number(std::string_view text) {
+  return text.size() > 1 && is_one_of(static_cast<unsigned char>(text.front()), "+-") && is_digit(text[1]) &&
+         text.find_first_not_of("0123456789.", 1) == std::string_view::npos;
+}
+
+}  // namespace
+
+std::string valid_utf8(std::string_view text) {
+  return map_characters(text, [](const Character& character) { return character.bytes; });
+}
+
+std::string terminal(std::string_view text) { return map_characters(text, visible); }
+
+std::string excerpt(std::string_view text, size_t most) {
+  size_t end = 0;
+  for (size_t count = 0; count < most && end < text.size(); ++count) end += first_character(text.substr(end)).length;
+  return terminal(text.substr(0, end)) + (end < text.size() ? "…" : "");
+}
+
+std::string github(std::string_view text, GithubPart part) {
+  const std::string_view special = part == GithubPart::kProperty ? "%\r\n,:" : "%\r\n";
+  return map_characters(text, [&](const Character& character) {
+    return is_one_of(character.code, special) ? fmt::format("%{:02X}", static_cast<uint32_t>(character.code))
+                                              : visible(character);
+  });
+}
+
+std::string yaml(std::string_view text) {
+  const bool plain = !text.empty() && text != "null" && text != "Null" && text != "NULL" &&
+                     consists_of_word_characters(text.substr(0, 1), "/") && consists_of_word_characters(text, ".-/%");
+  return plain ? std::string(text) : fmt::format("\"{}\"", backslashed(text, "\"\\"));
+}
+
+std::string csv(std::string_view text) {
+  const bool formula =
+      !text.empty() && is_one_of(static_cast<unsigned char>(text.front()), "=+-@\t\r") && !is_signed_number(text);
+  std::string cell = formula ? "'" : "";
+  cell +=
+      map_characters(text, [](const Character& character) { return character.code == '"' ? "\"\"" : character.bytes; });
+  return cell.find_first_of(",\"\r\n") == std::string::npos ? cell : fmt::format("\"{}\"", cell);
+}
+
+std::string shell(std::string_view text) {
+  if (!text.empty() && consists_of_word_characters(text, "-./=:,@%+")) return std::string(text);
+  if (terminal(text) != valid_utf8(text)) return fmt::format("$'{}'", backslashed(text, "'\\"));
+  return fmt::format("'{}'", map_characters(text, [](const Character& character) {
+                       return character.code == '\'' ? "'\\''" : character.bytes;
+                     }));
+}
+
+std::string markdown(std::string_view text) { return backslashed(text, "\\`*_[]<>|~&$"); }
+
+}  // namespace wavetank::escape
