@@ -10,8 +10,9 @@
 
 namespace wavetank::faults {
 
-enum class Verdict : uint8_t { kHolds, kViolated, kNotExercised };
-BOOST_DESCRIBE_ENUM(Verdict, kHolds, kViolated, kNotExercised)
+/// kWaived: nothing was violated, but the check or a part of it was switched off for this run.
+enum class Verdict : uint8_t { kHolds, kViolated, kNotExercised, kWaived };
+BOOST_DESCRIBE_ENUM(Verdict, kHolds, kViolated, kNotExercised, kWaived)
 
 struct Finding {
   std::string invariant;  ///< "exactly-once", "recovery-time", …
@@ -22,6 +23,11 @@ struct Finding {
   uint64_t violations = 0;             ///< how many there are in all
   uint64_t lost = 0;                   ///< of them, records or results that are not there, or do not count
   uint64_t doubled = 0;                ///< of them, records or results that are there, or count, once too often
+  std::vector<std::string> waivers;    ///< what was not checked and why; not empty if the verdict is kWaived
+  /// The scenario key whose value explains the violation, such as "engine.transaction_timeout"; "" if none does. The
+  /// real system would fail in the same way, so such a violation is no bug of the engine.
+  std::string setting;
+  std::string advice;  ///< with `setting`: one sentence that names the key and a safe value
 };
 
 /// A part of a recovery; the parts of an episode sum to its total.
@@ -60,6 +66,14 @@ struct RecoveryLimits {
   friend bool operator==(const RecoveryLimits&, const RecoveryLimits&) = default;
 };
 
+/// Limits on end-to-end latency, from a record's arrival until its result is committed and readable.
+struct LatencyLimits {
+  std::optional<Duration> p50;
+  std::optional<Duration> p99;
+  std::optional<Duration> max;
+  friend bool operator==(const LatencyLimits&, const LatencyLimits&) = default;
+};
+
 /// What one fault did in one run.
 struct LedgerEntry {
   std::string id;
@@ -74,7 +88,9 @@ struct LedgerEntry {
   std::string what;      ///< "worker-2", "worker-1 | rest", "14 messages"; of one that never started, why
 };
 
-BOOST_DESCRIBE_STRUCT(Finding, (), (invariant, sentence, verdict, summary, witnesses, violations, lost, doubled))
+BOOST_DESCRIBE_STRUCT(Finding, (),
+                      (invariant, sentence, verdict, summary, witnesses, violations, lost, doubled, waivers, setting,
+                       advice))
 BOOST_DESCRIBE_STRUCT(RecoveryPhases, (), (detect, elect, restart, wait_for_slots, restore, replay, catch_up))
 BOOST_DESCRIBE_STRUCT(Episode, (), (faults, began, ended, censored, disturbance, attempts, phases))
 BOOST_DESCRIBE_STRUCT(LedgerEntry, (), (id, kind, started, ended, first_effect, start, end, touched, idle, what))

@@ -110,6 +110,28 @@ struct Takeover {
   Duration total() const { return detect + elect + take_over; }
 };
 
+/// A time without newly committed output.
+struct OutputGap {
+  Time began;
+  Duration length;
+  bool censored = false;  ///< it had not ended when observation ended
+  std::string cause;      ///< "partition clicks/3 held back the watermark"; "" for the normal pause between commits
+};
+
+/// End-to-end latency of results, including the waits for watermarks and commits.
+struct OutputLatency {
+  uint64_t results = 0;  ///< the size of the sample; without any, the quantiles mean nothing
+  Duration p50;
+  Duration p99;
+  Duration max;
+};
+
+/// What a reader of the committed output sees.
+struct ConsumerView {
+  OutputGap longest_gap;
+  OutputLatency latency;
+};
+
 struct RunResult {
   std::string scenario;  ///< its name
   std::string path;      ///< its file
@@ -133,6 +155,9 @@ struct RunResult {
   std::vector<std::string> event_kinds;    ///< those that came, with their phases, if they were asked for
   std::vector<uint64_t> reached;           ///< where the engine was, as explorations compare runs; likewise
   RunCounts counts;
+  std::optional<ConsumerView> consumer;  ///< none: not measured
+  /// Behaviour of the real system or job that this run depended on and does not simulate, one sentence each.
+  std::vector<std::string> caveats;
   std::string trouble;     ///< for kCrashed and kNondeterministic: what, first line first
   std::string options;     ///< of `wavetank run`, beside its seed and settings, that it takes to see this again
   bool anchored = false;   ///< its faults came at their anchors
@@ -147,6 +172,7 @@ struct InvariantTally {
   uint64_t held = 0;
   uint64_t violated = 0;
   uint64_t not_exercised = 0;
+  uint64_t waived = 0;
   bool required = false;           ///< `expect` asks for it: never exercised is inconclusive
   bool expected_violated = false;  ///< the scenario is meant to break it: never violated is a failure
 };
@@ -217,6 +243,8 @@ struct ScenarioResult {
   std::vector<InvariantTally> invariants;
   std::vector<FaultTally> faults;
   RecoveryStatistics recovery;
+  std::optional<ConsumerView> consumer;  ///< each figure is the worst of all runs; none: not measured
+  std::vector<std::string> caveats;      ///< of all runs, each once
   std::vector<LimitVerdict> limits;
   std::optional<Duration> recovery_limit;         ///< what no recovery may exceed, `expect.recovery_time.max`
   std::optional<StatedFailures> stated_failures;  ///< none: the scenario says nothing of it
@@ -346,12 +374,15 @@ BOOST_DESCRIBE_STRUCT(SmallerSetting, (), (what, before, after))
 BOOST_DESCRIBE_STRUCT(ShrunkFailure, (),
                       (seed, violated, faults, faults_before, smaller, runs, wall_time, complete, file))
 BOOST_DESCRIBE_STRUCT(Takeover, (), (node, began, detect, elect, take_over, outcome, of_broker, censored, kept_in_sync))
+BOOST_DESCRIBE_STRUCT(OutputGap, (), (began, length, censored, cause))
+BOOST_DESCRIBE_STRUCT(OutputLatency, (), (results, p50, p99, max))
+BOOST_DESCRIBE_STRUCT(ConsumerView, (), (longest_gap, latency))
 BOOST_DESCRIBE_STRUCT(RunResult, (),
                       (scenario, path, seed, outcome, digest, payload_digest, virtual_time, wall_time, findings,
                        episodes, takeovers, ledger, anchors, timeline, story, progress, steps, chronicle, encounters,
-                       event_kinds, reached, counts, trouble, options, reproducer, shrunk))
+                       event_kinds, reached, counts, trouble, options, reproducer, shrunk, consumer, caveats))
 BOOST_DESCRIBE_STRUCT(InvariantTally, (),
-                      (invariant, sentence, held, violated, not_exercised, required, expected_violated))
+                      (invariant, sentence, held, violated, not_exercised, required, expected_violated, waived))
 BOOST_DESCRIBE_STRUCT(FaultTally, (), (id, kind, runs_started, runs_touched, touched, must_touch, vacuous))
 BOOST_DESCRIBE_STRUCT(RecoveryQuantile, (), (percent, value, unbounded, bound))
 BOOST_DESCRIBE_STRUCT(RecoveryStatistics, (), (episodes, independent, censored, disturbances, max, quantiles))
@@ -360,7 +391,7 @@ BOOST_DESCRIBE_STRUCT(StatedFailures, (), (every, words))
 BOOST_DESCRIBE_STRUCT(ScenarioResult, (),
                       (name, path, summary, conclusion, standing, reasons, runs, failing, failing_seeds,
                        expected_violations, invariants, faults, recovery, limits, recovery_limit, stated_failures, text,
-                       late_expected, failed_over_suite, complete))
+                       late_expected, failed_over_suite, complete, consumer, caveats))
 BOOST_DESCRIBE_STRUCT(Build, (), (version, identity))
 BOOST_DESCRIBE_STRUCT(FaultMeeting, (), (kind, phase))
 BOOST_DESCRIBE_STRUCT(UnmetEvent, (), (event, setting))

@@ -126,6 +126,8 @@ struct Expectations {
   std::optional<CountRange> late;     ///< records in all sinks together
   std::vector<SinkExpectation> sinks;
   RecoveryLimits recovery_time;
+  faults::LatencyLimits latency;
+  std::optional<Duration> output_gap;  ///< the longest allowed time without newly committed output
   Duration converge_within = 60_s;
   std::vector<std::string> violated;  ///< invariants that this scenario is meant to break
   friend bool operator==(const Expectations&, const Expectations&) = default;
@@ -155,6 +157,8 @@ struct Scenario {
   std::string name;
   std::string summary;
   std::vector<std::string> tags;
+  /// Features of the real job that this scenario leaves out, one phrase each. Every run reports them.
+  std::vector<std::string> not_simulated;
   ClusterSpec cluster;
   engine::JobSpec job;
   WorkloadSpec workload;

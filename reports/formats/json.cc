@@ -16,6 +16,12 @@ constexpr std::string_view kResultsSchema = "wavetank.results/1";
 /// Members that came after the format was first published: older files lack them.
 constexpr std::string_view kAddedLater[] = {
     "build",
+    "waivers",
+    "setting",
+    "advice",
+    "waived",
+    "consumer",
+    "caveats",
     "takeovers",
     "of_broker",
     "censored",

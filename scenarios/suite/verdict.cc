@@ -41,6 +41,7 @@ std::vector<InvariantTally> tally_invariants(const ScenarioResult& asked, const 
       tally.held += finding.verdict == faults::Verdict::kHolds;
       tally.violated += finding.verdict == faults::Verdict::kViolated;
       tally.not_exercised += finding.verdict == faults::Verdict::kNotExercised;
+      tally.waived += finding.verdict == faults::Verdict::kWaived;
     }
   }
   for (const InvariantTally& invariant : asked.invariants) {

@@ -3,38 +3,10 @@
 
 #include "engine/operators/registry.h"
 #include "faults/trigger.h"
+#include "scenarios/text/field_builders.h"
 
 namespace wavetank::scenarios {
 namespace {
-
-/// A key whose value is a map from names, or a list: it is read by a function of its own.
-Option collection(std::string name, std::string summary) {
-  Option option;
-  option.name = std::move(name);
-  option.type = OptionType::kSection;
-  option.summary = std::move(summary);
-  return option;
-}
-
-/// A value that need not be given.
-template <class S, class T>
-Option option(std::string name, std::optional<T> S::*member, std::string summary) {
-  Option option;
-  option.name = std::move(name);
-  option.type = option_type<T>();
-  option.summary = std::move(summary);
-  option.fresh = []() -> std::shared_ptr<void> { return std::make_shared<S>(); };
-  option.set = [member](void* object, std::string_view text) {
-    return parse_option(text, (static_cast<S*>(object)->*member).emplace());
-  };
-  option.get = [member](const void* object) {
-    const std::optional<T>& value = static_cast<const S*>(object)->*member;
-    return value ? format_option(*value) : std::string();
-  };
-  return option;
-}
-
-using wavetank::option;
 
 /// `at: start` or `at: end` of an `after:`, which is the kind of its trigger.
 Option start_or_end() {
@@ -97,24 +69,6 @@ const OptionTable& store_disk_options() {
   return table;
 }
 
-const OptionTable& keys_options() {
-  static const OptionTable table(
-      "keys", {
-                  option("count", &KeysSpec::count, "How many different keys there are."),
-                  option("skew", &KeysSpec::skew, "How often each comes: uniform, or zipf(S) with S up to 10."),
-              });
-  return table;
-}
-
-const OptionTable& silent_options() {
-  static const OptionTable table(
-      "silent", {
-                    option("partitions", &SilentSpec::partitions, "How many of a source's partitions, the last ones."),
-                    option("after", &SilentSpec::after, "From when on; 0s: they never get a record."),
-                });
-  return table;
-}
-
 const OptionTable& recovery_options() {
   static const OptionTable table(
       "recovery_time",
@@ -126,6 +80,17 @@ const OptionTable& recovery_options() {
           option("p90", &RecoveryLimits::p90, "90 % of all recoveries take at most this; judged over a suite."),
           option("p99", &RecoveryLimits::p99, "99 % of all recoveries take at most this; judged over a suite."),
       });
+  return table;
+}
+
+const OptionTable& latency_options() {
+  using Limits = faults::LatencyLimits;
+  static const OptionTable table("latency",
+                                 {
+                                     option("p50", &Limits::p50, "Limit on the median latency of each run."),
+                                     option("p99", &Limits::p99, "Limit on the 99th percentile of each run."),
+                                     option("max", &Limits::max, "Limit on the latency of any result."),
+                                 });
   return table;
 }
 
@@ -158,67 +123,6 @@ const OptionTable& cluster_options() {
   return table;
 }
 
-const OptionTable& workload_options() {
-  using W = WorkloadSpec;
-  static const OptionTable table(
-      "workload",
-      {
-          option("rate", &W::rate, "Records a second, over all partitions of a source."),
-          section("keys", &W::keys, keys_options(), "The keys of generated records."),
-          option("duration", &W::duration, "How long generated records come."),
-          option("out_of_order", &W::out_of_order, "Event times trail arrival by up to this much, by chance."),
-          section("silent", &W::silent, silent_options(),
-                  "Partitions whose generated records stop coming. They hold the watermark back until the input ends; "
-                  "if it is `bounded`, they end first."),
-          option("value_min", &W::value_min, "Smallest generated value."),
-          option("value_max", &W::value_max, "Largest generated value."),
-          option("file", &W::file, "Events to read in place of generated ones, relative to the scenario's folder."),
-          option("format", &W::format, "How the file is written; by its ending if not given.").one_of({"csv", "jsonl"}),
-          option("key", &W::key, "The file's column of keys: texts or integers."),
-          option("time", &W::time, "The file's column of event times."),
-          option("value", &W::value, "The file's column of values; without it each record counts 1."),
-          option("time_format", &W::time_format, "How times are written: since 1970, or as 2024-05-01T12:00:00Z.")
-              .one_of({"auto", "s", "ms", "us", "ns", "iso8601"}),
-          option("linger", &WorkloadSpec::linger, "How long a client waits for more records before it sends a batch."),
-          option(
-              "bounded", &W::bounded,
-              "Whether the input ends behind its last record, even if a fault is at work then; else it ends once the "
-              "engine has come back."),
-          option("pace", &W::pace, "Whether events arrive by their own times or at `rate`.").one_of({"time", "rate"}),
-          option("bad_lines", &W::bad_lines, "What a line that cannot be read does.").one_of({"fail", "skip"}),
-          collection("sources", "Workloads of single sources, by their names, where they differ from this one."),
-      });
-  return table;
-}
-
-const OptionTable& failures_options() {
-  using F = FailureSpec;
-  static const OptionTable kinds(
-      "kinds",
-      {
-          option("kill", &FailureKinds::kill, "Share of failures in which a process dies; all, if no kind is given."),
-          option("power_off", &FailureKinds::power_off, "Share in which a machine loses power."),
-          option("partition", &FailureKinds::partition, "Share in which a machine is cut off from all others."),
-          option("pause", &FailureKinds::pause, "Share in which a process stands still."),
-      });
-  static const OptionTable table(
-      "failures",
-      {
-          option("mtbf", &F::mtbf, "Mean time between failures; 0s: nothing fails."),
-          option("of", &F::of, "Whether that is between any two failures in the cluster, or of one and the same node.")
-              .one_of({"cluster", "node"}),
-          option("distribution", &F::distribution,
-                 "Of the times between failures: exponential, or weibull(shape: 0.7), which has them in clusters."),
-          option("nodes", &F::nodes, "Which nodes fail."),
-          section("kinds", &F::kinds, kinds, "Shares of the kinds of failures; together 100%."),
-          option("restart_after", &F::restart_after, "Time until a failed node, or its network, is back."),
-          option("correlated", &F::correlated, "Share of failures that soon take a second node along."),
-          option("correlated_within", &F::correlated_within, "How soon, at most."),
-          option("lag_limit", &F::lag_limit, "A job that is further behind its input than this is too late."),
-      });
-  return table;
-}
-
 const OptionTable& expect_options() {
   static const OptionTable table(
       "expect",
@@ -232,6 +136,9 @@ const OptionTable& expect_options() {
           option("late", &Expectations::late, "How many late records all sinks hold together in the end."),
           collection("sinks", "The same of single sinks, by their names."),
           section("recovery_time", &Expectations::recovery_time, recovery_options(), "How long recoveries may take."),
+          section("latency", &Expectations::latency, latency_options(),
+                  "Limits on end-to-end latency, including the waits for watermarks and commits."),
+          option("output_gap", &Expectations::output_gap, "The longest allowed time without newly committed output."),
           option("converge_within", &Expectations::converge_within,
                  "Time after healing, when all faults are over, in which the job is healthy again and has caught up."),
           option("violated", &Expectations::violated, "Invariants that this scenario is meant to break."),
@@ -341,6 +248,8 @@ const OptionTable& scenario_options() {
           option("name", &Scenario::name, "Short name: small letters, digits and dashes.").must_be_given(),
           option("summary", &Scenario::summary, "What it shows, in one sentence."),
           option("tags", &Scenario::tags, "Words by which suites choose scenarios."),
+          option("not_simulated", &Scenario::not_simulated,
+                 "Features of the real job that this scenario leaves out. Every run reports them."),
           section("cluster", &Scenario::cluster, cluster_options(), "The machines and what is between them."),
           section("job", &Scenario::job, job_options(), "Sources, operators and sinks.").must_be_given(),
           section("workload", &Scenario::workload, workload_options(), "The records that come in."),
