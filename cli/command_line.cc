@@ -50,6 +50,10 @@ void add_settings(CLI::App& command, Request& request) {
       ->allow_extra_args(false);
 }
 
+void add_verbose(CLI::App& command, Request& request) {
+  command.add_flag("-v,--verbose", request.verbose, "List every check, including those that held");
+}
+
 void add_shard(CLI::App& command, std::string& shard) {
   command
       .add_option("--shard", shard,
@@ -99,6 +103,7 @@ void describe_run(CLI::App& run, Request& request, Texts& texts) {
   run.add_option("--max-fail", request.max_fail, "Starts no further run after so many failing ones")->type_name("N");
   run.add_option("--timeout", request.timeout, "Ends a run that has no result after so much real time (2m)")
       ->type_name("TIME");
+  add_verbose(run, request);
   run.add_flag("--timeline", request.timeline, "Shows the timeline from its beginning, and each step");
   run.add_option("--profile", texts.profile,
                  "ci: plain lines for a log, no colours and no live line, also on a terminal (ci where CI is set)")
@@ -177,6 +182,7 @@ void describe_reading(CLI::App& validate, CLI::App& list, CLI::App& explain, CLI
       "  wavetank list scenarios/ --tag crash\n"
       "  wavetank list --filter 'worker-*'\n"
       "  wavetank list --invariants");
+  list.add_flag("--all", request.list.all, "List the whole catalogue, not only the examples");
   list.add_flag("--invariants", request.list.invariants, "What every run is judged by, in place of scenarios");
   list.add_flag("--messages", request.list.messages, "The messages that a fault's `type` can name");
   explain
@@ -229,14 +235,22 @@ void describe(CLI::App& app, Request& request, Texts& texts) {
   describe_explore(explore, request, texts.seed);
   add_shard(explore, texts.shard);
   add_settings(explore, request);
+  add_verbose(explore, request);
   CLI::App& sweep = add("sweep", "Strikes one fault at each place between two effects of a run", Command::kSweep);
   describe_sweep(sweep, request, texts.seed);
   add_settings(sweep, request);
+  add_verbose(sweep, request);
   CLI::App& shrink = add("shrink", "Finds how little of a failing scenario it takes to fail", Command::kShrink);
   describe_shrink(shrink, request, texts.seed, texts.probe);
   add_settings(shrink, request);
-  describe_report(add("report", "Shows results of earlier runs again, and writes them as documents", Command::kReport),
-                  request, texts.results, texts.format);
+  CLI::App& report =
+      add("report", "Shows results of earlier runs again, and writes them as documents", Command::kReport);
+  describe_report(report, request, texts.results, texts.format);
+  add_verbose(report, request);
+  add("init", "Write a commented starter scenario", Command::kInit)
+      .add_option("FILE", request.paths, "The file to create (default: scenario.yaml)")
+      ->expected(0, 1)
+      ->type_name("");
   CLI::App* history = app.add_subcommand("history", "Keeps the results of many builds, and shows their trend");
   describe_history(*history, request, texts.results);
   describe_import(*app.add_subcommand("import", "Makes a scenario from a job of a real system"), request);

@@ -30,7 +30,8 @@ enum class Command : uint8_t {
   kShrink,
   kExplore,
   kSweep,
-  kImportFlink
+  kImportFlink,
+  kInit
 };
 
 /// What is printed: text for people, annotations for GitHub (of results: beside that text), or JSON.
@@ -88,6 +89,7 @@ struct ImportRequest {
 struct ListRequest {
   bool invariants = false;
   bool messages = false;
+  bool all = false;  ///< the whole catalogue, not only its examples
 };
 
 /// What `replay` has besides.
@@ -135,12 +137,14 @@ struct Request {
   bool digest_payloads = false;
   std::map<std::string, std::string> documents;  ///< run, report: files to write, by the names of their formats
   std::string title;                             ///< run, report: of the page
+  std::string openmetrics_start;  ///< run, report: time of the first --openmetrics sample, as given; "": none
   std::string trace;
   std::string rows;
   bool fork = true;
   uint64_t max_fail = 0;
   std::string timeout;  ///< run: real time that one run may take; "": as SuiteOptions
   bool timeline = false;
+  bool verbose = false;                        ///< run, report, explore, sweep: list every check
   std::string failed;                          ///< results of another run: do what failed in it
   std::string failures = "wavetank-failures";  ///< the folder that keeps failing runs; "" : none
   Profile profile = Profile::kAuto;

@@ -17,6 +17,7 @@ using namespace scenarios::exit_codes;
 int run_scenarios(const Request& request);
 int validate_scenarios(const Request& request);
 int list_scenarios(const Request& request);
+int write_starter_scenario(const Request& request);
 int show_schema();
 int explain_key(const Request& request);
 int show_events();

@@ -26,6 +26,8 @@ int do_command(const Request& request) {
       return validate_scenarios(request);
     case Command::kList:
       return list_scenarios(request);
+    case Command::kInit:
+      return write_starter_scenario(request);
     case Command::kSchema:
       return show_schema();
     case Command::kExplain:
