@@ -5,6 +5,8 @@
 
 #include <charconv>
 
+#include "env/escape.h"
+
 namespace wavetank::scenarios {
 
 Result<double> parse_failure_shape(std::string_view text) {
@@ -12,7 +14,8 @@ Result<double> parse_failure_shape(std::string_view text) {
   const auto refused = [text] {
     return make_error(
         ErrorCode::kInvalid,
-        fmt::format("'{}' is neither exponential nor weibull(shape: S), such as weibull(shape: 0.7)", text));
+        fmt::format("unknown distribution '{}'; use exponential or weibull(shape: S), such as weibull(shape: 0.7)",
+                    escape::excerpt(text)));
   };
   constexpr std::string_view kOpening = "weibull(";
   constexpr std::string_view kName = "shape:";
@@ -29,7 +32,7 @@ Result<double> parse_failure_shape(std::string_view text) {
   const auto [end, error] = std::from_chars(inner.data(), inner.data() + inner.size(), shape);
   if (error != std::errc() || end != inner.data() + inner.size()) return refused();
   if (!(shape >= 0.2 && shape <= 20))
-    return make_error(ErrorCode::kInvalid, fmt::format("a shape of {} is not between 0.2 and 20", inner));
+    return make_error(ErrorCode::kInvalid, fmt::format("the Weibull shape must be between 0.2 and 20, not {}", inner));
   return shape;
 }
 

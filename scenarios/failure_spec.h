@@ -20,6 +20,15 @@ struct FailureKinds {
   uint64_t sum_ppb() const { return uint64_t{kill.ppb} + power_off.ppb + partition.ppb + pause.ppb; }
 };
 
+/// Stop-the-world pauses of each worker, such as full garbage collections. Their lengths are log-normal. The defaults
+/// are an assumption, not a measurement.
+struct PauseSpec {
+  Duration every = 3600_s;  ///< mean time between two pauses of one worker; 0: no pauses
+  Duration median = 500_ms;
+  Duration p99 = 5_s;
+  friend bool operator==(const PauseSpec&, const PauseSpec&) = default;
+};
+
 struct FailureSpec {
   Duration mtbf;               ///< mean time between failures; 0: nothing fails
   std::string of = "cluster";  ///< between any two failures of the whole cluster, or of one and the same node
@@ -30,6 +39,7 @@ struct FailureSpec {
   Probability correlated;         ///< this share of failures soon takes a second node along
   Duration correlated_within = 10_s;
   Duration lag_limit = 60_s;  ///< a job that is further behind than this has missed what is asked of it
+  PauseSpec pauses;
   friend bool operator==(const FailureSpec&, const FailureSpec&) = default;
 };
 
