@@ -17,8 +17,36 @@ inline constexpr uint64_t kExpandedScenarioBytes = 16 * kMiB;
 /// Files in a chain of `extends`.
 inline constexpr uint64_t kExtendsDepth = 16;
 
+/// Keys and values in a scenario after its aliases are expanded.
+inline constexpr uint64_t kScenarioValues = 200'000;
+/// Keys of one map in a scenario, and so the number of operators.
+inline constexpr uint64_t kMapKeys = 1'000;
+/// Items of one list in a scenario, and so the number of faults.
+inline constexpr uint64_t kListItems = 10'000;
+inline constexpr uint64_t kSelectorBytes = 16 * kKiB;
+
+/// Machines of one role.
+inline constexpr uint64_t kMachines = 10'000;
+/// Tasks of one operator. A keyed exchange has as many channels as the product of the tasks on its two sides.
+inline constexpr uint64_t kParallelism = 1'000;
+/// Generated records of one source, after division by `engine.weight.record`.
+inline constexpr uint64_t kGeneratedRecords = 1'000'000'000;
+/// Injections of one periodic fault.
+inline constexpr uint64_t kFaultRepetitions = 10'000;
+/// Seeds of one command.
+inline constexpr uint64_t kSeeds = 1'000'000;
+
 /// One record of an event file.
 inline constexpr uint64_t kEventLineBytes = 16 * kMiB;
+/// Columns of a CSV file.
+inline constexpr uint64_t kEventColumns = 100'000;
+/// A workload's event file, after decompression. A workload is held in memory; the streaming reader has no such limit.
+inline constexpr uint64_t kEventFileBytes = 8192 * kMiB;
+/// The same from a pipe, before decompression. These bytes are kept, because a pipe can be read only once.
+inline constexpr uint64_t kEventPipeBytes = 1024 * kMiB;
+inline constexpr uint64_t kEventFileRecords = 50'000'000;
+/// Simulated time that an event file may span with `pace: time`.
+inline constexpr uint64_t kEventSpanDays = 366;
 
 /// A results, tuning or baseline file.
 inline constexpr uint64_t kResultsBytes = 1024 * kMiB;

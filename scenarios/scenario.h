@@ -92,13 +92,18 @@ struct WorkloadSpec {
   int64_t value_max = 100;
   // From a file, if `file` is given; `rate` then paces it if `pace` is "rate".
   std::string file;
-  std::string format;  ///< csv or jsonl; "" by the file's ending
+  std::string format;  ///< csv or jsonl; "": detected
   std::string key = "key";
   std::string time = "time";
-  std::string value;                 ///< "" : every record counts 1
-  std::string time_format = "auto";  ///< s, ms, us, ns since the epoch, iso8601; auto
-  std::string pace = "time";         ///< by the events' own time, or by `rate`
-  std::string bad_lines = "fail";    ///< fail, or skip
+  std::string value;                  ///< "" : every record counts 1
+  std::string time_format = "auto";   ///< see event_files::TimeColumn
+  std::string pace = "time";          ///< by the events' own time, or by `rate`
+  std::string bad_lines = "fail";     ///< fail, or skip
+  std::string separator = "auto";     ///< of CSV: comma, semicolon, tab, bar
+  std::string header = "auto";        ///< of CSV: the header's line number, or none
+  std::string encoding = "auto";      ///< a name that iconv knows
+  std::string decimal_mark = "auto";  ///< point, comma
+  std::optional<uint32_t> decimals;   ///< values are rounded to this many places; default: only floats are rounded
   friend bool operator==(const WorkloadSpec&, const WorkloadSpec&) = default;
 };
 

@@ -7,19 +7,22 @@ namespace {
 
 const OptionTable& keys_options() {
   static const OptionTable table(
-      "keys", {
-                  option("count", &KeysSpec::count, "How many different keys there are."),
-                  option("skew", &KeysSpec::skew, "How often each comes: uniform, or zipf(S) with S up to 10."),
-              });
+      "keys",
+      {
+          option("count", &KeysSpec::count, "Number of distinct keys."),
+          option("skew", &KeysSpec::skew, "Key distribution: uniform, or zipf(S) with an exponent S of at most 10."),
+      });
   return table;
 }
 
 const OptionTable& silent_options() {
   static const OptionTable table(
-      "silent", {
-                    option("partitions", &SilentSpec::partitions, "How many of a source's partitions, the last ones."),
-                    option("after", &SilentSpec::after, "From when on; 0s: they never get a record."),
-                });
+      "silent",
+      {
+          option("partitions", &SilentSpec::partitions,
+                 "Number of partitions that become idle, counted from the last."),
+          option("after", &SilentSpec::after, "Time at which they become idle. With 0s they never receive a record."),
+      });
   return table;
 }
 
@@ -30,30 +33,46 @@ const OptionTable& workload_options() {
   static const OptionTable table(
       "workload",
       {
-          option("rate", &W::rate, "Records a second, over all partitions of a source."),
-          section("keys", &W::keys, keys_options(), "The keys of generated records."),
-          option("duration", &W::duration, "How long generated records come."),
-          option("out_of_order", &W::out_of_order, "Event times trail arrival by up to this much, by chance."),
+          option("rate", &W::rate, "Input rate of each source, summed over its partitions."),
+          section("keys", &W::keys, keys_options(), "Keys of generated records."),
+          option("duration", &W::duration, "Time for which records are generated."),
+          option("out_of_order", &W::out_of_order, "Maximum random lag of event time behind arrival time."),
           section("silent", &W::silent, silent_options(),
-                  "Partitions whose generated records stop coming. They hold the watermark back until the input ends; "
-                  "if it is `bounded`, they end first."),
+                  "Idle partitions. They hold back the watermark until the input ends; with `bounded` they end first."),
           option("value_min", &W::value_min, "Smallest generated value."),
           option("value_max", &W::value_max, "Largest generated value."),
-          option("file", &W::file, "Events to read in place of generated ones, relative to the scenario's folder."),
-          option("format", &W::format, "How the file is written; by its ending if not given.").one_of({"csv", "jsonl"}),
-          option("key", &W::key, "The file's column of keys: texts or integers."),
-          option("time", &W::time, "The file's column of event times."),
-          option("value", &W::value, "The file's column of values; without it each record counts 1."),
-          option("time_format", &W::time_format, "How times are written: since 1970, or as 2024-05-01T12:00:00Z.")
-              .one_of({"auto", "s", "ms", "us", "ns", "iso8601"}),
-          option("linger", &WorkloadSpec::linger, "How long a client waits for more records before it sends a batch."),
-          option(
-              "bounded", &W::bounded,
-              "Whether the input ends behind its last record, even if a fault is at work then; else it ends once the "
-              "engine has come back."),
-          option("pace", &W::pace, "Whether events arrive by their own times or at `rate`.").one_of({"time", "rate"}),
-          option("bad_lines", &W::bad_lines, "What a line that cannot be read does.").one_of({"fail", "skip"}),
-          collection("sources", "Workloads of single sources, by their names, where they differ from this one."),
+          option("file", &W::file,
+                 "Event file to read instead of generating records, relative to the scenario. `-` is standard input."),
+          option("format", &W::format, "Format of the file. Default: detected from its name and content.")
+              .one_of({"csv", "jsonl"}),
+          option("key", &W::key, "Column or JSON field that holds the key: a name, a dotted path or a column number."),
+          option("time", &W::time, "Column or JSON field that holds the event time."),
+          option("value", &W::value,
+                 "Column or JSON field that holds the value. Default: every record has the value 1."),
+          option("time_format", &W::time_format,
+                 "Format of event times: a unit since 1970, a date (year, day or month first), digits such as "
+                 "20240503, or a spreadsheet's day number.")
+              .one_of({"auto", "s", "ms", "us", "ns", "iso8601", "dmy", "mdy", "yyyymmdd", "spreadsheet"}),
+          option("separator", &W::separator, "Column separator of a CSV file.")
+              .one_of({"auto", "comma", "semicolon", "tab", "bar"}),
+          option("header", &W::header, "Line number of a CSV file's header, `none` or `auto`."),
+          option("encoding", &W::encoding, "Character encoding of the file, such as utf-8 or windows-1250, or `auto`."),
+          option("decimal_mark", &W::decimal_mark, "Decimal mark of the file's numbers.")
+              .one_of({"auto", "point", "comma"}),
+          option("decimals", &W::decimals,
+                 "Round the file's values to this many decimal places (0 to 18). Default: floats are rounded to at "
+                 "most 9 places, other values are exact."),
+          option("linger", &WorkloadSpec::linger,
+                 "Time that a producer waits for more records before it sends a batch."),
+          option("bounded", &W::bounded,
+                 "End the input after its last record, even during a fault. By default it ends after the job has "
+                 "recovered."),
+          option("pace", &W::pace, "Replay the file according to its event times, or at `rate`.")
+              .one_of({"time", "rate"}),
+          option("bad_lines", &W::bad_lines, "Reject a file that has unreadable lines, or skip those lines.")
+              .one_of({"fail", "skip"}),
+          collection("sources",
+                     "Workload settings of individual sources, by source name. They override the shared settings."),
       });
   return table;
 }
