@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "env/codec.h"
+#include "faults/consumer_view.h"
 #include "faults/finding.h"
 #include "scenarios/chronicle.h"
 
@@ -110,27 +111,9 @@ struct Takeover {
   Duration total() const { return detect + elect + take_over; }
 };
 
-/// A time without newly committed output.
-struct OutputGap {
-  Time began;
-  Duration length;
-  bool censored = false;  ///< it had not ended when observation ended
-  std::string cause;      ///< "partition clicks/3 held back the watermark"; "" for the normal pause between commits
-};
-
-/// End-to-end latency of results, including the waits for watermarks and commits.
-struct OutputLatency {
-  uint64_t results = 0;  ///< the size of the sample; without any, the quantiles mean nothing
-  Duration p50;
-  Duration p99;
-  Duration max;
-};
-
-/// What a reader of the committed output sees.
-struct ConsumerView {
-  OutputGap longest_gap;
-  OutputLatency latency;
-};
+using faults::ConsumerView;
+using faults::OutputGap;
+using faults::OutputLatency;
 
 struct RunResult {
   std::string scenario;  ///< its name
@@ -243,7 +226,7 @@ struct ScenarioResult {
   std::vector<InvariantTally> invariants;
   std::vector<FaultTally> faults;
   RecoveryStatistics recovery;
-  std::optional<ConsumerView> consumer;  ///< each figure is the worst of all runs; none: not measured
+  std::optional<ConsumerView> consumer;  ///< the worst durations and the summed counts of all runs; none: not measured
   std::vector<std::string> caveats;      ///< of all runs, each once
   std::vector<LimitVerdict> limits;
   std::optional<Duration> recovery_limit;         ///< what no recovery may exceed, `expect.recovery_time.max`
@@ -374,9 +357,6 @@ BOOST_DESCRIBE_STRUCT(SmallerSetting, (), (what, before, after))
 BOOST_DESCRIBE_STRUCT(ShrunkFailure, (),
                       (seed, violated, faults, faults_before, smaller, runs, wall_time, complete, file))
 BOOST_DESCRIBE_STRUCT(Takeover, (), (node, began, detect, elect, take_over, outcome, of_broker, censored, kept_in_sync))
-BOOST_DESCRIBE_STRUCT(OutputGap, (), (began, length, censored, cause))
-BOOST_DESCRIBE_STRUCT(OutputLatency, (), (results, p50, p99, max))
-BOOST_DESCRIBE_STRUCT(ConsumerView, (), (longest_gap, latency))
 BOOST_DESCRIBE_STRUCT(RunResult, (),
                       (scenario, path, seed, outcome, digest, payload_digest, virtual_time, wall_time, findings,
                        episodes, takeovers, ledger, anchors, timeline, story, progress, steps, chronicle, encounters,

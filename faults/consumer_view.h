@@ -1,0 +1,44 @@
+// The consumer's view of a run: gaps in committed output and end-to-end latency. docs/results.md defines both.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "env/codec.h"
+
+namespace wavetank::faults {
+
+/// A time in which one sink committed no new result.
+struct OutputGap {
+  Time began;
+  Duration length;        ///< 0s: no result was due while input arrived
+  bool censored = false;  ///< it never ended, or only because the input ended: `length` is a lower bound
+  std::string cause;      ///< "partition clicks/3 held back the watermark"; "" for the normal pause between commits
+  std::string sink = {};
+};
+
+/// End-to-end latency of results, including the waits for watermarks and commits.
+struct OutputLatency {
+  uint64_t results = 0;  ///< the size of the sample; without any, the quantiles mean nothing
+  Duration p50;
+  Duration p99;
+  Duration max;
+  /// Of `results`, those that were never committed, or only because the input ended. They count with the time that they
+  /// had waited until then, so with any of them `max` is a lower bound.
+  uint64_t censored = 0;
+  bool p50_censored = false;  ///< the quantile is a lower bound and meets no limit
+  bool p99_censored = false;
+  std::string cause = {};  ///< why the slowest result waited; "" for the normal wait for the next commit
+};
+
+/// What a reader of the committed output sees.
+struct ConsumerView {
+  OutputGap longest_gap;
+  OutputLatency latency;
+};
+
+BOOST_DESCRIBE_STRUCT(OutputGap, (), (began, length, censored, cause, sink))
+BOOST_DESCRIBE_STRUCT(OutputLatency, (), (results, p50, p99, max, censored, p50_censored, p99_censored, cause))
+BOOST_DESCRIBE_STRUCT(ConsumerView, (), (longest_gap, latency))
+
+}  // namespace wavetank::faults
