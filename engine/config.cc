@@ -8,50 +8,56 @@ const OptionTable& checkpoint_options() {
   static const OptionTable table(
       "engine.checkpoint",
       {
-          option("interval", &CheckpointConfig::interval, "Time between two triggers."),
-          option("timeout", &CheckpointConfig::timeout, "A checkpoint that takes longer is aborted."),
-          option("min_pause", &CheckpointConfig::min_pause, "Least time between one completion and the next trigger."),
+          option("interval", &CheckpointConfig::interval, "Time between checkpoint triggers."),
+          option("timeout", &CheckpointConfig::timeout, "A checkpoint that takes longer than this is aborted."),
+          option("min_pause", &CheckpointConfig::min_pause,
+                 "Minimum time between the completion of a checkpoint and the next trigger."),
           option("tolerable_failures", &CheckpointConfig::tolerable_failures,
-                 "Failed checkpoints in a row that the job survives; one more restarts it."),
-          option("retained", &CheckpointConfig::retained, "Completed checkpoints that are kept."),
+                 "Number of consecutive checkpoint failures that the job tolerates. One more restarts the job."),
+          option("retained", &CheckpointConfig::retained, "Number of completed checkpoints to retain."),
+          option("rollback", &CheckpointConfig::rollback,
+                 "Restore an older checkpoint if the latest one is unreadable or its transactions have expired. If "
+                 "false, as in Flink, every restart uses the latest checkpoint and a failed restore counts as a "
+                 "restart attempt."),
           option("may_double", &CheckpointConfig::may_double,
-                 "Whether a job whose newest checkpoint is unreadable starts from an older one though output committed "
-                 "since then will be written again; else it fails."),
+                 "Allow a rollback from an unreadable checkpoint even if it duplicates committed output. If false, the "
+                 "job fails instead."),
           option("random_start", &CheckpointConfig::random_start,
-                 "Whether the first checkpoint of an attempt comes at a random point of the first interval, as in "
-                 "Flink; else at its end."),
+                 "Trigger the first checkpoint of an attempt at a random point in the first interval, as Flink does. "
+                 "If false, it is triggered after one full interval."),
           option(
               "incremental", &CheckpointConfig::incremental,
-              "Whether a snapshot stores only what has changed since the last complete checkpoint, until its parts are "
-              "merged."),
+              "Store only the state that changed since the last completed checkpoint, with a periodic full snapshot."),
       });
   return table;
 }
 
 const OptionTable& heartbeat_options() {
   static const OptionTable table(
-      "engine.heartbeat",
-      {
-          option("interval", &HeartbeatConfig::interval, "Time between two heartbeats of a worker."),
-          option("timeout", &HeartbeatConfig::timeout,
-                 "Silence after which the coordinator gives a worker up, and a worker its tasks."),
-          option("rpc_failures", &HeartbeatConfig::rpc_failures,
-                 "Heartbeats that must fail before a worker whose process has died counts as lost, as in Flink: until "
-                 "then the job is deployed there again, in vain. 0: the closed connection is enough."),
-      });
+      "engine.heartbeat", {
+                              option("interval", &HeartbeatConfig::interval, "Time between a worker's heartbeats."),
+                              option("timeout", &HeartbeatConfig::timeout,
+                                     "Time without a heartbeat after which the coordinator declares a worker dead, and "
+                                     "a worker cancels its tasks."),
+                              option("rpc_failures", &HeartbeatConfig::rpc_failures,
+                                     "Number of failed heartbeats after which a crashed worker is declared dead, as in "
+                                     "Flink. Until then its slots stay in use and deployments to them fail. 0: as soon "
+                                     "as the connection closes. 1000000: only after `timeout`."),
+                          });
   return table;
 }
 
 const OptionTable& startup_options() {
   static const OptionTable table(
-      "engine.startup", {
-                            option("process", &StartupConfig::process, "Time until a worker's new process registers."),
-                            option("first_tasks", &StartupConfig::first_tasks,
-                                   "Time until the first tasks of a process begin to read their state."),
-                            option("tasks", &StartupConfig::tasks, "The same for later tasks."),
-                            option("snapshot", &StartupConfig::snapshot,
-                                   "Time until the first snapshot of a process begins to be stored."),
-                        });
+      "engine.startup",
+      {
+          option("process", &StartupConfig::process, "Time from the restart of a worker process until it registers."),
+          option("first_tasks", &StartupConfig::first_tasks,
+                 "Time until the first tasks of a worker process begin to restore their state."),
+          option("tasks", &StartupConfig::tasks,
+                 "Time until later tasks of a worker process begin to restore their state."),
+          option("snapshot", &StartupConfig::snapshot, "Delay before a worker process uploads its first snapshot."),
+      });
   return table;
 }
 
@@ -59,16 +65,16 @@ const OptionTable& consensus_options() {
   static const OptionTable table(
       "engine.consensus",
       {
-          option("heartbeat", &ConsensusConfig::heartbeat,
-                 "Time between two heartbeats of the leading coordinator to the others."),
-          option("election_timeout", &ConsensusConfig::election_timeout,
-                 "Silence after which another coordinator wants to lead; by chance up to twice as long."),
+          option("heartbeat", &ConsensusConfig::heartbeat, "Time between the leader's heartbeats to its followers."),
+          option(
+              "election_timeout", &ConsensusConfig::election_timeout,
+              "Time without a heartbeat after which a follower starts an election. Randomized up to twice this value."),
           option("remove_after", &ConsensusConfig::remove_after,
-                 "Silence after which one of five coordinators loses its vote, until it is back and has caught up. "
-                 "Three always keep theirs. 0s: never."),
+                 "Time after which an unresponsive coordinator is removed from the voters, until it has returned and "
+                 "caught up. At least three voters remain. 0s: never."),
           option("reads", &ConsensusConfig::reads,
-                 "How a broker knows that it still leads before it promises to keep a transaction: by its `lease`, or "
-                 "by a round of heartbeats (Raft's read `index`), which trusts no clock.")
+                 "How a broker confirms its leadership before it renews a transaction: by its `lease`, or by a round "
+                 "of heartbeats (Raft's read `index`), which does not depend on clocks.")
               .one_of({"lease", "index"}),
       });
   return table;
@@ -79,19 +85,18 @@ const OptionTable& replication_options() {
       "engine.replication",
       {
           option("fsync", &ReplicationConfig::fsync,
-                 "When a broker syncs what it has written, where partitions have replicas: before it confirms `each` "
-                 "write, once in an `interval`, or `never`, as Kafka does. Who has lost power then votes only for "
-                 "replicas that surely have what it may have forgotten.")
+                 "When a broker syncs a replicated partition to disk: before it acknowledges `each` write, once per "
+                 "`interval`, or `never`, as in Kafka. A replica that may have lost writes in a power failure votes "
+                 "only for replicas that are certain to have them.")
               .one_of({"each", "interval", "never"}),
           option("flush_interval", &ReplicationConfig::flush_interval,
-                 "With `fsync: interval`, how long a write may wait for that."),
-          option(
-              "unclean_election", &ReplicationConfig::unclean_election,
-              "Whether replicas that may have lost confirmed writes elect a leader nevertheless, once all of them are "
-              "there and no other way is left; else the partition waits."),
+                 "Maximum time between a write and its sync with `fsync: interval`."),
+          option("unclean_election", &ReplicationConfig::unclean_election,
+                 "Allow replicas that may have lost acknowledged writes to elect a leader, as a last resort once all "
+                 "replicas are up. If false, the partition stays offline."),
           option("max_lag", &ReplicationConfig::max_lag,
-                 "With `cluster.min_in_sync`: a replica that has not caught up for so long is no longer in sync, and "
-                 "writes no longer wait for it."),
+                 "With `cluster.min_in_sync`: a replica that has not caught up for this long leaves the in-sync "
+                 "replicas, and writes no longer wait for it."),
       });
   return table;
 }
@@ -100,18 +105,57 @@ const OptionTable& retention_options() {
   static const OptionTable table(
       "engine.retention",
       {
-          option("size", &RetentionConfig::size, "What is beyond the newest so many bytes may go; 0B is no bound."),
-          option("time", &RetentionConfig::time, "What is older may go; 0s is no bound."),
+          option("size", &RetentionConfig::size,
+                 "Older records may be deleted when a partition exceeds this size. 0B: no limit."),
+          option("time", &RetentionConfig::time, "Records older than this may be deleted. 0s: no limit."),
       });
   return table;
 }
 
 const OptionTable& deployment_options() {
+  static const OptionTable table("engine.deployment",
+                                 {
+                                     option("timeout", &DeploymentConfig::timeout,
+                                            "Time for all tasks to start and restore their state. After it, the late "
+                                            "workers are declared dead and the job restarts."),
+                                 });
+  return table;
+}
+
+const OptionTable& slot_options() {
   static const OptionTable table(
-      "engine.deployment",
+      "engine.slots",
       {
-          option("timeout", &DeploymentConfig::timeout,
-                 "A worker that keeps a deployment waiting for this long is given up, and the job restarts."),
+          option("provider", &SlotConfig::provider,
+                 "What happens when the job has too few slots. `on_demand` (Kubernetes, YARN): the job waits for up to "
+                 "`request_timeout`. `standalone`: the same during `startup_time`; after that the request fails "
+                 "immediately. A failed request counts as a restart attempt.")
+              .one_of({"on_demand", "standalone"}),
+          option("startup_time", &SlotConfig::startup_time,
+                 "Time after a coordinator becomes the leader during which a `standalone` cluster waits for slots "
+                 "(Flink's resourcemanager.standalone.start-up-time). 0s: the cluster has been running for longer than "
+                 "that."),
+          option("request_timeout", &SlotConfig::request_timeout,
+                 "Time after which a wait for slots fails and counts as a restart attempt (Flink's "
+                 "slot.request.timeout). 0s: no limit."),
+          option("retained", &SlotConfig::retained,
+                 "Reuse the slots of the previous attempt on a restart, as Flink's slot pool does. This includes the "
+                 "slots of a crashed worker that has not been declared dead yet."),
+      });
+  return table;
+}
+
+const OptionTable& failover_options() {
+  static const OptionTable table(
+      "engine.failover",
+      {
+          option(
+              "takeover", &FailoverConfig::takeover,
+              "A new leader takes over the running tasks, and a leader that cannot run the job steps down. If false, "
+              "as in Flink, a new leader waits for `lease`, resets the restart counter and restarts the job."),
+          option("lease", &FailoverConfig::lease,
+                 "With `takeover: false`: time until the previous leader's lease expires. Flink's defaults are 15s "
+                 "with Kubernetes and 60s with ZooKeeper."),
       });
   return table;
 }
@@ -120,25 +164,28 @@ const OptionTable& restart_options() {
   static const OptionTable table(
       "engine.restart",
       {
-          option(
-              "strategy", &RestartConfig::strategy,
-              "How long a job that fails waits, and when it is given up. `exponential`: each time longer, until it has "
-              "run for `reset_after`. `fixed`: always `initial`. `failure_rate`: the same. `none`: it is given up at "
-              "once.")
+          option("strategy", &RestartConfig::strategy,
+                 "Restart strategy. `exponential`: the delay grows with each failure until the job has run for "
+                 "`reset_after`. `fixed` and `failure_rate`: the delay is always `initial`. `none`: the first failure "
+                 "is final.")
               .one_of({"exponential", "fixed", "failure_rate", "none"}),
           option("attempts", &RestartConfig::attempts,
-                 "Restarts before a job that fails again is given up for good: in all (`fixed`), `within` a time "
-                 "(`failure_rate`), or since delays last began anew (`exponential`). 0 is no bound."),
-          option("within", &RestartConfig::within, "The time in which `failure_rate` counts restarts."),
+                 "Number of restarts before the job fails permanently: in total (`fixed`), in the period `within` "
+                 "(`failure_rate`), or since the delay was last reset (`exponential`). 0: no limit."),
+          option("within", &RestartConfig::within, "Period over which `failure_rate` counts restarts."),
           option("initial", &RestartConfig::initial, "Delay before the first restart."),
-          option("multiplier_percent", &RestartConfig::multiplier_percent, "Growth of the delay from one to the next."),
-          option("max", &RestartConfig::max, "Largest delay."),
-          option("jitter", &RestartConfig::jitter, "Share of the delay that is added or taken away by chance."),
-          option("reset_after", &RestartConfig::reset_after, "Time without a failure after which delays start anew."),
+          option("multiplier_percent", &RestartConfig::multiplier_percent,
+                 "Each delay as a percentage of the previous one."),
+          option("max", &RestartConfig::max, "Maximum delay."),
+          option("jitter", &RestartConfig::jitter, "Fraction of the delay that is randomly added or subtracted."),
+          option("reset_after", &RestartConfig::reset_after,
+                 "Time without a failure after which the delay is reset to `initial`."),
+          option("blocklist", &RestartConfig::blocklist,
+                 "Avoid workers on which tasks repeatedly fail or hang, as long as the other workers have enough "
+                 "slots. Flink has no blocklist for streaming jobs."),
           option("quarantine", &RestartConfig::quarantine,
-                 "The loss of a worker counts against it, as a task that fails there does. When that has ended two "
-                 "attempts it gets no more tasks, as long as the others suffice, until the job has run for "
-                 "`reset_after`."),
+                 "Avoid a worker whose loss has ended two attempts, as long as the other workers have enough slots, "
+                 "until the job has run for `reset_after`."),
       });
   return table;
 }
@@ -147,15 +194,21 @@ const OptionTable& channel_options() {
   static const OptionTable table(
       "engine.channel",
       {
-          option("buffer", &ChannelConfig::buffer, "Size of a buffer between tasks."),
-          option("credits", &ChannelConfig::credits, "Buffers that a receiver grants to each of its channels."),
-          option("buffer_timeout", &ChannelConfig::buffer_timeout, "A part-filled buffer is sent after this time."),
-          option("resend", &ChannelConfig::resend, "First repetition of an unacknowledged buffer; doubles each time."),
-          option("resend_max", &ChannelConfig::resend_max, "Largest time between two repetitions."),
+          option("buffer", &ChannelConfig::buffer, "Size of a network buffer between tasks."),
+          option("credits", &ChannelConfig::credits, "Number of buffers that a receiver grants to each input channel."),
+          option("buffer_timeout", &ChannelConfig::buffer_timeout,
+                 "Time after which a partly filled buffer is flushed."),
+          option("resend", &ChannelConfig::resend,
+                 "Time until an unacknowledged buffer is first retransmitted. Doubles with each retransmission."),
+          option("resend_max", &ChannelConfig::resend_max, "Maximum time between retransmissions."),
           option("shared_from", &ChannelConfig::shared_from,
-                 "A task with at least so many channels in one direction shares its worker's connections: what goes "
-                 "between two workers then travels together, as `channel.bundle`."),
-          option("linger", &ChannelConfig::linger, "How long a worker waits for more to put into such a bundle."),
+                 "A task with at least this many input or output channels uses its worker's shared connections. "
+                 "Traffic between two workers is then batched into `channel.bundle` messages."),
+          option("linger", &ChannelConfig::linger,
+                 "Time that a worker waits for more traffic before it sends a bundle."),
+          option("reconnect", &ChannelConfig::reconnect,
+                 "Retransmit lost buffers after a connection between tasks breaks. If false, as in Flink, the task "
+                 "fails and the job restarts."),
       });
   return table;
 }
@@ -164,11 +217,11 @@ const OptionTable& request_options() {
   static const OptionTable table(
       "engine.request",
       {
-          option("timeout", &RequestConfig::timeout, "Wait for an answer before a request is repeated."),
-          option("backoff", &RequestConfig::backoff, "First extra wait between repetitions."),
-          option("backoff_max", &RequestConfig::backoff_max, "Largest extra wait between repetitions."),
+          option("timeout", &RequestConfig::timeout, "Time to wait for a response before a request is retried."),
+          option("backoff", &RequestConfig::backoff, "Initial backoff between retries."),
+          option("backoff_max", &RequestConfig::backoff_max, "Maximum backoff between retries."),
           option("delivery_timeout", &RequestConfig::delivery_timeout,
-                 "A request without an answer for this long has failed, and its task with it."),
+                 "A request without a response for this long fails its task."),
       });
   return table;
 }
@@ -177,11 +230,10 @@ const OptionTable& retry_budget_options() {
   static const OptionTable table(
       "engine.retry_budget",
       {
-          option("share", &RetryBudgetConfig::share,
-                 "What each first send adds to the budget, as a share of a repetition."),
-          option("per_second", &RetryBudgetConfig::per_second, "Repetitions that time adds, each second."),
+          option("share", &RetryBudgetConfig::share, "Fraction of a retry that each new request adds to the budget."),
+          option("per_second", &RetryBudgetConfig::per_second, "Retries added to the budget per second."),
           option("saved", &RetryBudgetConfig::saved,
-                 "Repetitions that can be saved up; a task with many channels saves more."),
+                 "Maximum number of retries in the budget. A task with many channels gets more."),
       });
   return table;
 }
@@ -191,25 +243,28 @@ const OptionTable& queue_options() {
       "engine.queues",
       {
           option("broker_writes", &QueueConfig::broker_writes,
-                 "Writes to one partition that wait for its disk; others are told to come again."),
+                 "Maximum number of writes per partition that wait for the disk. Further writes are rejected and "
+                 "retried."),
           option("broker_fetches", &QueueConfig::broker_fetches,
-                 "Fetches from one partition that wait for records; others are told to come again."),
-          option("store_operations", &QueueConfig::store_operations,
-                 "Disk operations under way in the snapshot store; requests beyond are told to slow down."),
+                 "Maximum number of fetches per partition that wait for records. Further fetches are rejected and "
+                 "retried."),
+          option(
+              "store_operations", &QueueConfig::store_operations,
+              "Maximum number of disk operations in progress in the snapshot store. Further requests are throttled."),
           option("client_batches", &QueueConfig::client_batches,
-                 "Batches for one partition that a client holds until they are acknowledged."),
+                 "Maximum number of unacknowledged batches per partition in a client."),
       });
   return table;
 }
 
 const OptionTable& store_options() {
   static const OptionTable table(
-      "engine.store",
-      {
-          option("requests_per_second", &StoreConfig::requests_per_second,
-                 "Requests the snapshot store serves; those beyond are told to slow down. 0 is no bound."),
-          option("burst", &StoreConfig::burst, "Requests beyond that rate that it serves after a calm time."),
-      });
+      "engine.store", {
+                          option("requests_per_second", &StoreConfig::requests_per_second,
+                                 "Request rate above which the snapshot store throttles its clients. 0: no limit."),
+                          option("burst", &StoreConfig::burst,
+                                 "Number of requests above that rate that the store accepts after an idle period."),
+                      });
   return table;
 }
 
@@ -217,10 +272,11 @@ const OptionTable& cost_options() {
   static const OptionTable table(
       "engine.costs",
       {
-          option("per_record", &CostConfig::per_record, "CPU for one record through one operator."),
-          option("per_byte_serialised", &CostConfig::per_byte_serialised, "CPU for each byte into or out of a buffer."),
-          option("per_snapshot_byte", &CostConfig::per_snapshot_byte, "CPU for each byte of a snapshot."),
-          option("per_message", &CostConfig::per_message, "CPU for handling one message."),
+          option("per_record", &CostConfig::per_record, "CPU time per record and operator."),
+          option("per_byte_serialised", &CostConfig::per_byte_serialised,
+                 "CPU time per byte written to or read from a network buffer."),
+          option("per_snapshot_byte", &CostConfig::per_snapshot_byte, "CPU time per byte of a snapshot."),
+          option("per_message", &CostConfig::per_message, "CPU time per message handled."),
       });
   return table;
 }
@@ -229,72 +285,77 @@ const OptionTable& weight_options() {
   static const OptionTable table(
       "engine.weight",
       {
-          option("record", &WeightConfig::record, "Records that each simulated one stands for, in CPU and bytes."),
-          option("state", &WeightConfig::state, "Bytes of state that each simulated one stands for."),
+          option("record", &WeightConfig::record,
+                 "Number of real records that each simulated record represents, in CPU time and bytes."),
+          option("state", &WeightConfig::state, "Number of real bytes that each simulated byte of state represents."),
       });
   return table;
 }
 
 }  // namespace
 
-EngineConfig settings_of_profile(std::string_view profile) {
-  EngineConfig config;
-  config.profile = profile;
-  if (profile == "wavetank") return config;
-  config.heartbeat = {10_s, 50_s, 2};
-  config.checkpoint.random_start = true;
-  config.load_balance = "none";
-  // About the middle of what was measured on Flink 2.0.2, as docs/how-right-is-it.md tells.
-  config.startup = {6500_ms, 3500_ms, 600_ms, 3_s};
-  if (profile == "flink-1.12") {
-    // It hears of a dead process by its silence alone, and waits as long before each restart.
-    config.heartbeat.rpc_failures = 5;
-    config.restart.multiplier_percent = 100;
-    config.restart.jitter = {};
-  }
-  return config;
-}
-
 const OptionTable& engine_options() {
   static const OptionTable table(
       "engine",
       {
-          option(
-              "profile", &EngineConfig::profile,
-              "Whose behaviour the settings of `engine` begin with: our engine's own, or as Flink's defaults and what "
-              "was measured of it have it.")
+          option("profile", &EngineConfig::profile,
+                 "Default values for all other `engine` settings: those of Wavetank's own engine, or the defaults, "
+                 "failure behaviour and measured start-up times of a Flink version.")
               .one_of({"wavetank", "flink-2", "flink-1.12"}),
-          option("protocol", &EngineConfig::protocol, "How state is made safe: aligned barrier checkpoints.")
+          option("protocol", &EngineConfig::protocol, "Checkpointing protocol. Only aligned barriers are supported.")
               .one_of({"aligned"}),
           option("load_balance", &EngineConfig::load_balance,
-                 "Whether a job's tasks are spread over all workers, or fill as few as will do, as in Flink.")
+                 "Task placement. `slots`: spread tasks over all workers. `none`: fill as few workers as possible, as "
+                 "Flink does.")
               .one_of({"slots", "none"}),
-          section("checkpoint", &EngineConfig::checkpoint, checkpoint_options(), "When and how checkpoints are taken."),
-          section("heartbeat", &EngineConfig::heartbeat, heartbeat_options(), "How lost workers are found."),
-          section("startup", &EngineConfig::startup, startup_options(), "What starting costs in time."),
+          section("checkpoint", &EngineConfig::checkpoint, checkpoint_options(),
+                  "Checkpoint scheduling, timeouts and retention."),
+          section("heartbeat", &EngineConfig::heartbeat, heartbeat_options(), "Detection of failed workers."),
+          section("startup", &EngineConfig::startup, startup_options(),
+                  "Start-up times of worker processes and tasks."),
           section("consensus", &EngineConfig::consensus, consensus_options(),
-                  "How several coordinators, and the replicas of a partition, choose the one that leads."),
+                  "Leader election among coordinators and among the replicas of a partition."),
           section("replication", &EngineConfig::replication, replication_options(),
-                  "How brokers keep the replicas of a partition."),
+                  "Replication of partitions between brokers."),
           section("retention", &EngineConfig::retention, retention_options(),
-                  "How much brokers keep of each partition. What a retained checkpoint, an open transaction or the "
-                  "console still needs stays in any case."),
-          section("deployment", &EngineConfig::deployment, deployment_options(), "How hanging deployments are found."),
-          section("restart", &EngineConfig::restart, restart_options(), "When a job that has failed is started again."),
+                  "Log retention per partition. Records that a retained checkpoint, an open transaction or the console "
+                  "still needs are never deleted."),
+          section("deployment", &EngineConfig::deployment, deployment_options(), "Detection of deployments that hang."),
+          section("slots", &EngineConfig::slots, slot_options(),
+                  "Slot allocation, and what happens when there are too few slots."),
+          section("failover", &EngineConfig::failover, failover_options(),
+                  "What happens to the job when the leading coordinator changes."),
+          section("restart", &EngineConfig::restart, restart_options(), "Restart strategy after a job failure."),
           section("channel", &EngineConfig::channel, channel_options(),
-                  "Buffers, credits and repetition between tasks."),
-          section("request", &EngineConfig::request, request_options(), "Requests to brokers and to the store."),
+                  "Buffers, credits and retransmission between tasks."),
+          section("request", &EngineConfig::request, request_options(),
+                  "Timeouts and retries of requests to brokers and the snapshot store."),
           section("retry_budget", &EngineConfig::retry_budget, retry_budget_options(),
-                  "How much each task and each client may repeat."),
+                  "Limit on the retries of each task and client."),
           section("weight", &EngineConfig::weight, weight_options(),
-                  "How much of a larger system each simulated record and key stands for."),
-          section("queues", &EngineConfig::queues, queue_options(), "How much may wait in brokers, store and clients."),
-          section("store", &EngineConfig::store, store_options(), "What the snapshot store lets itself be asked."),
-          section("costs", &EngineConfig::costs, cost_options(), "Virtual CPU per unit of work, on a core of speed 1."),
+                  "Scale factors for simulating a large job with fewer records and less state."),
+          section("queues", &EngineConfig::queues, queue_options(),
+                  "Queue limits in brokers, the snapshot store and clients."),
+          section("store", &EngineConfig::store, store_options(), "Rate limit of the snapshot store."),
+          section("costs", &EngineConfig::costs, cost_options(),
+                  "Simulated CPU time per unit of work, on a core of speed 1."),
           option("watermark_interval", &EngineConfig::watermark_interval,
-                 "Least time between two watermarks of a source: each goes to every channel."),
+                 "Minimum time between the watermarks of a source."),
           option("transaction_timeout", &EngineConfig::transaction_timeout,
-                 "Brokers abort transactions that stay open longer."),
+                 "Brokers abort a transaction that stays open for longer (Kafka's transaction.timeout.ms)."),
+          option("transaction_renewal", &EngineConfig::transaction_renewal,
+                 "Sinks and the coordinator renew open transactions, and a checkpoint completes only if its "
+                 "transactions can still be committed. If false, as with Flink and Kafka, `transaction_timeout` counts "
+                 "from a transaction's first record."),
+          option("refused_commit", &EngineConfig::refused_commit,
+                 "What a sink does when a broker refuses a commit because the transaction has expired. `fail`: the "
+                 "task fails. `skip`: the sink logs the error and continues, and the transaction's records are lost "
+                 "(Flink's KafkaSink). `skip_on_restore`: a running task fails, and the restored task skips the commit "
+                 "(FlinkKafkaProducer).")
+              .one_of({"fail", "skip", "skip_on_restore"}),
+          option("growing_timeouts", &EngineConfig::growing_timeouts,
+                 "Double the checkpoint timeout and the deployment timeout after each expiry, up to 64 times the "
+                 "configured value. If false, as in Flink, they stay as configured."),
       });
   return table;
 }

@@ -14,10 +14,14 @@ struct CheckpointConfig {
   Duration min_pause = 0_s;
   uint32_t tolerable_failures = 0;
   uint32_t retained = 1;
+  bool rollback = true;  ///< whether an older checkpoint may replace a newest one that cannot be restored
   bool may_double = false;
   bool random_start = false;
   bool incremental = false;
 };
+
+/// A value of HeartbeatConfig::rpc_failures that leaves failure detection to the heartbeat timeout alone.
+constexpr uint32_t kHeartbeatTimeoutOnly = 1'000'000;
 
 struct HeartbeatConfig {
   Duration interval = 1_s;
@@ -63,6 +67,20 @@ struct DeploymentConfig {
   Duration timeout = 1800_s;  ///< a task is up only when it has its state, which may be large
 };
 
+/// How a job acquires slots, and what it costs when there are too few.
+struct SlotConfig {
+  std::string provider = "on_demand";  ///< or standalone: requests that cannot be met fail at once after startup_time
+  Duration startup_time = 300_s;       ///< counted from when the coordinator became the leader
+  Duration request_timeout;            ///< a longer wait is a job failure; 0: no limit
+  bool retained = false;               ///< a restart reuses the previous attempt's slots, also those of a dead worker
+};
+
+/// What happens to the job when the coordinator's leadership changes.
+struct FailoverConfig {
+  bool takeover = true;  ///< false: the new leader restarts the job, with a new restart counter
+  Duration lease;        ///< without takeover: how long the new leader waits for the previous leader's lease to expire
+};
+
 /// When a job that has failed is started again: Flink's restart strategies.
 struct RestartConfig {
   std::string strategy = "exponential";  ///< or fixed, failure_rate, none
@@ -73,6 +91,7 @@ struct RestartConfig {
   Duration max = 60_s;
   Probability jitter{100'000'000};
   Duration reset_after = 3600_s;
+  bool blocklist = true;    ///< placement avoids workers on which attempts keep failing
   bool quarantine = false;  ///< of workers that two attempts have lost
 };
 
@@ -84,6 +103,7 @@ struct ChannelConfig {
   Duration resend_max = 5_s;
   uint32_t shared_from = 32;  ///< channels in one direction, from which a task uses its worker's connections
   Duration linger = 2_ms;     ///< in those, for more that goes the same way
+  bool reconnect = true;      ///< false: a broken connection fails the task
 };
 
 /// Requests to brokers and to the snapshot store.
@@ -144,6 +164,8 @@ struct EngineConfig {
   ReplicationConfig replication;
   RetentionConfig retention;
   DeploymentConfig deployment;
+  SlotConfig slots;
+  FailoverConfig failover;
   RestartConfig restart;
   ChannelConfig channel;
   RequestConfig request;
@@ -154,6 +176,12 @@ struct EngineConfig {
   CostConfig costs;
   Duration watermark_interval = 200_ms;  ///< between two watermarks of a source
   Duration transaction_timeout = 900_s;  ///< brokers abort transactions that stay open longer
+  bool transaction_renewal = true;       ///< false: the timeout counts from a transaction's first record, as in Kafka
+  std::string refused_commit = "fail";   ///< or skip, skip_on_restore: the transaction's records are lost
+  bool growing_timeouts = true;          ///< checkpoint and deployment timeouts double after each expiry
+
+  /// Whether the profile is a model of Flink, whatever settings the scenario overrides.
+  bool models_flink() const { return profile.starts_with("flink"); }
 };
 
 /// What a new attempt gets for what was `late` so often in a row: twice as long each time, up to 64 times.
@@ -170,7 +198,7 @@ EngineConfig settings_of_profile(std::string_view profile);
 const OptionTable& engine_options();
 
 BOOST_DESCRIBE_STRUCT(CheckpointConfig, (),
-                      (interval, timeout, min_pause, tolerable_failures, retained, may_double, random_start,
+                      (interval, timeout, min_pause, tolerable_failures, retained, rollback, may_double, random_start,
                        incremental))
 BOOST_DESCRIBE_STRUCT(HeartbeatConfig, (), (interval, timeout, rpc_failures))
 BOOST_DESCRIBE_STRUCT(StartupConfig, (), (process, first_tasks, tasks, snapshot))
@@ -178,8 +206,11 @@ BOOST_DESCRIBE_STRUCT(ConsensusConfig, (), (heartbeat, election_timeout, remove_
 BOOST_DESCRIBE_STRUCT(ReplicationConfig, (), (fsync, flush_interval, unclean_election, max_lag))
 BOOST_DESCRIBE_STRUCT(RetentionConfig, (), (size, time))
 BOOST_DESCRIBE_STRUCT(DeploymentConfig, (), (timeout))
-BOOST_DESCRIBE_STRUCT(RestartConfig, (), (initial, multiplier_percent, max, jitter, reset_after))
-BOOST_DESCRIBE_STRUCT(ChannelConfig, (), (buffer, credits, buffer_timeout, resend, resend_max, shared_from, linger))
+BOOST_DESCRIBE_STRUCT(SlotConfig, (), (provider, startup_time, request_timeout, retained))
+BOOST_DESCRIBE_STRUCT(FailoverConfig, (), (takeover, lease))
+BOOST_DESCRIBE_STRUCT(RestartConfig, (), (initial, multiplier_percent, max, jitter, reset_after, blocklist))
+BOOST_DESCRIBE_STRUCT(ChannelConfig, (),
+                      (buffer, credits, buffer_timeout, resend, resend_max, shared_from, linger, reconnect))
 BOOST_DESCRIBE_STRUCT(RequestConfig, (), (timeout, backoff, backoff_max, delivery_timeout))
 BOOST_DESCRIBE_STRUCT(RetryBudgetConfig, (), (share, per_second, saved))
 BOOST_DESCRIBE_STRUCT(QueueConfig, (), (broker_writes, broker_fetches, store_operations, client_batches))
@@ -188,7 +219,8 @@ BOOST_DESCRIBE_STRUCT(CostConfig, (), (per_record, per_byte_serialised, per_snap
 BOOST_DESCRIBE_STRUCT(WeightConfig, (), (record, state))
 BOOST_DESCRIBE_STRUCT(EngineConfig, (),
                       (profile, protocol, load_balance, checkpoint, heartbeat, consensus, replication, retention,
-                       startup, deployment, restart, channel, request, retry_budget, queues, weight, store, costs,
-                       watermark_interval, transaction_timeout))
+                       startup, deployment, slots, failover, restart, channel, request, retry_budget, queues, weight,
+                       store, costs, watermark_interval, transaction_timeout, transaction_renewal, refused_commit,
+                       growing_timeouts))
 
 }  // namespace wavetank::engine

@@ -13,7 +13,7 @@ namespace events {
 struct WatermarkAdvanced {
   static constexpr EventKind kKind = EventKind::kWatermarkAdvanced;
   static constexpr std::string_view kName = "watermark.advanced";
-  static constexpr std::string_view kSummary = "A task's watermark has risen.";
+  static constexpr std::string_view kSummary = "A task's watermark advanced.";
   int64_t task = 0;
   int64_t watermark_ns = 0;
 };
@@ -22,7 +22,7 @@ BOOST_DESCRIBE_STRUCT(WatermarkAdvanced, (), (task, watermark_ns))
 struct LateRecords {
   static constexpr EventKind kKind = EventKind::kLateRecords;
   static constexpr std::string_view kName = "late.records";
-  static constexpr std::string_view kSummary = "A window has sent records to the late output.";
+  static constexpr std::string_view kSummary = "A window sent records to the late output.";
   int64_t task = 0;
   int64_t records = 0;
   int64_t watermark_ns = 0;
@@ -32,7 +32,7 @@ BOOST_DESCRIBE_STRUCT(LateRecords, (), (task, records, watermark_ns))
 struct FrameResent {
   static constexpr EventKind kKind = EventKind::kFrameResent;
   static constexpr std::string_view kName = "frame.resent";
-  static constexpr std::string_view kSummary = "A task has repeated unacknowledged frames; so many in all.";
+  static constexpr std::string_view kSummary = "A task retransmitted unacknowledged frames. The count is cumulative.";
   int64_t task = 0;
   int64_t frames = 0;
 };
@@ -41,7 +41,7 @@ BOOST_DESCRIBE_STRUCT(FrameResent, (), (task, frames))
 struct FrameDiscarded {
   static constexpr EventKind kKind = EventKind::kFrameDiscarded;
   static constexpr std::string_view kName = "frame.discarded";
-  static constexpr std::string_view kSummary = "A receiver has dropped a doubled or stale frame.";
+  static constexpr std::string_view kSummary = "A receiver dropped a duplicate or stale frame.";
   int64_t task = 0;
   int64_t channel = 0;
   int64_t sequence = 0;
@@ -52,7 +52,7 @@ struct Backpressured {
   static constexpr EventKind kKind = EventKind::kBackpressured;
   static constexpr std::string_view kName = "task.backpressured";
   static constexpr std::string_view kSummary =
-      "A task stops until a channel has credit again, or its broker keeps up; and goes on.";
+      "A task is blocked by a channel without credit or by a slow broker, or is no longer blocked.";
   enum Phase : uint16_t { kBegins, kEnds };
   static constexpr std::array<std::string_view, 2> kPhases{"begins", "ends"};
   int64_t task = 0;
@@ -63,8 +63,8 @@ struct TaskBuffered {
   static constexpr EventKind kKind = EventKind::kTaskBuffered;
   static constexpr std::string_view kName = "task.buffered";
   static constexpr std::string_view kSummary =
-      "The most a task has held so far: in one channel in, in one channel out, unacknowledged by its broker when it "
-      "went on working, and without credit in one channel out.";
+      "A task's peak buffer use so far: per input channel, in flight per output channel, unacknowledged by the broker, "
+      "and waiting for credit per output channel.";
   int64_t task = 0;
   int64_t frames_held = 0;
   int64_t frames_in_flight = 0;
@@ -77,7 +77,7 @@ struct MessageDamaged {
   static constexpr EventKind kKind = EventKind::kMessageDamaged;
   static constexpr std::string_view kName = "message.damaged";
   static constexpr std::string_view kSummary =
-      "A message whose checksum is wrong was dropped; its sender will repeat it.";
+      "A message with a wrong checksum was dropped. The sender retransmits it.";
   int64_t from = 0;
 };
 BOOST_DESCRIBE_STRUCT(MessageDamaged, (), (from))
@@ -86,7 +86,7 @@ struct ConnectionLost {
   static constexpr EventKind kKind = EventKind::kConnectionLost;
   static constexpr std::string_view kName = "connection.lost";
   static constexpr std::string_view kSummary =
-      "A task's connection with another node was cut; it asks again for what may be lost.";
+      "A task's connection to another node broke. The task retransmits, or fails if engine.channel.reconnect is false.";
   int64_t task = 0;
   int64_t peer = 0;
 };
@@ -96,7 +96,7 @@ struct RetriesHeldBack {
   static constexpr EventKind kKind = EventKind::kRetriesHeldBack;
   static constexpr std::string_view kName = "retries.held-back";
   static constexpr std::string_view kSummary =
-      "A repetition was due and has to wait for the retry budget; so many in all. Task 0 is a client.";
+      "The retry budget delayed a retry. The count is cumulative; task 0 is a client.";
   int64_t task = 0;
   int64_t repetitions = 0;
 };
@@ -106,7 +106,7 @@ struct ChannelFlow {
   static constexpr EventKind kKind = EventKind::kChannelFlow;
   static constexpr std::string_view kName = "channel.flow";
   static constexpr std::string_view kSummary =
-      "What went through one end of a channel in this attempt before a barrier.";
+      "The traffic through one end of a channel in this attempt, up to a barrier.";
   enum Phase : uint16_t { kSender, kReceiver };
   static constexpr std::array<std::string_view, 2> kPhases{"sender", "receiver"};
   int64_t checkpoint = 0;
@@ -121,8 +121,7 @@ struct ChannelCredit {
   static constexpr EventKind kKind = EventKind::kChannelCredit;
   static constexpr std::string_view kName = "channel.credit";
   static constexpr std::string_view kSummary =
-      "Frames of a channel in this attempt as one end counts them: that may be sent, that have arrived, that were sent "
-      "or taken, that lie at this end.";
+      "Frame counts at one end of a channel in this attempt: granted, arrived, sent or consumed, and buffered.";
   enum Phase : uint16_t { kSender, kReceiver };
   static constexpr std::array<std::string_view, 2> kPhases{"sender", "receiver"};
   int64_t channel = 0;

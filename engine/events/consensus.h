@@ -16,7 +16,7 @@ constexpr int64_t partition_of(int64_t group) { return group & 0xFFFFFFFF; }
 struct ElectionBegun {
   static constexpr EventKind kKind = EventKind::kElectionBegun;
   static constexpr std::string_view kName = "consensus.election-begun";
-  static constexpr std::string_view kSummary = "A member has missed the leader for too long, and would like to lead.";
+  static constexpr std::string_view kSummary = "A member's election timeout expired and it started an election.";
   int64_t term = 0;  ///< the one that it would win
   int64_t group = 0;
 };
@@ -25,7 +25,7 @@ BOOST_DESCRIBE_STRUCT(ElectionBegun, (), (term, group))
 struct LeaderElected {
   static constexpr EventKind kKind = EventKind::kLeaderElected;
   static constexpr std::string_view kName = "consensus.elected";
-  static constexpr std::string_view kSummary = "A quorum has made this member the leader of a term.";
+  static constexpr std::string_view kSummary = "A quorum elected this member as the leader of a term.";
   int64_t term = 0;
   int64_t last_index = 0;  ///< what its log ends with at that moment
   int64_t last_term = 0;
@@ -36,7 +36,7 @@ BOOST_DESCRIBE_STRUCT(LeaderElected, (), (term, last_index, last_term, group))
 struct EntryAppended {
   static constexpr EventKind kKind = EventKind::kEntryAppended;
   static constexpr std::string_view kName = "consensus.appended";
-  static constexpr std::string_view kSummary = "A member has an entry in its log, and goes on to write it to its disk.";
+  static constexpr std::string_view kSummary = "A member appended an entry to its log and started writing it to disk.";
   int64_t index = 0;
   int64_t term = 0;
   int64_t previous_term = 0;  ///< of the entry before
@@ -48,7 +48,7 @@ BOOST_DESCRIBE_STRUCT(EntryAppended, (), (index, term, previous_term, content, g
 struct EntryApplied {
   static constexpr EventKind kKind = EventKind::kEntryApplied;
   static constexpr std::string_view kName = "consensus.applied";
-  static constexpr std::string_view kSummary = "A member knows that an entry is committed, and acts on it.";
+  static constexpr std::string_view kSummary = "A member applied a committed entry.";
   int64_t index = 0;
   int64_t term = 0;
   int64_t content = 0;  ///< a hash
@@ -61,7 +61,7 @@ struct SnapshotInstalled {
   static constexpr EventKind kKind = EventKind::kSnapshotInstalled;
   static constexpr std::string_view kName = "consensus.snapshot-installed";
   static constexpr std::string_view kSummary =
-      "A member goes on from a snapshot: its own after a start, or a leader's.";
+      "A member installed a snapshot: its own after a restart, or the leader's.";
   int64_t index = 0;
   int64_t term = 0;
   int64_t group = 0;
@@ -71,7 +71,7 @@ BOOST_DESCRIBE_STRUCT(SnapshotInstalled, (), (index, term, group))
 struct VotersChanged {
   static constexpr EventKind kKind = EventKind::kVotersChanged;
   static constexpr std::string_view kName = "consensus.voters-changed";
-  static constexpr std::string_view kSummary = "A coordinator loses its vote, or gets it back.";
+  static constexpr std::string_view kSummary = "A coordinator was removed from the voters or added again.";
   enum Phase : uint16_t { kProposed, kCommitted };
   static constexpr std::array<std::string_view, 2> kPhases = {"proposed", "committed"};
   int64_t index = 0;  ///< of the entry that says so
@@ -85,7 +85,7 @@ struct InSyncChanged {
   static constexpr EventKind kKind = EventKind::kInSyncChanged;
   static constexpr std::string_view kName = "partition.in-sync";
   static constexpr std::string_view kSummary =
-      "The leader of a partition no longer waits for a replica, or does so from now on.";
+      "A partition leader removed a replica from the in-sync replicas or added it.";
   enum Phase : uint16_t { kShrinks, kExpands };
   static constexpr std::array<std::string_view, 2> kPhases = {"shrinks", "expands"};
   int64_t replica = 0;  ///< its node
@@ -99,7 +99,7 @@ struct ReplicaTruncated {
   static constexpr EventKind kKind = EventKind::kReplicaTruncated;
   static constexpr std::string_view kName = "partition.truncated";
   static constexpr std::string_view kSummary =
-      "A follower drops the end of its log, which its leader does not have, and will fetch from there.";
+      "A follower truncated its log where it diverges from the leader's, and fetches from there.";
   int64_t index = 0;  ///< of the first entry that it drops
   int64_t term = 0;   ///< of that entry
   int64_t leader_term = 0;
@@ -110,8 +110,7 @@ BOOST_DESCRIBE_STRUCT(ReplicaTruncated, (), (index, term, leader_term, group))
 struct HighWatermark {
   static constexpr EventKind kKind = EventKind::kHighWatermark;
   static constexpr std::string_view kName = "partition.high-watermark";
-  static constexpr std::string_view kSummary =
-      "The leader of a partition with replicas lets readers see it up to here.";
+  static constexpr std::string_view kSummary = "The leader of a replicated partition advanced the high watermark.";
   int64_t offset = 0;
   int64_t stable_offset = 0;  ///< for those that read only what is committed
   int64_t term = 0;
@@ -122,7 +121,7 @@ BOOST_DESCRIBE_STRUCT(HighWatermark, (), (offset, stable_offset, term, group))
 struct MemberSaved {
   static constexpr EventKind kKind = EventKind::kMemberSaved;
   static constexpr std::string_view kName = "consensus.saved";
-  static constexpr std::string_view kSummary = "A member's term, vote and log up to here are on its disk for good.";
+  static constexpr std::string_view kSummary = "A member's term, vote and log up to this index are durable.";
   int64_t term = 0;
   int64_t last_index = 0;
   int64_t last_term = 0;
@@ -134,7 +133,7 @@ BOOST_DESCRIBE_STRUCT(MemberSaved, (), (term, last_index, last_term, group, appl
 struct MemberFound {
   static constexpr EventKind kKind = EventKind::kMemberFound;
   static constexpr std::string_view kName = "consensus.found";
-  static constexpr std::string_view kSummary = "A member has read back what its earlier life had written.";
+  static constexpr std::string_view kSummary = "A restarted member read its persisted state.";
   int64_t term = 0;
   int64_t last_index = 0;
   int64_t last_term = 0;
@@ -146,9 +145,8 @@ struct MemberRecovering {
   static constexpr EventKind kKind = EventKind::kMemberRecovering;
   static constexpr std::string_view kName = "consensus.recovering";
   static constexpr std::string_view kSummary =
-      "A member may have lost entries with its machine's power that it had confirmed: until it has them again, it "
-      "votes "
-      "only for who surely has them.";
+      "A member may have lost acknowledged entries in a power failure. Until it has caught up, it votes only for "
+      "members that are certain to have them.";
   static constexpr std::array<std::string_view, 2> kPhases = {"begins", "ends"};
   int64_t last_index = 0;  ///< what its log ends with at that moment
   int64_t last_term = 0;
@@ -160,7 +158,7 @@ struct MemberAmnesia {
   static constexpr EventKind kKind = EventKind::kMemberAmnesia;
   static constexpr std::string_view kName = "consensus.amnesia";
   static constexpr std::string_view kSummary =
-      "A member's disk is new or damaged: it votes for nobody until the others have given it all again.";
+      "A member's disk is new or corrupt. It does not vote until it has copied the log from the other members.";
   static constexpr std::array<std::string_view, 2> kPhases = {"begins", "ends"};
   int64_t last_index = 0;  ///< what its log ends with at that moment
   int64_t last_term = 0;
@@ -172,7 +170,7 @@ struct UncleanElection {
   static constexpr EventKind kKind = EventKind::kUncleanElection;
   static constexpr std::string_view kName = "consensus.unclean-election";
   static constexpr std::string_view kSummary =
-      "Members that may lack confirmed entries have made a leader: what none of them has is lost.";
+      "Members that may lack acknowledged entries elected a leader. Entries that none of them has are lost.";
   int64_t term = 0;
   int64_t group = 0;
 };
@@ -182,7 +180,7 @@ struct JournalDamaged {
   static constexpr EventKind kKind = EventKind::kJournalDamaged;
   static constexpr std::string_view kName = "journal.damaged";
   static constexpr std::string_view kSummary =
-      "What a coordinator or a replica had written durably is damaged or gone. An only coordinator cannot go on.";
+      "Durable data of a coordinator or replica is corrupt or missing. A single coordinator cannot continue.";
   int64_t good_bytes = 0;  ///< at the front of the file
   int64_t bytes = 0;       ///< of the file
 };

@@ -29,7 +29,7 @@ using Steps = boost::mp11::mp_list<
     events::JournalDamaged, events::PartitionLed, events::MemberSaved, events::MemberFound, events::MemberRecovering,
     events::UncleanElection, events::CheckpointUses, events::MemberAmnesia, events::LogDamaged, events::StoreRefilled,
     events::VotersChanged, events::InSyncChanged, events::OffsetCommitted, events::LogTrimmed, events::ReplicaTruncated,
-    events::HighWatermark>;
+    events::HighWatermark, events::CommitSkipped>;
 
 template <template <class...> class List, class... Members>
 constexpr std::array<std::string_view, sizeof...(Members)> names_of(List<Members...>) {

@@ -17,7 +17,7 @@
 
 namespace wavetank::engine {
 
-constexpr uint32_t kEventVocabularyVersion = 17;
+constexpr uint32_t kEventVocabularyVersion = 18;
 
 /// How one kind reads: its dotted name, its phases (the first is the default), and the names of its values.
 struct EventDescription {

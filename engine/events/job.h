@@ -30,6 +30,8 @@ enum class FailureReason : uint8_t {
   kCommits,        ///< sinks have long not committed what complete checkpoints cover
   kTaskGone,       ///< a new coordinator hears that a task of the attempt does not run
   kTaskSilent,     ///< or does not hear from it in time
+  kConnection,     ///< a connection between tasks broke, and channels do not reconnect
+  kNoSlots,        ///< the slot request was refused or timed out
 };
 
 namespace events {
@@ -37,7 +39,7 @@ namespace events {
 struct CoordinatorStarted {
   static constexpr EventKind kKind = EventKind::kCoordinatorStarted;
   static constexpr std::string_view kName = "coordinator.started";
-  static constexpr std::string_view kSummary = "A coordinator has read its journal and leads with a new epoch.";
+  static constexpr std::string_view kSummary = "A coordinator read its journal and became the leader with a new epoch.";
   int64_t epoch = 0;
 };
 BOOST_DESCRIBE_STRUCT(CoordinatorStarted, (), (epoch))
@@ -45,7 +47,7 @@ BOOST_DESCRIBE_STRUCT(CoordinatorStarted, (), (epoch))
 struct JobSubmitted {
   static constexpr EventKind kKind = EventKind::kJobSubmitted;
   static constexpr std::string_view kName = "job.submitted";
-  static constexpr std::string_view kSummary = "The job is in the coordinator's journal.";
+  static constexpr std::string_view kSummary = "The job is stored in the coordinator's journal.";
 };
 BOOST_DESCRIBE_STRUCT(JobSubmitted, (), ())
 
@@ -53,7 +55,7 @@ struct JobDeploying {
   static constexpr EventKind kKind = EventKind::kJobDeploying;
   static constexpr std::string_view kName = "job.deploying";
   static constexpr std::string_view kSummary =
-      "A new attempt is being deployed, from this checkpoint (0: from scratch).";
+      "A new attempt is being deployed from this checkpoint (0: no checkpoint).";
   int64_t checkpoint = 0;
 };
 BOOST_DESCRIBE_STRUCT(JobDeploying, (), (checkpoint))
@@ -62,7 +64,7 @@ struct JobTakenOver {
   static constexpr EventKind kKind = EventKind::kJobTakenOver;
   static constexpr std::string_view kName = "job.taken-over";
   static constexpr std::string_view kSummary =
-      "A new coordinator goes on with the attempt that runs, behind this complete checkpoint (0: none).";
+      "A new coordinator took over the running attempt. The checkpoint is the latest completed one (0: none).";
   int64_t checkpoint = 0;
 };
 BOOST_DESCRIBE_STRUCT(JobTakenOver, (), (checkpoint))
@@ -70,14 +72,14 @@ BOOST_DESCRIBE_STRUCT(JobTakenOver, (), (checkpoint))
 struct JobRunning {
   static constexpr EventKind kKind = EventKind::kJobRunning;
   static constexpr std::string_view kName = "job.running";
-  static constexpr std::string_view kSummary = "Every task of the attempt runs.";
+  static constexpr std::string_view kSummary = "All tasks of the attempt are running.";
 };
 BOOST_DESCRIBE_STRUCT(JobRunning, (), ())
 
 struct JobFailing {
   static constexpr EventKind kKind = EventKind::kJobFailing;
   static constexpr std::string_view kName = "job.failing";
-  static constexpr std::string_view kSummary = "The coordinator has decided that the attempt is lost.";
+  static constexpr std::string_view kSummary = "The coordinator declared the attempt failed.";
   int64_t task = 0;
   int64_t reason = 0;
 };
@@ -86,7 +88,7 @@ BOOST_DESCRIBE_STRUCT(JobFailing, (), (task, reason))
 struct JobRestarting {
   static constexpr EventKind kKind = EventKind::kJobRestarting;
   static constexpr std::string_view kName = "job.restarting";
-  static constexpr std::string_view kSummary = "A restart is due after the backoff.";
+  static constexpr std::string_view kSummary = "The job restarts after this delay.";
   int64_t delay_ns = 0;
   int64_t reason = 0;
 };
@@ -103,8 +105,8 @@ struct JobFailed {
   static constexpr EventKind kKind = EventKind::kJobFailed;
   static constexpr std::string_view kName = "job.failed";
   static constexpr std::string_view kSummary =
-      "The job has failed for good. no-restart: more often than its restart strategy allows; this is its newest "
-      "checkpoint. would-double: all that can still be read is older than this checkpoint, whose output this task has "
+      "The job failed permanently. no-restart: the restart strategy allows no more attempts; the checkpoint is the "
+      "latest one. would-double: all readable checkpoints are older than this one, whose output this task has "
       "committed.";
   int64_t task = 0;
   int64_t reason = 0;
@@ -115,7 +117,7 @@ BOOST_DESCRIBE_STRUCT(JobFailed, (), (task, reason, checkpoint))
 struct WorkerRegistered {
   static constexpr EventKind kKind = EventKind::kWorkerRegistered;
   static constexpr std::string_view kName = "worker.registered";
-  static constexpr std::string_view kSummary = "The coordinator has accepted a worker and its slots.";
+  static constexpr std::string_view kSummary = "The coordinator registered a worker and its slots.";
   int64_t worker = 0;
   int64_t slots = 0;
   int64_t process = 0;
@@ -126,7 +128,7 @@ BOOST_DESCRIBE_STRUCT(WorkerRegistered, (), (worker, slots, process, registratio
 struct WorkerLost {
   static constexpr EventKind kKind = EventKind::kWorkerLost;
   static constexpr std::string_view kName = "worker.lost";
-  static constexpr std::string_view kSummary = "The coordinator no longer counts on a worker.";
+  static constexpr std::string_view kSummary = "The coordinator declared a worker dead.";
   int64_t worker = 0;
   int64_t reason = 0;
   int64_t process = 0;
@@ -137,7 +139,7 @@ BOOST_DESCRIBE_STRUCT(WorkerLost, (), (worker, reason, process, registration))
 struct TaskDeployed {
   static constexpr EventKind kKind = EventKind::kTaskDeployed;
   static constexpr std::string_view kName = "task.deployed";
-  static constexpr std::string_view kSummary = "A worker has made the task's actor.";
+  static constexpr std::string_view kSummary = "A worker created the task.";
   int64_t task = 0;
 };
 BOOST_DESCRIBE_STRUCT(TaskDeployed, (), (task))
@@ -145,7 +147,7 @@ BOOST_DESCRIBE_STRUCT(TaskDeployed, (), (task))
 struct TaskRestoring {
   static constexpr EventKind kKind = EventKind::kTaskRestoring;
   static constexpr std::string_view kName = "task.restoring";
-  static constexpr std::string_view kSummary = "The task has begun to fetch its state.";
+  static constexpr std::string_view kSummary = "The task started downloading its state.";
   int64_t task = 0;
   int64_t checkpoint = 0;
 };
@@ -154,8 +156,7 @@ BOOST_DESCRIBE_STRUCT(TaskRestoring, (), (task, checkpoint))
 struct TaskRestored {
   static constexpr EventKind kKind = EventKind::kTaskRestored;
   static constexpr std::string_view kName = "task.restored";
-  static constexpr std::string_view kSummary =
-      "The task's state is in memory, with the transactions that a sink has yet to commit.";
+  static constexpr std::string_view kSummary = "The task restored its state, including a sink's pending transactions.";
   int64_t task = 0;
   int64_t checkpoint = 0;
   int64_t bytes = 0;
@@ -166,7 +167,7 @@ BOOST_DESCRIBE_STRUCT(TaskRestored, (), (task, checkpoint, bytes, pending_transa
 struct TaskRunning {
   static constexpr EventKind kKind = EventKind::kTaskRunning;
   static constexpr std::string_view kName = "task.running";
-  static constexpr std::string_view kSummary = "The task has its peers and processes.";
+  static constexpr std::string_view kSummary = "The task is connected to its peers and is processing records.";
   int64_t task = 0;
 };
 BOOST_DESCRIBE_STRUCT(TaskRunning, (), (task))
@@ -174,7 +175,7 @@ BOOST_DESCRIBE_STRUCT(TaskRunning, (), (task))
 struct TaskFailed {
   static constexpr EventKind kKind = EventKind::kTaskFailed;
   static constexpr std::string_view kName = "task.failed";
-  static constexpr std::string_view kSummary = "The task gave up.";
+  static constexpr std::string_view kSummary = "The task failed.";
   int64_t task = 0;
   int64_t reason = 0;
 };
@@ -183,7 +184,7 @@ BOOST_DESCRIBE_STRUCT(TaskFailed, (), (task, reason))
 struct TaskCancelled {
   static constexpr EventKind kKind = EventKind::kTaskCancelled;
   static constexpr std::string_view kName = "task.cancelled";
-  static constexpr std::string_view kSummary = "The worker has ended the task's actor.";
+  static constexpr std::string_view kSummary = "The worker cancelled the task.";
   int64_t task = 0;
 };
 BOOST_DESCRIBE_STRUCT(TaskCancelled, (), (task))
@@ -191,7 +192,7 @@ BOOST_DESCRIBE_STRUCT(TaskCancelled, (), (task))
 struct TaskDrained {
   static constexpr EventKind kKind = EventKind::kTaskDrained;
   static constexpr std::string_view kName = "task.drained";
-  static constexpr std::string_view kSummary = "A source has read to the sealed end of its partitions.";
+  static constexpr std::string_view kSummary = "A source reached the end of its sealed partitions.";
   int64_t task = 0;
 };
 BOOST_DESCRIBE_STRUCT(TaskDrained, (), (task))
@@ -199,7 +200,8 @@ BOOST_DESCRIBE_STRUCT(TaskDrained, (), (task))
 struct DeploymentExpired {
   static constexpr EventKind kKind = EventKind::kDeploymentExpired;
   static constexpr std::string_view kName = "deployment.expired";
-  static constexpr std::string_view kSummary = "A task was not ready in time; the coordinator gives its worker up.";
+  static constexpr std::string_view kSummary =
+      "A task did not start in time. The coordinator declares its worker dead.";
   int64_t task = 0;
   int64_t worker = 0;
 };

@@ -109,6 +109,8 @@ enum class EventKind : uint16_t {
   // Replicas as Kafka has them.
   kReplicaTruncated,
   kHighWatermark,
+  // Flink's behaviour.
+  kCommitSkipped,
   kCount
 };
 

@@ -109,6 +109,10 @@ std::string_view name_of(FailureReason reason) {
       return "task-gone";
     case FailureReason::kTaskSilent:
       return "task-silent";
+    case FailureReason::kConnection:
+      return "connection-lost";
+    case FailureReason::kNoSlots:
+      return "no-slots";
   }
   return {};
 }

@@ -1,0 +1,51 @@
+// The default settings of each engine profile. docs/model.md compares them.
+#include "engine/config.h"
+
+namespace wavetank::engine {
+namespace {
+
+/// Flink 2.0 with flink-connector-kafka 4.0, on a standalone cluster with Kubernetes high availability.
+EngineConfig flink_2() {
+  EngineConfig config;
+  config.heartbeat = {10_s, 50_s, 2};
+  config.checkpoint.timeout = 600_s;
+  config.checkpoint.random_start = true;
+  config.checkpoint.rollback = false;
+  config.growing_timeouts = false;
+  config.deployment.timeout = 86'400_s;  // Flink does not limit the time that a task takes to restore its state
+  config.load_balance = "none";
+  config.slots = {.provider = "standalone", .startup_time = 300_s, .request_timeout = 300_s, .retained = true};
+  config.failover = {.takeover = false, .lease = 15_s};
+  config.restart.blocklist = false;
+  config.channel.reconnect = false;
+  config.transaction_timeout = 3600_s;  // the connector's default, which overrides the Kafka producer's
+  config.transaction_renewal = false;
+  config.refused_commit = "skip";
+  // Typical values measured on Flink 2.0.2 (tests/fidelity).
+  config.startup = {6500_ms, 3500_ms, 600_ms, 3_s};
+  return config;
+}
+
+/// Flink 1.12 with FlinkKafkaProducer, on a standalone cluster with ZooKeeper.
+EngineConfig flink_1_12() {
+  EngineConfig config = flink_2();
+  config.heartbeat.rpc_failures = kHeartbeatTimeoutOnly;
+  // The default restart strategy has a fixed delay.
+  config.restart.multiplier_percent = 100;
+  config.restart.jitter = {};
+  config.failover.lease = 60_s;
+  config.refused_commit = "skip_on_restore";
+  return config;
+}
+
+}  // namespace
+
+EngineConfig settings_of_profile(std::string_view profile) {
+  EngineConfig config;
+  if (profile == "flink-2") config = flink_2();
+  if (profile == "flink-1.12") config = flink_1_12();
+  config.profile = profile;
+  return config;
+}
+
+}  // namespace wavetank::engine
