@@ -108,6 +108,9 @@ const OptionTable& retention_options() {
           option("size", &RetentionConfig::size,
                  "Older records may be deleted when a partition exceeds this size. 0B: no limit."),
           option("time", &RetentionConfig::time, "Records older than this may be deleted. 0s: no limit."),
+          option("waits_for_job", &RetentionConfig::waits_for_job,
+                 "Keep input that a retained checkpoint still needs. If false, as in Kafka, it is deleted, and a "
+                 "source that needs it fails."),
       });
   return table;
 }
@@ -318,8 +321,8 @@ const OptionTable& engine_options() {
           section("replication", &EngineConfig::replication, replication_options(),
                   "Replication of partitions between brokers."),
           section("retention", &EngineConfig::retention, retention_options(),
-                  "Log retention per partition. Records that a retained checkpoint, an open transaction or the console "
-                  "still needs are never deleted."),
+                  "Log retention per partition. Records that an open transaction or the console still needs are never "
+                  "deleted."),
           section("deployment", &EngineConfig::deployment, deployment_options(), "Detection of deployments that hang."),
           section("slots", &EngineConfig::slots, slot_options(),
                   "Slot allocation, and what happens when there are too few slots."),

@@ -56,8 +56,9 @@ struct ReplicationConfig {
 
 /// How much of a partition is kept that all its consumers have read.
 struct RetentionConfig {
-  ByteSize size;  ///< 0: no bound
-  Duration time;  ///< 0: no bound
+  ByteSize size;              ///< 0: no bound
+  Duration time;              ///< 0: no bound
+  bool waits_for_job = true;  ///< false: input is deleted whether or not the job has read it, as in Kafka
 
   bool bounded() const { return size.bytes != 0 || time != Duration{}; }
 };
@@ -189,7 +190,10 @@ inline Duration longer(Duration timeout, uint32_t late) { return timeout * (int6
 
 /// Sinks commit together. So that what one has to commit still lives when it is back, the last promise of its broker
 /// may be this old while it runs; and half as old when the others ask whether it is ready to start.
-inline Duration oldest_promise(const EngineConfig& config) { return config.transaction_timeout / 4; }
+/// Without renewal there are no promises, and no limit applies.
+inline Duration oldest_promise(const EngineConfig& config) {
+  return config.transaction_renewal ? config.transaction_timeout / 4 : 3600_s * 24 * 365;
+}
 inline Duration oldest_ready_promise(const EngineConfig& config) { return oldest_promise(config) / 2; }
 
 /// The settings of a profile, which is one of engine_options()' own.
@@ -204,7 +208,7 @@ BOOST_DESCRIBE_STRUCT(HeartbeatConfig, (), (interval, timeout, rpc_failures))
 BOOST_DESCRIBE_STRUCT(StartupConfig, (), (process, first_tasks, tasks, snapshot))
 BOOST_DESCRIBE_STRUCT(ConsensusConfig, (), (heartbeat, election_timeout, remove_after, reads))
 BOOST_DESCRIBE_STRUCT(ReplicationConfig, (), (fsync, flush_interval, unclean_election, max_lag))
-BOOST_DESCRIBE_STRUCT(RetentionConfig, (), (size, time))
+BOOST_DESCRIBE_STRUCT(RetentionConfig, (), (size, time, waits_for_job))
 BOOST_DESCRIBE_STRUCT(DeploymentConfig, (), (timeout))
 BOOST_DESCRIBE_STRUCT(SlotConfig, (), (provider, startup_time, request_timeout, retained))
 BOOST_DESCRIBE_STRUCT(FailoverConfig, (), (takeover, lease))

@@ -16,6 +16,7 @@ EngineConfig flink_2() {
   config.load_balance = "none";
   config.slots = {.provider = "standalone", .startup_time = 300_s, .request_timeout = 300_s, .retained = true};
   config.failover = {.takeover = false, .lease = 15_s};
+  config.retention.waits_for_job = false;
   config.restart.blocklist = false;
   config.channel.reconnect = false;
   config.transaction_timeout = 3600_s;  // the connector's default, which overrides the Kafka producer's
