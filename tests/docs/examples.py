@@ -8,7 +8,7 @@ for any number of lines, and … within a line for anything. Commands run in one
 looks like this tree, with `wavetank` from BUILD. Told by comments before a block, which no reader of the page sees:
 
   <!-- file: NAME -->   the block is the content of that file
-  <!-- not run -->      the commands take too long, or are about another machine
+  <!-- not run: WHY --> the commands take too long or need another machine; the reason is required
 
 With --renew, lines that differ in their figures alone are written anew; what is left is told.
 """
@@ -21,7 +21,7 @@ import tempfile
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-NOT_HERE = re.compile(r"^(\./dev|cmake|sudo|cd) ")
+NEEDS_A_REASON = re.compile(r"^(\./dev|cmake|sudo) ")
 # Wall time differs from run to run, whatever the seed.
 WALL_TIME = re.compile(r"(?<=in )[\d.,]+ (ms|s|min)\b|[\d.,]+ (ms|s)(?= real)|[\d,]+ wake-ups")
 
@@ -49,8 +49,10 @@ def read_document(path):
             if note.startswith("file: "):
                 steps.append((note[6:], "\n".join(lines[start:number]) + "\n"))
             fence, note = None, ""
-        elif fence == "console" and note != "not run":
+        elif fence == "console" and not re.fullmatch(r"not run: \S.*", note):
             if line.startswith("$ "):
+                if note.startswith("not run") or NEEDS_A_REASON.match(line[2:]):
+                    sys.exit(f"{path}:{number + 1}: mark this block with <!-- not run: REASON -->")
                 example = Example(line[2:], number + 1)
                 steps.append(example)
             elif example and example.command.endswith("\\"):
@@ -76,7 +78,7 @@ def run(steps, build):
         for step in steps:
             if isinstance(step, tuple):
                 script.append(f"mkdir -p $(dirname {step[0]})\ncat >{step[0]} <<'END_OF_FILE'\n{step[1]}END_OF_FILE")
-            elif not NOT_HERE.match(step.command):
+            else:
                 script.append(f"{step.command} >{folder}/{count} 2>&1" if not step.command.startswith("alias") else step.command)
             count += 1
         environment = {**os.environ, "COLUMNS": "120", "TERM": "dumb"}
