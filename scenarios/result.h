@@ -269,6 +269,7 @@ struct Exploration {
   uint64_t events = 0;            ///< kinds of the engine's events, by phase
   uint64_t events_of = 0;         ///< those there are
   std::vector<UnmetEvent> unmet;  ///< events that never came
+  uint64_t meetings = 0;          ///< the size of `met`; results of the first release have only this count
 };
 
 /// How one fault fared at all places of one kind.
@@ -376,7 +377,7 @@ BOOST_DESCRIBE_STRUCT(Build, (), (version, identity))
 BOOST_DESCRIBE_STRUCT(FaultMeeting, (), (kind, phase))
 BOOST_DESCRIBE_STRUCT(UnmetEvent, (), (event, setting))
 BOOST_DESCRIBE_STRUCT(Exploration, (),
-                      (seed, plans, kept, last_new, places, met, meetings_of, events, events_of, unmet))
+                      (seed, plans, kept, last_new, places, met, meetings_of, events, events_of, unmet, meetings))
 BOOST_DESCRIBE_STRUCT(SweptPlaces, (), (runs, failing, slowest_recovery))
 BOOST_DESCRIBE_STRUCT(SweepRow, (), (event, places, faults))
 BOOST_DESCRIBE_STRUCT(Sweep, (), (seed, faults, rows, after_healing))
