@@ -112,7 +112,7 @@ room(sim BUSY sim/*.cc LINK env)
 room(engine BUSY engine/*.cc LINK env)
 room(faults BUSY faults/*.cc LINK env engine)
 room(scenarios WITHOUT scenarios/search scenarios/tuning
-     BUSY scenarios/run/world/*.cc scenarios/run/checks/*.cc scenarios/workload/*.cc
+     BUSY scenarios/run/world/*.cc scenarios/run/checks/*.cc scenarios/workload/*.cc scenarios/events/*.cc
      LINK env sim engine faults yaml-cpp muparser::muparser)
 # Linked privately, so that the compile flags of these libraries reach no other module.
 target_link_libraries(scenarios PRIVATE $<LINK_ONLY:simdjson::simdjson> ZLIB::ZLIB Iconv::Iconv ${zstd})
@@ -257,6 +257,14 @@ endif()
 add_executable(digests EXCLUDE_FROM_ALL tests/digests/main.cc)
 target_link_libraries(digests scenarios)
 target_precompile_headers(digests REUSE_FROM env)
+
+# `./dev fuzz` builds the fuzz targets itself; this gives clang-tidy their compile commands.
+file(GLOB fuzz_targets CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/tests/fuzz/*.cc)
+if(fuzz_targets)
+  add_library(fuzz_targets OBJECT EXCLUDE_FROM_ALL ${fuzz_targets})
+  target_link_libraries(fuzz_targets scenarios)
+  target_precompile_headers(fuzz_targets REUSE_FROM env)
+endif()
 
 # Benchmarks: tests/bench/NAME.cc is a program of that name; `benches` builds them all.
 add_custom_target(benches)

@@ -32,9 +32,9 @@ const std::vector<std::string_view> kFloors[] = {
     {"engine/events", "engine", "engine/retry", "engine/consensus", "engine/record", "engine/log", "engine/checkpoint",
      "engine/operators", "engine/job", "engine/channel", "engine/control", "engine/roles"},
     {"faults", "faults/kinds", "faults/invariants"},
-    {"scenarios", "scenarios/text", "scenarios/workload", "scenarios/run/world", "scenarios/run/checks/evaluators",
-     "scenarios/run/checks", "scenarios/run/trace", "scenarios/run", "scenarios/suite", "scenarios/search",
-     "scenarios/tuning"},
+    {"scenarios", "scenarios/events", "scenarios/text", "scenarios/workload", "scenarios/run/world",
+     "scenarios/run/checks/evaluators", "scenarios/run/checks", "scenarios/run/trace", "scenarios/run",
+     "scenarios/suite", "scenarios/search", "scenarios/tuning"},
     {"reports", "reports/page", "reports/formats"},
 };
 
