@@ -25,6 +25,8 @@ inline constexpr uint64_t kMapKeys = 1'000;
 inline constexpr uint64_t kListItems = 10'000;
 inline constexpr uint64_t kSelectorBytes = 16 * kKiB;
 
+/// Sources of a job: a record's id has 8 bits for its topic.
+inline constexpr uint64_t kSources = 256;
 /// Machines of one role.
 inline constexpr uint64_t kMachines = 10'000;
 /// Tasks of one operator. A keyed exchange has as many channels as the product of the tasks on its two sides.
@@ -52,6 +54,8 @@ inline constexpr uint64_t kEventSpanDays = 366;
 inline constexpr uint64_t kResultsBytes = 1024 * kMiB;
 /// One string in such a file.
 inline constexpr uint64_t kResultsStringBytes = 16 * kMiB;
+/// Values (numbers, strings, list items, members) in such a file.
+inline constexpr uint64_t kResultsValues = 50'000'000;
 
 /// One response of Flink's REST API, live or saved.
 inline constexpr uint64_t kRestResponseBytes = 64 * kMiB;

@@ -164,6 +164,9 @@ struct Scenario {
   std::vector<std::string> tags;
   /// Features of the real job that this scenario leaves out, one phrase each. Every run reports them.
   std::vector<std::string> not_simulated;
+  std::string flink_version;  ///< of the real job, such as "1.17.2"; "": unknown
+  /// Flink options that the job sets itself, so that the cluster's configuration cannot change them.
+  std::vector<std::string> flink_set_in_job;
   ClusterSpec cluster;
   engine::JobSpec job;
   WorkloadSpec workload;
