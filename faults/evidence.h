@@ -11,6 +11,7 @@
 #include "env/option.h"
 #include "env/time.h"
 #include "faults/finding.h"
+#include "faults/waiver.h"
 
 namespace wavetank::faults {
 
@@ -171,7 +172,8 @@ struct CheckpointPace {
   Duration min_pause;
   uint32_t tolerable_failures = 0;
   uint32_t retained = 1;
-  uint32_t used = 0;  ///< older checkpoints, at most, of which one needs objects
+  uint32_t used = 0;          ///< older checkpoints, at most, of which one needs objects
+  bool timeout_grows = true;  ///< each expired checkpoint doubles the timeout of the next
 };
 
 /// What brokers may keep of a partition that nobody needs.
@@ -205,6 +207,7 @@ struct ConvergenceFacts {
 
 /// What was not gathered stays empty: its invariants are then not exercised.
 struct Evidence {
+  std::vector<WaiverReason> waivers;  ///< circumstances of the run; each applies to the invariants that list it
   const OutputEvidence* output = nullptr;
   std::vector<IngestEvidence> ingest;
   std::vector<ReadingEvidence> readings;
@@ -216,6 +219,7 @@ struct Evidence {
   std::vector<NodeAway> away;
   std::optional<Duration> silence;  ///< a worker that heard nothing for this long has ended its tasks
   Duration heard_within;            ///< the coordinator hears a worker that is well at least so often
+  bool lossy = false;               ///< the network loses messages even without faults
   std::vector<DeliveryEvidence> deliveries;
   std::vector<TroubleSpan> reader_away;  ///< when nobody was there who could see output come
   /// When some client could not write: the job may be well then, and yet behind the run without faults.

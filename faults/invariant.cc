@@ -1,7 +1,12 @@
 // Judging a run by every invariant of the registry.
 #include "faults/invariant.h"
 
+#include <fmt/format.h>
+
+#include <algorithm>
 #include <utility>
+
+#include "env/check.h"
 
 namespace wavetank::faults {
 
@@ -39,7 +44,24 @@ Finding named(const InvariantKind& kind, Invariant& invariant, const Evidence& e
   Finding finding = invariant.finish(evidence);
   finding.invariant = kind.name;
   finding.sentence = kind.sentence;
+  for (const WaiverReason reason : invariant.waived())
+    CHECK(std::ranges::count(kind.waivers, reason, &Waiver::reason) != 0, "{} does not list the waiver '{}'", kind.name,
+          to_string(reason));
+  for (const Waiver& waiver : kind.waivers)
+    if (invariant.waived().contains(waiver.reason) || std::ranges::count(evidence.waivers, waiver.reason) != 0)
+      apply(waiver, finding);
   return finding;
+}
+
+void waive_all(WaiverReason reason, std::span<Finding> findings) {
+  for (Finding& finding : findings)
+    if (const InvariantKind* kind = find_invariant(finding.invariant))
+      for (const Waiver& waiver : kind->waivers)
+        if (waiver.reason == reason) apply(waiver, finding);
+}
+
+std::string quantity(uint64_t count, std::string_view noun) {
+  return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
 }
 
 Finding Violations::finding(bool exercised, std::string summary) const {

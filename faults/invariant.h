@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <set>
 #include <span>
 #include <string_view>
 #include <vector>
@@ -10,6 +11,7 @@
 #include "faults/evidence.h"
 #include "faults/finding.h"
 #include "faults/history.h"
+#include "faults/waiver.h"
 
 namespace wavetank::faults {
 
@@ -22,15 +24,25 @@ class Invariant {
   virtual void observe(const Event& /*event*/) {}
   /// The same evidence. Fills in verdict, summary, witnesses and violations; name and sentence are the registry's.
   virtual Finding finish(const Evidence& evidence) = 0;
+  /// The reasons given to waive().
+  const std::set<WaiverReason>& waived() const { return waived_; }
+
+ protected:
+  /// Reports that something is not checked in this run. The invariant's registry entry must list `reason`.
+  void waive(WaiverReason reason) { waived_.insert(reason); }
+
+ private:
+  std::set<WaiverReason> waived_;
 };
 
 /// One entry of the registry: an invariant, and what `wavetank explain` says of it, in whole sentences.
 struct InvariantKind {
-  std::string_view name;      ///< "exactly-once"
-  std::string_view sentence;  ///< what must be true, in English
-  std::string_view checks;    ///< what is compared with what
-  std::string_view witness;   ///< what a witness of its violation names
-  std::string_view causes;    ///< what usually breaks it
+  std::string_view name;        ///< "exactly-once"
+  std::string_view sentence;    ///< what must be true, in English
+  std::string_view checks;      ///< what is compared with what
+  std::string_view witness;     ///< what a witness of its violation names
+  std::string_view causes;      ///< what usually breaks it
+  std::vector<Waiver> waivers;  ///< every circumstance that switches it off, wholly or in part
   std::unique_ptr<Invariant> (*make)();
 };
 
@@ -44,6 +56,12 @@ Finding judge(const InvariantKind& kind, const History& history, const Evidence&
 
 /// What an invariant that has been folded elsewhere (live) has to say, under its registry's name.
 Finding named(const InvariantKind& kind, Invariant& invariant, const Evidence& evidence);
+
+/// Applies `reason` to each of `findings` whose invariant lists it.
+void waive_all(WaiverReason reason, std::span<Finding> findings);
+
+/// "1 checkpoint", "3 checkpoints".
+std::string quantity(uint64_t count, std::string_view noun);
 
 /// Gathers violations: counts all, keeps the first few words.
 class Violations {

@@ -95,17 +95,17 @@ std::string_view words_of(const RowMismatch& mismatch) {
     case RowMismatch::Kind::kMissing:
       return "is missing";
     case RowMismatch::Kind::kDoubled:
-      return "is there more often than it should be";
+      return "is duplicated";
     case RowMismatch::Kind::kExtra:
-      return "should not be there";
+      return "is unexpected";
     case RowMismatch::Kind::kLost:
       return "lacks input record";
     case RowMismatch::Kind::kCounted:
-      return "counts twice input record";
+      return "double-counts input record";
     case RowMismatch::Kind::kAltered:
-      return mismatch.expected.fingerprint == mismatch.actual.fingerprint ? "is altered, of the same input records"
-             : mismatch.count > 1                                         ? "has more than one wrong input record"
-                                                                          : "is altered";
+      return mismatch.expected.fingerprint == mismatch.actual.fingerprint ? "has the wrong value for its input records"
+             : mismatch.count > 1                                         ? "differs by more than one input record"
+                                                                          : "is wrong";
   }
   return "";
 }
@@ -140,9 +140,9 @@ std::string summarise(const std::vector<RowMismatch>& mismatches) {
   std::array<Count, 6> counts{{{RowMismatch::Kind::kLost, "input record", "lost from results"},
                                {RowMismatch::Kind::kCounted, "input record", "counted twice"},
                                {RowMismatch::Kind::kMissing, "result", "missing"},
-                               {RowMismatch::Kind::kDoubled, "result", "doubled"},
-                               {RowMismatch::Kind::kExtra, "result", "too many"},
-                               {RowMismatch::Kind::kAltered, "result", "altered"}}};
+                               {RowMismatch::Kind::kDoubled, "result", "duplicated"},
+                               {RowMismatch::Kind::kExtra, "result", "unexpected"},
+                               {RowMismatch::Kind::kAltered, "result", "wrong"}}};
   for (const RowMismatch& mismatch : mismatches)
     for (Count& count : counts)
       if (count.kind == mismatch.kind) ++count.rows;

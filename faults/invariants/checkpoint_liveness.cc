@@ -75,7 +75,7 @@ class CheckpointLiveness final : public Invariant {
 
   Finding finish(const Evidence& evidence) override {
     Violations violations;
-    if (!evidence.pace) return violations.finding(false, "the pace of checkpoints is not known");
+    if (!evidence.pace) return violations.finding(false, "the checkpoint settings are unknown");
     const CheckpointPace& pace = *evidence.pace;
     pace_ = pace;
     allow();
@@ -88,9 +88,8 @@ class CheckpointLiveness final : public Invariant {
     look(evidence.observed_until, violations);
     for (const auto& in_a_row : given_up_after_)
       if (failures(in_a_row) <= int64_t{pace.tolerable_failures})
-        violations.add(
-            fmt::format("{}: the attempt is given up after {} failed checkpoints in a row, and {} are tolerated",
-                        to_string(in_a_row.back().second), in_a_row.size(), pace.tolerable_failures));
+        violations.add(fmt::format("{}: the job failed after {} consecutive checkpoint failures, but {} are tolerated",
+                                   to_string(in_a_row.back().second), in_a_row.size(), pace.tolerable_failures));
     return violations.finding(judged_ > 0, summary(violations.count()));
   }
 
@@ -131,11 +130,10 @@ class CheckpointLiveness final : public Invariant {
   }
 
   std::string summary(uint64_t violations) const {
-    if (violations > 0) return fmt::format("the job stood still {} times while it seemed to run", violations);
+    if (violations > 0) return quantity(violations, "stall") + " while the job was running";
     if (completed_ == 0) return "no checkpoint completed";
-    if (judged_ == 0) return "faults that can stop a job were at work whenever a checkpoint completed";
-    return fmt::format("{} checkpoints completed, never more than {} without a sign of it", completed_,
-                       for_people(longest_));
+    if (judged_ == 0) return "no checkpoint completed in healthy time";
+    return fmt::format("{} completed, at most {} apart", quantity(completed_, "checkpoint"), for_people(longest_));
   }
 
   /// A restart of the job takes its pending checkpoint along, and gives no other one more time.
@@ -169,7 +167,7 @@ class CheckpointLiveness final : public Invariant {
   /// Whether one of the clocks that run has run for too long by `now`; each standstill is told once.
   void look(Time now, Violations& violations) {
     static constexpr std::array<std::string_view, kClocks> kMissing{
-        "no checkpoint completed", "no checkpoint was begun", "sources handed on nothing of what was in the input log"};
+        "no checkpoint completed", "no checkpoint was triggered", "the sources read none of the available input"};
     if (!running_ || trouble_ > 0) return;
     for (uint8_t clock = 0; clock < kClocks; ++clock) {
       if (!runs(static_cast<Clock>(clock)) || told_[clock]) continue;
@@ -177,17 +175,17 @@ class CheckpointLiveness final : public Invariant {
       if (clock == kCompletes) longest_ = std::max(longest_, still);
       if (still <= bounds_[clock]) continue;
       told_[clock] = true;
-      violations.add(fmt::format("from {} on {} for {}, though the job ran and nothing was wrong",
+      violations.add(fmt::format("from {}, {} for {}, although the job was running and no fault was active",
                                  to_string(since_[clock]), kMissing[clock], for_people(still)));
     }
   }
 
-  /// What the settings allow an attempt. Each checkpoint that expires gives the next one twice the time, up to 64
-  /// times, also in the next attempt.
+  /// What the settings allow an attempt. If the timeout grows, each checkpoint that expires gives the next one twice
+  /// the time, up to 64 times, also in the next attempt.
   void allow() {
     const Duration pause = pace_.interval + pace_.min_pause;
     const auto round = [&](uint32_t expired) {
-      return pause + pace_.timeout * (int64_t{1} << std::min(expired_ + expired, 6u));
+      return pause + pace_.timeout * (pace_.timeout_grows ? int64_t{1} << std::min(expired_ + expired, 6u) : 1);
     };
     bounds_[kReads] = round(pace_.tolerable_failures) + kGrace;
     bounds_[kCompletes] = bounds_[kReads];
@@ -283,19 +281,17 @@ class CheckpointLiveness final : public Invariant {
 }  // namespace
 
 InvariantKind checkpoint_liveness_invariant() {
-  return {
-      .name = "checkpoint-liveness",
-      .sentence = "A job that runs undisturbed completes checkpoints and reads on, or fails visibly.",
-      .checks =
-          "Three clocks that run only while the job runs and no fault is at work that can stop it: until a checkpoint "
-          "completes, until "
-          "the next one begins, until sources read on. Each has a bound made of interval, timeout, pause and "
-          "tolerable failures, and 10 s of grace. A job that fails visibly holds.",
-      .witness = "Names what did not happen, from when, and for how long.",
-      .causes =
-          "A failure that is not counted, a pending checkpoint that never expires, a coordinator that stays suspended "
-          "after the store came back.",
-      .make = [] { return std::unique_ptr<Invariant>(new CheckpointLiveness()); }};
+  return {.name = "checkpoint-liveness",
+          .sentence = "A running job keeps reading input and completing checkpoints, or it fails.",
+          .checks =
+              "The healthy time until the next checkpoint is triggered, until one completes, and until the sources "
+              "read available input. Each limit follows from the checkpoint interval, timeout, minimum pause and "
+              "tolerable failures, plus 10 s. The job must not fail before it exceeds the tolerable failures.",
+          .witness = "What stalled, when, and for how long.",
+          .causes =
+              "A checkpoint failure is not counted, a pending checkpoint never expires, or the coordinator stays "
+              "suspended after the store recovers.",
+          .make = [] { return std::unique_ptr<Invariant>(new CheckpointLiveness()); }};
 }
 
 }  // namespace wavetank::faults

@@ -44,9 +44,9 @@ class CommitAfterCheckpoint final : public Invariant {
       case engine::EventKind::kSinkCommitted:
         ++commits_;
         if (engine::checkpoint_of(event) > complete_)
-          violations_.add(fmt::format("{}: sink task {} committed checkpoint {} when {} was the latest complete one",
-                                      to_string(event.at), engine::task_of(event), engine::checkpoint_of(event),
-                                      complete_));
+          violations_.add(
+              fmt::format("{}: sink task {} committed checkpoint {}, but the latest completed checkpoint was {}",
+                          to_string(event.at), engine::task_of(event), engine::checkpoint_of(event), complete_));
         break;
       default:
         break;
@@ -54,8 +54,8 @@ class CommitAfterCheckpoint final : public Invariant {
   }
 
   Finding finish(const Evidence&) override {
-    return violations_.finding(
-        commits_ > 0, fmt::format("{} commits of sinks and brokers, {} too early", commits_, violations_.count()));
+    return violations_.finding(commits_ > 0,
+                               fmt::format("{}, {} too early", quantity(commits_, "commit"), violations_.count()));
   }
 
  private:
@@ -73,8 +73,7 @@ class CommitAfterCheckpoint final : public Invariant {
     };
     if (std::ranges::any_of(writers_[{said.topic, said.partition}], covers)) return;
     violations_.add(fmt::format(
-        "{}: partition {}/{} committed transaction {}, which checkpoint {}, the latest complete "
-        "one, does not cover",
+        "{}: partition {}/{} committed transaction {}, which the latest completed checkpoint ({}) does not cover",
         to_string(event.at), said.topic, said.partition, engine::transaction_name(said.transaction), complete_));
   }
 
@@ -89,15 +88,12 @@ class CommitAfterCheckpoint final : public Invariant {
 }  // namespace
 
 InvariantKind commit_after_checkpoint_invariant() {
-  return {
-      .name = "commit-after-checkpoint",
-      .sentence = "Only what a complete checkpoint covers is committed.",
-      .checks =
-          "Every commit at a broker, and every one that a sink tells of, against the checkpoints that were "
-          "complete by then.",
-      .witness = "Names the transaction and its partition, or the sink's task and the checkpoint that it committed.",
-      .causes = "A sink that takes an abort or its own acknowledgement for the notification.",
-      .make = [] { return std::unique_ptr<Invariant>(new CommitAfterCheckpoint()); }};
+  return {.name = "commit-after-checkpoint",
+          .sentence = "A transaction is committed only after its checkpoint has completed.",
+          .checks = "Every commit that a broker or sink reports is compared with the checkpoints completed by then.",
+          .witness = "The transaction and its partition, or the sink task and the checkpoint that it committed.",
+          .causes = "A sink treats an abort or its own acknowledgement as the completion notification.",
+          .make = [] { return std::unique_ptr<Invariant>(new CommitAfterCheckpoint()); }};
 }
 
 }  // namespace wavetank::faults

@@ -78,13 +78,19 @@ class ConsistentCut final : public Invariant {
 
   Finding finish(const Evidence& evidence) override {
     Violations violations;
-    if (!evidence.topology) return violations.finding(false, "how tasks hang together is not known");
+    if (!evidence.topology) return violations.finding(false, "the job topology is unknown");
     uint64_t judged = 0;
     Differences known;
-    for (const auto& [checkpoint, at] : complete_)
+    uint64_t inconsistent = 0;
+    for (const auto& [checkpoint, at] : complete_) {
+      const uint64_t before = violations.count();
       judged += Audit(*this, evidence, checkpoint, at, known, violations).judge();
+      inconsistent += violations.count() > before;
+      for (const auto& [task, book] : books_[checkpoint])
+        if (!book.accounted) waive(WaiverReason::kNoAccounting);
+    }
     return violations.finding(
-        judged > 0, fmt::format("{} complete checkpoints, {} books that do not balance", judged, violations.count()));
+        judged > 0, fmt::format("{}, {} inconsistent", quantity(judged, "completed checkpoint"), inconsistent));
   }
 
  private:
@@ -151,14 +157,14 @@ class ConsistentCut final : public Invariant {
 
     /// Whether there are more or fewer records than there should be, and which, where that can be told.
     struct Difference {
-      std::string_view word = "other";
+      std::string_view word = "different";
       std::string which;  ///< " (orders/3 record 512 too many)"
     };
     Difference difference(uint64_t actual, uint64_t expected) const {
       if (const std::string more = records_of(actual - expected); !more.empty())
-        return {"more", fmt::format(" ({} too many)", more)};
+        return {"more", fmt::format(" (extra: {})", more)};
       if (const std::string fewer = records_of(expected - actual); !fewer.empty())
-        return {"fewer", fmt::format(" ({} too few)", fewer)};
+        return {"fewer", fmt::format(" (missing: {})", fewer)};
       return {};
     }
 
@@ -229,8 +235,8 @@ class ConsistentCut final : public Invariant {
       for (const auto& [partition, position] : book.positions) {
         const int64_t base = before(partition).value_or(Position{}).offset;
         if (position.base != base)
-          complain(fmt::format("{} began at offset {} of {}, its restored checkpoint names {}", task_name(task),
-                               position.base, partition_name(partition), base));
+          complain(fmt::format("{} started at offset {} of {}, but the restored checkpoint has offset {}",
+                               task_name(task), position.base, partition_name(partition), base));
         if (!known) continue;
         const auto topic = static_cast<uint32_t>(partition.first);
         const auto number = static_cast<uint32_t>(partition.second);
@@ -241,7 +247,7 @@ class ConsistentCut final : public Invariant {
       }
       if (!known || book.received == named) return;
       const auto [word, which] = difference(book.received, named);
-      complain(fmt::format("{} has read {} records than its offsets name{}", task_name(task), word, which));
+      complain(fmt::format("{} read {} records than its checkpointed offsets cover{}", task_name(task), word, which));
     }
 
     /// Each channel that leads to a chain by itself. False if one does not balance: it says more than their sum.
@@ -260,8 +266,8 @@ class ConsistentCut final : public Invariant {
     void complain_of_channel(int64_t number, const ChannelFlow& sent, const ChannelFlow& taken) {
       auto [word, which] = difference(taken.fingerprint, sent.fingerprint);
       if (taken.records != sent.records) word = taken.records > sent.records ? "more" : "fewer";
-      complain(fmt::format("{} records had been taken from {} before the barrier than were sent into it: {}, not {}{}",
-                           word, channel_name(evidence_.topology, number), to_string(taken), to_string(sent), which));
+      complain(fmt::format("{} records were received than sent on {} before the barrier: {} instead of {}{}", word,
+                           channel_name(evidence_.topology, number), to_string(taken), to_string(sent), which));
     }
 
     void judge_channels(uint32_t chain) {
@@ -280,8 +286,8 @@ class ConsistentCut final : public Invariant {
         if (chain_of(task) == chain) received += book.received;
       if (received == emitted) return;
       const auto [word, which] = difference(received, emitted);
-      complain(fmt::format("{} had received {} records before its barriers than {} had sent before theirs{}",
-                           chain_name(chain), word, senders_of(chain), which));
+      complain(fmt::format("{} received {} records before the barrier than {} sent{}", chain_name(chain), word,
+                           senders_of(chain), which));
     }
 
     void judge_chain(uint32_t chain) {
@@ -298,7 +304,7 @@ class ConsistentCut final : public Invariant {
       uint64_t& known = known_[{books_.begin()->second.attempt, chain}];
       if (in - out == std::exchange(known, in - out) || in == out) return;
       const auto [word, which] = difference(out, in);
-      complain(fmt::format("state and output of {} hold {} records than it was restored with and received{}",
+      complain(fmt::format("the state and output of {} contain {} records than it restored and received{}",
                            chain_name(chain), word, which));
     }
 
@@ -327,21 +333,18 @@ class ConsistentCut final : public Invariant {
 InvariantKind consistent_cut_invariant() {
   return {
       .name = "consistent-cut",
-      .sentence = "A complete checkpoint holds the effect of exactly the input that it names.",
+      .sentence = "A completed checkpoint reflects exactly the input up to its source offsets.",
       .checks =
-          "For every complete checkpoint, sums of fingerprints that tasks report at their barriers: what a source has "
-          "received is what the input log holds between the offset it was restored at and the one it names; what the "
-          "tasks of a chain have received is what was sent before the barriers, channel by channel; what a chain was "
-          "restored with and "
-          "received is its state and its output.",
+          "Tasks report sums of record fingerprints at each barrier. A source must have read exactly the log between "
+          "its restored and checkpointed offsets. Each channel must have delivered exactly what was sent before the "
+          "barrier. An operator chain's restored state plus its input must equal its state plus its output.",
       .witness =
-          "Names the checkpoint, the task or operator, the channel or source partition, and whether there are more or "
-          "fewer "
-          "records than the prefixes named make; where one record or one run of offsets explains it, that. The first "
-          "book that does not balance is the first wrong: later ones follow from it.",
+          "The checkpoint and the task, operator or channel, with the extra or missing records if they can be "
+          "identified. Later violations usually follow from the first.",
       .causes =
-          "Data handled between barrier and snapshot, a channel that is read on during alignment, a frame that is "
-          "lost or taken twice, an offset that is not restored with its state.",
+          "Records are processed between barrier and snapshot, a channel is read during alignment, a frame is lost or "
+          "duplicated, or offsets and state are restored from different checkpoints.",
+      .waivers = {{WaiverReason::kNoAccounting, "operator state"}, {WaiverReason::kLogUnreadable, "source offsets"}},
       .make = [] { return std::unique_ptr<Invariant>(new ConsistentCut()); }};
 }
 

@@ -37,10 +37,9 @@ class CreditConservation final : public Invariant {
   }
 
   Finding finish(const Evidence& /*evidence*/) override {
-    if (!audit_) return Violations().finding(false, "the limits are not known");
+    if (!audit_) return Violations().finding(false, "the buffer limits are unknown");
     return audit_->violations.finding(
-        looks_ > 0, fmt::format("channels were looked at {} times, {} times something did not add up", looks_,
-                                audit_->violations.count()));
+        looks_ > 0, fmt::format("{}, {} inconsistent", quantity(looks_, "channel report"), audit_->violations.count()));
   }
 
  private:
@@ -90,8 +89,8 @@ class CreditConservation final : public Invariant {
       if (surplus == std::exchange(book.surplus, surplus) || surplus == ChannelFlow{}) return;
       const bool other = surplus.frames == 0 && surplus.records == 0;
       complain(event, channel,
-               fmt::format("before the barrier of checkpoint {}, {} were taken{}, and {} were sent", checkpoint,
-                           to_string(*taken), other ? ", but not the same" : "", to_string(*sent)));
+               fmt::format("before the barrier of checkpoint {}, {} were received{} and {} were sent", checkpoint,
+                           to_string(*taken), other ? " with different contents" : "", to_string(*sent)));
     }
 
     void credit(const Event& event) {
@@ -109,16 +108,16 @@ class CreditConservation final : public Invariant {
       book.sender = now;
       if (book.pushed && now.arrived + now.held != *book.pushed)
         complain(event, channel,
-                 fmt::format("its sender was given {} frames; {} are acknowledged and {} held", *book.pushed,
+                 fmt::format("the task emitted {} frames, but {} are acknowledged and {} are buffered", *book.pushed,
                              now.arrived, now.held));
       judge_credit_of_sender(event, now, book);
       // One frame may go out beyond the credit, to ask for more.
       if (now.moved > now.granted + 1)
-        complain(event, channel, fmt::format("{} frames were sent, and {} granted", now.moved, now.granted));
+        complain(event, channel,
+                 fmt::format("{} frames were sent with only {} credits granted", now.moved, now.granted));
       if (book.pushed && book.receiver && book.receiver->arrived > *book.pushed)
-        complain(
-            event, channel,
-            fmt::format("{} frames have arrived, and its sender was given {}", book.receiver->arrived, *book.pushed));
+        complain(event, channel,
+                 fmt::format("{} frames arrived, but the task emitted only {}", book.receiver->arrived, *book.pushed));
     }
 
     /// An acknowledgement tells together how much has arrived and how much may be sent, and neither goes back. So what
@@ -131,9 +130,9 @@ class CreditConservation final : public Invariant {
       if (lost <= std::exchange(book.lost, lost) || lost == 0) return;
       complain(
           event, engine::read<engine::events::ChannelCredit>(event).channel,
-          fmt::format("its sender has lost {} credits: it counts {} frames granted, and must know of {}, for {} of "
-                      "its frames have arrived",
-                      lost, now.granted, known, now.arrived));
+          fmt::format(
+              "the sender lost {} credits: it counts {} granted instead of at least {}, with {} frames acknowledged",
+              lost, now.granted, known, now.arrived));
     }
 
     void judge_receiver(const Event& event, const Count& now, Books& book) {
@@ -142,20 +141,23 @@ class CreditConservation final : public Invariant {
       book.receiver = now;
       const int64_t leaked = credits - (now.granted - now.moved);
       if (leaked != std::exchange(book.leaked, leaked) && leaked != 0)
-        complain(event, channel,
-                 fmt::format("of its {} credits {} are {}: {} granted, {} taken, {} held, so {} free and not {}",
-                             credits, leaked > 0 ? leaked : -leaked, leaked > 0 ? "lost" : "too many", now.granted,
-                             now.moved, now.held, now.granted - now.moved - now.held, credits - now.held));
+        complain(
+            event, channel,
+            fmt::format("of {} credits, {} are {}: {} granted, {} consumed, {} buffered, so {} are free instead of {}",
+                        credits, leaked > 0 ? leaked : -leaked, leaked > 0 ? "lost" : "extra", now.granted, now.moved,
+                        now.held, now.granted - now.moved - now.held, credits - now.held));
       if (now.arrived < now.moved || now.arrived > now.moved + now.held)
         complain(event, channel,
-                 fmt::format("{} frames have arrived in order; {} were taken and {} are held", now.arrived, now.moved,
-                             now.held));
+                 fmt::format("{} frames arrived in order, but {} were consumed and {} are buffered", now.arrived,
+                             now.moved, now.held));
       if (book.sender && book.sender->granted > now.granted)
-        complain(event, channel,
-                 fmt::format("its sender counts {} frames granted, and {} are", book.sender->granted, now.granted));
+        complain(
+            event, channel,
+            fmt::format("the sender counts {} credits granted, the receiver {}", book.sender->granted, now.granted));
       if (book.sender && book.sender->arrived > now.arrived)
-        complain(event, channel,
-                 fmt::format("its sender counts {} frames arrived, and {} have", book.sender->arrived, now.arrived));
+        complain(
+            event, channel,
+            fmt::format("the sender counts {} frames delivered, the receiver {}", book.sender->arrived, now.arrived));
     }
   };
 
@@ -166,27 +168,20 @@ class CreditConservation final : public Invariant {
 }  // namespace
 
 InvariantKind credit_conservation_invariant() {
-  return {
-      .name = "credit-conservation",
-      .sentence = "On every channel no frame and no credit appears or is lost.",
-      .checks =
-          "What both ends of each channel report with every snapshot. A receiver has granted what it has taken, what "
-          "it "
-          "holds and what is free, and free is what it does not hold of the configured credits: all of them when the "
-          "channel is quiet. A sender counts no more granted or arrived than the receiver, sends no more but one frame "
-          "that asks for credit, and holds what is not acknowledged; and no fewer granted than it knows to have "
-          "arrived, "
-          "nor, when it has heard from the receiver since that was looked at, than were granted then. What was taken "
-          "before a barrier is what was sent "
-          "before it: frames, records, and the sum of their fingerprints.",
-      .witness =
-          "Names the channel by the tasks at its ends, the attempt, and the two numbers that do not fit. The time is "
-          "that of the snapshot that shows it: the loss lies between it and the snapshot before.",
-      .causes =
-          "Credit that is not given back for a frame that came twice or was refused, credit that is counted twice or "
-          "charged twice, a "
-          "sender that does not wait for it, a frame that is lost or taken twice.",
-      .make = [] { return std::unique_ptr<Invariant>(new CreditConservation()); }};
+  return {.name = "credit-conservation",
+          .sentence = "No channel loses or duplicates a frame or a flow-control credit.",
+          .checks =
+              "Both ends of each channel report their counters with every snapshot. The receiver's granted, consumed "
+              "and buffered counts must add up to the configured credits. The sender's counts must agree with the "
+              "receiver's acknowledgements, and it may exceed its credit by one frame to request more. Frames, records "
+              "and fingerprints before a barrier must match at both ends.",
+          .witness =
+              "The channel, the attempt and the counters that disagree. The error occurred between the reported "
+              "snapshot and the previous one.",
+          .causes =
+              "Credit is not returned for a duplicated or rejected frame, credit is counted twice, or a frame is lost "
+              "or consumed twice.",
+          .make = [] { return std::unique_ptr<Invariant>(new CreditConservation()); }};
 }
 
 }  // namespace wavetank::faults

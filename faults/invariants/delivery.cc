@@ -45,7 +45,7 @@ class Delivery final : public Invariant {
 
   Finding finish(const Evidence& evidence) override {
     Violations violations;
-    if (evidence.deliveries.empty()) return violations.finding(false, "no output was seen that a checkpoint covers");
+    if (evidence.deliveries.empty()) return violations.finding(false, "no completed checkpoint covered any output");
     add_trouble(evidence.trouble);
     add_trouble(evidence.reader_away);
     find_calm(evidence.observed_until);
@@ -64,15 +64,15 @@ class Delivery final : public Invariant {
       }
       judged = true;
       if (*waited > allowed)
-        violations.add(fmt::format(
-            "{}: checkpoint {} was complete at {}, and what it covers could {} at {}, "
-            "though for {} the job ran and nothing was wrong",
-            delivery.partition, delivery.checkpoint, to_string(delivery.covered),
-            delivery.missing ? "still not be read" : "be read", to_string(delivery.seen), for_people(*waited)));
+        violations.add(
+            fmt::format("{}: checkpoint {} completed at {}, but its output {} at {}, after {} of healthy time",
+                        delivery.partition, delivery.checkpoint, to_string(delivery.covered),
+                        delivery.missing ? "was still not readable" : "became readable only", to_string(delivery.seen),
+                        for_people(*waited)));
     }
-    if (!judged) return violations.finding(false, "faults that can delay output were at work all the time");
-    return violations.finding(true, fmt::format("covered output {} {}, limit {}",
-                                                missing ? "was still missing after" : "could be read within",
+    if (!judged) return violations.finding(false, "a fault was active during every commit");
+    return violations.finding(true, fmt::format("checkpointed output {} {}, limit {}",
+                                                missing ? "was still missing after" : "was readable within",
                                                 for_people(longest), for_people(limit)));
   }
 
@@ -135,20 +135,18 @@ class Delivery final : public Invariant {
 }  // namespace
 
 InvariantKind delivery_invariant() {
-  return {
-      .name = "delivery",
-      .sentence = "What a complete checkpoint covers can soon be read as committed.",
-      .checks =
-          "The time from the completion of the first checkpoint that covers all input of a result, by the offsets that "
-          "sources had reached, until a reader of committed data sees the result. Only time counts in which the job "
-          "runs and no fault is at work that can delay it. The limit is 5 s, one request that is repeated after the "
-          "longest pause (or as often as the network's standing loss makes it), and the longest that a checkpoint took "
-          "meanwhile: where tasks are behind, the word to commit waits as long as a barrier.",
-      .witness = "Names the output's partition, the checkpoint, when it was complete, and when its output was seen.",
-      .causes =
-          "A sink that keeps its transactions open until the job ends, a notification that is not sent, a transaction "
-          "that nobody ends and behind which readers wait.",
-      .make = [] { return std::unique_ptr<Invariant>(new Delivery()); }};
+  return {.name = "delivery",
+          .sentence = "Output becomes readable soon after its checkpoint completes.",
+          .checks =
+              "The healthy time from the completion of the first checkpoint that covers a result's input until a "
+              "read-committed consumer sees the result. The limit is 5 s, plus one request retry (more on a lossy "
+              "network), the longest checkpoint in that period, and the time to transfer the output.",
+          .witness = "The output partition, the checkpoint, its completion time, and when its output became readable.",
+          .causes =
+              "A sink keeps transactions open, a completion notification is lost, or an abandoned transaction blocks "
+              "consumers.",
+          .waivers = {{WaiverReason::kLogUnreadable, ""}},
+          .make = [] { return std::unique_ptr<Invariant>(new Delivery()); }};
 }
 
 }  // namespace wavetank::faults

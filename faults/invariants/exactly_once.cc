@@ -16,7 +16,8 @@ class ExactlyOnce final : public Invariant {
     Violations violations;
     if (evidence.output == nullptr) return violations.finding(false, "no output was compared");
     const OutputEvidence& output = *evidence.output;
-    if (output.guarantee != Guarantee::kExactlyOnce) return violations.finding(false, "something else is promised");
+    if (output.guarantee != Guarantee::kExactlyOnce)
+      return violations.finding(false, "the scenario expects another guarantee");
     const std::vector<RowMismatch> mismatches = compare_rows(output);
     uint64_t further = 0;
     for (const RowMismatch& mismatch : mismatches) {
@@ -26,8 +27,8 @@ class ExactlyOnce final : public Invariant {
     if (mismatches.empty())
       return violations.finding(!output.expected.empty(),
                                 output.expected.empty()
-                                    ? "there was no output"
-                                    : fmt::format("all {} output records are as expected", output.expected.size()));
+                                    ? "the job produced no output"
+                                    : quantity(output.expected.size(), "output record") + ", none lost or duplicated");
     Finding finding = violations.finding(true, summarise(mismatches));
     finding.violations += further;
     count_losses(mismatches, finding);
@@ -38,21 +39,21 @@ class ExactlyOnce final : public Invariant {
 }  // namespace
 
 InvariantKind exactly_once_invariant() {
-  return {
-      .name = "exactly-once",
-      .sentence = "Every input record counts exactly once in the committed output.",
-      .checks =
-          "The committed output, read once the job is over, against what a naive evaluator that shares no code with "
-          "the engine makes of the final input log: the same rows, each as often. Fingerprints of the input records "
-          "travel with every result, so a lost record does not cancel a doubled one.",
-      .witness =
-          "Names the row, what it should have been, and, where the fingerprints tell, the input records that are "
-          "missing or too many, by source partition and number. The record's story follows.",
-      .causes =
-          "A source that goes on from another offset than its state, a sink that acknowledges a checkpoint before its "
-          "records are durable, a transaction that is aborted though its checkpoint is complete or committed twice, "
-          "data that passes a barrier.",
-      .make = [] { return std::unique_ptr<Invariant>(new ExactlyOnce()); }};
+  return {.name = "exactly-once",
+          .sentence = "Every input record counts exactly once in the committed output.",
+          .checks =
+              "The committed output must equal the result of an independent reference evaluator over the final input "
+              "log. Each result carries the fingerprints of its input records, so a lost record cannot cancel out a "
+              "duplicated one.",
+          .witness =
+              "The result and its expected value, with the lost or duplicated input records if they can be identified.",
+          .causes =
+              "A transaction expires before it is committed, a source resumes at the wrong offset, a sink acknowledges "
+              "a checkpoint before its records are durable, or records overtake a barrier.",
+          .waivers = {{WaiverReason::kLogUnreadable, ""},
+                      {WaiverReason::kNothingCommitted, ""},
+                      {WaiverReason::kUnfinished, "output after the last commit"}},
+          .make = [] { return std::unique_ptr<Invariant>(new ExactlyOnce()); }};
 }
 
 }  // namespace wavetank::faults

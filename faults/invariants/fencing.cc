@@ -25,8 +25,8 @@ class Fencing final : public Invariant {
         break;
       case engine::EventKind::kJobDeploying:
         if (event.attempt <= attempt_)
-          violations_.add(
-              fmt::format("{}: attempt {} is deployed after attempt {}", to_string(event.at), event.attempt, attempt_));
+          violations_.add(fmt::format("{}: attempt {} was deployed after attempt {}", to_string(event.at),
+                                      event.attempt, attempt_));
         attempt_ = std::max(attempt_, event.attempt);
         break;
       case engine::EventKind::kCheckpointTriggered:
@@ -47,9 +47,10 @@ class Fencing final : public Invariant {
 
   Finding finish(const Evidence& evidence) override {
     judge_log(evidence.controls);
-    return violations_.finding(coordinators_ > 1 || attempt_ > 1 || refusals_ > 0,
-                               fmt::format("{} coordinator epochs, {} attempts, {} producers refused, {} breaches",
-                                           coordinators_, attempt_, refusals_, violations_.count()));
+    return violations_.finding(
+        coordinators_ > 1 || attempt_ > 1 || refusals_ > 0,
+        fmt::format("{}, {}, {} fenced, {}", quantity(coordinators_, "leader epoch"), quantity(attempt_, "attempt"),
+                    quantity(refusals_, "request"), quantity(violations_.count(), "violation")));
   }
 
  private:
@@ -60,17 +61,16 @@ class Fencing final : public Invariant {
       if (control.kind == ControlEvidence::Kind::kBegin) continue;
       const ControlEvidence*& newest = epochs[{control.partition, control.producer}];
       if (newest != nullptr && control.epoch < newest->epoch)
-        violations_.add(
-            fmt::format("{} offset {}: {} of epoch {}, after epoch {} of producer {} had begun at offset {}",
-                        control.partition, control.offset, words(control), control.epoch, newest->epoch,
-                        engine::producer_name(static_cast<int64_t>(control.producer)), newest->offset));
+        violations_.add(fmt::format("{} offset {}: {} of epoch {}, after epoch {} of producer {} started at offset {}",
+                                    control.partition, control.offset, words(control), control.epoch, newest->epoch,
+                                    engine::producer_name(static_cast<int64_t>(control.producer)), newest->offset));
       else if (control.kind == ControlEvidence::Kind::kEpoch)
         newest = &control;
     }
   }
 
   static std::string words(const ControlEvidence& control) {
-    if (control.kind == ControlEvidence::Kind::kEpoch) return "the beginning";
+    if (control.kind == ControlEvidence::Kind::kEpoch) return "the start";
     return fmt::format("transaction {} {} by a producer",
                        engine::transaction_name(static_cast<int64_t>(control.transaction)),
                        control.kind == ControlEvidence::Kind::kCommit ? "committed" : "aborted");
@@ -79,7 +79,7 @@ class Fencing final : public Invariant {
   void refused(const Event& event) {
     const auto fenced = engine::read<engine::events::ProducerFenced>(event);
     if (fenced.epoch >= fenced.current_epoch)
-      violations_.add(fmt::format("{}: epoch {} of producer {} is refused though epoch {} is not newer",
+      violations_.add(fmt::format("{}: epoch {} of producer {} was fenced by epoch {}, which is not newer",
                                   to_string(event.at), fenced.epoch, engine::producer_name(fenced.producer),
                                   fenced.current_epoch));
   }
@@ -87,8 +87,8 @@ class Fencing final : public Invariant {
   void coordinator_started(const Event& event) {
     const int64_t epoch = engine::read<engine::events::CoordinatorStarted>(event).epoch;
     if (coordinators_++ > 0 && epoch <= epoch_)
-      violations_.add(
-          fmt::format("{}: a coordinator leads with epoch {} after epoch {}", to_string(event.at), epoch, epoch_));
+      violations_.add(fmt::format("{}: a coordinator became leader with epoch {} after epoch {}", to_string(event.at),
+                                  epoch, epoch_));
     epoch_ = std::max(epoch_, epoch);
   }
 
@@ -102,19 +102,16 @@ class Fencing final : public Invariant {
 }  // namespace
 
 InvariantKind fencing_invariant() {
-  return {
-      .name = "fencing",
-      .sentence = "Once a newer epoch or attempt exists, an older one decides nothing.",
-      .checks =
-          "Epochs of coordinators, numbers of attempts, checkpoints and refused producers, in the order in which they "
-          "happened: only the newest decides. In the output's log, read at the end, every transaction's end carries "
-          "its "
-          "producer's epoch: none is older than the newest that had begun there.",
-      .witness = "Names the older epoch or attempt, what it still did, and the newer one.",
-      .causes =
-          "An epoch or attempt that was not durable when it began to act, a check of epochs that lets equals or older "
-          "ones pass.",
-      .make = [] { return std::unique_ptr<Invariant>(new Fencing()); }};
+  return {.name = "fencing",
+          .sentence = "A newer epoch or attempt fences all older ones.",
+          .checks =
+              "Coordinator epochs and attempt numbers must increase, and only the latest attempt may take checkpoints. "
+              "Brokers may fence only older producer epochs. In the output log, no transaction marker may follow the "
+              "start of a newer epoch of its producer.",
+          .witness = "The stale epoch or attempt, its action, and the newer one.",
+          .causes = "An epoch is used before it is durable, or an epoch comparison accepts stale values.",
+          .waivers = {{WaiverReason::kLogUnreadable, "transaction markers"}},
+          .make = [] { return std::unique_ptr<Invariant>(new Fencing()); }};
 }
 
 }  // namespace wavetank::faults

@@ -19,13 +19,14 @@ class Promise final : public Invariant {
     Violations violations;
     if (evidence.output == nullptr) return violations.finding(false, "no output was compared");
     const OutputEvidence& output = *evidence.output;
-    if (output.guarantee != promised) return violations.finding(false, "something else is promised");
+    if (output.guarantee != promised) return violations.finding(false, "the scenario expects another guarantee");
     const GuaranteeBreach breach = compare(output);
     for (const RowMismatch& mismatch : breach.mismatches) violations.add(to_string(mismatch, output));
-    std::string summary = breach.mismatches.empty() ? fmt::format("{} output records for {} expected",
-                                                                  output.committed.size(), output.expected.size())
-                                                    : summarise(breach.mismatches);
-    if (breach.undecided > 0) summary += fmt::format(", {} differ by more than can be told", breach.undecided);
+    std::string summary =
+        breach.mismatches.empty()
+            ? fmt::format("{}, {} expected", quantity(output.committed.size(), "output record"), output.expected.size())
+            : summarise(breach.mismatches);
+    if (breach.undecided > 0) waive(WaiverReason::kAmbiguousResults);
     Finding finding = violations.finding(!output.expected.empty(), std::move(summary));
     count_losses(breach.mismatches, finding);
     return finding;
@@ -37,27 +38,33 @@ class Promise final : public Invariant {
 }  // namespace
 
 InvariantKind upsert_invariant() {
-  return {
-      .name = "upsert",
-      .sentence = "The last result of each key and time is what every input record counted once makes it.",
-      .checks =
-          "The last row of each key and time in the committed output, against the reference; what came before it may "
-          "be wrong.",
-      .witness = "Names the key and time, the row that stands last, and the one that should.",
-      .causes = "Lost or doubled input as for exactly-once, or an old result that is written again after a newer one.",
-      .make = Promise<Guarantee::kUpsert, compare_upsert>::make};
+  return {.name = "upsert",
+          .sentence = "The last result for each key and timestamp counts every input record exactly once.",
+          .checks =
+              "The last committed result for each key and timestamp must equal the reference result. Earlier results "
+              "may differ.",
+          .witness = "The key and timestamp, the last result and the expected one.",
+          .causes = "Input is lost or duplicated, or an old result is rewritten after a newer one.",
+          .waivers = {{WaiverReason::kLogUnreadable, ""},
+                      {WaiverReason::kNothingCommitted, ""},
+                      {WaiverReason::kUnfinished, "output after the last commit"}},
+          .make = Promise<Guarantee::kUpsert, compare_upsert>::make};
 }
 
 InvariantKind at_least_once_invariant() {
   return {.name = "at-least-once",
-          .sentence = "No input record is lost from the committed output.",
+          .sentence = "No input record is missing from the committed output.",
           .checks =
-              "The input records that the committed output stands for, by their fingerprints: each of the reference's "
-              "must be there. Doubles are allowed.",
-          .witness = "Names the row, and the records that are missing where they can be told.",
+              "The fingerprint of every input record in the reference output must appear in the committed output. "
+              "Duplicates are allowed.",
+          .witness = "The result, with the missing input records if they can be identified.",
           .causes =
-              "An acknowledgement before the records are durable, a commit that failed and is not repeated, an offset "
-              "that is ahead of what was handled.",
+              "Records are acknowledged before they are durable, a failed commit is not retried, or a checkpointed "
+              "offset is ahead of the processed input.",
+          .waivers = {{WaiverReason::kLogUnreadable, ""},
+                      {WaiverReason::kNothingCommitted, ""},
+                      {WaiverReason::kUnfinished, "output after the last commit"},
+                      {WaiverReason::kAmbiguousResults, "some results"}},
           .make = Promise<Guarantee::kAtLeastOnce, compare_at_least_once>::make};
 }
 
@@ -66,12 +73,13 @@ InvariantKind at_most_once_invariant() {
       .name = "at-most-once",
       .sentence = "No input record counts twice in the committed output.",
       .checks =
-          "The input records that the committed output stands for, by their fingerprints: none may be there twice. "
-          "Losses are allowed.",
-      .witness = "Names the row, and the records that are doubled where they can be told.",
-      .causes =
-          "An answer or a frame that is taken twice, a batch that is appended again, input that is read again after a "
-          "restart.",
+          "No fingerprint of an input record may appear more often than in the reference output. Losses are allowed.",
+      .witness = "The result, with the duplicated input records if they can be identified.",
+      .causes = "A frame or batch is processed twice, or input with committed output is replayed after a restart.",
+      .waivers = {{WaiverReason::kLogUnreadable, ""},
+                  {WaiverReason::kNothingCommitted, ""},
+                  {WaiverReason::kUnfinished, "output after the last commit"},
+                  {WaiverReason::kAmbiguousResults, "some results"}},
       .make = Promise<Guarantee::kAtMostOnce, compare_at_most_once>::make};
 }
 

@@ -34,8 +34,8 @@ class HeldChannels final : public Invariant {
         break;
       case engine::EventKind::kBarrierAbandoned:
         if (aborted_.lower_bound(checkpoint) == aborted_.end())
-          abandoned_.add(fmt::format("{}: task {} abandons checkpoint {}, which nobody has given up",
-                                     to_string(event.at), task, checkpoint));
+          abandoned_.add(fmt::format("{}: task {} abandoned checkpoint {}, which was not aborted", to_string(event.at),
+                                     task, checkpoint));
         [[fallthrough]];
       case engine::EventKind::kBarrierAligned:
         released(task, event.at);
@@ -70,12 +70,11 @@ class HeldChannels final : public Invariant {
       const Duration quiet = longest_quiet(evidence.trouble, held.since, held.until);
       longest = std::max(longest, quiet);
       if (quiet > kPatience + evidence.longest_work)
-        violations.add(fmt::format("task {} held channels for checkpoint {}, which was given up, from {} to {}",
-                                   held.task, held.checkpoint, to_string(held.since), to_string(held.until)));
+        violations.add(fmt::format("task {} blocked channels for aborted checkpoint {} from {} to {}", held.task,
+                                   held.checkpoint, to_string(held.since), to_string(held.until)));
     }
-    return violations.finding(!held_.empty(), fmt::format("{} times a task held channels for a checkpoint that was "
-                                                          "given up, at most {} while nothing was wrong",
-                                                          held_.size(), for_people(longest)));
+    return violations.finding(!held_.empty(), fmt::format("{} aborted, channels blocked for at most {}",
+                                                          quantity(held_.size(), "alignment"), for_people(longest)));
   }
 
  private:
@@ -111,14 +110,13 @@ class HeldChannels final : public Invariant {
 
 InvariantKind held_channels_invariant() {
   return {.name = "held-channels",
-          .sentence = "A task that holds channels for a checkpoint reads them again soon after that is given up.",
+          .sentence = "A task unblocks its input channels soon after a checkpoint is aborted.",
           .checks =
-              "From the moment at which the coordinator gives a checkpoint up: how long tasks go on to wait for its "
-              "barriers, "
-              "while no fault is at work that can keep the news from them. 5 s are allowed, and the time that a task "
-              "works at a buffer: before that is done it reads nothing. No task abandons one that is not given up.",
-          .witness = "Names the task, the checkpoint, and since when and until when it held channels for nothing.",
-          .causes = "A notification that is sent once, and lost.",
+              "The healthy time for which a task keeps aligning barriers after the coordinator aborts the checkpoint. "
+              "The limit is 5 s plus the time to process one buffer. A task must not abandon a checkpoint that was not "
+              "aborted.",
+          .witness = "The task, the checkpoint and the period in which channels stayed blocked.",
+          .causes = "The abort notification is lost and not retried.",
           .make = [] { return std::unique_ptr<Invariant>(new HeldChannels()); }};
 }
 

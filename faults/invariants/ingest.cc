@@ -27,12 +27,12 @@ class Ingest final : public Invariant {
       acknowledged += partition.acknowledged;
       attempted += partition.attempted;
     }
+    if (unread > 0) waive(WaiverReason::kLogUnreadable);
     if (unread == evidence.ingest.size()) return violations_.finding(false, "no input log could be read");
-    std::string summary =
-        violations_.count() == 0
-            ? fmt::format("{} records acknowledged of {} attempted, all in the log", acknowledged, attempted)
-            : fmt::format("{} lost, {} doubled, {} out of order, {} never sent, {} altered", lost_, doubled_,
-                          reordered_, unsent_, altered_);
+    std::string summary = violations_.count() == 0
+                              ? fmt::format("{} of {} records acknowledged, all in the log", acknowledged, attempted)
+                              : fmt::format("{} lost, {} duplicated, {} out of order, {} never sent, {} altered", lost_,
+                                            doubled_, reordered_, unsent_, altered_);
     if (unread > 0) summary += fmt::format("; {} of {} partitions could not be read", unread, evidence.ingest.size());
     Finding finding = violations_.finding(attempted > 0, std::move(summary));
     finding.lost = lost_;
@@ -52,7 +52,7 @@ class Ingest final : public Invariant {
                                     partition.logged[offset]));
       } else if (seen[index]) {
         ++doubled_;
-        violations_.add(fmt::format("{} offset {}: record {} is there again", partition.partition, offset, index));
+        violations_.add(fmt::format("{} offset {}: record {} is duplicated", partition.partition, offset, index));
       } else {
         seen[index] = 1;
         if (index < highest) {
@@ -66,11 +66,12 @@ class Ingest final : public Invariant {
     for (uint64_t index = 0; index < std::min(partition.acknowledged, partition.attempted); ++index) {
       if (seen[index]) continue;
       ++lost_;
-      violations_.add(fmt::format("{}: record {} was acknowledged and is not in the log", partition.partition, index));
+      violations_.add(fmt::format("{}: record {} was acknowledged but is not in the log", partition.partition, index));
     }
     for (uint64_t id : partition.altered) {
       ++altered_;
-      violations_.add(fmt::format("{}: record {} is not what was sent", partition.partition, id - partition.first_id));
+      violations_.add(fmt::format("{}: record {} differs from the record that was sent", partition.partition,
+                                  id - partition.first_id));
     }
   }
 
@@ -85,15 +86,17 @@ class Ingest final : public Invariant {
 }  // namespace
 
 InvariantKind ingest_invariant() {
-  return {
-      .name = "ingest",
-      .sentence = "What a client was told is in the input log is there once, in order, and nothing else is.",
-      .checks =
-          "For every source partition: what the client was told is in the log is there, nothing is there that it did "
-          "not send, nothing twice, all in order and unaltered.",
-      .witness = "Names the partition and the records that are missing, doubled, displaced or altered.",
-      .causes = "A broker that answers before its batch is synced, or forgets after a restart which batches it has.",
-      .make = [] { return std::unique_ptr<Invariant>(new Ingest()); }};
+  return {.name = "ingest",
+          .sentence = "Every acknowledged record is in the input log exactly once and in order.",
+          .checks =
+              "Each source partition is compared with the records that its producer sent. All acknowledged records "
+              "must be present, unaltered and in order, with no duplicates and no other records.",
+          .witness = "The partition and the records that are missing, duplicated, reordered or altered.",
+          .causes =
+              "An unclean leader election truncates the log, a broker acknowledges a batch before it is durable, or a "
+              "restarted broker forgets producer sequence numbers.",
+          .waivers = {{WaiverReason::kLogUnreadable, "some partitions"}},
+          .make = [] { return std::unique_ptr<Invariant>(new Ingest()); }};
 }
 
 }  // namespace wavetank::faults

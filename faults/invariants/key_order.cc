@@ -21,15 +21,14 @@ class KeyOrderKept final : public Invariant {
     Violations violations;
     if (evidence.output == nullptr) return violations.finding(false, "no output was compared");
     const OutputEvidence& output = *evidence.output;
-    if (output.order == KeyOrder::kAny) return violations.finding(false, "this job's paths keep no order");
+    if (output.order == KeyOrder::kAny) return violations.finding(false, "the job graph does not preserve order");
     size_t first = 0;
     for (const size_t end : output.partition_ends) {
       judge_partition(output, first, end, violations);
       first = end;
     }
-    return violations.finding(compared_ > 0,
-                              fmt::format("{} {} after another of the same key, {} out of order", compared_,
-                                          compared_ == 1 ? "result" : "results", violations.count()));
+    return violations.finding(
+        compared_ > 0, fmt::format("{} compared, {} out of order", quantity(compared_, "result"), violations.count()));
   }
 
  private:
@@ -83,14 +82,17 @@ class KeyOrderKept final : public Invariant {
 
 InvariantKind key_order_invariant() {
   return {.name = "key-order",
-          .sentence = "Results of one key keep the order of their inputs or windows.",
+          .sentence = "Results for one key keep the order of their input records or windows.",
           .checks =
-              "Results of one key within a partition of the output. Where the job has only forward and hash paths they "
-              "keep the order of the input records; after a window, earlier windows come first.",
-          .witness = "Names two results that stand in the wrong order.",
+              "Within an output partition, results for one key must follow the input order if the job has only forward "
+              "and hash edges. After a window operator, earlier windows must come first.",
+          .witness = "Two results that are in the wrong order.",
           .causes =
-              "A batch that is sent again behind later ones, a channel that hands frames on as they arrive, two tasks "
-              "that own one key.",
+              "A retried batch lands behind later batches, a channel delivers frames out of order, or two tasks own "
+              "one key.",
+          .waivers = {{WaiverReason::kLogUnreadable, ""},
+                      {WaiverReason::kNothingCommitted, ""},
+                      {WaiverReason::kUnfinished, "output after the last commit"}},
           .make = [] { return std::unique_ptr<Invariant>(new KeyOrderKept()); }};
 }
 

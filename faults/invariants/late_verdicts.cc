@@ -18,33 +18,32 @@ class LateVerdicts final : public Invariant {
       if (late.window_end_ns <= late.watermark_ns) continue;
       const std::string record = evidence.name_record ? evidence.name_record(late.fingerprint) : std::string();
       violations.add(fmt::format(
-          "{} was refused as late by '{}', whose window ends at {}, {}",
+          "{} was treated as late by '{}' for the window ending at {}, {}",
           record.empty() ? "an earlier window's result" : record, late.window, to_iso8601(late.window_end_ns),
           late.watermark_ns == INT64_MIN
-              ? std::string("before there was any watermark")
-              : fmt::format("when watermarks had come no further than {}", to_iso8601(late.watermark_ns))));
+              ? std::string("before any watermark existed")
+              : fmt::format("when the watermark was at most {}", to_iso8601(late.watermark_ns))));
     }
-    return violations.finding(!evidence.late.empty(), fmt::format("{} late records, {} of them were on time",
-                                                                  evidence.late.size(), violations.count()));
+    return violations.finding(
+        !evidence.late.empty(),
+        fmt::format("{}, {} actually on time", quantity(evidence.late.size(), "late record"), violations.count()));
   }
 };
 
 }  // namespace
 
 InvariantKind late_verdicts_invariant() {
-  return {
-      .name = "late-verdicts",
-      .sentence = "No record is refused as late that came in time.",
-      .checks =
-          "Every record that any window refused as late, against the input log: the largest event time before it "
-          "in its own partition, less the declared out-of-orderness, is the furthest that any watermark can have "
-          "come. An earlier window's result is never late: it comes before the watermark that has made it. Which "
-          "watermarks the engine really had plays no part.",
-      .witness = "Names the record, the window that refused it, and how far the watermark can have come.",
-      .causes =
-          "A watermark that passes an idle or waiting partition, that is restored too far, or that overtakes records "
-          "in a channel.",
-      .make = [] { return std::unique_ptr<Invariant>(new LateVerdicts()); }};
+  return {.name = "late-verdicts",
+          .sentence = "No record that arrived on time is treated as late.",
+          .checks =
+              "For each late record, the highest possible watermark is computed from the input log: the largest "
+              "earlier event time in its partition minus `out_of_order`. That watermark must have reached the end of "
+              "the record's window. The result of an upstream window is never late.",
+          .witness = "The record, the window operator and the highest possible watermark.",
+          .causes =
+              "A watermark ignores a lagging partition, is restored too far ahead, or overtakes records in a channel.",
+          .waivers = {{WaiverReason::kLogUnreadable, ""}},
+          .make = [] { return std::unique_ptr<Invariant>(new LateVerdicts()); }};
 }
 
 }  // namespace wavetank::faults

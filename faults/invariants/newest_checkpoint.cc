@@ -53,12 +53,13 @@ class NewestCheckpoint final : public Invariant {
   }
 
   Finding finish(const Evidence& evidence) override {
+    if (!evidence.stores_sound) waive(WaiverReason::kStoreFault);
     for (const auto& [at, checkpoint] : unreadable_)
       if (evidence.stores_sound)
         violations_.add(
-            fmt::format("{}: checkpoint {} cannot be read, though no store was damaged", to_string(at), checkpoint));
-    return violations_.finding(restores_ > 0, fmt::format("{} attempts started from a checkpoint, {} from a wrong one",
-                                                          restores_, violations_.count()));
+            fmt::format("{}: checkpoint {} is unreadable, although no store was damaged", to_string(at), checkpoint));
+    return violations_.finding(restores_ > 0, fmt::format("{}, {} from the wrong checkpoint",
+                                                          quantity(restores_, "restore"), violations_.count()));
   }
 
  private:
@@ -67,15 +68,15 @@ class NewestCheckpoint final : public Invariant {
     const int64_t newest = complete_.empty() ? 0 : *complete_.rbegin();
     restores_ += checkpoint != 0 || newest != 0;
     const auto wrong = [&](std::string_view why) {
-      violations_.add(fmt::format("{}: attempt {} starts from {}, {}", to_string(event.at), event.attempt,
+      violations_.add(fmt::format("{}: attempt {} started from {}, {}", to_string(event.at), event.attempt,
                                   checkpoint == 0 ? "scratch" : fmt::format("checkpoint {}", checkpoint), why));
     };
     if (checkpoint < newest)
-      wrong(fmt::format("when checkpoint {} was complete", newest));
+      wrong(fmt::format("although checkpoint {} had completed", newest));
     else if (aborted_.contains(checkpoint) && !complete_.contains(checkpoint))
       wrong("which was aborted");
     else if (checkpoint != 0 && !triggered_.contains(checkpoint))
-      wrong("which was never begun");
+      wrong("which was never triggered");
     else if (checkpoint != 0)
       complete_.insert(checkpoint);
   }
@@ -91,17 +92,17 @@ class NewestCheckpoint final : public Invariant {
 }  // namespace
 
 InvariantKind newest_checkpoint_invariant() {
-  return {
-      .name = "newest-checkpoint",
-      .sentence = "An attempt starts from the newest complete checkpoint that can be read.",
-      .checks =
-          "The checkpoint that each attempt starts from, against those that were complete by then and not reported "
-          "unreadable; and that none is unreadable where no fault has touched a store's disk.",
-      .witness = "Names the attempt, what it starts from, and what it should have started from.",
-      .causes =
-          "A list of retained checkpoints in the wrong order, a pointer that was lost or was written for an aborted "
-          "checkpoint.",
-      .make = [] { return std::unique_ptr<Invariant>(new NewestCheckpoint()); }};
+  return {.name = "newest-checkpoint",
+          .sentence = "The job restarts from the latest completed checkpoint that is readable.",
+          .checks =
+              "The checkpoint that each attempt restores is compared with those that had completed and were not "
+              "reported unreadable. No checkpoint may be unreadable unless a fault affected a disk.",
+          .witness = "The attempt, the checkpoint that it restored, and the correct one.",
+          .causes =
+              "Retained checkpoints are ordered incorrectly, or a checkpoint pointer is lost or written for an aborted "
+              "checkpoint.",
+          .waivers = {{WaiverReason::kStoreFault, "checkpoint readability"}},
+          .make = [] { return std::unique_ptr<Invariant>(new NewestCheckpoint()); }};
 }
 
 }  // namespace wavetank::faults

@@ -59,7 +59,7 @@ class OlderAttempts final : public Invariant {
 
   Finding finish(const Evidence& evidence) override {
     Violations violations;
-    if (!evidence.silence) return violations.finding(false, "how long workers wait for a word is not known");
+    if (!evidence.silence) return violations.finding(false, "the heartbeat timeout is unknown");
     for (const auto& [task, since] : living_) lives_.push_back({task, since, evidence.observed_until});
     for (const auto& [task, life] : orphans_) lives_.push_back(life);
     uint64_t older = 0;
@@ -73,13 +73,12 @@ class OlderAttempts final : public Invariant {
         if (away.node == node) trouble.push_back(away.span);
       const Time from = std::max(life.began, newer->second);
       if (longest_quiet(std::move(trouble), from, life.ended) <= *evidence.silence + kNewsTravels) continue;
-      violations.add(fmt::format("task {} of attempt {} lived until {}, though attempt {} was deployed at {}", number,
+      violations.add(fmt::format("task {} of attempt {} ran until {}, although attempt {} was deployed at {}", number,
                                  attempt, to_string(life.ended), newer->first, to_string(newer->second)));
     }
-    return violations.finding(
-        deployed_.size() > 1,
-        fmt::format("{} attempts, {} tasks of older ones outlived the next deployment, {} for long", deployed_.size(),
-                    older, violations.count()));
+    return violations.finding(deployed_.size() > 1,
+                              fmt::format("{}, {}, {} stopped too late", quantity(deployed_.size(), "attempt"),
+                                          quantity(older, "zombie task"), violations.count()));
   }
 
  private:
@@ -100,18 +99,14 @@ class OlderAttempts final : public Invariant {
 }  // namespace
 
 InvariantKind older_attempts_invariant() {
-  return {
-      .name = "older-attempts",
-      .sentence = "Once a newer attempt is deployed, no task of an older one lives on.",
-      .checks =
-          "Every task's life, from its deployment until its worker ends it or dies, against the deployments of newer "
-          "attempts. A worker that was cut off has `engine.heartbeat.timeout` to notice, one interval and 5 s; the "
-          "time of "
-          "faults that can keep the news from it does not count.",
-      .witness = "Names the task, its attempt, until when it lived, and the newer attempt.",
-      .causes =
-          "An order to deploy that comes late and is obeyed, a worker that keeps its tasks when it registers anew.",
-      .make = [] { return std::unique_ptr<Invariant>(new OlderAttempts()); }};
+  return {.name = "older-attempts",
+          .sentence = "Tasks of an old attempt stop soon after a new attempt is deployed.",
+          .checks =
+              "The healthy time for which a task keeps running after a newer attempt is deployed. The limit is the "
+              "heartbeat timeout plus one heartbeat interval plus 5 s.",
+          .witness = "The task, its attempt, when it stopped, and the newer attempt.",
+          .causes = "A worker executes a delayed deployment request, or keeps its tasks when it registers again.",
+          .make = [] { return std::unique_ptr<Invariant>(new OlderAttempts()); }};
 }
 
 }  // namespace wavetank::faults

@@ -27,8 +27,7 @@ class OutputSize final : public Invariant {
       if (!size.expected.contains(size.count))
         violations.add(fmt::format("{}, expected {}", count, words_of(size.expected)));
     }
-    if (evidence.sizes.empty())
-      return violations.finding(false, "the job did not come to its end, or its output was not read");
+    if (evidence.sizes.empty()) return violations.finding(false, "the output was not counted");
     return violations.finding(true, std::move(counts));
   }
 };
@@ -37,14 +36,17 @@ class OutputSize final : public Invariant {
 
 InvariantKind output_size_invariant() {
   return {.name = "output-size",
-          .sentence = "The output holds as many results and late records as the scenario expects.",
+          .sentence = "The output contains the expected number of results and late records.",
           .checks =
-              "The committed rows of the sinks, counted once the job is over, against `expect.results`, `expect.late` "
-              "and `expect.sinks`. Without any of these nothing is asked.",
-          .witness = "Names the sink, how many rows it holds, and how many were expected.",
+              "After the job finishes, the committed records are counted and compared with `expect.results`, "
+              "`expect.late` and `expect.sinks`. The check runs only if one of these is set.",
+          .witness = "The sink, its record count and the expected count.",
           .causes =
-              "A filter that lets everything or nothing pass, a window of another length than meant, an `out_of_order` "
-              "that is too short for the events; and, where exactly-once is violated too, what broke that.",
+              "A filter or window size is wrong, `out_of_order` is too short for the input, or records were lost or "
+              "duplicated.",
+          .waivers = {{WaiverReason::kLogUnreadable, ""},
+                      {WaiverReason::kNothingCommitted, ""},
+                      {WaiverReason::kUnfinished, ""}},
           .make = [] { return std::unique_ptr<Invariant>(new OutputSize()); }};
 }
 

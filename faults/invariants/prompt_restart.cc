@@ -53,7 +53,7 @@ class PromptRestart final : public Invariant {
 
   Finding finish(const Evidence& evidence) override {
     Violations violations;
-    if (evidence.slots_needed == 0) return violations.finding(false, "how many slots the job needs is not known");
+    if (evidence.slots_needed == 0) return violations.finding(false, "the required slot count is unknown");
     needed_ = evidence.slots_needed;
     over(evidence.observed_until);
     Duration longest;
@@ -66,12 +66,13 @@ class PromptRestart final : public Invariant {
       const Duration still = longest_quiet(evidence.trouble, from, wait.until);
       longest = std::max(longest, still);
       if (still <= evidence.restart_limit) continue;
-      violations.add(fmt::format("the job was to start again from {} on and had {} slots, and was {}deployed {} later",
-                                 to_string(from), needed_, wait.until == evidence.observed_until ? "still not " : "",
-                                 for_people(wait.until - from)));
+      violations.add(fmt::format(
+          "the restart was due at {} and the {} required slots were available, but the job was {}deployed {} later",
+          to_string(from), needed_, wait.until == evidence.observed_until ? "still not " : "",
+          for_people(wait.until - from)));
     }
-    return violations.finding(!waits_.empty(), fmt::format("{} restarts, the longest wait without a reason took {}",
-                                                           waits_.size(), for_people(longest)));
+    return violations.finding(!waits_.empty(), fmt::format("{}, longest deployment delay {}",
+                                                           quantity(waits_.size(), "restart"), for_people(longest)));
   }
 
  private:
@@ -103,16 +104,15 @@ class PromptRestart final : public Invariant {
 }  // namespace
 
 InvariantKind prompt_restart_invariant() {
-  return {.name = "prompt-restart",
-          .sentence = "A failed job is deployed again once its delay is over and there are slots enough.",
-          .checks =
-              "The time from the end of the restart delay, or from when enough workers had registered, to the next "
-              "deployment, while no fault is at work that can hold it up: at most 5 s more than the coordinator may "
-              "take to ask the store again for the checkpoint to start from, and the store to read what others had "
-              "asked for.",
-          .witness = "Names since when the job could have started, and how much later it did.",
-          .causes = "A recovery that waits for a worker that it does not need, or for an answer that never comes.",
-          .make = [] { return std::unique_ptr<Invariant>(new PromptRestart()); }};
+  return {
+      .name = "prompt-restart",
+      .sentence = "A failed job is redeployed once the restart delay is over and enough slots exist.",
+      .checks =
+          "The healthy time from the end of the restart delay, or from the registration of enough workers, until the "
+          "next deployment. The limit is 5 s plus the time to retry and complete the read of the checkpoint metadata.",
+      .witness = "When the job could have been deployed, and the delay.",
+      .causes = "The coordinator waits for a worker that the job does not need, or for a reply that never arrives.",
+      .make = [] { return std::unique_ptr<Invariant>(new PromptRestart()); }};
 }
 
 }  // namespace wavetank::faults

@@ -34,10 +34,10 @@ class GroupLog {
 
   void elected(const Event& event, const engine::events::LeaderElected& leader) {
     if (amnesic_.contains(event.node))
-      add(fmt::format("election safety: {}: node {} wins term {}, and does not know whom it has voted for",
-                      to_string(event.at), event.node, leader.term));
+      add(fmt::format("election safety: {}: node {} won term {} after losing its vote record", to_string(event.at),
+                      event.node, leader.term));
     if (const auto [winner, first] = winners_.try_emplace(leader.term, event.node); !first)
-      add(fmt::format("election safety: {}: node {} wins term {}, which node {} had won", to_string(event.at),
+      add(fmt::format("election safety: {}: node {} won term {}, which node {} had already won", to_string(event.at),
                       event.node, leader.term, winner->second));
     elected_with_[leader.term] = {leader.last_index, leader.last_term};
     // Votes may come so late that a newer term has its leader already: this one will never commit anything.
@@ -50,11 +50,11 @@ class GroupLog {
 
   void appended(const Event& event, const engine::events::EntryAppended& entry) {
     if (unaware_.erase(event.node) != 0)
-      add(fmt::format("durability: {}: node {} has forgotten that it may lack entries which it had confirmed",
+      add(fmt::format("durability: {}: node {} did not resume its recovery and may lack acknowledged entries",
                       to_string(event.at), event.node));
     if (!winners_.empty() && winners_.rbegin()->first == entry.term && winners_.rbegin()->second == event.node) {
       if (entry.index != last_index_ + 1)
-        add(fmt::format("leader append-only: {}: the leader of term {} has entry {} behind entry {}",
+        add(fmt::format("leader append-only: {}: the leader of term {} appended entry {} after entry {}",
                         to_string(event.at), entry.term, entry.index, last_index_));
       last_index_ = entry.index;
     }
@@ -63,7 +63,7 @@ class GroupLog {
         entries_.try_emplace({entry.index, entry.term}, Entry{entry.previous_term, entry.content});
     if (!synced_) known->second.takers.insert(event.node);
     if (!first && (known->second.content != entry.content || known->second.previous_term != entry.previous_term))
-      add(fmt::format("log matching: {}: entry {} of term {} is not the same in two logs", to_string(event.at),
+      add(fmt::format("log matching: {}: entry {} of term {} differs between two replicas", to_string(event.at),
                       entry.index, entry.term));
   }
 
@@ -77,8 +77,9 @@ class GroupLog {
     if (entry.index <= std::ssize(applied_) &&
         applied_[static_cast<size_t>(entry.index) - 1] == std::pair(entry.term, entry.content))
       return compare_state(event, entry);
-    add(fmt::format("state machine safety: {}: entry {} of term {} is applied where another was", to_string(event.at),
-                    entry.index, entry.term));
+    add(fmt::format(
+        "state machine safety: {}: entry {} of term {} was applied at an index that already had another entry",
+        to_string(event.at), entry.index, entry.term));
   }
 
   void recovering(const Event& event, const engine::events::MemberRecovering& /*log*/) {
@@ -93,7 +94,7 @@ class GroupLog {
   void amnesia(const Event& event, const engine::events::MemberAmnesia& log) {
     if (event.phase == 0) {
       if (disks_keep_)
-        add(fmt::format("durability: {}: node {} cannot read what it has written, and no fault has touched that",
+        add(fmt::format("durability: {}: node {} cannot read its log, although no fault damaged its disk",
                         to_string(event.at), event.node));
       amnesic_.try_emplace(event.node, Amnesic{std::ssize(applied_)}).first->second.aware = true;
       saved_.erase(event.node);
@@ -109,23 +110,23 @@ class GroupLog {
     const Place leaders = elected_with_[first.leader_term];
     if (first.term == first.leader_term ||
         (first.index <= leaders.first && term_at(first.index, leaders) == first.term))
-      add(fmt::format("log matching: {}: node {} truncates entry {} of term {}, which the leader of term {} has",
+      add(fmt::format("log matching: {}: node {} truncated entry {} of term {}, which the leader of term {} has",
                       to_string(event.at), event.node, first.index, first.term, first.leader_term));
     truncated_[event.node][{first.index, first.term}] = first.leader_term;
   }
 
   void saved(const Event& event, const engine::events::MemberSaved& now) {
     if (group_ == 0 && now.applied_entries > kMostAppliedEntries)
-      add(fmt::format("compaction: {}: node {} keeps {} entries of the journal that it has applied",
-                      to_string(event.at), event.node, now.applied_entries));
+      add(fmt::format("compaction: {}: node {} retains {} applied journal entries", to_string(event.at), event.node,
+                      now.applied_entries));
     on_disk_[event.node] = {now.last_index, now.last_term};
     auto& [term, last_term, last_index] = saved_[event.node];
     // Only a different entry is a reason to cut a log, and takes the place of what it cuts.
     const Place before{last_index, last_term};
     const Place kept = now.last_index < last_index ? without_truncated(event.node, before) : before;
     if (now.last_index < kept.first && term_at(now.last_index, kept) == now.last_term)
-      add(fmt::format("log matching: {}: node {} has thrown entries {} to {} away, and has nothing in their place",
-                      to_string(event.at), event.node, now.last_index + 1, last_index));
+      add(fmt::format("log matching: {}: node {} deleted entries {} to {} without replacing them", to_string(event.at),
+                      event.node, now.last_index + 1, last_index));
     // What it has now it has from that leader or a later one, who may have given the same entries back.
     std::erase_if(truncated_[event.node], [&](const auto& each) { return now.last_term >= each.second; });
     std::tie(term, last_term, last_index) = std::tuple(now.term, now.last_term, now.last_index);
@@ -146,8 +147,8 @@ class GroupLog {
     const Place kept = without_truncated(event.node, {last_index, last_term});
     if (std::tuple(now.term, now.last_term, now.last_index) >= std::tuple(term, kept.second, kept.first)) return;
     add(fmt::format(
-        "durability: {}: node {} comes back with term {} and entry {} of term {}; it had term {} and entry {} "
-        "of term {} on its disk",
+        "durability: {}: node {} restarted with term {} and entry {} of term {}, but had persisted term {} and entry "
+        "{} of term {}",
         to_string(event.at), event.node, now.term, now.last_index, now.last_term, term, last_index, last_term));
   }
 
@@ -172,10 +173,9 @@ class GroupLog {
     const bool neighbours = voters_ == 0 || std::popcount(static_cast<uint64_t>(voters_ ^ change.voters)) == 1;
     const bool alone = std::ranges::count(proposed_, change.term, &engine::events::VotersChanged::term) == 0;
     if (leader && (!neighbours || !alone || applied_term_[event.node] != change.term))
-      add(
-          fmt::format("membership: {}: the leader of term {} changes the voters with entry {} while another change may "
-                      "be under way",
-                      to_string(event.at), change.term, change.index));
+      add(fmt::format(
+          "membership: {}: the leader of term {} changed the voters in entry {} while another change could be pending",
+          to_string(event.at), change.term, change.index));
     proposed_.push_back(change);
   }
 
@@ -194,7 +194,7 @@ class GroupLog {
     for (const auto& [name, offset] : {std::pair{"high watermark", &engine::events::HighWatermark::offset},
                                        std::pair{"last stable offset", &engine::events::HighWatermark::stable_offset}})
       if (later.*offset < earlier.*offset)
-        add(fmt::format("{}: {}: it goes back from {} in term {} to {} in term {}", name, to_string(event.at),
+        add(fmt::format("{}: {}: decreased from {} in term {} to {} in term {}", name, to_string(event.at),
                         earlier.*offset, earlier.term, later.*offset, later.term));
     if (newest) readable_ = now;
     highest_ = std::max(highest_, now.offset);
@@ -203,7 +203,7 @@ class GroupLog {
   /// What a client is told or given too early shows at once, and not only if the leader is lost just then.
   void known_up_to(const Event& event, std::string_view how, int64_t offset) {
     if (offset > highest_)
-      add(fmt::format("high watermark: {}: it has not been beyond {}, and {} {}", to_string(event.at), highest_, how,
+      add(fmt::format("high watermark: {}: the highest value is {}, but {} {}", to_string(event.at), highest_, how,
                       offset));
   }
 
@@ -228,7 +228,7 @@ class GroupLog {
     amnesic_.erase(event.node);
     if (last_index < due)
       add(fmt::format(
-          "durability: {}: node {} has lost its disk, and votes again with entry {}; it may have confirmed entry {}",
+          "durability: {}: node {} lost its disk and resumed voting at entry {}, but may have acknowledged entry {}",
           to_string(event.at), event.node, last_index, due));
   }
 
@@ -237,7 +237,7 @@ class GroupLog {
     const Place end = std::exchange(written_[event.node], {entry.index, entry.term});
     const int64_t term = term_at(entry.index - 1, end);
     if (end.first >= entry.index - 1 && (term == entry.previous_term || term == -1)) return;
-    add(fmt::format("durability: {}: node {} writes entry {}, and has not written the one before it, of term {}",
+    add(fmt::format("durability: {}: node {} wrote entry {} without the preceding entry of term {}",
                     to_string(event.at), event.node, entry.index, entry.previous_term));
   }
 
@@ -259,20 +259,21 @@ class GroupLog {
     if (min_in_sync_ != 0 && !winners_.empty() && winners_.rbegin()->second == event.node)
       for (const NodeId node : in_sync_[winners_.rbegin()->first])
         if (!has_it(node))
-          add(fmt::format("durability: {}: entry {} of term {} is committed, and node {} is in sync without it",
+          add(fmt::format("durability: {}: entry {} of term {} was committed, but in-sync replica {} lacks it",
                           to_string(event.at), entry.index, entry.term, node));
     const bool quorum =
         most_of(voters_) || std::ranges::any_of(proposed_, most_of, &engine::events::VotersChanged::voters);
     if (on_disk_.empty() || (quorum && copies >= min_in_sync_)) return;
-    add(fmt::format("durability: {}: entry {} of term {} is committed, and {} of {} of {} members", to_string(event.at),
-                    entry.index, entry.term, synced_ ? "on the disks" : "in the logs", copies, on_disk_.size()));
+    add(fmt::format("durability: {}: entry {} of term {} was committed while {} of only {} of {} replicas",
+                    to_string(event.at), entry.index, entry.term, synced_ ? "on the disks" : "in the logs", copies,
+                    on_disk_.size()));
   }
 
   /// A coordinator that began from a wrong snapshot shows it at once, and not only if it ever leads. Of a partition
   /// only the offsets are compared: what a replica knows of producers shows when it leads.
   void compare_state(const Event& event, const engine::events::EntryApplied& entry) {
     if (states_[static_cast<size_t>(entry.index) - 1] == entry.state) return;
-    add(fmt::format("state machine safety: {}: before entry {} node {} is in another state than others were",
+    add(fmt::format("state machine safety: {}: before entry {}, the state of node {} differs from the other replicas",
                     to_string(event.at), entry.index, event.node));
   }
 
@@ -379,13 +380,13 @@ class ReplicatedLog final : public Invariant {
       case engine::EventKind::kIngestAcknowledged: {
         const auto told = engine::read<engine::events::IngestAcknowledged>(event);
         if (GroupLog* log = log_of(told.topic, told.partition))
-          log->known_up_to(event, "a client is told that the log holds", told.records);
+          log->known_up_to(event, "a producer was acknowledged up to", told.records);
         return;
       }
       case engine::EventKind::kSourceProgress: {
         const auto read = engine::read<engine::events::SourceProgress>(event);
         if (GroupLog* log = log_of(read.topic, read.partition))
-          log->known_up_to(event, "a source has read up to", read.offset);
+          log->known_up_to(event, "a source read up to", read.offset);
         return;
       }
       default:
@@ -393,15 +394,17 @@ class ReplicatedLog final : public Invariant {
     }
   }
 
-  Finding finish(const Evidence& /*evidence*/) override {
+  Finding finish(const Evidence& evidence) override {
+    if (!evidence.disks_keep) waive(WaiverReason::kDiskDamaged);
+    if (evidence.displaced && groups_.upper_bound(0) != groups_.end()) waive(WaiverReason::kSecondInstance);
     size_t elections = 0;
     size_t entries = 0;
     for (const auto& [group, log] : groups_) {
       elections += log.elections();
       entries += log.committed();
     }
-    return violations_.finding(entries > 0, fmt::format("{} elections, {} entries committed, {} breaches", elections,
-                                                        entries, violations_.count()));
+    return violations_.finding(entries > 0, fmt::format("{}, {} entries committed, {}", quantity(elections, "election"),
+                                                        entries, quantity(violations_.count(), "violation")));
   }
 
  private:
@@ -421,22 +424,19 @@ class ReplicatedLog final : public Invariant {
 InvariantKind replicated_log_invariant() {
   return {
       .name = "replicated-log",
-      .sentence = "A log that several machines keep is one log: what was committed is there for ever.",
+      .sentence = "Replicas agree on their log, and a committed entry is never lost.",
       .checks =
-          "The five safety properties of Raft: one leader a term; a leader only adds to its log; two logs with the "
-          "same entry are the same up to there; a new leader has all that was committed; no two members apply "
-          "different entries at the same place. Every entry that a member takes into its log or applies is compared, "
-          "and so is its state there: the journal's, or a partition's high watermark and last stable offset. Each "
-          "member writes a log without gaps, comes back with what it had on its disk, and goes on with a recovery that "
-          "it had begun. One whose disk is new or damaged has all that was committed again before it votes. "
-          "What is committed is in the logs of most that vote, and with `min_in_sync` of all that are in sync and no "
-          "fewer than that; where members sync, on their disks. A follower truncates nothing that its leader has. "
-          "Voters change one at a time. The high watermark and the last stable offset never go back, under one leader "
-          "or the next, and no client hears of input beyond the high watermark. Coordinators compact their journal.",
-      .witness = "Names the property, the entry and its term.",
+          "Raft's five safety properties, on every appended or applied entry of the coordinator journal and of "
+          "replicated partitions. A committed entry must be on a majority of voters and on all in-sync replicas (at "
+          "least `min_in_sync`), and on disk where replicas use fsync. A restarted replica must keep what it "
+          "persisted, and one that lost its disk must catch up before it votes. Followers must not truncate entries "
+          "that the leader has, voters change one at a time, and coordinators compact their journal. The high "
+          "watermark and last stable offset must not decrease, and no client may see beyond the high watermark.",
+      .witness = "The violated property, the entry and its term.",
       .causes =
-          "A vote or an entry that was not durable when others were told of it, an answer that confirms more than was "
-          "compared, an entry of an older term that is counted as committed too early.",
+          "An unclean leader election, a vote or entry that is acknowledged before it is durable, or an entry of an "
+          "older term that is committed too early.",
+      .waivers = {{WaiverReason::kDiskDamaged, "log readability"}, {WaiverReason::kSecondInstance, "client offsets"}},
       .make = [] { return std::unique_ptr<Invariant>(new ReplicatedLog()); }};
 }
 

@@ -96,8 +96,8 @@ class Retention final : public Invariant {
   }
 
   Finding finish(const Evidence& /*evidence*/) override {
-    return violations_.finding(trims_ > 0,
-                               fmt::format("logs were trimmed {} times, {} breaches", trims_, violations_.count()));
+    return violations_.finding(
+        trims_ > 0, fmt::format("{}, {}", quantity(trims_, "log trim"), quantity(violations_.count(), "violation")));
   }
 
  private:
@@ -140,10 +140,10 @@ class Retention final : public Invariant {
     replicas_[partition][node].start = log.start_offset;
     const auto too_far = [&](const std::string& who, int64_t needed) {
       if (log.start_offset > needed)
-        violations_.add(fmt::format("{}: {} is trimmed up to offset {}; {} needs it from offset {} on", to_string(at),
+        violations_.add(fmt::format("{}: {} was trimmed to offset {}, but {} needs it from offset {}", to_string(at),
                                     name_of(partition), log.start_offset, who, needed));
     };
-    too_far("the console", console_[partition]);
+    too_far("the output consumer", console_[partition]);
     if (!ends_.contains(partition) || is_output(partition)) return;
     if (!completed_) too_far("a job without a checkpoint", 0);
     for (const int64_t checkpoint : retained_)
@@ -186,8 +186,9 @@ class Retention final : public Invariant {
       const int64_t start = replicas_[partition][node].start;
       if (replica.applied + kEntriesUnderWay < newest || below - start <= (ends_[partition] - start) / 2 + kBatch)
         continue;
-      violations_.add(fmt::format("{}: node {} keeps {} from offset {} to {}; below {} it has long been free to go",
-                                  to_string(now), node, name_of(partition), start, ends_[partition], below));
+      violations_.add(
+          fmt::format("{}: node {} retains {} from offset {} to {}, although offsets below {} have long been deletable",
+                      to_string(now), node, name_of(partition), start, ends_[partition], below));
     }
   }
 
@@ -214,16 +215,15 @@ class Retention final : public Invariant {
 InvariantKind retention_invariant() {
   return {
       .name = "retention",
-      .sentence = "Brokers remove nothing that is still needed, and do not keep much more than they are told to.",
+      .sentence = "Brokers delete no records that are still needed, and enforce the retention limit.",
       .checks =
-          "With `engine.retention`: wherever a broker trims a partition, against where the sources stood in each "
-          "retained checkpoint, and against what the console has. And while nothing is wrong, that what could have "
-          "gone three checkpoints and 5 s ago is less than half of what each replica keeps of a partition.",
-      .witness = "Names the partition, the offset up to which it is gone, and who needs it; or what is kept too long.",
+          "With `engine.retention`, each trim is compared with the source offsets of all retained checkpoints and with "
+          "the consumer's offset. In healthy time, records that became deletable three checkpoints and 5 s ago must be "
+          "less than half of what a replica retains.",
+      .witness = "The partition, the trim offset and who still needs the records, or the records retained too long.",
       .causes =
-          "Offsets that are committed for the newest checkpoint while older ones are retained, a cleaner that waits "
-          "for "
-          "one consumer only, or for one that never speaks.",
+          "Offsets are committed for the latest checkpoint while older ones are retained, or the cleaner waits for the "
+          "wrong consumers.",
       .make = [] { return std::unique_ptr<Invariant>(new Retention()); }};
 }
 

@@ -31,37 +31,38 @@ class StableOutput final : public Invariant {
       ++unstable;
       violations.add(witness(reading));
     }
-    if (evidence.readings.empty()) return violations.finding(false, "no output was followed");
-    return violations.finding(
-        seen > 0, unstable == 0 ? fmt::format("{} records seen as they were committed, all still there", seen)
-                                : fmt::format("{} of {} partitions changed after they were read", unstable,
-                                              evidence.readings.size()));
+    if (evidence.readings.empty()) return violations.finding(false, "no output was consumed during the run");
+    return violations.finding(seen > 0, unstable == 0
+                                            ? quantity(seen, "committed record") + " consumed, none changed later"
+                                            : fmt::format("{} of {} partitions changed after they were read", unstable,
+                                                          evidence.readings.size()));
   }
 
  private:
   static std::string witness(const ReadingEvidence& reading) {
     std::string text = fmt::format("{} record {}: ", reading.partition, reading.same);
-    text += reading.followed_next.empty() ? "something" : words_of(reading.followed_next.front(), reading);
+    text += reading.followed_next.empty() ? "a record" : words_of(reading.followed_next.front(), reading);
     text += " was read as committed";
-    if (reading.whole_next.empty()) return text + fmt::format("; later there were only {} records", reading.whole);
-    return text + "; later there stood " + words_of(reading.whole_next.front(), reading);
+    if (reading.whole_next.empty())
+      return text + fmt::format("; the partition later had only {} records", reading.whole);
+    return text + "; it was later replaced by " + words_of(reading.whole_next.front(), reading);
   }
 };
 
 }  // namespace
 
 InvariantKind stable_output_invariant() {
-  return {
-      .name = "stable-output",
-      .sentence = "What a reader of committed data has once seen stays as it was.",
-      .checks =
-          "Two readers of committed data: one that followed the output while it grew, and one that read all of it at "
-          "the end. They must have seen the same rows in the same places.",
-      .witness = "Names the output's partition, the first row that differs, and what stands there at the end.",
-      .causes =
-          "A reader that is shown an open transaction which is later aborted, or a broker that loses after a power "
-          "failure what it had shown.",
-      .make = [] { return std::unique_ptr<Invariant>(new StableOutput()); }};
+  return {.name = "stable-output",
+          .sentence = "Committed output never changes after a consumer has read it.",
+          .checks =
+              "One read-committed consumer follows the output during the run, and another reads all of it at the end. "
+              "Both must see the same records in the same order.",
+          .witness = "The output partition, the first record that differs, and its replacement.",
+          .causes =
+              "A consumer sees an open transaction that is later aborted, or a broker loses committed records in a "
+              "power failure.",
+          .waivers = {{WaiverReason::kLogUnreadable, ""}},
+          .make = [] { return std::unique_ptr<Invariant>(new StableOutput()); }};
 }
 
 }  // namespace wavetank::faults

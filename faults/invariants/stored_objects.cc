@@ -80,17 +80,20 @@ class StoredObjects final : public Invariant {
 
   Finding finish(const Evidence& evidence) override {
     Violations violations = std::move(violations_);
-    if (violations.count() > 0) return violations.finding(true, "what a checkpoint needs is not there");
-    if (!evidence.topology || !evidence.pace) return violations.finding(false, "what a checkpoint needs is not known");
+    if (!evidence.stores_sound && stores_ == 1) waive(WaiverReason::kStoreFault);
+    if (!told_all_) waive(WaiverReason::kCoordinatorFailover);
+    if (violations.count() > 0) return violations.finding(true, "files of a checkpoint are missing");
+    if (!evidence.topology || !evidence.pace) return violations.finding(false, "the checkpoint layout is unknown");
     Time calm;
     // What a disk has long been too slow for it still has to do.
     for (const TroubleSpan& span : evidence.trouble)
       calm = std::max(
           calm, span.ended == Time::never() ? span.ended : span.ended + std::min(span.ended - span.began, kCatchUp));
     const auto rounds = std::count_if(completed_.begin(), completed_.end(), [&](Time at) { return at > calm; });
-    if (!finished_ || rounds < kRounds) return violations.finding(false, "the job did not end in calm");
+    if (!finished_ || rounds < kRounds)
+      return violations.finding(false, "the job did not finish with two fault-free checkpoints");
     if (throttled_ > completed_[completed_.size() - kRounds])
-      return violations.finding(false, "the store turned requests away until the end, also those to delete");
+      return violations.finding(false, "the store throttled deletions until the end");
     // A task's state each, and the manifest.
     const auto each = static_cast<int64_t>(evidence.topology->chain_of_task.size());
     const int64_t needed = each * (std::max<int64_t>(evidence.pace->retained, 1) + evidence.pace->used);
@@ -105,9 +108,9 @@ class StoredObjects final : public Invariant {
         completed_, [&](Time at) { return lossy && at + evidence.delivery_limit > completed_.back(); });
     if (most > needed + (kBeingDeleted + meanwhile) * each)
       violations.add(
-          fmt::format("the store holds {} objects at the end, where the retained checkpoints need {}", most, needed));
+          fmt::format("the store ends with {} objects, but the retained checkpoints need only {}", most, needed));
     return violations.finding(
-        true, fmt::format("{} objects are left after {} checkpoints, {} are needed", most, completed_.size(), needed));
+        true, fmt::format("{} objects remain after {} checkpoints, {} needed", most, completed_.size(), needed));
   }
 
  private:
@@ -124,9 +127,8 @@ class StoredObjects final : public Invariant {
     std::set<int64_t>& users = users_[{now.older, now.task}];
     const auto kept = [&](int64_t checkpoint) { return !subsumed_.contains(checkpoint); };
     if (told_all_ && !kept(now.older) && std::ranges::none_of(users, kept))
-      violations_.add(
-          fmt::format("{}: checkpoint {} is complete and needs what task {} stored for checkpoint {}, which is deleted",
-                      to_string(event.at), now.checkpoint, now.task, now.older));
+      violations_.add(fmt::format("{}: completed checkpoint {} needs the deleted state of task {} from checkpoint {}",
+                                  to_string(event.at), now.checkpoint, now.task, now.older));
     users.insert(now.checkpoint);
     retained_[now.checkpoint].emplace_back(now.older, now.task);
   }
@@ -144,7 +146,7 @@ class StoredObjects final : public Invariant {
   void holds_enough(const Event& event) {
     const int64_t held = objects_[event.node].objects;
     if (told_all_ && stores_ == 1 && held < needed_)
-      violations_.add(fmt::format("{}: the store holds {} objects, and the retained checkpoints consist of {}",
+      violations_.add(fmt::format("{}: the store has {} objects, but the retained checkpoints need {}",
                                   to_string(event.at), held, needed_));
   }
 
@@ -156,9 +158,9 @@ class StoredObjects final : public Invariant {
     for (const auto& [store, at] : recovered_)
       if (at >= triggered_[stored.checkpoint]) stores.insert(store);
     if (2 * stores.size() > stores_) return;
-    violations_.add(
-        fmt::format("{}: the snapshot of task {} for checkpoint {} counts as stored, and is on {} of {} stores",
-                    to_string(event.at), stored.task, stored.checkpoint, stores.size(), stores_));
+    violations_.add(fmt::format(
+        "{}: the snapshot of task {} for checkpoint {} was reported as stored, but is on only {} of {} stores",
+        to_string(event.at), stored.task, stored.checkpoint, stores.size(), stores_));
   }
 
   static bool back_since(NodeId store, Time time, const Evidence& evidence) {
@@ -190,22 +192,22 @@ class StoredObjects final : public Invariant {
 }  // namespace
 
 InvariantKind stored_objects_invariant() {
-  return {
-      .name = "stored-objects",
-      .sentence = "The snapshot store keeps what checkpoints need, and not what was left behind.",
-      .checks =
-          "How many objects the store holds when the job is over, against what as many checkpoints consist of as "
-          "`engine.checkpoint.retained` says, and three more, for what is being deleted; on a lossy network also "
-          "those of the last seconds. And an incremental checkpoint "
-          "needs no objects of one that was dropped. An only store never holds fewer than the retained ones consist "
-          "of. Of several, most have a snapshot durably before its task acknowledges it.",
-      .witness =
-          "Says how many there are, and how many are needed; which checkpoint needs what is deleted; or which snapshot "
-          "has too few copies.",
-      .causes =
-          "A coordinator that dies before it has deleted what it no longer needs, and a successor that does not know; "
-          "a task that builds on a checkpoint which it does not know to be subsumed.",
-      .make = [] { return std::unique_ptr<Invariant>(new StoredObjects()); }};
+  return {.name = "stored-objects",
+          .sentence = "The snapshot store keeps the files of retained checkpoints and deletes the rest.",
+          .checks =
+              "A single store must always hold the objects of all retained checkpoints, including those that "
+              "incremental checkpoints share. With several stores, a majority must have a snapshot before its task "
+              "acknowledges it. When the job ends, the store may hold at most three checkpoints more than "
+              "`engine.checkpoint.retained` (a few more on a lossy network).",
+          .witness =
+              "The stored and required object counts, the checkpoint that needs a deleted object, or the snapshot with "
+              "too few copies.",
+          .causes =
+              "A new coordinator does not finish its predecessor's cleanup, or an incremental snapshot builds on a "
+              "subsumed checkpoint.",
+          .waivers = {{WaiverReason::kStoreFault, "early deletion"},
+                      {WaiverReason::kCoordinatorFailover, "early deletion"}},
+          .make = [] { return std::unique_ptr<Invariant>(new StoredObjects()); }};
 }
 
 }  // namespace wavetank::faults

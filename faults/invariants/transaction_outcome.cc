@@ -30,7 +30,7 @@ class TransactionOutcome final : public Invariant {
                                                    : outcome(engine::read<engine::events::TransactionAborted>(event));
     const auto [place, first] = outcomes_.try_emplace(transaction, kind);
     if (first || place->second == kind) return;
-    violations_.add(fmt::format("{}: transaction {} of producer {} on partition {}/{} is {} after it was {}",
+    violations_.add(fmt::format("{}: transaction {} of producer {} on partition {}/{} was {} after it was {}",
                                 to_string(event.at), engine::transaction_name(transaction[3]),
                                 engine::producer_name(transaction[2]), transaction[0], transaction[1], words(kind),
                                 words(place->second)));
@@ -38,8 +38,9 @@ class TransactionOutcome final : public Invariant {
 
   Finding finish(const Evidence& evidence) override {
     if (replicated_) find_untold(evidence.controls);
-    return violations_.finding(!outcomes_.empty(), fmt::format("{} transactions ended, {} of them wrongly",
-                                                               outcomes_.size(), violations_.count()));
+    return violations_.finding(
+        !outcomes_.empty(),
+        fmt::format("{} ended, {} inconsistent", quantity(outcomes_.size(), "transaction"), violations_.count()));
   }
 
  private:
@@ -52,9 +53,9 @@ class TransactionOutcome final : public Invariant {
       if (control.kind != ControlEvidence::Kind::kCommit && control.kind != ControlEvidence::Kind::kAbort) continue;
       const std::pair transaction(static_cast<int64_t>(control.producer), static_cast<int64_t>(control.transaction));
       if (told.insert(transaction).second)
-        violations_.add(fmt::format("{} offset {}: transaction {} of producer {} ends here, and no broker has said so",
-                                    control.partition, control.offset, engine::transaction_name(transaction.second),
-                                    engine::producer_name(transaction.first)));
+        violations_.add(fmt::format(
+            "{} offset {}: transaction {} of producer {} has an end marker that no broker reported", control.partition,
+            control.offset, engine::transaction_name(transaction.second), engine::producer_name(transaction.first)));
     }
   }
 
@@ -70,17 +71,17 @@ class TransactionOutcome final : public Invariant {
 }  // namespace
 
 InvariantKind transaction_outcome_invariant() {
-  return {
-      .name = "transaction-outcome",
-      .sentence = "A transaction is committed or aborted, never both.",
-      .checks =
-          "Every end of a transaction that a broker reports: once committed or aborted, the other never follows. Where "
-          "partitions have replicas, also that each end in the log was reported.",
-      .witness = "Names the transaction by its producer and partition, and its two ends in order.",
-      .causes =
-          "A new epoch that aborts what its predecessor has committed, an end that reaches the next transaction, "
-          "recovery that forgets a marker.",
-      .make = [] { return std::unique_ptr<Invariant>(new TransactionOutcome()); }};
+  return {.name = "transaction-outcome",
+          .sentence = "A transaction is committed or aborted, never both.",
+          .checks =
+              "All commits and aborts that brokers report. For replicated partitions, every transaction marker in the "
+              "log must also have been reported.",
+          .witness = "The transaction, its producer and partition, and both outcomes in order.",
+          .causes =
+              "A new producer epoch aborts a committed transaction, a delayed request ends the next transaction, or "
+              "recovery loses a marker.",
+          .waivers = {{WaiverReason::kLogUnreadable, "transaction markers"}},
+          .make = [] { return std::unique_ptr<Invariant>(new TransactionOutcome()); }};
 }
 
 }  // namespace wavetank::faults

@@ -30,9 +30,9 @@ class TransactionsEnded final : public Invariant {
   Finding finish(const Evidence& evidence) override {
     Violations violations;
     if (!evidence.convergence || (evidence.convergence->converged == Time::never() && failed_ == Time::never()))
-      return violations.finding(false, "the job did not come to its end");
+      return violations.finding(false, "the job did not finish");
     if (failed_ != Time::never() && !must_have_expired(evidence))
-      return violations.finding(false, "what the failed job has left open need not have expired yet");
+      return violations.finding(false, "the run ended before the failed job's transactions had to expire");
     std::map<std::tuple<std::string_view, uint64_t, uint64_t>, const ControlEvidence*> open;
     uint64_t begun = 0;
     for (const ControlEvidence& control : evidence.controls) {
@@ -46,12 +46,10 @@ class TransactionsEnded final : public Invariant {
       }
     }
     for (const auto& [transaction, begin] : open)
-      violations.add(fmt::format("{} offset {}: transaction {} of producer {} begins here and does not end",
-                                 begin->partition, begin->offset,
-                                 engine::transaction_name(static_cast<int64_t>(begin->transaction)),
+      violations.add(fmt::format("{} offset {}: transaction {} of producer {} is still open", begin->partition,
+                                 begin->offset, engine::transaction_name(static_cast<int64_t>(begin->transaction)),
                                  engine::producer_name(static_cast<int64_t>(begin->producer))));
-    return violations.finding(begun > 0,
-                              fmt::format("{} transactions in the output, {} without an end", begun, open.size()));
+    return violations.finding(begun > 0, fmt::format("{}, {} still open", quantity(begun, "transaction"), open.size()));
   }
 
  private:
@@ -81,15 +79,15 @@ class TransactionsEnded final : public Invariant {
 InvariantKind transactions_ended_invariant() {
   return {
       .name = "transactions-ended",
-      .sentence = "When the job is over, none of its transactions is open.",
+      .sentence = "No transaction remains open after the job ends.",
       .checks =
-          "The output's log, read after the job has finished: every transaction that begins there is committed or "
-          "aborted there. The same after a job has failed for good, if nothing was wrong for twice "
-          "`engine.transaction_timeout` since.",
-      .witness = "Names the partition and offset at which the transaction begins, its number and its producer.",
+          "After the job finishes, every transaction in the output log must be committed or aborted. After a permanent "
+          "failure, the same must hold once twice `engine.transaction_timeout` of healthy time has passed.",
+      .witness = "The transaction, its producer, and the partition and offset where it starts.",
       .causes =
-          "A sink that writes after its last checkpoint, a batch that comes after its transaction has ended and opens "
-          "it anew, a new epoch that does not abort what the older ones left, a broker that lets none expire.",
+          "A sink writes after its last checkpoint, a delayed batch reopens a transaction, a new epoch does not abort "
+          "older transactions, or a broker never expires them.",
+      .waivers = {{WaiverReason::kLogUnreadable, ""}},
       .make = [] { return std::unique_ptr<Invariant>(new TransactionsEnded()); }};
 }
 

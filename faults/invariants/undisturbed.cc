@@ -29,9 +29,9 @@ class Undisturbed final : public Invariant {
       case engine::EventKind::kCheckpointAborted:
         if (const auto aborted = engine::read<engine::events::CheckpointAborted>(event);
             aborted.reason == static_cast<int64_t>(engine::AbortReason::kExpired))
-          timeouts_.push_back({triggered_, {event.at, fmt::format("checkpoint {} expired", aborted.checkpoint)}});
+          timeouts_.push_back({triggered_, {event.at, fmt::format("checkpoint {} timed out", aborted.checkpoint)}});
         else if (aborted.reason != static_cast<int64_t>(engine::AbortReason::kStoreFailed))
-          relapse({event.at, fmt::format("checkpoint {} was given up", aborted.checkpoint)});
+          relapse({event.at, fmt::format("checkpoint {} was aborted", aborted.checkpoint)});
         triggered_ = steady_ = Time::never();
         break;
       case engine::EventKind::kCheckpointCompleted:
@@ -41,7 +41,8 @@ class Undisturbed final : public Invariant {
         if (const auto reason =
                 static_cast<engine::FailureReason>(engine::read<engine::events::JobFailing>(event).reason);
             reason == engine::FailureReason::kSource || reason == engine::FailureReason::kSink)
-          timeouts_.push_back({running_, {event.at, fmt::format("a task of attempt {} gave up", event.attempt)}});
+          timeouts_.push_back(
+              {running_, {event.at, fmt::format("a source or sink of attempt {} failed", event.attempt)}});
         else if (reason != engine::FailureReason::kCommits)
           relapse({event.at, fmt::format("attempt {} failed", event.attempt)});
         running_ = steady_ = Time::never();
@@ -53,17 +54,18 @@ class Undisturbed final : public Invariant {
 
   Finding finish(const Evidence& evidence) override {
     Violations violations;
-    if (!evidence.setbacks) return violations.finding(false, "there was no run without faults");
+    if (!evidence.setbacks) return violations.finding(false, "there was no fault-free run");
     for (const Setback& setback : *evidence.setbacks)
-      violations.add(fmt::format("at {} {}, though nothing was wrong", to_string(setback.at), setback.what));
+      violations.add(fmt::format("{}: {} in the fault-free run", to_string(setback.at), setback.what));
     if (evidence.recovery_limits.calm && evidence.pace) {
       std::vector<TroubleSpan> wrong = evidence.trouble;
       for (const NodeAway& away : evidence.away) wrong.push_back(away.span);
       judge_timeouts(*evidence.recovery_limits.calm - evidence.pace->timeout, wrong, violations);
       judge_relapses(evidence.heard_within, wrong, violations);
+      if (evidence.heard_within <= 0_s)
+        waive(evidence.lossy ? WaiverReason::kLossyNetwork : WaiverReason::kShortHeartbeatTimeout);
     }
-    return violations.finding(true,
-                              fmt::format("{} attempts and checkpoints failed without a fault", violations.count()));
+    return violations.finding(true, quantity(violations.count(), "job or checkpoint failure") + " without a fault");
   }
 
  private:
@@ -83,7 +85,7 @@ class Undisturbed final : public Invariant {
     if (enough <= 0_s) return;
     for (const auto& [since, setback] : timeouts_)
       if (since <= setback.at - enough && longest_quiet(wrong, setback.at - enough, setback.at) == enough)
-        violations.add(fmt::format("at {} {}, though nothing had been wrong for {}", to_string(setback.at),
+        violations.add(fmt::format("{}: {}, although no fault had been active for {}", to_string(setback.at),
                                    setback.what, for_people(enough)));
   }
 
@@ -96,7 +98,7 @@ class Undisturbed final : public Invariant {
       // A fault that strikes in the middle of a task's work is dated by that task, which is ahead of the others.
       if (const Time from = since - heard_within, to = setback.at + heard_within;
           longest_quiet(wrong, from, to) == to - from)
-        violations.add(fmt::format("at {} {}, though nothing had been wrong since before the checkpoint of {}",
+        violations.add(fmt::format("{}: {}, although no fault had been active since before the checkpoint at {}",
                                    to_string(setback.at), setback.what, to_string(since)));
   }
 
@@ -110,23 +112,26 @@ class Undisturbed final : public Invariant {
 }  // namespace
 
 InvariantKind undisturbed_invariant() {
-  return {
-      .name = "undisturbed",
-      .sentence = "Where no fault strikes, no attempt fails and no checkpoint is given up.",
-      .checks =
-          "The run without faults that recoveries are compared with, of the same seed; or the run itself, if the "
-          "scenario has no faults. Not where a checkpoint takes more than half of `engine.checkpoint.timeout`, "
-          "nor on a lossy network where a request has fewer than four tries; and there one worker may be lost by "
-          "chance. "
-          "With `expect.recovery_time.calm` also the run with faults: no checkpoint expires, and no source or sink "
-          "gives up, when nothing has been wrong for that long, less a checkpoint's timeout; and nothing else fails "
-          "once a checkpoint has been taken after the faults, if all machines are there and the network loses nothing.",
-      .witness = "Names what failed, and when.",
-      .causes =
-          "A lost wake-up or a deadlock that a timeout ends; a late copy of a message that is believed; timeouts "
-          "that are too short for the load, the state or "
-          "the network of the scenario.",
-      .make = [] { return std::unique_ptr<Invariant>(new Undisturbed()); }};
+  return {.name = "undisturbed",
+          .sentence = "Without a fault, the job does not restart and no checkpoint is aborted.",
+          .checks =
+              "The fault-free run with the same seed must have no job or checkpoint failure. With "
+              "`expect.recovery_time.calm`, the run with faults is also checked: nothing may time out after that much "
+              "healthy time minus the checkpoint timeout, and nothing may fail once a checkpoint has completed after "
+              "the faults.",
+          .witness = "What failed, and when.",
+          .causes =
+              "A timeout is too short for the scenario's load, state or network; a timeout resolves a deadlock; or a "
+              "stale message is accepted.",
+          .waivers = {{WaiverReason::kSlowCheckpoints, "fault-free run"},
+                      {WaiverReason::kSlowChannels, "fault-free run"},
+                      {WaiverReason::kSlowRetries, "fault-free run"},
+                      {WaiverReason::kFewRetries, "fault-free run"},
+                      {WaiverReason::kHeartbeatsLost, "one restart"},
+                      {WaiverReason::kLossyNetwork, "failures after recovery"},
+                      {WaiverReason::kShortHeartbeatTimeout, "failures after recovery"},
+                      {WaiverReason::kNoCalmLimit, "run with faults"}},
+          .make = [] { return std::unique_ptr<Invariant>(new Undisturbed()); }};
 }
 
 }  // namespace wavetank::faults

@@ -39,8 +39,8 @@ class Watermark final : public Invariant {
   }
 
   Finding finish(const Evidence& /*evidence*/) override {
-    return violations_.finding(advances_ > 0, fmt::format("{} watermarks of {} task attempts, {} wrong", advances_,
-                                                          tasks_, violations_.count()));
+    return violations_.finding(advances_ > 0, fmt::format("{} in {}, {} wrong", quantity(advances_, "watermark"),
+                                                          quantity(tasks_, "task attempt"), violations_.count()));
   }
 
  private:
@@ -68,17 +68,17 @@ class Watermark final : public Invariant {
     const Evidence& evidence = *evidence_;
     const auto complain = [&](const std::string& what) {
       const std::string name = evidence.topology ? evidence.topology->task_names.at(now.task) : std::string();
-      violations_.add(fmt::format("{}: task {}{} in attempt {}: its watermark {}", to_string(now.at), now.task,
+      violations_.add(fmt::format("{}: task {}{} in attempt {}: the watermark {}", to_string(now.at), now.task,
                                   name.empty() ? "" : fmt::format(" ({})", name), now.attempt, what));
     };
     const std::optional<int64_t> before = latest[now.task];
     if (before && now.watermark_ns < *before)
-      complain(fmt::format("fell from {} to {}", words(*before), words(now.watermark_ns)));
+      complain(fmt::format("decreased from {} to {}", words(*before), words(now.watermark_ns)));
     if (const auto read = read_.find({now.attempt, static_cast<int64_t>(now.task)});
         read != read_.end() && evidence.on_time_from) {
       for (const auto& [partition, offset] : read->second)
         if (const auto next = record_passed(evidence, partition, offset, now.watermark_ns))
-          complain(fmt::format("of {} has passed {} offset {}, which is on time with {} and not yet handed on",
+          complain(fmt::format("({}) passed {} offset {}, an unread on-time record with event time {}",
                                words(now.watermark_ns), partition_name(evidence, partition), next->offset,
                                to_iso8601(next->time_ns)));
     }
@@ -86,8 +86,8 @@ class Watermark final : public Invariant {
     if (senders == senders_.end()) return;
     for (const size_t sender : senders->second) {
       if (sender >= latest.size() || latest[sender].value_or(INT64_MIN) < now.watermark_ns)
-        complain(fmt::format("of {} has passed that of task {} ({}), which sends to it", words(now.watermark_ns),
-                             sender, evidence.topology->task_names.at(sender)));
+        complain(fmt::format("({}) is ahead of upstream task {} ({})", words(now.watermark_ns), sender,
+                             evidence.topology->task_names.at(sender)));
     }
   }
 
@@ -107,7 +107,7 @@ class Watermark final : public Invariant {
   }
 
   static std::string words(int64_t watermark_ns) {
-    return watermark_ns == INT64_MAX ? "the end of all input" : to_iso8601(watermark_ns);
+    return watermark_ns == INT64_MAX ? "end of input" : to_iso8601(watermark_ns);
   }
 
   const Evidence* evidence_ = nullptr;
@@ -122,22 +122,18 @@ class Watermark final : public Invariant {
 }  // namespace
 
 InvariantKind watermark_invariant() {
-  return {
-      .name = "watermark",
-      .sentence = "Within one attempt, a task's watermark never falls and never passes what is still to come.",
-      .checks =
-          "Reports of tasks, three things: within an attempt a task's watermark never falls; a source's is never past "
-          "a record of its partitions that it has not yet handed on and that is on time (no further behind the "
-          "largest event time before it than the declared out-of-orderness), as the input log has it; no other task's "
-          "is past that of a task that sends to it. It does not see whether a watermark overtakes records within a "
-          "channel: late-verdicts sees what that does.",
-      .witness =
-          "Names the task and its attempt, the watermark, and what it fell from or passed: a record's partition, "
-          "offset and time, or the task before.",
-      .causes =
-          "A partition that counts as idle while its records wait, a watermark that is restored too far, the smallest "
-          "of the inputs taken wrongly.",
-      .make = [] { return std::unique_ptr<Invariant>(new Watermark()); }};
+  return {.name = "watermark",
+          .sentence = "Within an attempt, a watermark never decreases or passes an on-time record.",
+          .checks =
+              "A task's watermark must not decrease. A source's watermark must not pass an unread record that is "
+              "within `out_of_order`. Any other task's watermark must not pass that of an upstream task. "
+              "`late-verdicts` covers watermarks that overtake records inside a channel.",
+          .witness = "The task, its attempt and watermark, and the earlier watermark, record or upstream task.",
+          .causes =
+              "A partition with unread records is treated as idle, a watermark is restored too far ahead, or the "
+              "minimum over the inputs is wrong.",
+          .waivers = {{WaiverReason::kLogUnreadable, "source watermarks"}},
+          .make = [] { return std::unique_ptr<Invariant>(new Watermark()); }};
 }
 
 }  // namespace wavetank::faults

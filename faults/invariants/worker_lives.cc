@@ -35,13 +35,16 @@ class WorkerLives final : public Invariant {
   }
 
   Finding finish(const Evidence& evidence) override {
+    if (evidence.heard_within <= 0_s)
+      waive(evidence.lossy ? WaiverReason::kLossyNetwork : WaiverReason::kShortHeartbeatTimeout);
     for (const GivenUp& each : silent_)
       if (evidence.heard_within > 0_s && was_well(each, evidence))
-        violations_.add(fmt::format("{}: worker {} is given up as silent, though nothing was wrong", to_string(each.at),
-                                    each.worker));
+        violations_.add(
+            fmt::format("{}: worker {} was declared dead by heartbeat timeout, although no fault was active",
+                        to_string(each.at), each.worker));
     return violations_.finding(registered_ > newest_.size() || lost_ > 0,
-                               fmt::format("{} registrations of {} workers, {} losses, {} mistaken", registered_,
-                                           newest_.size(), lost_, violations_.count()));
+                               fmt::format("{}, {} lost, {}", quantity(registered_, "registration"),
+                                           quantity(lost_, "worker"), quantity(violations_.count(), "violation")));
   }
 
  private:
@@ -78,14 +81,14 @@ class WorkerLives final : public Invariant {
     const auto newest = newest_.find(worker);
     const Accepted accepted{life, coordinators_};
     if (newest != newest_.end() && (life < newest->second.life || accepted == newest->second))
-      violations_.add(fmt::format("{}: worker {} counts in life {}.{} after it had begun life {}.{}",
+      violations_.add(fmt::format("{}: worker {} was registered as incarnation {}.{} after incarnation {}.{}",
                                   to_string(event.at), worker, life.first, life.second, newest->second.life.first,
                                   newest->second.life.second));
     else
       newest_[worker] = accepted;
     const auto died = died_.find(worker);
     if (died != died_.end() && died->second.first.first == life.first)
-      violations_.add(fmt::format("{}: worker {} is back with process {}, which was given up as dead at {}",
+      violations_.add(fmt::format("{}: worker {} registered with process {}, which was declared dead at {}",
                                   to_string(event.at), worker, life.first, to_string(died->second.second)));
   }
 
@@ -104,14 +107,14 @@ class WorkerLives final : public Invariant {
 InvariantKind worker_lives_invariant() {
   return {
       .name = "worker-lives",
-      .sentence = "The coordinator counts on each worker in its newest life, and gives up none that lives as dead.",
+      .sentence = "The coordinator uses each worker's latest incarnation and never declares a healthy worker dead.",
       .checks =
-          "Registrations of one worker, each with the number of its process and of its registration since that "
-          "started, in the order in which they were accepted: none is older than the last, or the same with one "
-          "coordinator. Whether a process that was given up as dead comes back, and whether one was given up as silent "
-          "that must have been heard.",
-      .witness = "Names the worker, the life that was believed, and the newer one; or the process that was not dead.",
-      .causes = "A registration or a hint that was delayed or doubled, and is believed because it came last.",
+          "A worker's accepted registrations must have increasing incarnation numbers. A process that was declared "
+          "dead must not register again. No heartbeat timeout may occur in healthy time.",
+      .witness = "The worker with its stale and latest incarnations, or the process that was wrongly declared dead.",
+      .causes = "A delayed or duplicated registration or failure notice is accepted.",
+      .waivers = {{WaiverReason::kLossyNetwork, "heartbeat timeouts"},
+                  {WaiverReason::kShortHeartbeatTimeout, "heartbeat timeouts"}},
       .make = [] { return std::unique_ptr<Invariant>(new WorkerLives()); }};
 }
 

@@ -34,7 +34,7 @@ class WorkerSlots final : public Invariant {
 
   Finding finish(const Evidence& evidence) override {
     Violations violations;
-    if (!evidence.topology) return violations.finding(false, "the tasks are not known");
+    if (!evidence.topology) return violations.finding(false, "the job topology is unknown");
     std::map<std::tuple<uint32_t, NodeId, uint32_t>, size_t> tasks;  // by attempt, worker and chain
     for (const auto& [attempt, node, task] : deployed_)
       ++tasks[{attempt, node, evidence.topology->chain_of_task.at(static_cast<size_t>(task))}];
@@ -42,11 +42,12 @@ class WorkerSlots final : public Invariant {
       const auto& [attempt, node, chain] = place;
       const auto slots = slots_.find(node);
       if (slots == slots_.end() || count <= slots->second) continue;
-      violations.add(
-          fmt::format("attempt {} ran {} tasks of one kind on a worker with {} slots", attempt, count, slots->second));
+      violations.add(fmt::format("attempt {} ran {} subtasks of one operator chain on a worker with {} slots", attempt,
+                                 count, slots->second));
     }
-    return violations.finding(!deployed_.empty(), fmt::format("{} tasks deployed, {} workers had too many of a kind",
-                                                              deployed_.size(), violations.count()));
+    return violations.finding(!deployed_.empty(),
+                              fmt::format("{} deployed, {} over capacity", quantity(deployed_.size(), "task"),
+                                          quantity(violations.count(), "worker")));
   }
 
  private:
@@ -58,12 +59,12 @@ class WorkerSlots final : public Invariant {
 
 InvariantKind worker_slots_invariant() {
   return {.name = "worker-slots",
-          .sentence = "No worker runs more tasks of one kind than it has slots.",
+          .sentence = "No worker runs more subtasks of an operator chain than it has slots.",
           .checks =
-              "The tasks that each worker reports as deployed, by attempt: of each chain of operators at most as many "
-              "as the slots that it registered with.",
-          .witness = "Names the attempt, the number of tasks and the slots.",
-          .causes = "A placement that counts slots twice, or an order that a worker obeys for another one.",
+              "In each attempt, the subtasks of each operator chain on a worker are compared with the worker's "
+              "registered slots.",
+          .witness = "The attempt, the number of subtasks and the number of slots.",
+          .causes = "The scheduler counts a slot twice, or a worker accepts a deployment meant for another worker.",
           .make = [] { return std::unique_ptr<Invariant>(new WorkerSlots()); }};
 }
 

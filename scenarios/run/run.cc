@@ -91,13 +91,22 @@ faults::Finding& finding_of(std::string_view invariant, std::vector<faults::Find
   return *place;
 }
 
+/// Of the verdicts on several sinks, the most severe one stands.
+std::ptrdiff_t severity(faults::Verdict verdict) {
+  using enum faults::Verdict;
+  static constexpr std::array kAscending{kNotExercised, kHolds, kWaived, kViolated};
+  return std::ranges::find(kAscending, verdict) - kAscending.begin();
+}
+
 /// An invariant of outputs is judged for each sink; together they are one finding. False if it is violated.
-bool judge_outputs(std::string_view invariant, Gathered& gathered, std::vector<faults::Finding>& findings) {
+bool judge_outputs(std::string_view invariant, Gathered& gathered, const std::vector<faults::WaiverReason>& waivers,
+                   std::vector<faults::Finding>& findings) {
   faults::Finding* place = &finding_of(invariant, findings);
   bool first = true;
   for (auto& [sink, output] : gathered.outputs) {
     faults::Evidence evidence;
     evidence.output = &output;
+    evidence.waivers = waivers;
     faults::Finding finding = faults::judge(*faults::find_invariant(invariant), faults::History(), evidence);
     if (gathered.outputs.size() > 1) finding.summary = fmt::format("{}: {}", sink, finding.summary);
     if (first) {
@@ -108,11 +117,13 @@ bool judge_outputs(std::string_view invariant, Gathered& gathered, std::vector<f
       place->lost += finding.lost;
       place->doubled += finding.doubled;
       place->witnesses.insert(place->witnesses.end(), finding.witnesses.begin(), finding.witnesses.end());
-      if (finding.verdict == faults::Verdict::kViolated || place->verdict == faults::Verdict::kNotExercised)
-        place->verdict = finding.verdict;
+      for (std::string& waiver : finding.waivers)
+        if (std::ranges::count(place->waivers, waiver) == 0) place->waivers.push_back(std::move(waiver));
+      if (severity(finding.verdict) > severity(place->verdict)) place->verdict = finding.verdict;
     }
     first = false;
   }
+  if (place->verdict == faults::Verdict::kWaived) place->summary = place->waivers.front();
   return place->verdict != faults::Verdict::kViolated;
 }
 
@@ -134,7 +145,8 @@ faults::ConvergenceFacts convergence_of(const RunContext& context) {
   const uint32_t needed = context.deployment.plan.slots;
   if (const auto waits = faults::slot_waits(context.history, needed);
       !waits.empty() && waits.back().until == Time::never())
-    facts.missing += fmt::format("; it waits for slots: it needs {}, and there are {}", needed, waits.back().slots);
+    facts.missing +=
+        fmt::format("; the job is waiting for slots ({} required, {} available)", needed, waits.back().slots);
   return facts;
 }
 
@@ -162,7 +174,7 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   result.seed = seed;
 
   faults::ProgressCurve baseline;
-  std::optional<std::vector<faults::Setback>> setbacks;
+  std::optional<Setbacks> setbacks;
   if (options.undisturbed) {
     baseline = *options.undisturbed;
   } else if (!scenario.faults.faults.empty()) {
@@ -176,16 +188,19 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
                      true);
   RestoreProbe probe(*context.world, context.deployment, seed, options.probe_every);
   // Where the job is expected not to come back, it may not from a checkpoint either: a disk may be lost.
-  const bool chosen = std::ranges::count(scenario.expect.violated, "convergence") == 0 &&
-                      Random(seed).child("probed").child(scenario.name).chance(options.probe_share);
+  const bool sampled = Random(seed).child("probed").child(scenario.name).chance(options.probe_share);
+  const bool chosen =
+      options.probe_restore || (sampled && std::ranges::count(scenario.expect.violated, "convergence") == 0);
   // All disks as they would be if every machine lost power: where brokers do not sync, nobody promises anything then.
   const bool durable = scenario.cluster.replicas == 1 || scenario.engine.replication.fsync == "each";
-  if (durable && (options.probe_restore || chosen)) context.world->cluster().watch(&probe);
+  if (durable && chosen) context.world->cluster().watch(&probe);
   context.driver->run(true);
   const faults::ProgressCurve progress = faults::progress_of(context.history);
   const Time end = context.world->cluster().now();
 
   faults::Evidence evidence;
+  if (sampled && !chosen) evidence.waivers.push_back(faults::WaiverReason::kNoConvergenceExpected);
+  if (chosen && !durable) evidence.waivers.push_back(faults::WaiverReason::kNoFsync);
   evidence.topology = topology_of(context.deployment);
   evidence.trouble = trouble_in(context.deployment, *context.injector, context.history);
   evidence.away = nodes_away(context.history);
@@ -197,7 +212,8 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   evidence.retention = retention_of(scenario);
   evidence.silence = scenario.engine.heartbeat.timeout + scenario.engine.heartbeat.interval;
   // A network that loses messages at any time loses some heartbeats in a row, sooner or later.
-  if (scenario.cluster.network.loss == Probability::never())
+  evidence.lossy = scenario.cluster.network.loss != Probability::never();
+  if (!evidence.lossy)
     evidence.heard_within = scenario.engine.heartbeat.timeout - 2 * scenario.engine.heartbeat.interval;
   evidence.reader_away = console_away(context.deployment, context.history);
   evidence.delivery_limit = delivery_limit(scenario);
@@ -206,7 +222,11 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   evidence.displaced = has_displaced(*context.injector);
   evidence.disks_keep = disks_keep(*context.injector);
   evidence.stores_sound = stores_are_sound(*context.injector);
-  evidence.setbacks = scenario.faults.faults.empty() ? setbacks_in(scenario, context.history) : std::move(setbacks);
+  if (scenario.faults.faults.empty()) setbacks = setbacks_in(scenario, context.history);
+  if (setbacks) {
+    evidence.setbacks = std::move(setbacks->failures);
+    std::ranges::copy(setbacks->waivers, std::back_inserter(evidence.waivers));
+  }
   evidence.slots_needed = context.deployment.plan.slots;
   evidence.restart_limit = restart_limit(scenario);
   evidence.buffers = buffers_of(scenario.engine);
@@ -238,6 +258,8 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
       std::ranges::sort(given_up.trouble, {}, &faults::TroubleSpan::began);
       SettledOutput owed = gather_settled(context.deployment, given_up);
       settled = owed.checkpoint;
+      evidence.waivers.push_back(settled == 0 ? faults::WaiverReason::kNothingCommitted
+                                              : faults::WaiverReason::kUnfinished);
       gathered.outputs = std::move(owed.outputs);
     }
     evidence.readings = gather_readings(context.deployment,
@@ -252,15 +274,18 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
     evidence.on_time_from = [&](uint32_t topic, uint32_t partition, uint64_t offset) {
       return on_time.earliest_from({topic, partition}, offset);
     };
+  } else {
+    evidence.waivers.push_back(faults::WaiverReason::kLogUnreadable);
   }
   evidence.restores = probe.judge(scenario, seed);
   result.findings = faults::judge(context.history, evidence);
   const std::string promise = invariant_of(scenario.expect.guarantee);
   forget_other_promises(scenario.expect, result.findings);
   if (!gathered.outputs.empty()) {
-    judge_outputs("key-order", gathered, result.findings);
-    const bool kept = judge_outputs(promise, gathered, result.findings);
-    if (settled != 0) finding_of(promise, result.findings).summary += fmt::format(", as of checkpoint {}", settled);
+    judge_outputs("key-order", gathered, evidence.waivers, result.findings);
+    const bool kept = judge_outputs(promise, gathered, evidence.waivers, result.findings);
+    if (settled != 0 && !kept)
+      finding_of(promise, result.findings).summary += fmt::format(" up to checkpoint {}", settled);
     if (!kept && promise == "exactly-once") result.story = tell_record_stories(context, seed, gathered.outputs);
   }
   result.outcome = outcome_of(result.findings);
@@ -331,12 +356,13 @@ std::string explain_divergence(const Scenario& scenario, uint64_t seed, const Ru
   const std::vector<std::string> a = left->world->kept_steps();
   const std::vector<std::string> b = right->world->kept_steps();
   const auto [x, y] = std::mismatch(a.begin(), a.end(), b.begin(), b.end());
-  if (x == a.end() && y == b.end()) return fmt::format("they part in block {}, not always in the same way", block);
-  std::string text = fmt::format("they part in block {}:", block);
+  if (x == a.end() && y == b.end())
+    return fmt::format("the runs diverge in block {}, but not always at the same step", block);
+  std::string text = fmt::format("the runs diverge in block {}:", block);
   for (auto context = a.begin() + std::max<std::ptrdiff_t>(x - a.begin() - 3, 0); context != x; ++context)
     text += "\n  both:   " + *context;
-  text += "\n  one:    " + (x == a.end() ? "(nothing more)" : *x);
-  text += "\n  other:  " + (y == b.end() ? "(nothing more)" : *y);
+  text += "\n  one:    " + (x == a.end() ? "(end of run)" : *x);
+  text += "\n  other:  " + (y == b.end() ? "(end of run)" : *y);
   return text;
 }
 

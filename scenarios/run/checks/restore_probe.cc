@@ -40,7 +40,7 @@ faults::RestoreEvidence try_out(const Scenario& scenario, uint64_t seed, std::sh
   }
   evidence.trouble = context.driver->convergence().missing;
   if (context.driver->act() != RunDriver::Act::kDone) {
-    if (evidence.trouble.empty()) evidence.trouble = "it did not come to its end";
+    if (evidence.trouble.empty()) evidence.trouble = "the reason is unknown";
     return evidence;
   }
   // A job that was over does not write again what would be taken out.

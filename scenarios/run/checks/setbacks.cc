@@ -19,9 +19,32 @@ bool fails_for_a_lost_worker(const Event& event) {
              static_cast<int64_t>(engine::FailureReason::kWorkerLost);
 }
 
+/// `longest` is the longest duration of a completed checkpoint.
+std::vector<faults::WaiverReason> reasons_to_expect_failures(const Scenario& scenario, Duration longest) {
+  std::vector<faults::WaiverReason> reasons;
+  const Duration timeout = scenario.engine.checkpoint.timeout;
+  // Where checkpoints take about as long as they may, some expire.
+  if (longest * 2 > timeout) reasons.push_back(faults::WaiverReason::kSlowCheckpoints);
+  // Where channels carry less than comes in, barriers wait behind records.
+  const auto overloads_channel = [&](const engine::VertexSpec& vertex) {
+    return vertex.kind == engine::VertexKind::kSource &&
+           passing_time(scenario, workload_of(scenario, vertex.name).rate.per_hour / 3600) > 1_s;
+  };
+  if (std::ranges::any_of(scenario.job.vertices, overloads_channel))
+    reasons.push_back(faults::WaiverReason::kSlowChannels);
+  if (scenario.cluster.network.loss == Probability::never()) return reasons;
+  // A checkpoint takes several exchanges in sequence, and each may need retries.
+  const engine::RequestConfig& request = scenario.engine.request;
+  if (answer_limit(scenario) + 2 * request.timeout + longest > timeout)
+    reasons.push_back(faults::WaiverReason::kSlowRetries);
+  // The network sometimes loses all of so few tries.
+  if (request.delivery_timeout < 4 * request.timeout) reasons.push_back(faults::WaiverReason::kFewRetries);
+  return reasons;
+}
+
 }  // namespace
 
-std::vector<faults::Setback> setbacks_in(const Scenario& scenario, const faults::History& undisturbed) {
+Setbacks setbacks_in(const Scenario& scenario, const faults::History& undisturbed) {
   std::vector<faults::Setback> setbacks;
   Duration longest;  // that a checkpoint took
   // A network that loses messages at any time loses a worker's heartbeats in a row, sooner or later: but not twice.
@@ -37,24 +60,12 @@ std::vector<faults::Setback> setbacks_in(const Scenario& scenario, const faults:
     if (kind == engine::EventKind::kJobFailing)
       setbacks.push_back({event.at, fmt::format("attempt {} failed", event.attempt)});
     if (kind == engine::EventKind::kCheckpointAborted)
-      setbacks.push_back({event.at, fmt::format("checkpoint {} was given up", engine::checkpoint_of(event))});
+      setbacks.push_back({event.at, fmt::format("checkpoint {} was aborted", engine::checkpoint_of(event))});
   }
-  // Where checkpoints take about as long as they may, some expire, and their successors get more time.
-  if (longest * 2 > scenario.engine.checkpoint.timeout) setbacks.clear();
-  // Nor where channels carry less than comes in, so that barriers wait behind records.
-  for (const engine::VertexSpec& vertex : scenario.job.vertices)
-    if (vertex.kind == engine::VertexKind::kSource &&
-        passing_time(scenario, workload_of(scenario, vertex.name).rate.per_hour / 3600) > 1_s)
-      setbacks.clear();
-  // Nor where messages that the network loses at any time come again only when the checkpoint is over: it takes
-  // several exchanges, one after the other.
-  if (lossy &&
-      answer_limit(scenario) + 2 * scenario.engine.request.timeout + longest > scenario.engine.checkpoint.timeout)
-    setbacks.clear();
-  // Nor where a request has so few tries that the network now and then loses all of them.
-  const engine::RequestConfig& request = scenario.engine.request;
-  if (lossy && request.delivery_timeout < 4 * request.timeout) setbacks.clear();
-  return setbacks;
+  Setbacks result{.failures = std::move(setbacks), .waivers = reasons_to_expect_failures(scenario, longest)};
+  if (!result.waivers.empty()) result.failures.clear();
+  if (unlucky) result.waivers.push_back(faults::WaiverReason::kHeartbeatsLost);
+  return result;
 }
 
 }  // namespace wavetank::scenarios

@@ -9,7 +9,12 @@
 
 namespace wavetank::scenarios {
 
-/// What failed in a run without faults. Nothing, if its settings leave checkpoints too little time.
-std::vector<faults::Setback> setbacks_in(const Scenario& scenario, const faults::History& undisturbed);
+struct Setbacks {
+  std::vector<faults::Setback> failures;      ///< without those that `waivers` excuse
+  std::vector<faults::WaiverReason> waivers;  ///< why failures are to be expected with these settings
+};
+
+/// What failed in a fault-free run.
+Setbacks setbacks_in(const Scenario& scenario, const faults::History& undisturbed);
 
 }  // namespace wavetank::scenarios

@@ -1,0 +1,11 @@
+// The manual's page on checks, generated from the registry of invariants.
+#pragma once
+
+#include <string>
+
+namespace wavetank::faults {
+
+/// The Markdown text of docs/checks.md.
+std::string checks_page();
+
+}  // namespace wavetank::faults
