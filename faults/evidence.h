@@ -205,6 +205,8 @@ struct ConvergenceFacts {
   std::string missing;  ///< if it did not converge: what was not so, "the job is restarting"
 };
 
+struct ConsumerEvidence;  // faults/consumer_evidence.h
+
 /// What was not gathered stays empty: its invariants are then not exercised.
 struct Evidence {
   std::vector<WaiverReason> waivers;  ///< circumstances of the run; each applies to the invariants that list it
@@ -252,6 +254,7 @@ struct Evidence {
   std::optional<std::vector<Episode>> episodes;
   RecoveryLimits recovery_limits;
   bool spare_lost = false;  ///< while input came, one of several coordinators, stores or replicas went away
+  const ConsumerEvidence* consumer = nullptr;
 };
 
 }  // namespace wavetank::faults

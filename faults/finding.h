@@ -27,7 +27,7 @@ struct Finding {
   /// The scenario key whose value explains the violation, such as "engine.transaction_timeout"; "" if none does. The
   /// real system would fail in the same way, so such a violation is no bug of the engine.
   std::string setting;
-  std::string advice;  ///< with `setting`: one sentence that names the key and a safe value
+  std::string advice;  ///< what to change; with `setting`, it names the key and a safe value
 };
 
 /// A part of a recovery; the parts of an episode sum to its total.
@@ -50,6 +50,9 @@ struct Episode {
   bool disturbance = false;  ///< it took no restart
   uint32_t attempts = 0;     ///< restarts within
   RecoveryPhases phases;
+  /// Of `phases.catch_up`: the sources had caught up, but nothing was committed. Only in an outage of several failures.
+  Duration without_commit = {};
+  bool outlasted_input = false;  ///< censored because the job caught up only after its input had ended
   Duration total() const { return ended - began; }
   /// Whether there was anything to recover from: a restart, or time without the progress of the baseline. Results hold
   /// no other episodes, so that every limit, quantile and sum is over the same ones.
@@ -92,7 +95,8 @@ BOOST_DESCRIBE_STRUCT(Finding, (),
                       (invariant, sentence, verdict, summary, witnesses, violations, lost, doubled, waivers, setting,
                        advice))
 BOOST_DESCRIBE_STRUCT(RecoveryPhases, (), (detect, elect, restart, wait_for_slots, restore, replay, catch_up))
-BOOST_DESCRIBE_STRUCT(Episode, (), (faults, began, ended, censored, disturbance, attempts, phases))
+BOOST_DESCRIBE_STRUCT(Episode, (),
+                      (faults, began, ended, censored, disturbance, attempts, phases, without_commit, outlasted_input))
 BOOST_DESCRIBE_STRUCT(LedgerEntry, (), (id, kind, started, ended, first_effect, start, end, touched, idle, what))
 
 }  // namespace wavetank::faults

@@ -217,7 +217,7 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
     evidence.heard_within = scenario.engine.heartbeat.timeout - 2 * scenario.engine.heartbeat.interval;
   evidence.reader_away = console_away(context.deployment, context.history);
   evidence.delivery_limit = delivery_limit(scenario);
-  evidence.pace = pace_of(scenario.engine.checkpoint);
+  evidence.pace = pace_of(scenario.engine);
   evidence.stores = scenario.cluster.stores;
   evidence.displaced = has_displaced(*context.injector);
   evidence.disks_keep = disks_keep(*context.injector);

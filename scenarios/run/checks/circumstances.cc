@@ -422,9 +422,11 @@ Duration reading_time(const Scenario& scenario, uint64_t records) {
   return bits_per_second == 0 ? 0_s : static_cast<int64_t>(bits / bits_per_second) * 1_s;
 }
 
-faults::CheckpointPace pace_of(const engine::CheckpointConfig& config) {
+faults::CheckpointPace pace_of(const engine::EngineConfig& settings) {
+  const engine::CheckpointConfig& config = settings.checkpoint;
   return {config.interval,           config.timeout,  config.min_pause,
-          config.tolerable_failures, config.retained, config.incremental ? engine::kMostStateParts : 0};
+          config.tolerable_failures, config.retained, config.incremental ? engine::kMostStateParts : 0,
+          settings.growing_timeouts};
 }
 
 std::optional<faults::RetentionLimits> retention_of(const Scenario& scenario) {

@@ -51,7 +51,7 @@ Duration delivery_limit(const Scenario& scenario);
 /// Whole seconds for which so many records fill the link of their reader: one commit may make them all readable.
 Duration reading_time(const Scenario& scenario, uint64_t records);
 
-faults::CheckpointPace pace_of(const engine::CheckpointConfig& config);
+faults::CheckpointPace pace_of(const engine::EngineConfig& settings);
 /// The longest that a task may work before it reads what it is told, at the slowest that faults make its machine.
 Duration longest_work(const Deployment& deployment);
 faults::BufferLimits buffers_of(const engine::EngineConfig& config);
