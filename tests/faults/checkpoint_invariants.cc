@@ -33,7 +33,7 @@ TEST(CheckpointLiveness, holds_while_checkpoints_complete_in_time) {
   const Steps steps = {{kRunning, 1, {}, 1}, {kTriggered, 1, {1}, 4}, {kCompleted, 1, {1}, 5}, {kTriggered, 1, {2}, 8}};
   const Finding finding = lived(steps, until(30));
   EXPECT_EQ(finding.verdict, Verdict::kHolds);
-  EXPECT_EQ(finding.summary, "1 checkpoints completed, never more than 25.0 s without a sign of it");
+  EXPECT_EQ(finding.summary, "1 checkpoint completed, at most 25.0 s apart");
   EXPECT_EQ(lived({{kRunning, 1, {}, 1}}, until(9)).verdict, Verdict::kNotExercised);
 }
 
@@ -43,8 +43,9 @@ TEST(CheckpointLiveness, tells_of_checkpoints_that_never_complete_and_never_fail
     steps.push_back({kTriggered, 1, {n}, 10 * n});
     steps.push_back({kAborted, 1, {n, 0}, 10 * n + 8});
   }
-  EXPECT_EQ(lived(steps, until(60)).witnesses,
-            Words{"from 1 s on no checkpoint completed for 37.0 s, though the job ran and nothing was wrong"});
+  EXPECT_EQ(
+      lived(steps, until(60)).witnesses,
+      Words{"from 1 s, no checkpoint completed for 37.0 s, although the job was running and no fault was active"});
   steps.push_back({kFailing, 1, {}, 25});
   std::sort(steps.begin(), steps.end(), [](const Step& a, const Step& b) { return a.second < b.second; });
   EXPECT_EQ(lived(steps, until(60)).violations, 0u) << "a visible failure is enough";
@@ -69,8 +70,9 @@ TEST(CheckpointLiveness, allows_more_time_after_checkpoints_that_expired_and_not
 
 TEST(CheckpointLiveness, tells_of_checkpoints_that_are_not_even_begun) {
   const Steps steps = {{kRunning, 1, {}, 1}, {kTriggered, 1, {1}, 2}, {kCompleted, 1, {1}, 3}};
-  EXPECT_EQ(lived(steps, until(20)).witnesses,
-            Words{"from 3 s on no checkpoint was begun for 17.0 s, though the job ran and nothing was wrong"});
+  EXPECT_EQ(
+      lived(steps, until(20)).witnesses,
+      Words{"from 3 s, no checkpoint was triggered for 17.0 s, although the job was running and no fault was active"});
 }
 
 TEST(CheckpointLiveness, nothing_is_due_after_the_checkpoint_that_holds_all_input) {
@@ -88,9 +90,8 @@ TEST(CheckpointLiveness, tells_of_input_that_nobody_reads) {
   }
   EXPECT_EQ(lived(steps, until(60)).verdict, Verdict::kHolds) << "there is nothing to read";
   steps.insert(steps.begin() + 3, {arrived, 0, {0, 2, 200}, 4});
-  EXPECT_EQ(lived(steps, until(60)).witnesses,
-            Words{"from 4 s on sources handed on nothing of what was in the input log for 21.0 s, though the "
-                  "job ran and nothing was wrong"});
+  EXPECT_EQ(lived(steps, until(60)).witnesses, Words{"from 4 s, the sources read none of the available input for 21.0 "
+                                                     "s, although the job was running and no fault was active"});
 }
 
 TEST(CheckpointLiveness, does_not_take_a_zombies_word_for_what_was_read) {
@@ -138,17 +139,21 @@ TEST(NewestCheckpoint, is_passed_over_only_when_it_cannot_be_read) {
   Steps older = two;
   older.push_back({kDeploying, 2, {1}});
   EXPECT_EQ(restored(older).witnesses,
-            Words{"5 s: attempt 2 starts from checkpoint 1, when checkpoint 2 was complete"});
+            Words{"5 s: attempt 2 started from checkpoint 1, although checkpoint 2 had completed"});
   older.insert(older.end() - 1, {EventKind::kCheckpointUnreadable, 1, {2}});
-  EXPECT_EQ(restored(older).verdict, Verdict::kHolds);
+  EXPECT_EQ(restored(older).verdict, Verdict::kWaived) << "a disk may have failed";
+  Evidence without_rollback;
+  without_rollback.pace.emplace().rollback = false;
+  EXPECT_EQ(judged("newest-checkpoint", older, without_rollback).verdict, Verdict::kViolated);
   Steps scratch = two;
   scratch.push_back({kDeploying, 2, {0}});
-  EXPECT_EQ(restored(scratch).witnesses, Words{"5 s: attempt 2 starts from scratch, when checkpoint 2 was complete"});
+  EXPECT_EQ(restored(scratch).witnesses,
+            Words{"5 s: attempt 2 started from scratch, although checkpoint 2 had completed"});
 }
 
 TEST(NewestCheckpoint, is_not_one_that_was_aborted_or_never_begun) {
   EXPECT_EQ(restored({{kTriggered, 1, {1}}, {kAborted, 1, {1}}, {kDeploying, 2, {1}}}).witnesses,
-            Words{"3 s: attempt 2 starts from checkpoint 1, which was aborted"});
+            Words{"3 s: attempt 2 started from checkpoint 1, which was aborted"});
   EXPECT_EQ(restored({{kDeploying, 2, {4}}}).violations, 1u);
 }
 
@@ -211,7 +216,7 @@ Finding cut(const Steps& steps, const Evidence& evidence = pipeline()) {
 TEST(ConsistentCut, balances_over_tasks_and_attempts) {
   const Finding finding = cut(two_attempts());
   EXPECT_EQ(finding.verdict, Verdict::kHolds) << testing::PrintToString(finding.witnesses);
-  EXPECT_EQ(finding.summary, "2 complete checkpoints, 0 books that do not balance");
+  EXPECT_EQ(finding.summary, "2 completed checkpoints, 0 inconsistent");
   EXPECT_EQ(cut(two_attempts(), {}).verdict, Verdict::kNotExercised);
 }
 
@@ -220,19 +225,19 @@ TEST(ConsistentCut, names_a_record_that_came_after_the_barrier_and_is_in_the_sta
   steps[6].values[3] += 110;
   steps[7].values[2] += 110;
   EXPECT_EQ(cut(steps).witnesses[0],
-            "9 s: checkpoint 1: totals had received more records before its barriers than events had sent "
-            "before theirs (events/0 record 10 too many)");
+            "9 s: checkpoint 1: totals received more records before the barrier than events sent (extra: events/0 "
+            "record 10)");
 }
 
 TEST(ConsistentCut, names_a_record_that_is_neither_in_the_state_nor_out) {
   Steps steps = two_attempts();
   steps[6].values[3] -= 107;
   EXPECT_EQ(cut(steps).witnesses[0],
-            "9 s: checkpoint 1: state and output of totals hold fewer records than it was restored with and "
-            "received (events/0 record 7 too few)");
+            "9 s: checkpoint 1: the state and output of totals contain fewer records than it restored and received "
+            "(missing: events/0 record 7)");
   // An operator that keeps no account is not asked.
   for (Step& step : steps) step.phase = step.kind == kFlow;
-  EXPECT_EQ(cut(steps).verdict, Verdict::kHolds);
+  EXPECT_EQ(cut(steps).verdict, Verdict::kWaived);
 }
 
 TEST(ConsistentCut, names_a_run_of_records_of_one_partition) {
@@ -240,24 +245,24 @@ TEST(ConsistentCut, names_a_run_of_records_of_one_partition) {
   steps[6].values[3] += records(10, 15);
   steps[7].values[2] += records(10, 15);
   EXPECT_EQ(cut(steps).witnesses[0],
-            "9 s: checkpoint 1: totals had received more records before its barriers than events had sent "
-            "before theirs (events/0 offsets 10 to 14 too many)");
+            "9 s: checkpoint 1: totals received more records before the barrier than events sent (extra: events/0 "
+            "offsets 10 to 14)");
 }
 
 TEST(ConsistentCut, says_other_records_where_none_and_no_run_explain_the_difference) {
   Steps steps = two_attempts();
   steps[6].values[3] -= 1'000'003;
-  EXPECT_EQ(cut(steps).witnesses[0],
-            "9 s: checkpoint 1: state and output of totals hold other records than it was restored with and "
-            "received");
+  EXPECT_EQ(
+      cut(steps).witnesses[0],
+      "9 s: checkpoint 1: the state and output of totals contain different records than it restored and received");
 }
 
 TEST(ConsistentCut, a_restore_that_loses_state_shows_in_the_next_checkpoint) {
   Steps steps = two_attempts();
   steps[15].values[3] -= 108;
   EXPECT_EQ(cut(steps).witnesses[0],
-            "17 s: checkpoint 2: state and output of totals hold fewer records than it was restored with and "
-            "received (events/0 record 8 too few)");
+            "17 s: checkpoint 2: the state and output of totals contain fewer records than it restored and received "
+            "(missing: events/0 record 8)");
 }
 
 TEST(ConsistentCut, a_source_has_read_what_its_offsets_name_from_where_it_was_restored) {
@@ -265,13 +270,13 @@ TEST(ConsistentCut, a_source_has_read_what_its_offsets_name_from_where_it_was_re
   skipped[13].values[2] -= 112;
   skipped[13].values[3] -= 112;
   EXPECT_EQ(cut(skipped).witnesses[0],
-            "17 s: checkpoint 2: task 1 (events/0) has read fewer records than its offsets name (events/0 "
-            "record 12 too few)");
+            "17 s: checkpoint 2: task 1 (events/0) read fewer records than its checkpointed offsets cover (missing: "
+            "events/0 record 12)");
   Steps ahead = two_attempts();
   ahead[10].values[2] = 12;
   EXPECT_EQ(cut(ahead).witnesses[0],
-            "17 s: checkpoint 2: task 1 (events/0) began at offset 12 of events/0, its restored "
-            "checkpoint names 10");
+            "17 s: checkpoint 2: task 1 (events/0) started at offset 12 of events/0, but the restored checkpoint has "
+            "offset 10");
 }
 
 TEST(ConsistentCut, names_the_channel_whose_ends_do_not_say_the_same) {
@@ -287,14 +292,13 @@ TEST(ConsistentCut, names_the_channel_whose_ends_do_not_say_the_same) {
   steps[7].values[2] += 110;
   steps[17].values[3] += 110;
   EXPECT_EQ(cut(steps).witnesses[0],
-            "11 s: checkpoint 1: more records had been taken from channel 0 (events/0 -> totals/0) before the "
-            "barrier than were sent into it: 10 records in 4 frames, not 9 records in 3 frames (events/0 record 10 too "
-            "many)");
+            "11 s: checkpoint 1: more records were received than sent on channel 0 (events/0 -> totals/0) before the "
+            "barrier: 10 records in 4 frames instead of 9 records in 3 frames (extra: events/0 record 10)");
   EXPECT_EQ(cut(steps).violations, 1u) << "the sum over the channels says nothing new";
   steps[9].values = {1, 0, 3, 9, records(0, 10) - 104};
   EXPECT_EQ(cut(steps).witnesses[0],
-            "11 s: checkpoint 1: other records had been taken from channel 0 (events/0 -> totals/0) before the "
-            "barrier than were sent into it: 9 records in 3 frames, not 9 records in 3 frames");
+            "11 s: checkpoint 1: different records were received than sent on channel 0 (events/0 -> totals/0) before "
+            "the barrier: 9 records in 3 frames instead of 9 records in 3 frames");
 }
 
 TEST(ConsistentCut, is_not_one_without_a_snapshot_of_every_task) {

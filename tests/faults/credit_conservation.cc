@@ -41,7 +41,7 @@ Finding credit(const Steps& steps, const Evidence& evidence = four_credits()) {
 TEST(CreditConservation, holds_while_both_ends_add_up) {
   const Finding finding = credit(two_snapshots());
   EXPECT_EQ(finding.verdict, Verdict::kHolds) << testing::PrintToString(finding.witnesses);
-  EXPECT_EQ(finding.summary, "channels were looked at 4 times, 0 times something did not add up");
+  EXPECT_EQ(finding.summary, "4 channel reports, 0 inconsistent");
   EXPECT_EQ(credit({}).verdict, Verdict::kNotExercised);
   EXPECT_EQ(credit(two_snapshots(), {}).verdict, Verdict::kNotExercised) << "the credits are not known";
 }
@@ -50,9 +50,8 @@ TEST(CreditConservation, a_credit_that_is_not_given_back_is_told_once_and_again_
   Steps steps = two_snapshots();
   steps[3].values[1] = 8;
   steps[7].values[1] = 12;
-  EXPECT_EQ(credit(steps).witnesses,
-            Words{"4 s: channel 0 (events/0 -> totals/0) in attempt 1: of its 4 credits 1 are lost: 8 granted, "
-                  "5 taken, 0 held, so 3 free and not 4"});
+  EXPECT_EQ(credit(steps).witnesses, Words{"4 s: channel 0 (events/0 -> totals/0) in attempt 1: of 4 credits, 1 are "
+                                           "lost: 8 granted, 5 consumed, 0 buffered, so 3 are free instead of 4"});
   steps[7].values[1] = 11;
   EXPECT_EQ(credit(steps).violations, 2u);
 }
@@ -60,19 +59,18 @@ TEST(CreditConservation, a_credit_that_is_not_given_back_is_told_once_and_again_
 TEST(CreditConservation, a_credit_that_is_given_back_twice_is_one_too_many) {
   Steps steps = two_snapshots();
   steps[7].values[1] = 14;
-  EXPECT_EQ(credit(steps).witnesses,
-            Words{"8 s: channel 0 (events/0 -> totals/0) in attempt 1: of its 4 credits 1 are too many: 14 "
-                  "granted, 9 taken, 2 held, so 3 free and not 2"});
+  EXPECT_EQ(credit(steps).witnesses, Words{"8 s: channel 0 (events/0 -> totals/0) in attempt 1: of 4 credits, 1 are "
+                                           "extra: 14 granted, 9 consumed, 2 buffered, so 3 are free instead of 2"});
 }
 
 TEST(CreditConservation, a_sender_counts_no_more_than_was_granted_and_has_arrived) {
   Steps steps = two_snapshots();
   steps[1].values = {0, 10, 6, 5, -1};
-  EXPECT_EQ(credit(steps).witnesses,
-            (Words{"4 s: channel 0 (events/0 -> totals/0) in attempt 1: its sender counts 10 frames granted, "
-                   "and 9 are",
-                   "4 s: channel 0 (events/0 -> totals/0) in attempt 1: its sender counts 6 frames arrived, "
-                   "and 5 have"}));
+  EXPECT_EQ(
+      credit(steps).witnesses,
+      (Words{
+          "4 s: channel 0 (events/0 -> totals/0) in attempt 1: the sender counts 10 credits granted, the receiver 9",
+          "4 s: channel 0 (events/0 -> totals/0) in attempt 1: the sender counts 6 frames delivered, the receiver 5"}));
 }
 
 TEST(CreditConservation, a_sender_may_ask_with_one_frame_beyond_its_credit_and_no_more) {
@@ -80,24 +78,25 @@ TEST(CreditConservation, a_sender_may_ask_with_one_frame_beyond_its_credit_and_n
   steps[5].values = {0, 8, 5, 9, 4};
   EXPECT_EQ(credit(steps).verdict, Verdict::kHolds);
   steps[5].values[1] = 7;
-  EXPECT_EQ(credit(steps).witnesses,
-            Words{"6 s: channel 0 (events/0 -> totals/0) in attempt 1: 9 frames were sent, and 7 granted"});
+  EXPECT_EQ(
+      credit(steps).witnesses,
+      Words{"6 s: channel 0 (events/0 -> totals/0) in attempt 1: 9 frames were sent with only 7 credits granted"});
 }
 
 TEST(CreditConservation, what_has_arrived_was_granted) {
   Steps steps = two_snapshots();
   steps[1].values = {0, 2, 3, 3, 2};
   EXPECT_EQ(credit(steps).witnesses,
-            Words{"2 s: channel 0 (events/0 -> totals/0) in attempt 1: its sender has lost 1 credits: it "
-                  "counts 2 frames granted, and must know of 3, for 3 of its frames have arrived"});
+            Words{"2 s: channel 0 (events/0 -> totals/0) in attempt 1: the sender lost 1 credits: it counts 2 granted "
+                  "instead of at least 3, with 3 frames acknowledged"});
 }
 
 TEST(CreditConservation, a_sender_that_has_heard_of_later_frames_knows_all_that_was_granted_before_them) {
   Steps steps = two_snapshots();
   steps[5].values = {0, 8, 6, 8, 3};
   EXPECT_EQ(credit(steps).witnesses,
-            Words{"6 s: channel 0 (events/0 -> totals/0) in attempt 1: its sender has lost 1 credits: it "
-                  "counts 8 frames granted, and must know of 9, for 6 of its frames have arrived"});
+            Words{"6 s: channel 0 (events/0 -> totals/0) in attempt 1: the sender lost 1 credits: it counts 8 granted "
+                  "instead of at least 9, with 6 frames acknowledged"});
   steps[5].values = {0, 8, 5, 8, 4};
   EXPECT_EQ(credit(steps).verdict, Verdict::kHolds) << "it may not have heard yet";
 }
@@ -105,22 +104,23 @@ TEST(CreditConservation, a_sender_that_has_heard_of_later_frames_knows_all_that_
 TEST(CreditConservation, a_sender_holds_what_is_not_acknowledged) {
   Steps steps = two_snapshots();
   steps[5].values[4] = 0;
-  EXPECT_EQ(credit(steps).witnesses, Words{"6 s: channel 0 (events/0 -> totals/0) in attempt 1: its sender was "
-                                           "given 9 frames; 8 are acknowledged and 0 held"});
+  EXPECT_EQ(credit(steps).witnesses, Words{"6 s: channel 0 (events/0 -> totals/0) in attempt 1: the task emitted 9 "
+                                           "frames, but 8 are acknowledged and 0 are buffered"});
 }
 
 TEST(CreditConservation, frames_do_not_arrive_before_they_are_sent) {
   Steps steps = two_snapshots();
   steps[3].values = {0, 9, 10, 5, 5};
-  EXPECT_EQ(credit(steps).witnesses, Words{"6 s: channel 0 (events/0 -> totals/0) in attempt 1: 10 frames have "
-                                           "arrived, and its sender was given 9"});
+  EXPECT_EQ(
+      credit(steps).witnesses,
+      Words{"6 s: channel 0 (events/0 -> totals/0) in attempt 1: 10 frames arrived, but the task emitted only 9"});
 }
 
 TEST(CreditConservation, what_arrived_in_order_was_taken_or_is_held) {
   Steps steps = two_snapshots();
   steps[7].values[4] = 1;
-  EXPECT_EQ(credit(steps).witnesses, Words{"8 s: channel 0 (events/0 -> totals/0) in attempt 1: 11 frames have "
-                                           "arrived in order; 9 were taken and 1 are held"});
+  EXPECT_EQ(credit(steps).witnesses, Words{"8 s: channel 0 (events/0 -> totals/0) in attempt 1: 11 frames arrived in "
+                                           "order, but 9 were consumed and 1 are buffered"});
   steps[7].values[4] = 4;
   EXPECT_EQ(credit(steps).verdict, Verdict::kHolds) << "two more are held behind a gap";
 }
@@ -130,14 +130,14 @@ TEST(CreditConservation, what_was_taken_before_a_barrier_is_what_was_sent_before
   lost[2].values = {1, 0, 4, 32, 900};
   lost[6].values = {2, 0, 8, 62, 1800};
   EXPECT_EQ(credit(lost).witnesses,
-            Words{"3 s: channel 0 (events/0 -> totals/0) in attempt 1: before the barrier of checkpoint 1, 32 "
-                  "records in 4 frames were taken, and 40 records in 5 frames were sent"})
+            Words{"3 s: channel 0 (events/0 -> totals/0) in attempt 1: before the barrier of checkpoint 1, 32 records "
+                  "in 4 frames were received and 40 records in 5 frames were sent"})
       << "the second checkpoint misses the same frame";
   Steps altered = two_snapshots();
   altered[6].values[4] = 1901;
   EXPECT_EQ(credit(altered).witnesses,
-            Words{"7 s: channel 0 (events/0 -> totals/0) in attempt 1: before the barrier of checkpoint 2, 70 "
-                  "records in 9 frames were taken, but not the same, and 70 records in 9 frames were sent"});
+            Words{"7 s: channel 0 (events/0 -> totals/0) in attempt 1: before the barrier of checkpoint 2, 70 records "
+                  "in 9 frames were received with different contents and 70 records in 9 frames were sent"});
 }
 
 TEST(CreditConservation, attempts_and_channels_have_books_of_their_own) {

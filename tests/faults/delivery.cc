@@ -27,23 +27,23 @@ Finding delivery(const Evidence& evidence, const std::vector<Step>& more = {}) {
 
 TEST(Delivery, holds_when_covered_output_is_seen_soon) {
   EXPECT_EQ(delivery(delivered(18)).verdict, Verdict::kHolds);
-  EXPECT_EQ(delivery(delivered(18)).summary, "covered output could be read within 8.00 s, limit 8.00 s");
+  EXPECT_EQ(delivery(delivered(18)).summary, "checkpointed output was readable within 8.00 s, limit 8.00 s");
   EXPECT_EQ(delivery({}).verdict, Verdict::kNotExercised);
 }
 
 TEST(Delivery, tells_of_output_that_comes_late) {
   EXPECT_EQ(delivery(delivered(19)).witnesses,
-            std::vector<std::string>{"totals/0: checkpoint 3 was complete at 10 s, and what it covers could be "
-                                     "read at 19 s, though for 9.00 s the job ran and nothing was wrong"});
+            std::vector<std::string>{"totals/0: checkpoint 3 completed at 10 s, but its output became readable only at "
+                                     "19 s, after 9.00 s of healthy time"});
 }
 
 TEST(Delivery, tells_of_output_that_never_came) {
   Evidence evidence = delivered(19);
   evidence.deliveries[0].missing = true;
-  EXPECT_EQ(delivery(evidence).summary, "covered output was still missing after 9.00 s, limit 8.00 s");
+  EXPECT_EQ(delivery(evidence).summary, "checkpointed output was still missing after 9.00 s, limit 8.00 s");
   EXPECT_EQ(delivery(evidence).witnesses,
-            std::vector<std::string>{"totals/0: checkpoint 3 was complete at 10 s, and what it covers could still not "
-                                     "be read at 19 s, though for 9.00 s the job ran and nothing was wrong"});
+            std::vector<std::string>{"totals/0: checkpoint 3 completed at 10 s, but its output was still not readable "
+                                     "at 19 s, after 9.00 s of healthy time"});
 }
 
 TEST(Delivery, waits_as_long_as_barriers_do_where_tasks_are_behind) {
@@ -52,7 +52,7 @@ TEST(Delivery, waits_as_long_as_barriers_do_where_tasks_are_behind) {
   };
   EXPECT_EQ(delivery(delivered(22), {completed(3, 4, 10)}).verdict, Verdict::kHolds);
   EXPECT_EQ(delivery(delivered(22), {completed(3, 4, 10)}).summary,
-            "covered output could be read within 12.0 s, limit 12.0 s");
+            "checkpointed output was readable within 12.0 s, limit 12.0 s");
   EXPECT_EQ(delivery(delivered(23), {completed(3, 4, 10)}).violations, 1u);
   EXPECT_EQ(delivery(delivered(23), {completed(3, 4, 10), completed(4, 5, 17)}).verdict, Verdict::kHolds);
   EXPECT_EQ(delivery(delivered(23), {completed(2, 9, 9)}).violations, 1u) << "that was before";

@@ -49,7 +49,7 @@ TEST(Upsert, judges_the_last_row_of_each_key_and_time) {
             Words{"the result of key 7 at 1970-01-01T00:00:10Z lacks input record events/0 record 3 (value 3, expected "
                   "6)"});
   EXPECT_EQ(upsert({kRight[0]}).summary, "1 result missing");
-  EXPECT_EQ(upsert({kRight[0], kRight[1], row(9, 10, {4})}).summary, "1 result too many");
+  EXPECT_EQ(upsert({kRight[0], kRight[1], row(9, 10, {4})}).summary, "1 result unexpected");
 }
 
 TEST(Upsert, asks_for_each_of_several_records_of_one_key_and_time) {
@@ -68,7 +68,7 @@ TEST(AtLeastOnce, allows_repetition_and_no_loss) {
                   "6)"});
   EXPECT_EQ(at_least({kRight[0]}).summary, "1 result missing");
   EXPECT_EQ(at_least({row(7, 10, {1, 1, 2, 2, 3}), kRight[1]}).summary,
-            "2 output records for 2 expected, 1 differ by more than can be told");
+            "some results not checked: they differ by more than one input record");
 }
 
 TEST(AtMostOnce, allows_loss_and_no_repetition) {
@@ -76,10 +76,10 @@ TEST(AtMostOnce, allows_loss_and_no_repetition) {
   EXPECT_EQ(at_most({kRight[1]}).verdict, Verdict::kHolds);
   EXPECT_EQ(at_most({}).verdict, Verdict::kHolds);
   EXPECT_EQ(at_most({row(7, 10, {1, 3}), kRight[1]}).verdict, Verdict::kHolds) << "one lost";
-  EXPECT_EQ(at_most({kRight[0], kRight[1], kRight[1]}).summary, "1 result doubled");
-  EXPECT_EQ(at_most({kRight[0], row(7, 10, {2})}).summary, "1 result too many");
+  EXPECT_EQ(at_most({kRight[0], kRight[1], kRight[1]}).summary, "1 result duplicated");
+  EXPECT_EQ(at_most({kRight[0], row(7, 10, {2})}).summary, "1 result unexpected");
   EXPECT_EQ(at_most({row(7, 10, {1, 2, 2, 3})}).witnesses,
-            Words{"the result of key 7 at 1970-01-01T00:00:10Z counts twice input record events/0 record 2 (value 8, "
+            Words{"the result of key 7 at 1970-01-01T00:00:10Z double-counts input record events/0 record 2 (value 8, "
                   "expected 6)"});
   EXPECT_EQ(at_most({row(9, 10, {4})}).violations, 1u);
 }
@@ -122,8 +122,7 @@ Finding ordered(KeyOrder order, Rows committed, std::vector<size_t> ends) {
 
 TEST(OrderOfKeys, windows_of_one_key_end_one_after_the_other) {
   const Rows rows = {row(7, 10, {1}), row(8, 10, {2}), row(7, 20, {3}), row(7, 10, {4})};
-  EXPECT_EQ(ordered(KeyOrder::kWindowEnds, rows, {3, 4}).summary,
-            "1 result after another of the same key, 0 out of order");
+  EXPECT_EQ(ordered(KeyOrder::kWindowEnds, rows, {3, 4}).summary, "1 result compared, 0 out of order");
   EXPECT_EQ(
       ordered(KeyOrder::kWindowEnds, rows, {4}).witnesses,
       Words{"the result of key 7 at 1970-01-01T00:00:10Z comes after the result of key 7 at 1970-01-01T00:00:20Z"});

@@ -23,8 +23,9 @@ TEST(Invariants, a_watermark_may_fall_with_a_new_attempt_and_never_within_one) {
   const auto advanced = EventKind::kWatermarkAdvanced;
   EXPECT_EQ(judged("watermark", {{advanced, 1, {4, 10}}, {advanced, 1, {5, 3}}, {advanced, 2, {4, 5}}}).verdict,
             Verdict::kHolds);
-  EXPECT_EQ(judged("watermark", {{advanced, 1, {4, 2'000'000'000}}, {advanced, 1, {4, 1'000'000'000}}}).witnesses,
-            Words{"2 s: task 4 in attempt 1: its watermark fell from 1970-01-01T00:00:02Z to 1970-01-01T00:00:01Z"});
+  EXPECT_EQ(
+      judged("watermark", {{advanced, 1, {4, 2'000'000'000}}, {advanced, 1, {4, 1'000'000'000}}}).witnesses,
+      Words{"2 s: task 4 in attempt 1: the watermark decreased from 1970-01-01T00:00:02Z to 1970-01-01T00:00:01Z"});
 }
 
 // Task 1 reads partition events/0 and sends to task 2. Offset n of the partition holds, on time, second n.
@@ -51,8 +52,8 @@ TEST(Invariants, a_sources_watermark_passes_nothing_that_it_has_yet_to_hand_on) 
   EXPECT_EQ(judged("watermark", {{progress, 1, {1, 0, 9}}, {advanced, 1, {1, INT64_MAX}}}, evidence).verdict,
             Verdict::kHolds);
   EXPECT_EQ(judged("watermark", {{progress, 1, {1, 0, 5}}, {advanced, 1, {1, 5'000'000'001}}}, evidence).witnesses,
-            Words{"2 s: task 1 (events/0) in attempt 1: its watermark of 1970-01-01T00:00:05.000000001Z has "
-                  "passed events/0 offset 5, which is on time with 1970-01-01T00:00:05Z and not yet handed on"});
+            Words{"2 s: task 1 (events/0) in attempt 1: the watermark (1970-01-01T00:00:05.000000001Z) passed events/0 "
+                  "offset 5, an unread on-time record with event time 1970-01-01T00:00:05Z"});
   // What another attempt has handed on is not handed on in this one.
   EXPECT_EQ(judged("watermark", {{progress, 1, {1, 0, 9}}, {progress, 2, {1, 0, 2}}, {advanced, 2, {1, 5'000'000'000}}},
                    evidence)
@@ -65,8 +66,8 @@ TEST(Invariants, a_tasks_watermark_passes_none_of_those_that_send_to_it) {
   const Evidence evidence = two_tasks();
   EXPECT_EQ(judged("watermark", {{advanced, 1, {1, 7}}, {advanced, 1, {2, 7}}}, evidence).verdict, Verdict::kHolds);
   EXPECT_EQ(judged("watermark", {{advanced, 1, {1, 0}}, {advanced, 1, {2, 1'000'000'000}}}, evidence).witnesses,
-            Words{"2 s: task 2 (totals/0) in attempt 1: its watermark of 1970-01-01T00:00:01Z has passed that "
-                  "of task 1 (events/0), which sends to it"});
+            Words{"2 s: task 2 (totals/0) in attempt 1: the watermark (1970-01-01T00:00:01Z) is ahead of upstream task "
+                  "1 (events/0)"});
   EXPECT_EQ(judged("watermark", {{advanced, 1, {1, 7}}, {advanced, 2, {2, 7}}}, evidence).violations, 1u)
       << "in its own attempt the sender has none";
 }
@@ -80,9 +81,9 @@ TEST(Invariants, a_transaction_ends_one_way) {
                                            {aborted, 0, {1, 1, 7, 3, 20}}})
                 .verdict,
             Verdict::kHolds);
-  EXPECT_EQ(judged("transaction-outcome", {{aborted, 0, {1, 0, 7, 3, 90}}, {committed, 0, {1, 0, 7, 3, 99}}}).witnesses,
-            Words{"2 s: transaction 0.3 of producer 0000000000000007 on partition 1/0 is committed after it "
-                  "was aborted"});
+  EXPECT_EQ(
+      judged("transaction-outcome", {{aborted, 0, {1, 0, 7, 3, 90}}, {committed, 0, {1, 0, 7, 3, 99}}}).witnesses,
+      Words{"2 s: transaction 0.3 of producer 0000000000000007 on partition 1/0 was committed after it was aborted"});
 }
 
 TEST(Invariants, no_transaction_is_open_when_the_job_is_over) {
@@ -98,7 +99,7 @@ TEST(Invariants, no_transaction_is_open_when_the_job_is_over) {
   evidence.controls.push_back({Kind::kBegin, "totals/0", 11, 7, 1, (int64_t{1} << 32) + 1});
   evidence.controls.push_back({Kind::kCommit, "totals/1", 12, 7, 1, (int64_t{1} << 32) + 1});
   EXPECT_EQ(judged("transactions-ended", {}, evidence).witnesses,
-            Words{"totals/0 offset 11: transaction 1.1 of producer 0000000000000007 begins here and does not end"});
+            Words{"totals/0 offset 11: transaction 1.1 of producer 0000000000000007 is still open"});
   evidence.convergence->converged = Time::never();
   EXPECT_EQ(judged("transactions-ended", {}, evidence).verdict, Verdict::kNotExercised);
 
@@ -129,7 +130,7 @@ TEST(Invariants, a_sink_commits_after_its_checkpoint_or_a_restore_from_it) {
       Verdict::kHolds);
   EXPECT_EQ(judged("commit-after-checkpoint", {{completed, 1, {2}}, {committed, 1, {3, 9, 1, 0}}, {completed, 1, {3}}})
                 .witnesses,
-            Words{"2 s: sink task 9 committed checkpoint 3 when 2 was the latest complete one"});
+            Words{"2 s: sink task 9 committed checkpoint 3, but the latest completed checkpoint was 2"});
 }
 
 TEST(Invariants, a_broker_commits_what_a_complete_checkpoint_covers) {
@@ -145,9 +146,9 @@ TEST(Invariants, a_broker_commits_what_a_complete_checkpoint_covers) {
   };
   const auto committed = EventKind::kTransactionCommitted;
   EXPECT_EQ(then({committed, 0, {4, 0, 7, kAttempt + 1, 90}}).verdict, Verdict::kHolds);
-  EXPECT_EQ(then({committed, 0, {4, 0, 7, kAttempt + 2, 90}}).witnesses,
-            Words{"5 s: partition 4/0 committed transaction 1.2, which checkpoint 1, the latest complete one, does not "
-                  "cover"});
+  EXPECT_EQ(
+      then({committed, 0, {4, 0, 7, kAttempt + 2, 90}}).witnesses,
+      Words{"5 s: partition 4/0 committed transaction 1.2, which the latest completed checkpoint (1) does not cover"});
 }
 
 TEST(Invariants, an_older_attempt_epoch_or_producer_decides_nothing) {
@@ -183,13 +184,13 @@ TEST(Invariants, the_log_shows_a_commit_of_an_older_epoch) {
   evidence.controls.push_back({Kind::kCommit, "totals/0", 12, 7, 1, (int64_t{1} << 32) + 2});
   EXPECT_EQ(judged("fencing", {}, evidence).witnesses,
             Words{"totals/0 offset 12: transaction 1.2 committed by a producer of epoch 1, after epoch 2 of producer "
-                  "0000000000000007 had begun at offset 10"});
+                  "0000000000000007 started at offset 10"});
 }
 
 TEST(Invariants, convergence_is_judged_against_its_limit) {
   Evidence evidence;
   evidence.convergence = ConvergenceFacts{Time{} + 10_s, Time{} + 14_s, 5_s, ""};
-  EXPECT_EQ(judged("convergence", {}, evidence).summary, "converged 4.00 s after healing, limit 5.00 s");
+  EXPECT_EQ(judged("convergence", {}, evidence).summary, "settled 4.00 s after faults and input ended, limit 5.00 s");
   EXPECT_EQ(judged("convergence", {}, evidence).verdict, Verdict::kHolds);
   evidence.convergence->converged = Time{} + 16_s;
   EXPECT_EQ(judged("convergence", {}, evidence).verdict, Verdict::kViolated);

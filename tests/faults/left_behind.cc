@@ -43,7 +43,7 @@ TEST(StoredObjects, are_on_most_stores_before_they_count) {
   EXPECT_EQ(witnesses({{kStore, 0, {1, 77}, 0, 0, 1}}), Words{});
   EXPECT_EQ(witnesses({{EventKind::kStoreRecovered, 0, {1}, 0, 0, 1}}), Words{}) << "it may have had no time to tell";
   EXPECT_EQ(witnesses({{kStore, 0, {1, 78}, 0, 0, 1}}),
-            Words{"9 s: the snapshot of task 1 for checkpoint 5 counts as stored, and is on 1 of 3 stores"});
+            Words{"9 s: the snapshot of task 1 for checkpoint 5 was reported as stored, but is on only 1 of 3 stores"});
 }
 
 TEST(WorkerLives, follow_each_other) {
@@ -52,18 +52,21 @@ TEST(WorkerLives, follow_each_other) {
                        {kRegistered, 0, {2, 1, 1, 2}},
                        {kLost, 0, {2, kDied, 1, 2}},
                        {kRegistered, 0, {2, 1, 2, 1}}};
-  EXPECT_EQ(judged("worker-lives", steps).verdict, Verdict::kHolds);
+  Evidence evidence;
+  evidence.heard_within = 1_s;
+  evidence.trouble = {{at(1), at(3)}};
+  EXPECT_EQ(judged("worker-lives", steps, evidence).verdict, Verdict::kHolds);
 }
 
 TEST(WorkerLives, tell_of_a_registration_that_was_over) {
   EXPECT_EQ(judged("worker-lives", {{kRegistered, 0, {2, 1, 1, 2}}, {kRegistered, 0, {2, 1, 1, 1}}}).witnesses,
-            Words{"2 s: worker 2 counts in life 1.1 after it had begun life 1.2"});
+            Words{"2 s: worker 2 was registered as incarnation 1.1 after incarnation 1.2"});
 }
 
 TEST(WorkerLives, tell_of_a_worker_that_was_not_dead) {
   const Steps steps = {{kRegistered, 0, {2, 1, 3, 1}}, {kLost, 0, {2, kDied, 3, 1}}, {kRegistered, 0, {2, 1, 3, 2}}};
   EXPECT_EQ(judged("worker-lives", steps).witnesses,
-            Words{"3 s: worker 2 is back with process 3, which was given up as dead at 2 s"});
+            Words{"3 s: worker 2 registered with process 3, which was declared dead at 2 s"});
 }
 
 Evidence patient(int64_t until) {
@@ -87,7 +90,7 @@ TEST(OlderAttempts, tell_of_a_task_that_lives_on) {
                        {kTaskDeployed, 1, {4}, 12},
                        {kTaskDeployed, 2, {4}, 13}};
   EXPECT_EQ(judged("older-attempts", steps, patient(60)).witnesses,
-            Words{"task 4 of attempt 1 lived until 60 s, though attempt 2 was deployed at 10 s"});
+            Words{"task 4 of attempt 1 ran until 60 s, although attempt 2 was deployed at 10 s"});
   Evidence away = patient(60);
   away.away = {{kNoNode, {Time{} + 5_s, Time{} + 55_s}}};
   EXPECT_EQ(judged("older-attempts", steps, away).verdict, Verdict::kHolds) << "nobody could tell it";
@@ -100,7 +103,7 @@ TEST(HeldChannels, open_when_their_checkpoint_is_given_up) {
   EXPECT_EQ(judged("held-channels", steps, patient(60)).verdict, Verdict::kHolds);
   const Steps longer = {steps[0], steps[1], {kBarrier, 1, {8, 4, 2}, 30}};
   EXPECT_EQ(judged("held-channels", longer, patient(60)).witnesses,
-            Words{"task 4 held channels for checkpoint 7, which was given up, from 10 s to 30 s"});
+            Words{"task 4 blocked channels for aborted checkpoint 7 from 10 s to 30 s"});
   Evidence busy = patient(60);
   busy.longest_work = 16_s;
   EXPECT_EQ(judged("held-channels", longer, busy).verdict, Verdict::kHolds) << "it may not have read the news before";
@@ -112,6 +115,7 @@ TEST(StoredObjects, are_those_that_the_retained_checkpoints_need) {
   Evidence evidence = patient(60);
   evidence.topology.emplace().chain_of_task = {0, 0, 1};
   evidence.pace = CheckpointPace{2_s, 8_s, 0_s, 0, 2};
+  evidence.stores_sound = true;
   Steps steps = {{EventKind::kCheckpointCompleted, 1, {1}},
                  {EventKind::kCheckpointCompleted, 1, {2}},
                  {kStore, 0, {15}},
@@ -121,7 +125,7 @@ TEST(StoredObjects, are_those_that_the_retained_checkpoints_need) {
   EXPECT_EQ(judged("stored-objects", steps, evidence).verdict, Verdict::kHolds) << "it came when the job was over";
   steps[2] = steps.back();
   EXPECT_EQ(judged("stored-objects", steps, evidence).witnesses,
-            Words{"the store holds 16 objects at the end, where the retained checkpoints need 6"});
+            Words{"the store ends with 16 objects, but the retained checkpoints need only 6"});
   evidence.trouble = {{Time{} + 1_s, Time{} + 2_s}};
   EXPECT_EQ(judged("stored-objects", steps, evidence).verdict, Verdict::kNotExercised) << "a round is not enough";
 }

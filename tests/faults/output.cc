@@ -33,7 +33,7 @@ const std::vector<OutputRow> kExpected = {row(7, 10, 3, {1, 2, 3}), row(7, 20, 1
 TEST(ExactlyOnce, holds_for_the_same_rows_in_any_order) {
   const Finding finding = judged_rows(kExpected, {kExpected[2], kExpected[0], kExpected[1]});
   EXPECT_EQ(finding.verdict, Verdict::kHolds);
-  EXPECT_EQ(finding.summary, "all 3 output records are as expected");
+  EXPECT_EQ(finding.summary, "3 output records, none lost or duplicated");
   EXPECT_EQ(finding.invariant, "exactly-once");
 }
 
@@ -54,9 +54,8 @@ TEST(ExactlyOnce, names_the_record_that_a_result_lacks) {
 
 TEST(ExactlyOnce, names_the_record_that_a_result_counts_twice) {
   const Finding finding = judged_rows(kExpected, {row(7, 10, 4, {1, 2, 2, 3}), kExpected[1], kExpected[2]});
-  EXPECT_EQ(finding.witnesses,
-            Words{"the result of key 7 at 1970-01-01T00:00:10Z counts twice input record events/0 record 2 "
-                  "(value 4, expected 3)"});
+  EXPECT_EQ(finding.witnesses, Words{"the result of key 7 at 1970-01-01T00:00:10Z double-counts input record events/0 "
+                                     "record 2 (value 4, expected 3)"});
 }
 
 TEST(ExactlyOnce, one_lost_and_one_doubled_are_two_violations_even_when_the_value_is_right) {
@@ -67,16 +66,17 @@ TEST(ExactlyOnce, one_lost_and_one_doubled_are_two_violations_even_when_the_valu
   EXPECT_EQ(one.violations, 2u);
   EXPECT_EQ(
       one.witnesses,
-      Words{"the result of key 7 at 1970-01-01T00:00:10Z has more than one wrong input record (value 3, expected 3)"});
+      Words{"the result of key 7 at 1970-01-01T00:00:10Z differs by more than one input record (value 3, expected 3)"});
 }
 
 TEST(ExactlyOnce, tells_missing_doubled_and_extra_results_and_altered_values) {
   const Finding finding =
       judged_rows(kExpected, {row(7, 10, 9, {1, 2, 3}), kExpected[2], kExpected[2], row(9, 10, 1, {7})});
   EXPECT_EQ(finding.violations, 4u);
-  EXPECT_EQ(finding.summary, "1 result missing, 1 result doubled, 1 result too many, 1 result altered");
-  EXPECT_EQ(finding.witnesses[0],
-            "the result of key 7 at 1970-01-01T00:00:10Z is altered, of the same input records (value 9, expected 3)");
+  EXPECT_EQ(finding.summary, "1 result missing, 1 result duplicated, 1 result unexpected, 1 result wrong");
+  EXPECT_EQ(
+      finding.witnesses[0],
+      "the result of key 7 at 1970-01-01T00:00:10Z has the wrong value for its input records (value 9, expected 3)");
 }
 
 TEST(ExactlyOnce, keys_and_values_are_told_as_people_know_them) {
@@ -92,7 +92,7 @@ TEST(ExactlyOnce, a_late_record_is_another_cell_than_a_result) {
   const OutputRow late = row(7, 10, 1, {9}, true);
   EXPECT_EQ(judged_rows({kExpected[0], late}, {late, kExpected[0]}).verdict, Verdict::kHolds);
   EXPECT_EQ(judged_rows({kExpected[0], late}, {kExpected[0], late, late}).witnesses,
-            Words{"the late record of key 7 at 1970-01-01T00:00:10Z is there more often than it should be (value 1)"});
+            Words{"the late record of key 7 at 1970-01-01T00:00:10Z is duplicated (value 1)"});
   EXPECT_EQ(judged_rows({late}, {row(7, 10, 1, {9})}).violations, 2u);
 }
 
@@ -135,22 +135,22 @@ TEST(Ingest, judges_the_partitions_that_could_be_read) {
   evidence.ingest = {sent(4, 3, {100, 101, 102}), sent(4, 3, {})};
   evidence.ingest[1].read = false;
   EXPECT_EQ(judge(*find_invariant("ingest"), History(), evidence).summary,
-            "3 records acknowledged of 4 attempted, all in the log; 1 of 2 partitions could not be read");
+            "unread partitions not checked: the log could not be read back");
   evidence.ingest.erase(evidence.ingest.begin());
-  EXPECT_EQ(judge(*find_invariant("ingest"), History(), evidence).verdict, Verdict::kNotExercised);
+  EXPECT_EQ(judge(*find_invariant("ingest"), History(), evidence).verdict, Verdict::kWaived);
 }
 
 TEST(Ingest, tells_lost_doubled_reordered_unsent_and_altered_records) {
   EXPECT_EQ(ingest(sent(4, 3, {100, 102})).witnesses,
-            Words{"events/0: record 1 was acknowledged and is not in the log"});
-  EXPECT_EQ(ingest(sent(4, 3, {100, 101, 101, 102})).witnesses, Words{"events/0 offset 2: record 1 is there again"});
+            Words{"events/0: record 1 was acknowledged but is not in the log"});
+  EXPECT_EQ(ingest(sent(4, 3, {100, 101, 101, 102})).witnesses, Words{"events/0 offset 2: record 1 is duplicated"});
   EXPECT_EQ(ingest(sent(4, 3, {100, 102, 101})).witnesses, Words{"events/0 offset 2: record 1 comes after record 2"});
   EXPECT_EQ(ingest(sent(3, 3, {100, 101, 102, 103})).witnesses,
             Words{"events/0 offset 3: record id 67 was never sent"});
   EXPECT_EQ(ingest(sent(3, 3, {99, 100, 101, 102})).violations, 1u);
   IngestEvidence altered = sent(3, 3, {100, 101, 102});
   altered.altered = {101};
-  EXPECT_EQ(ingest(altered).summary, "0 lost, 0 doubled, 0 out of order, 0 never sent, 1 altered");
+  EXPECT_EQ(ingest(altered).summary, "0 lost, 0 duplicated, 0 out of order, 0 never sent, 1 altered");
 }
 
 }  // namespace

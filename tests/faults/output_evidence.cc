@@ -24,14 +24,13 @@ TEST(StableOutput, holds_when_the_first_reader_saw_the_beginning_of_what_the_las
 TEST(StableOutput, names_a_record_that_was_there_and_is_not_there_any_more) {
   const Finding gone = judged("stable-output", {}, read({"", 5, 4, 4, {{7, 10 * kSecond, 3, 1, false}}, {}}));
   EXPECT_EQ(gone.verdict, Verdict::kViolated);
-  EXPECT_EQ(gone.witnesses,
-            Words{"totals/1 record 4: the result of key 7 at 1970-01-01T00:00:10Z (value 3) was read as "
-                  "committed; later there were only 4 records"});
+  EXPECT_EQ(gone.witnesses, Words{"totals/1 record 4: the result of key 7 at 1970-01-01T00:00:10Z (value 3) was read "
+                                  "as committed; the partition later had only 4 records"});
   const Finding other = judged("stable-output", {},
                                read({"", 5, 5, 4, {{7, 10 * kSecond, 3, 1, false}}, {{7, 10 * kSecond, 3, 1, true}}}));
   EXPECT_EQ(other.witnesses,
-            Words{"totals/1 record 4: the result of key 7 at 1970-01-01T00:00:10Z (value 3) was read as "
-                  "committed; later there stood the late record of key 7 at 1970-01-01T00:00:10Z (value 3)"});
+            Words{"totals/1 record 4: the result of key 7 at 1970-01-01T00:00:10Z (value 3) was read as committed; it "
+                  "was later replaced by the late record of key 7 at 1970-01-01T00:00:10Z (value 3)"});
 }
 
 TEST(LateVerdicts, a_record_is_late_only_when_its_partitions_watermark_had_passed_its_window) {
@@ -42,12 +41,12 @@ TEST(LateVerdicts, a_record_is_late_only_when_its_partitions_watermark_had_passe
   evidence.late.push_back({5, 10 * kSecond, 10 * kSecond - 1, "short"});
   evidence.late.push_back({6, 10 * kSecond, INT64_MIN, "long"});
   const Finding finding = judged("late-verdicts", {}, evidence);
-  EXPECT_EQ(finding.summary, "4 late records, 2 of them were on time");
+  EXPECT_EQ(finding.summary, "4 late records, 2 actually on time");
   EXPECT_EQ(finding.witnesses,
-            (Words{"events/0 record 5 was refused as late by 'short', whose window ends at 1970-01-01T00:00:10Z, when "
-                   "watermarks had come no further than 1970-01-01T00:00:09.999999999Z",
-                   "events/0 record 6 was refused as late by 'long', whose window ends at 1970-01-01T00:00:10Z, before "
-                   "there was any watermark"}));
+            (Words{"events/0 record 5 was treated as late by 'short' for the window ending at 1970-01-01T00:00:10Z, "
+                   "when the watermark was at most 1970-01-01T00:00:09.999999999Z",
+                   "events/0 record 6 was treated as late by 'long' for the window ending at 1970-01-01T00:00:10Z, "
+                   "before any watermark existed"}));
   EXPECT_EQ(judged("late-verdicts", {}).verdict, Verdict::kNotExercised);
 }
 
@@ -61,8 +60,7 @@ TEST(Restorable, is_a_checkpoint_whose_copy_ends_with_the_right_output) {
   evidence.restores = {tried(7)};
   evidence.restores[0].findings = {Finding{"ingest", "", Verdict::kHolds, "", {}, 0}};
   EXPECT_EQ(judged("restorable", {}, evidence).verdict, Verdict::kHolds);
-  EXPECT_EQ(judged("restorable", {}, evidence).summary,
-            "checkpoint 7, restored from a copy of all disks at 12 s, led to the right output");
+  EXPECT_EQ(judged("restorable", {}, evidence).summary, "test restore of checkpoint 7 at 12 s gave correct output");
   evidence.restores[0].findings.push_back({"exactly-once", "", Verdict::kViolated, "", {"one is lost"}, 1});
   EXPECT_EQ(judged("restorable", {}, evidence).witnesses, Words{"checkpoint 7 as of 12 s: exactly-once: one is lost"});
   evidence.restores = {tried(7, "the job is not running")};
@@ -74,21 +72,20 @@ TEST(Restorable, is_every_checkpoint_that_was_tried_and_from_nothing_older) {
   Evidence evidence;
   evidence.restores = {tried(6), tried(7)};
   EXPECT_EQ(judged("restorable", {}, evidence).verdict, Verdict::kHolds);
-  EXPECT_EQ(judged("restorable", {}, evidence).summary,
-            "checkpoints 6, 7 restored, each from a copy of all disks, led to the right output");
+  EXPECT_EQ(judged("restorable", {}, evidence).summary, "test restores of checkpoints 6, 7 gave correct output");
   evidence.restores[1].restored = 6;
   EXPECT_EQ(judged("restorable", {}, evidence).witnesses,
-            Words{"checkpoint 7 as of 12 s: the job starts from checkpoint 6"});
+            Words{"checkpoint 7 as of 12 s: the job started from checkpoint 6"});
 }
 
 TEST(Restorable, is_not_asked_of_a_checkpoint_whose_output_brokers_had_aborted) {
   Evidence evidence;
   evidence.restores = {{.checkpoint = 6, .at = Time{} + 12_s, .aborted = true}};
-  EXPECT_EQ(judged("restorable", {}, evidence).verdict, Verdict::kNotExercised);
+  EXPECT_EQ(judged("restorable", {}, evidence).verdict, Verdict::kWaived);
   EXPECT_EQ(judged("restorable", {}, evidence).summary,
-            "not tried: brokers had aborted by 12 s what checkpoint 6 covers");
+            "not checked: a broker aborted a transaction of the checkpoint");
   evidence.restores.push_back(tried(7));
-  EXPECT_EQ(judged("restorable", {}, evidence).verdict, Verdict::kHolds);
+  EXPECT_EQ(judged("restorable", {}, evidence).verdict, Verdict::kWaived);
 }
 
 TEST(BoundedBuffers, a_task_stays_within_its_credit_and_one_frame_to_ask_for_more) {
@@ -97,10 +94,9 @@ TEST(BoundedBuffers, a_task_stays_within_its_credit_and_one_frame_to_ask_for_mor
   evidence.buffers = BufferLimits{8, 16};
   EXPECT_EQ(judged("bounded-buffers", {{buffered, 1, {4, 8, 9, 15}}}, evidence).verdict, Verdict::kHolds);
   EXPECT_EQ(judged("bounded-buffers", {{buffered, 1, {4, 9, 10, 16}}}, evidence).witnesses,
-            (Words{"task 4 in attempt 1: 9 frames held of one channel, where 8 are the most",
-                   "task 4 in attempt 1: 10 frames sent and not acknowledged on one channel, where 9 are the most",
-                   "task 4 in attempt 1: 16 batches on the way to the broker when the task worked on, where 15 are the "
-                   "most"}));
+            (Words{"task 4 in attempt 1: 9 frames buffered on one channel, limit 8",
+                   "task 4 in attempt 1: 10 unacknowledged frames on one channel, limit 9",
+                   "task 4 in attempt 1: 16 sink batches in flight while the task kept processing, limit 15"}));
   EXPECT_EQ(judged("bounded-buffers", {{buffered, 1, {4, 0, 0, 0}}}, evidence).verdict, Verdict::kNotExercised);
   EXPECT_EQ(judged("bounded-buffers", {{buffered, 1, {4, 8, 9, 15}}}).verdict, Verdict::kNotExercised);
 }
@@ -111,7 +107,7 @@ TEST(BoundedBuffers, a_task_hands_on_little_without_credit_and_a_source_as_much_
   evidence.buffers = BufferLimits{8, 16, 100, 1000};
   EXPECT_EQ(judged("bounded-buffers", {{buffered, 1, {4, 8, 9, 15, 100}}}, evidence).verdict, Verdict::kHolds);
   EXPECT_EQ(judged("bounded-buffers", {{buffered, 1, {4, 8, 9, 15, 101}}}, evidence).witnesses,
-            Words{"task 4 in attempt 1: 101 records that wait for credit on one channel, where 100 are the most"});
+            Words{"task 4 in attempt 1: 101 records waiting for credit on one channel, limit 100"});
   const auto progress = engine::EventKind::kSourceProgress;
   EXPECT_EQ(judged("bounded-buffers", {{progress, 1, {4}}, {buffered, 1, {4, 8, 9, 15, 1100}}}, evidence).verdict,
             Verdict::kHolds);

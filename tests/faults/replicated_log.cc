@@ -38,9 +38,9 @@ TEST(ReplicatedLog, readers_never_see_less_than_before) {
   constexpr auto kUpTo = engine::EventKind::kHighWatermark;
   EXPECT_EQ(witness({{kUpTo, 0, {10, 5, 1}}, {kUpTo, 0, {20, 9, 2}}, {kUpTo, 0, {12, 5, 1}}}), "");
   EXPECT_EQ(witness({{kUpTo, 0, {10, 5, 1}}, {kUpTo, 0, {9, 5, 2}}}),
-            "high watermark: 9 s: it goes back from 10 in term 1 to 9 in term 2");
+            "high watermark: 9 s: decreased from 10 in term 1 to 9 in term 2");
   EXPECT_EQ(witness({{kUpTo, 0, {10, 5, 2}}, {kUpTo, 0, {10, 6, 1}}}),
-            "last stable offset: 9 s: it goes back from 6 in term 1 to 5 in term 2");
+            "last stable offset: 9 s: decreased from 6 in term 1 to 5 in term 2");
 }
 
 TEST(ReplicatedLog, clients_hear_of_nothing_beyond_the_high_watermark) {
@@ -53,8 +53,8 @@ TEST(ReplicatedLog, clients_hear_of_nothing_beyond_the_high_watermark) {
   };
   EXPECT_EQ(told(10) + read(10), "");
   EXPECT_EQ(told(11),
-            "high watermark: 9 s: it has not been beyond 10, and a client is told that the log holds 11 (partition 2 "
-            "of topic 0)");
+            "high watermark: 9 s: the highest value is 10, but a producer was acknowledged up to 11 (partition 2 of "
+            "topic 0)");
   EXPECT_NE(read(11), "");
 }
 
@@ -66,7 +66,9 @@ TEST(ReplicatedLog, copies_are_counted_where_replicas_do_not_sync) {
       story.push_back({engine::EventKind::kMemberFound, 0, {0, 0, 0, kGroup}, 0, 0, node});
     for (NodeId node = 0; node < takers; ++node) story.push_back({kAppended, 0, {1, 1, 0, 70, kGroup}, 0, 0, node});
     story.push_back({kApplied, 0, {1, 1, 70, kGroup}, 0, 0, 0});
-    return judged("replicated-log", story).verdict;
+    Evidence evidence;
+    evidence.disks_keep = true;
+    return judged("replicated-log", story, evidence).verdict;
   };
   EXPECT_EQ(verdict(2), Verdict::kHolds);
   EXPECT_EQ(verdict(1), Verdict::kViolated);
@@ -79,20 +81,19 @@ TEST(ReplicatedLog, a_follower_truncates_only_what_its_leader_lacks) {
       witness({{kSaved, 0, {1, 3, 1}}, {kElected, 0, {2, 2, 1}}, {kTruncated, 0, {3, 1, 2}}, {kSaved, 0, {2, 2, 1}}}),
       "");
   EXPECT_TRUE(witness({{kElected, 0, {2, 3, 1}}, {kTruncated, 0, {3, 1, 2}}})
-                  .ends_with("truncates entry 3 of term 1, which the leader of term 2 has"));
+                  .ends_with("truncated entry 3 of term 1, which the leader of term 2 has"));
 }
 
 TEST(ReplicatedLog, names_the_property_that_is_broken) {
   EXPECT_EQ(witness({{kElected, 0, {1, 2, 1}}}).substr(0, 15), "election safety");
   EXPECT_EQ(witness({{kAppended, 0, {3, 1, 1, 72}}}),
-            "leader append-only: 8 s: the leader of term 1 has entry 3 behind "
-            "entry 3");
+            "leader append-only: 8 s: the leader of term 1 appended entry 3 after entry 3");
   EXPECT_EQ(witness({{kElected, 0, {2, 3, 1}}, {kAppended, 0, {3, 1, 1, 90}}}),
-            "log matching: 9 s: entry 3 of term 1 is not the same in two logs");
+            "log matching: 9 s: entry 3 of term 1 differs between two replicas");
   EXPECT_EQ(witness({{kElected, 0, {2, 1, 1}}}),
             "leader completeness: 8 s: the leader of term 2 lacks committed entry 2 of term 1");
   EXPECT_EQ(witness({{kApplied, 0, {2, 2, 80}}}),
-            "state machine safety: 8 s: entry 2 of term 2 is applied where another was");
+            "state machine safety: 8 s: entry 2 of term 2 was applied at an index that already had another entry");
 }
 
 }  // namespace

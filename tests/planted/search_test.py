@@ -56,7 +56,7 @@ def main(build):
         demand("reproduced: the same run, and it still violates exactly-once" in again.stdout,
                f"it is not reproduced: {again.stdout}")
         # With other seeds the small scenario may be over before the fault comes, and then nothing is known.
-        seed = re.search(r"See it again: .* --seed (\d+)", text).group(1)
+        seed = re.search(r"Reproduce: .* --seed (\d+)", text).group(1)
         healthy = wavetank(build, "", "run", output, "--seed", seed)
         demand(healthy.returncode == 0, f"the healthy program does not hold: {healthy.stdout}")
 
@@ -68,7 +68,7 @@ def main(build):
         suite = wavetank(build, f"-{NAME}", "run", troubled, "--seeds", "2", "--shrink=20s", "--failures",
                          f"{folder}/failures", "--html", f"{folder}/page.html")
         small = f"{folder}/failures/restored-commit-dropped-seed-1-shrunk.yaml"
-        demand(f"See it small: wavetank run {small}" in suite.stdout, f"run --shrink says {suite.stdout}")
+        demand(f"Reproduce (shrunk): wavetank run {small}" in suite.stdout, f"run --shrink says {suite.stdout}")
         demand(left(small)[0] == ["F1"], "run --shrink leaves other faults")
         page = pathlib.Path(f"{folder}/page.html").read_text()
         demand(f"wavetank run {small}" in page, "the page does not show what it shrank to")
@@ -98,7 +98,7 @@ def main(build):
         plans = results["exploration"]["plans"]
         demand(plans == len(results["runs"]), "not every plan is in the results")
         report = wavetank(build, "", "report", f"{folder}/explored.json")
-        demand(report.returncode == 0 and f"{plans} plans were run" in report.stdout, f"the report says {report.stdout}")
+        demand(report.returncode == 0 and f"Ran {plans} plan" in report.stdout, f"the report says {report.stdout}")
     for complaint in complaints:
         print(complaint)
     return 1 if complaints else 0

@@ -77,6 +77,8 @@ TEST(Run, one_whose_log_nobody_can_read_does_not_hold) {
   EXPECT_EQ(result.outcome, Outcome::kNotConverged);
   EXPECT_EQ(finding(result, "convergence").witnesses,
             std::vector<std::string>{"the job finished, but the log could not be read back"});
+  for (const char* name : {"exactly-once", "ingest", "delivery", "stable-output", "consistent-cut", "watermark"})
+    EXPECT_EQ(finding(result, name).verdict, faults::Verdict::kWaived) << name;
 }
 
 TEST(Run, output_that_takes_its_reader_long_to_fetch_is_not_late) {
@@ -108,8 +110,8 @@ TEST(Run, one_that_gives_up_is_judged_by_what_its_checkpoints_cover) {
   EXPECT_EQ(ingest.verdict, faults::Verdict::kHolds) << ingest.summary;
   EXPECT_EQ(ingest.summary.find("600 records acknowledged"), std::string::npos) << ingest.summary;
   const faults::Finding& output = finding(result, "exactly-once");
-  EXPECT_EQ(output.verdict, faults::Verdict::kHolds) << output.summary;
-  EXPECT_NE(output.summary.find(", as of checkpoint "), std::string::npos) << output.summary;
+  EXPECT_EQ(output.verdict, faults::Verdict::kWaived) << output.summary;
+  EXPECT_NE(output.summary.find("after the last commit not checked"), std::string::npos) << output.summary;
   EXPECT_EQ(finding(result, "stable-output").verdict, faults::Verdict::kHolds);
 }
 
