@@ -7,6 +7,7 @@
 #include "cli/command_line.h"
 #include "scenarios/result.h"
 #include "scenarios/scenario.h"
+#include "scenarios/text/find.h"
 #include "scenarios/text/problem.h"
 
 namespace wavetank::cli {
@@ -31,6 +32,9 @@ int shrink_failures(const Request& request);
 int explore_faults(const Request& request);
 int sweep_places(const Request& request);
 int import_flink_job(const Request& request);
+
+/// The files that `paths` name, with names looked up in the built-in catalogue.
+scenarios::FoundScenarios find_scenario_files(const std::vector<std::string>& paths);
 
 /// Scenarios that were asked for and could be read, and every mistake in the others.
 struct LoadedScenarios {

@@ -7,7 +7,9 @@
 
 #include "cli/build.h"
 #include "cli/commands.h"
+#include "env/escape.h"
 #include "scenarios/run/world/deployment.h"
+#include "scenarios/text/extends.h"
 #include "scenarios/text/find.h"
 #include "scenarios/text/reader.h"
 
@@ -28,6 +30,7 @@ void add_new(std::vector<Problem>& problems, std::vector<Problem>&& found) {
 bool check_inputs(const Scenario& scenario, LoadedScenarios& loaded) {
   scenarios::Inputs inputs = scenarios::make_inputs(scenario, engine::make_plan(scenario.job), 1);
   bool good = inputs.problems.empty();
+  for (Problem& problem : inputs.problems) scenarios::point_to_source(problem, scenario.path);
   add_new(loaded.problems, std::move(inputs.problems));
   if (!good) return false;
   add_new(loaded.warnings, std::move(inputs.skipped));
@@ -55,15 +58,20 @@ bool matches(const Scenario& scenario, const std::vector<std::string>& globs) {
 
 }  // namespace
 
-LoadedScenarios load_scenarios(const std::vector<std::string>& paths, const std::vector<std::string>& settings) {
-  LoadedScenarios loaded;
+scenarios::FoundScenarios find_scenario_files(const std::vector<std::string>& paths) {
   std::vector<std::string> catalogues;
   if (const std::string folder = catalogue_folder(); !folder.empty()) catalogues.push_back(folder);
-  const scenarios::FoundScenarios found = scenarios::find_scenarios(paths, catalogues);
+  return scenarios::find_scenarios(paths, catalogues);
+}
+
+LoadedScenarios load_scenarios(const std::vector<std::string>& paths, const std::vector<std::string>& settings) {
+  LoadedScenarios loaded;
+  const scenarios::FoundScenarios found = find_scenario_files(paths);
   loaded.problems = found.problems;
   for (const std::string& file : found.files) {
     scenarios::ReadResult read = scenarios::read_scenario(file, settings);
     add_new(loaded.problems, std::move(read.problems));
+    add_new(loaded.warnings, std::move(read.notes));
     if (read.draft) check_inputs(*read.draft, loaded);  // so that all mistakes are told at once
     if (read.scenario && check_inputs(*read.scenario, loaded)) loaded.scenarios.push_back(std::move(*read.scenario));
   }
@@ -87,7 +95,8 @@ void choose(std::vector<Scenario>& scenarios, const Request& request) {
   for (const std::string& tag : request.tags) {
     if (known.contains(tag)) continue;
     const std::string meant = scenarios::did_you_mean(tag, std::vector(known.begin(), known.end()));
-    fmt::print(stderr, "wavetank: no scenario here has the tag '{}'{}{}\n", tag, meant.empty() ? "" : "; ", meant);
+    fmt::print(stderr, "wavetank: no scenario has the tag '{}'{}{}\n", escape::terminal(tag), meant.empty() ? "" : "; ",
+               escape::terminal(meant));
   }
   std::erase_if(scenarios, [&](const Scenario& scenario) {
     return !has_tag(scenario, request.tags) || !matches(scenario, request.filters);

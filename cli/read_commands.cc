@@ -1,12 +1,11 @@
-// The commands that run nothing: validate, list, schema, explain, events, diff.
+// The commands that run nothing: validate, schema, explain, events, diff.
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 
-#include "cli/build.h"
 #include "cli/commands.h"
 #include "cli/problem_formats.h"
+#include "env/escape.h"
 #include "reports/glossary.h"
 #include "scenarios/run/trace/trace_difference.h"
 #include "scenarios/text/fields.h"
@@ -35,7 +34,7 @@ int validate_scenarios(const Request& request) {
     case OutputFormat::kHuman:
       complain(loaded);
       for (const scenarios::Scenario& scenario : loaded.scenarios)
-        fmt::print("{}: valid{}\n", scenario.path, busiest_task(scenario));
+        fmt::print("{}: valid{}\n", escape::terminal(scenario.path), busiest_task(scenario));
       break;
     case OutputFormat::kJson:
       fmt::print("{}", problems_as_json(loaded));
@@ -46,32 +45,6 @@ int validate_scenarios(const Request& request) {
   }
   if (nothing) fmt::print(stderr, "wavetank: nothing to validate; name scenario files or folders of them\n");
   return nothing ? kNothingRan : loaded.problems.empty() ? kHeld : kUsageError;
-}
-
-int list_scenarios(const Request& request) {
-  if (request.list.invariants) fmt::print("{}", scenarios::invariant_list());
-  if (request.list.messages) fmt::print("{}", scenarios::message_list());
-  if (request.list.invariants || request.list.messages) return kHeld;
-  std::vector<std::string> paths = request.paths;
-  if (paths.empty()) {
-    const std::string folder = catalogue_folder();
-    if (folder.empty()) {
-      fmt::print(stderr, "wavetank: the built-in catalogue is not found; set WAVETANK_CATALOG to its folder\n");
-      return kUsageError;
-    }
-    paths.push_back(folder);
-  }
-  LoadedScenarios loaded = load_scenarios(paths, {});
-  const bool complaints = complain(loaded);
-  choose(loaded.scenarios, request);
-  size_t width = 0;
-  for (const scenarios::Scenario& scenario : loaded.scenarios) width = std::max(width, scenario.name.size());
-  for (const scenarios::Scenario& scenario : loaded.scenarios) {
-    fmt::print("{:<{}}  {}", scenario.name, width, scenario.summary);
-    if (!scenario.tags.empty()) fmt::print("  [{}]", fmt::join(scenario.tags, ", "));
-    fmt::print("\n");
-  }
-  return complaints ? kUsageError : kHeld;
 }
 
 int show_schema() {
@@ -93,7 +66,7 @@ int explain_key(const Request& request) {
   std::vector<std::string> words;
   for (const reports::Word& word : reports::glossary()) words.emplace_back(word.name());
   const std::string hint = key.error().hint.empty() ? scenarios::did_you_mean(request.key, words) : key.error().hint;
-  fmt::print(stderr, "wavetank: {}{}{}\n", key.error().message, hint.empty() ? "" : "; ", hint);
+  fmt::print(stderr, "wavetank: {}{}{}\n", escape::terminal(key.error().message), hint.empty() ? "" : "; ", hint);
   return kUsageError;
 }
 

@@ -8,6 +8,7 @@
 #include "engine/events/events.h"
 #include "engine/job/plan.h"
 #include "scenarios/text/document.h"
+#include "scenarios/text/extends.h"
 #include "scenarios/text/lints.h"
 
 namespace wavetank::scenarios {
@@ -87,6 +88,7 @@ std::vector<Problem> fault_lints(const Scenario& scenario) {
              fmt::format("start it before {}, or raise workload.duration above {}", to_string(*end),
                          to_string(fault.trigger.at)));
   }
+  for (Problem& problem : advice) point_to_source(problem, scenario.path);
   return advice;
 }
 

@@ -26,6 +26,16 @@ Option start_or_end() {
   return option;
 }
 
+/// `extends` is resolved before the tables are used, so it has no member.
+Option extends_option() {
+  Option option;
+  option.name = "extends";
+  option.summary =
+      "A base file to inherit from, relative to this file. Maps are merged key by key, lists and plain values are "
+      "replaced, and `null` removes an inherited key. `name`, `summary` and `reproduces` are not inherited.";
+  return option;
+}
+
 const OptionTable& workers_options() {
   static const OptionTable table(
       "workers",
@@ -245,6 +255,7 @@ const OptionTable& scenario_options() {
       "a scenario",
       {
           option("version", &Scenario::version, "Of this format: 1.").must_be_given(),
+          extends_option(),
           option("name", &Scenario::name, "Short name: small letters, digits and dashes.").must_be_given(),
           option("summary", &Scenario::summary, "What it shows, in one sentence."),
           option("tags", &Scenario::tags, "Words by which suites choose scenarios."),

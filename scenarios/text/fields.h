@@ -18,6 +18,10 @@ const OptionTable& failures_options();
 const OptionTable& expect_options();
 const OptionTable& sink_expectation_options();
 
+/// Workload keys that apply only to generated records.
+inline constexpr std::string_view kGeneratedWorkloadKeys[] = {"keys",   "duration",  "out_of_order",
+                                                              "silent", "value_min", "value_max"};
+
 /// What every operator and sink takes besides its type's settings.
 struct VertexFields {
   std::vector<std::string> from;
@@ -58,7 +62,7 @@ std::string_view describe(OptionType type);
 Result<std::string> explain(std::string_view key);
 /// JSON Schema, draft 7, of a scenario file.
 std::string json_schema();
-/// docs/scenario-reference.md.
+/// docs/reference.md.
 std::string reference_page();
 
 }  // namespace wavetank::scenarios

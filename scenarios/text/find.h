@@ -13,7 +13,9 @@ struct FoundScenarios {
   std::vector<Problem> problems;   ///< what could not be found, with suggestions
 };
 
-/// Each of `paths` is a file, a directory (its *.yaml), or a name in one of the `catalogues`: "smoke" is smoke.yaml.
+/// Each of `paths` is a file, a directory (its *.yaml), or a name in one of the `catalogues`: "smoke" is smoke.yaml in
+/// any of its folders. Only catalogues are searched recursively (see catalogue.h). A directory's base files, which have
+/// no `name` and are extended by another file in it, are left out.
 FoundScenarios find_scenarios(const std::vector<std::string>& paths, const std::vector<std::string>& catalogues);
 
 }  // namespace wavetank::scenarios

@@ -68,7 +68,8 @@ class JobReader {
       if (const std::string wrong = wrong_with_vertex_name(entry.key); !wrong.empty())
         broken(fmt::format("'{}': {}", entry.key, wrong), place_of(entry));
       else if (origins_.count(entry.key) != 0)
-        broken(fmt::format("the name '{}' is already taken, in line {}", entry.key, origins_[entry.key].place.line),
+        broken(fmt::format("the name '{}' is already taken, in line {}", entry.key,
+                           Sources::line_in_file(origins_[entry.key].place.line)),
                place_of(entry));
       else
         read_vertex(entry, kind, noun);

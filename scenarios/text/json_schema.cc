@@ -149,6 +149,25 @@ void MapSchema::add(const OptionTable& table, const std::string& path) {
   }
 }
 
+/// Removes `keyword` from `schema` and all its subschemas.
+void remove_keyword(Json& schema, const char* keyword) {
+  if (!schema.is_object()) return;
+  schema.erase(keyword);
+  for (const char* group : {"allOf", "anyOf", "properties"})
+    if (schema.contains(group))
+      for (Json& part : schema[group]) remove_keyword(part, keyword);
+  if (schema.contains("additionalProperties")) remove_keyword(schema["additionalProperties"], keyword);
+}
+
+/// A scenario with `extends` may inherit its version and any part of its job.
+void allow_inheritance(Json& schema) {
+  Json complete{{"required", schema["required"]}, {"properties", {{"job", schema["properties"]["job"]}}}};
+  remove_keyword(complete, "description");
+  schema["anyOf"] = Json::array({required("extends"), std::move(complete)});
+  schema["required"] = Json::array({"name"});
+  for (const char* keyword : {"required", "oneOf"}) remove_keyword(schema["properties"]["job"], keyword);
+}
+
 }  // namespace
 
 std::string json_schema() {
@@ -156,6 +175,7 @@ std::string json_schema() {
   map.add(scenario_options(), "");
   Json schema{{"$schema", "http://json-schema.org/draft-07/schema#"}, {"title", "A Wavetank scenario"}};
   schema.update(map.schema());
+  allow_inheritance(schema);
   return schema.dump(2) + "\n";
 }
 

@@ -7,6 +7,7 @@
 
 #include "engine/operators/log_sink.h"
 #include "scenarios/text/document.h"
+#include "scenarios/text/extends.h"
 
 namespace wavetank::scenarios {
 namespace {
@@ -62,6 +63,7 @@ class Linter {
       key.remove_prefix(std::min(key.size(), part.size() + 1));
     }
     advice_.push_back(document_.problem(line, column, "advice: " + std::move(message), std::move(hint)));
+    point_to_source(advice_.back(), scenario_.path);
   }
 
   void transactions_outlive_a_restart() {

@@ -86,7 +86,8 @@ void unfold_brokers(Node& root, SectionReader& reader, const std::optional<Node>
     } else if (before || entry.key == "count") {
       *said = std::move(entry.value);
     } else {
-      reader.report(place_of(entry), fmt::format("'{}' is given twice: here, and in line {}", entry.key, said->line));
+      reader.report(place_of(entry), fmt::format("'{}' is given twice: here, and in line {}", entry.key,
+                                                 Sources::line_in_file(said->line)));
     }
   }
 }

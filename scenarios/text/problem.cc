@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <tuple>
 
+#include "env/escape.h"
+
 namespace wavetank::scenarios {
 namespace {
 
@@ -33,9 +35,14 @@ std::string render_excerpt(const Problem& problem) {
     first = column > kWidestExcerpt / 2 ? column - kWidestExcerpt / 2 : 0;
     last = std::min(length, first + kWidestExcerpt);
   }
-  std::string line(problem.excerpt, starts[first], starts[last] - starts[first]);
+  std::string line;
   std::string caret;
-  for (size_t i = first; i < column; ++i) caret += problem.excerpt[starts[i]] == '\t' ? '\t' : ' ';
+  for (size_t i = first; i < last; ++i) {
+    const std::string_view character = std::string_view(problem.excerpt).substr(starts[i], starts[i + 1] - starts[i]);
+    const std::string shown = character == "\t" ? "\t" : escape::terminal(character);
+    line += shown;
+    if (i < column) caret.append(character_starts(shown).size() - 1, shown == "\t" ? '\t' : ' ');
+  }
   return fmt::format("  {}{}{}\n  {}{}^\n", first > 0 ? "…" : "", line, last < length ? "…" : "", first > 0 ? " " : "",
                      caret);
 }
@@ -53,9 +60,9 @@ std::string render(const Problem& problem) {
   if (problem.line > 0) text += fmt::format(":{}", problem.line);
   if (problem.line > 0 && problem.column > 0) text += fmt::format(":{}", problem.column);
   text += text.empty() ? problem.message : ": " + problem.message;
-  text += '\n';
+  text = escape::terminal(text) + '\n';
   if (!problem.excerpt.empty()) text += render_excerpt(problem);
-  if (!problem.hint.empty()) text += "  " + problem.hint + "\n";
+  if (!problem.hint.empty()) text += "  " + escape::terminal(problem.hint) + "\n";
   return text;
 }
 

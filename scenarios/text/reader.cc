@@ -6,20 +6,22 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 
 #include "engine/job/plan.h"
 #include "faults/invariant.h"
+#include "scenarios/text/catalogue.h"
+#include "scenarios/text/extends.h"
 #include "scenarios/text/fault_reader.h"
 #include "scenarios/text/fields.h"
 #include "scenarios/text/job_reader.h"
 #include "scenarios/text/name.h"
 #include "scenarios/text/override.h"
+#include "scenarios/text/retired_keys.h"
 #include "scenarios/text/roster.h"
 #include "scenarios/text/scale.h"
 #include "scenarios/text/section_reader.h"
 #include "scenarios/text/skew.h"
+#include "scenarios/text/tree_writer.h"
 
 namespace wavetank::scenarios {
 namespace {
@@ -36,8 +38,7 @@ constexpr std::string_view kAtLeastOne[] = {"engine.weight.record", "engine.weig
 /// Durations after which something is done again and again: shorter ones leave a run no time for anything else.
 constexpr std::string_view kNotTooOften[] = {"engine.heartbeat.interval", "engine.request.timeout",
                                              "engine.request.delivery_timeout", "engine.consensus.heartbeat"};
-/// Keys of a workload that only a generated one has, and those that only a file has.
-constexpr std::string_view kGenerated[] = {"keys", "duration", "out_of_order", "silent", "value_min", "value_max"};
+/// Keys of a workload that only a file has.
 constexpr std::string_view kFromFile[] = {"format", "key", "time", "value", "time_format", "pace", "bad_lines"};
 
 class ScenarioReader {
@@ -57,7 +58,8 @@ class ScenarioReader {
       if (entry.key == "expect") return read_expect(entry);
       if (entry.key == "job") job = &entry.value, job_place = place_of(entry);
       if (entry.key == "faults") faults = &entry.value, faults_place = place_of(entry);
-      return entry.key == "job" || entry.key == "faults";
+      if (entry.key == "extends") reader_.report(place_of(entry), "extends can only be given in a scenario file");
+      return entry.key == "job" || entry.key == "faults" || entry.key == "extends";
     });
     check_header();
     check_cluster();
@@ -225,7 +227,7 @@ class ScenarioReader {
       return;
     }
     if (file->line >= 0)
-      for (std::string_view key : kGenerated)
+      for (std::string_view key : kGeneratedWorkloadKeys)
         complain(key, fmt::format("'{}' is for generated records; 'file' gives its own", key));
     find_file(*file, workload);
   }
@@ -430,28 +432,19 @@ class ScenarioReader {
 ReadResult read_scenario_text(const std::string& path, std::string_view text,
                               const std::vector<std::string>& overrides) {
   ReadResult result;
-  Document document = parse_document(path, text);
-  result.problems = document.problems;
-  const bool readable = document.root.kind == Node::Kind::kMap;
-  if (!readable && result.problems.empty())
-    result.problems.push_back(
-        document.problem(document.root.line, document.root.column,
-                         document.root.kind == Node::Kind::kNull
-                             ? "the file is empty; a scenario begins with version: 1"
-                             : fmt::format("a scenario is a map of keys, not {}", name_of(document.root.kind))));
-  // What `run --json` writes is a map in YAML's eyes, too.
-  if (readable && document.root.find("schema") != nullptr && document.root.find("runs") != nullptr) {
-    result.problems = {
-        {path, 0, 0, "these are results of runs, no scenario", "`wavetank report " + path + "` shows them", {}}};
-    return result;
-  }
-  if (readable) {
-    SectionReader reader(document, overrides);
-    apply_overrides(document.root, overrides, reader, result.problems);
-    ScenarioReader scenario_reader(document.root, reader, std::filesystem::path(path).parent_path());
+  Sources sources{{parse_scenario_document(path, text)}};
+  result.problems = sources.files.front().problems;
+  std::optional<Node> root;
+  if (sources.files.front().root.kind == Node::Kind::kMap) root = merge_with_bases(sources, result.problems);
+  if (root) {
+    std::string whole_text = sources.files.size() == 1 ? std::string(text) : yaml_of(*root);
+    SectionReader reader(sources, overrides);
+    apply_overrides(*root, overrides, reader, result.problems);
+    result.notes = remove_retired_keys(*root, reader);
+    ScenarioReader scenario_reader(*root, reader, std::filesystem::path(path).parent_path());
     Scenario scenario = scenario_reader.read();
     scenario.path = path;
-    scenario.text = text;
+    scenario.text = std::move(whole_text);
     result.problems.insert(result.problems.end(), reader.problems().begin(), reader.problems().end());
     if (result.problems.empty())
       result.scenario = std::move(scenario);
@@ -463,13 +456,13 @@ ReadResult read_scenario_text(const std::string& path, std::string_view text,
 }
 
 ReadResult read_scenario(const std::string& path, const std::vector<std::string>& overrides) {
-  std::error_code trouble;
-  std::ifstream file(path, std::ios::binary);
-  if (!file || std::filesystem::is_directory(path, trouble))
-    return {std::nullopt, {{path, 0, 0, "cannot be read: there is no such file", {}, {}}}};
-  const std::string text{std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
-  if (file.bad()) return {std::nullopt, {{path, 0, 0, "cannot be read", {}, {}}}};
-  return read_scenario_text(path, text, overrides);
+  std::error_code ignored;
+  if (!std::filesystem::exists(path, ignored))
+    if (const std::vector<std::string> moved = files_of_flat_path(path); moved.size() == 1 && moved.front() != path)
+      return read_scenario(moved.front(), overrides);
+  const Result<std::string> text = read_scenario_file(path);
+  if (!text) return {std::nullopt, {{path, 0, 0, "cannot read the file: " + text.error().message, {}, {}}}};
+  return read_scenario_text(path, *text, overrides);
 }
 
 }  // namespace wavetank::scenarios

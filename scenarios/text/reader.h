@@ -17,10 +17,13 @@ struct ReadResult {
   std::vector<Problem> problems;
   /// In place of a scenario that cannot run: what its sources read can be checked all the same.
   std::optional<Scenario> draft = std::nullopt;
+  /// Keys that were accepted but are ignored.
+  std::vector<Problem> notes = {};
 };
 
 /// Reads `path`. `overrides` are texts "engine.checkpoint.interval=2s", applied in order after the file;
 /// their problems stand in the file "--set". A relative `workload.file` becomes relative to the scenario's folder.
+/// With `extends`, Scenario::text is the merged scenario; point_to_source() in extends.h maps positions in it back.
 ReadResult read_scenario(const std::string& path, const std::vector<std::string>& overrides = {});
 /// The same for a text that is called `path`.
 ReadResult read_scenario_text(const std::string& path, std::string_view text,

@@ -49,7 +49,7 @@ bool repeated(const Node& map, const Node::Entry& entry) {
 }
 
 Problem SectionReader::problem(Place place, std::string message, std::string hint) const {
-  if (place.line >= 0) return document_.problem(place.line, place.column, std::move(message), std::move(hint));
+  if (place.line >= 0) return sources_.problem(place.line, place.column, std::move(message), std::move(hint));
   const std::string& text = overrides_[static_cast<size_t>(-place.line) - 1];
   return {"--set", 0, place.column, std::move(message), std::move(hint), text};
 }

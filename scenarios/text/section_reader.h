@@ -9,11 +9,11 @@
 #include <vector>
 
 #include "env/option.h"
-#include "scenarios/text/document.h"
+#include "scenarios/text/sources.h"
 
 namespace wavetank::scenarios {
 
-/// Where a key or a value stands. A negative line -n means the n-th override.
+/// Where a key or a value stands. A negative line -n means the n-th override; see Sources for lines of bases.
 struct Place {
   int line = 0;
   int column = 0;
@@ -24,8 +24,8 @@ inline Place place_of(const Node::Entry& entry) { return {entry.line, entry.colu
 class SectionReader {
  public:
   /// Both must outlive the reader.
-  SectionReader(const Document& document, std::span<const std::string> overrides)
-      : document_(document), overrides_(overrides) {}
+  SectionReader(const Sources& sources, std::span<const std::string> overrides)
+      : sources_(sources), overrides_(overrides) {}
 
   /// Reads an entry that no table describes; false when it knows no such key.
   using Special = std::function<bool(const Node::Entry& entry)>;
@@ -47,6 +47,8 @@ class SectionReader {
   void unknown_key(const Node::Entry& entry, std::string_view section, std::span<const std::string> known);
 
   void report(Place place, std::string message, std::string hint = {});
+  /// A problem at `place`, without reporting it.
+  Problem problem(Place place, std::string message, std::string hint) const;
   std::vector<Problem>& problems() { return problems_; }
   /// Whether something at just that place was reported already.
   bool reported_at(Place place) const;
@@ -55,9 +57,7 @@ class SectionReader {
  private:
   bool set_scalar(const Option& option, const Node& value, Place key, void* object);
 
-  Problem problem(Place place, std::string message, std::string hint) const;
-
-  const Document& document_;
+  const Sources& sources_;
   std::span<const std::string> overrides_;
   std::vector<Problem> problems_;
 };

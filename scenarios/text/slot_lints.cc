@@ -9,6 +9,7 @@
 
 #include "engine/job/plan.h"
 #include "scenarios/text/document.h"
+#include "scenarios/text/extends.h"
 #include "scenarios/text/lints.h"
 #include "scenarios/text/roster.h"
 
@@ -151,6 +152,7 @@ std::vector<Problem> slot_lints(const Scenario& scenario) {
     advise(takes_a_quorum(scenario, fault, roster));
     advise(uses_up_the_limit(scenario, fault, roster));
   }
+  for (Problem& problem : problems) point_to_source(problem, scenario.path);
   return problems;
 }
 

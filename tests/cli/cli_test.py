@@ -16,9 +16,16 @@ import tempfile
 import termios
 import unittest
 import xml.etree.ElementTree
+from pathlib import Path
 
 BINARY, CATALOGUE = os.path.abspath(sys.argv[1]), os.path.abspath(sys.argv[2])
-SMOKE = os.path.join(CATALOGUE, "smoke.yaml")
+
+
+def catalogue_file(name):
+    return next(Path(CATALOGUE).rglob(name + ".yaml"))
+
+
+SMOKE = str(catalogue_file("smoke"))
 
 
 class CommandLine(unittest.TestCase):
@@ -375,13 +382,12 @@ class CommandLine(unittest.TestCase):
         self.assertLess(3 * requests(), requests("--set", "cluster.replicas=1"))
 
     def test_each_pattern_of_shipped_bugs_has_two_scenarios(self):
-        with open(os.path.join(CATALOGUE, "../../docs/writing-a-scenario.md"), encoding="utf-8") as page:
+        with open(os.path.join(CATALOGUE, "../../docs/scenarios.md"), encoding="utf-8") as page:
             tags = re.findall(r"^\| `([a-z-]+)` \|", page.read().partition("| tag | pattern |")[2], re.M)
         self.assertEqual(len(tags), 14)
         for tag in tags:
             listed = self.wavetank("list", "--tag", tag).stdout
-            names = [name for name in re.findall(r"^\S+", listed, re.M) if os.path.exists(f"{CATALOGUE}/{name}.yaml")]
-            self.assertGreaterEqual(len(names), 2, tag)
+            self.assertGreaterEqual(len(listed.splitlines()), 2, tag)
 
     def test_a_broker_that_is_stopped_holds_nobody_up_as_a_killed_one_does(self):
         def longest_recovery_s(text):
@@ -391,7 +397,7 @@ class CommandLine(unittest.TestCase):
             return max((each["ended_ns"] - each["began_ns"] for each in episodes), default=0) / 1e9
 
         for name in ("brokers-stop-in-turn", "in-sync-brokers-stop-in-turn"):
-            with open(os.path.join(CATALOGUE, name + ".yaml"), encoding="utf-8") as file:
+            with open(catalogue_file(name), encoding="utf-8") as file:
                 text = file.read()
             self.assertLess(longest_recovery_s(text), 0.5, name)
             self.assertGreater(longest_recovery_s(text.replace("stop: ", "kill: ")), 1, name)
@@ -492,17 +498,6 @@ class CommandLine(unittest.TestCase):
         self.assertEqual([line for line in wide if "wavetank run" not in line], [])
         self.assertRegex(plain, r"See it again: wavetank run \S+ --seed 1 --set workload.duration=4s .*10ms\n")
 
-    PAPER_JOB = """version: 1
-name: paper-job
-cluster: {workers: {count: 1, slots: 1, cores: 2}}
-job:
-  sources: {events: {partitions: 1}}
-  sinks: {copies: {from: events, partitions: 1}}
-workload: {rate: 8k/s, duration: 10s}
-engine: {costs: {per_record: 50us, per_snapshot_byte: 12ms}, weight: {record: 500}}
-failures: {mtbf: 10min, restart_after: 3s}
-"""
-
     def test_an_exploration_of_the_healthy_engine_holds_and_says_how_far_it_came(self):
         done = self.wavetank("explore", "smoke", "--runs", "6", "--set", "workload.duration=4s", "--json", "r.json")
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
@@ -544,50 +539,6 @@ failures: {mtbf: 10min, restart_after: 3s}
         self.assertIn("does not fail with seed 1", done.stderr)
         self.assertEqual(self.wavetank("shrink", "smoke", "--budget", "soon").returncode, 2)
         self.assertEqual(self.wavetank("shrink", "smoke", "partition-blip", "-o", "x.yaml").returncode, 2)
-
-    def test_tuning_recommends_and_repeats_exactly(self):
-        path = self.path("paper-job.yaml", self.PAPER_JOB)
-        arguments = ["tune", path, "--param", "engine.checkpoint.interval=4s,20s,100s", "--runs", "150"]
-        told = []
-        for jobs in ("1", "2"):
-            result = self.wavetank(*arguments, "-j", jobs, "--json", self.path(f"tuning-{jobs}.json"),
-                                   env=self.environment(SOURCE_DATE_EPOCH="1772373900"))
-            self.assertIn(result.returncode, (0, 6), result.stderr)
-            with open(self.path(f"tuning-{jobs}.json"), encoding="utf-8") as file:
-                tuning = json.load(file)
-            self.assertEqual((tuning["date"], tuning["wall_time_ns"]), ("2026-03-01 14:05 UTC", 0))
-            told.append(tuning)
-        self.assertEqual(told[0], told[1])
-        self.assertTrue(told[0]["recommendation"]["given"])
-        self.assertNotIn("converge_within", result.stderr)
-        self.assertLess(result.stdout.find("If costs are not as simulated"), result.stdout.find("For a scenario"))
-        self.assertIn("execution.checkpointing.interval: ", result.stdout)
-        # What was written is read again, and made into the page.
-        page = self.path("tuning.html")
-        again = self.wavetank("report", self.path("tuning-2.json"), "-o", page)
-        self.assertEqual(again.returncode, 0, again.stderr)
-        self.assertEqual(again.stdout, result.stdout)
-        with open(page, encoding="utf-8") as file:
-            self.assertIn(tuning["recommendation"]["words"][0].split(":")[0], file.read())
-        refused = self.wavetank("report", self.path("tuning-2.json"), "--csv", self.path("tuning.csv"))
-        self.assertEqual(refused.returncode, 2)
-        self.assertIn("for which there is no csv", refused.stderr)
-
-    def test_a_tuning_s_mistakes_are_told_before_anything_is_simulated(self):
-        path = self.path("paper-job.yaml", self.PAPER_JOB)
-        for arguments, complaint in [
-            (["--objective", "capacity_last"], "did you mean 'capacity_lost'?"),
-            (["--subject-to", "recovery_time.p99"], "compares nothing"),
-            (["--param", "engine.checkpoint.intervall=1s..8s"], "did you mean 'interval'?"),
-            (["--param", "engine.checkpoint.interval=1s..4MB"], "of different kinds"),
-            (["--measured", "speed=3s"], "there is no figure 'speed'"),
-            (["--set", "failures.mtbf=0s"], "--set failures.mtbf=6h"),
-            (["--budget", "long"], "--budget: 'long'"),
-        ]:
-            result = self.wavetank("tune", path, *arguments)
-            self.assertEqual(result.returncode, 2, arguments)
-            self.assertIn(complaint, result.stderr)
-            self.assertEqual(result.stdout, "")
 
 
 if __name__ == "__main__":

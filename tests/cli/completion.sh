@@ -17,6 +17,11 @@ expect() {
 }
 
 expect validate wavetank vali
+expect init wavetank ini
+expect "--all" wavetank list --al
+expect "--verbose" wavetank run --verb
+expect example wavetank list --tag exam
+expect extends wavetank explain exte
 expect "smoke" wavetank run smok
 expect "local ci" wavetank run --profile ""
 expect "engine.checkpoint.interval=" wavetank run --set engine.checkpoint.int

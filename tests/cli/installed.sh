@@ -9,13 +9,16 @@ fail() { echo "$*"; exit 1; }
 DESTDIR=$folder/staged cmake --install "$build" --prefix /opt/wavetank >/dev/null
 mv "$folder/staged/opt/wavetank" "$folder/moved"
 cd "$folder"
-[[ $(moved/bin/wavetank validate smoke) == "$folder/moved/share/wavetank/catalog/smoke.yaml: valid" ]] ||
+[[ $(moved/bin/wavetank validate smoke) == "$folder/moved/share/wavetank/catalog/barrier/basics/smoke.yaml: valid"* ]] ||
   fail "an installed program reads another catalogue: $(moved/bin/wavetank validate smoke)"
 moved/bin/wavetank run smoke --failures '' >/dev/null || fail "smoke does not hold where it was installed"
+for path in scenarios/catalog/worker-killed.yaml moved/share/wavetank/catalog/worker-killed.yaml; do
+  moved/bin/wavetank validate "$path" >/dev/null || fail "the released path $path does not resolve"
+done
 diff <(moved/bin/wavetank schema) moved/share/wavetank/catalog/scenario.schema.json
 gzip -dc moved/share/man/man1/wavetank.1.gz | grep -q '^\.SH WAVETANK HISTORY ADD$' || fail "the manual lacks a command"
 for file in bash-completion/completions/wavetank zsh/site-functions/_wavetank fish/vendor_completions.d/wavetank.fish \
-  doc/wavetank/LICENSE doc/wavetank/docs/scenario-reference.md; do
+  doc/wavetank/LICENSE doc/wavetank/docs/reference.md; do
   [[ -s moved/share/$file ]] || fail "$file was not installed"
 done
 

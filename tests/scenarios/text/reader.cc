@@ -313,7 +313,7 @@ TEST(Roster, names_every_machine_and_deals_workers_to_zones) {
 TEST(Find, a_name_of_the_catalogue_is_a_file_and_a_misspelt_one_is_suggested) {
   const std::string catalogue = source_path("scenarios/catalog");
   const FoundScenarios found = find_scenarios({"smoke", "smoek", catalogue + "/smoke.yaml"}, {"/nowhere", catalogue});
-  EXPECT_EQ(found.files, std::vector<std::string>{catalogue + "/smoke.yaml"});
+  EXPECT_EQ(found.files, std::vector<std::string>{catalogue + "/barrier/basics/smoke.yaml"});
   ASSERT_EQ(found.problems.size(), 1u);
   EXPECT_EQ(found.problems[0].hint, "did you mean 'smoke'?");
 }
@@ -350,7 +350,7 @@ TEST(Fields, the_schema_is_json_and_knows_every_section) {
 }
 
 TEST(Fields, the_reference_page_in_the_documentation_is_up_to_date) {
-  const std::string path = source_path("docs/scenario-reference.md");
+  const std::string path = source_path("docs/reference.md");
   if (const char* renew = std::getenv("WAVETANK_RENEW_GOLDEN"); renew != nullptr && std::string(renew) == "1")
     std::ofstream(path, std::ios::binary) << reference_page();
   EXPECT_EQ(read_file(path), reference_page()) << "renew with WAVETANK_RENEW_GOLDEN=1";

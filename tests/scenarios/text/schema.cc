@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "scenarios/text/fields.h"
+#include "scenarios/text/find.h"
 #include "tests/scenarios/golden.h"
 
 namespace wavetank::scenarios {
@@ -128,10 +129,9 @@ TEST(Schema, the_file_beside_the_catalogue_is_up_to_date) {
 
 TEST(Schema, every_scenario_of_the_catalogue_obeys_it) {
   size_t scenarios = 0;
-  for (const auto& entry : std::filesystem::directory_iterator(source_path("scenarios/catalog"))) {
-    if (entry.path().extension() != ".yaml") continue;
+  for (const std::string& file : find_scenarios({source_path("scenarios/catalog")}, {}).files) {
     ++scenarios;
-    EXPECT_EQ(refusal(read_file(entry.path())), "") << entry.path();
+    EXPECT_EQ(refusal(read_file(file)), "") << file;
   }
   EXPECT_GT(scenarios, 0u);
 }
@@ -144,6 +144,9 @@ TEST(Schema, refuses_what_a_scenario_must_not_say) {
   };
   EXPECT_EQ(with("name: a, ", ""), "scenario: lacks name");
   EXPECT_EQ(with("rate", "rat"), "scenario.workload: has no key rat");
+  EXPECT_NE(with("sinks: \\{\\}", "sinks: {out: {partitions: 2}}"), "");
+  EXPECT_EQ(refusal("{extends: base.yaml, name: a, job: {sinks: {out: {partitions: 2}}}}"), "");
+  EXPECT_NE(refusal("{extends: base.yaml, name: a, job: {sinks: {out: {partition: 2}}}}"), "");
   EXPECT_NE(with("5/s", "5"), "");
   EXPECT_NE(with("sources: \\{\\}", "sources: []"), "");
   EXPECT_NE(with("workload: \\{rate: 5/s\\}", "faults: [{at: 1s, kill: a, pause: b}]"), "");

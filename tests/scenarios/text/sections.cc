@@ -10,9 +10,9 @@ namespace {
 
 TEST(JobReader, reads_a_graph_and_tells_which_vertex_reads_nothing) {
   const auto read = [](std::string_view yaml, std::string* problems = nullptr) {
-    const Document document = parse_document("job.yaml", yaml);
-    SectionReader reader(document, {});
-    engine::JobSpec job = read_job(reader, document.root, {1, 1});
+    const Sources sources{{parse_document("job.yaml", yaml)}};
+    SectionReader reader(sources, {});
+    engine::JobSpec job = read_job(reader, sources.files.front().root, {1, 1});
     if (problems != nullptr) *problems = render(reader.problems());
     return job;
   };
@@ -25,13 +25,13 @@ TEST(JobReader, reads_a_graph_and_tells_which_vertex_reads_nothing) {
 }
 
 TEST(FaultReader, checks_a_plan_against_the_machines_that_there_are) {
-  const Document document = parse_document("faults.yaml", "- {at: 1s, kill: worker-1}\n- {at: 2s, kill: worker-7}\n");
-  SectionReader reader(document, {});
+  const Sources sources{{parse_document("faults.yaml", "- {at: 1s, kill: worker-1}\n- {at: 2s, kill: worker-7}\n")}};
+  SectionReader reader(sources, {});
   faults::Roster roster;
   roster.nodes.resize(1);
   roster.nodes[0].name = "worker-1";
   roster.nodes[0].role = "worker";
-  const faults::FaultPlan plan = read_faults(reader, document.root, {1, 1}, roster);
+  const faults::FaultPlan plan = read_faults(reader, sources.files.front().root, {1, 1}, roster);
   EXPECT_EQ(plan.faults.size(), 2u);
   ASSERT_EQ(reader.reported(), 1u) << render(reader.problems());
   EXPECT_NE(render(reader.problems()).find("faults.yaml:2:"), std::string::npos) << render(reader.problems());

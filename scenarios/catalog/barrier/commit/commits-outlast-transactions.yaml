@@ -1,0 +1,20 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+# One sink commits; the other cannot reach its broker until the 5 s transaction timeout has passed.
+# The loss is the point of this scenario, so `expect.violated` lists the checks that must fail.
+version: 1
+name: commits-outlast-transactions
+summary: "A transaction expires before its commit: results are lost."
+tags: [crash, drop, timeouts, expected-failure, example]
+cluster: {workers: {count: 3}, brokers: 2}
+job:
+  sources: {events: {partitions: 4, out_of_order: 300ms}}
+  operators: {per_key: {from: events, window: {tumbling: 1s, aggregate: sum}}}
+  sinks: {totals: {from: per_key, partitions: 2}}
+workload: {rate: 400/s, keys: {count: 40}, duration: 20s, out_of_order: 200ms}
+engine: {checkpoint: {interval: 2s, timeout: 10s}, heartbeat: {interval: 500ms, timeout: 2s},
+  transaction_timeout: 5s}
+faults:
+  - {id: F1, at: 1s, drop: {link: worker-* -> broker-2, type: log.end-transaction}, for: 8s}
+  # A live coordinator would keep renewing the open transactions.
+  - {id: F2, on: {event: sink.committed, nth: 2}, kill: 'coordinator-1, worker-*', restart_after: 9s}
+expect: {guarantee: none, violated: [convergence, exactly-once], converge_within: 20s}

@@ -1,0 +1,11 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+# The sink has flushed its transaction, but the checkpoint is not acknowledged yet. The transaction
+# must be aborted and its records written again.
+version: 1
+extends: ../../bases/windowed-sum.yaml
+name: pre-commit-worker-dies
+summary: Workers crash mid two-phase commit; the transaction aborts.
+tags: [step, worker, side-effect, example]
+faults:
+  - {id: F1, on: {event: sink.pre-committed, nth: 9, phase: flushed}, kill: any 2 of workers, restart_after: 3s}
+expect: {guarantee: exactly_once, recovery_time: {max: 20s}}

@@ -1,0 +1,19 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+version: 1
+name: snapshots-outlast-promises
+summary: A sink task takes longer over its snapshot than a transaction renewal stays valid.
+tags: [worker, sink, timeouts]
+cluster: {workers: {count: 2}}
+job:
+  sources: {events: {partitions: 4, out_of_order: 4min}}
+  operators:
+    per_key: {from: events, window: {tumbling: 5s, aggregate: sum}, parallelism: 2}
+  sinks: {totals: {from: per_key}}
+workload: {rate: 100/s, keys: {count: 100}, duration: 12min}
+engine:
+  weight: {state: 9000}
+  checkpoint: {interval: 60s, timeout: 60s}
+  restart: {max: 5s}
+  costs: {per_snapshot_byte: 50ns}
+  transaction_timeout: 131s
+expect: {converge_within: 20min}

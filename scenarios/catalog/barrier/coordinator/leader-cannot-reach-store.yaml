@@ -1,0 +1,15 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+version: 1
+name: leader-cannot-reach-store
+summary: The leading coordinator permanently loses the snapshot store, and a coordinator that can reach it takes over.
+tags: [partition, coordinator, consensus]
+cluster: {coordinators: 3, workers: {count: 3}, brokers: 2}
+job:
+  sources: {events: {partitions: 4, out_of_order: 300ms}}
+  operators: {per_key: {from: events, window: {tumbling: 5s, aggregate: sum}}}
+  sinks: {totals: {from: per_key, partitions: 2}}
+workload: {rate: 400/s, keys: {count: 40}, duration: 30s, out_of_order: 200ms}
+engine: {checkpoint: {interval: 2s, timeout: 10s}, heartbeat: {interval: 500ms, timeout: 4s}}
+faults:
+  - {id: cut, at: 9s, partition: {groups: [["leader-of(coordinators)"], [store-1]]}, permanent: true}
+expect: {guarantee: exactly_once, converge_within: 10min}

@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+version: 1
+name: next-coordinator-cut-too
+summary: The leading coordinator permanently loses the workers and the next coordinator, so the third takes over.
+tags: [partition, coordinator, consensus]
+cluster: {coordinators: 3, workers: {count: 3}, brokers: 2}
+job:
+  sources: {events: {partitions: 4, out_of_order: 300ms}}
+  operators: {per_key: {from: events, window: {tumbling: 5s, aggregate: sum}}}
+  sinks: {totals: {from: per_key, partitions: 2}}
+workload: {rate: 400/s, keys: {count: 40}, duration: 30s, out_of_order: 200ms}
+engine: {checkpoint: {interval: 2s, timeout: 10s}, heartbeat: {interval: 500ms, timeout: 4s}}
+faults:
+  - {id: others, at: 0s, drop: {link: "coordinator-2, coordinator-3 -> coordinator-*", type: consensus.request-vote}, for: 5s}
+  - {id: cut, at: 9s, partition: {groups: [[coordinator-1], [worker-*, coordinator-2]]}, permanent: true}
+expect: {guarantee: exactly_once, converge_within: 30min}

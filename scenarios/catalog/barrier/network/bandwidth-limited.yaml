@@ -1,0 +1,9 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+version: 1
+extends: ../../bases/windowed-sum.yaml
+name: bandwidth-limited
+summary: Checkpoints must complete although the links between workers barely carry the data.
+tags: [bandwidth, network]
+faults:
+  - {id: F1, at: 5s, limit_bandwidth: {link: worker-* <-> worker-*, to: 20kbit/s}, for: 10s}
+expect: {guarantee: exactly_once}

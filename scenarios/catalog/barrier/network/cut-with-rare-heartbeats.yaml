@@ -1,0 +1,14 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+version: 1
+name: cut-with-rare-heartbeats
+summary: With Flink's timeouts, a worker permanently loses the other two, and a checkpoint fails before any heartbeat is missed.
+cluster: {workers: {count: 3, slots: 4}}
+job:
+  sources: {events: {partitions: 6}}
+  operators: {per_key: {from: events, window: {tumbling: 5s, aggregate: sum}, parallelism: 3}}
+  sinks: {totals: {from: per_key}}
+workload: {rate: 200/s, keys: {count: 100}, duration: 30s}
+engine: {heartbeat: {interval: 10s, timeout: 50s}, checkpoint: {timeout: 20s}}
+faults:
+  - {id: cut, at: 12s, partition: [worker-1, "worker-2, worker-3"], permanent: true}
+expect: {converge_within: 10min}

@@ -1,0 +1,17 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+version: 1
+name: replica-fetches-lost
+summary: Follower fetches are lost and duplicated before a broker is lost permanently, and heartbeats trigger the next fetch.
+tags: [broker, replicas, in-sync, drop, duplicate, permanent]
+cluster: {brokers: {count: 3, replicas: 3, min_in_sync: 2}}
+job:
+  sources: {events: {partitions: 2, out_of_order: 300ms}}
+  operators: {per_key: {from: events, window: {tumbling: 1s, aggregate: sum}}}
+  sinks: {totals: {from: per_key, partitions: 2}}
+workload: {rate: 200/s, keys: {count: 40}, duration: 20s, out_of_order: 200ms}
+engine: {checkpoint: {interval: 2s}, replication: {max_lag: 1s}}
+faults:
+  - {id: lost, at: 3s, drop: {type: log.replica-fetch, link: all, share: 30%}, for: 8s}
+  - {id: doubled, at: 3s, duplicate: {type: log.replica-fetch, link: all, share: 30%, after: "uniform(0s, 1s)"}, for: 8s}
+  - {id: gone, at: 12s, power_off: broker-1, permanent: true}
+expect: {guarantee: exactly_once}

@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+version: 1
+name: misread-with-few-restarts
+summary: A worker crashes while the store briefly returns corrupt reads, in a job limited to three restarts.
+tags: [disk, store, crash]
+cluster: {workers: {count: 3}, brokers: 2}
+job:
+  sources: {events: {partitions: 4, out_of_order: 300ms}}
+  operators: {per_key: {from: events, window: {tumbling: 5s, aggregate: sum}}}
+  sinks: {totals: {from: per_key, partitions: 2}}
+workload: {rate: 400/s, keys: {count: 40}, duration: 30s, out_of_order: 200ms}
+engine: {checkpoint: {interval: 2s, timeout: 10s}, heartbeat: {interval: 500ms, timeout: 2s}, restart: {strategy: fixed, attempts: 3, initial: 1s}}
+faults:
+  - {id: bit, at: 12s, misread_disk: {nodes: store-1}, for: 5s}
+  - {id: crash, at: 12s, kill: worker-1, restart_after: 500ms}
+expect: {guarantee: exactly_once}

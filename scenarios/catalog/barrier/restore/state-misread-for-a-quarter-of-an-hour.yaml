@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+version: 1
+name: state-misread-for-a-quarter-of-an-hour
+summary: One task's state is unreadable for 14 minutes, and the job waits because the checkpoint's output is already committed.
+tags: [disk, store, checkpoint]
+cluster: {workers: {count: 3}}
+job:
+  sources: {events: {partitions: 3, out_of_order: 300ms}}
+  operators: {per_key: {from: events, window: {tumbling: 1s, aggregate: sum}}}
+  sinks: {totals: {from: per_key, partitions: 2}}
+workload: {rate: 100/s, keys: {count: 40}, duration: 25s, out_of_order: 200ms}
+engine: {checkpoint: {interval: 2s, timeout: 10s, retained: 2}}
+faults:
+  - {id: rot, at: 1s, misread_disk: {nodes: store-1, file: object/checkpoint-5/attempt-1/task-4}, for: 14min}
+  - {id: crash, on: {event: checkpoint.completed, phase: after-notify, nth: 5, after: 100ms}, kill: workers, restart_after: 1s}
+expect: {guarantee: exactly_once, converge_within: 30min}

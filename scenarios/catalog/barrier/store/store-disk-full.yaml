@@ -1,0 +1,9 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+version: 1
+extends: ../../bases/windowed-sum.yaml
+name: store-disk-full
+summary: The snapshot store's disk is temporarily full, and the job survives the failed checkpoints.
+tags: [disk, store, storage]
+faults:
+  - {id: F1, at: 6s, fail_disk: {nodes: store-1, operation: append, reason: full}, for: 5s}
+expect: {guarantee: exactly_once}

@@ -1,0 +1,15 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+version: 1
+name: torn-uploads-refuse-to-go
+summary: The store's disk fails until a checkpoint is aborted, and the partial files must be deleted later to make room for checkpoints.
+tags: [store, disk, checkpoint, storage]
+cluster: {workers: {count: 3}, brokers: 2, disk: {capacity: 200MB}}
+job:
+  sources: {events: {partitions: 4, out_of_order: 300ms}}
+  operators: {per_key: {from: events, window: {tumbling: 1h, aggregate: sum}, parallelism: 2}}
+  sinks: {totals: {from: per_key, partitions: 2}}
+workload: {rate: 400/s, keys: {count: 2k}, duration: 1min, out_of_order: 200ms}
+engine: {weight: {state: 1000}, checkpoint: {interval: 5s, timeout: 10s}, restart: {max: 2s}}
+faults:
+  - {id: refuses, on: {event: checkpoint.triggered, nth: 5, after: 400ms}, fail_disk: store-1, for: 15s}
+expect: {guarantee: exactly_once, recovery_time: {max: 10min}, converge_within: 10min}

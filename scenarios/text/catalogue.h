@@ -1,0 +1,29 @@
+// The catalogue's layout: a tree of topic folders, marked by an index file at its root.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+namespace wavetank::scenarios {
+
+/// One line of the index file.
+struct Topic {
+  std::string folder;  ///< relative to the catalogue: "barrier/checkpoint"
+  std::string title;
+};
+
+/// The topics of the catalogue at `root`, in listing order. Empty if `root` has no index file.
+std::vector<Topic> catalogue_topics(const std::filesystem::path& root);
+
+/// Whether `folder` is a catalogue or lies inside one. Only these folders are searched recursively.
+bool is_in_catalogue(const std::filesystem::path& folder);
+
+/// The sorted *.yaml files of `folder`. Within a catalogue this includes subfolders, except the shared `bases`.
+std::vector<std::string> yaml_files(const std::filesystem::path& folder);
+
+/// Resolves a path of the released, flat layout: `CATALOGUE/smoke.yaml`, or a pattern that the shell left unexpanded
+/// such as `CATALOGUE/worker-*.yaml`. Empty if `path` is not directly in a catalogue or matches nothing.
+std::vector<std::string> files_of_flat_path(const std::filesystem::path& path);
+
+}  // namespace wavetank::scenarios

@@ -1,0 +1,255 @@
+// Following a chain of `extends` and merging its documents.
+#include "scenarios/text/extends.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+
+#include "env/limits.h"
+#include "scenarios/text/catalogue.h"
+#include "scenarios/text/fields.h"
+#include "scenarios/text/tree_writer.h"
+
+namespace wavetank::scenarios {
+namespace {
+
+Node* child_node(Node* map, std::string_view key) {
+  if (map == nullptr) return nullptr;
+  const auto entry = std::ranges::find(map->entries, key, &Node::Entry::key);
+  return entry == map->entries.end() ? nullptr : &entry->value;
+}
+
+void erase_key(Node& map, std::string_view key) {
+  std::erase_if(map.entries, [&](const Node::Entry& entry) { return entry.key == key; });
+}
+
+std::filesystem::path real_path(const std::string& path) {
+  std::error_code error;
+  const std::filesystem::path real = std::filesystem::weakly_canonical(path, error);
+  return error ? std::filesystem::path(path) : real;
+}
+
+/// `path` without "dir/..", unless `dir` is a symbolic link and that would name another file.
+std::string shortened_path(const std::filesystem::path& path) {
+  const std::filesystem::path normal = path.lexically_normal();
+  return (real_path(normal) == real_path(path) ? normal : path).string();
+}
+
+/// The file that `document` names with `extends: text`.
+std::string base_path(const Document& document, const std::string& text) {
+  const std::filesystem::path path = std::filesystem::path(document.file).parent_path() / text;
+  std::error_code ignored;
+  if (!std::filesystem::exists(path, ignored))
+    if (const std::vector<std::string> moved = files_of_flat_path(path); moved.size() == 1) return moved.front();
+  return shortened_path(path);
+}
+
+/// Reads the base that the last of `files` names with `extends`.
+tl::expected<Document, Problem> read_base(const std::vector<Document>& files, const Node& extends) {
+  const Document& child = files.back();
+  const auto refusal = [&](const std::string& message, std::string hint = {}) {
+    const auto entry = std::ranges::find(child.root.entries, "extends", &Node::Entry::key);
+    const bool empty = extends.kind == Node::Kind::kNull;
+    return tl::unexpected(child.problem(empty ? entry->line : extends.line, empty ? entry->column : extends.column,
+                                        "extends: " + message, std::move(hint)));
+  };
+  if (extends.kind != Node::Kind::kScalar || extends.text.empty())
+    return refusal("expected the path of one file", "for example extends: base.yaml");
+  const std::string path = base_path(child, extends.text);
+  const auto earlier =
+      std::ranges::find_if(files, [&](const Document& file) { return real_path(file.file) == real_path(path); });
+  if (earlier != files.end()) {
+    std::string cycle;
+    for (auto file = earlier; file != files.end(); ++file) cycle += file->file + " -> ";
+    return refusal("the files form a cycle: " + cycle + earlier->file);
+  }
+  if (files.size() >= limits::kExtendsDepth)
+    return refusal(fmt::format("the chain is longer than the limit of {} files", limits::kExtendsDepth));
+  std::error_code ignored;
+  // Opening a named pipe would block.
+  if (std::filesystem::is_other(path, ignored)) return refusal(fmt::format("{} is not a regular file", path));
+  const Result<std::string> text = read_scenario_file(path);
+  if (!text)
+    return refusal(fmt::format("cannot read {}: {}", path, text.error().message),
+                   "the path is relative to the directory of the file that contains `extends`");
+  return parse_scenario_document(path, *text);
+}
+
+void shift_lines(Node& node, int shift) {
+  node.line += shift;
+  for (Node& item : node.items) shift_lines(item, shift);
+  for (Node::Entry& entry : node.entries) {
+    entry.line += shift;
+    shift_lines(entry.value, shift);
+  }
+}
+
+/// Makes the event file paths of a base, which are relative to `from`, relative to `to`.
+void rebase_event_files(Node& root, const std::filesystem::path& from, const std::filesystem::path& to) {
+  const auto rebase = [&](Node* workload) {
+    Node* const file = child_node(workload, "file");
+    if (file == nullptr || file->text.empty() || file->text == "-" || file->text.starts_with('/')) return;
+    const std::filesystem::path path = std::filesystem::absolute(from / file->text).lexically_normal();
+    file->text = path.lexically_relative(std::filesystem::absolute(to / ".").lexically_normal()).string();
+  };
+  Node* const workload = child_node(&root, "workload");
+  rebase(workload);
+  if (Node* const sources = child_node(workload, "sources"))
+    for (Node::Entry& source : sources->entries) rebase(&source.value);
+}
+
+/// Rewrites `brokers: {count: 4, replicas: 3}` as `brokers: 4, replicas: 3`, so that both spellings merge.
+void flatten_brokers(Node& root) {
+  Node* const cluster = child_node(&root, "cluster");
+  Node* const brokers = child_node(cluster, "brokers");
+  if (brokers == nullptr || brokers->kind != Node::Kind::kMap) return;
+  const auto movable = [&](const Node::Entry& entry) {
+    return entry.key == "count" ||
+           ((entry.key == "replicas" || entry.key == "min_in_sync") && cluster->find(entry.key) == nullptr);
+  };
+  if (!std::ranges::all_of(brokers->entries, movable)) return;  // the reader reports it
+  std::vector<Node::Entry> entries = std::move(brokers->entries);
+  erase_key(*cluster, "brokers");
+  for (Node::Entry& entry : entries) {
+    if (entry.key == "count") entry.key = "brokers";
+    cluster->entries.push_back(std::move(entry));
+  }
+}
+
+/// A workload that reads a file does not inherit the settings of a generated one.
+void drop_generator_keys(Node* base, const Node* own) {
+  if (base == nullptr || own == nullptr) return;
+  if (const Node* file = own->find("file"); file != nullptr && file->kind == Node::Kind::kScalar)
+    for (const std::string_view key : kGeneratedWorkloadKeys) erase_key(*base, key);
+  if (const Node* sources = own->find("sources"))
+    for (const Node::Entry& source : sources->entries)
+      drop_generator_keys(child_node(child_node(base, "sources"), source.key), &source.value);
+}
+
+/// Whether the value is spelled `null` or `~`. The parser gives the same node for a key without a value, such as a
+/// section whose lines are all commented out, and that must not remove the inherited section.
+bool is_explicit_null(const Node::Entry& entry, const Sources& sources) {
+  if (entry.value.kind != Node::Kind::kNull || entry.value.line != entry.line) return false;
+  const std::string line = sources.problem(entry.line, 0, {}).excerpt;
+  int column = 0;
+  const auto start = std::ranges::find_if(line, [&](unsigned char byte) {
+    return (byte & 0xC0) != 0x80 && ++column == entry.value.column;  // columns count UTF-8 characters
+  });
+  const std::string_view rest(start, line.end());
+  return rest.starts_with('~') || rest.starts_with("null") || rest.starts_with("Null") || rest.starts_with("NULL");
+}
+
+/// Overrides the map `base` with the map `own`.
+void merge_maps(Node& base, Node own, const Sources& sources) {
+  base.line = own.line;
+  base.column = own.column;
+  for (Node::Entry& entry : own.entries) {
+    const auto inherited = std::ranges::find(base.entries, entry.key, &Node::Entry::key);
+    if (inherited == base.entries.end()) {
+      base.entries.push_back(std::move(entry));
+    } else if (is_explicit_null(entry, sources)) {
+      base.entries.erase(inherited);
+    } else if (inherited->value.kind == Node::Kind::kMap && entry.value.kind == Node::Kind::kMap) {
+      inherited->line = entry.line;
+      inherited->column = entry.column;
+      merge_maps(inherited->value, std::move(entry.value), sources);
+    } else if (inherited->value.kind != Node::Kind::kMap || entry.value.kind != Node::Kind::kNull) {
+      *inherited = std::move(entry);
+    }
+  }
+}
+
+/// Puts the top-level keys in the order of the reference, so that the merged text reads like any other scenario.
+void order_sections(Node& root) {
+  const std::vector<Option>& options = scenario_options().options();
+  std::ranges::stable_sort(
+      root.entries, {}, [&](const Node::Entry& entry) { return std::ranges::find(options, entry.key, &Option::name); });
+}
+
+Node merged_tree(const Sources& sources) {
+  const std::filesystem::path folder = std::filesystem::path(sources.files.front().file).parent_path();
+  Node merged{.kind = Node::Kind::kMap};
+  for (size_t i = sources.files.size(); i-- > 0;) {
+    Node own = sources.files[i].root;
+    shift_lines(own, static_cast<int>(i) * Sources::kLinesPerFile);
+    erase_key(own, "extends");
+    flatten_brokers(own);
+    if (i > 0) rebase_event_files(own, std::filesystem::path(sources.files[i].file).parent_path(), folder);
+    for (const char* key : {"name", "summary", "reproduces"}) erase_key(merged, key);
+    drop_generator_keys(child_node(&merged, "workload"), own.find("workload"));
+    merge_maps(merged, std::move(own), sources);
+  }
+  order_sections(merged);
+  return merged;
+}
+
+/// The node of `source` that has the same place in the tree as the node of `copy` at the problem's position.
+const Node* twin_node(const Node& copy, const Node& source, const Problem& problem) {
+  for (size_t i = 0; i < std::min(copy.items.size(), source.items.size()); ++i)
+    if (const Node* found = twin_node(copy.items[i], source.items[i], problem)) return found;
+  for (size_t i = 0; i < std::min(copy.entries.size(), source.entries.size()); ++i)
+    if (const Node* found = twin_node(copy.entries[i].value, source.entries[i].value, problem)) return found;
+  return copy.line == problem.line && copy.column == problem.column ? &source : nullptr;
+}
+
+/// Empty if `path` is not a readable regular file; a pipe cannot be read twice.
+std::string text_of_regular_file(const std::string& path) {
+  std::error_code ignored;
+  return std::filesystem::is_regular_file(path, ignored) ? read_scenario_file(path).value_or("") : "";
+}
+
+}  // namespace
+
+std::optional<Node> merge_with_bases(Sources& sources, std::vector<Problem>& problems) {
+  while (const Node* extends = sources.files.back().root.find("extends")) {
+    tl::expected<Document, Problem> base = read_base(sources.files, *extends);
+    if (!base) {
+      problems.push_back(std::move(base.error()));
+      return std::nullopt;
+    }
+    problems.insert(problems.end(), base->problems.begin(), base->problems.end());
+    if (base->root.kind != Node::Kind::kMap) return std::nullopt;
+    sources.files.push_back(std::move(*base));
+  }
+  return sources.files.size() == 1 ? sources.files.front().root : merged_tree(sources);
+}
+
+void point_to_source(Problem& problem, const std::string& path) {
+  if (problem.file != path || problem.line == 0) return;
+  Sources sources{{parse_scenario_document(path, text_of_regular_file(path))}};
+  std::vector<Problem> ignored;
+  const std::optional<Node> merged = merge_with_bases(sources, ignored);
+  if (!merged || sources.files.size() == 1) return;
+  const Node* const node = twin_node(parse_document(path, yaml_of(*merged)).root, *merged, problem);
+  problem = sources.problem(node != nullptr ? node->line : 0, node != nullptr ? node->column : 0,
+                            std::move(problem.message), std::move(problem.hint));
+}
+
+std::vector<std::string> without_base_files(std::vector<std::string> files) {
+  std::vector<std::string> nameless;
+  for (const std::string& file : files) {
+    // Parsing is only needed when the usual spelling is absent.
+    const std::string text = text_of_regular_file(file);
+    if (text.find("\nname:") == std::string::npos && parse_document(file, text).root.find("name") == nullptr)
+      nameless.push_back(file);
+  }
+  if (nameless.empty()) return files;
+  // Chains are followed from named files only, so that a cycle of nameless files is reported and not skipped.
+  std::set<std::filesystem::path> bases;
+  for (const std::string& file : files) {
+    if (std::ranges::find(nameless, file) != nameless.end()) continue;
+    Document document = parse_document(file, text_of_regular_file(file));
+    while (const Node* extends = document.root.find("extends")) {
+      const std::string path = base_path(document, extends->text);
+      if (!bases.insert(real_path(path)).second) break;
+      document = parse_document(path, text_of_regular_file(path));
+    }
+  }
+  for (const std::string& file : nameless)
+    if (bases.contains(real_path(file))) std::erase(files, file);
+  return files;
+}
+
+}  // namespace wavetank::scenarios

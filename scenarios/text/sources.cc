@@ -1,0 +1,76 @@
+// Reading one scenario file into a document.
+#include "scenarios/text/sources.h"
+
+#include <fmt/format.h>
+
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+#include <memory>
+
+#include "env/escape.h"
+#include "env/limits.h"
+#include "env/option.h"
+
+namespace wavetank::scenarios {
+namespace {
+
+static_assert(limits::kScenarioBytes < Sources::kLinesPerFile);
+static_assert(limits::kExtendsDepth < INT32_MAX / Sources::kLinesPerFile);
+
+/// Replaces all other problems, which would only mislead.
+void refuse_document(Document& document, Problem problem) {
+  document.problems = {std::move(problem)};
+  document.root = {};
+}
+
+}  // namespace
+
+Problem Sources::problem(int line, int column, std::string message, std::string hint) const {
+  return files.at(static_cast<size_t>(line / kLinesPerFile))
+      .problem(line_in_file(line), column, std::move(message), std::move(hint));
+}
+
+Result<std::string> read_scenario_file(const std::string& path) {
+  const std::unique_ptr<std::FILE, int (*)(std::FILE*)> file(std::fopen(path.c_str(), "rb"), &std::fclose);
+  if (!file) return make_error(ErrorCode::kInvalid, std::strerror(errno));
+  std::string text;
+  for (char block[4096]; text.size() <= limits::kScenarioBytes;) {
+    const size_t size = std::fread(block, 1, sizeof block, file.get());
+    text.append(block, size);
+    if (std::ferror(file.get()) != 0) return make_error(ErrorCode::kInvalid, std::strerror(errno));
+    if (size < sizeof block) break;
+  }
+  if (text.size() > limits::kScenarioBytes)
+    return make_error(ErrorCode::kInvalid, fmt::format("it is larger than the limit of {} MiB for a scenario file",
+                                                       limits::kScenarioBytes / limits::kMiB));
+  return text;
+}
+
+Document parse_scenario_document(const std::string& path, std::string_view text) {
+  Document document = parse_document(path, text);
+  const Node& root = document.root;
+  const Node* const version = root.find("version");
+  uint64_t number = 0;
+  if (root.kind != Node::Kind::kMap && document.problems.empty()) {
+    refuse_document(document,
+                    document.problem(root.line, root.column,
+                                     root.kind == Node::Kind::kNull
+                                         ? "the file is empty"
+                                         : fmt::format("a scenario must be a map of keys, not {}", name_of(root.kind)),
+                                     "`wavetank init` writes a starter scenario"));
+  } else if (root.find("schema") != nullptr && root.find("runs") != nullptr) {
+    // The JSON that `run --json` writes is valid YAML.
+    refuse_document(document, document.problem(0, 0, "this is a results file, not a scenario",
+                                               fmt::format("show it with `wavetank report {}`", escape::shell(path))));
+  } else if (version != nullptr && parse_option(version->text, number) && number > 1) {
+    refuse_document(
+        document, document.problem(
+                      version->line, version->column,
+                      fmt::format("scenario format version {} is newer than this build, which reads version 1", number),
+                      "upgrade Wavetank to run this scenario"));
+  }
+  return document;
+}
+
+}  // namespace wavetank::scenarios

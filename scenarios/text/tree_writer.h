@@ -1,0 +1,13 @@
+// Writing a document tree as YAML.
+#pragma once
+
+#include <string>
+
+#include "scenarios/text/document.h"
+
+namespace wavetank::scenarios {
+
+/// A YAML document that reads back as `root`, which must be a map. Comments and anchors are not preserved.
+std::string yaml_of(const Node& root);
+
+}  // namespace wavetank::scenarios
