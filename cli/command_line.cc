@@ -14,6 +14,7 @@
 #include "cli/completion.h"
 #include "cli/options.h"
 #include "cli/seeds.h"
+#include "env/escape.h"
 #include "env/option.h"
 #include "scenarios/text/problem.h"
 
@@ -32,84 +33,85 @@ struct Texts {
   ResultTexts results;
 };
 
-constexpr const char* kPaths = "Scenario files, folders of them, or names of the built-in catalogue";
+constexpr const char* kPaths = "Scenario files, directories, or names from `wavetank list`";
 
 void add_choice(CLI::App& command, Request& request) {
   command.add_option("PATH", request.paths, kPaths)->type_name("");
-  command.add_option("--tag", request.tags, "Only scenarios with this tag; several mean any of them")
+  command.add_option("--tag", request.tags, "Select scenarios with this tag; repeat to match any of several")
       ->type_name("TAG")
       ->allow_extra_args(false);
-  command.add_option("--filter", request.filters, "Only scenarios whose name matches; several mean any of them")
+  command
+      .add_option("--filter", request.filters, "Select scenarios whose name matches; repeat to match any of several")
       ->type_name("GLOB")
       ->allow_extra_args(false);
 }
 
 void add_settings(CLI::App& command, Request& request) {
-  command.add_option("--set", request.settings, "Sets one key of the scenario; may be given several times")
+  command.add_option("--set", request.settings, "Override a key of the scenario; can be repeated")
       ->type_name("KEY=VALUE")
       ->allow_extra_args(false);
 }
 
 void add_verbose(CLI::App& command, Request& request) {
-  command.add_flag("-v,--verbose", request.verbose, "List every check, including those that held");
+  command.add_flag("-v,--verbose", request.verbose, "List every check, and the reason for each waiver");
 }
 
 void add_shard(CLI::App& command, std::string& shard) {
   command
       .add_option("--shard", shard,
-                  "Only this part, on one of many machines: the second of four, or as the environment says (Bazel, "
-                  "Slurm, GitLab, CircleCI, Buildkite; auto/4 in a Kubernetes Indexed Job). `report` merges them")
+                  "Run one shard of the work, such as 2/4. `auto` reads it from Bazel, Slurm, GitLab, CircleCI or "
+                  "Buildkite; use auto/4 in a Kubernetes Indexed Job. `wavetank report` merges the results")
       ->type_name("2/4|auto");
 }
 
 void describe_run(CLI::App& run, Request& request, Texts& texts) {
   add_choice(run, request);
-  run.add_option("--seed", texts.seed, "The seed of one run (1 unless told)")->type_name("S");
-  run.add_option("--seeds", texts.seeds, "How many seeds, from 1, or a range")->type_name("N|A..B");
-  run.add_option("--failed", request.failed, "Only what failed in these results of --json, with their --set")
+  run.add_option("--seed", texts.seed, "Run with this seed (default: 1)")->type_name("S");
+  run.add_option("--seeds", texts.seeds, "Run with seeds 1 to N, or with a range of seeds")->type_name("N|A..B");
+  run.add_option("--failed", request.failed,
+                 "Rerun the failures in this --json results file, with the same --set values")
       ->type_name("FILE");
-  run.add_option("-j,--jobs", request.jobs, "Runs at once (0, or not told: one for each processor)")
+  run.add_option("-j,--jobs", request.jobs, "Number of parallel runs (default: one per CPU)")
       ->type_name("N")
       ->check(CLI::Range(0u, 1024u).description(""));
   add_shard(run, texts.shard);
   add_settings(run, request);
-  run.add_flag("--anchored", request.anchored, "Kept failures: each fault at its anchor, not at its time");
+  run.add_flag("--anchored", request.anchored,
+               "For reproducers: start each fault at its anchor event instead of its recorded time");
   run.add_option("--check-determinism", texts.check_determinism,
-                 "Repeats this share of the runs in another process and compares digests")
+                 "Repeat this fraction of the runs in another process and compare digests")
       ->type_name("SHARE");
   run.add_flag("--digest-payloads", request.digest_payloads,
-               "Digests the bytes of all messages too, for --json (--check-determinism does so)");
-  run.add_option(
-         "--probe", texts.probe,
-         "restore: also restores the retained checkpoints of one moment, each in a copy of the world, and judges "
-         "that; restore=all: of every moment at which one begins, completes or is committed, or the store changes; "
-         "restore=20%: in this share of the runs, which "
-         "scenario and seed choose (10%, unless told); none: in no run")
+               "Also compute a digest of all message contents for --json (implied by --check-determinism)");
+  run.add_option("--probe", texts.probe,
+                 "Test retained checkpoints by restoring them in a copy of the simulation. restore: at one point of "
+                 "every run; restore=all: at every checkpoint, commit and store change; restore=20%: in that fraction "
+                 "of the runs (default: 10%); none: never")
       ->type_name("restore|restore=all|restore=SHARE|none");
   add_documents(run, request);
   add_baseline(run, request, texts.results);
-  run.add_option("--format", texts.format,
-                 "human, or github: annotations on a pull request too, and a summary where GITHUB_STEP_SUMMARY says")
+  run.add_option("--format", texts.format, "github also prints annotations and writes a summary to GITHUB_STEP_SUMMARY")
       ->type_name("human|github");
   run.add_option("--failures", request.failures,
-                 "Keeps each failing run as a scenario file in this folder (wavetank-failures; '' keeps none)")
+                 "Write a reproducer for each failing run to this directory (default: wavetank-failures; '' for none)")
       ->type_name("DIR");
   run.add_flag("--shrink{60s}", request.shrink.budget,
-               "Shrinks what fails, one run for each scenario and way of failing; for at most so long each (60s)")
+               "Shrink one run per scenario and kind of failure, for at most TIME each (default: 60s)")
       ->type_name("[=TIME]");
-  run.add_option("--trace", request.trace, "Writes every event of the run (one scenario, one seed)")->type_name("FILE");
-  run.add_option("--rows", request.rows, "Writes what the sinks hold in the end, as CSV (one scenario, one seed)")
+  run.add_option("--trace", request.trace, "Write a trace of every event (one scenario and one seed only)")
       ->type_name("FILE");
-  run.add_option("--max-fail", request.max_fail, "Starts no further run after so many failing ones")->type_name("N");
-  run.add_option("--timeout", request.timeout, "Ends a run that has no result after so much real time (2m)")
+  run.add_option("--rows", request.rows, "Write the committed output as CSV (one scenario and one seed only)")
+      ->type_name("FILE");
+  run.add_option("--max-fail", request.max_fail, "Stop starting new runs after N failures")->type_name("N");
+  run.add_option("--timeout", request.timeout, "Abort a run after this much wall-clock time (default: 2m)")
       ->type_name("TIME");
   add_verbose(run, request);
-  run.add_flag("--timeline", request.timeline, "Shows the timeline from its beginning, and each step");
+  run.add_flag("--timeline", request.timeline, "Show the full timeline of the run, step by step");
   run.add_option("--profile", texts.profile,
-                 "ci: plain lines for a log, no colours and no live line, also on a terminal (ci where CI is set)")
+                 "ci prints plain lines without colours or live progress (default: ci if $CI is set)")
       ->type_name("local|ci");
   run.add_flag_callback(
-      "--no-fork", [&request] { request.fork = false; }, "Runs in this process, one after the other, for a debugger");
+      "--no-fork", [&request] { request.fork = false; }, "Run sequentially in this process, for use with a debugger");
   run.footer(
       "Examples:\n"
       "  wavetank run smoke\n"
@@ -118,14 +120,19 @@ void describe_run(CLI::App& run, Request& request, Texts& texts) {
       "  wavetank run --tag smoke --filter 'worker-*' --json last.json\n"
       "  wavetank run --failed last.json\n"
       "  wavetank run scenarios/ --seeds 50 --baseline main.json --html report.html\n"
-      "  wavetank run smoke --seed 7 --perfetto smoke.perfetto-trace    open it at ui.perfetto.dev\n"
+      "  wavetank run smoke --seed 7 --perfetto smoke.perfetto-trace    # open it at ui.perfetto.dev\n"
       "  wavetank run smoke --seeds 100 --shrink=30s\n"
-      "  wavetank run wavetank-failures/    what has become of the failures kept there\n"
+      "  wavetank run wavetank-failures/    # check whether the reproducers still fail\n"
       "\n"
-      "Exit codes, first match wins:\n"
-      "  130 interrupted   2 usage error or invalid scenario   3 wavetank itself failed\n"
-      "  4 not deterministic   1 violated, not converged, or worse than the baseline\n"
-      "  5 nothing ran   6 inconclusive   0 everything held");
+      "Exit codes, in order of precedence:\n"
+      "  130  interrupted\n"
+      "  2    usage error or invalid scenario\n"
+      "  3    internal error or timeout\n"
+      "  4    a run was not deterministic\n"
+      "  1    a check failed, the job did not recover, or a regression against --baseline\n"
+      "  5    nothing ran\n"
+      "  6    inconclusive\n"
+      "  0    passed");
 }
 
 /// What is wrong with the text, if anything.
@@ -137,37 +144,35 @@ std::string understand_probe(const std::string& text, Request& request) {
   if (text == "none") request.probe.share = Probability::never();
   if (text.empty() || text == "none" || request.probe.restore) return {};
   if (!text.starts_with(kShare))
-    return fmt::format("there is no probe '{}'; it is restore, restore=all, a share such as restore=20%, or none",
+    return fmt::format("unknown probe '{}'; expected restore, restore=all, a fraction such as restore=20%, or none",
                        text);
   const Result<void> share = parse_option(text.substr(kShare.size()), request.probe.share);
   return share ? std::string() : share.error().message;
 }
 
 void describe_replay(CLI::App& replay, Request& request, Texts& texts) {
-  replay.add_option("PATH", request.paths, "One scenario: a file or a name of the built-in catalogue")
-      ->required()
-      ->type_name("");
-  replay.add_option("--seed", texts.seed, "The seed of the run (1 unless told)")->type_name("S");
+  replay.add_option("PATH", request.paths, "A scenario file or a name from `wavetank list`")->required()->type_name("");
+  replay.add_option("--seed", texts.seed, "Replay the run with this seed (default: 1)")->type_name("S");
   add_settings(replay, request);
-  replay.add_option("--until", request.replay.until, "Stops at a time, or after the nth event of a name")
+  replay.add_option("--until", request.replay.until, "Stop at this time, or after the nth occurrence of this event")
       ->type_name("TIME|EVENT[/PHASE][:NTH]");
   replay.add_flag("--step", request.replay.step,
-                  "Then goes on from event to event, as standard input says: enter, help, …");
+                  "Then step through the events interactively; type `help` for the commands");
   replay.footer(
-      "Shows the last events, and the state of every node. `wavetank events` lists the events.\n"
+      "Prints the most recent events and the state of every node. `wavetank events` lists all events.\n"
       "\n"
       "Examples:\n"
       "  wavetank replay smoke --seed 7 --until 12.5s\n"
       "  wavetank replay my-job.yaml --until checkpoint.completed:3 --step\n"
       "\n"
       "Exit codes:\n"
-      "  0 done   2 usage error or invalid scenario   6 the run ended before it came to the place");
+      "  0 done   2 usage error or invalid scenario   6 the run ended before --until was reached");
 }
 
 void describe_reading(CLI::App& validate, CLI::App& list, CLI::App& explain, CLI::App& diff, Request& request,
                       Texts& texts) {
   add_choice(validate, request);
-  validate.add_option("--format", texts.format, "human, json, or github: annotations on a pull request")
+  validate.add_option("--format", texts.format, "Output format; github prints annotations for a pull request")
       ->type_name("human|json|github");
   add_settings(validate, request);
   validate.footer(
@@ -179,15 +184,16 @@ void describe_reading(CLI::App& validate, CLI::App& list, CLI::App& explain, CLI
   list.footer(
       "Examples:\n"
       "  wavetank list\n"
+      "  wavetank list --all\n"
       "  wavetank list scenarios/ --tag crash\n"
       "  wavetank list --filter 'worker-*'\n"
       "  wavetank list --invariants");
   list.add_flag("--all", request.list.all, "List the whole catalogue, not only the examples");
-  list.add_flag("--invariants", request.list.invariants, "What every run is judged by, in place of scenarios");
-  list.add_flag("--messages", request.list.messages, "The messages that a fault's `type` can name");
+  list.add_flag("--invariants", request.list.invariants, "List the invariants that every run checks");
+  list.add_flag("--messages", request.list.messages, "List the message types that a fault's `type` accepts");
   explain
       .add_option("KEY", request.key,
-                  "The key, or the end of its path; or an event, an invariant, or a word of reports")
+                  "A scenario key or its last parts, an event, an invariant, or a term used in reports")
       ->required()
       ->type_name("");
   explain.footer(
@@ -197,67 +203,86 @@ void describe_reading(CLI::App& validate, CLI::App& list, CLI::App& explain, CLI
       "  wavetank explain checkpoint.completed\n"
       "  wavetank explain consistent-cut\n"
       "  wavetank explain vacuous");
-  diff.add_option("TRACE", request.paths, "Two files of `wavetank run … --trace FILE`")->required()->type_name("");
+  diff.add_option("TRACE", request.paths, "Two trace files written by `wavetank run --trace`")
+      ->required()
+      ->type_name("");
   diff.footer(
       "Examples:\n"
       "  wavetank diff before.jsonl after.jsonl\n"
       "\n"
       "Exit codes:\n"
-      "  0 the same   1 different   2 usage error, or no trace");
+      "  0 identical   1 different   2 usage error or unreadable trace");
 }
 
 /// Adds every subcommand; `request` and `texts` must outlive `app`.
 void describe(CLI::App& app, Request& request, Texts& texts) {
   app.require_subcommand(1);
-  app.set_version_flag("--version", version_line(), "Shows version, kind of build and compiler");
-  app.set_help_flag("-h,--help", "Shows this text");
-  app.footer("`wavetank COMMAND --help` shows a command's options and examples.");
-  const auto add = [&](const char* name, const char* summary, Command command) -> CLI::App& {
-    CLI::App* subcommand = app.add_subcommand(name, summary);
-    subcommand->callback([&request, command] { request.command = command; });
-    return *subcommand;
+  app.set_version_flag("--version", version_line(), "Show the version, build type and compiler");
+  app.set_help_flag("-h,--help", "Show this help");
+  app.footer(
+      "Get started:\n"
+      "  wavetank run smoke         run a built-in scenario in which a worker crashes\n"
+      "  wavetank init              write a scenario of your own\n"
+      "  wavetank COMMAND --help    show a command's options and examples");
+  // The help lists the groups, and the commands of each, in the order in which they are added.
+  const char* group = "";
+  const auto add_parent = [&](const char* name, const char* summary) -> CLI::App& {
+    return *app.add_subcommand(name, summary)->group(group)->footer("");
   };
-  describe_run(add("run", "Runs scenarios and says whether everything held", Command::kRun), request, texts);
-  describe_replay(add("replay", "Leads one run to a place and shows every node's state", Command::kReplay), request,
-                  texts);
-  CLI::App& diff = add("diff", "Says where two traces part", Command::kDiff);
-  CLI::App& validate = add("validate", "Checks scenario files without running them", Command::kValidate);
-  CLI::App& list =
-      add("list", "Shows scenarios with their summaries and tags, or invariants, or messages", Command::kList);
-  CLI::App& explain = add("explain", "Says what a key of a scenario, an event, an invariant or a word of reports means",
-                          Command::kExplain);
-  describe_reading(validate, list, explain, diff, request, texts);
-  CLI::App& tune = add("tune", "Finds the setting of a scenario that loses least, by simulation", Command::kTune);
-  describe_tune(tune, request, texts.seed, texts.shard);
-  add_settings(tune, request);
-  CLI::App& explore = add("explore", "Looks for failures with fault plans that nobody wrote", Command::kExplore);
+  const auto add = [&](const char* name, const char* summary, Command command) -> CLI::App& {
+    return *add_parent(name, summary).callback([&request, command] { request.command = command; });
+  };
+
+  group = "Run scenarios";
+  describe_run(add("run", "Run scenarios and check their output and recovery", Command::kRun), request, texts);
+  CLI::App& list = add("list", "List example scenarios, invariants or message types", Command::kList);
+
+  group = "Write scenarios";
+  add("init", "Write a commented starter scenario", Command::kInit)
+      .footer("Never overwrites a file.\n\nExamples:\n  wavetank init\n  wavetank init my-job.yaml")
+      ->add_option("FILE", request.paths, "The file to create (default: scenario.yaml)")
+      ->type_name("");
+  describe_import(add_parent("import", "Create a scenario from a Flink job"), request);
+  CLI::App& validate = add("validate", "Check scenario files without running them", Command::kValidate);
+  CLI::App& explain = add("explain", "Describe a key, event, invariant or term", Command::kExplain);
+  add("events", "List the engine events that can trigger a fault", Command::kEvents)
+      .footer("Examples:\n  wavetank events");
+  add("schema", "Print the JSON Schema of scenario files", Command::kSchema)
+      .footer("Examples:\n  wavetank schema > scenario.schema.json");
+
+  group = "Search for failures and better settings";
+  CLI::App& explore = add("explore", "Search for failures with random fault plans", Command::kExplore);
   add_choice(explore, request);
   describe_explore(explore, request, texts.seed);
   add_shard(explore, texts.shard);
   add_settings(explore, request);
   add_verbose(explore, request);
-  CLI::App& sweep = add("sweep", "Strikes one fault at each place between two effects of a run", Command::kSweep);
+  CLI::App& sweep = add("sweep", "Inject one fault at every crash point, one run per point", Command::kSweep);
   describe_sweep(sweep, request, texts.seed);
   add_settings(sweep, request);
   add_verbose(sweep, request);
-  CLI::App& shrink = add("shrink", "Finds how little of a failing scenario it takes to fail", Command::kShrink);
+  CLI::App& tune = add("tune", "Compare checkpoint intervals or other settings and recommend one", Command::kTune);
+  describe_tune(tune, request, texts.seed, texts.shard);
+  add_settings(tune, request);
+
+  group = "Debug a failure";
+  CLI::App& shrink = add("shrink", "Reduce a failing scenario to a minimal reproducer", Command::kShrink);
   describe_shrink(shrink, request, texts.seed, texts.probe);
   add_settings(shrink, request);
-  CLI::App& report =
-      add("report", "Shows results of earlier runs again, and writes them as documents", Command::kReport);
+  describe_replay(add("replay", "Replay a run up to a time or event and show each node's state", Command::kReplay),
+                  request, texts);
+  CLI::App& diff = add("diff", "Show where two traces diverge", Command::kDiff);
+  describe_reading(validate, list, explain, diff, request, texts);
+
+  group = "Work with results";
+  CLI::App& report = add("report", "Show, merge, compare or convert saved results", Command::kReport);
   describe_report(report, request, texts.results, texts.format);
   add_verbose(report, request);
-  add("init", "Write a commented starter scenario", Command::kInit)
-      .add_option("FILE", request.paths, "The file to create (default: scenario.yaml)")
-      ->expected(0, 1)
-      ->type_name("");
-  CLI::App* history = app.add_subcommand("history", "Keeps the results of many builds, and shows their trend");
-  describe_history(*history, request, texts.results);
-  describe_import(*app.add_subcommand("import", "Makes a scenario from a job of a real system"), request);
-  add("schema", "Prints the JSON Schema of a scenario file, for editors", Command::kSchema)
-      .footer("Examples:\n  wavetank schema > scenario.schema.json");
-  add("events", "Shows the engine's events, which faults can wait for", Command::kEvents)
-      .footer("Examples:\n  wavetank events");
+  describe_history(add_parent("history", "Track results across builds"), request, texts.results);
+
+  // Inner commands inherit their parent's group, which would be the wrong heading for them.
+  for (CLI::App* outer : app.get_subcommands({}))
+    for (CLI::App* inner : outer->get_subcommands({})) inner->group("Commands");
 }
 
 std::string suggestion(const std::string& word, const std::vector<std::string>& known) {
@@ -268,8 +293,8 @@ std::string suggestion(const std::string& word, const std::vector<std::string>& 
 ParsedCommandLine usage_error(const std::string& complaint, const std::string& command = {}) {
   ParsedCommandLine parsed;
   parsed.exit_code = kUsageError;
-  parsed.complaint =
-      fmt::format("wavetank: {}\nSee `wavetank {}--help`.\n", complaint, command.empty() ? "" : command + " ");
+  parsed.complaint = fmt::format("wavetank: {}\nSee `wavetank {}--help`.\n", escape::terminal(complaint),
+                                 command.empty() ? "" : command + " ");
   return parsed;
 }
 
@@ -309,13 +334,13 @@ std::optional<ParsedCommandLine> refuse_unknown_command(const CLI::App& app, std
     std::vector<std::string> options = {"--help"};
     if (outer.empty()) options.emplace_back("--version");
     if (word == "-h" || std::ranges::find(options, word) != options.end()) return std::nullopt;
-    return usage_error(fmt::format("there is no option '{}' before a command{}", word, suggestion(word, options)),
-                       outer);
+    return usage_error(
+        fmt::format("unknown option '{}'; options go after the command{}", word, suggestion(word, options)), outer);
   }
   if (outer.empty() && word.ends_with(".yaml"))
-    return usage_error(fmt::format("'{0}' is no command; did you mean `wavetank run {0}`?", word));
+    return usage_error(fmt::format("'{0}' is not a command; did you mean `wavetank run {0}`?", word));
   return usage_error(
-      fmt::format("there is no command '{}{}{}'{}", outer, outer.empty() ? "" : " ", word, suggestion(word, commands)),
+      fmt::format("unknown command '{}{}{}'{}", outer, outer.empty() ? "" : " ", word, suggestion(word, commands)),
       outer);
 }
 
@@ -326,14 +351,14 @@ ParsedCommandLine refuse_extras(const CLI::App& subcommand) {
   const std::vector<std::string> extras = subcommand.remaining();
   const std::string word = extras.empty() ? "?" : extras.front().substr(0, extras.front().find('='));
   if (word == "--param" && std::ranges::find(known, "--set") != known.end())
-    return usage_error(fmt::format("'{}' has no option '--param': `tune` tries several values of a key, --set gives it "
-                                   "one, such as --set engine.checkpoint.interval=2s",
+    return usage_error(fmt::format("'{}' has no option '--param'; use --set KEY=VALUE for one value, or `wavetank tune "
+                                   "--param` to compare several",
                                    words_of(subcommand)),
                        words_of(subcommand));
   const std::string what =
       word.starts_with("-")
           ? fmt::format("'{}' has no option '{}'{}", words_of(subcommand), word, suggestion(word, known))
-          : fmt::format("'{}' takes no argument '{}'", words_of(subcommand), word);
+          : fmt::format("'{}' does not take the argument '{}'", words_of(subcommand), word);
   return usage_error(what, words_of(subcommand));
 }
 
@@ -344,7 +369,7 @@ std::optional<ParsedCommandLine> understand_format(const Texts& texts, Request& 
   const std::vector<std::string> formats = {"human", "github", "json"};
   const auto format = std::ranges::find(formats, texts.format);
   if (format == formats.end() || (run && *format == "json"))
-    return usage_error(fmt::format("--format: there is no format '{}'; it is {}", texts.format,
+    return usage_error(fmt::format("--format: unknown format '{}'; expected {}", texts.format,
                                    run ? "human or github" : "human, json or github"),
                        run                                   ? "run"
                        : request.command == Command::kReport ? "report"
@@ -380,7 +405,7 @@ std::optional<ParsedCommandLine> understand(const Texts& texts, Request& request
     if (*option) choices.emplace_back(option);
   request.seeds_given = !choices.empty();
   if (choices.size() > 1)
-    return usage_error(fmt::format("{} and {} exclude each other", choices[0], choices[1]), "run");
+    return usage_error(fmt::format("{} and {} cannot be combined", choices[0], choices[1]), "run");
   if (!texts.seed.empty()) {
     const Result<uint64_t> seed = parse_seed(texts.seed);
     if (!seed) return usage_error("--seed: " + seed.error().message, verb_of(request.command));
@@ -397,8 +422,10 @@ std::optional<ParsedCommandLine> understand(const Texts& texts, Request& request
   }
   if (request.command == Command::kReplay && request.paths.size() != 1)
     return usage_error(fmt::format("replay takes one scenario, not {}", request.paths.size()), "replay");
+  if (request.command == Command::kInit && request.paths.size() > 1)
+    return usage_error(fmt::format("init takes one file name, not {}", request.paths.size()), "init");
   if (request.command == Command::kDiff && request.paths.size() != 2)
-    return usage_error(fmt::format("diff takes two traces, not {}", request.paths.size()), "diff");
+    return usage_error(fmt::format("diff takes two trace files, not {}", request.paths.size()), "diff");
   if (auto refused = understand_format(texts, request)) return refused;
   if (const std::string complaint = understand(texts.results, request); !complaint.empty())
     return usage_error(complaint, request.command == Command::kHistoryShow ? "history show"
@@ -411,17 +438,18 @@ std::optional<ParsedCommandLine> understand(const Texts& texts, Request& request
     if (!shard) return usage_error("--shard: " + shard.error().message, verb_of(request.command));
     request.shard = *shard;
     if (request.command == Command::kTune && request.tune.worlds.empty())
-      return usage_error("--shard: machines tune together through --worlds DIR, a folder that all of them see", "tune");
+      return usage_error("--shard needs --worlds DIR, a directory that all shards share", "tune");
   }
   request.shrink.wanted = !request.shrink.budget.empty();
   if (!texts.profile.empty()) {
     if (texts.profile != "local" && texts.profile != "ci")
-      return usage_error(fmt::format("--profile: there is no profile '{}'; it is local or ci", texts.profile), "run");
+      return usage_error(fmt::format("--profile: unknown profile '{}'; expected local or ci", texts.profile), "run");
     request.profile = texts.profile == "ci" ? Profile::kCi : Profile::kLocal;
   }
   if (!request.failed.empty() && !(request.paths.empty() && request.tags.empty() && request.filters.empty()))
-    return usage_error("--failed says itself what to run; leave out paths, tags and filters", "run");
-  if (!request.fork && request.jobs > 1) return usage_error("--no-fork runs one after the other; leave out -j", "run");
+    return usage_error("--failed selects the runs itself and cannot be combined with paths, --tag or --filter", "run");
+  if (!request.fork && request.jobs > 1)
+    return usage_error("--no-fork runs sequentially and cannot be combined with -j", "run");
   return std::nullopt;
 }
 
@@ -439,8 +467,9 @@ ParsedCommandLine parse_command_line(const std::vector<std::string>& given) {
   const std::vector<std::string> arguments = without_help_command(given);
   Request request;
   Texts texts;
-  CLI::App app("Wavetank runs a stream engine through faults and says whether every record counted exactly once.",
+  CLI::App app("Wavetank simulates a stream processing job under faults and checks that its output is exactly-once.",
                "wavetank");
+  app.get_formatter()->label("SUBCOMMAND", "COMMAND");
   describe(app, request, texts);
   ParsedCommandLine parsed;
   // For shells, and therefore in no help.

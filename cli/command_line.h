@@ -10,9 +10,12 @@
 #include "cli/shard.h"
 #include "env/random.h"
 #include "reports/recovery_change.h"
+#include "scenarios/result.h"
 #include "scenarios/run/run.h"
 
 namespace wavetank::cli {
+
+using namespace scenarios::exit_codes;
 
 enum class Command : uint8_t {
   kRun,

@@ -12,8 +12,6 @@
 
 namespace wavetank::cli {
 
-using namespace scenarios::exit_codes;
-
 /// Each returns the exit code.
 int run_scenarios(const Request& request);
 int validate_scenarios(const Request& request);

@@ -10,6 +10,7 @@
 
 #include "cli/build.h"
 #include "cli/commands.h"
+#include "env/escape.h"
 #include "scenarios/text/fields.h"
 
 namespace wavetank::cli {
@@ -105,7 +106,8 @@ std::string completions(const CLI::App& program, std::vector<std::string> words)
   std::string lines;
   for (const Candidate& candidate : candidates)
     if (candidate.word == kFiles.word || candidate.word.starts_with(unfinished))
-      lines += fmt::format("{}\t{}\n", candidate.word, candidate.meaning.substr(0, candidate.meaning.find('\n')));
+      lines += fmt::format("{}\t{}\n", escape::terminal(candidate.word),
+                           escape::terminal(candidate.meaning.substr(0, candidate.meaning.find('\n'))));
   return lines;
 }
 

@@ -16,7 +16,7 @@ namespace {
 
 int do_command(const Request& request) {
   if (request.shard.count > 1 && !acknowledge_bazel([](const char* name) { return std::getenv(name); })) {
-    fmt::print(stderr, "wavetank: cannot write the file that TEST_SHARD_STATUS_FILE names\n");
+    fmt::print(stderr, "wavetank: cannot write the file named by TEST_SHARD_STATUS_FILE\n");
     return kOwnFailure;
   }
   switch (request.command) {

@@ -16,9 +16,9 @@ namespace wavetank::cli {
 namespace {
 
 int complain_of_nothing(const Request& request, bool scenarios) {
-  const char* reason = scenarios ? "no seeds" : "name a scenario, such as one that `wavetank list` shows";
+  const char* reason = scenarios ? "no seeds were selected" : "give a scenario file or a name from `wavetank list`";
   const bool chosen = !request.tags.empty() || !request.filters.empty();
-  if (!scenarios && chosen) reason = "no scenario is left by --tag and --filter";
+  if (!scenarios && chosen) reason = "no scenario matches --tag and --filter";
   fmt::print(stderr, "wavetank: nothing to run; {}\n", reason);
   return kNothingRan;
 }
@@ -54,7 +54,7 @@ Plan plan_what_failed(const Request& request) {
     plan.runs += seeds.size();
   }
   if (failed.empty()) {
-    fmt::print(stderr, "wavetank: nothing to run; nothing failed in {}\n", request.failed);
+    fmt::print(stderr, "wavetank: nothing to run; no run failed in {}\n", request.failed);
     plan.exit_code = kNothingRan;
   }
   return plan;

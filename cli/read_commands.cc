@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "cli/commands.h"
+#include "cli/output.h"
 #include "cli/problem_formats.h"
 #include "env/escape.h"
 #include "reports/glossary.h"
@@ -43,7 +44,8 @@ int validate_scenarios(const Request& request) {
       fmt::print("{}", problems_as_annotations(loaded));
       break;
   }
-  if (nothing) fmt::print(stderr, "wavetank: nothing to validate; name scenario files or folders of them\n");
+  if (nothing)
+    fmt::print(stderr, "wavetank: nothing to validate; give scenario files, directories or catalogue names\n");
   return nothing ? kNothingRan : loaded.problems.empty() ? kHeld : kUsageError;
 }
 
@@ -60,7 +62,7 @@ int explain_key(const Request& request) {
                                    scenarios::tuning::explain_metric(request.key), reports::explain_word(request.key)})
     text += (text.empty() || other.empty() ? "" : "\n") + other;
   if (!text.empty()) {
-    fmt::print("{}", text);
+    say(text, columns(request));
     return kHeld;
   }
   std::vector<std::string> words;

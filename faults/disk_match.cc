@@ -50,9 +50,9 @@ void check_disk(const DiskMatch& match, SettingsCheck& check) {
   for (const std::string& text : match.nodes) check.selector("nodes", text);
   for (const std::string& operation : match.operation)
     if (std::ranges::find(kDiskOperations, operation) == kDiskOperations.end())
-      check.mistake("operation",
-                    fmt::format("`{}` is not a disk operation: {}", operation, fmt::join(kDiskOperations, ", ")));
-  if (match.share == Probability::never()) check.mistake("share", "a share of 0 hits nothing");
+      check.mistake("operation", fmt::format("unknown disk operation `{}`; expected one of {}", operation,
+                                             fmt::join(kDiskOperations, ", ")));
+  if (match.share == Probability::never()) check.mistake("share", "`share` must be greater than 0");
 }
 
 void install_disk(Injection& injection, const DiskMatch& match, DiskDecision decide) {

@@ -31,11 +31,11 @@ template <class S>
 std::vector<Option> disk_options(std::vector<Option> own) {
   std::vector<Option> options;
   options.push_back(
-      option<S, std::vector<std::string>>("nodes", &S::nodes, "The nodes whose disk is meant.").must_be_given());
+      option<S, std::vector<std::string>>("nodes", &S::nodes, "The nodes whose disks are affected.").must_be_given());
   options.push_back(option<S, std::vector<std::string>>(
-      "operation", &S::operation, "Only these: append, read, sync, truncate, rename, remove, list."));
-  options.push_back(option<S, std::string>("file", &S::file, "Only files whose name starts so."));
-  options.push_back(option<S, Probability>("share", &S::share, "The share of matching operations that is hit."));
+      "operation", &S::operation, "Affect only these operations: append, read, sync, truncate, rename, remove, list."));
+  options.push_back(option<S, std::string>("file", &S::file, "Affect only files whose name starts with this prefix."));
+  options.push_back(option<S, Probability>("share", &S::share, "Fraction of the matching operations to affect."));
   for (Option& more : own) options.push_back(std::move(more));
   return options;
 }

@@ -9,10 +9,9 @@ EventReach reach_of(engine::EventKind kind) {
     // Else the input is sealed when all faults are healed and the job has converged.
     case EventKind::kTaskDrained:
     case EventKind::kJobFinished:
-      return {
-          EventReach::Met::kBounded,
-          "comes only after all faults are healed, unless `workload.bounded` is true; ingest.finished says that the "
-          "last records are in the log"};
+      return {EventReach::Met::kBounded,
+              "occurs only after all faults are healed, unless `workload.bounded` is true; use ingest.finished to wait "
+              "for the end of the input"};
     default:
       return {};
   }

@@ -234,21 +234,21 @@ std::string Injector::State::why_never(size_t fault) const {
   switch (trigger.kind) {
     case Trigger::Kind::kEvent:
       if (seen >= trigger.nth) break;
-      if (seen == 0) return fmt::format("{} never came", awaited(trigger));
-      return fmt::format("{} came {}, not {} times", awaited(trigger),
+      if (seen == 0) return fmt::format("{} never occurred", awaited(trigger));
+      return fmt::format("{} occurred {}, not {} times", awaited(trigger),
                          seen == 1 ? "once" : fmt::format("{} times", seen), trigger.nth);
     case Trigger::Kind::kFaultStart:
     case Trigger::Kind::kFaultEnd: {
       const bool start = trigger.kind == Trigger::Kind::kFaultStart;
       const auto other = std::ranges::find(scene.ledger.entries(), trigger.fault, &LedgerEntry::id);
       if (other != scene.ledger.entries().end() && (start ? other->started : other->ended)) break;
-      return fmt::format("{} {}", trigger.fault, start ? "never started" : "did not end before all was healed");
+      return fmt::format("{} {}", trigger.fault, start ? "never started" : "did not end before all faults were healed");
     }
     case Trigger::Kind::kTime:
     case Trigger::Kind::kPeriod:
       break;
   }
-  return "all was healed before its time came";
+  return "all faults were healed before its start time";
 }
 
 Injector::Injector(Cluster& cluster, const FaultPlan& plan, const Random& random, History* history,

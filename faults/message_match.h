@@ -36,14 +36,16 @@ inline uint64_t weighted_size(const Message& message) {
 template <class S>
 std::vector<Option> match_options(std::vector<Option> own) {
   std::vector<Option> options;
-  options.push_back(
-      option<S, std::string>("link", &S::link, "Which links: `A -> B`, `A <-> B`, or nodes for all their links."));
+  options.push_back(option<S, std::string>(
+      "link", &S::link, "The affected links: `A -> B`, `A <-> B`, or a node selector for all links of those nodes."));
   options.push_back(option<S, std::vector<std::string>>(
-      "type", &S::type, "Only messages of these types, such as log.produced; `wavetank list --messages` names them."));
-  options.push_back(option<S, Probability>("share", &S::share, "The share of matching messages that is hit."));
-  options.push_back(option<S, uint32_t>("nth", &S::nth, "Only the nth matching message; 0 is all."));
-  options.push_back(option<S, uint32_t>("first", &S::first, "Only the first so many matching messages; 0 is all."));
-  options.push_back(option<S, ByteSize>("size_at_least", &S::size_at_least, "Only messages of this size and more."));
+      "type", &S::type,
+      "Affect only these message types, such as log.produced. `wavetank list --messages` lists them."));
+  options.push_back(option<S, Probability>("share", &S::share, "Fraction of the matching messages to affect."));
+  options.push_back(option<S, uint32_t>("nth", &S::nth, "Affect only the nth matching message. 0 means all."));
+  options.push_back(option<S, uint32_t>("first", &S::first, "Affect only the first N matching messages. 0 means all."));
+  options.push_back(
+      option<S, ByteSize>("size_at_least", &S::size_at_least, "Affect only messages of at least this size."));
   for (Option& more : own) options.push_back(std::move(more));
   return options;
 }

@@ -34,7 +34,7 @@ class Validation {
       check_trigger(fault.trigger, "on");
       if (fault.anchor) check_anchor(*fault.anchor);
       if (fault.until) check_until(*fault.until);
-      if (fault.lasting && *fault.lasting <= Duration{}) mistake("for", "must be longer than 0s");
+      if (fault.lasting && *fault.lasting <= Duration{}) mistake("for", "the duration must be greater than 0s");
       if (!fault.as.empty()) bound_.push_back(fault.as);
     }
     return std::move(mistakes_);
@@ -79,7 +79,7 @@ class Validation {
     if (known.empty() || std::find(known.begin(), known.end(), name) != known.end()) return;
     std::string hint = did_you_mean(name, known);
     if (hint.empty()) hint = "see `wavetank list --messages`";
-    mistake(key, fmt::format("there is no message type `{}`", name), std::move(hint));
+    mistake(key, fmt::format("unknown message type `{}`", name), std::move(hint));
   }
 
   void mistake(std::string_view key, std::string message, std::string hint = {}) {
@@ -90,11 +90,12 @@ class Validation {
     if (fault.id.empty()) mistake("id", "a fault needs an id");
     for (size_t earlier = 0; earlier < place_; ++earlier)
       if (plan_.faults[earlier].id == fault.id)
-        mistake("id", fmt::format("`{}` is the id of an earlier fault", fault.id));
+        mistake("id", fmt::format("the id `{}` is already used by an earlier fault", fault.id));
     if (!fault.as.empty() && validate_selector(fault.as, roster_, {}).has_value())
       mistake("as", fmt::format("`{}` is already the name of a node or role", fault.as));
     if (fault.as == "rest" || fault.as == kHere || fault.as.find_first_of(" ,:()*?<>") != std::string::npos)
-      mistake("as", fmt::format("`{}` cannot be a name", fault.as));
+      mistake("as",
+              fmt::format("`{}` is reserved or contains selector syntax, and cannot be used as a name", fault.as));
   }
 
   void check_kind(const Fault& fault) {
@@ -102,10 +103,11 @@ class Validation {
     if (kind == nullptr) {
       std::vector<std::string> names;
       for (const FaultKind& known : fault_kinds()) names.emplace_back(known.name);
-      mistake("", fmt::format("there is no fault `{}`", fault.kind), did_you_mean(fault.kind, names));
+      mistake("", fmt::format("unknown fault `{}`", fault.kind), did_you_mean(fault.kind, names));
       return;
     }
-    if (fault.lasting && kind->lasting_key.empty()) mistake("for", fmt::format("`{}` is over at once", fault.kind));
+    if (fault.lasting && kind->lasting_key.empty())
+      mistake("for", fmt::format("`{}` is instantaneous and does not take a duration", fault.kind));
     if (!check_arguments(fault, *kind->arguments)) return;
     const auto effect = kind->make();
     if (auto applied = apply_settings(*kind->arguments, effect->settings(), fault.arguments); !applied) {
@@ -124,7 +126,7 @@ class Validation {
     for (const Setting& setting : fault.arguments) {
       const Option* option = table.find(setting.key);
       if (option == nullptr) {
-        mistake(setting.key, fmt::format("`{}` takes no `{}`", fault.kind, setting.key),
+        mistake(setting.key, fmt::format("`{}` has no setting `{}`", fault.kind, setting.key),
                 did_you_mean(setting.key, keys));
         continue;
       }
@@ -137,31 +139,32 @@ class Validation {
       const auto given = std::count_if(fault.arguments.begin(), fault.arguments.end(),
                                        [&](const Setting& setting) { return setting.key == option.name; });
       if (given > 1) mistake(option.name, fmt::format("`{}` is given twice", option.name));
-      if (given == 0 && option.required) mistake(option.name, fmt::format("`{}` needs `{}`", fault.kind, option.name));
+      if (given == 0 && option.required)
+        mistake(option.name, fmt::format("`{}` is missing the required key `{}`", fault.kind, option.name));
     }
     return mistakes_.size() == before;
   }
 
   void check_anchor(const Trigger& anchor) {
-    if (anchor.kind != Trigger::Kind::kEvent) mistake("anchor", "must be an event");
+    if (anchor.kind != Trigger::Kind::kEvent) mistake("anchor", "`anchor` must be an event");
     check_trigger(anchor, "anchor");
   }
 
   void check_until(const Trigger& until) {
     if (until.kind != Trigger::Kind::kTime && until.kind != Trigger::Kind::kEvent)
-      mistake("until", "must be a duration or an event");
+      mistake("until", "`until` must be a duration or an event");
     check_trigger(until, "until");
   }
 
   void check_trigger(const Trigger& trigger, std::string_view key) {
-    if (trigger.at < Duration{}) mistake(key, "cannot be before its cause");
+    if (trigger.at < Duration{}) mistake(key, "a start time or delay must not be negative");
     switch (trigger.kind) {
       case Trigger::Kind::kTime:
         break;
       case Trigger::Kind::kPeriod:
-        if (trigger.period <= Duration{}) mistake("every", "must be longer than 0s");
-        if (trigger.jitter < Duration{}) mistake("jitter", "cannot be negative");
-        if (trigger.jitter * 2 > trigger.period) mistake("jitter", "must be at most half of `every`");
+        if (trigger.period <= Duration{}) mistake("every", "the duration must be greater than 0s");
+        if (trigger.jitter < Duration{}) mistake("jitter", "`jitter` must not be negative");
+        if (trigger.jitter * 2 > trigger.period) mistake("jitter", "`jitter` must be at most half of `every`");
         break;
       case Trigger::Kind::kEvent:
         check_event(trigger, key);
@@ -174,13 +177,13 @@ class Validation {
   }
 
   void check_event(const Trigger& trigger, std::string_view key) {
-    if (trigger.nth == 0) mistake(key, "`nth` counts from 1");
+    if (trigger.nth == 0) mistake(key, "`nth` must be at least 1");
     if (!trigger.by.empty())
       if (const Result<void> valid = validate_selector(trigger.by, roster_, bound_); !valid)
         mistake(key, valid.error().message, valid.error().hint);
     const int given = !trigger.event.empty() + !trigger.message.empty() + !trigger.disk.empty();
     if (given != 1)
-      return mistake(key, fmt::format("needs one of `event`, `message` and `disk`; it has {}",
+      return mistake(key, fmt::format("a trigger needs exactly one of `event`, `message` and `disk`, but has {}",
                                       given == 0 ? "none" : std::to_string(given)));
     if (trigger.event.empty()) return check_effect(trigger, key);
     const engine::EventDescription* event = engine::find_event(trigger.event);
@@ -188,12 +191,12 @@ class Validation {
     if (event == nullptr) {
       for (const engine::EventDescription& known : engine::event_descriptions().subspan(1))
         names.emplace_back(known.name);
-      mistake(key, fmt::format("there is no event `{}`", trigger.event), did_you_mean(trigger.event, names));
+      mistake(key, fmt::format("unknown event `{}`", trigger.event), did_you_mean(trigger.event, names));
       return;
     }
     if (const EventReach reach = reach_of(event->kind);
         reach.met == EventReach::Met::kBounded && !roster_.bounded_input)
-      mistake(key, fmt::format("no fault can wait for `{}`: it {}", trigger.event, reach.why));
+      mistake(key, fmt::format("`{}` cannot trigger a fault: it {}", trigger.event, reach.why));
     for (std::string_view phase : event->phases) names.emplace_back(phase);
     if (trigger.phase.empty() || std::find(names.begin(), names.end(), trigger.phase) != names.end()) return;
     if (names.empty())
@@ -204,10 +207,11 @@ class Validation {
   }
 
   void check_effect(const Trigger& trigger, std::string_view key) {
-    if (!trigger.phase.empty()) mistake(key, "only events have phases");
+    if (!trigger.phase.empty()) mistake(key, "`phase` applies only together with `event`");
     if (!trigger.message.empty()) return check_message(key, trigger.message);
     if (std::ranges::find(kDiskOperations, trigger.disk) == kDiskOperations.end())
-      mistake(key, fmt::format("`{}` is not a disk operation: {}", trigger.disk, fmt::join(kDiskOperations, ", ")));
+      mistake(key, fmt::format("unknown disk operation `{}`; expected one of {}", trigger.disk,
+                               fmt::join(kDiskOperations, ", ")));
   }
 
   /// Follows the chain of causes: each must exist, and none come round to where it began.
@@ -219,13 +223,13 @@ class Validation {
       if (cause == plan_.faults.end()) {
         std::vector<std::string> ids;
         for (const Fault& fault : plan_.faults) ids.push_back(fault.id);
-        if (steps == 0) mistake(key, fmt::format("there is no fault `{}`", *id), did_you_mean(*id, ids));
+        if (steps == 0) mistake(key, fmt::format("unknown fault `{}`", *id), did_you_mean(*id, ids));
         return;
       }
       if (!follows_another(cause->trigger)) return;
       id = &cause->trigger.fault;
     }
-    mistake(key, "waits for itself");
+    mistake(key, "the `after` triggers form a cycle, so this fault would never start");
   }
 
   const FaultPlan& plan_;

@@ -13,12 +13,14 @@ struct ClockDriftSettings {
 };
 
 const OptionTable& clock_drift_options() {
-  static const OptionTable table(
-      "clock_drift",
-      {option("nodes", &ClockDriftSettings::nodes, "The nodes that are meant.").must_be_given(),
-       option("per_second", &ClockDriftSettings::per_second, "What the wall clock gains in a second; may be negative.")
-           .or_negative()
-           .must_be_given()});
+  static const OptionTable table("clock_drift",
+                                 {option("nodes", &ClockDriftSettings::nodes,
+                                         "The affected nodes, as selectors such as `worker-1` or `any 2 of workers`.")
+                                      .must_be_given(),
+                                  option("per_second", &ClockDriftSettings::per_second,
+                                         "Time that the wall clock gains per second. May be negative.")
+                                      .or_negative()
+                                      .must_be_given()});
   return table;
 }
 
@@ -28,7 +30,7 @@ class ClockDrift final : public FaultEffect {
   void* settings() override { return &settings_; }
   void check(SettingsCheck& check) const override {
     for (const std::string& text : settings_.nodes) check.selector("nodes", text);
-    if (settings_.per_second == 0_s) check.mistake("per_second", "a clock that gains 0 does not drift");
+    if (settings_.per_second == 0_s) check.mistake("per_second", "`per_second` must not be 0");
   }
   Standstill standstill() const override { return Standstill::kNever; }
   void start(Injection& injection) override {
@@ -53,7 +55,7 @@ class ClockDrift final : public FaultEffect {
 }  // namespace
 
 FaultKind clock_drift_kind() {
-  return {"clock_drift", "Wall clocks run too fast or too slow.", &clock_drift_options(), "nodes", "for", [] {
+  return {"clock_drift", "Make wall clocks run fast or slow.", &clock_drift_options(), "nodes", "for", [] {
             return std::unique_ptr<FaultEffect>(new ClockDrift());
           }};
 }

@@ -14,8 +14,10 @@ struct ClockSkewSettings {
 
 const OptionTable& clock_skew_options() {
   static const OptionTable table(
-      "clock_skew", {option("nodes", &ClockSkewSettings::nodes, "The nodes that are meant.").must_be_given(),
-                     option("offset", &ClockSkewSettings::offset, "Added to the wall clock; may be negative.")
+      "clock_skew", {option("nodes", &ClockSkewSettings::nodes,
+                            "The affected nodes, as selectors such as `worker-1` or `any 2 of workers`.")
+                         .must_be_given(),
+                     option("offset", &ClockSkewSettings::offset, "Offset added to the wall clock. May be negative.")
                          .or_negative()
                          .must_be_given()});
   return table;
@@ -26,7 +28,7 @@ class ClockSkew final : public FaultEffect {
   void* settings() override { return &settings_; }
   void check(SettingsCheck& check) const override {
     for (const std::string& text : settings_.nodes) check.selector("nodes", text);
-    if (settings_.offset == 0_s) check.mistake("offset", "an offset of 0 changes nothing");
+    if (settings_.offset == 0_s) check.mistake("offset", "`offset` must not be 0");
   }
   Standstill standstill() const override { return Standstill::kNever; }
   void start(Injection& injection) override {
@@ -40,7 +42,7 @@ class ClockSkew final : public FaultEffect {
 }  // namespace
 
 FaultKind clock_skew_kind() {
-  return {"clock_skew", "Wall clocks are off by a constant.", &clock_skew_options(), "nodes", "for", [] {
+  return {"clock_skew", "Shift wall clocks by a constant offset.", &clock_skew_options(), "nodes", "for", [] {
             return std::unique_ptr<FaultEffect>(new ClockSkew());
           }};
 }

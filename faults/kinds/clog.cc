@@ -17,7 +17,7 @@ struct ClogSettings : MessageMatch {
 const OptionTable& clog_options() {
   static const OptionTable table(
       "clog", match_options<ClogSettings>(
-                  {option("apart", &ClogSettings::apart, "Time between two messages that a link releases.")}));
+                  {option("apart", &ClogSettings::apart, "Interval between the released messages on each link.")}));
   return table;
 }
 
@@ -27,8 +27,9 @@ class Clog final : public FaultEffect {
   void* settings() override { return &settings_; }
   void check(SettingsCheck& check) const override {
     check_match(settings_, check);
-    if (!check.fault().lasting) check.mistake("for", "`clog` needs `for`: when it releases what it holds");
-    if (check.fault().until) check.mistake("until", "`clog` takes no `until`: it releases what it holds after `for`");
+    if (!check.fault().lasting)
+      check.mistake("for", "`clog` needs `for`, the time after which it releases the held messages");
+    if (check.fault().until) check.mistake("until", "`clog` does not take `until`; use `for`");
   }
   void start(Injection& injection) override {
     const Time end = injection.now() + *injection.fault().lasting;
@@ -46,8 +47,9 @@ class Clog final : public FaultEffect {
 }  // namespace
 
 FaultKind clog_kind() {
-  return {"clog", "Links hold what is sent, and release it when the fault ends.", &clog_options(), "link",
-          "for",  [] {
+  return {"clog",          "Hold messages back and deliver them in order when the fault ends.",
+          &clog_options(), "link",
+          "for",           [] {
             return std::unique_ptr<FaultEffect>(new Clog()); }};
 }
 

@@ -31,7 +31,7 @@ class Corrupt final : public FaultEffect {
 }  // namespace
 
 FaultKind corrupt_kind() {
-  return {"corrupt", "Messages arrive damaged.", &corrupt_options(), "link", "for", [] {
+  return {"corrupt", "Flip a bit in messages.", &corrupt_options(), "link", "for", [] {
             return std::unique_ptr<FaultEffect>(new Corrupt());
           }};
 }

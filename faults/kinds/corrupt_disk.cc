@@ -15,12 +15,12 @@ const OptionTable& corrupt_disk_options() {
   using S = CorruptDiskSettings;
   static const OptionTable table(
       "corrupt_disk",
-      {option<S, std::vector<std::string>>("nodes", &S::nodes, "The nodes whose disk is meant.").must_be_given(),
-       option<S, std::string>("file", &S::file, "Only files whose name starts so."),
-       option<S, Probability>("share", &S::share,
-                              "The share of matching files that is hit, each in one block of 4 KiB."),
+      {option<S, std::vector<std::string>>("nodes", &S::nodes, "The nodes whose disks are affected.").must_be_given(),
+       option<S, std::string>("file", &S::file, "Affect only files whose name starts with this prefix."),
+       option<S, Probability>("share", &S::share, "Fraction of the matching files to damage, in one 4 KiB block each."),
        option("block", &S::block,
-              "`flipped`: one bit is wrong. `torn`: it ends in zeros. `misdirected`: it holds another block's bytes.")
+              "The kind of damage. `flipped`: one bit is inverted. `torn`: the block ends in zeros. `misdirected`: the "
+              "block holds another block's data.")
            .one_of({"flipped", "torn", "misdirected"})});
   return table;
 }
@@ -47,7 +47,7 @@ class CorruptDisk final : public FaultEffect {
 }  // namespace
 
 FaultKind corrupt_disk_kind() {
-  return {"corrupt_disk", "Blocks that a disk holds are damaged for good.", &corrupt_disk_options(), "nodes", "", [] {
+  return {"corrupt_disk", "Permanently damage blocks on disk.", &corrupt_disk_options(), "nodes", "", [] {
             return std::unique_ptr<FaultEffect>(new CorruptDisk());
           }};
 }

@@ -15,7 +15,7 @@ const OptionTable& delay_options() {
   static const OptionTable table(
       "delay",
       match_options<DelaySettings>(
-          {option("add", &DelaySettings::add, "How much later, as a duration or a distribution.").must_be_given()}));
+          {option("add", &DelaySettings::add, "The added delay, as a duration or a distribution.").must_be_given()}));
   return table;
 }
 
@@ -36,9 +36,13 @@ class Delay final : public FaultEffect {
 }  // namespace
 
 FaultKind delay_kind() {
-  return {"delay", "Messages arrive later.", &delay_options(), "link", "for", [] {
-            return std::unique_ptr<FaultEffect>(new Delay());
-          }};
+  return {"delay",
+          "Delay messages.",
+          &delay_options(),
+          "link",
+          "for",
+          [] {
+            return std::unique_ptr<FaultEffect>(new Delay()); }};
 }
 
 }  // namespace wavetank::faults

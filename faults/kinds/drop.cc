@@ -31,7 +31,7 @@ class Drop final : public FaultEffect {
 }  // namespace
 
 FaultKind drop_kind() {
-  return {"drop",          "Messages are lost.",
+  return {"drop",          "Drop messages.",
           &drop_options(), "link",
           "for",           [] { return std::unique_ptr<FaultEffect>(new Drop()); }};
 }

@@ -12,9 +12,9 @@ struct DuplicateSettings : MessageMatch {
 };
 
 const OptionTable& duplicate_options() {
-  static const OptionTable table("duplicate",
-                                 match_options<DuplicateSettings>(
-                                     {option("after", &DuplicateSettings::after, "How much later the copy arrives.")}));
+  static const OptionTable table(
+      "duplicate", match_options<DuplicateSettings>(
+                       {option("after", &DuplicateSettings::after, "Delay between a message and its duplicate.")}));
   return table;
 }
 
@@ -36,7 +36,7 @@ class Duplicate final : public FaultEffect {
 }  // namespace
 
 FaultKind duplicate_kind() {
-  return {"duplicate", "Messages arrive twice.", &duplicate_options(), "link", "for", [] {
+  return {"duplicate", "Deliver messages twice.", &duplicate_options(), "link", "for", [] {
             return std::unique_ptr<FaultEffect>(new Duplicate());
           }};
 }

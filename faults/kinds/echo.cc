@@ -23,8 +23,8 @@ const OptionTable& echo_options() {
   static const OptionTable table(
       "echo", match_options<EchoSettings>(
                   {option("copies", &EchoSettings::copies,
-                          "How often the first message of each type arrives again; the nth has an nth as many copies."),
-                   option("after", &EchoSettings::after, "How much later each copy arrives.")}));
+                          "Number of duplicates of the first message of each type. The nth message gets 1/n as many."),
+                   option("after", &EchoSettings::after, "Delay between a message and each duplicate.")}));
   return table;
 }
 
@@ -35,7 +35,8 @@ class Echo final : public FaultEffect {
   void* settings() override { return &settings_; }
   void check(SettingsCheck& check) const override {
     check_match(settings_, check);
-    if (settings_.copies == 0 || settings_.copies > kMostCopies) check.mistake("copies", "it takes 1 to 1000 copies");
+    if (settings_.copies == 0 || settings_.copies > kMostCopies)
+      check.mistake("copies", "`copies` must be between 1 and 1000");
   }
   Standstill standstill() const override { return Standstill::kNever; }
   void start(Injection& injection) override {
@@ -81,9 +82,8 @@ Duration last_echo(const Fault& echo) {
 }
 
 FaultKind echo_kind() {
-  return {"echo",          "Messages arrive again and again, those of rare types most often.",
-          &echo_options(), "link",
-          "for",           [] { return std::unique_ptr<FaultEffect>(new Echo()); }};
+  return {"echo", "Redeliver messages many times, rare message types most often.", &echo_options(), "link",
+          "for",  [] { return std::unique_ptr<FaultEffect>(new Echo()); }};
 }
 
 }  // namespace wavetank::faults

@@ -13,9 +13,9 @@ struct FailDiskSettings : DiskMatch {
 
 const OptionTable& fail_disk_options() {
   static const OptionTable table(
-      "fail_disk",
-      disk_options<FailDiskSettings>(
-          {option("reason", &FailDiskSettings::reason, "What the disk says: io, or full.").one_of({"io", "full"})}));
+      "fail_disk", disk_options<FailDiskSettings>(
+                       {option("reason", &FailDiskSettings::reason, "The error to return: an I/O error, or disk full.")
+                            .one_of({"io", "full"})}));
   return table;
 }
 
@@ -36,9 +36,9 @@ class FailDisk final : public FaultEffect {
 }  // namespace
 
 FaultKind fail_disk_kind() {
-  return {"fail_disk", "Disk operations fail and have no effect.", &fail_disk_options(), "nodes", "for", [] {
-            return std::unique_ptr<FaultEffect>(new FailDisk());
-          }};
+  return {"fail_disk", "Fail disk operations; a failed operation has no effect.",  &fail_disk_options(), "nodes",
+          "for",       [] {
+            return std::unique_ptr<FaultEffect>(new FailDisk()); }};
 }
 
 }  // namespace wavetank::faults

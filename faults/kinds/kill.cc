@@ -13,7 +13,9 @@ struct KillSettings {
 
 const OptionTable& kill_options() {
   static const OptionTable table("kill",
-                                 {option("nodes", &KillSettings::nodes, "The nodes that are meant.").must_be_given()});
+                                 {option("nodes", &KillSettings::nodes,
+                                         "The affected nodes, as selectors such as `worker-1` or `any 2 of workers`.")
+                                      .must_be_given()});
   return table;
 }
 
@@ -35,7 +37,7 @@ class Kill final : public FaultEffect {
 }  // namespace
 
 FaultKind kill_kind() {
-  return {"kill",          "Processes die; what their page cache holds survives.", &kill_options(), "nodes",
+  return {"kill",          "Kill processes. Unsynced writes in the page cache survive.", &kill_options(), "nodes",
           "restart_after", [] { return std::unique_ptr<FaultEffect>(new Kill()); }};
 }
 

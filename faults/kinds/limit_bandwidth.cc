@@ -20,9 +20,9 @@ const OptionTable& limit_options() {
   static const OptionTable table(
       "limit_bandwidth",
       match_options<LimitSettings>({
-          option("to", &LimitSettings::to, "What is left of each link in each direction, such as 1Mbit/s.")
+          option("to", &LimitSettings::to, "Remaining bandwidth of each link per direction, such as 1Mbit/s.")
               .must_be_given(),
-          option("longest", &LimitSettings::longest, "A message that would wait longer is lost."),
+          option("longest", &LimitSettings::longest, "Drop a message that would queue for longer than this."),
       }));
   return table;
 }
@@ -32,7 +32,7 @@ class LimitBandwidth final : public FaultEffect {
   void* settings() override { return &settings_; }
   void check(SettingsCheck& check) const override {
     check_match(settings_, check);
-    if (settings_.to.bits_per_second == 0) check.mistake("to", "0 is no limit");
+    if (settings_.to.bits_per_second == 0) check.mistake("to", "`to` must be a finite bandwidth greater than 0");
   }
   void start(Injection& injection) override {
     install_match(injection, settings_, [this](const MessageInFlight& flight, uint64_t) {
@@ -55,7 +55,7 @@ class LimitBandwidth final : public FaultEffect {
 }  // namespace
 
 FaultKind limit_bandwidth_kind() {
-  return {"limit_bandwidth", "Links carry only so many bits a second.", &limit_options(), "link", "for", [] {
+  return {"limit_bandwidth", "Limit the bandwidth of links.", &limit_options(), "link", "for", [] {
             return std::unique_ptr<FaultEffect>(new LimitBandwidth());
           }};
 }

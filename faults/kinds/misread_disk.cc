@@ -8,10 +8,10 @@ FaultKind misread_disk_kind();
 namespace {
 
 const OptionTable& misread_disk_options() {
-  static const OptionTable table("misread_disk",
-                                 {option("nodes", &DiskMatch::nodes, "The nodes whose disk is meant.").must_be_given(),
-                                  option("file", &DiskMatch::file, "Only files whose name starts so."),
-                                  option("share", &DiskMatch::share, "The share of matching reads that is hit.")});
+  static const OptionTable table(
+      "misread_disk", {option("nodes", &DiskMatch::nodes, "The nodes whose disks are affected.").must_be_given(),
+                       option("file", &DiskMatch::file, "Affect only files whose name starts with this prefix."),
+                       option("share", &DiskMatch::share, "Fraction of the matching reads to affect.")});
   return table;
 }
 
@@ -35,9 +35,12 @@ class MisreadDisk final : public FaultEffect {
 }  // namespace
 
 FaultKind misread_disk_kind() {
-  return {"misread_disk", "What is read from disk has a flipped bit.", &misread_disk_options(), "nodes", "for", [] {
-            return std::unique_ptr<FaultEffect>(new MisreadDisk());
-          }};
+  return {"misread_disk",
+          "Flip a bit in the data that reads return. The stored data stays intact.",
+          &misread_disk_options(),
+          "nodes",
+          "for",
+          [] { return std::unique_ptr<FaultEffect>(new MisreadDisk()); }};
 }
 
 }  // namespace wavetank::faults

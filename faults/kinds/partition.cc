@@ -20,11 +20,13 @@ struct PartitionSettings {
 const OptionTable& partition_options() {
   static const OptionTable table(
       "partition",
-      {option("groups", &PartitionSettings::groups,
-              "Groups of nodes; `rest` is everybody else, and a single group is cut off from the rest.")
+      {option(
+           "groups", &PartitionSettings::groups,
+           "The groups of nodes to separate. `rest` means all other nodes; a single group is separated from the rest.")
            .must_be_given(),
-       option("direction", &PartitionSettings::direction,
-              "Which way is cut: both; forward, from a group to later ones; backward, from a group to earlier ones.")
+       option(
+           "direction", &PartitionSettings::direction,
+           "The direction to cut: `both`, `forward` (from a group to later groups) or `backward` (to earlier groups).")
            .one_of({"both", "forward", "backward"})});
   return table;
 }
@@ -65,10 +67,10 @@ class Partition final : public FaultEffect {
     for (const std::string& text : settings_.groups)
       if (text != "rest") check.selector("groups", text);
     const auto rests = std::count(settings_.groups.begin(), settings_.groups.end(), "rest");
-    if (rests > 1) check.mistake("groups", "there can be only one `rest`");
+    if (rests > 1) check.mistake("groups", "`rest` can be used only once");
     if (rests == 1 && settings_.groups.size() == 1)
-      check.mistake("groups", "`rest` is everybody else: name another group beside it");
-    if (settings_.groups.size() >= kMostGroups) check.mistake("groups", "at most 63 groups");
+      check.mistake("groups", "`rest` means all other nodes and needs a second group");
+    if (settings_.groups.size() >= kMostGroups) check.mistake("groups", "a partition can have at most 63 groups");
   }
 
   Standstill standstill() const override { return standstill_; }
@@ -140,7 +142,7 @@ class Partition final : public FaultEffect {
 }  // namespace
 
 FaultKind partition_kind() {
-  return {"partition", "The links between groups of nodes are cut.", &partition_options(), "groups", "for", [] {
+  return {"partition", "Partition the network between groups of nodes.", &partition_options(), "groups", "for", [] {
             return std::unique_ptr<FaultEffect>(new Partition());
           }};
 }

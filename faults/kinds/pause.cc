@@ -13,7 +13,9 @@ struct PauseSettings {
 
 const OptionTable& pause_options() {
   static const OptionTable table("pause",
-                                 {option("nodes", &PauseSettings::nodes, "The nodes that are meant.").must_be_given()});
+                                 {option("nodes", &PauseSettings::nodes,
+                                         "The affected nodes, as selectors such as `worker-1` or `any 2 of workers`.")
+                                      .must_be_given()});
   return table;
 }
 
@@ -36,7 +38,7 @@ class Pause final : public FaultEffect {
 
 FaultKind pause_kind() {
   return {"pause",
-          "Processes stand still; their sockets stay open and clocks go on.",
+          "Pause processes, as a long garbage collection does. Connections stay open and clocks keep running.",
           &pause_options(),
           "nodes",
           "for",

@@ -12,8 +12,10 @@ struct PowerOffSettings {
 };
 
 const OptionTable& power_off_options() {
-  static const OptionTable table(
-      "power_off", {option("nodes", &PowerOffSettings::nodes, "The nodes that are meant.").must_be_given()});
+  static const OptionTable table("power_off",
+                                 {option("nodes", &PowerOffSettings::nodes,
+                                         "The affected nodes, as selectors such as `worker-1` or `any 2 of workers`.")
+                                      .must_be_given()});
   return table;
 }
 
@@ -35,8 +37,9 @@ class PowerOff final : public FaultEffect {
 }  // namespace
 
 FaultKind power_off_kind() {
-  return {"power_off",     "Machines lose power: nothing survives but what was synced.", &power_off_options(), "nodes",
-          "restart_after", [] { return std::unique_ptr<FaultEffect>(new PowerOff()); }};
+  return {"power_off",          "Cut the power of machines. Only synced writes survive, and peers are not notified.",
+          &power_off_options(), "nodes",
+          "restart_after",      [] { return std::unique_ptr<FaultEffect>(new PowerOff()); }};
 }
 
 }  // namespace wavetank::faults

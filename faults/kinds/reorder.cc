@@ -14,7 +14,7 @@ struct ReorderSettings : MessageMatch {
 const OptionTable& reorder_options() {
   static const OptionTable table(
       "reorder", match_options<ReorderSettings>(
-                     {option("window", &ReorderSettings::window, "By how much a message may be late.")}));
+                     {option("window", &ReorderSettings::window, "Maximum random delay of a message.")}));
   return table;
 }
 
@@ -36,7 +36,7 @@ class Reorder final : public FaultEffect {
 }  // namespace
 
 FaultKind reorder_kind() {
-  return {"reorder", "Messages overtake each other.", &reorder_options(), "link", "for", [] {
+  return {"reorder", "Reorder messages.", &reorder_options(), "link", "for", [] {
             return std::unique_ptr<FaultEffect>(new Reorder());
           }};
 }

@@ -12,8 +12,10 @@ struct ReplaceSettings {
 };
 
 const OptionTable& replace_options() {
-  static const OptionTable table(
-      "replace", {option("nodes", &ReplaceSettings::nodes, "The nodes that are meant.").must_be_given()});
+  static const OptionTable table("replace",
+                                 {option("nodes", &ReplaceSettings::nodes,
+                                         "The affected nodes, as selectors such as `worker-1` or `any 2 of workers`.")
+                                      .must_be_given()});
   return table;
 }
 
@@ -39,7 +41,7 @@ class Replace final : public FaultEffect {
 }  // namespace
 
 FaultKind replace_kind() {
-  return {"replace",          "Machines are lost; new ones with empty disks take their names.",
+  return {"replace",          "Replace machines by new ones with the same names and empty disks.",
           &replace_options(), "nodes",
           "restart_after",    [] { return std::unique_ptr<FaultEffect>(new Replace()); }};
 }

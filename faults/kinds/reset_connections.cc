@@ -13,8 +13,8 @@ struct ResetConnectionsSettings {
 
 const OptionTable& reset_connections_options() {
   static const OptionTable table(
-      "reset_connections",
-      {option("link", &ResetConnectionsSettings::link, "Which links: `A <-> B`, or nodes for all their links.")});
+      "reset_connections", {option("link", &ResetConnectionsSettings::link,
+                                   "The affected links: `A <-> B`, or a node selector for all links of those nodes.")});
   return table;
 }
 
@@ -41,7 +41,7 @@ class ResetConnections final : public FaultEffect {
 
 FaultKind reset_connections_kind() {
   return {"reset_connections",
-          "Connections are cut; what was on its way in them is lost.",
+          "Reset connections once. Data in flight is lost.",
           &reset_connections_options(),
           "link",
           "",

@@ -12,9 +12,10 @@ struct SecondInstanceSettings {
 };
 
 const OptionTable& second_instance_options() {
-  static const OptionTable table(
-      "second_instance",
-      {option("nodes", &SecondInstanceSettings::nodes, "The nodes that are meant.").must_be_given()});
+  static const OptionTable table("second_instance",
+                                 {option("nodes", &SecondInstanceSettings::nodes,
+                                         "The affected nodes, as selectors such as `worker-1` or `any 2 of workers`.")
+                                      .must_be_given()});
   return table;
 }
 
@@ -48,7 +49,7 @@ class SecondInstance final : public FaultEffect {
 
 FaultKind second_instance_kind() {
   return {"second_instance",
-          "A new process takes over a node's address and disk, while the old one runs on.",
+          "Start a second process that takes over a node's address and disk while the first keeps running.",
           &second_instance_options(),
           "nodes",
           "for",

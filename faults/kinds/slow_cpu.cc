@@ -13,9 +13,12 @@ struct SlowCpuSettings {
 };
 
 const OptionTable& slow_cpu_options() {
-  static const OptionTable table(
-      "slow_cpu", {option("nodes", &SlowCpuSettings::nodes, "The nodes that are meant.").must_be_given(),
-                   option("percent", &SlowCpuSettings::percent, "How long work takes, in percent of before.")});
+  static const OptionTable table("slow_cpu",
+                                 {option("nodes", &SlowCpuSettings::nodes,
+                                         "The affected nodes, as selectors such as `worker-1` or `any 2 of workers`.")
+                                      .must_be_given(),
+                                  option("percent", &SlowCpuSettings::percent,
+                                         "Processing time as a percentage of the normal time. 200 means half speed.")});
   return table;
 }
 
@@ -24,7 +27,7 @@ class SlowCpu final : public FaultEffect {
   void* settings() override { return &settings_; }
   void check(SettingsCheck& check) const override {
     for (const std::string& text : settings_.nodes) check.selector("nodes", text);
-    if (settings_.percent <= 100) check.mistake("percent", "100 is full speed; 200 takes twice as long");
+    if (settings_.percent <= 100) check.mistake("percent", "`percent` must be greater than 100; 200 means half speed");
   }
   void start(Injection& injection) override {
     const std::vector<NodeId> nodes = choose_all(injection, settings_.nodes);
@@ -43,7 +46,7 @@ class SlowCpu final : public FaultEffect {
 }  // namespace
 
 FaultKind slow_cpu_kind() {
-  return {"slow_cpu", "All work of the nodes takes longer.", &slow_cpu_options(), "nodes", "for", [] {
+  return {"slow_cpu", "Slow down the CPU of nodes.", &slow_cpu_options(), "nodes", "for", [] {
             return std::unique_ptr<FaultEffect>(new SlowCpu());
           }};
 }

@@ -14,7 +14,7 @@ struct SlowDiskSettings : DiskMatch {
 const OptionTable& slow_disk_options() {
   static const OptionTable table(
       "slow_disk", disk_options<SlowDiskSettings>(
-                       {option("add", &SlowDiskSettings::add, "How much longer, as a duration or a distribution.")
+                       {option("add", &SlowDiskSettings::add, "The added latency, as a duration or a distribution.")
                             .must_be_given()}));
   return table;
 }
@@ -40,7 +40,7 @@ class SlowDisk final : public FaultEffect {
 }  // namespace
 
 FaultKind slow_disk_kind() {
-  return {"slow_disk", "Disk operations take longer.", &slow_disk_options(), "nodes", "for", [] {
+  return {"slow_disk", "Add latency to disk operations.", &slow_disk_options(), "nodes", "for", [] {
             return std::unique_ptr<FaultEffect>(new SlowDisk());
           }};
 }

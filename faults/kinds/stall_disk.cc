@@ -31,7 +31,7 @@ class StallDisk final : public FaultEffect {
 }  // namespace
 
 FaultKind stall_disk_kind() {
-  return {"stall_disk", "Disk operations hang until the fault ends.", &stall_disk_options(), "nodes", "for", [] {
+  return {"stall_disk", "Block disk operations until the fault ends.", &stall_disk_options(), "nodes", "for", [] {
             return std::unique_ptr<FaultEffect>(new StallDisk());
           }};
 }

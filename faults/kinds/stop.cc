@@ -15,10 +15,12 @@ struct StopSettings {
 };
 
 const OptionTable& stop_options() {
-  static const OptionTable table("stop",
-                                 {option("nodes", &StopSettings::nodes, "The nodes that are meant.").must_be_given(),
-                                  option("grace", &StopSettings::grace,
-                                         "From the signal until the process ends. It is part of `restart_after`.")});
+  static const OptionTable table(
+      "stop", {option("nodes", &StopSettings::nodes,
+                      "The affected nodes, as selectors such as `worker-1` or `any 2 of workers`.")
+                   .must_be_given(),
+               option("grace", &StopSettings::grace,
+                      "Time from the shutdown signal until the process exits. It counts towards `restart_after`.")});
   return table;
 }
 
@@ -49,7 +51,7 @@ class Stop final : public FaultEffect {
 
 FaultKind stop_kind() {
   return {
-      "stop",          "Processes are told to end, and then do. Brokers hand their partitions to other replicas first.",
+      "stop",          "Shut processes down gracefully. Brokers first transfer partition leadership to other replicas.",
       &stop_options(), "nodes",
       "restart_after", [] { return std::unique_ptr<FaultEffect>(new Stop()); }};
 }

@@ -20,9 +20,10 @@ const OptionTable& throttle_options() {
   static const OptionTable table(
       "throttle",
       match_options<ThrottleSettings>({
-          option("rate", &ThrottleSettings::rate, "What each receiving node is let have, such as 5/s.").must_be_given(),
-          option("burst", &ThrottleSettings::burst, "So many get through at once after a calm time."),
-          option("longest", &ThrottleSettings::longest, "A message that would wait longer is lost."),
+          option("rate", &ThrottleSettings::rate, "Message rate allowed per receiving node, such as 5/s.")
+              .must_be_given(),
+          option("burst", &ThrottleSettings::burst, "Number of messages that may pass at once after an idle period."),
+          option("longest", &ThrottleSettings::longest, "Drop a message that would queue for longer than this."),
       }));
   return table;
 }
@@ -32,9 +33,10 @@ class Throttle final : public FaultEffect {
   void* settings() override { return &settings_; }
   void check(SettingsCheck& check) const override {
     check_match(settings_, check);
-    if (settings_.rate.per_hour == 0) check.mistake("rate", "a rate of 0 lets nothing through; `drop` does that");
+    if (settings_.rate.per_hour == 0)
+      check.mistake("rate", "`rate` must be greater than 0; use `drop` to block all messages");
     if (settings_.burst == 0 || settings_.burst > kMostBurst)
-      check.mistake("burst", "must be at least 1 and at most 1M");
+      check.mistake("burst", "`burst` must be between 1 and 1M");
   }
   void start(Injection& injection) override {
     install_match(injection, settings_, [this](const MessageInFlight& flight, uint64_t) { return turn_of(flight); });
@@ -61,7 +63,7 @@ class Throttle final : public FaultEffect {
 }  // namespace
 
 FaultKind throttle_kind() {
-  return {"throttle", "Only so many messages a second get through to a node.",    &throttle_options(), "link",
+  return {"throttle", "Limit the rate of messages to a node; excess messages queue.", &throttle_options(), "link",
           "for",      [] {
             return std::unique_ptr<FaultEffect>(new Throttle()); }};
 }

@@ -24,9 +24,10 @@ class FieldList {
       if (path == "job.sources") add_vertices(path, engine::VertexKind::kSource);
       if (path == "job.operators") add_vertices(path, engine::VertexKind::kOperator);
       if (path == "job.sinks") add_vertices(path, engine::VertexKind::kSink);
-      if (path == "workload.sources") add(path + ".NAME", OptionType::kSection, "As `workload`: " + option.summary);
+      if (path == "workload.sources")
+        add(path + ".NAME", OptionType::kSection, "Takes the same keys as `workload`. " + option.summary);
       if (path == "expect.sinks") {
-        add(path + ".NAME", OptionType::kSection, "One of the job's sinks.");
+        add(path + ".NAME", OptionType::kSection, "The name of one of the job's sinks.");
         add_table(path + ".NAME", sink_expectation_options());
       }
       if (path == "faults") add_faults();
@@ -63,7 +64,7 @@ class FieldList {
 
   void add_vertices(const std::string& path, engine::VertexKind kind) {
     const std::string name = path + ".NAME";
-    add(name, OptionType::kSection, "One of them, under a name of your own.");
+    add(name, OptionType::kSection, "A name of your choice.");
     for (const Option& option : vertex_options().options())
       if (option.name != "from" || kind != engine::VertexKind::kSource) add_option(option, name + "." + option.name);
     const OptionTable* options = nullptr;
@@ -79,18 +80,23 @@ class FieldList {
   void add_faults() {
     add_table("faults[]", fault_options());
     add_table("faults[]", time_trigger_options());
-    add("faults[].on", OptionType::kSection, "Starts at an event of the engine; also `on: EVENT`.");
+    add("faults[].on", OptionType::kSection,
+        "Start the fault at an engine event, a message or a disk operation. Short form: `on: EVENT`.");
     add_table("faults[].on", event_trigger_options());
-    add("faults[].after", OptionType::kSection, "Starts with another fault; also `after: ID`, which is after its end.");
+    add("faults[].after", OptionType::kSection,
+        "Start the fault relative to another fault. The short form `after: ID` starts it when that fault ends.");
     add_table("faults[].after", fault_trigger_options());
-    add("faults[].for", OptionType::kDuration, "How long it lasts; until healing if not given.");
-    add("faults[].restart_after", OptionType::kDuration, "What `for` is for a kill or a power_off.");
+    add("faults[].for", OptionType::kDuration,
+        "Duration of the fault. By default it lasts until all faults are healed at the end of the run.");
+    add("faults[].restart_after", OptionType::kDuration,
+        "Time until the node restarts. Takes the place of `for` in kill, stop, power_off and replace.");
     add("faults[].anchor", OptionType::kSection,
-        "Of a kept failure: the event, as for `on`, at which it starts when another build tries it.");
-    add("faults[].until", OptionType::kText, "An event of the engine, as for `on`, or a duration, at which it ends.");
+        "Written into reproducers: the event, in the form of `on`, at which a different build starts this fault.");
+    add("faults[].until", OptionType::kText,
+        "End the fault at this event, in the form of `on`, or after this duration.");
     for (const faults::FaultKind& kind : faults::fault_kinds()) {
       std::string summary(kind.summary);
-      if (!kind.scalar_key.empty()) summary += fmt::format(" A plain value is its `{}`.", kind.scalar_key);
+      if (!kind.scalar_key.empty()) summary += fmt::format(" A plain value sets `{}`.", kind.scalar_key);
       const std::string path = fmt::format("faults[].{}", kind.name);
       add(path, OptionType::kSection, std::move(summary));
       add_table(path, *kind.arguments);
@@ -110,28 +116,29 @@ bool names(std::string_view key, std::string_view path) {
   return path == key || (path.size() > key.size() && path.ends_with(key) && path[path.size() - key.size() - 1] == '.');
 }
 
-/// Of a map: the last parts of the paths right below its own.
-std::vector<std::string> keys_below(const Field& field) {
-  std::vector<std::string> keys;
-  if (field.type != OptionType::kSection) return keys;
-  for (const Field& other : all_fields()) {
-    if (!other.path.starts_with(field.path + ".")) continue;
-    const std::string key = other.path.substr(field.path.size() + 1);
-    if (key.find('.') == std::string::npos && key != "NAME" && std::ranges::find(keys, key) == keys.end())
-      keys.push_back(key);
-  }
+/// The keys of a map, of each item of a list, or of each entry of a map from names.
+std::vector<Field> keys_below(const Field& field) {
+  if (field.type != OptionType::kSection) return {};
+  std::vector<Field> keys = all_fields();
+  std::erase_if(keys, [&](const Field& other) {
+    const size_t dot = other.path.rfind('.');
+    const std::string parent = dot == std::string::npos ? "" : other.path.substr(0, dot);
+    return parent != field.path && parent != field.path + "[]" && parent != field.path + ".NAME";
+  });
+  if (keys.size() > 1) std::erase_if(keys, [](const Field& key) { return key.path.ends_with(".NAME"); });
   return keys;
 }
 
 std::string explain(const Field& field) {
-  std::string text = fmt::format("{}\n  {}\n  It takes {}", field.path, field.summary, type_words(field));
+  std::string text = fmt::format("{}\n  {}\n", field.path, field.summary);
+  if (field.type != OptionType::kSection) text += fmt::format("  Value: {}\n", type_words(field));
   if (field.required)
-    text += "; it must be given";
+    text += "  Required.\n";
   else if (!field.default_text.empty())
-    text += fmt::format("; {} if not given", field.default_text);
-  text += ".\n";
-  const std::vector<std::string> keys = keys_below(field);
-  return keys.empty() ? text : text + fmt::format("  Its keys: {}.\n", fmt::join(keys, ", "));
+    text += fmt::format("  Default: {}\n", field.default_text);
+  for (const Field& key : keys_below(field))
+    text += fmt::format("  - {}: {}\n", key.path.substr(key.path.rfind('.') + 1), key.summary);
+  return text;
 }
 
 /// A table's cell: no bar may end it.
@@ -161,39 +168,38 @@ Result<std::string> explain(std::string_view key) {
       return each.find(key) != std::string::npos && each.find('.') == std::string::npos;
     });
     if (hint.empty() && longer != known.end()) hint = fmt::format("did you mean '{}'?", *longer);
-    return tl::unexpected<Error>(Error{ErrorCode::kInvalid, fmt::format("there is no key '{}'", key), std::move(hint)});
+    return tl::unexpected<Error>(Error{ErrorCode::kInvalid, fmt::format("unknown key '{}'", key), std::move(hint)});
   }
-  for (const Field& field : fields)
-    if (field.path.starts_with(std::string(key) + ".") && field.path.find('.', key.size() + 1) == std::string::npos)
-      text += fmt::format("  - {}: {}\n", field.path.substr(key.size() + 1), field.summary);
   return text;
 }
 
 std::string reference_page() {
   std::string page =
       "# Scenario reference\n\n"
-      "Every key of a scenario file. Made from the tables that read it: `wavetank explain KEY` shows one of them,\n"
-      "`wavetank schema` gives the same to an editor. Units are mandatory; a duration may have several, such as "
-      "`4m30s`.\n";
+      "Every key of a scenario file. This page is generated; [Scenarios](scenarios.md) is the introduction, and\n"
+      "[Checks](checks.md) lists the invariants. `wavetank explain KEY` shows one entry, and `wavetank schema` prints\n"
+      "the keys as a JSON Schema. Units are mandatory; a duration can combine several, as in `4m30s`. The defaults "
+      "are\n"
+      "those of `engine.profile: wavetank`; [Model](model.md) lists the values of the Flink profiles.\n";
   std::string section;
   for (const Field& field : all_fields()) {
     const std::string head = field.path.substr(0, field.path.find_first_of(".["));
     if (head == field.path) {
       const bool first_plain = section.empty() && field.type != OptionType::kSection;
       if (first_plain || field.type == OptionType::kSection)
-        page += fmt::format("\n## {}\n\n{}| key | value | if not given | |\n|---|---|---|---|\n",
-                            first_plain ? "The scenario itself" : "`" + head + "`",
-                            first_plain ? "" : field.summary + "\n\n");
+        page +=
+            fmt::format("\n## {}\n\n{}| key | value | default | description |\n|---|---|---|---|\n",
+                        first_plain ? "Top-level keys" : "`" + head + "`", first_plain ? "" : field.summary + "\n\n");
       section = head;
       if (field.type == OptionType::kSection) continue;
     }
     page += fmt::format("| `{}` | {} | {} | {} |\n", field.path, type_words(field),
-                        field.required               ? "must be given"
+                        field.required               ? "required"
                         : field.default_text.empty() ? ""
                                                      : "`" + cell(field.default_text) + "`",
                         cell(field.summary));
   }
-  return page + invariant_reference();
+  return page;
 }
 
 }  // namespace wavetank::scenarios

@@ -55,13 +55,13 @@ std::vector<Problem> fault_lints(const Scenario& scenario) {
   // The first one may begin at once, the second one does not.
   const Duration between = std::max(scenario.engine.checkpoint.interval, scenario.engine.checkpoint.min_pause);
   if (2 * between >= scenario.expect.converge_within)
-    advice.push_back(document.problem(
-        0, 0,
-        fmt::format("advice: after the last fault two checkpoints must complete within expect.converge_within {}, and "
-                    "one begins every {}: {} converge",
-                    to_string(scenario.expect.converge_within), to_string(between),
-                    between >= scenario.expect.converge_within ? "no run can" : "not every run will"),
-        fmt::format("raise expect.converge_within above {}", to_string(2 * between))));
+    advice.push_back(
+        document.problem(0, 0,
+                         fmt::format("advice: two checkpoints must complete within expect.converge_within ({}) after "
+                                     "the last fault, but checkpoints are {} apart, so {} converge",
+                                     to_string(scenario.expect.converge_within), to_string(between),
+                                     between >= scenario.expect.converge_within ? "no run can" : "not every run will"),
+                         fmt::format("raise expect.converge_within above {}", to_string(2 * between))));
   for (size_t i = 0; i < scenario.faults.faults.size(); ++i) {
     const faults::Fault& fault = scenario.faults.faults[i];
     // Faults that --set has put there stand nowhere in the file.
@@ -71,22 +71,22 @@ std::vector<Problem> fault_lints(const Scenario& scenario) {
                                         "advice: " + std::move(message), std::move(hint)));
     };
     if (misses_bundles(fault) && most_channels(scenario.job) >= scenario.engine.channel.shared_from)
-      advise(fmt::format("{} meets only what is repeated: tasks with {} channels or more send their frames and "
-                         "acknowledgements in bundles",
+      advise(fmt::format("fault {} affects only retransmissions, because tasks with {} or more channels send their "
+                         "frames and acknowledgements in bundles",
                          fault.id, scenario.engine.channel.shared_from),
-             "name the type channel.bundle, or raise engine.channel.shared_from");
+             "add channel.bundle to the fault's type, or raise engine.channel.shared_from");
     if (fault.permanent && fault.lasting)
-      advise(fmt::format("{} ends after {}, though it is permanent", fault.id, to_string(*fault.lasting)),
-             "leave out one of the two");
+      advise(fmt::format("fault {} is marked permanent but ends after {}", fault.id, to_string(*fault.lasting)),
+             "remove either `permanent` or the duration");
     // By then a checkpoint holds all that came.
     const bool late = end && fault.trigger.kind == faults::Trigger::Kind::kTime &&
                       fault.trigger.at >= *end + scenario.engine.checkpoint.interval;
     if (late)
-      advise(fmt::format("{} starts at {}, and the last record arrives at {}: the job is idle by then, and a recovery "
-                         "has nothing to read again or to catch up with",
-                         fault.id, to_string(fault.trigger.at), to_string(*end)),
-             fmt::format("start it before {}, or raise workload.duration above {}", to_string(*end),
-                         to_string(fault.trigger.at)));
+      advise(
+          fmt::format("fault {} starts at {}, but the input ends at {}, so the job is idle and has nothing to recover",
+                      fault.id, to_string(fault.trigger.at), to_string(*end)),
+          fmt::format("start the fault before {}, or raise workload.duration above {}", to_string(*end),
+                      to_string(fault.trigger.at)));
   }
   for (Problem& problem : advice) point_to_source(problem, scenario.path);
   return advice;

@@ -40,8 +40,8 @@ class FaultReader {
       if (!repeated(node_, entry)) read_entry(entry);
     read_trigger();
     if (kind_ == nullptr && !unknown_)
-      reader_.report(place_, fmt::format("{} does nothing: it needs a kind of fault, one of {}", fault_.id,
-                                         fmt::join(kind_names(), ", ")));
+      reader_.report(place_,
+                     fmt::format("fault {} has no kind; add one of {}", fault_.id, fmt::join(kind_names(), ", ")));
     if (kind_ != nullptr) require_settings();
     return std::move(fault_);
   }
@@ -65,7 +65,7 @@ class FaultReader {
       if (kind == nullptr || repeated(node_, entry)) continue;
       if (kind_ != nullptr) {
         reader_.report(place_of(entry),
-                       fmt::format("a fault is of one kind, and this one is a {} already", kind_->name));
+                       fmt::format("a fault can have only one kind, and this one is already '{}'", kind_->name));
         continue;
       }
       kind_ = kind;
@@ -87,9 +87,9 @@ class FaultReader {
     }
     unknown_ = true;
     if (event_trigger_options().find(entry.key) != nullptr && this->entry("on") != nullptr)
-      return reader_.report(place_of(entry), fmt::format("'{}' belongs into 'on'", entry.key),
-                            fmt::format("such as on: {{event: {}, {}: {}}}", event_text(*this->entry("on")), entry.key,
-                                        entry.value.text));
+      return reader_.report(place_of(entry), fmt::format("'{}' belongs inside 'on'", entry.key),
+                            fmt::format("for example on: {{event: {}, {}: {}}}", event_text(*this->entry("on")),
+                                        entry.key, entry.value.text));
     std::vector<std::string> known = kind_ == nullptr ? kind_names() : keys_of(*kind_->arguments);
     for (const OptionTable* table : {&fault_options(), &time_trigger_options()})
       for (const std::string& key : keys_of(*table)) known.push_back(key);
@@ -112,11 +112,11 @@ class FaultReader {
     if (kind_ != nullptr && entry.key != kind_->lasting_key) {
       reader_.report(place_of(entry),
                      kind_->lasting_key.empty()
-                         ? fmt::format("{} is over at once: it takes no '{}'", kind_->name, entry.key)
+                         ? fmt::format("{} is instantaneous and does not take '{}'", kind_->name, entry.key)
                          : fmt::format("{} takes '{}', not '{}'", kind_->name, kind_->lasting_key, entry.key));
       return;
     }
-    static const OptionTable table("fault", {option("for", &Trigger::at, "How long it lasts.")});
+    static const OptionTable table("fault", {option("for", &Trigger::at, "Duration of the fault.")});
     Trigger lasting;
     const size_t before = reader_.reported();
     reader_.read_value(table.options().front(), entry.value, place_of(entry), &lasting);
@@ -155,8 +155,9 @@ class FaultReader {
       if (const Option* option = kind_->arguments->find(field.key))
         add_setting(*option, field);
       else if (field.key == "zone" || field.key == "rack")
-        reader_.report(place_of(field), fmt::format("unknown key '{}' in {}", field.key, kind_->name),
-                       fmt::format("a selector is one text, as in {}: \"{}: a\"", kind_->name, field.key));
+        reader_.report(
+            place_of(field), fmt::format("unknown key '{}' in {}", field.key, kind_->name),
+            fmt::format("write the selector as one quoted string, as in {}: \"{}: a\"", kind_->name, field.key));
       else
         reader_.unknown_key(field, kind_->name, keys_of(*kind_->arguments));
     }
@@ -165,7 +166,8 @@ class FaultReader {
   void require_settings() {
     for (const Option& option : kind_->arguments->options()) {
       if (!option.required || places_.count(option.name) != 0) continue;
-      reader_.report(place_of_key(fault_.kind), fmt::format("{} lacks '{}'", kind_->name, option.name), option.summary);
+      reader_.report(place_of_key(fault_.kind),
+                     fmt::format("{} is missing the required key '{}'", kind_->name, option.name), option.summary);
       places_[option.name] = place_of_key(fault_.kind);  // where the plan's checks will miss it, too
     }
   }
@@ -186,11 +188,11 @@ class FaultReader {
     const bool by_time = entry("at") != nullptr || entry("every") != nullptr;
     const int given = (on != nullptr ? 1 : 0) + (after != nullptr ? 1 : 0) + (by_time ? 1 : 0);
     if (given != 1)
-      reader_.report(place_, fmt::format("{} needs exactly one trigger: at, every, on or after; it has {}", fault_.id,
-                                         given == 0 ? "none" : std::to_string(given)));
+      reader_.report(place_, fmt::format("fault {} needs exactly one trigger (at, every, on or after), but has {}",
+                                         fault_.id, given == 0 ? "none" : std::to_string(given)));
     if (by_time) read_times();
     if (entry("jitter") != nullptr && entry("every") == nullptr)
-      reader_.report(place_of(*entry("jitter")), "jitter belongs to 'every', which is not given");
+      reader_.report(place_of(*entry("jitter")), "'jitter' applies only together with 'every'");
     if (on != nullptr) read_event(*on, fault_.trigger);
     if (after != nullptr) read_after(*after);
     if (entry("anchor") != nullptr) read_event(*entry("anchor"), fault_.anchor.emplace());

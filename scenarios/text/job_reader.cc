@@ -55,9 +55,8 @@ class JobReader {
   };
 
   bool read_vertices(const Node::Entry& section, VertexKind kind, const char* noun) {
-    if (!reader_.expect_map(
-            section.value, section.key, place_of(section),
-            fmt::format("each {} has a name of your own, as in {}: {{NAME: {{…}}}}", noun, section.key))) {
+    if (!reader_.expect_map(section.value, section.key, place_of(section),
+                            fmt::format("give each {} a name, as in {}: {{NAME: {{…}}}}", noun, section.key))) {
       broken_ = true;
       has_all_names_ = false;
       return true;
@@ -68,7 +67,7 @@ class JobReader {
       if (const std::string wrong = wrong_with_vertex_name(entry.key); !wrong.empty())
         broken(fmt::format("'{}': {}", entry.key, wrong), place_of(entry));
       else if (origins_.count(entry.key) != 0)
-        broken(fmt::format("the name '{}' is already taken, in line {}", entry.key,
+        broken(fmt::format("the name '{}' is already used in line {}", entry.key,
                            Sources::line_in_file(origins_[entry.key].place.line)),
                place_of(entry));
       else
@@ -127,7 +126,7 @@ class JobReader {
     const VertexType* type = engine::find_vertex_type(vertex.kind, vertex.type);
     if (type == nullptr) {
       const std::vector<std::string> known = type_names(vertex.kind);
-      broken(fmt::format("there is no {} of type '{}'; known: {}", noun, vertex.type, fmt::join(known, ", ")),
+      broken(fmt::format("unknown {} type '{}'; known types: {}", noun, vertex.type, fmt::join(known, ", ")),
              place_of(*type_node), did_you_mean(vertex.type, known));
       return;
     }
@@ -158,8 +157,8 @@ class JobReader {
         reader_.unknown_key(field, fmt::format("operator '{}'", vertex.name), known);
         unknown = true;
       } else if (!vertex.type.empty()) {
-        broken(fmt::format("operator '{}' is already a {}; write another operator for the {}", vertex.name, vertex.type,
-                           field.key),
+        broken(fmt::format("operator '{}' is already a {}; add a separate operator for the {}", vertex.name,
+                           vertex.type, field.key),
                place_of(field));
       } else {
         vertex.type = field.key;
@@ -167,7 +166,7 @@ class JobReader {
       }
     }
     if (vertex.type.empty() && !unknown)
-      reader_.report(place_of(entry), fmt::format("operator '{}' does nothing: it needs one of {}", vertex.name,
+      reader_.report(place_of(entry), fmt::format("operator '{}' has no type; add one of {}", vertex.name,
                                                   fmt::join(type_names(VertexKind::kOperator), ", ")));
     broken_ |= vertex.type.empty();
     require_input(vertex, entry, "operator");
@@ -199,7 +198,7 @@ class JobReader {
 
   void require_input(const VertexSpec& vertex, const Node::Entry& entry, const char* noun) {
     if (vertex.kind == VertexKind::kSource || entry.value.find("from") != nullptr) return;
-    broken(fmt::format("{} '{}' lacks 'from'", noun, vertex.name), place_of(entry),
+    broken(fmt::format("{} '{}' is missing the required key 'from'", noun, vertex.name), place_of(entry),
            vertex_options().find("from")->summary);
   }
 
@@ -218,8 +217,8 @@ class JobReader {
         const std::string& input = vertex.inputs[i];
         if (origins_.count(input) != 0) continue;
         std::string hint = did_you_mean(input, readable);
-        if (hint.empty()) hint = fmt::format("there are: {}", fmt::join(readable, ", "));
-        broken(fmt::format("'{}' reads from '{}', which is no source or operator", vertex.name, input),
+        if (hint.empty()) hint = fmt::format("known sources and operators: {}", fmt::join(readable, ", "));
+        broken(fmt::format("'{}' reads from '{}', which is not a source or operator", vertex.name, input),
                origins_[vertex.name].inputs[i], std::move(hint));
       }
     }

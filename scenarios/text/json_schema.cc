@@ -4,6 +4,7 @@
 #include "engine/operators/registry.h"
 #include "faults/plan.h"
 #include "scenarios/text/fields.h"
+#include "scenarios/text/retired_keys.h"
 
 namespace wavetank::scenarios {
 namespace {
@@ -16,6 +17,12 @@ Json either(Json one, Json other) { return {{"anyOf", Json::array({std::move(one
 Json required(std::string_view key) { return {{"required", Json::array({key})}}; }
 Json described(Json schema, std::string_view summary) {
   return {{"description", summary}, {"allOf", Json::array({std::move(schema)})}};
+}
+
+Json deprecated(Json schema, std::string_view summary) {
+  Json marked = described(std::move(schema), summary);
+  marked["deprecated"] = true;
+  return marked;
 }
 
 /// What a value of a type looks like.
@@ -147,6 +154,11 @@ void MapSchema::add(const OptionTable& table, const std::string& path) {
     properties[option.name] = described(std::move(schema), option.summary);
     if (option.required) required.push_back(option.name);
   }
+  if (path == "expect") properties["exactly_once"] = deprecated(of_type("boolean"), "Use `guarantee` instead.");
+  for (const RetiredKey& key : kRetiredKeys)
+    if (const size_t dot = key.path.rfind('.'); key.path.substr(0, dot) == path)
+      properties[std::string(key.path.substr(dot + 1))] =
+          deprecated(of_type("string"), "Ignored: " + std::string(key.replacement) + ".");
 }
 
 /// Removes `keyword` from `schema` and all its subschemas.

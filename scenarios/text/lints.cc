@@ -72,37 +72,44 @@ class Linter {
     const Duration needed = longest_transaction(engine);
     if (engine.transaction_timeout >= needed) return;
     advise("engine.transaction_timeout",
-           fmt::format("brokers abort transactions after {}, but checkpoint.interval {} + checkpoint.timeout {} + a "
-                       "restart of up to {} may pass before one is committed: its output would be lost",
+           fmt::format("output can be lost: brokers abort transactions after {}, but a commit can be delayed by "
+                       "checkpoint.interval ({}), checkpoint.timeout ({}) and a failover (up to {})",
                        for_people(engine.transaction_timeout), for_people(engine.checkpoint.interval),
                        for_people(engine.checkpoint.timeout), for_people(restart)),
            fmt::format("raise engine.transaction_timeout above {}", for_people(needed)));
   }
 
+  /// A crashed process closes its connections and is detected at once; a silent worker only by its missing heartbeats.
   void limits_leave_time_to_notice() {
-    const RecoveryLimits& limits = scenario_.expect.recovery_time;
     const engine::EngineConfig& engine = scenario_.engine;
+    const WorkerLoss loss = worst_worker_loss(scenario_);
+    if (loss == WorkerLoss::kNone) return;
+    const bool silent = loss == WorkerLoss::kSilent;
     // Its last heartbeat may have come a whole interval before it fell silent.
-    const Duration silent = engine.heartbeat.timeout - std::min(engine.heartbeat.interval, engine.heartbeat.timeout);
-    const Duration noticed = silent + engine.restart.initial / 1000 * (1000 - engine.restart.jitter.ppb / 1'000'000);
+    const Duration detection = engine.heartbeat.timeout - std::min(engine.heartbeat.interval, engine.heartbeat.timeout);
+    const Duration delay = engine.restart.initial / 1000 * (1000 - engine.restart.jitter.ppb / 1'000'000);
     const auto check = [&](std::string_view name, const std::optional<Duration>& limit) {
-      if (!limit || *limit > noticed) return;
-      advise("engine.heartbeat.timeout",
-             fmt::format(
-                 "a worker that falls silent is given up when heartbeat.timeout {} is over and its job started "
-                 "again restart.initial {} later: expect.recovery_time.{} {} is over before anything is restored",
-                 for_people(engine.heartbeat.timeout), for_people(engine.restart.initial), name, for_people(*limit)),
-             "lower engine.heartbeat.timeout or engine.restart.initial, or raise the limit");
+      if (!limit || *limit > (silent ? detection + delay : delay)) return;
+      const std::string key = fmt::format("expect.recovery_time.{}", name);
+      const std::string wait =
+          silent ? fmt::format("an unresponsive worker is detected after heartbeat.timeout ({}), and ",
+                               for_people(engine.heartbeat.timeout))
+                 : "after a worker crash, ";
+      advise(key,
+             fmt::format("{} ({}) is too short for a failover: {}the job waits restart.initial ({}) before it restarts",
+                         key, for_people(*limit), wait, for_people(engine.restart.initial)),
+             fmt::format("lower {}engine.restart.initial, or raise the limit",
+                         silent ? "engine.heartbeat.timeout or " : ""));
     };
-    check("max", limits.max);
-    check("p99", limits.p99);
+    check("max", scenario_.expect.recovery_time.max);
+    check("p99", scenario_.expect.recovery_time.p99);
   }
 
   void one_lost_heartbeat_is_survived() {
     const engine::HeartbeatConfig& heartbeat = scenario_.engine.heartbeat;
     if (heartbeat.timeout >= heartbeat.interval * 2) return;
     advise("engine.heartbeat.timeout",
-           fmt::format("with a heartbeat each {} and a timeout of {} one lost heartbeat takes a worker down",
+           fmt::format("with a heartbeat interval of {} and a timeout of {}, a single lost heartbeat causes a failover",
                        for_people(heartbeat.interval), for_people(heartbeat.timeout)),
            fmt::format("raise engine.heartbeat.timeout to {} or more", for_people(heartbeat.interval * 3)));
   }
@@ -113,8 +120,8 @@ class Linter {
     const Duration needed = engine.consensus.election_timeout * 2 + engine.heartbeat.interval;
     if (scenario_.cluster.coordinators == 1 || engine.heartbeat.timeout > needed) return;
     advise("engine.heartbeat.timeout",
-           fmt::format("workers end their tasks after {} without a coordinator, but it may take {} until another one "
-                       "leads and is found: the job then restarts when it is lost",
+           fmt::format("a coordinator failover can restart the job: workers cancel their tasks after {} without a "
+                       "coordinator, but electing and finding a new leader can take {}",
                        for_people(engine.heartbeat.timeout), for_people(needed)),
            fmt::format("raise engine.heartbeat.timeout above {}, or lower engine.consensus.election_timeout",
                        for_people(needed)));
@@ -129,8 +136,8 @@ class Linter {
     const Duration on_the_link = static_cast<int64_t>(bits * 1000 / bits_per_second) * 1_ms;
     if (on_the_link * 4 <= engine.consensus.election_timeout) return;
     advise("engine.weight.record",
-           fmt::format("one full batch fills the link between two replicas for {}, and heartbeats wait behind it: with "
-                       "an election timeout of {} partitions lose their leaders again and again",
+           fmt::format("partitions will repeatedly lose their leaders: one full batch blocks the heartbeats between "
+                       "two replicas for {}, and the election timeout is {}",
                        for_people(on_the_link), for_people(engine.consensus.election_timeout)),
            fmt::format("raise engine.consensus.election_timeout to {} or more, or lower engine.weight.record",
                        for_people(on_the_link * 4)));
@@ -142,8 +149,8 @@ class Linter {
     const Duration needed = (request.timeout + request.backoff) * int64_t{dead + 1};
     if (dead == 0 || request.delivery_timeout >= needed) return;
     advise("engine.request.delivery_timeout",
-           fmt::format("a new task may ask {} of {} replicas in vain, each for {}, but gives up after {}: while they "
-                       "are gone the job restarts again and again",
+           fmt::format("the job can restart repeatedly while {} of {} replicas are down: a new task waits {} for each "
+                       "of them, but fails after {}",
                        dead, scenario_.cluster.replicas, for_people(request.timeout),
                        for_people(request.delivery_timeout)),
            fmt::format("raise engine.request.delivery_timeout to {} or more, or lower engine.request.timeout",
@@ -154,9 +161,9 @@ class Linter {
     const engine::EngineConfig& engine = scenario_.engine;
     if (scenario_.cluster.min_in_sync < 2 || engine.replication.max_lag < engine.request.delivery_timeout) return;
     advise("engine.replication.max_lag",
-           fmt::format("a write waits {} for a replica that is gone, but is given up after {}: each such loss restarts "
-                       "the job",
-                       for_people(engine.replication.max_lag), for_people(engine.request.delivery_timeout)),
+           fmt::format(
+               "losing a replica will restart the job: a write waits {} for the lost replica, but times out after {}",
+               for_people(engine.replication.max_lag), for_people(engine.request.delivery_timeout)),
            "lower engine.replication.max_lag, or raise engine.request.delivery_timeout");
   }
 
@@ -164,8 +171,8 @@ class Linter {
     const engine::CheckpointConfig& checkpoint = scenario_.engine.checkpoint;
     if (checkpoint.min_pause < checkpoint.interval) return;
     advise("engine.checkpoint.min_pause",
-           fmt::format("min_pause {} is not shorter than interval {}: the interval never applies, checkpoints begin "
-                       "{} after the last one ended",
+           fmt::format("min_pause ({}) is at least as long as the checkpoint interval ({}), so the interval has no "
+                       "effect: each checkpoint starts {} after the previous one ends",
                        for_people(checkpoint.min_pause), for_people(checkpoint.interval),
                        for_people(checkpoint.min_pause)),
            "lower engine.checkpoint.min_pause, or raise engine.checkpoint.interval");
@@ -192,7 +199,7 @@ class Linter {
     const Duration timeout = scenario_.engine.checkpoint.timeout;
     if (timeout >= durations_->p99 * 2) return;
     advise("engine.checkpoint.timeout",
-           fmt::format("checkpoints take up to {} (p99), and checkpoint.timeout is {}: a slower day expires them",
+           fmt::format("checkpoints take up to {} (p99), so a small slowdown would exceed checkpoint.timeout ({})",
                        for_people(durations_->p99), for_people(timeout)),
            fmt::format("raise engine.checkpoint.timeout to {} or more", for_people(durations_->p99 * 2)));
   }
@@ -200,12 +207,11 @@ class Linter {
   void checkpoints_leave_time_between_them() {
     const engine::CheckpointConfig& checkpoint = scenario_.engine.checkpoint;
     if (checkpoint.min_pause != 0_s || durations_->p50 < checkpoint.interval) return;
-    advise(
-        "engine.checkpoint.interval",
-        fmt::format("a checkpoint takes {} (p50), and checkpoint.interval is {}: they run back to back, so that each "
-                    "interval up to {} is the same",
-                    for_people(durations_->p50), for_people(checkpoint.interval), for_people(durations_->p50)),
-        "engine.checkpoint.min_pause leaves the store some time between them");
+    advise("engine.checkpoint.interval",
+           fmt::format("checkpoints run back to back: they take {} (p50) and checkpoint.interval is {}, so all "
+                       "intervals up to {} behave the same",
+                       for_people(durations_->p50), for_people(checkpoint.interval), for_people(durations_->p50)),
+           "set engine.checkpoint.min_pause to leave time between checkpoints");
   }
 
   const Scenario& scenario_;

@@ -30,6 +30,11 @@ std::vector<Problem> fault_lints(const Scenario& scenario);
 /// Those on faults that take workers away: for so long that the job must wait for them, or such as run no task.
 std::vector<Problem> slot_lints(const Scenario& scenario);
 
+/// How the scenario's faults take workers down: by a crash that closes connections, or silently for long enough to
+/// need the heartbeat timeout.
+enum class WorkerLoss : uint8_t { kNone, kCrash, kSilent };
+WorkerLoss worst_worker_loss(const Scenario& scenario);
+
 /// How long a sink's transaction may be open: the rest of an interval, a checkpoint that times out, and a restart may
 /// lie between its pre-commit and its commit.
 Duration longest_transaction(const engine::EngineConfig& engine);

@@ -53,7 +53,7 @@ bool is_foreign_letter(uint32_t code) {
 std::string described(const Character& character) {
   if (character.code == ' ') return "a space";
   if (character.code == '\t') return "a tab";
-  if (character.code == 0) return "a byte that is no character";
+  if (character.code == 0) return "an invalid UTF-8 byte";
   if (character.code < 0x20 || character.code == 0x7F) return "a control character";
   return fmt::format("'{}'", character.bytes);
 }
@@ -61,10 +61,10 @@ std::string described(const Character& character) {
 /// Names the first character that `allowed` refuses.
 template <class Allowed>
 std::string first_wrong(std::string_view name, std::string_view what, Allowed allowed) {
-  if (name.empty()) return fmt::format("a name cannot be empty; it has {}", what);
+  if (name.empty()) return fmt::format("a name cannot be empty; use {}", what);
   while (!name.empty()) {
     const Character character = first_of(name);
-    if (!allowed(character.code)) return fmt::format("{} cannot stand in a name; {} can", described(character), what);
+    if (!allowed(character.code)) return fmt::format("{} is not allowed in a name; use {}", described(character), what);
     name.remove_prefix(character.bytes.size());
   }
   return {};

@@ -53,7 +53,8 @@ Node* find_item(Node& list, const std::string& id) {
 std::string ids_of(const Node& list) {
   std::string ids;
   for (size_t i = 0; i < list.items.size(); ++i) ids += (ids.empty() ? "" : ", ") + id_of(list.items[i], i);
-  return ids.empty() ? "" : fmt::format("its ids are {}, as in faults.{}.at=5s", ids, id_of(list.items.front(), 0));
+  return ids.empty() ? ""
+                     : fmt::format("known ids: {}; for example faults.{}.at=5s", ids, id_of(list.items.front(), 0));
 }
 
 Node* find(Node& map, std::string_view key) {
@@ -86,8 +87,8 @@ void unfold_brokers(Node& root, SectionReader& reader, const std::optional<Node>
     } else if (before || entry.key == "count") {
       *said = std::move(entry.value);
     } else {
-      reader.report(place_of(entry), fmt::format("'{}' is given twice: here, and in line {}", entry.key,
-                                                 Sources::line_in_file(said->line)));
+      reader.report(place_of(entry),
+                    fmt::format("'{}' is also set in line {}", entry.key, Sources::line_in_file(said->line)));
     }
   }
 }
@@ -97,8 +98,7 @@ void unfold_brokers(Node& root, SectionReader& reader, const std::optional<Node>
 void apply_override(Node& root, const std::string& text, int number, std::vector<Problem>& problems) {
   const size_t equals = text.find('=');
   if (equals == std::string::npos || equals == 0) {
-    problems.push_back(
-        {"--set", 0, 1, "an override is written KEY=VALUE", "such as engine.checkpoint.interval=2s", text});
+    problems.push_back({"--set", 0, 1, "expected KEY=VALUE", "for example engine.checkpoint.interval=2s", text});
     return;
   }
   Node* node = &root;
@@ -109,7 +109,7 @@ void apply_override(Node& root, const std::string& text, int number, std::vector
     if (const size_t bracket = part.find('['); bracket != std::string::npos) {
       const Node* list = node->find(part.substr(0, bracket));
       problems.push_back({"--set", 0, column + static_cast<int>(bracket),
-                          "an item of a list is named by its id, after a dot, and not by its place in brackets",
+                          "select a list item by its id after a dot, not by an index in brackets",
                           list != nullptr ? ids_of(*list) : std::string(), text});
       return;
     }
@@ -118,7 +118,7 @@ void apply_override(Node& root, const std::string& text, int number, std::vector
       node = find_item(*node, part);
       if (node == nullptr) {
         problems.push_back(
-            {"--set", 0, column, fmt::format("there is no item with the id '{}'", part), ids_of(*previous), text});
+            {"--set", 0, column, fmt::format("the list has no item with the id '{}'", part), ids_of(*previous), text});
         return;
       }
     } else {

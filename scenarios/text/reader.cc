@@ -8,6 +8,7 @@
 #include <filesystem>
 
 #include "engine/job/plan.h"
+#include "env/limits.h"
 #include "faults/invariant.h"
 #include "scenarios/text/catalogue.h"
 #include "scenarios/text/extends.h"
@@ -39,7 +40,8 @@ constexpr std::string_view kAtLeastOne[] = {"engine.weight.record", "engine.weig
 constexpr std::string_view kNotTooOften[] = {"engine.heartbeat.interval", "engine.request.timeout",
                                              "engine.request.delivery_timeout", "engine.consensus.heartbeat"};
 /// Keys of a workload that only a file has.
-constexpr std::string_view kFromFile[] = {"format", "key", "time", "value", "time_format", "pace", "bad_lines"};
+constexpr std::string_view kFromFile[] = {"format",    "key",       "time",   "value",    "time_format",  "pace",
+                                          "bad_lines", "separator", "header", "encoding", "decimal_mark", "decimals"};
 
 class ScenarioReader {
  public:
@@ -95,10 +97,11 @@ class ScenarioReader {
 
   void check_header() {
     if (scenario_.version != 1)
-      report_at("version", fmt::format("version {} is unknown; this wavetank reads version 1", scenario_.version));
+      report_at("version",
+                fmt::format("unknown scenario format version {}; this build reads version 1", scenario_.version));
     const std::string wrong = find("name") != nullptr ? wrong_with_scenario_name(scenario_.name) : std::string();
     const std::string nearest = as_scenario_name(scenario_.name);
-    if (!wrong.empty()) report_at("name", "name: " + wrong, nearest.empty() ? nearest : "such as " + nearest);
+    if (!wrong.empty()) report_at("name", "name: " + wrong, nearest.empty() ? nearest : "for example " + nearest);
   }
 
   void at_least_one(std::string_view path, uint64_t count) {
@@ -108,28 +111,26 @@ class ScenarioReader {
   void check_cluster() {
     const ClusterSpec& cluster = scenario_.cluster;
     if (cluster.coordinators != 1 && cluster.coordinators != 3 && cluster.coordinators != 5) {
-      report_at("cluster.coordinators",
-                fmt::format("{} coordinators are no group in which a quorum decides", cluster.coordinators),
-                "1, or 3 or 5, of which 1 or 2 may be lost");
+      report_at("cluster.coordinators", fmt::format("coordinators must be 1, 3 or 5, not {}", cluster.coordinators),
+                "a group of 3 tolerates one failure, a group of 5 tolerates two");
       scenario_.cluster.coordinators = 1;
     }
     if (cluster.stores != 1 && cluster.stores != 3 && cluster.stores != 5) {
-      report_at("cluster.stores", fmt::format("of {} stores no majority is left when one is lost", cluster.stores),
-                "1, or 3 or 5, of which 1 or 2 may be lost");
+      report_at("cluster.stores", fmt::format("stores must be 1, 3 or 5, not {}", cluster.stores),
+                "a group of 3 tolerates one failure, a group of 5 tolerates two");
       scenario_.cluster.stores = 1;
     }
     check_in_sync();
     if (cluster.replicas != 1 && cluster.replicas != 3 && cluster.replicas != 5) {
-      report_at("cluster.replicas",
-                fmt::format("of {} replicas no majority is left when one is lost", cluster.replicas),
-                "1, or 3 or 5, of which 1 or 2 may be lost");
+      report_at("cluster.replicas", fmt::format("replicas must be 1, 3 or 5, not {}", cluster.replicas),
+                "a group of 3 tolerates one failure, a group of 5 tolerates two");
       scenario_.cluster.replicas = 1;
     }
     if (cluster.replicas > cluster.brokers && cluster.brokers > 0) {
       report_at("cluster.replicas",
-                fmt::format("{} replicas of each partition need as many brokers, and there are {}", cluster.replicas,
+                fmt::format("{} replicas per partition need as many brokers, but the cluster has {}", cluster.replicas,
                             cluster.brokers),
-                fmt::format("cluster.brokers: {}", cluster.replicas));
+                fmt::format("set cluster.brokers to {} or more", cluster.replicas));
       scenario_.cluster.replicas = 1;
     }
     at_least_one("cluster.workers.count", cluster.workers.count);
@@ -148,16 +149,14 @@ class ScenarioReader {
     const uint32_t most = scenario_.cluster.replicas;
     const uint32_t least = most / 2 + 1;
     if (asked > most)
-      report_at("cluster.min_in_sync",
-                fmt::format("{} replicas cannot be in sync where a partition has {}", asked, most),
-                fmt::format("replicas: {}", asked | 1));
+      report_at("cluster.min_in_sync", fmt::format("min_in_sync ({}) exceeds the number of replicas ({})", asked, most),
+                fmt::format("lower min_in_sync, or set replicas to {}", asked | 1));
     else if (asked != 0 && asked < least)
-      report_at(
-          "cluster.min_in_sync",
-          fmt::format(
-              "{} of {} replicas are too few: most of them elect the leader, and one of these must have each write",
-              asked, most),
-          fmt::format("{} to {}", least, most));
+      report_at("cluster.min_in_sync",
+                fmt::format("min_in_sync ({}) must be a majority of the {} replicas, so that every elected leader has "
+                            "all acknowledged writes",
+                            asked, most),
+                fmt::format("use a value from {} to {}", least, most));
   }
 
   void limit_machines(std::string_view path, uint32_t& count) {
@@ -178,7 +177,8 @@ class ScenarioReader {
       if (repeated(*sources, entry)) continue;
       SourceWorkload& own = scenario_.source_workloads.emplace_back(SourceWorkload{entry.key, shared});
       reader_.read(workload_options(), entry.value, place_of(entry), &own.workload, [&](const Node::Entry& field) {
-        if (field.key == "sources") reader_.report(place_of(field), "a source's workload has no sources of its own");
+        if (field.key == "sources")
+          reader_.report(place_of(field), "'sources' cannot be nested in a source's workload");
         return field.key == "sources";
       });
       check_workload(entry.value, own.workload);
@@ -216,19 +216,19 @@ class ScenarioReader {
     const auto complain = [&](std::string_view key, std::string message) {
       if (const Node* value = node.find(key)) reader_.report(place_of(*value), std::move(message));
     };
-    if (workload.rate.per_hour == 0) complain("rate", "rate must be more than 0/s");
+    if (workload.rate.per_hour == 0) complain("rate", "rate must be greater than 0/s");
     if (workload.value_min > workload.value_max)
-      complain(node.find("value_min") != nullptr ? "value_min" : "value_max", "value_min is above value_max");
+      complain(node.find("value_min") != nullptr ? "value_min" : "value_max", "value_min must not exceed value_max");
     if (const Node* keys = node.find("keys")) check_keys(*keys, workload.keys);
     const Node* file = node.find("file");
     if (file == nullptr) {
       if (!workload.file.empty()) return;
-      for (std::string_view key : kFromFile) complain(key, fmt::format("'{}' is of use only with 'file'", key));
+      for (std::string_view key : kFromFile) complain(key, fmt::format("'{}' applies only together with 'file'", key));
       return;
     }
     if (file->line >= 0)
       for (std::string_view key : kGeneratedWorkloadKeys)
-        complain(key, fmt::format("'{}' is for generated records; 'file' gives its own", key));
+        complain(key, fmt::format("'{}' applies only to generated records and cannot be combined with 'file'", key));
     find_file(*file, workload);
   }
 
@@ -242,18 +242,16 @@ class ScenarioReader {
   }
 
   void find_file(const Node& node, WorkloadSpec& workload) {
-    const std::filesystem::path given(workload.file);
-    if (given.empty()) return reader_.report(place_of(node), "file is empty");
+    const std::filesystem::path given(workload.file == "-" ? "/dev/stdin" : workload.file);
+    if (given.empty()) return reader_.report(place_of(node), "file must not be an empty path");
     // What is typed at a prompt is relative to where it is typed.
     const bool as_it_is = given.is_absolute() || node.line < 0;
     workload.file = (as_it_is ? given : folder_ / given).lexically_normal().string();
     std::error_code trouble;
-    if (!std::filesystem::is_regular_file(workload.file, trouble))
-      reader_.report(place_of(node), fmt::format("there is no file {}", workload.file));
-    const std::string ending = given.extension().string();
-    if (workload.format.empty() && ending != ".csv" && ending != ".jsonl")
-      reader_.report(place_of(node), fmt::format("the ending of '{}' does not tell its format", workload.file),
-                     "give format: csv or format: jsonl");
+    if (!std::filesystem::exists(workload.file, trouble))
+      reader_.report(place_of(node), fmt::format("the event file {} does not exist", workload.file));
+    else if (std::filesystem::is_directory(workload.file, trouble))
+      reader_.report(place_of(node), fmt::format("{} is a directory, not an event file", workload.file));
   }
 
   void read_job_section(const Node& node, Place place) {
@@ -262,6 +260,8 @@ class ScenarioReader {
     std::vector<std::string> sources;
     for (const engine::VertexSpec& vertex : scenario_.job.vertices)
       if (vertex.kind == engine::VertexKind::kSource) sources.push_back(vertex.name);
+    if (sources.size() > limits::kSources)
+      reader_.report(place, fmt::format("the job has {} sources; the limit is {}", sources.size(), limits::kSources));
     for (size_t i = 0; i < scenario_.source_workloads.size(); ++i) {
       const std::string& name = scenario_.source_workloads[i].source;
       if (std::find(sources.begin(), sources.end(), name) == sources.end())
@@ -285,9 +285,9 @@ class ScenarioReader {
     if (slots != 0 && needed > slots)
       reader_.report(
           place,
-          fmt::format("the job needs {} slots, and {} workers with {} slots each have {}", needed,
+          fmt::format("the job needs {} slots, but {} workers with {} slots each provide only {}", needed,
                       scenario_.cluster.workers.count, scenario_.cluster.workers.slots, slots),
-          fmt::format("such as cluster: {{workers: {{count: {}, slots: {}}}}}", scenario_.cluster.workers.count,
+          fmt::format("for example cluster: {{workers: {{count: {}, slots: {}}}}}", scenario_.cluster.workers.count,
                       (needed + scenario_.cluster.workers.count - 1) / scenario_.cluster.workers.count));
   }
 
@@ -296,7 +296,7 @@ class ScenarioReader {
       const Node* node = find(path);
       Duration value;
       if (node != nullptr && parse_option(node->text, value) && value == Duration{})
-        reader_.report(place_of(*node), fmt::format("{} must be more than 0s", path.substr(path.rfind('.') + 1)));
+        reader_.report(place_of(*node), fmt::format("{} must be greater than 0s", path.substr(path.rfind('.') + 1)));
     }
     for (std::string_view path : kNotTooOften) {
       const Node* node = find(path);
@@ -319,7 +319,7 @@ class ScenarioReader {
   void check_size() {
     if (scenario_.engine.channel.buffer.bytes > kMostBufferBytes)
       report_at("engine.channel.buffer",
-                fmt::format("buffer: '{}' is too large; at most {}", format_option(scenario_.engine.channel.buffer),
+                fmt::format("buffer: '{}' exceeds the limit of {}", format_option(scenario_.engine.channel.buffer),
                             format_option(ByteSize{kMostBufferBytes})));
     const uint64_t weight = std::max<uint64_t>(scenario_.engine.weight.record, 1);
     if (const std::string wrong = too_many_records(scenario_.workload, weight); !wrong.empty())
@@ -339,10 +339,11 @@ class ScenarioReader {
   void check_heartbeat() {
     const engine::HeartbeatConfig& heartbeat = scenario_.engine.heartbeat;
     if (heartbeat.timeout > heartbeat.interval || heartbeat.timeout == Duration{}) return;
-    const std::string message = fmt::format("a heartbeat's timeout ({}) must be longer than its interval ({})",
-                                            format_option(heartbeat.timeout), format_option(heartbeat.interval));
+    const std::string message =
+        fmt::format("the heartbeat timeout ({}) must be longer than the heartbeat interval ({})",
+                    format_option(heartbeat.timeout), format_option(heartbeat.interval));
     report_at(find("engine.heartbeat.timeout") != nullptr ? "engine.heartbeat.timeout" : "engine.heartbeat.interval",
-              message, "several intervals, such as " + format_option(heartbeat.interval * 4));
+              message, "allow several intervals, for example " + format_option(heartbeat.interval * 4));
   }
 
   /// Else nobody leads for longer than a heartbeat.
@@ -350,11 +351,11 @@ class ScenarioReader {
     const engine::ConsensusConfig& consensus = scenario_.engine.consensus;
     if (consensus.election_timeout > consensus.heartbeat || consensus.election_timeout == Duration{}) return;
     const std::string message =
-        fmt::format("the election timeout ({}) must be longer than the heartbeat that it waits for ({})",
+        fmt::format("the election timeout ({}) must be longer than the consensus heartbeat interval ({})",
                     format_option(consensus.election_timeout), format_option(consensus.heartbeat));
     const bool timeout = find("engine.consensus.election_timeout") != nullptr;
     report_at(timeout ? "engine.consensus.election_timeout" : "engine.consensus.heartbeat", message,
-              "several heartbeats, such as " + format_option(consensus.heartbeat * 10));
+              "allow several heartbeats, for example " + format_option(consensus.heartbeat * 10));
   }
 
   /// Else replicas and coordinators that are well would leave and join all the time.
@@ -378,7 +379,7 @@ class ScenarioReader {
       report_at("failures.distribution", "distribution: " + shape.error().message);
     const uint64_t sum = failures.kinds.sum_ppb();
     if (sum != 0 && sum != Probability::always().ppb)
-      report_at("failures.kinds", fmt::format("the shares of kinds add up to {}%, not to 100%", sum / 1e7));
+      report_at("failures.kinds", fmt::format("the shares in kinds must add up to 100%, not {}%", sum / 1e7));
     const Node* nodes = find("failures.nodes");
     if (nodes == nullptr || reader_.reported_at(place_of(*nodes))) return;
     for (size_t i = 0; i < failures.nodes.size(); ++i) {
@@ -397,7 +398,7 @@ class ScenarioReader {
     for (const Node::Entry& entry : given->entries) {
       if (std::ranges::find(sinks, entry.key) != sinks.end()) continue;
       std::string hint = did_you_mean(entry.key, sinks);
-      if (hint.empty()) hint = fmt::format("sinks: {}", fmt::join(sinks, ", "));
+      if (hint.empty()) hint = fmt::format("known sinks: {}", fmt::join(sinks, ", "));
       reader_.report(place_of(entry), fmt::format("the job has no sink '{}'", entry.key), std::move(hint));
     }
   }
@@ -412,9 +413,9 @@ class ScenarioReader {
       const std::string& name = scenario_.expect.violated[i];
       if (std::find(known.begin(), known.end(), name) != known.end()) continue;
       std::string hint = did_you_mean(name, known);
-      if (hint.empty()) hint = fmt::format("invariants: {}", fmt::join(known, ", "));
+      if (hint.empty()) hint = fmt::format("known invariants: {}", fmt::join(known, ", "));
       reader_.report(place_of(violated->kind == Node::Kind::kList ? violated->items[i] : *violated),
-                     fmt::format("there is no invariant '{}'", name), std::move(hint));
+                     fmt::format("unknown invariant '{}'", name), std::move(hint));
     }
   }
 
@@ -432,6 +433,7 @@ class ScenarioReader {
 ReadResult read_scenario_text(const std::string& path, std::string_view text,
                               const std::vector<std::string>& overrides) {
   ReadResult result;
+  size_t omitted = 0;
   Sources sources{{parse_scenario_document(path, text)}};
   result.problems = sources.files.front().problems;
   std::optional<Node> root;
@@ -446,12 +448,14 @@ ReadResult read_scenario_text(const std::string& path, std::string_view text,
     scenario.path = path;
     scenario.text = std::move(whole_text);
     result.problems.insert(result.problems.end(), reader.problems().begin(), reader.problems().end());
+    omitted = reader.reported() - reader.problems().size();
     if (result.problems.empty())
       result.scenario = std::move(scenario);
     else if (scenario_reader.knows_inputs())
       result.draft = std::move(scenario);
   }
   sort_by_position(result.problems);
+  if (omitted != 0) result.problems.push_back({path, 0, 0, fmt::format("{} more not shown", omitted), {}, {}});
   return result;
 }
 

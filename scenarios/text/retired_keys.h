@@ -1,13 +1,24 @@
 // Keys that an earlier release accepted and that no longer have an effect.
 #pragma once
 
+#include <string_view>
 #include <vector>
 
 #include "scenarios/text/section_reader.h"
 
 namespace wavetank::scenarios {
 
+/// A key whose value was a duration.
+struct RetiredKey {
+  std::string_view path;
+  std::string_view replacement;
+};
+
+inline constexpr RetiredKey kRetiredKeys[] = {
+    {"engine.deployment.avoid", "a failing worker is now avoided until the job has run for engine.restart.reset_after"},
+};
+
 /// Removes the retired keys from `root`. Returns one note for each, which says what replaced it.
-std::vector<Problem> remove_retired_keys(Node& root, const SectionReader& reader);
+std::vector<Problem> remove_retired_keys(Node& root, SectionReader& reader);
 
 }  // namespace wavetank::scenarios

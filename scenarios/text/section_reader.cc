@@ -55,7 +55,7 @@ Problem SectionReader::problem(Place place, std::string message, std::string hin
 }
 
 void SectionReader::report(Place place, std::string message, std::string hint) {
-  problems_.push_back(problem(place, std::move(message), std::move(hint)));
+  if (++reported_ <= kMostProblems) problems_.push_back(problem(place, std::move(message), std::move(hint)));
 }
 
 bool SectionReader::reported_at(Place place) const {
@@ -67,6 +67,7 @@ bool SectionReader::reported_at(Place place) const {
 
 void SectionReader::unknown_key(const Node::Entry& entry, std::string_view section,
                                 std::span<const std::string> known) {
+  if (reported_ >= kMostProblems) return report(place_of(entry), {});  // only counted, so skip the search for a hint
   std::string hint = did_you_mean(entry.key, known);
   if (hint.empty())
     if (const std::string places = places_of(entry.key); !places.empty())
@@ -86,7 +87,7 @@ std::optional<std::vector<std::string>> SectionReader::texts(const Node& value, 
   if (value.kind == Node::Kind::kScalar) return std::vector<std::string>{value.text};
   if (value.kind != Node::Kind::kList) {
     report(value.kind == Node::Kind::kNull ? key : place_of(value),
-           fmt::format("{} must be a text or a list of texts, not {}", name, name_of(value.kind)));
+           fmt::format("{} must be a string or a list of strings, not {}", name, name_of(value.kind)));
     return std::nullopt;
   }
   std::vector<std::string> texts;
@@ -95,7 +96,7 @@ std::optional<std::vector<std::string>> SectionReader::texts(const Node& value, 
     const bool inner_list = item.kind == Node::Kind::kList;
     for (const Node& part : inner_list ? std::span<const Node>(item.items) : std::span<const Node>(&item, 1)) {
       if (part.kind != Node::Kind::kScalar) {
-        report(place_of(part), fmt::format("{} must hold texts, not {}", name, name_of(part.kind)));
+        report(place_of(part), fmt::format("{} must contain strings, not {}", name, name_of(part.kind)));
         return std::nullopt;
       }
       parts.push_back(part.text);
@@ -107,11 +108,11 @@ std::optional<std::vector<std::string>> SectionReader::texts(const Node& value, 
 
 bool SectionReader::set_scalar(const Option& option, const Node& value, Place key, void* object) {
   if (value.kind == Node::Kind::kNull) {
-    report(key, fmt::format("{} has no value: it takes {}", option.name, described(option)));
+    report(key, fmt::format("{} has no value; expected {}", option.name, described(option)));
     return false;
   }
   if (value.kind != Node::Kind::kScalar) {
-    report(place_of(value), fmt::format("{} takes {}, not {}", option.name, described(option), name_of(value.kind)));
+    report(place_of(value), fmt::format("{} must be {}, not {}", option.name, described(option), name_of(value.kind)));
     return false;
   }
   if (!option.choices.empty() &&
@@ -129,7 +130,7 @@ bool SectionReader::set_scalar(const Option& option, const Node& value, Place ke
   Duration duration;
   if (option.type == OptionType::kDuration && !option.may_be_negative && parse_option(value.text, duration) &&
       duration < Duration{}) {
-    report(place_of(value), fmt::format("{}: '{}' is negative", option.name, value.text));
+    report(place_of(value), fmt::format("{}: '{}' must not be negative", option.name, value.text));
     return false;
   }
   return true;
@@ -165,12 +166,12 @@ void SectionReader::require(const OptionTable& table, const Node& map, Place pla
   };
   for (const Option& option : table.options())
     if (option.required && map.find(option.name) == nullptr && !misspelt(option))
-      report(place, fmt::format("{} lacks '{}'", table.name(), option.name), option.summary);
+      report(place, fmt::format("{} is missing the required key '{}'", table.name(), option.name), option.summary);
 }
 
 void SectionReader::read(const OptionTable& table, const Node& map, Place place, void* object, const Special& special) {
   const std::vector<std::string> keys = keys_of(table);
-  if (!expect_map(map, table.name(), place, fmt::format("its keys: {}", fmt::join(keys, ", ")))) return;
+  if (!expect_map(map, table.name(), place, fmt::format("known keys: {}", fmt::join(keys, ", ")))) return;
   for (const Node::Entry& entry : map.entries) {
     if (repeated(map, entry) || (special && special(entry))) continue;
     const Option* option = table.find(entry.key);

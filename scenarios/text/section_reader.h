@@ -23,6 +23,8 @@ inline Place place_of(const Node::Entry& entry) { return {entry.line, entry.colu
 
 class SectionReader {
  public:
+  static constexpr size_t kMostProblems = 100;
+
   /// Both must outlive the reader.
   SectionReader(const Sources& sources, std::span<const std::string> overrides)
       : sources_(sources), overrides_(overrides) {}
@@ -49,10 +51,11 @@ class SectionReader {
   void report(Place place, std::string message, std::string hint = {});
   /// A problem at `place`, without reporting it.
   Problem problem(Place place, std::string message, std::string hint) const;
+  /// The first kMostProblems of those reported.
   std::vector<Problem>& problems() { return problems_; }
   /// Whether something at just that place was reported already.
   bool reported_at(Place place) const;
-  size_t reported() const { return problems_.size(); }
+  size_t reported() const { return reported_; }
 
  private:
   bool set_scalar(const Option& option, const Node& value, Place key, void* object);
@@ -60,6 +63,7 @@ class SectionReader {
   const Sources& sources_;
   std::span<const std::string> overrides_;
   std::vector<Problem> problems_;
+  size_t reported_ = 0;
 };
 
 /// The names of a table's keys.

@@ -8,7 +8,9 @@ namespace wavetank::scenarios {
 Result<Skew> parse_skew(std::string_view text) {
   if (text == "uniform") return Skew{};
   const auto refused = [text] {
-    return make_error(ErrorCode::kInvalid, fmt::format("'{}' is neither uniform nor zipf(S), such as zipf(1.1)", text));
+    return make_error(
+        ErrorCode::kInvalid,
+        fmt::format("'{}' is not a key distribution; expected uniform or zipf(S), for example zipf(1.1)", text));
   };
   if (!text.starts_with("zipf(") || !text.ends_with(')')) return refused();
   text.remove_prefix(5);
@@ -26,7 +28,7 @@ Result<Skew> parse_skew(std::string_view text) {
   if (text.empty() || text.front() == '.' || decimals == 0) return refused();
   for (int i = std::max(decimals, 0); i < 3; ++i) thousandths *= 10;
   if (thousandths > 10'000)
-    return make_error(ErrorCode::kInvalid, fmt::format("zipf({}) is too steep; the exponent is at most 10", text));
+    return make_error(ErrorCode::kInvalid, fmt::format("the exponent of zipf({}) must be at most 10", text));
   return Skew{false, static_cast<uint32_t>(thousandths)};
 }
 

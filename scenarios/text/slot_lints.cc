@@ -70,16 +70,15 @@ std::optional<Advice> waits_for_machines(const Scenario& scenario, const faults:
   const uint32_t others = workers.count - taken;
   const uint64_t left = uint64_t{others} * workers.slots;
   if (left >= needed) return std::nullopt;
-  const std::string away = fault.permanent ? "for good"
+  const std::string away = fault.permanent ? "permanently"
                            : fault.lasting ? fmt::format("for {}", to_string(*fault.lasting))
-                                           : "until all is healed";
+                                           : "until all faults are healed";
   return Advice{
-      fmt::format("{} takes {} of {} workers away {}: those that are left have {} slots and the job needs {}, "
-                  "so that it stands still {}",
-                  fault.id, taken, workers.count, away, left, needed,
-                  fault.permanent ? "from then on" : "until enough are back"),
-      fmt::format("to let it go on without them raise cluster.workers.count to {}, or cluster.workers.slots "
-                  "to {}",
+      fmt::format(
+          "fault {} takes down {} of {} workers {}; the rest have {} slots and the job needs {}, so the job is down {}",
+          fault.id, taken, workers.count, away, left, needed,
+          fault.permanent ? "from then on" : "until enough workers return"),
+      fmt::format("to fail over without them, raise cluster.workers.count to {} or cluster.workers.slots to {}",
                   workers_enough(scenario, fault, needed), (needed + others - 1) / others)};
 }
 
@@ -92,10 +91,11 @@ std::optional<Advice> may_strike_idle_workers(const Scenario& scenario, const fa
     return text.starts_with("any ") && text.find("owner-of") == text.npos;
   });
   if (!by_chance || taken == 0 || taken + needed > workers) return std::nullopt;
-  return Advice{fmt::format("{} may strike a worker that runs no task, after which there is nothing to recover from: "
-                            "the job needs {} slots, and there are {} workers",
-                            fault.id, needed, workers),
-                fmt::format("`any {} of owner-of(*)` always strikes workers that run some", taken)};
+  return Advice{
+      fmt::format(
+          "fault {} may hit an idle worker and cause no failover: the job needs {} slots and there are {} workers",
+          fault.id, needed, workers),
+      fmt::format("use `any {} of owner-of(*)` to select only workers that run tasks", taken)};
 }
 
 /// A zone may hold most of a role where there are few zones.
@@ -109,10 +109,11 @@ std::optional<Advice> takes_a_quorum(const Scenario& scenario, const faults::Fau
        {std::pair{"coordinator", cluster.coordinators}, {"broker", brokers}, {"store", cluster.stores}})
     if (const uint32_t taken = count_of(role, nodes_taken(fault), roster); all > 1 && 2 * taken > all)
       return Advice{
-          fmt::format("{} takes {} of {} {}s away for good: the others are no quorum, and the job cannot go on",
-                      fault.id, taken, all, role),
-          "take fewer (a zone is few enough where cluster.zones has three); if the job is meant to stand still, "
-          "say so with expect.violated: [convergence]"};
+          fmt::format(
+              "fault {} permanently takes down {} of {} {}s; the rest are not a quorum, so the job cannot continue",
+              fault.id, taken, all, role),
+          "select fewer nodes (surviving the loss of a zone needs three cluster.zones), or set expect.violated: "
+          "[convergence] if the job is meant to stall"};
   return std::nullopt;
 }
 
@@ -123,14 +124,32 @@ std::optional<Advice> uses_up_the_limit(const Scenario& scenario, const faults::
   if (scenario.cluster.replicas > 1 || !limit || !fault.lasting || *fault.lasting < *limit) return std::nullopt;
   const uint32_t brokers = count_of("broker", nodes_taken(fault), roster);
   if (brokers == 0) return std::nullopt;
-  return Advice{fmt::format("{} takes {} away for {}: nobody can read its partitions until it is back, and by then "
-                            "expect.recovery_time.max {} is over",
-                            fault.id, brokers == 1 ? "a broker" : fmt::format("{} brokers", brokers),
-                            to_string(*fault.lasting), to_string(*limit)),
-                "let it last less long, or raise the limit by the time that catching up takes"};
+  return Advice{
+      fmt::format(
+          "fault {} takes down {} for {}; without replicas the job cannot recover within expect.recovery_time.max ({})",
+          fault.id, brokers == 1 ? "a broker" : fmt::format("{} brokers", brokers), to_string(*fault.lasting),
+          to_string(*limit)),
+      "shorten the fault, or raise the limit to cover the outage and the time to catch up"};
 }
 
 }  // namespace
+
+WorkerLoss worst_worker_loss(const Scenario& scenario) {
+  const faults::Roster roster = roster_of(scenario.cluster);
+  WorkerLoss worst = WorkerLoss::kNone;
+  for (const faults::Fault& fault : scenario.faults.faults) {
+    std::vector<std::string> nodes = nodes_taken(fault);
+    if (const auto groups = std::ranges::find(fault.arguments, "groups", &Setting::key);
+        groups != fault.arguments.end() && groups->values.size() == 2 && groups->values.back() == "rest")
+      nodes = {groups->values.front()};
+    if (count_of("worker", nodes, roster) == 0) continue;
+    if (fault.kind == "kill" || fault.kind == "stop")
+      worst = std::max(worst, WorkerLoss::kCrash);
+    else if (!fault.lasting || *fault.lasting >= scenario.engine.heartbeat.timeout)
+      worst = WorkerLoss::kSilent;
+  }
+  return worst;
+}
 
 std::vector<Problem> slot_lints(const Scenario& scenario) {
   const uint32_t needed = engine::make_plan(scenario.job).slots;

@@ -25,7 +25,7 @@ std::string tell(const engine::EventDescription& event) {
   }
   if (!values.empty()) text += fmt::format("  values: {}\n", values);
   const faults::EventReach reach = faults::reach_of(event.kind);
-  if (reach.met == faults::EventReach::Met::kBounded) text += fmt::format("  it {}\n", reach.why);
+  if (reach.met == faults::EventReach::Met::kBounded) text += fmt::format("  This event {}.\n", reach.why);
   return text;
 }
 
@@ -49,7 +49,7 @@ std::string paragraph(std::string_view text, std::string_view indent) {
 }  // namespace
 
 std::string event_vocabulary() {
-  std::string page = fmt::format("Events of the engine, vocabulary version {}\n", engine::kEventVocabularyVersion);
+  std::string page = fmt::format("Engine events (vocabulary version {})\n", engine::kEventVocabularyVersion);
   for (const engine::EventDescription& event : engine::event_descriptions())
     if (event.kind != engine::EventKind::kNone) page += "\n" + tell(event);
   return page;
@@ -57,7 +57,7 @@ std::string event_vocabulary() {
 
 std::string explain_event(std::string_view name) {
   const engine::EventDescription* event = engine::find_event(name);
-  return event == nullptr || event->kind == engine::EventKind::kNone ? "" : "An event of the engine: " + tell(*event);
+  return event == nullptr || event->kind == engine::EventKind::kNone ? "" : "Event " + tell(*event);
 }
 
 std::string invariant_list() {
@@ -72,19 +72,9 @@ std::string invariant_list() {
 std::string explain_invariant(std::string_view name) {
   const faults::InvariantKind* kind = faults::find_invariant(name);
   if (kind == nullptr) return {};
-  return fmt::format("An invariant: {}\n{}\n  What is compared\n{}\n  What a witness says\n{}\n  Usual causes\n{}",
+  return fmt::format("Invariant {}\n{}\n  What is checked\n{}\n  What a violation reports\n{}\n  Common causes\n{}",
                      kind->name, paragraph(kind->sentence, "  "), paragraph(kind->checks, "    "),
                      paragraph(kind->witness, "    "), paragraph(kind->causes, "    "));
-}
-
-std::string invariant_reference() {
-  std::string page =
-      "\n## Invariants\n\n"
-      "What every run is judged by. `wavetank explain NAME` shows one of them.\n";
-  for (const faults::InvariantKind& kind : faults::invariant_kinds())
-    page += fmt::format("\n### {}\n\n{}\n\n- What is compared: {}\n- What a witness says: {}\n- Usual causes: {}\n",
-                        kind.name, kind.sentence, kind.checks, kind.witness, kind.causes);
-  return page;
 }
 
 std::string message_list() {

@@ -19,9 +19,6 @@ std::string invariant_list();
 /// What an invariant checks, what its witness means, what usually breaks it; "" when there is none of that name.
 std::string explain_invariant(std::string_view name);
 
-/// The same of all of them, as a part of the reference page.
-std::string invariant_reference();
-
 /// The types of the engine's messages, one a line, as a fault's `type` takes them.
 std::string message_list();
 
