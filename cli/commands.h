@@ -1,6 +1,7 @@
 // The commands of the program. Results go to standard output, complaints and progress to standard error.
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -39,10 +40,13 @@ struct LoadedScenarios {
   std::vector<scenarios::Scenario> scenarios;
   std::vector<scenarios::Problem> problems;  ///< not empty: not all of it can be used
   std::vector<scenarios::Problem> warnings;  ///< skipped lines of event files, and what lints advise
+  std::map<std::string, std::vector<scenarios::Problem>> notes;  ///< how event files were read, by scenario path
 };
 LoadedScenarios load_scenarios(const std::vector<std::string>& paths, const std::vector<std::string>& settings);
 /// Its problems and warnings, on standard error; true when there are problems.
 bool complain(const LoadedScenarios& loaded);
+/// Prints the notes of `loaded.scenarios` on standard error.
+void print_notes(const LoadedScenarios& loaded);
 
 /// `request.paths`, or the catalogue's folder when there are none but a tag or a filter chooses among all.
 std::vector<std::string> chosen_paths(const Request& request);

@@ -83,6 +83,14 @@ bool complain(const LoadedScenarios& loaded) {
   return !loaded.problems.empty();
 }
 
+void print_notes(const LoadedScenarios& loaded) {
+  std::vector<Problem> notes;
+  for (const Scenario& scenario : loaded.scenarios)
+    if (const auto own = loaded.notes.find(scenario.path); own != loaded.notes.end())
+      add_new(notes, std::vector(own->second));
+  fmt::print(stderr, "{}", scenarios::render(notes));
+}
+
 std::vector<std::string> chosen_paths(const Request& request) {
   const std::string catalogue = catalogue_folder();
   const bool all = request.paths.empty() && !(request.tags.empty() && request.filters.empty()) && !catalogue.empty();

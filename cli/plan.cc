@@ -78,6 +78,7 @@ Plan make_plan(const Request& request) {
   // Who runs one scenario is likely to be writing it.
   if (loaded.scenarios.size() == 1)
     std::ranges::move(scenarios::fault_lints(loaded.scenarios.front()), std::back_inserter(loaded.warnings));
+  print_notes(loaded);
   if (complain(loaded)) {
     plan.exit_code = kUsageError;
     if (request.format == OutputFormat::kGithub) fmt::print("{}", problems_as_annotations(loaded));

@@ -33,6 +33,7 @@ int validate_scenarios(const Request& request) {
   const bool nothing = loaded.scenarios.empty() && loaded.problems.empty();
   switch (request.format) {
     case OutputFormat::kHuman:
+      print_notes(loaded);
       complain(loaded);
       for (const scenarios::Scenario& scenario : loaded.scenarios)
         fmt::print("{}: valid{}\n", escape::terminal(scenario.path), busiest_task(scenario));
