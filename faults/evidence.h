@@ -173,6 +173,7 @@ struct CheckpointPace {
   uint32_t tolerable_failures = 0;
   uint32_t retained = 1;
   uint32_t used = 0;          ///< older checkpoints, at most, of which one needs objects
+  bool rollback = true;       ///< an older checkpoint may replace the latest one
   bool timeout_grows = true;  ///< each expired checkpoint doubles the timeout of the next
 };
 
@@ -180,6 +181,7 @@ struct CheckpointPace {
 struct RetentionLimits {
   std::optional<int64_t> records;
   std::optional<Duration> time;
+  bool waits_for_job = true;  ///< input that a retained checkpoint needs must be kept
 };
 
 /// What failed in a run without faults.

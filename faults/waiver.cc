@@ -54,6 +54,8 @@ std::string_view to_string(WaiverReason reason) {
       return "the job did not finish or commit a checkpoint";
     case WaiverReason::kLogUnreadable:
       return "the log could not be read back";
+    case WaiverReason::kRetentionIgnoresJob:
+      return "retention does not wait for the job";
     case WaiverReason::kAmbiguousResults:
       return "they differ by more than one input record";
   }

@@ -30,6 +30,7 @@ enum class WaiverReason : uint8_t {
   kNothingCommitted,
   kLogUnreadable,
   kAmbiguousResults,
+  kRetentionIgnoresJob,
 };
 
 /// One circumstance that an invariant cannot be judged in, and what is skipped then.

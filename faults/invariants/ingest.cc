@@ -28,7 +28,7 @@ class Ingest final : public Invariant {
       attempted += partition.attempted;
     }
     if (unread > 0) waive(WaiverReason::kLogUnreadable);
-    if (unread == evidence.ingest.size()) return violations_.finding(false, "no input log could be read");
+    if (unread == evidence.ingest.size()) return violations_.finding(unread > 0, "no input log could be read");
     std::string summary = violations_.count() == 0
                               ? fmt::format("{} of {} records acknowledged, all in the log", acknowledged, attempted)
                               : fmt::format("{} lost, {} duplicated, {} out of order, {} never sent, {} altered", lost_,
@@ -95,7 +95,7 @@ InvariantKind ingest_invariant() {
           .causes =
               "An unclean leader election truncates the log, a broker acknowledges a batch before it is durable, or a "
               "restarted broker forgets producer sequence numbers.",
-          .waivers = {{WaiverReason::kLogUnreadable, "some partitions"}},
+          .waivers = {{WaiverReason::kLogUnreadable, "unread partitions"}},
           .make = [] { return std::unique_ptr<Invariant>(new Ingest()); }};
 }
 

@@ -21,6 +21,8 @@ using engine::EventKind;
 /// that is right when it was triggered and never aborted, and from then on it counts as complete.
 class NewestCheckpoint final : public Invariant {
  public:
+  void begin(const Evidence& evidence) override { rollback_ = !evidence.pace || evidence.pace->rollback; }
+
   void observe(const Event& event) override {
     const int64_t checkpoint = engine::checkpoint_of(event);
     switch (engine::kind_of(event)) {
@@ -38,9 +40,10 @@ class NewestCheckpoint final : public Invariant {
         break;
       case EventKind::kCheckpointUnreadable:
         unreadable_.emplace_back(event.at, checkpoint);
-        complete_.erase(checkpoint);
-        break;
+        [[fallthrough]];
       case EventKind::kCheckpointRolledBack:
+        if (rollback_) complete_.erase(checkpoint);
+        break;
       case EventKind::kCheckpointSubsumed:
         complete_.erase(checkpoint);
         break;
@@ -86,6 +89,7 @@ class NewestCheckpoint final : public Invariant {
   std::set<int64_t> complete_;
   std::vector<std::pair<Time, int64_t>> unreadable_;
   uint64_t restores_ = 0;
+  bool rollback_ = true;
   Violations violations_;
 };
 
@@ -95,8 +99,9 @@ InvariantKind newest_checkpoint_invariant() {
   return {.name = "newest-checkpoint",
           .sentence = "The job restarts from the latest completed checkpoint that is readable.",
           .checks =
-              "The checkpoint that each attempt restores is compared with those that had completed and were not "
-              "reported unreadable. No checkpoint may be unreadable unless a fault affected a disk.",
+              "The checkpoint that each attempt restores is compared with those that had completed. An older one is "
+              "allowed only with `engine.checkpoint.rollback`, after the newer one proved unusable. No checkpoint may "
+              "be unreadable unless a fault affected a disk.",
           .witness = "The attempt, the checkpoint that it restored, and the correct one.",
           .causes =
               "Retained checkpoints are ordered incorrectly, or a checkpoint pointer is lost or written for an aborted "

@@ -32,6 +32,11 @@ class PromptRestart final : public Invariant {
         workers_.erase(engine::read<engine::events::WorkerLost>(event).worker);
         count(event.at);
         break;
+      case EventKind::kJobFailing:
+        if (engine::read<engine::events::JobFailing>(event).reason ==
+            static_cast<int64_t>(engine::FailureReason::kNoSlots))
+          refusals_.emplace_back(event.at, counts_.empty() ? 0 : counts_.back().second);
+        break;
       case EventKind::kJobRestarting:
         due_ = event.at + Duration{engine::read<engine::events::JobRestarting>(event).delay_ns};
         break;
@@ -56,6 +61,10 @@ class PromptRestart final : public Invariant {
     if (evidence.slots_needed == 0) return violations.finding(false, "the required slot count is unknown");
     needed_ = evidence.slots_needed;
     over(evidence.observed_until);
+    for (const auto& [at, slots] : refusals_)
+      if (slots >= needed_)
+        violations.add(fmt::format("{}: the request for {} slots failed, although {} were registered", to_string(at),
+                                   needed_, slots));
     Duration longest;
     for (const Wait& wait : waits_) {
       // From when on there were slots enough.
@@ -96,6 +105,7 @@ class PromptRestart final : public Invariant {
 
   std::map<int64_t, uint32_t> workers_;  ///< the slots of each that is counted on
   std::vector<std::pair<Time, uint32_t>> counts_;
+  std::vector<std::pair<Time, uint32_t>> refusals_;  ///< failed slot requests, with the slots registered then
   std::vector<Wait> waits_;
   Time due_ = Time::never();
   uint32_t needed_ = 0;
@@ -104,15 +114,15 @@ class PromptRestart final : public Invariant {
 }  // namespace
 
 InvariantKind prompt_restart_invariant() {
-  return {
-      .name = "prompt-restart",
-      .sentence = "A failed job is redeployed once the restart delay is over and enough slots exist.",
-      .checks =
-          "The healthy time from the end of the restart delay, or from the registration of enough workers, until the "
-          "next deployment. The limit is 5 s plus the time to retry and complete the read of the checkpoint metadata.",
-      .witness = "When the job could have been deployed, and the delay.",
-      .causes = "The coordinator waits for a worker that the job does not need, or for a reply that never arrives.",
-      .make = [] { return std::unique_ptr<Invariant>(new PromptRestart()); }};
+  return {.name = "prompt-restart",
+          .sentence = "A failed job is redeployed once the restart delay is over and enough slots exist.",
+          .checks =
+              "The healthy time from the end of the restart delay, or from the registration of enough workers, until "
+              "the next deployment. The limit is 5 s plus the time to retry and complete the read of the checkpoint "
+              "metadata. A slot request must not fail while enough slots are registered.",
+          .witness = "When the job could have been deployed, and the delay.",
+          .causes = "The coordinator waits for a worker that the job does not need, or for a reply that never arrives.",
+          .make = [] { return std::unique_ptr<Invariant>(new PromptRestart()); }};
 }
 
 }  // namespace wavetank::faults

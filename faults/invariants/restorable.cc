@@ -69,6 +69,7 @@ InvariantKind restorable_invariant() {
               "A file of a completed checkpoint is deleted or never synced, or some state is written but not restored.",
           .waivers = {{WaiverReason::kNoFsync, ""},
                       {WaiverReason::kNoConvergenceExpected, ""},
+                      {WaiverReason::kRetentionIgnoresJob, ""},
                       {WaiverReason::kTransactionAborted, ""}},
           .make = [] { return std::unique_ptr<Invariant>(new Restorable()); }};
 }

@@ -145,6 +145,7 @@ class Retention final : public Invariant {
     };
     too_far("the output consumer", console_[partition]);
     if (!ends_.contains(partition) || is_output(partition)) return;
+    if (!evidence_->retention->waits_for_job) return waive(WaiverReason::kRetentionIgnoresJob);
     if (!completed_) too_far("a job without a checkpoint", 0);
     for (const int64_t checkpoint : retained_)
       too_far(fmt::format("checkpoint {}", checkpoint), checkpoints_[checkpoint][partition]);
@@ -224,6 +225,7 @@ InvariantKind retention_invariant() {
       .causes =
           "Offsets are committed for the latest checkpoint while older ones are retained, or the cleaner waits for the "
           "wrong consumers.",
+      .waivers = {{WaiverReason::kRetentionIgnoresJob, "input needed by checkpoints"}},
       .make = [] { return std::unique_ptr<Invariant>(new Retention()); }};
 }
 

@@ -16,6 +16,7 @@
 #include "faults/invariant.h"
 #include "faults/recovery.h"
 #include "faults/slot_waits.h"
+#include "scenarios/run/checks/causes/causes.h"
 #include "scenarios/run/checks/circumstances.h"
 #include "scenarios/run/checks/deliveries.h"
 #include "scenarios/run/checks/gathering.h"
@@ -193,7 +194,9 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
       options.probe_restore || (sampled && std::ranges::count(scenario.expect.violated, "convergence") == 0);
   // All disks as they would be if every machine lost power: where brokers do not sync, nobody promises anything then.
   const bool durable = scenario.cluster.replicas == 1 || scenario.engine.replication.fsync == "each";
-  if (durable && chosen) context.world->cluster().watch(&probe);
+  // The copy could need input that retention deletes while it starts.
+  const bool input_kept = !scenario.engine.retention.bounded() || scenario.engine.retention.waits_for_job;
+  if (durable && input_kept && chosen) context.world->cluster().watch(&probe);
   context.driver->run(true);
   const faults::ProgressCurve progress = faults::progress_of(context.history);
   const Time end = context.world->cluster().now();
@@ -201,6 +204,7 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   faults::Evidence evidence;
   if (sampled && !chosen) evidence.waivers.push_back(faults::WaiverReason::kNoConvergenceExpected);
   if (chosen && !durable) evidence.waivers.push_back(faults::WaiverReason::kNoFsync);
+  if (chosen && !input_kept) evidence.waivers.push_back(faults::WaiverReason::kRetentionIgnoresJob);
   evidence.topology = topology_of(context.deployment);
   evidence.trouble = trouble_in(context.deployment, *context.injector, context.history);
   evidence.away = nodes_away(context.history);
@@ -288,6 +292,7 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
       finding_of(promise, result.findings).summary += fmt::format(" up to checkpoint {}", settled);
     if (!kept && promise == "exactly-once") result.story = tell_record_stories(context, seed, gathered.outputs);
   }
+  attribute_to_settings({scenario, seed, context, evidence, gathered, settled}, result.findings);
   result.outcome = outcome_of(result.findings);
 
   const WorldStatistics statistics = context.world->statistics();

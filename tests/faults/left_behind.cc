@@ -54,7 +54,7 @@ TEST(WorkerLives, follow_each_other) {
                        {kRegistered, 0, {2, 1, 2, 1}}};
   Evidence evidence;
   evidence.heard_within = 1_s;
-  evidence.trouble = {{at(1), at(3)}};
+  evidence.trouble = {{Time{} + 1_s, Time{} + 3_s}};
   EXPECT_EQ(judged("worker-lives", steps, evidence).verdict, Verdict::kHolds);
 }
 

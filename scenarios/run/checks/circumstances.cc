@@ -424,15 +424,16 @@ Duration reading_time(const Scenario& scenario, uint64_t records) {
 
 faults::CheckpointPace pace_of(const engine::EngineConfig& settings) {
   const engine::CheckpointConfig& config = settings.checkpoint;
-  return {config.interval,           config.timeout,  config.min_pause,
-          config.tolerable_failures, config.retained, config.incremental ? engine::kMostStateParts : 0,
-          settings.growing_timeouts};
+  return {config.interval,           config.timeout,           config.min_pause,
+          config.tolerable_failures, config.retained,          config.incremental ? engine::kMostStateParts : 0,
+          config.rollback,           settings.growing_timeouts};
 }
 
 std::optional<faults::RetentionLimits> retention_of(const Scenario& scenario) {
   const engine::RetentionConfig& config = scenario.engine.retention;
   if (!config.bounded()) return std::nullopt;
   faults::RetentionLimits limits;
+  limits.waits_for_job = config.waits_for_job;
   // A log that was read back from a disk may not know its weight.
   if (config.size.bytes != 0) limits.records = config.size.bytes / sizeof(engine::Record);
   if (config.time != Duration{}) limits.time = config.time;

@@ -26,6 +26,8 @@ faults::RestoreEvidence try_out(const Scenario& scenario, uint64_t seed, std::sh
   // The newer output that is written again is taken out below.
   Scenario doubling = scenario;
   doubling.engine.checkpoint.may_double = true;
+  // The engine reaches an older checkpoint by rolling back to it.
+  doubling.engine.checkpoint.rollback = true;
   RunContext context(doubling, seed, {.disks = std::move(disks)}, false);
   context.deployment.ingest = ingest;
   context.deployment.archive = archive;
@@ -38,6 +40,9 @@ faults::RestoreEvidence try_out(const Scenario& scenario, uint64_t seed, std::sh
     evidence.restored = kind == engine::EventKind::kJobFinished ? kNeedsNone : engine::checkpoint_of(event);
     break;
   }
+  // A transaction can also expire while the copy starts.
+  for (size_t i = 0; i < context.history.size(); ++i)
+    evidence.aborted |= engine::kind_of(context.history[i]) == engine::EventKind::kCommitSkipped;
   evidence.trouble = context.driver->convergence().missing;
   if (context.driver->act() != RunDriver::Act::kDone) {
     if (evidence.trouble.empty()) evidence.trouble = "the reason is unknown";
