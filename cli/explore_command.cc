@@ -14,6 +14,7 @@
 #include "cli/run_one.h"
 #include "cli/run_watcher.h"
 #include "cli/shrinking.h"
+#include "env/escape.h"
 #include "reports/terminal.h"
 #include "scenarios/search/explore.h"
 
@@ -27,8 +28,8 @@ using scenarios::search::ExploreOptions;
 std::string origin_of(const Request& request, const scenarios::Scenario& scenario) {
   std::string command = "wavetank explore";
   if (!request.explore.faults) command += " --no-faults";
-  for (const std::string& path : request.paths) command += " " + path;
-  for (const std::string& setting : request.settings) command += " --set " + setting;
+  for (const std::string& path : request.paths) command += " " + escape::shell(path);
+  for (const std::string& setting : request.settings) command += " --set " + escape::shell(setting);
   if (request.shard.count > 1) command += " --shard " + to_string(request.shard);
   const size_t dash = scenario.name.rfind('-');
   return fmt::format("{} --seed {} --runs {}", command, request.seeds.front(), scenario.name.substr(dash + 1));
@@ -48,14 +49,14 @@ std::string understand(const Request& request, ExploreOptions& options) {
   options.shards = request.shard.count;
   const uint64_t most = request.explore.most_runs;
   if (most > 0 && most < request.shard.index)
-    return fmt::format("--runs {} leave none for shard {}", most, to_string(request.shard));
+    return fmt::format("--runs {} leaves no plan for shard {}", most, to_string(request.shard));
   // Plan number `index` is the first one of this shard.
   options.trials.most_runs = most == 0 ? 0 : (most - request.shard.index) / request.shard.count + 1;
   options.trials.jobs = request.jobs == 0 ? processors() : request.jobs;
   if (request.max_fail > 0) options.most_failing = request.max_fail;
-  if (request.failures.empty()) return "--failures '': what fails is a scenario of its own, and needs a folder";
+  if (request.failures.empty()) return "--failures must name a folder: explore saves each failing plan as a reproducer";
   if (!request.settings.empty() && !names_scenarios(request))
-    return "--set: jobs made by chance have settings of their own; name a scenario to set something in";
+    return "--set needs a scenario: generated jobs have their own settings";
   if (request.explore.budget.empty()) return {};
   const Result<void> read = parse_option(request.explore.budget, options.trials.budget);
   return read ? std::string() : "--budget: " + read.error().message;
@@ -75,7 +76,7 @@ int explore_faults(const Request& asked) {
   if (complaint.empty())
     if (complaint = shrinker.understand(); !complaint.empty()) complaint = "--shrink: " + complaint;
   if (!complaint.empty()) {
-    fmt::print(stderr, "wavetank: {}\n", complaint);
+    fmt::print(stderr, "wavetank: {}\n", escape::terminal(complaint));
     return kUsageError;
   }
   if (!documents_can_be_written(request)) return kUsageError;

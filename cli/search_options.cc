@@ -6,128 +6,95 @@
 namespace wavetank::cli {
 
 void describe_explore(CLI::App& explore, Request& request, std::string& seed) {
-  explore.add_option("--budget", request.explore.budget, "Wall time after which no further plan is run (2m)")
+  explore.add_option("--budget", request.explore.budget, "Stop starting new plans after this wall time (default: 2m)")
       ->type_name("TIME");
   explore
       .add_option("--runs", request.explore.most_runs,
-                  "So many plans, in place of the time: then results repeat exactly")
+                  "Run N plans instead of using a time budget; results are repeatable")
       ->type_name("N");
-  explore.add_option("--seed", seed, "The seed of all chance (1 unless told)")->type_name("S");
+  explore.add_option("--seed", seed, "Seed for plans and runs (default: 1)")->type_name("S");
   explore.add_flag_callback(
       "--no-faults", [&request] { request.explore.faults = false; },
-      "Injects nothing: what is violated then is a false alarm, or takes no fault");
-  explore.add_option("-j,--jobs", request.jobs, "Runs at once (0, or not told: one for each processor)")
+      "Inject no faults, to find false alarms and bugs that need no fault");
+  explore.add_option("-j,--jobs", request.jobs, "Number of parallel runs (default: one per processor)")
       ->type_name("N")
       ->check(CLI::Range(0u, 1024u).description(""));
-  explore.add_flag("--shrink{60s}", request.shrink.budget, "Shrinks each failing plan, for at most so long (60s)")
-      ->type_name("[=TIME]");
-  explore.add_option("--max-fail", request.max_fail, "Stops after so many failing plans (50)")->type_name("N");
   explore
-      .add_option("--failures", request.failures,
-                  "Keeps each failing plan as a scenario file in this folder (wavetank-failures)")
+      .add_flag("--shrink{60s}", request.shrink.budget, "Shrink each failing plan for at most this long (default: 60s)")
+      ->type_name("[=TIME]");
+  explore.add_option("--max-fail", request.max_fail, "Stop after N failing plans (default: 50)")->type_name("N");
+  explore.add_option("--failures", request.failures, "Folder for reproducers (default: wavetank-failures)")
       ->type_name("DIR");
   add_documents(explore, request, false);
   explore.footer(
-      "The faults, and what is expected of recovery times, are not the scenario's own: plans are drawn from all kinds\n"
-      "of faults, within what the engine promises to survive. Without a scenario each plan has a job by chance, too:\n"
-      "any graph of sources, operators and sinks, with late records and settings of its own.\n"
-      "\n"
-      "Examples:\n"
-      "  wavetank explore\n"
-      "  wavetank explore --no-faults --runs 200\n"
-      "  wavetank explore my-job.yaml --budget 10m --shrink --html exploration.html\n"
-      "  wavetank explore smoke worker-crash-partition --runs 2000 --seed 7 --json results.json\n"
-      "\n"
-      "Exit codes:\n"
-      "  0 everything held   1 violated or not converged   2 usage error or invalid scenario\n"
-      "  3 wavetank itself failed, or the engine crashed   5 nothing ran   130 interrupted");
+      "Replaces the scenario's faults with random fault plans, and ignores its limits on recovery time,\nlatency and "
+      "output. Without a scenario, each plan also gets a random job. Failures that a setting\nexplains, such as an "
+      "expired transaction, are counted separately from possible bugs.\n\nExamples:\n  wavetank explore\n  wavetank "
+      "explore --no-faults --runs 200\n  wavetank explore my-job.yaml --budget 10m --shrink --html exploration.html\n  "
+      "wavetank explore smoke worker-crash-partition --runs 2000 --seed 7 --json results.json\n\nExit codes:\n  0 "
+      "passed   1 a plan failed   2 usage error or invalid scenario\n  3 internal error or engine crash   5 nothing "
+      "ran   130 interrupted");
 }
 
 void describe_sweep(CLI::App& sweep, Request& request, std::string& seed) {
-  sweep.add_option("PATH", request.paths, "One scenario: a file or a name of the built-in catalogue")
+  sweep.add_option("PATH", request.paths, "A scenario file or the name of a built-in scenario")
       ->required()
       ->type_name("");
-  sweep
-      .add_option("--fault", request.sweep.faults,
-                  "A kind of fault, and how long it lasts (kill=1s); several make a column each")
+  sweep.add_option("--fault", request.sweep.faults, "Fault to inject and its duration (default: kill=1s); repeatable")
       ->type_name("KIND[=TIME]")
       ->allow_extra_args(false);
-  sweep
-      .add_option(
-          "--at", request.sweep.places,
-          "every:event: each event of the engine but those of progress and of the books (unless told); every:message, "
-          "every:disk: "
-          "before each message between machines but records and heartbeats, or each disk operation but those on the "
-          "input; or a glob: "
-          "'checkpoint.*' of events, 'message:store.*', 'disk:sync'; several mean any of them")
+  sweep.add_option("--at", request.sweep.places, "Crash points to use (default: every:event); repeatable")
       ->type_name("every:KIND|GLOB")
       ->allow_extra_args(false);
-  sweep.add_option("--seed", seed, "The seed of all runs (1 unless told)")->type_name("S");
-  sweep.add_option("-j,--jobs", request.jobs, "Runs at once (0, or not told: one for each processor)")
+  sweep.add_option("--seed", seed, "Seed for all runs (default: 1)")->type_name("S");
+  sweep.add_option("-j,--jobs", request.jobs, "Number of parallel runs (default: one per processor)")
       ->type_name("N")
       ->check(CLI::Range(0u, 1024u).description(""));
-  sweep.add_flag("--shrink{60s}", request.shrink.budget, "Shrinks what fails, for at most so long each (60s)")
+  sweep.add_flag("--shrink{60s}", request.shrink.budget, "Shrink each failure for at most this long (default: 60s)")
       ->type_name("[=TIME]");
-  sweep.add_option("--max-fail", request.max_fail, "Starts no further run after so many failing ones (50)")
-      ->type_name("N");
+  sweep.add_option("--max-fail", request.max_fail, "Stop after N failing runs (default: 50)")->type_name("N");
   sweep
-      .add_option("--failures", request.failures,
-                  "Keeps each failing run as a scenario file in this folder (wavetank-failures; '' keeps none)")
+      .add_option("--failures", request.failures, "Folder for reproducers (default: wavetank-failures; '' saves none)")
       ->type_name("DIR");
   add_documents(sweep, request, false);
   sweep.footer(
-      "Runs the scenario once without its faults, and then once for each event of that run: the fault strikes the "
-      "node\n"
-      "at which it happens, at that moment; or each message or disk operation, right before which it strikes.\n"
-      "Any kind of fault will do that takes nodes or links and nothing else.\n"
-      "\n"
-      "Examples:\n"
-      "  wavetank sweep smoke\n"
-      "  wavetank sweep smoke --fault kill --fault power_off=5s --fault partition=3s\n"
-      "  wavetank sweep my-job.yaml --at 'checkpoint.*' --at 'sink.*' --html sweep.html\n"
-      "  wavetank sweep smoke --at every:disk --fault power_off\n"
-      "\n"
-      "Exit codes:\n"
-      "  0 everything held   1 violated or not converged   2 usage error or invalid scenario\n"
-      "  3 wavetank itself failed, or the engine crashed   130 interrupted");
+      "Runs the scenario without faults to list its crash points. Then repeats the run once per point and\ninjects the "
+      "fault on the node where that point occurs. The fault must need only a node or a link.\n\nCrash points (--at):\n "
+      " every:event      every engine event, except progress and accounting events\n  every:message    before every "
+      "message between engine nodes, except records and heartbeats\n  every:disk       before every disk operation, "
+      "except those on the input log\n  GLOB             matching events ('checkpoint.*'), 'message:store.*' or "
+      "'disk:sync'\n\nExamples:\n  wavetank sweep smoke\n  wavetank sweep smoke --fault kill --fault power_off=5s "
+      "--fault partition=3s\n  wavetank sweep my-job.yaml --at 'checkpoint.*' --at 'sink.*' --html sweep.html\n  "
+      "wavetank sweep smoke --at every:disk --fault power_off\n\nExit codes:\n  0 passed   1 a run failed   2 usage "
+      "error or invalid scenario\n  3 internal error or engine crash   130 interrupted");
 }
 
 void describe_shrink(CLI::App& shrink, Request& request, std::string& seed, std::string& probe) {
-  shrink
-      .add_option("PATH", request.paths, "Kept failures: files or folders; or scenarios that fail with the seed given")
+  shrink.add_option("PATH", request.paths, "Reproducers, folders of them, or scenarios that fail with --seed")
       ->required()
       ->type_name("");
-  shrink.add_option("--seed", seed, "The seed that fails (a kept failure's own, else 1, unless told)")->type_name("S");
-  shrink.add_option("--budget", request.shrink.budget, "Wall time for each failure (60s)")->type_name("TIME");
+  shrink.add_option("--seed", seed, "The failing seed (default: the reproducer's seed, or 1)")->type_name("S");
+  shrink.add_option("--budget", request.shrink.budget, "Wall time per failure (default: 60s)")->type_name("TIME");
   shrink
       .add_option("--runs", request.shrink.most_runs,
-                  "At most so many runs, in place of the time: then results repeat exactly")
+                  "Use at most N runs instead of a time budget; results are repeatable")
       ->type_name("N");
-  shrink.add_option("-j,--jobs", request.jobs, "Runs at once (0, or not told: one for each processor)")
+  shrink.add_option("-j,--jobs", request.jobs, "Number of parallel runs (default: one per processor)")
       ->type_name("N")
       ->check(CLI::Range(0u, 1024u).description(""));
-  shrink.add_option("-o,--output", request.shrink.output, "Where what is left goes (NAME-shrunk.yaml beside it)")
+  shrink.add_option("-o,--output", request.shrink.output, "Output file (default: NAME-shrunk.yaml next to the input)")
       ->type_name("FILE");
-  shrink
-      .add_option("--failures", request.failures,
-                  "The folder for what is left of a scenario that is no kept failure (wavetank-failures)")
+  shrink.add_option("--failures", request.failures, "Output folder for plain scenarios (default: wavetank-failures)")
       ->type_name("DIR");
-  shrink.add_option("--probe", probe, "restore, or restore=all: as it was given to the run that failed")
-      ->type_name("restore|restore=all");
+  shrink.add_option("--probe", probe, "The --probe value of the failing run")->type_name("restore|restore=all");
   add_documents(shrink, request, false);
   shrink.footer(
-      "Takes away faults, then makes what is left of them smaller, then the workload, the job and the cluster, as "
-      "long\n"
-      "as one of the same invariants is violated; a crash stays a crash. What it keeps, `wavetank run` shows again.\n"
-      "\n"
-      "Examples:\n"
-      "  wavetank shrink wavetank-failures/smoke-seed-17.yaml\n"
-      "  wavetank shrink wavetank-failures/ --budget 5m\n"
-      "  wavetank shrink my-job.yaml --seed 42 --set engine.checkpoint.interval=2s -o small.yaml\n"
-      "\n"
-      "Exit codes:\n"
-      "  0 shrunk as far as there was time   2 usage error or invalid scenario   3 wavetank itself failed\n"
-      "  4 not deterministic   6 nothing fails   130 interrupted; what was found is kept");
+      "Removes and simplifies faults, then reduces the workload, job and cluster, as long as the run fails\nin the "
+      "same way. The result is a reproducer for `wavetank run`.\n\nExamples:\n  wavetank shrink "
+      "wavetank-failures/smoke-seed-17.yaml\n  wavetank shrink wavetank-failures/ --budget 5m\n  wavetank shrink "
+      "my-job.yaml --seed 42 --set engine.checkpoint.interval=2s -o small.yaml\n\nExit codes:\n  0 shrunk   2 usage "
+      "error or invalid scenario   3 internal error   4 not deterministic\n  6 the run does not fail   130 interrupted "
+      "(the smallest result so far is saved)");
 }
 
 }  // namespace wavetank::cli

@@ -12,6 +12,7 @@
 #include "cli/plan.h"
 #include "cli/run_one.h"
 #include "cli/shrinking.h"
+#include "env/escape.h"
 #include "reports/shrunk_text.h"
 #include "reports/words.h"
 #include "scenarios/suite/retrial.h"
@@ -63,11 +64,11 @@ bool all_shrunk(const SuiteResult& suite) {
     const auto run = std::ranges::find_if(suite.runs, is_of);
     if (run == suite.runs.end()) continue;
     if (run->outcome == scenarios::Outcome::kNondeterministic)
-      fmt::print(stderr, "wavetank: {}, seed {} is not deterministic, so that nothing can be learnt from other runs\n",
-                 scenario.path, run->seed);
+      fmt::print(stderr, "wavetank: cannot shrink {}: the run with seed {} is not deterministic\n",
+                 escape::terminal(scenario.path), run->seed);
     else
-      fmt::print(stderr, "wavetank: there is nothing to shrink: {} does not fail with seed {}\n", scenario.path,
-                 run->seed);
+      fmt::print(stderr, "wavetank: nothing to shrink: {} does not fail with seed {}\n",
+                 escape::terminal(scenario.path), run->seed);
   }
   return all;
 }
@@ -82,7 +83,7 @@ int shrink_failures(const Request& request) {
   run_options.probe_share = request.probe.share;
   FailureShrinker shrinker(request, run_options, stop);
   if (const std::string complaint = shrinker.understand(); !complaint.empty()) {
-    fmt::print(stderr, "wavetank: --budget: {}\n", complaint);
+    fmt::print(stderr, "wavetank: --budget: {}\n", escape::terminal(complaint));
     return kUsageError;
   }
   if (!documents_can_be_written(request) || !can_be_written("-o", request.shrink.output)) return kUsageError;
@@ -90,7 +91,8 @@ int shrink_failures(const Request& request) {
   leave_out_shrunk(plan);
   if (plan.exit_code != kHeld) return plan.exit_code;
   if (plan.runs > 1 && !request.shrink.output.empty()) {
-    fmt::print(stderr, "wavetank: -o takes one failure, not {}; leave it out to have each beside what it came from\n",
+    fmt::print(stderr,
+               "wavetank: -o takes one failure, but there are {}; omit -o to save each result next to its input\n",
                plan.runs);
     return kUsageError;
   }

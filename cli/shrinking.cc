@@ -11,6 +11,7 @@
 #include "cli/build.h"
 #include "cli/output.h"
 #include "cli/run_one.h"
+#include "env/escape.h"
 #include "reports/document.h"
 #include "reports/words.h"
 #include "scenarios/search/trials.h"
@@ -32,7 +33,7 @@ constexpr std::string_view kEnding = "-shrunk.yaml";
 class ShrinkTeller final : public scenarios::search::ShrinkObserver {
  public:
   ShrinkTeller(const Request& request, const RunResult& run) : live_(terminal(STDERR_FILENO, request)) {
-    fmt::print(stderr, "shrinking {}, seed {}\n", run.scenario, run.seed);
+    fmt::print(stderr, "shrinking {}, seed {}\n", escape::terminal(run.scenario), run.seed);
   }
   ~ShrinkTeller() override {
     if (live_) fmt::print(stderr, "\r\x1b[K");
@@ -60,9 +61,9 @@ std::vector<std::string> remarks(const RunResult& original, const RunResult& lef
   again.path = path;
   again.options.clear();
   return {fmt::format("{}, seed {}: {}", original.scenario, left.seed, reports::headline(left)),
-          "See it again: " + reports::reproduce_command(again, {}),
-          "What has become of it, with this build or another: wavetank run " + path,
-          "It was shrunk from: " + reports::reproduce_command(original, settings)};
+          "Reproduce: " + reports::reproduce_command(again, {}),
+          "Check whether it still fails, with any build: wavetank run " + escape::shell(path),
+          "Shrunk from: " + reports::reproduce_command(original, settings)};
 }
 
 }  // namespace
@@ -94,6 +95,7 @@ bool FailureShrinker::shrink_all(const std::vector<Scenario>& scenarios, scenari
       continue;
     std::string alike = scenario->path + "\n" + scenario->name + "\n" + failure.death;
     for (const std::string& invariant : failure.violated) alike += "\n" + invariant;
+    for (const auto& [invariant, setting] : failure.settings) alike += fmt::format("\n{} {}", invariant, setting);
     if (!seen.insert(alike).second) continue;
     if (options_.trials.stop && *options_.trials.stop) break;
     good = shrink_one(run.anchored ? scenarios::anchored(*scenario) : *scenario, run) && good;
@@ -151,7 +153,7 @@ bool FailureShrinker::keep(const Scenario& original, const RunResult& run,
                                                       folder.empty() ? "." : folder.string());
   const Result<void> written = reports::write_document(file, text);
   if (!written) {
-    fmt::print(stderr, "wavetank: {}\n", written.error().message);
+    fmt::print(stderr, "wavetank: {}\n", escape::terminal(written.error().message));
     return false;
   }
   shrunk.file = file;
@@ -161,7 +163,7 @@ bool FailureShrinker::keep(const Scenario& original, const RunResult& run,
 bool FailureShrinker::seen_again(const std::string& file) const {
   const scenarios::ReadResult read = scenarios::read_scenario(file);
   scenarios::SuiteObserver nobody;
-  std::string standing = "it does not read back";
+  std::string standing = "the file is not a valid scenario";
   if (read.scenario) {
     const scenarios::SuiteResult again = scenarios::retry_failures({*read.scenario}, {}, {.build = build_identity()},
                                                                    run_one_with(scenarios::RunOptions{}), nobody);
@@ -169,10 +171,11 @@ bool FailureShrinker::seen_again(const std::string& file) const {
       const std::string& digest = read.scenario->reproduces.digest;
       return scenarios::has_no_result(run.outcome) || digest.empty() || to_string(run.digest) == digest;
     });
-    if (reproduced && scenarios::exit_code(again) != kHeld) return true;
+    if (reproduced && scenarios::exit_code(again) != scenarios::exit_codes::kHeld) return true;
     if (!again.scenarios.empty()) standing = again.scenarios.front().standing;
   }
-  fmt::print(stderr, "wavetank: {} was to show the failure again, and does not: {}\n", file, standing);
+  fmt::print(stderr, "wavetank: {} does not reproduce the failure: {}\n", escape::terminal(file),
+             escape::terminal(standing));
   return false;
 }
 

@@ -14,6 +14,7 @@
 #include "cli/run_one.h"
 #include "cli/run_watcher.h"
 #include "cli/shrinking.h"
+#include "env/escape.h"
 #include "env/option.h"
 #include "reports/terminal.h"
 #include "scenarios/search/places.h"
@@ -39,7 +40,8 @@ std::string understand_sweep(const Request& request, SweepOptions& options) {
   options.seed = request.seeds.front();
   options.jobs = request.jobs == 0 ? processors() : request.jobs;
   if (request.max_fail > 0) options.most_failing = request.max_fail;
-  if (request.paths.size() != 1) return fmt::format("sweep takes one scenario, not {}", request.paths.size());
+  if (request.paths.size() != 1)
+    return fmt::format("sweep takes one scenario, but {} were given", request.paths.size());
   if (!request.sweep.faults.empty()) options.faults.clear();
   for (const std::string& text : request.sweep.faults)
     if (const std::string wrong = understand_fault(text, options.faults.emplace_back()); !wrong.empty())
@@ -53,10 +55,10 @@ std::string understand_sweep(const Request& request, SweepOptions& options) {
 
 /// The command that comes to the same run again.
 std::string origin_of_sweep(const Request& request) {
-  std::string command = "wavetank sweep " + request.paths.front();
-  for (const std::string& fault : request.sweep.faults) command += " --fault " + fault;
-  for (const std::string& place : request.sweep.places) command += fmt::format(" --at '{}'", place);
-  for (const std::string& setting : request.settings) command += " --set " + setting;
+  std::string command = "wavetank sweep " + escape::shell(request.paths.front());
+  for (const std::string& fault : request.sweep.faults) command += " --fault " + escape::shell(fault);
+  for (const std::string& place : request.sweep.places) command += " --at " + escape::shell(place);
+  for (const std::string& setting : request.settings) command += " --set " + escape::shell(setting);
   return fmt::format("{} --seed {}", command, request.seeds.front());
 }
 
@@ -73,7 +75,7 @@ int sweep_places(const Request& asked) {
   if (complaint.empty())
     if (complaint = shrinker.understand(); !complaint.empty()) complaint = "--shrink: " + complaint;
   if (!complaint.empty()) {
-    fmt::print(stderr, "wavetank: {}\n", complaint);
+    fmt::print(stderr, "wavetank: {}\n", escape::terminal(complaint));
     return kUsageError;
   }
   if (!documents_can_be_written(request)) return kUsageError;
@@ -82,8 +84,8 @@ int sweep_places(const Request& asked) {
   const Plan plan = make_plan(request);
   if (plan.exit_code != kHeld) return plan.exit_code;
   if (plan.scenarios.size() != 1) {
-    fmt::print(stderr, "wavetank: sweep takes one scenario, and {} has {}\n", request.paths.front(),
-               plan.scenarios.size());
+    fmt::print(stderr, "wavetank: sweep takes one scenario, but {} contains {}\n",
+               escape::terminal(request.paths.front()), plan.scenarios.size());
     return kUsageError;
   }
   say(fmt::format("seed {}\n", options.seed));
@@ -98,7 +100,7 @@ int sweep_places(const Request& asked) {
   scenarios::search::Swept swept = scenarios::search::sweep(plan.scenarios.front(), options, run_options, watcher);
   watcher.clear();
   if (!swept.complaint.empty()) {
-    fmt::print(stderr, "wavetank: {}\n", swept.complaint);
+    fmt::print(stderr, "wavetank: {}\n", escape::terminal(swept.complaint));
     return kUsageError;
   }
   swept.suite.build = this_build();

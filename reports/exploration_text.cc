@@ -4,19 +4,20 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <utility>
+
 #include "reports/ink.h"
+#include "reports/words.h"
 
 namespace wavetank::reports {
 
 std::vector<std::string> exploration_sentences(const scenarios::Exploration& exploration) {
   std::vector<std::string> sentences = {
-      fmt::format("{} were run, from seed {} on; {} brought something new, the last of them number {}.",
-                  counted(exploration.plans, "plan"), exploration.seed, grouped(exploration.kept),
-                  grouped(exploration.last_new)),
-      fmt::format("Kinds of faults have met steps of the checkpoint protocol in {} of {} ways.",
-                  grouped(exploration.met.size()), grouped(exploration.meetings_of)),
-      fmt::format("The engine has reported {} of {} kinds of events.", grouped(exploration.events),
-                  grouped(exploration.events_of))};
+      fmt::format("Ran {} from seed {}; {} added coverage, most recently plan {}.", counted(exploration.plans, "plan"),
+                  exploration.seed, grouped(exploration.kept), grouped(exploration.last_new)),
+      fmt::format("Covered {} of {} combinations of fault kind and checkpoint phase.", grouped(exploration.meetings),
+                  grouped(exploration.meetings_of)),
+      fmt::format("Reached {} of {} engine event types.", grouped(exploration.events), grouped(exploration.events_of))};
   std::vector<std::string> by_chance;
   std::vector<std::string> by_setting;
   for (const scenarios::UnmetEvent& unmet : exploration.unmet)
@@ -25,9 +26,22 @@ std::vector<std::string> exploration_sentences(const scenarios::Exploration& exp
     else
       by_setting.push_back(fmt::format("{} ({})", unmet.event, unmet.setting));
   if (!by_chance.empty())
-    sentences.push_back(fmt::format("Never, which more plans may change: {}.", fmt::join(by_chance, ", ")));
+    sentences.push_back(fmt::format("Events not reached yet (try more runs): {}.", fmt::join(by_chance, ", ")));
   if (!by_setting.empty())
-    sentences.push_back(fmt::format("Never, and what it takes: {}.", fmt::join(by_setting, "; ")));
+    sentences.push_back(fmt::format("Events that need other settings: {}.", fmt::join(by_setting, "; ")));
+  for (std::string& sentence : cause_sentences(exploration.causes)) sentences.push_back(std::move(sentence));
+  return sentences;
+}
+
+std::vector<std::string> cause_sentences(const scenarios::FailureCauses& causes) {
+  std::vector<std::string> sentences;
+  if (causes.settings.empty()) return sentences;
+  for (const scenarios::SettingFailures& setting : causes.settings)
+    sentences.push_back(fmt::format("Caused by {}, not by a bug: {}. In {}: {}", printable(setting.setting),
+                                    counted(setting.runs, "failing run"), printable(setting.example),
+                                    printable(setting.advice)));
+  sentences.push_back(fmt::format("Possible bugs, not explained by a setting: {}.",
+                                  causes.unexplained == 0 ? "none" : counted(causes.unexplained, "failing run")));
   return sentences;
 }
 

@@ -11,4 +11,7 @@ namespace wavetank::reports {
 /// One sentence each: plans, what faults have met, what the engine has done, and what it never did.
 std::vector<std::string> exploration_sentences(const scenarios::Exploration& exploration);
 
+/// How many failing runs of a search each setting explains, and how many may be bugs. Empty if no setting explains any.
+std::vector<std::string> cause_sentences(const scenarios::FailureCauses& causes);
+
 }  // namespace wavetank::reports

@@ -12,18 +12,35 @@ namespace wavetank::reports {
 
 using scenarios::ShrunkFailure;
 
+namespace {
+
+/// Shrinking keeps the cause of a violation, so the findings of the original run apply. "" if they name no setting.
+std::string cause_line(const scenarios::RunResult& run) {
+  std::string setting;
+  bool unexplained = false;
+  for (const faults::Finding& finding : run.findings) {
+    if (finding.verdict != faults::Verdict::kViolated) continue;
+    if (setting.empty()) setting = finding.setting;
+    unexplained |= finding.setting.empty() && std::ranges::count(run.shrunk->violated, finding.invariant) != 0;
+  }
+  if (setting.empty()) return {};
+  if (unexplained) return fmt::format("Possible bug: {} does not explain this violation.\n", printable(setting));
+  return fmt::format("Caused by {}, not by a bug.\n", printable(setting));
+}
+
+}  // namespace
+
 std::string shrunk_summary(const ShrunkFailure& shrunk) {
-  const size_t left = shrunk.faults.size();
-  std::string text = left == 0 ? fmt::format("None of {} is needed", counted(shrunk.faults_before, "fault"))
-                               : fmt::format("{} of {} {} left", left, counted(shrunk.faults_before, "fault"),
-                                             left == 1 ? "is" : "are");
-  if (shrunk.faults_before == 0) text = "There were no faults";
-  text += fmt::format(", after {} in {}", counted(shrunk.runs, "run"), for_people(shrunk.wall_time));
-  return text + (shrunk.complete ? "" : "; there was no time to try everything");
+  const std::string result =
+      shrunk.faults_before == 0
+          ? "Reduced a scenario without faults"
+          : fmt::format("Reduced {} to {}", counted(shrunk.faults_before, "fault"), shrunk.faults.size());
+  return fmt::format("{} in {} ({}){}", result, counted(shrunk.runs, "run"), for_people(shrunk.wall_time),
+                     shrunk.complete ? "" : "; stopped before all reductions were tried");
 }
 
 std::string smaller_text(const scenarios::SmallerSetting& setting) {
-  if (setting.after.empty()) return setting.what + ": gone";
+  if (setting.after.empty()) return setting.what + ": removed";
   return fmt::format("{}: {} → {}", setting.what, setting.before, setting.after);
 }
 
@@ -36,28 +53,31 @@ std::string shrunk_lines(const scenarios::RunResult& run, size_t depth, const In
   std::string text = fmt::format("{:{}}{}\n", "", depth, ink.strong("Shrunk: ") + shrunk_summary(*run.shrunk));
   for (const std::string& fault : run.shrunk->faults) text += fmt::format("{:{}}{}\n", "", depth + 2, printable(fault));
   if (const std::string command = shrunk_command(*run.shrunk); !command.empty())
-    text += fmt::format("{:{}}See it small: {}\n", "", depth, command);
+    text += fmt::format("{:{}}Reproduce (shrunk): {}\n", "", depth, command);
   return text;
 }
 
 std::string render_shrunk(const scenarios::RunResult& run, const TerminalOptions& options) {
   const Ink ink(options.color);
   const ShrunkFailure& shrunk = *run.shrunk;
-  std::string text = fmt::format("{}, seed {}: {}\n", ink.strong(run.scenario), run.seed, printable(headline(run)));
+  std::string text =
+      fmt::format("{}, seed {}: {}\n", ink.strong(printable(run.scenario)), run.seed, printable(headline(run)));
   text += shrunk_summary(shrunk) + "\n";
-  if (!shrunk.faults.empty()) text += fmt::format("\n{}\n", ink.strong("Faults that are left"));
+  if (!shrunk.faults.empty()) text += fmt::format("\n{}\n", ink.strong("Remaining faults"));
   for (const std::string& fault : shrunk.faults) text += fmt::format("  {}\n", printable(fault));
-  if (!shrunk.smaller.empty()) text += fmt::format("\n{}\n", ink.strong("What became smaller"));
+  if (!shrunk.smaller.empty()) text += fmt::format("\n{}\n", ink.strong("Other reductions"));
   size_t width = 0;
   for (const scenarios::SmallerSetting& setting : shrunk.smaller) width = std::max(width, setting.what.size());
   for (const scenarios::SmallerSetting& setting : shrunk.smaller)
-    text += fmt::format("  {:<{}}  {}\n", setting.what, width,
-                        setting.after.empty() ? "gone" : fmt::format("{} → {}", setting.before, setting.after));
-  text += fmt::format("\nWith seed {} this {}\n", shrunk.seed,
+    text += fmt::format(
+        "  {:<{}}  {}\n", printable(setting.what), width,
+        setting.after.empty() ? "removed" : printable(fmt::format("{} → {}", setting.before, setting.after)));
+  text += fmt::format("\nWith seed {}, the shrunk scenario {}.\n", shrunk.seed,
                       shrunk.violated.empty() ? "crashes the engine in the same way"
                                               : fmt::format("violates {}", fmt::join(shrunk.violated, ", ")));
+  text += cause_line(run);
   if (const std::string command = shrunk_command(shrunk); !command.empty())
-    text += fmt::format("See it small: {}\n", command);
+    text += fmt::format("Reproduce (shrunk): {}\n", command);
   return text + "\n";
 }
 

@@ -9,9 +9,9 @@
 
 namespace wavetank::reports {
 
-/// "2 of 14 faults are left, after 213 runs in 8.1 s": how far it came, in one sentence.
+/// "Reduced 14 faults to 2 in 213 runs (8.1 s)": how far it came, in one sentence.
 std::string shrunk_summary(const scenarios::ShrunkFailure& shrunk);
-/// "workload.rate: 400/s → 4/s"; "job.sinks.totals: gone".
+/// "workload.rate: 400/s → 4/s"; "job.sinks.totals: removed".
 std::string smaller_text(const scenarios::SmallerSetting& setting);
 /// `wavetank run FILE`, quoted for a shell; "" when no file keeps it.
 std::string shrunk_command(const scenarios::ShrunkFailure& shrunk);

@@ -3,13 +3,20 @@
 
 #include <fmt/format.h>
 
+#include <utility>
+
+#include "reports/exploration_text.h"
 #include "reports/ink.h"
 
 namespace wavetank::reports {
 namespace {
 
 SweepCell cell_of(const scenarios::SweptPlaces& swept, uint64_t places) {
-  if (swept.failing > 0) return {fmt::format("{} of {} failed", grouped(swept.failing), grouped(swept.runs)), "bad"};
+  if (swept.failing > 0) {
+    std::string text = fmt::format("{} of {} failed", grouped(swept.failing), grouped(swept.runs));
+    if (swept.by_setting > 0) text += fmt::format(" ({} by a setting)", grouped(swept.by_setting));
+    return {std::move(text), "bad"};
+  }
   if (swept.runs < places) return {fmt::format("{} of {} done", grouped(swept.runs), grouped(places)), "doubt"};
   if (swept.slowest_recovery == Duration{}) return {"held", "good"};
   return {"held, " + for_people(swept.slowest_recovery), "good"};
@@ -30,14 +37,13 @@ std::vector<SweepLine> sweep_table(const scenarios::Sweep& sweep) {
 std::vector<std::string> sweep_sentences(const scenarios::Sweep& sweep) {
   uint64_t places = 0;
   for (const scenarios::SweepRow& row : sweep.rows) places += row.places;
-  std::vector<std::string> sentences{fmt::format(
-      "Each fault struck the node of each of {} places of the run with seed {}, once; a time is the slowest "
-      "recovery.",
-      grouped(places), sweep.seed)};
+  std::vector<std::string> sentences{
+      fmt::format("Each fault was injected once at each of {} (seed {}). Times are the slowest recovery.",
+                  counted(places, "crash point"), sweep.seed)};
   if (sweep.after_healing > 0)
     sentences.push_back(
-        fmt::format("{} more came when all input had arrived and faults are over: nothing struck there.",
-                    grouped(sweep.after_healing)));
+        fmt::format("Skipped {} after the end of the input.", counted(sweep.after_healing, "crash point")));
+  for (std::string& sentence : cause_sentences(sweep.causes)) sentences.push_back(std::move(sentence));
   return sentences;
 }
 

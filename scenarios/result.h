@@ -257,6 +257,20 @@ struct UnmetEvent {
   std::string setting;  ///< of a scenario, with which it may come, or why it cannot; "" : it takes chance
 };
 
+/// Failing runs of a search in which every violation follows from one setting.
+struct SettingFailures {
+  std::string setting;  ///< "engine.transaction_timeout"
+  uint64_t runs = 0;
+  std::string example;  ///< the scenario name of the first of them
+  std::string advice;   ///< for that run
+};
+
+/// The failing runs of a search, by cause.
+struct FailureCauses {
+  uint64_t unexplained = 0;  ///< runs with a crash or a violation that no setting explains
+  std::vector<SettingFailures> settings;
+};
+
 /// How far an exploration came: what its faults have met, and what the engine has done.
 struct Exploration {
   uint64_t seed = 0;
@@ -270,6 +284,7 @@ struct Exploration {
   uint64_t events_of = 0;         ///< those there are
   std::vector<UnmetEvent> unmet;  ///< events that never came
   uint64_t meetings = 0;          ///< the size of `met`; results of the first release have only this count
+  FailureCauses causes = {};
 };
 
 /// How one fault fared at all places of one kind.
@@ -277,6 +292,7 @@ struct SweptPlaces {
   uint64_t runs = 0;
   uint64_t failing = 0;
   Duration slowest_recovery;  ///< 0s: it recovered from nothing
+  uint64_t by_setting = 0;    ///< of the failing runs, those that settings explain
 };
 
 /// The places of one kind, and how each fault of a sweep fared there.
@@ -292,6 +308,7 @@ struct Sweep {
   std::vector<std::string> faults;  ///< "kill 1s"
   std::vector<SweepRow> rows;       ///< events in the order of the engine's vocabulary first
   uint64_t after_healing = 0;       ///< places where nothing was tried: all input had arrived
+  FailureCauses causes = {};
 };
 
 /// Everything a suite found. Runs are in order of scenario and seed, whatever order they ended in.
@@ -376,11 +393,14 @@ BOOST_DESCRIBE_STRUCT(ScenarioResult, (),
 BOOST_DESCRIBE_STRUCT(Build, (), (version, identity))
 BOOST_DESCRIBE_STRUCT(FaultMeeting, (), (kind, phase))
 BOOST_DESCRIBE_STRUCT(UnmetEvent, (), (event, setting))
+BOOST_DESCRIBE_STRUCT(SettingFailures, (), (setting, runs, example, advice))
+BOOST_DESCRIBE_STRUCT(FailureCauses, (), (unexplained, settings))
 BOOST_DESCRIBE_STRUCT(Exploration, (),
-                      (seed, plans, kept, last_new, places, met, meetings_of, events, events_of, unmet, meetings))
-BOOST_DESCRIBE_STRUCT(SweptPlaces, (), (runs, failing, slowest_recovery))
+                      (seed, plans, kept, last_new, places, met, meetings_of, events, events_of, unmet, meetings,
+                       causes))
+BOOST_DESCRIBE_STRUCT(SweptPlaces, (), (runs, failing, slowest_recovery, by_setting))
 BOOST_DESCRIBE_STRUCT(SweepRow, (), (event, places, faults))
-BOOST_DESCRIBE_STRUCT(Sweep, (), (seed, faults, rows, after_healing))
+BOOST_DESCRIBE_STRUCT(Sweep, (), (seed, faults, rows, after_healing, causes))
 BOOST_DESCRIBE_STRUCT(SuiteResult, (),
                       (build, date, shard, exploration, sweep, interrupted, stopped_at_max_fail, planned, repeated,
                        wall_time, settings, scenarios, runs))

@@ -13,11 +13,11 @@ namespace wavetank::scenarios::search {
 namespace {
 
 /// The settings without which an event does not come.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 24> kSettings{{
+constexpr std::array<std::pair<std::string_view, std::string_view>, 25> kSettings{{
     {"journal.damaged", "cluster.coordinators: 3"},
     {"store.refilled", "cluster.stores: 3"},
-    {"log.damaged", "corrupt_disk of a broker without replicas, in a run of its own"},
-    {"consensus.snapshot-installed", "cluster.coordinators: 3, and a longer workload.duration"},
+    {"log.damaged", "corrupt_disk on an unreplicated broker, with wavetank run"},
+    {"consensus.snapshot-installed", "cluster.coordinators: 3 and a longer workload.duration"},
     {"consensus.recovering", "cluster.replicas: 3 and engine.replication.fsync: never"},
     {"consensus.unclean-election", "engine.replication: {fsync: never, unclean_election: true}"},
     {"consensus.voters-changed", "cluster.coordinators: 5 and engine.consensus.remove_after: 2s"},
@@ -31,9 +31,10 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 24> kSetting
     {"store.throttled", "engine.store.requests_per_second: 50"},
     {"retries.held-back", "engine.retry_budget.saved: 1"},
     {"deployment.expired", "engine.deployment.timeout: 3s"},
-    {"job.failed", "engine.restart.attempts: 1 in a run of its own: exploring lifts that limit"},
-    {"late.records", "workload.out_of_order above that of the source"},
+    {"job.failed", "engine.restart.attempts: 1, with wavetank run"},
+    {"late.records", "workload.out_of_order above the source's out_of_order"},
     {"transaction.aborted", "engine.transaction_timeout: 20s"},
+    {"sink.commit-skipped", "engine.profile: flink-2 and engine.transaction_timeout: 20s"},
     {"checkpoint.rolled-back", "engine.transaction_timeout: 20s"},
     {"task.backpressured", "engine.channel.credits: 2"},
     {"task.drained", "workload.bounded: true"},
@@ -77,6 +78,7 @@ void Coverage::aim(std::vector<EventPlace>& places, const std::vector<std::strin
 void Coverage::describe(Exploration& exploration) const {
   exploration.places = places_.size();
   exploration.met.assign(meetings_.begin(), meetings_.end());
+  exploration.meetings = exploration.met.size();
   exploration.meetings_of = faults::fault_kinds().size() * static_cast<size_t>(ProtocolPhase::kCount);
   exploration.events = events_.size();
   exploration.unmet.clear();

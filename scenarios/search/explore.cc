@@ -7,8 +7,10 @@
 #include <map>
 
 #include "env/check.h"
+#include "faults/invariant.h"
 #include "scenarios/run/checks/circumstances.h"
 #include "scenarios/search/coverage.h"
+#include "scenarios/search/failure_causes.h"
 #include "scenarios/search/generator.h"
 #include "scenarios/search/job_generator.h"
 #include "scenarios/search/reach.h"
@@ -31,7 +33,7 @@ constexpr Duration kConvergence = 300_s;
 Scenario generated_jobs() {
   Scenario all;
   all.name = "jobs";
-  all.summary = "Jobs by chance.";
+  all.summary = "Randomly generated jobs.";
   return all;
 }
 
@@ -156,7 +158,7 @@ class Exploring {
                                                         : generate_plan(reach, chance);
       ReadResult read = read_scenario_text("", write_scenario(with_plan(base, faults, name)));
       if (read.scenario) return std::move(*read.scenario);
-      CHECK(options_.faults && tries < kMostTries, "{} is no scenario: {}", name, render(read.problems));
+      CHECK(options_.faults && tries < kMostTries, "{} is not a valid scenario: {}", name, render(read.problems));
     }
   }
 
@@ -190,6 +192,7 @@ class Exploring {
       exploration_.last_new = plan.number;
       ++exploration_.kept;
     }
+    waive_unlimited_recovery(plan.scenario, run);
     run.event_kinds.clear();
     run.reached.clear();
     const bool failing = is_failure(run, plan.scenario.expect.violated);
@@ -228,6 +231,7 @@ class Exploring {
       add(suite, scenario, {std::move(run)});
       explored.failed.push_back(std::move(scenario));
     }
+    suite.exploration->causes = failure_causes(suite.runs);
     return explored;
   }
 
@@ -263,11 +267,13 @@ class Exploring {
 Scenario with_plan(const Scenario& base, const faults::FaultPlan& plan, const std::string& name) {
   Scenario scenario = base;
   scenario.name = name;
-  if (!plan.faults.empty()) scenario.summary = fmt::format("Faults by chance, made for {}.", base.name);
+  if (!plan.faults.empty()) scenario.summary = fmt::format("A random fault plan for {}.", base.name);
   scenario.faults = plan;
   scenario.failures = {};
   scenario.reproduces = {};
   scenario.expect.recovery_time = {};
+  scenario.expect.latency = {};
+  scenario.expect.output_gap.reset();
   // A job that may be given up would be, by chance.
   scenario.engine.restart.attempts = 0;
   if (scenario.engine.restart.strategy == "none") scenario.engine.restart.strategy = "exponential";
@@ -278,8 +284,15 @@ Scenario with_plan(const Scenario& base, const faults::FaultPlan& plan, const st
   scenario.expect.results.reset();
   scenario.expect.late.reset();
   scenario.expect.sinks.clear();
-  scenario.expect.converge_within = std::max(scenario.expect.converge_within, kConvergence);
+  // As in Flink, only its timeout may end a checkpoint that a fault has left hanging.
+  const Duration hanging = scenario.engine.growing_timeouts ? Duration{} : scenario.engine.checkpoint.timeout;
+  scenario.expect.converge_within = std::max(scenario.expect.converge_within, kConvergence + hanging);
   return scenario;
+}
+
+void waive_unlimited_recovery(const Scenario& planned, RunResult& run) {
+  if (!planned.faults.faults.empty() && !planned.expect.recovery_time.calm)
+    faults::waive_all(faults::WaiverReason::kNoCalmLimit, run.findings);
 }
 
 Explored explore(const std::vector<Scenario>& bases, const ExploreOptions& options, const RunOne& run_one,

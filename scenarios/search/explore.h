@@ -33,6 +33,8 @@ struct Explored {
 /// how many faults come, how long they last, and so how many records are late, is chance. What follows from its
 /// settings for a recovery after the last trouble is demanded all the same.
 Scenario with_plan(const Scenario& base, const faults::FaultPlan& plan, const std::string& name);
+/// Marks the checks of `run` as waived that need a recovery limit, if with_plan() could derive none for `planned`.
+void waive_unlimited_recovery(const Scenario& planned, RunResult& run);
 
 /// Runs plans for `bases` in turn, each with a seed of its own, until the budget is spent. Plans come from
 /// generate_plan, or are like one that was the first to let a kind of fault take effect in some step of the protocol,

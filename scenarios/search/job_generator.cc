@@ -26,7 +26,7 @@ class JobMaker {
  public:
   explicit JobMaker(uint64_t seed) : random_(Random(seed).child("job")) {
     scenario_.name = fmt::format("job-{}", seed);
-    scenario_.summary = "A job by chance.";
+    scenario_.summary = "A randomly generated job.";
   }
 
   Scenario make() {

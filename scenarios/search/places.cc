@@ -169,14 +169,14 @@ std::string kind_of(const Place& place) {
 
 std::string complaint_about_places(const std::string& wanted) {
   if (wanted.starts_with("every:") && wanted != "every:event" && wanted != "every:message" && wanted != "every:disk")
-    return "there is every:event, every:message and every:disk";
+    return "expected every:event, every:message or every:disk";
   const auto any_matches = [](const std::string& glob, const auto& names) {
     return std::ranges::any_of(names, [&](std::string_view name) { return matches(glob, name); });
   };
   if (wanted.starts_with(kMessage) && !any_matches(wanted.substr(kMessage.size()), engine::message_names()))
-    return "no message is called so; `wavetank list --messages` names them";
+    return "no message type matches; see `wavetank list --messages`";
   if (wanted.starts_with(kDisk) && !any_matches(wanted.substr(kDisk.size()), faults::kDiskOperations))
-    return fmt::format("no disk operation is called so; there are {}", fmt::join(faults::kDiskOperations, ", "));
+    return fmt::format("no disk operation matches; expected one of {}", fmt::join(faults::kDiskOperations, ", "));
   return {};
 }
 

@@ -9,6 +9,7 @@
 
 #include "scenarios/run/trace/engine_steps.h"
 #include "scenarios/search/explore.h"
+#include "scenarios/search/failure_causes.h"
 #include "scenarios/search/places.h"
 #include "scenarios/suite/verdict.h"
 #include "scenarios/text/reader.h"
@@ -68,7 +69,7 @@ class Sweeping {
       faults::FaultPlan plan;
       plan.faults.push_back(fault_at(place, options_.faults[strike.fault]));
       Scenario scenario = with_plan(base_, plan, fmt::format("{}-{}", name_of(strike), place.trigger.nth));
-      scenario.summary = fmt::format("One fault, at a place that a sweep of {} came to.", base_.name);
+      scenario.summary = fmt::format("One fault at one crash point of {}.", base_.name);
       all.push_back(std::move(scenario));
     }
     return all;
@@ -99,6 +100,7 @@ class Sweeping {
       swept.failed.push_back(std::move(scenarios[next]));
     }
     for (auto& [name, runs] : held) add(suite, with_plan(base_, {}, name), std::move(runs));
+    table_.causes = failure_causes(suite.runs);
     suite.sweep = std::move(table_);
     return swept;
   }
@@ -123,6 +125,7 @@ class Sweeping {
     SweptPlaces& cell = table_.rows[rows_.at(kind_of(places_.places[strike.place]))].faults[strike.fault];
     ++cell.runs;
     cell.failing += failing;
+    cell.by_setting += explained_violation(run) != nullptr;
     for (const faults::Episode& episode : run.episodes)
       cell.slowest_recovery = std::max(cell.slowest_recovery, episode.total());
   }
@@ -147,7 +150,7 @@ std::string complaint_about(const Scenario& base, const SweptFault& fault) {
   if (!faults::find_fault_kind(fault.kind)) {
     std::vector<std::string> kinds;
     for (const faults::FaultKind& kind : faults::fault_kinds()) kinds.emplace_back(kind.name);
-    return fmt::format("there is no fault '{}'; there are {}", fault.kind, fmt::join(kinds, ", "));
+    return fmt::format("unknown fault '{}'; expected one of {}", fault.kind, fmt::join(kinds, ", "));
   }
   Place anywhere{{}, "worker-1"};
   anywhere.trigger.kind = faults::Trigger::Kind::kEvent;
@@ -166,11 +169,11 @@ Swept sweep(const Scenario& base, const SweepOptions& options, const RunOptions&
   const Scenario calm = with_plan(base, {}, base.name);
   Result<PlacesOfRun> places = places_of(calm, options.seed, options.places, options.watchdog);
   if (!places) {
-    swept.complaint = "without any fault: " + places.error().message;
+    swept.complaint = "the fault-free run failed: " + places.error().message;
     return swept;
   }
   if (places->places.empty()) {
-    swept.complaint = "nothing like that happens in this scenario before all its input has arrived";
+    swept.complaint = "no crash point matches --at before the input ends";
     return swept;
   }
   RunOptions each = run_options;
@@ -184,6 +187,7 @@ Swept sweep(const Scenario& base, const SweepOptions& options, const RunOptions&
   suite.keep_failure = options.keep_failure;
   const RunOne run_one = [&](const Scenario& scenario, uint64_t seed) {
     RunResult result = run(scenario, seed, each);
+    waive_unlimited_recovery(scenario, result);
     // There may be thousands, and of those that hold only what is counted is kept.
     if (is_failure(result, {})) return result;
     result.timeline = {};

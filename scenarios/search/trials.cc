@@ -35,7 +35,7 @@ RunResult result_of(const ChildEnding& ending) {
     if (Result<RunResult> decoded = decode<RunResult>(ending.answer)) return std::move(*decoded);
   RunResult crashed;
   crashed.outcome = Outcome::kCrashed;
-  crashed.trouble = ending.answered ? "the process sent a result that does not decode" : ending.trouble;
+  crashed.trouble = ending.answered ? "the result of the child process could not be decoded" : ending.trouble;
   return crashed;
 }
 
@@ -43,13 +43,22 @@ Failure failure_of(const RunResult& run, const std::vector<std::string>& expecte
   Failure failure;
   if (has_no_result(run.outcome)) failure.death = run.trouble.substr(0, run.trouble.find('\n'));
   failure.violated = violated_by(run, expected_violations);
+  for (const faults::Finding& finding : run.findings)
+    if (!finding.setting.empty() && std::ranges::count(failure.violated, finding.invariant) != 0)
+      failure.settings[finding.invariant] = finding.setting;
   return failure;
 }
 
 bool fails_alike(const Failure& known, const Failure& other) {
   if (!known.death.empty()) return known.death == other.death;
+  const auto cause = [](const Failure& failure, const std::string& invariant) {
+    const auto setting = failure.settings.find(invariant);
+    return setting == failure.settings.end() ? std::string() : setting->second;
+  };
+  const bool explained = known.settings.size() == known.violated.size();
   return std::ranges::any_of(other.violated, [&](const std::string& invariant) {
-    return std::ranges::find(known.violated, invariant) != known.violated.end();
+    return std::ranges::find(known.violated, invariant) != known.violated.end() &&
+           cause(known, invariant) == cause(other, invariant) && (explained || cause(known, invariant).empty());
   });
 }
 

@@ -3,6 +3,7 @@
 
 #include <csignal>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -16,13 +17,15 @@ namespace wavetank::scenarios::search {
 
 /// In what way a run failed: its process died, or it violated these invariants.
 struct Failure {
-  std::string death;                  ///< "the process died of SIGABRT (Aborted)"; "" : it did not
-  std::vector<std::string> violated;  ///< without what its scenario is meant to break
+  std::string death;                                 ///< "the process died of SIGABRT (Aborted)"; "" : it did not
+  std::vector<std::string> violated;                 ///< without what its scenario is meant to break
+  std::map<std::string, std::string> settings = {};  ///< by invariant: the setting that explains its violation
 };
 
 /// Of a run that failed, and not because it was not deterministic.
 Failure failure_of(const RunResult& run, const std::vector<std::string>& expected_violations);
-/// The same death; or of the violated invariants one of the same.
+/// The same death; or one of the same invariants violated for the same cause. If `known` has a violation that no
+/// setting explains, only such a one counts.
 bool fails_alike(const Failure& known, const Failure& other);
 
 /// What a child answered, or what its death amounts to.

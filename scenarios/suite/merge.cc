@@ -122,6 +122,14 @@ class Merging {
       return std::ranges::find(other.unmet, unmet.event, &UnmetEvent::event) == other.unmet.end();
     });
     all.events = all.events_of - all.unmet.size();
+    all.causes.unexplained += other.causes.unexplained;
+    for (const SettingFailures& failures : other.causes.settings) {
+      const auto known = std::ranges::find(all.causes.settings, failures.setting, &SettingFailures::setting);
+      if (known == all.causes.settings.end())
+        all.causes.settings.push_back(failures);
+      else
+        known->runs += failures.runs;
+    }
   }
 
   std::string take(ScenarioResult& scenario, Shard& shard) {
