@@ -13,7 +13,7 @@ std::string to_iso8601(int64_t ns_since_epoch) {
   constexpr int64_t kSecond = 1'000'000'000;
   constexpr int64_t kDay = 86'400 * kSecond;
   const int64_t day = ns_since_epoch / kDay - (ns_since_epoch % kDay < 0 ? 1 : 0);
-  const int64_t in_day = ns_since_epoch - day * kDay;
+  const int64_t in_day = (ns_since_epoch % kDay + kDay) % kDay;
   const std::chrono::year_month_day date{std::chrono::sys_days{std::chrono::days{day}}};
   const int64_t seconds = in_day / kSecond;
   std::string text = fmt::format("{:04}-{:02}-{:02}T{:02}:{:02}:{:02}", static_cast<int>(date.year()),

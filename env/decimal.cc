@@ -5,6 +5,8 @@
 
 #include <limits>
 
+#include "env/escape.h"
+
 namespace wavetank {
 namespace {
 
@@ -15,10 +17,10 @@ void drop_last_zeros(Decimal& value) {
 }
 
 tl::unexpected<Error> no_number(std::string_view text) {
-  return make_error(ErrorCode::kInvalid, fmt::format("'{}' is not a number", text));
+  return make_error(ErrorCode::kInvalid, fmt::format("'{}' is not a number", escape::excerpt(text)));
 }
 tl::unexpected<Error> too_many_digits(std::string_view text) {
-  return make_error(ErrorCode::kInvalid, fmt::format("'{}' has too many digits", text));
+  return make_error(ErrorCode::kInvalid, fmt::format("'{}' has too many digits", escape::excerpt(text)));
 }
 
 /// Up to two digits after an `e`, with or without a sign.
@@ -76,7 +78,8 @@ Result<Decimal> parse_decimal(std::string_view text) {
     if (__builtin_mul_overflow(value->digits, 10, &value->digits)) return too_many_digits(text);
   if (value->digits == 0) value->decimals = 0;
   if (value->decimals > kMostDecimals)
-    return make_error(ErrorCode::kInvalid, fmt::format("'{}' has more than {} decimals", text, kMostDecimals));
+    return make_error(ErrorCode::kInvalid,
+                      fmt::format("'{}' has more than {} decimal places", escape::excerpt(text), kMostDecimals));
   return value;
 }
 

@@ -9,6 +9,7 @@
 #include <string>
 
 #include "env/check.h"
+#include "env/escape.h"
 #include "env/option.h"
 #include "env/trimmed.h"
 
@@ -147,12 +148,13 @@ Result<Duration> parse_argument(const Family& family, size_t position, std::stri
     const std::string_view key = trimmed(text.substr(0, colon));
     for (position = 0; position < family.count && family.arguments[position] != key;) ++position;
     if (position == family.count)
-      return invalid(fmt::format("{} has no argument '{}'; write {}", family.name, key, family.example));
+      return invalid(
+          fmt::format("{} has no argument '{}'; write {}", family.name, escape::excerpt(key), family.example));
     text = trimmed(text.substr(colon + 1));
   }
   if (position >= family.count) return invalid(fmt::format("too many arguments; write {}", family.example));
   if (given[position])
-    return invalid(fmt::format("{} is given twice; write {}", family.arguments[position], family.example));
+    return invalid(fmt::format("{} is specified twice; write {}", family.arguments[position], family.example));
   Duration value;
   if (auto parsed = parse_option(text, value); !parsed)
     return invalid(fmt::format("{}: {}", family.arguments[position], parsed.error().message));
@@ -241,7 +243,7 @@ Result<Distribution> Distribution::parse(std::string_view text) {
           "8ms)");
     return constant(value);
   }
-  if (text.back() != ')') return invalid("the closing ) is missing");
+  if (text.back() != ')') return invalid("the closing ')' is missing");
   const std::string_view name = trimmed(text.substr(0, open));
   for (const Family& family : kFamilies) {
     if (family.name != name) continue;
@@ -253,11 +255,11 @@ Result<Distribution> Distribution::parse(std::string_view text) {
     if (name == "constant") return constant(first);
     if (name == "uniform") return uniform(first, second);
     if (name == "exponential") return exponential(first);
-    if (first.ns == 0) return invalid("p50 must be above zero");
+    if (first.ns == 0) return invalid("p50 must be greater than 0s");
     return lognormal(first, second);
   }
   return invalid(
-      fmt::format("no distribution is called '{}'; there are constant, uniform, exponential and lognormal", name));
+      fmt::format("unknown distribution '{}'; use constant, uniform, exponential or lognormal", escape::excerpt(name)));
 }
 
 Duration Distribution::quantile(uint64_t draw) const {

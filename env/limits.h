@@ -23,7 +23,7 @@ inline constexpr uint64_t kScenarioValues = 200'000;
 inline constexpr uint64_t kMapKeys = 1'000;
 /// Items of one list in a scenario, and so the number of faults.
 inline constexpr uint64_t kListItems = 10'000;
-inline constexpr uint64_t kSelectorBytes = 16 * kKiB;
+inline constexpr uint64_t kSelectorBytes = 64 * kKiB;
 
 /// Sources of a job: a record's id has 8 bits for its topic.
 inline constexpr uint64_t kSources = 256;
@@ -31,6 +31,8 @@ inline constexpr uint64_t kSources = 256;
 inline constexpr uint64_t kMachines = 10'000;
 /// Tasks of one operator. A keyed exchange has as many channels as the product of the tasks on its two sides.
 inline constexpr uint64_t kParallelism = 1'000;
+/// One network buffer of a channel.
+inline constexpr uint64_t kChannelBufferBytes = 1024 * kMiB;
 /// Generated records of one source, after division by `engine.weight.record`.
 inline constexpr uint64_t kGeneratedRecords = 1'000'000'000;
 /// Injections of one periodic fault.
@@ -47,7 +49,7 @@ inline constexpr uint64_t kEventFileBytes = 8192 * kMiB;
 /// The same from a pipe, before decompression. These bytes are kept, because a pipe can be read only once.
 inline constexpr uint64_t kEventPipeBytes = 1024 * kMiB;
 inline constexpr uint64_t kEventFileRecords = 50'000'000;
-/// Simulated time that an event file may span with `pace: time`.
+/// Simulated time that the replay of an event file may take.
 inline constexpr uint64_t kEventSpanDays = 366;
 
 /// A results, tuning or baseline file.

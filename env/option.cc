@@ -10,6 +10,7 @@
 #include <span>
 
 #include "env/check.h"
+#include "env/escape.h"
 #include "env/trimmed.h"
 
 namespace wavetank {
@@ -32,6 +33,9 @@ std::optional<Number> take_number(std::string_view text) {
   std::string_view written = text.substr(0, text.size() - rest.size());
   if (written.front() == '-' || written.front() == '+') written.remove_prefix(1);
   if (written.front() == '.' || written.back() == '.') return std::nullopt;
+  // Text copied from a document often has a no-break space before its unit.
+  for (const std::string_view space : {"\xC2\xA0", "\xE2\x80\xAF"})
+    if (rest.starts_with(space)) rest.remove_prefix(space.size());
   return Number{*value, trimmed(rest)};
 }
 
@@ -40,7 +44,13 @@ std::optional<Wide> scaled(const Decimal& number, Wide scale) {
   Wide divisor = 1;
   for (int i = 0; i < number.decimals; ++i) divisor *= 10;
   Wide product = 0;
-  if (__builtin_mul_overflow(number.digits, scale, &product)) return std::nullopt;
+  if (__builtin_mul_overflow(number.digits, scale, &product)) {
+    // Only the size matters then: it is refused as too large, or as too precise.
+    const Wide whole = number.digits / divisor;
+    return whole > UINT64_MAX / scale || whole < INT64_MIN / scale
+               ? std::optional(whole < 0 ? -(Wide{1} << 100) : Wide{1} << 100)
+               : std::nullopt;
+  }
   if (product % divisor != 0) return std::nullopt;
   return product / divisor;
 }
@@ -94,14 +104,18 @@ constexpr std::array<Unit, 2> kProbabilityUnits{{{"%", 10'000'000}, {"", 1'000'0
 
 /// What a reader of one type says about a text it cannot take.
 struct Expected {
-  std::string_view what;      ///< "a duration with its unit"
+  std::string_view what;      ///< "a duration with a unit"
   std::string_view examples;  ///< "5s or 200ms"
   std::string_view finest;    ///< "1ns"
 };
 
+/// "'TEXT' PREDICATE".
+tl::unexpected<Error> bad_value(std::string_view text, std::string_view predicate) {
+  return make_error(ErrorCode::kInvalid, fmt::format("'{}' {}", escape::excerpt(text), predicate));
+}
+
 tl::unexpected<Error> refused(std::string_view text, const Expected& expected) {
-  return make_error(ErrorCode::kInvalid,
-                    fmt::format("'{}' is not {}, such as {}", text, expected.what, expected.examples));
+  return bad_value(text, fmt::format("is not {}, such as {}", expected.what, expected.examples));
 }
 
 /// Reads a number with one of `units`, as a whole multiple of the finest of them within [low, high].
@@ -112,17 +126,12 @@ Result<Wide> read_scaled(std::string_view text, std::span<const Unit> units, con
   const auto unit = std::find_if(units.begin(), units.end(), [&](const Unit& u) { return u.name == number->unit; });
   if (unit == units.end()) {
     if (!number->unit.empty()) return refused(text, expected);
-    return make_error(ErrorCode::kInvalid,
-                      fmt::format("'{}' has no unit: write {}, such as {}", text, expected.what, expected.examples));
+    return bad_value(text, fmt::format("has no unit; expected {}, such as {}", expected.what, expected.examples));
   }
   const std::optional<Wide> value = scaled(number->value, unit->scale);
-  if (!value) return make_error(ErrorCode::kInvalid, fmt::format("'{}' is finer than {}", text, expected.finest));
-  if (*value < low) {
-    return make_error(ErrorCode::kInvalid, low == 0 ? fmt::format("'{}' is negative; write {}, such as {}", text,
-                                                                  expected.what, expected.examples)
-                                                    : fmt::format("'{}' is too small", text));
-  }
-  if (*value > high) return make_error(ErrorCode::kInvalid, fmt::format("'{}' is too large", text));
+  if (!value) return bad_value(text, fmt::format("is not a multiple of {}", expected.finest));
+  if (*value < low) return bad_value(text, low == 0 ? "must not be negative" : "is too small");
+  if (*value > high) return bad_value(text, "is too large");
   return *value;
 }
 
@@ -169,21 +178,22 @@ std::string shortest(Wide value, std::span<const Unit> units, int most_decimals)
 
 constexpr Expected kCount{"a whole number", "3, 500 or 10k", "1"};
 constexpr Expected kDecimal{"a number", "30, 4.50 or 10k", ""};
-constexpr Expected kDuration{"a duration with its unit", "5s or 200ms", "1ns"};
-constexpr Expected kCpuTime{"a CPU time with its unit", "3.5ns or 2us", "1ps"};
-constexpr Expected kByteSize{"a size with its unit", "32KiB or 1MB", "1B"};
-constexpr Expected kBandwidth{"a bandwidth with its unit", "1Gbit/s or 100MB/s (or unlimited)", "1bit/s"};
-constexpr Expected kRate{"a rate with its unit", "50k/s or 3/min", "1/h"};
-constexpr Expected kProbability{"a probability", "0.1% or 0.001", "one in a billion"};
+constexpr Expected kDuration{"a duration with a unit", "5s or 200ms", "1ns"};
+constexpr Expected kCpuTime{"a CPU time with a unit", "3.5ns or 2us", "1ps"};
+constexpr Expected kByteSize{"a size with a unit", "32KiB or 1MB", "1B"};
+constexpr Expected kBandwidth{"a bandwidth with a unit", "1Gbit/s or 100MB/s (or unlimited)", "1bit/s"};
+constexpr Expected kRate{"a rate with a unit", "50k/s or 3/min", "1/h"};
+constexpr Expected kProbability{"a probability", "0.1% or 0.001", "0.0000001%"};
 
 /// "4m30s" in its parts, "4m" and "30s": a digit behind a unit begins the next one. Go and Prometheus write so.
 std::vector<std::string_view> parts_of_duration(std::string_view text) {
   std::vector<std::string_view> parts;
   size_t begin = 0;
   for (size_t i = 1; i < text.size(); ++i) {
+    if (!is_digit(text[i]) || is_digit(text[i - 1])) continue;
     const std::string_view before = trimmed(text.substr(begin, i - begin));
     const bool behind_a_unit = !before.empty() && before.back() >= 'a' && before.back() <= 'z';
-    if (!is_digit(text[i]) || !behind_a_unit) continue;
+    if (!behind_a_unit) continue;
     parts.push_back(before);
     begin = i;
   }
@@ -203,9 +213,11 @@ const Unit& unit_of(std::string_view part) {
 
 Result<void> parse_option(std::string_view text, bool& value) {
   text = trimmed(text);
-  if (text != "true" && text != "false")
-    return make_error(ErrorCode::kInvalid, fmt::format("'{}' is neither true nor false", text));
-  value = text == "true";
+  // The spellings of YAML 1.2's core schema.
+  const bool yes = text == "true" || text == "True" || text == "TRUE";
+  if (!yes && text != "false" && text != "False" && text != "FALSE")
+    return bad_value(text, "is not a boolean; write true or false");
+  value = yes;
   return {};
 }
 
@@ -226,7 +238,7 @@ Result<void> parse_option(std::string_view text, Decimal& value) {
   const bool fits = !__builtin_mul_overflow(value.digits, Wide{unit->scale}, &value.digits);
   for (; value.decimals > 0 && value.digits % 10 == 0; --value.decimals) value.digits /= 10;
   if (!fits || value.decimals > kMostDecimals || !scaled_to(value, value.decimals))
-    return make_error(ErrorCode::kInvalid, fmt::format("'{}' has too many digits", text));
+    return bad_value(text, "has too many digits");
   return {};
 }
 
@@ -244,14 +256,13 @@ Result<void> parse_option(std::string_view text, Duration& value) {
     if (Result<void> read = read_into(part, kDurationUnits, kDuration, ns); !read) return read;
     const Unit& unit = unit_of(part);
     if (unit.scale >= last->scale)
-      return make_error(ErrorCode::kInvalid,
-                        fmt::format("'{}' has {} behind {}: write the largest unit first, and each once, such as 4m30s",
-                                    text, unit.name, last->name));
+      return bad_value(text, fmt::format("has {} after {}; write each unit once, largest first, such as 4m30s",
+                                         unit.name, last->name));
     sum += negative && last != &kNoUnit ? -ns : ns;
     last = &unit;
   }
   value.ns = static_cast<int64_t>(sum);
-  if (value.ns != sum) return make_error(ErrorCode::kInvalid, fmt::format("'{}' is too large", text));
+  if (value.ns != sum) return bad_value(text, "is too large");
   return {};
 }
 
@@ -287,8 +298,7 @@ Result<void> parse_option(std::string_view text, Rate& value) {
 Result<void> parse_option(std::string_view text, Probability& value) {
   const Result<Wide> read = read_amount(text, kProbabilityUnits, kProbability);
   if (!read) return tl::unexpected(read.error());
-  if (*read > Probability::always().ppb)
-    return make_error(ErrorCode::kInvalid, fmt::format("'{}' is more than 100%", text));
+  if (*read > Probability::always().ppb) return bad_value(text, "is more than 100%");
   value.ppb = static_cast<uint32_t>(*read);
   return {};
 }
@@ -307,9 +317,8 @@ Result<void> parse_option(std::string_view text, CountRange& value) {
   CountRange range;
   const bool read = (low.empty() || parse_option(low, range.least)) && (high.empty() || parse_option(high, range.most));
   if (!read || (low.empty() && high.empty()))
-    return make_error(ErrorCode::kInvalid,
-                      fmt::format("'{}' is no count and no range, such as 1200, 1000..1500 or 1000..", text));
-  if (range.least > range.most) return make_error(ErrorCode::kInvalid, fmt::format("'{}' ends before it begins", text));
+    return bad_value(text, "is not a count or a range, such as 1200, 1000..1500 or 1000..");
+  if (range.least > range.most) return bad_value(text, "has a lower bound above its upper bound");
   value = range;
   return {};
 }
@@ -350,12 +359,12 @@ Result<void> apply_setting(const OptionTable& table, void* object, std::string_v
     return apply_setting(*option->section, option->enter(object), key.substr(dot + 1), setting);
   if (option->type == OptionType::kTextList) return option->set_list(object, setting.values);
   if (setting.values.size() != 1)
-    return make_error(ErrorCode::kInvalid, fmt::format("{}: one value is wanted, not a list", setting.key));
+    return make_error(ErrorCode::kInvalid, fmt::format("{}: expected one value, not a list", setting.key));
   const std::string& text = setting.values.front();
   const std::vector<std::string>& choices = option->choices;
   if (!choices.empty() && std::find(choices.begin(), choices.end(), text) == choices.end())
-    return make_error(ErrorCode::kInvalid,
-                      fmt::format("{}: '{}' is none of {}", setting.key, text, fmt::join(choices, ", ")));
+    return make_error(ErrorCode::kInvalid, fmt::format("{}: '{}' is not one of {}", setting.key, escape::excerpt(text),
+                                                       fmt::join(choices, ", ")));
   const Result<void> set = option->set(object, text);
   if (!set) return make_error(ErrorCode::kInvalid, fmt::format("{}: {}", setting.key, set.error().message));
   return {};

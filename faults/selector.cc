@@ -7,6 +7,8 @@
 #include <optional>
 
 #include "env/check.h"
+#include "env/escape.h"
+#include "env/limits.h"
 #include "env/trimmed.h"
 
 namespace wavetank::faults {
@@ -76,40 +78,41 @@ Result<std::vector<std::string_view>> split_union(std::string_view text) {
   for (size_t i = 0; i < text.size(); ++i) {
     if (text[i] == '(') ++depth;
     if (text[i] == ')' && --depth < 0)
-      return make_error(ErrorCode::kInvalid, fmt::format("`)` without `(` in `{}`", text));
+      return make_error(ErrorCode::kInvalid, fmt::format("unmatched `)` in `{}`", escape::excerpt(text)));
     if (text[i] != ',' || depth != 0) continue;
     items.push_back(trimmed(text.substr(begin, i - begin)));
     begin = i + 1;
   }
-  if (depth != 0) return make_error(ErrorCode::kInvalid, fmt::format("`(` without `)` in `{}`", text));
+  if (depth != 0) return make_error(ErrorCode::kInvalid, fmt::format("unmatched `(` in `{}`", escape::excerpt(text)));
   items.push_back(trimmed(text.substr(begin)));
   return items;
 }
 
-Result<Term> parse_union(std::string_view text);
+Result<Term> parse_union(std::string_view text, uint64_t depth);
 
-Result<Term> parse_any(std::string_view text) {
+Result<Term> parse_any(std::string_view text, uint64_t depth) {
   const size_t of = text.find(" of ");
-  const auto count = of == std::string_view::npos ? std::nullopt : number(trimmed(text.substr(4, of - 4)));
+  const auto count = of == std::string_view::npos || of < 4 ? std::nullopt : number(trimmed(text.substr(4, of - 4)));
   if (!count || *count == 0)
-    return make_error(ErrorCode::kInvalid, fmt::format("`{}` should read like `any 2 of worker-*`", text));
-  auto inner = parse_union(text.substr(of + 4));
+    return make_error(ErrorCode::kInvalid, fmt::format("`{}` needs a count of at least 1, as in `any 2 of worker-*`",
+                                                       escape::excerpt(text)));
+  auto inner = parse_union(text.substr(of + 4), depth + 1);
   if (!inner) return inner;
   return Term{Kind::kAny, {}, *count, {std::move(*inner)}};
 }
 
-Result<Term> parse_item(std::string_view text) {
+Result<Term> parse_item(std::string_view text, uint64_t depth) {
   if (text.empty())
-    return make_error(ErrorCode::kInvalid, "a name is missing; nodes are named as in `worker-1, broker-*`");
+    return make_error(ErrorCode::kInvalid, "a node name is missing; write a list such as `worker-1, broker-*`");
   if (text == "rest")
-    return make_error(ErrorCode::kInvalid, "`rest` has a meaning only as a whole group of a partition");
-  if (text.starts_with("any ")) return parse_any(text);
-  if (text.front() == '(' && text.back() == ')') return parse_union(text.substr(1, text.size() - 2));
+    return make_error(ErrorCode::kInvalid, "`rest` is allowed only as a complete group of a network partition");
+  if (text.starts_with("any ")) return parse_any(text, depth);
+  if (text.front() == '(' && text.back() == ')') return parse_union(text.substr(1, text.size() - 2), depth + 1);
   for (const char* word : {"zone", "rack"})
     if (const auto inside = argument(text, word)) return Term{Kind::kZone, std::string(*inside), 0, {}};
   if (const auto inside = argument(text, "owner-of")) return Term{Kind::kOwner, std::string(*inside), 0, {}};
   if (const auto inside = argument(text, "leader-of")) {
-    auto inner = parse_union(*inside);
+    auto inner = parse_union(*inside, depth + 1);
     if (!inner) return inner;
     return Term{Kind::kLeader, {}, 0, {std::move(*inner)}};
   }
@@ -117,17 +120,20 @@ Result<Term> parse_item(std::string_view text) {
     return make_error(ErrorCode::kInvalid,
                       fmt::format("`{}` is not a node selector; write a name, a role, a glob, `any 2 of worker-*`, "
                                   "`zone: a`, `leader-of(coordinators)` or `owner-of(TASK)`",
-                                  text));
+                                  escape::excerpt(text)));
   return Term{Kind::kName, std::string(text), 0, {}};
 }
 
-Result<Term> parse_union(std::string_view text) {
+Result<Term> parse_union(std::string_view text, uint64_t depth) {
+  if (depth > limits::kNesting)
+    return make_error(ErrorCode::kInvalid,
+                      fmt::format("the selector is nested deeper than the limit of {} levels", limits::kNesting));
   auto items = split_union(text);
   if (!items) return tl::unexpected(items.error());
-  if (items->size() == 1) return parse_item(items->front());
+  if (items->size() == 1) return parse_item(items->front(), depth);
   Term all{Kind::kUnion, {}, 0, {}};
   for (std::string_view item : *items) {
-    auto term = parse_item(item);
+    auto term = parse_item(item, depth);
     if (!term) return term;
     all.parts.push_back(std::move(*term));
   }
@@ -232,15 +238,16 @@ std::vector<std::string> distinct(const Roster& roster, std::string NodePlace::*
 
 tl::unexpected<Error> matches_nothing(std::string_view text, std::string_view what,
                                       std::span<const std::string> candidates) {
-  std::string message = fmt::format("`{}` matches no {}", text, what);
+  std::string message = fmt::format("`{}` matches no {}", escape::excerpt(text), what);
   if (const std::optional<std::string> guess = nearest(text, candidates))
     return tl::unexpected<Error>(
         Error{ErrorCode::kInvalid, std::move(message), fmt::format("did you mean `{}`?", *guess)});
   if (candidates.empty())
-    message += fmt::format("; there is no {} at all", what);
+    message += fmt::format("; the scenario has no {}s", what);
   else
-    message +=
-        fmt::format("; there are {}", fmt::join(candidates.first(std::min<size_t>(candidates.size(), 12)), ", "));
+    message += fmt::format("; known {}s: {}{}", what,
+                           fmt::join(candidates.first(std::min<size_t>(candidates.size(), 12)), ", "),
+                           candidates.size() > 12 ? ", …" : "");
   return make_error(ErrorCode::kInvalid, std::move(message));
 }
 
@@ -283,8 +290,11 @@ Roster roster_of(std::span<const NodeSpec> nodes) {
 }
 
 Result<Selector> Selector::parse(std::string_view text) {
-  auto term = parse_union(trimmed(text));
+  auto term = parse_union(trimmed(text), 0);
   if (!term) return tl::unexpected(term.error());
+  if (text.size() > limits::kSelectorBytes)
+    return make_error(ErrorCode::kInvalid, fmt::format("the selector is longer than the limit of {} KiB",
+                                                       limits::kSelectorBytes / limits::kKiB));
   Selector selector;
   selector.root_ = std::make_shared<const Term>(std::move(*term));
   return selector;
@@ -308,7 +318,8 @@ Result<void> validate_selector(std::string_view text, const Roster& roster, std:
 Result<LinkSelector> LinkSelector::parse(std::string_view text) {
   LinkSelector link;
   if (text.find("=>") != text.npos || text.find("→") != text.npos)
-    return make_error(ErrorCode::kInvalid, fmt::format("`{}` is no link; write one as `A -> B` or `A <-> B`", text));
+    return make_error(ErrorCode::kInvalid,
+                      fmt::format("`{}` is not a link; write `A -> B` or `A <-> B`", escape::excerpt(text)));
   const size_t arrow = text.find("->");
   link.alone = arrow == std::string_view::npos;
   link.both_ways = !link.alone && arrow > 0 && text[arrow - 1] == '<';

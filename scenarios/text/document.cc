@@ -10,17 +10,48 @@
 #include <optional>
 #include <sstream>
 
+#include "env/escape.h"
+#include "env/limits.h"
+#include "scenarios/events/byte_stream.h"
+
 namespace wavetank::scenarios {
 namespace {
 
-/// Aliases may repeat each other; beyond this a document is refused instead of unfolded.
-constexpr size_t kMostNodes = 200'000;
+/// Longer source lines are not copied into each of their problems.
+constexpr size_t kLongestExcerpt = 2000;
+constexpr std::string_view kNoBreakSpace = "\xC2\xA0";
 
-size_t nodes_in(const Node& node) {
-  size_t count = 1;
-  for (const Node& item : node.items) count += nodes_in(item);
-  for (const Node::Entry& entry : node.entries) count += nodes_in(entry.value);
-  return count;
+constexpr size_t kListedDuplicates = 100;
+
+bool starts_character(char c) { return (static_cast<unsigned char>(c) & 0xC0) != 0x80; }
+
+/// Thrown through the parser, which has no other way to stop.
+struct OverLimit {
+  int line;
+  int column;
+  std::string message;
+};
+
+std::string too_deep() {
+  return fmt::format("the YAML is nested deeper than the limit of {} levels", limits::kNesting);
+}
+
+struct TreeSize {
+  uint64_t values = 0;
+  uint64_t bytes = 0;
+  uint64_t depth = 0;
+};
+
+void measure(const Node& node, uint64_t depth, TreeSize& size) {
+  ++size.values;
+  size.bytes += node.text.size();
+  size.depth = std::max(size.depth, depth);
+  for (const Node& item : node.items) measure(item, depth + 1, size);
+  for (const Node::Entry& entry : node.entries) {
+    ++size.values;
+    size.bytes += entry.key.size();
+    measure(entry.value, depth + 1, size);
+  }
 }
 
 /// Builds the tree from the events, innermost open list or map last.
@@ -28,35 +59,35 @@ class TreeBuilder final : public YAML::EventHandler {
  public:
   explicit TreeBuilder(Document& document) : document_(document) {}
 
-  bool saw_document() const { return saw_document_; }
-
-  void OnDocumentStart(const YAML::Mark&) override { saw_document_ = true; }
+  void OnDocumentStart(const YAML::Mark&) override {}
   void OnDocumentEnd() override {}
   void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override { add(place(Node::Kind::kNull, mark), anchor); }
   void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
     const auto found = anchors_.find(anchor);
     if (found == anchors_.end()) {
-      report(mark, "an alias cannot stand inside its own anchor");
+      report(mark, "an alias cannot refer to an anchor that contains it");
       add(place(Node::Kind::kNull, mark), 0);
       return;
     }
-    add(found->second, 0, &mark);
+    count_copy(found->second, place(Node::Kind::kNull, mark));
+    add(found->second, 0);
   }
   void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                 const std::string& value) override {
     Node node = place(Node::Kind::kScalar, mark);
     node.text = value;
+    size_.bytes += value.size();
     node.quoted = tag == "!";
     add(std::move(node), anchor);
   }
   void OnSequenceStart(const YAML::Mark& mark, const std::string&, YAML::anchor_t anchor,
                        YAML::EmitterStyle::value) override {
-    open_.push_back({place(Node::Kind::kList, mark), anchor, {}, false});
+    open(place(Node::Kind::kList, mark), anchor);
   }
   void OnSequenceEnd() override { close(); }
   void OnMapStart(const YAML::Mark& mark, const std::string&, YAML::anchor_t anchor,
                   YAML::EmitterStyle::value) override {
-    open_.push_back({place(Node::Kind::kMap, mark), anchor, {}, false});
+    open(place(Node::Kind::kMap, mark), anchor);
   }
   void OnMapEnd() override {
     merge_into(open_.back().node);
@@ -73,20 +104,24 @@ class TreeBuilder final : public YAML::EventHandler {
   };
 
   /// yaml-cpp counts bytes from 0; people count characters from 1.
-  int column(const YAML::Mark& mark) const {
+  int column(const YAML::Mark& mark) {
     if (mark.line < 0 || static_cast<size_t>(mark.line) >= document_.lines.size()) return mark.column + 1;
     const std::string& line = document_.lines[mark.line];
-    int characters = 1;
-    for (int i = 0; i < mark.column && static_cast<size_t>(i) < line.size(); ++i)
-      if ((static_cast<unsigned char>(line[i]) & 0xC0) != 0x80) ++characters;
-    return characters;
+    // Counting goes on from the previous mark, or a long line would take quadratic time.
+    if (mark.line != cursor_.line) cursor_ = {mark.line, 0, 1};
+    const size_t end = std::min<size_t>(std::max(mark.column, 0), line.size());
+    while (cursor_.byte < end) cursor_.column += starts_character(line[cursor_.byte++]) ? 1 : 0;
+    while (cursor_.byte > end) cursor_.column -= starts_character(line[--cursor_.byte]) ? 1 : 0;
+    return cursor_.column;
   }
 
-  Node place(Node::Kind kind, const YAML::Mark& mark) const {
+  Node place(Node::Kind kind, const YAML::Mark& mark) {
     Node node;
     node.kind = kind;
     node.line = mark.line + 1;
     node.column = column(mark);
+    ++size_.values;
+    check_size(node);
     return node;
   }
 
@@ -94,10 +129,45 @@ class TreeBuilder final : public YAML::EventHandler {
     document_.problems.push_back(document_.problem(mark.line + 1, column(mark), std::move(message)));
   }
 
-  void add(Node node, YAML::anchor_t anchor, const YAML::Mark* alias = nullptr) {
-    if (alias != nullptr && (nodes_ += nodes_in(node)) > kMostNodes)
-      throw YAML::ParserException(*alias, "the aliases unfold to too many values");
-    if (anchor != 0) anchors_[anchor] = node;
+  void check_size(const Node& at) const {
+    if (size_.values > limits::kScenarioValues)
+      throw OverLimit{
+          at.line, at.column,
+          fmt::format("the scenario has more than the limit of {} keys and values, counting expanded aliases",
+                      limits::kScenarioValues)};
+    if (size_.bytes > limits::kExpandedScenarioBytes)
+      throw OverLimit{at.line, at.column,
+                      fmt::format("the aliases expand to more than the limit of {} MiB",
+                                  limits::kExpandedScenarioBytes / limits::kMiB)};
+  }
+
+  /// Accounts for a copy of `node` at `at`, before it is made.
+  void count_copy(const Node& node, const Node& at) {
+    size_.depth = 0;
+    measure(node, open_.size(), size_);
+    check_size(at);
+    if (size_.depth > limits::kNesting) throw OverLimit{at.line, at.column, too_deep()};
+  }
+
+  void open(Node node, YAML::anchor_t anchor) {
+    if (open_.size() == limits::kNesting) throw OverLimit{node.line, node.column, too_deep()};
+    open_.push_back({std::move(node), anchor, {}, false});
+  }
+
+  static void check_length(const Node& node) {
+    if (node.items.size() > limits::kListItems)
+      throw OverLimit{node.line, node.column,
+                      fmt::format("the list has more than the limit of {} items", limits::kListItems)};
+    if (node.entries.size() > limits::kMapKeys)
+      throw OverLimit{node.line, node.column,
+                      fmt::format("the map has more than the limit of {} keys", limits::kMapKeys)};
+  }
+
+  void add(Node node, YAML::anchor_t anchor) {
+    if (anchor != 0) {
+      count_copy(node, node);
+      anchors_[anchor] = node;
+    }
     if (open_.empty()) {
       document_.root = std::move(node);
       return;
@@ -108,7 +178,7 @@ class TreeBuilder final : public YAML::EventHandler {
     } else if (!open.has_key) {
       if (node.kind != Node::Kind::kScalar)
         document_.problems.push_back(document_.problem(
-            node.line, node.column, fmt::format("a key must be a text, this is {}", name_of(node.kind))));
+            node.line, node.column, fmt::format("a key must be a scalar, not {}", name_of(node.kind))));
       open.entry = {std::move(node.text), node.line, node.column, {}};
       open.has_key = true;
     } else {
@@ -116,6 +186,7 @@ class TreeBuilder final : public YAML::EventHandler {
       open.node.entries.push_back(std::move(open.entry));
       open.has_key = false;
     }
+    check_length(open.node);
   }
 
   void close() {
@@ -137,25 +208,31 @@ class TreeBuilder final : public YAML::EventHandler {
         ++i;
     }
     for (Node::Entry& entry : merged)
-      if (map.find(entry.key) == nullptr) map.entries.push_back(std::move(entry));
+      if (map.entries.size() <= limits::kMapKeys && map.find(entry.key) == nullptr)
+        map.entries.push_back(std::move(entry));
+    check_length(map);
   }
 
   void report_duplicates(const Node& map) {
     std::map<std::string_view, int> first_lines;
     for (const Node::Entry& entry : map.entries) {
       const auto [first, fresh] = first_lines.emplace(entry.key, entry.line);
-      if (!fresh)
-        document_.problems.push_back(
-            document_.problem(entry.line, entry.column,
-                              fmt::format("key '{}' is given twice; first in line {}", entry.key, first->second)));
+      if (!fresh && document_.problems.size() < kListedDuplicates)
+        document_.problems.push_back(document_.problem(
+            entry.line, entry.column,
+            fmt::format("duplicate key '{}'; it first appears in line {}", escape::excerpt(entry.key), first->second)));
     }
   }
 
   Document& document_;
   std::vector<Open> open_;
   std::map<YAML::anchor_t, Node> anchors_;
-  size_t nodes_ = 0;
-  bool saw_document_ = false;
+  TreeSize size_;
+  struct {
+    int line = -1;
+    size_t byte = 0;
+    int column = 1;
+  } cursor_;
 };
 
 std::vector<std::string> split_lines(std::string_view text) {
@@ -188,12 +265,68 @@ std::optional<std::pair<int, int>> indenting_tab(const std::vector<std::string>&
 /// What the parser says in its own words, and what has most likely led to it.
 std::string hint_for(const std::string& complaint) {
   if (complaint.find("illegal map value") != std::string::npos)
-    return "a text with ': ' in it needs quotes; and what belongs together is indented by the same number of spaces";
-  if (complaint.find("end of map flow") != std::string::npos) return "a '{' has no '}', or a comma is missing";
-  if (complaint.find("end of sequence flow") != std::string::npos) return "a '[' has no ']', or a comma is missing";
-  if (complaint.find("end of map not found") != std::string::npos)
-    return "what belongs together is indented by the same number of spaces";
+    return "quote a value that contains ': ', and indent the keys of one map equally";
+  if (complaint.find("end of map flow") != std::string::npos) return "a closing '}' or a comma is missing";
+  if (complaint.find("end of sequence flow") != std::string::npos) return "a closing ']' or a comma is missing";
+  if (complaint.find("end of map not found") != std::string::npos) return "indent the keys of one map equally";
   return {};
+}
+
+/// The first no-break space that stands where YAML needs a space: in the indentation, or after a `:`, `-` or `,`.
+std::optional<Problem> misplaced_no_break_space(const Document& document) {
+  for (size_t i = 0; i < document.lines.size(); ++i) {
+    const std::string_view line = document.lines[i];
+    const size_t end = std::min(line.find_first_of("#\"'"), line.size());
+    const size_t indentation = line.find_first_not_of(' ');
+    for (size_t at = line.find(kNoBreakSpace); at < end; at = line.find(kNoBreakSpace, at + 1))
+      if (at == indentation || std::string_view(":-,{[").find(line[at - 1]) != std::string_view::npos)
+        return document.problem(static_cast<int>(i) + 1,
+                                static_cast<int>(std::ranges::count_if(line.substr(0, at), starts_character)) + 1,
+                                "this is a no-break space (U+00A0), which YAML does not treat as a space",
+                                "replace it with an ordinary space; text copied from a web page often has these");
+  }
+  return std::nullopt;
+}
+
+bool has_key_with_no_break_space(const Node& node) {
+  return std::ranges::any_of(node.items, has_key_with_no_break_space) ||
+         std::ranges::any_of(node.entries, [](const Node::Entry& entry) {
+           return entry.key.find(kNoBreakSpace) != std::string::npos || has_key_with_no_break_space(entry.value);
+         });
+}
+
+/// yaml-cpp queues all tokens of a flow collection before it reports the first, so a flood of opening brackets must be
+/// refused before it starts. The margin allows for unmatched brackets in comments and strings.
+bool floods_with_brackets(std::string_view text) {
+  uint64_t depth = 0;
+  for (const char c : text) {
+    if ((c == '[' || c == '{') && ++depth > 100 * limits::kNesting) return true;
+    if ((c == ']' || c == '}') && depth > 0) --depth;
+  }
+  return false;
+}
+
+void parse_into(Document& document, const std::string& text) {
+  if (floods_with_brackets(text)) throw OverLimit{0, 0, too_deep()};
+  TreeBuilder builder(document);
+  std::istringstream stream(text);
+  YAML::Parser parser(stream);
+  parser.HandleNextDocument(builder);
+  Document rest;
+  TreeBuilder rest_builder(rest);
+  // A `---` at the end of the file starts an empty document, which does no harm.
+  if (parser.HandleNextDocument(rest_builder) &&
+      (rest.root.kind != Node::Kind::kNull || parser.HandleNextDocument(rest_builder)))
+    document.problems.push_back(document.problem(rest.root.line, rest.root.column,
+                                                 "a second YAML document starts here; a file holds one scenario"));
+}
+
+Problem syntax_error(const Document& document, const YAML::Exception& error) {
+  const int line = error.mark.is_null() ? 0 : error.mark.line + 1;
+  const int column = error.mark.is_null() ? 0 : error.mark.column + 1;
+  if (const auto tab = indenting_tab(document.lines, line))
+    return document.problem(tab->first, tab->second, "YAML does not allow a tab as indentation", "indent with spaces");
+  return document.problem(line, column, "invalid YAML: " + escape::terminal(error.msg), hint_for(error.msg));
 }
 
 }  // namespace
@@ -207,9 +340,9 @@ const Node* Node::find(std::string_view key) const {
 std::string_view name_of(Node::Kind kind) {
   switch (kind) {
     case Node::Kind::kNull:
-      return "nothing";
+      return "an empty value";
     case Node::Kind::kScalar:
-      return "a text";
+      return "a scalar";
     case Node::Kind::kList:
       return "a list";
     case Node::Kind::kMap:
@@ -220,37 +353,49 @@ std::string_view name_of(Node::Kind kind) {
 
 Problem Document::problem(int line, int column, std::string message, std::string hint) const {
   Problem problem{file, line, column, std::move(message), std::move(hint), {}};
-  if (line > 0 && static_cast<size_t>(line) <= lines.size()) problem.excerpt = lines[line - 1];
+  if (line > 0 && static_cast<size_t>(line) <= lines.size() && lines[line - 1].size() <= kLongestExcerpt)
+    problem.excerpt = lines[line - 1];
   return problem;
+}
+
+std::string as_utf8(std::string_view text) {
+  std::string converted;
+  if (const std::string encoding(event_files::wide_encoding_of(text)); !encoding.empty())
+    converted = event_files::to_utf8(text, encoding).value_or(std::string(text));
+  else if (event_files::is_utf8(text))
+    converted = text;
+  else
+    event_files::append_windows_1252(text, converted);
+  if (converted.ends_with('\x1A')) converted.pop_back();
+  for (size_t at = converted.find('\r'); at != std::string::npos; at = converted.find('\r', at + 1))
+    if (converted[at + 1] != '\n') converted[at] = '\n';
+  return converted;
 }
 
 Document parse_document(std::string file, std::string_view text) {
   Document document;
   document.file = std::move(file);
-  document.lines = split_lines(text);
-  if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF") || text.find('\0') != text.npos) {
-    document.problems.push_back({document.file, 0, 0, "this is no text in UTF-8", "save it as UTF-8", {}});
+  const std::string utf8 = as_utf8(text);
+  if (utf8.find('\0') != std::string::npos) {
+    document.problems.push_back(
+        {document.file, 0, 0, "the file contains binary data", "save the scenario as UTF-8 text", {}});
     return document;
   }
-  TreeBuilder builder(document);
-  std::istringstream stream{std::string(text)};
+  document.lines = split_lines(utf8);
   try {
-    YAML::Parser parser(stream);
-    parser.HandleNextDocument(builder);
-    Document rest;
-    TreeBuilder rest_builder(rest);
-    if (parser.HandleNextDocument(rest_builder) && rest_builder.saw_document())
-      document.problems.push_back(document.problem(rest.root.line, rest.root.column,
-                                                   "a second document begins here; one file is one scenario"));
+    parse_into(document, utf8);
+    if (document.root.kind == Node::Kind::kMap && !has_key_with_no_break_space(document.root)) return document;
+  } catch (const OverLimit& over) {
+    document.root = {};
+    document.problems = {document.problem(over.line, over.column, over.message)};
+    return document;
   } catch (const YAML::Exception& error) {
     document.root = {};
-    const int line = error.mark.is_null() ? 0 : error.mark.line + 1;
-    const int column = error.mark.is_null() ? 0 : error.mark.column + 1;
-    if (const auto tab = indenting_tab(document.lines, line))
-      document.problems.push_back(document.problem(
-          tab->first, tab->second, "a tab indents this line, which YAML does not allow", "indent with spaces"));
-    else
-      document.problems.push_back(document.problem(line, column, "not valid YAML: " + error.msg, hint_for(error.msg)));
+    document.problems.push_back(syntax_error(document, error));
+  }
+  if (std::optional<Problem> space = misplaced_no_break_space(document)) {
+    document.root = {};
+    document.problems = {std::move(*space)};
   }
   return document;
 }

@@ -33,7 +33,7 @@ struct Node::Entry {
   Node value;
 };
 
-/// "text", "a list", "a map", "nothing": how messages call a kind of value.
+/// "a scalar", "a list", "a map", "an empty value": how messages call a kind of value.
 std::string_view name_of(Node::Kind kind);
 
 struct Document {
@@ -46,8 +46,12 @@ struct Document {
   Problem problem(int line, int column, std::string message, std::string hint = {}) const;
 };
 
+/// `text` as UTF-8 with LF or CRLF line ends. Converts UTF-16, UTF-32, Windows-1252 and CR line ends, and drops a DOS
+/// end-of-file mark; leaves binary data as it is.
+std::string as_utf8(std::string_view text);
+
 /// Parses one YAML document; `file` is only its name. Anchors and aliases are resolved: an aliased value has the
-/// position of its anchor. After a syntax error `root` holds nothing.
+/// position of its anchor. After a syntax error, or if a limit of env/limits.h is exceeded, `root` holds nothing.
 Document parse_document(std::string file, std::string_view text);
 
 }  // namespace wavetank::scenarios

@@ -7,18 +7,10 @@
 #include "engine/operators/registry.h"
 
 namespace wavetank::scenarios {
-namespace {
-
-/// Between two operators that deal records by key lie as many channels as the product of their tasks.
-constexpr uint32_t kMostTasks = 1'000;
-constexpr uint64_t kMostRecords = 1'000'000'000;
-constexpr int64_t kMostRepetitions = 10'000;
-
-}  // namespace
 
 std::string too_many_machines(uint32_t count) {
   if (count <= kMostMachines) return {};
-  return fmt::format("{} machines are too many to simulate; at most {} of a role", count, kMostMachines);
+  return fmt::format("{} machines exceed the limit of {} per role", count, kMostMachines);
 }
 
 std::string too_many_tasks(const engine::VertexSpec& vertex) {
@@ -27,9 +19,9 @@ std::string too_many_tasks(const engine::VertexSpec& vertex) {
       by_partitions
           ? engine::settings_as<engine::LogSourceSettings>(engine::log_source_options(), vertex.settings).partitions
           : vertex.parallelism;
-  if (tasks <= kMostTasks) return {};
-  return fmt::format("{} tasks are too many to simulate; at most {} of an operator{}", tasks, kMostTasks,
-                     by_partitions ? ": give the source a parallelism" : "");
+  if (tasks <= limits::kParallelism) return {};
+  return fmt::format("{} tasks exceed the limit of {} per operator{}", tasks, limits::kParallelism,
+                     by_partitions ? "; set the source's parallelism" : "");
 }
 
 std::string too_many_records(const WorkloadSpec& workload, uint64_t weight) {
@@ -37,19 +29,19 @@ std::string too_many_records(const WorkloadSpec& workload, uint64_t weight) {
   using Wide = unsigned __int128;
   const Wide records = Wide{workload.rate.per_hour} / weight * static_cast<uint64_t>(workload.duration.ns) /
                        static_cast<uint64_t>((60_min).ns);
-  if (records <= kMostRecords) return {};
+  if (records <= limits::kGeneratedRecords) return {};
   return fmt::format(
-      "{} in {} are more than {} records, too many to simulate: lower rate or duration, or let each "
-      "record stand for several, as engine.weight.record says",
-      format_option(workload.rate), format_option(workload.duration), format_option(kMostRecords));
+      "{} for {} exceeds the limit of {} generated records; reduce rate or duration, or set "
+      "engine.weight.record so that each simulated record represents several real ones",
+      format_option(workload.rate), format_option(workload.duration), format_option(limits::kGeneratedRecords));
 }
 
 std::string too_many_faults(const faults::Fault& fault, Duration input) {
   const faults::Trigger& trigger = fault.trigger;
   if (trigger.kind != faults::Trigger::Kind::kPeriod || trigger.period <= 0_s) return {};
-  if (input / trigger.period <= kMostRepetitions) return {};
-  return fmt::format("every {} is more than {} times until the input ends after {}", format_option(trigger.period),
-                     kMostRepetitions, format_option(input));
+  if (input / trigger.period <= int64_t{limits::kFaultRepetitions}) return {};
+  return fmt::format("a fault every {} exceeds the limit of {} repetitions in {} of input",
+                     format_option(trigger.period), limits::kFaultRepetitions, format_option(input));
 }
 
 }  // namespace wavetank::scenarios

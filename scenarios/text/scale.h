@@ -5,15 +5,16 @@
 #include <string>
 
 #include "engine/job/graph.h"
+#include "env/limits.h"
 #include "faults/plan.h"
 #include "scenarios/scenario.h"
 
 namespace wavetank::scenarios {
 
 /// Of each role. Larger clusters behave like one of these with a `weight`.
-constexpr uint32_t kMostMachines = 10'000;
+constexpr uint32_t kMostMachines = limits::kMachines;
 /// Of a channel's frame, which is one piece of memory.
-constexpr uint64_t kMostBufferBytes = uint64_t{1} << 30;
+constexpr uint64_t kMostBufferBytes = limits::kChannelBufferBytes;
 
 /// Each says what is too large, by how much, and what would do; "" if nothing is.
 std::string too_many_machines(uint32_t count);

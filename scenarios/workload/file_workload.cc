@@ -1,41 +1,47 @@
-// Records from a file of events: read whole and checked before a run.
+// The events of a file as a workload: assigned to partitions and given arrival times.
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <fstream>
-#include <iterator>
 #include <map>
 
 #include "env/hash.h"
-#include "scenarios/workload/column.h"
-#include "scenarios/workload/csv.h"
-#include "scenarios/workload/json_line.h"
+#include "env/limits.h"
+#include "scenarios/workload/event_table.h"
 #include "scenarios/workload/workload_source.h"
 
 namespace wavetank::scenarios {
 namespace {
 
-constexpr size_t kMostBadLines = 20;
+constexpr Duration kDay = 24 * 60_min;
+/// A longer replay is announced, because idle simulated time costs real time, too.
+constexpr Duration kLongReplay = 6 * 60_min;
 
-/// One good line, in the order of the file.
-struct Row {
-  int line = 0;
-  uint64_t key = 0;
-  int64_t time_ns = 0;
-  Decimal value;
-};
-
-using Dictionary = std::map<uint64_t, std::string>;
+__int128 time_by_rate(const WorkloadSpec& spec, size_t index) {
+  return static_cast<__int128>(index) * (60_min).ns / std::max<uint64_t>(spec.rate.per_hour, 1);
+}
 
 class FileSource final : public Workload::Source {
  public:
-  FileSource(WorkloadTarget target, std::vector<std::vector<Arrival>> partitions, Dictionary keys, int decimals,
-             LargestValue largest)
-      : Source(target),
-        partitions_(std::move(partitions)),
-        keys_(std::move(keys)),
-        decimals_(decimals),
-        largest_(largest) {}
+  /// A late event arrives together with the latest one before it.
+  FileSource(const WorkloadSpec& spec, WorkloadTarget target, std::shared_ptr<const EventTable> table)
+      : Source(target), table_(std::move(table)), partitions_(target.partitions) {
+    const std::vector<Event>& events = table_->events;
+    const bool by_rate = spec.pace == "rate";
+    int64_t latest = events.front().time_ns;
+    uint64_t keyless = 0;
+    for (size_t i = 0; i < events.size(); ++i) {
+      const Event& event = events[i];
+      latest = std::max(latest, event.time_ns);
+      const auto partition = static_cast<uint32_t>(event.keyless ? keyless++ % target.partitions
+                                                                 : Random::scale(mix64(event.key), target.partitions));
+      std::vector<Arrival>& arrivals = partitions_[partition];
+      const Time arrival{by_rate ? static_cast<int64_t>(time_by_rate(spec, i)) : latest - events.front().time_ns};
+      const uint64_t id = engine::record_id(target.topic, partition, arrivals.size());
+      arrivals.push_back({arrival, {event.key, event.time_ns, event.value, engine::fingerprint_of(id)}});
+      if (largest_.line == 0 || magnitude(event.value) > magnitude(largest_.value))
+        largest_ = {event.value, event.line};
+    }
+  }
 
   uint64_t count(uint32_t partition) const override { return partitions_[partition].size(); }
   Time arrival(uint32_t partition, uint64_t index) const override { return partitions_[partition][index].arrival; }
@@ -49,226 +55,69 @@ class FileSource final : public Workload::Source {
     for (uint64_t i = 0; i < count; ++i) out[i] = arrivals[i].record;
   }
   std::string key_text(uint64_t key) const override {
-    const auto known = keys_.find(key);
-    return known == keys_.end() ? std::to_string(key) : known->second;
+    const auto known = table_->keys.find(key);
+    return known == table_->keys.end() ? std::to_string(key) : known->second;
   }
-  int value_decimals() const override { return decimals_; }
+  int value_decimals() const override { return table_->decimals; }
   LargestValue largest_value() const override { return largest_; }
+  std::string description() const override { return table_->description; }
+
+  Extent extent() const override {
+    const auto [least, most] = std::ranges::minmax(table_->events, {}, &Event::value);
+    const auto [earliest, latest] = std::ranges::minmax(table_->events, {}, &Event::time_ns);
+    Extent extent{least.value, most.value, 0, earliest.time_ns, latest.time_ns};
+    for (const Event& event : table_->events) extent.total += magnitude(event.value);
+    return extent;
+  }
+  uint64_t most_in_window(Duration size) const override {
+    std::map<std::pair<uint64_t, int64_t>, uint64_t> counts;
+    uint64_t most = 0;
+    for (const Event& event : table_->events)
+      most = std::max(most, ++counts[{event.key, event.time_ns / size.ns - (event.time_ns % size.ns < 0 ? 1 : 0)}]);
+    return most;
+  }
 
  private:
+  std::shared_ptr<const EventTable> table_;
   std::vector<std::vector<Arrival>> partitions_;
-  Dictionary keys_;
-  int decimals_;
   LargestValue largest_;
 };
 
-/// Reads one file; problems of lines are kept up to a number and counted beyond it.
-class FileReader {
- public:
-  FileReader(const WorkloadSpec& spec, WorkloadTarget target, WorkloadResult& result)
-      : spec_(spec),
-        target_(target),
-        problems_(result.problems),
-        missing_(result.missing),
-        time_format_(spec.time_format) {}
-
-  std::shared_ptr<const Workload::Source> read() {
-    std::ifstream file(spec_.file, std::ios::binary);
-    if (!file) return give_up("cannot be read: there is no such file");
-    const std::string text{std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
-    if (file.bad()) return give_up("cannot be read");
-    if (text.find_first_not_of(" \t\r\n") == std::string::npos) return give_up("the file is empty");
-    const bool lines = spec_.format == "jsonl" || (spec_.format.empty() && spec_.file.ends_with(".jsonl"));
-    const bool complete = lines ? read_json_lines(text) : read_csv(text);
-    if (!complete) return nullptr;
-    const int decimals = scale_values();
-    if (bad_lines_ > kMostBadLines)
-      problems_.push_back(
-          {spec_.file, 0, 0, fmt::format("{} more lines cannot be read", bad_lines_ - kMostBadLines), {}, {}});
-    if (bad_lines_ > 0 && spec_.bad_lines == "fail") return nullptr;
-    if (rows_.empty()) return give_up(bad_lines_ > 0 ? "no line can be read" : "there are no events");
-    return std::make_shared<FileSource>(target_, deal(decimals), std::move(keys_), decimals, largest_value(decimals));
-  }
-
- private:
-  std::shared_ptr<const Workload::Source> give_up(std::string message) {
-    problems_.push_back({spec_.file, 0, 0, std::move(message), {}, {}});
-    return nullptr;
-  }
-
-  void bad_line(int line, std::string reason) {
-    if (++bad_lines_ <= kMostBadLines) problems_.push_back({spec_.file, line, 0, std::move(reason), {}, {}});
-  }
-
-  /// Whether every column that the workload names is among `columns`.
-  bool has_all(const std::vector<std::string>& columns) {
-    const auto look_for = [&](const char* setting, const std::string& name) {
-      if (std::ranges::find(columns, name) == columns.end()) missing_.push_back({setting, name, columns});
-    };
-    look_for("key", spec_.key);
-    look_for("time", spec_.time);
-    if (!spec_.value.empty()) look_for("value", spec_.value);
-    return missing_.empty();
-  }
-
-  bool read_csv(std::string_view text) {
-    CsvReader csv(text);
-    std::vector<std::string> header;
-    csv.next(header);
-    const auto column = [&](const std::string& name) {
-      return static_cast<size_t>(std::find(header.begin(), header.end(), name) - header.begin());
-    };
-    const size_t key = column(spec_.key);
-    const size_t time = column(spec_.time);
-    const size_t value = spec_.value.empty() ? 0 : column(spec_.value);
-    if (!csv.trouble().empty()) {
-      bad_line(csv.line(), std::string(csv.trouble()));
-      return false;
-    }
-    if (!has_all(header)) return false;
-    std::vector<std::string> fields;
-    while (csv.next(fields)) {
-      if (!csv.trouble().empty())
-        bad_line(csv.line(), std::string(csv.trouble()));
-      else if (fields.size() != header.size())
-        bad_line(csv.line(), fmt::format("it has {} fields, the header has {}", fields.size(), header.size()));
-      else
-        add_row(csv.line(), fields[key], fields[time], spec_.value.empty() ? nullptr : &fields[value]);
-    }
-    return true;
-  }
-
-  bool read_json_lines(std::string_view text) {
-    std::vector<std::string> columns;  // of all objects, in the order in which they came
-    for (int line = 1; !text.empty(); ++line) {
-      const size_t end = std::min(text.find('\n'), text.size());
-      const std::string_view one = text.substr(0, end);
-      text.remove_prefix(std::min(end + 1, text.size()));
-      if (one.find_first_not_of(" \t\r") == std::string_view::npos) continue;
-      const auto fields = parse_json_line(one);
-      if (!fields) {
-        bad_line(line, fields.error().message);
-        continue;
-      }
-      for (size_t i = 0; i < fields->size(); ++i) {
-        const std::string& name = (*fields)[i].first;
-        const bool in_order = i < columns.size() && columns[i] == name;
-        if (!in_order && std::ranges::find(columns, name) == columns.end()) columns.push_back(name);
-      }
-      add_object(line, *fields);
-    }
-    if (columns.empty() || has_all(columns)) return true;
-    problems_.clear();  // each line was said to lack the column
-    return false;
-  }
-
-  void add_object(int line, const std::vector<std::pair<std::string, std::string>>& fields) {
-    std::string lacking;
-    const auto find = [&](const std::string& name) -> const std::string* {
-      for (const auto& [field, text] : fields)
-        if (field == name) return &text;
-      lacking += (lacking.empty() ? "'" : ", '") + name + "'";
-      return nullptr;
-    };
-    const std::string* key = find(spec_.key);
-    const std::string* time = find(spec_.time);
-    const std::string* value = spec_.value.empty() ? nullptr : find(spec_.value);
-    if (lacking.empty())
-      add_row(line, *key, *time, value);
-    else
-      bad_line(line, "it has no field " + lacking);
-  }
-
-  void add_row(int line, const std::string& key, const std::string& time, const std::string* value) {
-    Row row{line, 0, 0, Decimal{1, 0}};
-    if (time_format_ == "auto")
-      if (const std::optional<std::string_view> detected = detect_time_format(time)) time_format_ = *detected;
-    if (time_format_ == "auto")
-      return bad_line(line, fmt::format("{}: '{}' is neither a date nor a number", spec_.time, time));
-    const Result<int64_t> event_time = parse_event_time(time, time_format_);
-    if (!event_time) return bad_line(line, fmt::format("{}: {}", spec_.time, event_time.error().message));
-    row.time_ns = *event_time;
-    if (value != nullptr) {
-      const Result<Decimal> number = parse_decimal(*value);
-      if (!number) return bad_line(line, fmt::format("{}: {}", spec_.value, number.error().message));
-      row.value = *number;
-    }
-    if (key.empty()) return bad_line(line, fmt::format("{}: the key is empty", spec_.key));
-    if (!find_key(line, key, row.key)) return;
-    rows_.push_back(row);
-  }
-
-  /// Integers are their own keys; other texts are known by their hash.
-  bool find_key(int line, const std::string& text, uint64_t& key) {
-    const std::optional<uint64_t> number = plain_integer(text);
-    key = number ? *number : hash_bytes(std::as_bytes(std::span(text)));
-    const auto [known, fresh] = keys_.emplace(key, text);
-    if (!fresh && known->second != text) {
-      bad_line(line, fmt::format("{}: '{}' and '{}' have the same 64-bit hash", spec_.key, text, known->second));
-      return false;
-    }
-    return true;
-  }
-
-  /// Finds the most decimals of the column, and drops the rows whose values do not fit with that many.
-  int scale_values() {
-    int decimals = 0;
-    for (const Row& row : rows_) decimals = std::max(decimals, row.value.decimals);
-    std::erase_if(rows_, [&](const Row& row) {
-      if (scaled_to(row.value, decimals)) return false;
-      bad_line(row.line, fmt::format("{}: too large for 64 bits with {} decimal{}", spec_.value, decimals,
-                                     decimals == 1 ? "" : "s"));
-      return true;
-    });
-    return decimals;
-  }
-
-  LargestValue largest_value(int decimals) const {
-    LargestValue largest;
-    for (const Row& row : rows_) {
-      const int64_t value = *scaled_to(row.value, decimals);
-      if (largest.line == 0 || magnitude(value) > magnitude(largest.value)) largest = {value, row.line};
-    }
-    return largest;
-  }
-
-  /// Deals the rows to partitions by key. A late event arrives with the latest one before it.
-  std::vector<std::vector<Arrival>> deal(int decimals) const {
-    std::vector<std::vector<Arrival>> partitions(target_.partitions);
-    int64_t latest = rows_.front().time_ns;
-    for (size_t i = 0; i < rows_.size(); ++i) {
-      const Row& row = rows_[i];
-      latest = std::max(latest, row.time_ns);
-      const auto partition = static_cast<uint32_t>(Random::scale(mix64(row.key), target_.partitions));
-      std::vector<Arrival>& arrivals = partitions[partition];
-      const Time arrival = spec_.pace == "rate" ? time_by_rate(i) : Time{latest - rows_.front().time_ns};
-      const uint64_t id = engine::record_id(target_.topic, partition, arrivals.size());
-      arrivals.push_back(
-          {arrival, {row.key, row.time_ns, *scaled_to(row.value, decimals), engine::fingerprint_of(id)}});
-    }
-    return partitions;
-  }
-
-  Time time_by_rate(size_t index) const {
-    const auto hours_ns = static_cast<unsigned __int128>(index) * 3'600'000'000'000u;
-    return {static_cast<int64_t>(hours_ns / std::max<uint64_t>(spec_.rate.per_hour, 1))};
-  }
-
-  const WorkloadSpec& spec_;
-  WorkloadTarget target_;
-  std::vector<Problem>& problems_;
-  std::vector<MissingColumn>& missing_;
-  std::string time_format_;
-  std::vector<Row> rows_;
-  Dictionary keys_;
-  size_t bad_lines_ = 0;
-};
+/// Reports a replay that takes long. False if it is over the limit.
+bool check_replay(const WorkloadSpec& spec, const std::vector<Event>& events, std::vector<Problem>& problems) {
+  const Event& first = events.front();
+  const Event& last = *std::ranges::max_element(events, {}, &Event::time_ns);
+  const bool by_rate = spec.pace == "rate";
+  const __int128 length = by_rate ? time_by_rate(spec, events.size() - 1) : __int128{last.time_ns} - first.time_ns;
+  if (length <= kLongReplay.ns) return true;
+  const bool allowed = length <= (kDay * int64_t{limits::kEventSpanDays}).ns;
+  const std::string cause =
+      by_rate ? fmt::format("{} events at {} take {}", events.size(), format_option(spec.rate),
+                            rough_distance(0, static_cast<int64_t>(std::min<__int128>(length, INT64_MAX))))
+              : fmt::format("the events span {} (line {} to line {})", rough_distance(first.time_ns, last.time_ns),
+                            first.line, last.line);
+  problems.push_back({spec.file,
+                      0,
+                      0,
+                      allowed
+                          ? cause + "; a run simulates all of that time and may be slow"
+                          : fmt::format("{}; the limit of simulated time is {} days", cause, limits::kEventSpanDays),
+                      by_rate ? "increase workload.rate"
+                              : "set `pace: rate` in the workload to replay them at workload.rate; windows still use "
+                                "the file's event times",
+                      {}});
+  return allowed;
+}
 
 }  // namespace
 
 std::shared_ptr<const Workload::Source> make_file_source(const WorkloadSpec& spec, WorkloadTarget target,
                                                          WorkloadResult& result) {
-  return FileReader(spec, target, result).read();
+  std::shared_ptr<const EventTable> table = event_table_of(spec);
+  result.problems = table->problems;
+  result.missing = table->missing;
+  if (table->events.empty() || !check_replay(spec, table->events, result.problems)) return nullptr;
+  return std::make_shared<FileSource>(spec, target, std::move(table));
 }
 
 }  // namespace wavetank::scenarios

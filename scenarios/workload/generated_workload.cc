@@ -35,6 +35,7 @@ class GeneratedSource final : public Workload::Source {
                         target.partitions),
         keys_(std::max<uint64_t>(spec.keys.count, 1)),
         epoch_ns_(kEventEpochNs + spec.ahead.ns),
+        duration_(spec.duration),
         lateness_(static_cast<uint64_t>(spec.out_of_order.ns) + 1),
         least_value_(spec.value_min),
         largest_value_(magnitude(spec.value_min) > magnitude(spec.value_max) ? spec.value_min : spec.value_max),
@@ -72,6 +73,19 @@ class GeneratedSource final : public Workload::Source {
 
   LargestValue largest_value() const override { return {largest_value_, 0}; }
 
+  Extent extent() const override {
+    const auto most = static_cast<int64_t>(static_cast<uint64_t>(least_value_) + values_ - 1);
+    return {least_value_, most, __int128{magnitude(largest_value_)} * total_, __int128{epoch_ns_} - lateness_,
+            __int128{epoch_ns_} + duration_.ns};
+  }
+
+  /// Any key may be drawn for every record whose slot is within reach of the window.
+  uint64_t most_in_window(Duration size) const override {
+    const Wide slots =
+        ((Wide{static_cast<uint64_t>(size.ns)} + lateness_) << kFractionBits) / std::max<Wide>(slot_, 1) + 2;
+    return static_cast<uint64_t>(std::min<Wide>(slots * target().partitions, total_));
+  }
+
  private:
   static uint64_t counter(uint32_t partition, uint64_t index) { return (uint64_t{partition} << 40) | index; }
 
@@ -107,6 +121,7 @@ class GeneratedSource final : public Workload::Source {
   uint64_t before_silence_;  // records of each of them
   uint64_t keys_;
   int64_t epoch_ns_;
+  Duration duration_;
   uint64_t lateness_;
   int64_t least_value_;
   int64_t largest_value_;

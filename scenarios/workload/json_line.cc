@@ -5,6 +5,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "env/limits.h"
+
 namespace wavetank::scenarios {
 namespace {
 
@@ -22,6 +24,7 @@ class Fields final : public nlohmann::json_sax<nlohmann::json> {
   bool binary(binary_t&) override { return true; }
   bool start_object(size_t) override {
     if (depth_++ == 0) return true;
+    if (too_deep()) return false;
     prefix_lengths_.push_back(prefix_.size());
     prefix_ = path_ + ".";
     return true;
@@ -38,22 +41,27 @@ class Fields final : public nlohmann::json_sax<nlohmann::json> {
   }
   bool start_array(size_t) override {
     ++lists_;
-    if (depth_ == 0) trouble = "it is a list, not an object";
-    return depth_ > 0;
+    if (depth_ == 0) trouble = "the line is a JSON array, not an object";
+    return depth_ > 0 && !too_deep();
   }
   bool end_array() override {
     --lists_;
     return true;
   }
   bool parse_error(size_t position, const std::string&, const nlohmann::detail::exception&) override {
-    trouble = fmt::format("it is not valid JSON at character {}", position);
+    trouble = fmt::format("invalid JSON at character {}", position);
     return false;
   }
 
  private:
+  bool too_deep() {
+    if (depth_ + lists_ <= int{limits::kNesting}) return false;
+    trouble = fmt::format("the JSON is nested deeper than the limit of {} levels", limits::kNesting);
+    return true;
+  }
   bool add(std::string text) {
     if (depth_ == 0) {
-      trouble = "it is not an object";
+      trouble = "the line is not a JSON object";
       return false;
     }
     if (lists_ == 0) fields.emplace_back(path_, std::move(text));

@@ -1,4 +1,4 @@
-// One line of a JSON Lines file as flat fields.
+// All fields of one line of a trace, flattened. Event files are read by scenarios/events/reader.h.
 #pragma once
 
 #include <string>

@@ -62,6 +62,18 @@ bool Workload::scale_values(int decimals) {
   return true;
 }
 
+Extent Workload::extent() const {
+  Extent extent = source_->extent();
+  // scale_values has checked that each value fits in 64 bits, so none of these products overflows.
+  extent.least *= factor_;
+  extent.most *= factor_;
+  extent.total *= factor_;
+  return extent;
+}
+
+uint64_t Workload::most_in_window(Duration size) const { return source_->most_in_window(size); }
+std::string Workload::description() const { return source_->description(); }
+
 WorkloadResult make_workload(const WorkloadSpec& spec, WorkloadTarget target, const Random& stream) {
   if (spec.file.empty()) return {Workload(make_generated_source(spec, target, stream)), {}};
   WorkloadResult result;

@@ -35,6 +35,20 @@ struct LargestValue {
   int line = 0;       ///< of the file; 0: it is generated
 };
 
+/// Bounds of a workload's values and event times, for any seed.
+struct Extent {
+  __int128 least = 0;
+  __int128 most = 0;
+  __int128 total = 0;  ///< at least the sum of all absolute values
+  __int128 earliest_ns = 0;
+  __int128 latest_ns = 0;
+};
+
+/// The distance from 0.
+constexpr uint64_t magnitude(int64_t value) {
+  return value < 0 ? 0 - static_cast<uint64_t>(value) : static_cast<uint64_t>(value);
+}
+
 /// Generated event times start here (2024-01-01T00:00:00Z), so that they look real and are never negative.
 constexpr int64_t kEventEpochNs = 1'704'067'200ll * 1'000'000'000;
 
@@ -69,6 +83,13 @@ class Workload {
   /// they are as many. False, and nothing changes, when not all values would fit 64 bits.
   bool scale_values(int decimals);
 
+  /// Values are in the units of records.
+  Extent extent() const;
+  /// At least the largest number of records with one key in one tumbling window of `size`.
+  uint64_t most_in_window(Duration size) const;
+  /// How a file was read, in one line; "" for generated records.
+  std::string description() const;
+
  private:
   std::shared_ptr<const Source> source_;
   int decimals_;
@@ -83,7 +104,7 @@ struct MissingColumn {
   std::vector<std::string> columns;  ///< those that there are
 };
 
-/// A workload, or why there is none. With `bad_lines: skip` a workload and the lines that it lacks.
+/// A workload, or why there is none. Beside a workload, `problems` are warnings, such as skipped lines.
 struct WorkloadResult {
   std::optional<Workload> workload;
   std::vector<Problem> problems;

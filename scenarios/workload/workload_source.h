@@ -8,11 +8,6 @@
 
 namespace wavetank::scenarios {
 
-/// The distance from 0.
-constexpr uint64_t magnitude(int64_t value) {
-  return value < 0 ? 0 - static_cast<uint64_t>(value) : static_cast<uint64_t>(value);
-}
-
 class Workload::Source {
  public:
   explicit Source(WorkloadTarget target) : target_(target) {}
@@ -26,6 +21,9 @@ class Workload::Source {
   virtual std::string key_text(uint64_t key) const { return std::to_string(key); }
   virtual int value_decimals() const { return 0; }
   virtual LargestValue largest_value() const = 0;
+  virtual Extent extent() const = 0;
+  virtual uint64_t most_in_window(Duration size) const = 0;
+  virtual std::string description() const { return {}; }
 
  private:
   WorkloadTarget target_;
@@ -34,7 +32,7 @@ class Workload::Source {
 std::shared_ptr<const Workload::Source> make_generated_source(const WorkloadSpec& spec, WorkloadTarget target,
                                                               const Random& stream);
 
-/// Null when the file cannot be used, and then `result` says why; a source with problems when lines of it were skipped.
+/// Null when the file cannot be used, and then `result` says why; a source with problems if there are warnings.
 std::shared_ptr<const Workload::Source> make_file_source(const WorkloadSpec& spec, WorkloadTarget target,
                                                          WorkloadResult& result);
 

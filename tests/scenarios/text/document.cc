@@ -27,7 +27,7 @@ TEST(Document, a_key_given_twice_is_a_problem_at_the_second) {
   const Document document = parse_document("a.yaml", "a: 1\nb: 2\na: 3\n");
   ASSERT_EQ(document.problems.size(), 1u);
   EXPECT_EQ(document.problems[0].line, 3);
-  EXPECT_EQ(document.problems[0].message, "key 'a' is given twice; first in line 1");
+  EXPECT_EQ(document.problems[0].message, "duplicate key 'a'; it first appears in line 1");
   EXPECT_EQ(document.problems[0].excerpt, "a: 3");
 }
 
@@ -35,7 +35,7 @@ TEST(Document, a_syntax_error_is_a_problem_with_its_place) {
   const Document document = parse_document("a.yaml", "a: 1\nb: [1, 2\nc: 3\n");
   ASSERT_EQ(document.problems.size(), 1u);
   EXPECT_GE(document.problems[0].line, 2);
-  EXPECT_TRUE(document.problems[0].message.starts_with("not valid YAML: "));
+  EXPECT_TRUE(document.problems[0].message.starts_with("invalid YAML: "));
   EXPECT_EQ(document.root.kind, Node::Kind::kNull);
 }
 
@@ -44,12 +44,12 @@ TEST(Document, a_tab_that_indents_is_called_one_where_it_stands) {
     const Document document = parse_document("a.yaml", text);
     ASSERT_EQ(document.problems.size(), 1u) << text;
     const Problem& problem = document.problems[0];
-    EXPECT_EQ(problem.message, "a tab indents this line, which YAML does not allow") << text;
+    EXPECT_EQ(problem.message, "YAML does not allow a tab as indentation") << text;
     EXPECT_EQ(problem.excerpt[static_cast<size_t>(problem.column) - 1], '\t') << text;
   }
   const Document elsewhere = parse_document("a.yaml", "a: {b: 1,\n\tc: 2}\nd: 1\ne: [1, 2\nf: 3\n");
   ASSERT_EQ(elsewhere.problems.size(), 1u);
-  EXPECT_TRUE(elsewhere.problems[0].message.starts_with("not valid YAML")) << "that tab is allowed";
+  EXPECT_TRUE(elsewhere.problems[0].message.starts_with("invalid YAML")) << "that tab is allowed";
 }
 
 TEST(Document, an_alias_stands_for_its_anchor_and_a_merge_adds_what_is_not_given) {
@@ -69,7 +69,62 @@ TEST(Document, aliases_that_unfold_without_end_are_refused) {
   }
   const Document document = parse_document("a.yaml", text);
   ASSERT_EQ(document.problems.size(), 1u);
-  EXPECT_NE(document.problems[0].message.find("too many values"), std::string::npos);
+  EXPECT_NE(document.problems[0].message.find("limit of 200000 keys and values"), std::string::npos);
+}
+
+std::string repeated_text(const std::string& text, size_t count) {
+  std::string all;
+  for (size_t i = 0; i < count; ++i) all += text;
+  return all;
+}
+
+std::string only_problem(const std::string& text) {
+  const Document document = parse_document("a.yaml", text);
+  EXPECT_LE(document.problems.size(), 1u);
+  return document.problems.empty() ? "" : document.problems[0].message;
+}
+
+TEST(Document, nesting_is_limited_also_through_aliases) {
+  const auto nested = [](size_t depth, const char* inside) {
+    return repeated_text("[", depth) + inside + repeated_text("]", depth);
+  };
+  const std::string too_deep = "the YAML is nested deeper than the limit of 100 levels";
+  EXPECT_EQ(only_problem(nested(100, "x")), "");
+  EXPECT_EQ(only_problem(nested(101, "x")), too_deep);
+  EXPECT_EQ(only_problem(nested(300'000, "x")), too_deep);
+  EXPECT_EQ(only_problem("a: &a " + nested(60, "x") + "\nb: " + nested(60, "*a")), too_deep);
+}
+
+TEST(Document, the_bytes_of_expanded_aliases_are_limited) {
+  EXPECT_EQ(only_problem("a: &a " + std::string(50'000, 'x') + "\nb: [" + repeated_text("*a,", 400) + "]"),
+            "the aliases expand to more than the limit of 16 MiB");
+}
+
+TEST(Document, lists_and_maps_are_limited_in_length) {
+  EXPECT_EQ(only_problem(repeated_text("- x\n", 10'000)), "");
+  EXPECT_EQ(only_problem(repeated_text("- x\n", 10'001)), "the list has more than the limit of 10000 items");
+  EXPECT_EQ(only_problem(repeated_text("k: x\n", 1'001)), "the map has more than the limit of 1000 keys");
+}
+
+TEST(Document, a_no_break_space_is_named_where_it_replaces_a_space) {
+  for (const char* text : {"a: 1\nb:\u00A0 2\nc: 3\n", "a:\n\u00A0\u00A0b: 2\n"}) {
+    const Document document = parse_document("a.yaml", text);
+    ASSERT_EQ(document.problems.size(), 1u) << text;
+    EXPECT_EQ(document.problems[0].line, 2);
+    EXPECT_NE(document.problems[0].message.find("no-break space"), std::string::npos);
+  }
+  EXPECT_EQ(only_problem("a: note:\u00A0text\n"), "");
+}
+
+TEST(Document, other_encodings_and_line_ends_give_the_same_tree) {
+  using namespace std::string_literals;
+  for (const std::string& text : {"a: 1\rb: \xC3\xBC\r"s, "a: 1\r\nb: \xFC\r\n---\r\n"s,
+                                  "\xFF\xFE"
+                                  "b\0:\0 \0\xFC\0"s}) {
+    const Document document = parse_document("a.yaml", text);
+    ASSERT_EQ(render(document.problems), "");
+    EXPECT_EQ(document.root.find("b")->text, "ü");
+  }
 }
 
 TEST(Document, an_unknown_alias_is_a_problem) {

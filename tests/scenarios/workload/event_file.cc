@@ -1,63 +1,17 @@
 // Events from files: CSV, JSON lines, times, decimals, and lines that cannot be read.
 #include <gtest/gtest.h>
-#include <rapidcheck.h>
 #include <unistd.h>
 
 #include <cstdio>
 #include <fstream>
 
 #include "env/hash.h"
-#include "scenarios/workload/column.h"
-#include "scenarios/workload/csv.h"
 #include "scenarios/workload/json_line.h"
 #include "scenarios/workload/workload.h"
 #include "tests/scenarios/golden.h"
 
 namespace wavetank::scenarios {
 namespace {
-
-std::string quoted(const std::string& field) {
-  std::string text = "\"";
-  for (const char c : field) text += c == '"' ? std::string("\"\"") : std::string(1, c);
-  return text + "\"";
-}
-
-TEST(Csv, whatever_is_quoted_reads_back) {
-  ASSERT_TRUE(rc::check([](const std::vector<std::vector<std::string>>& rows) {
-    std::string text;
-    size_t written = 0;
-    for (const auto& row : rows) {
-      if (row.empty()) continue;
-      for (size_t i = 0; i < row.size(); ++i) text += (i > 0 ? "," : "") + quoted(row[i]);
-      text += written++ % 2 == 0 ? "\n" : "\r\n";
-    }
-    CsvReader reader(text);
-    std::vector<std::string> fields;
-    for (const auto& row : rows) {
-      if (row.empty()) continue;
-      RC_ASSERT(reader.next(fields));
-      RC_ASSERT(reader.trouble().empty());
-      RC_ASSERT(fields == row);
-    }
-    RC_ASSERT(!reader.next(fields));
-  }));
-}
-
-TEST(Csv, rows_know_their_lines_also_after_fields_of_several_lines) {
-  CsvReader reader("a,b\n\"x\ny\",2\n\n3,\"open\n4,5");
-  std::vector<std::string> fields;
-  ASSERT_TRUE(reader.next(fields));
-  ASSERT_TRUE(reader.next(fields));
-  EXPECT_EQ(reader.line(), 2);
-  EXPECT_EQ(fields[0], "x\ny");
-  ASSERT_TRUE(reader.next(fields));
-  EXPECT_EQ(reader.line(), 5);
-  EXPECT_EQ(reader.trouble(), "a quote is not closed");
-  ASSERT_TRUE(reader.next(fields));
-  EXPECT_EQ(reader.line(), 6);
-  EXPECT_EQ(fields, (std::vector<std::string>{"4", "5"}));
-  EXPECT_FALSE(reader.next(fields));
-}
 
 TEST(JsonLine, keeps_the_digits_of_numbers_and_names_inner_fields) {
   const auto fields = parse_json_line(
@@ -69,40 +23,9 @@ TEST(JsonLine, keeps_the_digits_of_numbers_and_names_inner_fields) {
 }
 
 TEST(JsonLine, says_what_is_no_object) {
-  EXPECT_EQ(parse_json_line("[1]").error().message, "it is a list, not an object");
-  EXPECT_EQ(parse_json_line("7").error().message, "it is not an object");
-  EXPECT_NE(parse_json_line("{\"a\": }").error().message.find("not valid JSON"), std::string::npos);
-}
-
-TEST(Column, times_are_read_exactly_in_every_format) {
-  EXPECT_EQ(*parse_event_time("1970-01-01T00:00:00Z", "iso8601"), 0);
-  EXPECT_EQ(*parse_event_time("2024-05-01T12:00:00.250+02:00", "iso8601"), 1714557600250000000);
-  EXPECT_EQ(*parse_event_time("2024-02-29", "iso8601"), 1709164800000000000);
-  EXPECT_EQ(*parse_event_time("1969-12-31 23:59:59", "iso8601"), -1000000000);
-  EXPECT_EQ(*parse_event_time("1714557600.25", "s"), 1714557600250000000);
-  EXPECT_EQ(*parse_event_time("1714557600250", "ms"), 1714557600250000000);
-  for (const char* text : {"2023-02-29", "2024-13-01", "2024-05-01T25:00", "2024-05-01T12:00:00x", "yesterday"})
-    EXPECT_FALSE(parse_event_time(text, "iso8601").has_value()) << text;
-}
-
-TEST(Column, a_columns_time_format_is_told_from_its_first_value) {
-  EXPECT_EQ(detect_time_format("2024-05-01T12:00:00Z"), "iso8601");
-  EXPECT_EQ(detect_time_format("1714557600"), "s");
-  EXPECT_EQ(detect_time_format("1714557600000"), "ms");
-  EXPECT_EQ(detect_time_format("1714557600000000"), "us");
-  EXPECT_EQ(detect_time_format("1714557600000000000"), "ns");
-  EXPECT_EQ(detect_time_format("noon"), std::nullopt);
-}
-
-TEST(Column, every_integer_is_its_own_decimal_and_key) {
-  ASSERT_TRUE(rc::check([](int64_t number, uint64_t key) {
-    const Result<Decimal> decimal = parse_decimal(std::to_string(number));
-    RC_ASSERT(decimal.has_value());
-    RC_ASSERT(*scaled_to(*decimal, decimal->decimals) == number);
-    RC_ASSERT(*plain_integer(std::to_string(key)) == key);
-  }));
-  EXPECT_EQ(plain_integer("007"), std::nullopt);
-  EXPECT_EQ(plain_integer("18446744073709551616"), std::nullopt);
+  EXPECT_EQ(parse_json_line("[1]").error().message, "the line is a JSON array, not an object");
+  EXPECT_EQ(parse_json_line("7").error().message, "the line is not a JSON object");
+  EXPECT_NE(parse_json_line("{\"a\": }").error().message.find("invalid JSON"), std::string::npos);
 }
 
 /// A file with that text, gone with the object.
@@ -201,12 +124,12 @@ TEST(EventFile, bad_lines_are_told_with_their_numbers_and_reasons) {
                  ".csv");
   file.spec.value = "value";
   EXPECT_EQ(file.problems(),
-            ":3: time: 'soon' is not a time in s since 1970\n"
-            ":4: it has 2 fields, the header has 3\n"
+            ":3: time: 'soon' is not a number, but this column holds seconds since 1970\n"
+            ":4: the row has 2 fields, but the header has 3\n"
             ":5: key: the key is empty\n"
-            ":6: a quote is not closed\n"
+            ":6: a quoted field has no closing quote\n"
             ":7: value: 'lots' is not a number\n"
-            ":8: value: too large for 64 bits with 3 decimals\n");
+            ":8: value: the value does not fit in 64 bits\n");
   EXPECT_FALSE(file.read().workload.has_value());
   file.spec.bad_lines = "skip";
   EXPECT_EQ(file.read().workload->total(), 2u);
@@ -217,7 +140,7 @@ TEST(EventFile, of_many_bad_lines_the_first_are_told_and_the_others_counted) {
   std::string text = "key,time\n";
   for (int i = 0; i < 50; ++i) text += "k,x\n";
   const std::string problems = EventFile(text, ".csv").problems();
-  EXPECT_EQ(std::count(problems.begin(), problems.end(), '\n'), 21);
+  EXPECT_EQ(std::count(problems.begin(), problems.end(), '\n'), 22) << "20 lines, one hint and the count";
   EXPECT_TRUE(problems.ends_with(": 30 more lines cannot be read\n"));
 }
 
@@ -236,11 +159,130 @@ TEST(EventFile, a_missing_column_is_told_once_and_is_no_fault_of_the_lines) {
 
 TEST(EventFile, missing_and_empty_files_say_so) {
   EXPECT_EQ(EventFile("", ".csv").problems(), ": the file is empty\n");
-  EXPECT_EQ(EventFile("key,time\n", ".csv").problems(), ": there are no events\n");
+  EXPECT_EQ(EventFile("key,time\n", ".csv").problems(), ": the file has no events\n");
   WorkloadSpec spec;
   spec.file = "/nowhere/none.csv";
   EXPECT_EQ(render(make_workload(spec, {}, Random(1)).problems),
-            "/nowhere/none.csv: cannot be read: there is no such file\n");
+            "/nowhere/none.csv: cannot read the file: No such file or directory\n");
+}
+
+/// "key time value" of each record, with times in seconds; or the problems.
+std::string records_of(const EventFile& file) {
+  const WorkloadResult result = file.read();
+  if (!result.workload) return file.problems();
+  std::string text;
+  for (uint64_t i = 0; i < result.workload->count(0); ++i) {
+    const engine::Record record = result.workload->at(0, i).record;
+    text += fmt::format("{} {} {};", result.workload->key_text(record.key), record.time_ns / 1'000'000'000,
+                        result.workload->value_text(record.value));
+  }
+  return text;
+}
+
+std::string records_of(const std::string& text, const char* ending = ".csv") {
+  EventFile file(text, ending);
+  file.spec.value = "value";
+  return records_of(file);
+}
+
+TEST(EventFile, floats_are_rounded_and_the_precision_is_stated) {
+  EventFile file("key,time,value\na,1,0.30000000000000004\na,2,120.5\na,3,5.551115123125783e-17\n", ".csv");
+  file.spec.value = "value";
+  EXPECT_EQ(records_of(file), "a 1 0.3;a 2 120.5;a 3 0.0;");
+  EXPECT_TRUE(file.read().workload->description().ends_with("2 values rounded to 9 decimal places"));
+  file.spec.decimals = 0;
+  EXPECT_EQ(records_of(file), "a 1 0;a 2 121;a 3 0;");
+  file.spec.decimals = 17;
+  EXPECT_TRUE(records_of(file).starts_with(
+      ":3: value: the value does not fit in 64 bits with the 17 decimal places that line 2 has"));
+}
+
+TEST(EventFile, exact_decimals_are_not_rounded) {
+  EXPECT_EQ(records_of("key,time,value\na,1,0.000000000123\n"), "a 1 0.000000000123;");
+  EXPECT_EQ(records_of("key,time,value\na,1,12345678901234.56\n"), "a 1 12345678901234.56;");
+}
+
+TEST(EventFile, large_floats_are_rounded_so_that_their_sum_fits) {
+  EXPECT_EQ(records_of("key,time,value\na,1,0.33333333333333331\na,2,50000000000\n"),
+            "a 1 0.33333333;a 2 50000000000.00000000;");
+}
+
+TEST(EventFile, a_later_row_resolves_ambiguous_earlier_ones) {
+  EXPECT_EQ(records_of("key;time;value\na;02/01/1970;1.234\nb;13/01/1970;0,5\n"), "a 86400 1234.0;b 1036800 0.5;");
+  EXPECT_EQ(records_of("key;time;value\na;1;1,234\n"),
+            ":2: value: '1,234' is ambiguous: the comma may mark decimals or thousands\n  set workload.decimal_mark to "
+            "point or comma\n");
+  EXPECT_EQ(records_of("key,time,value\na,02/01/1970,1\n"),
+            ":2: time: '02/01/1970' is ambiguous: the day or the month may come first\n  set workload.time_format to "
+            "dmy or mdy\n");
+}
+
+TEST(EventFile, the_guessed_unit_and_the_span_are_described) {
+  const EventFile file("key,time\na,20240503\na,20240504\n", ".csv");
+  EXPECT_EQ(file.read().workload->description(),
+            "2 events from 1970-08-23T06:21:43Z to 1970-08-23T06:21:44Z (1.00 s); times read as seconds since 1970 "
+            "(guessed)");
+  EXPECT_NE(file.problems().find("set workload.time_format to yyyymmdd"), std::string::npos);
+}
+
+TEST(EventFile, a_time_far_from_the_others_is_reported_with_its_line) {
+  const EventFile file("key,time\na,1714723201000\na,1714723211\n", ".csv");
+  EXPECT_TRUE(file.read().workload.has_value());
+  EXPECT_TRUE(file.problems().starts_with(":3: the time 1970-01-20T20:18:43.211Z is 54 years before"))
+      << file.problems();
+}
+
+TEST(EventFile, a_long_replay_is_announced_and_one_over_the_limit_is_refused) {
+  EventFile month("key,time\na,2024-01-01\na,2024-01-31\n", ".csv");
+  EXPECT_TRUE(month.read().workload.has_value());
+  EXPECT_TRUE(month.problems().starts_with(": the events span 30 days"));
+  EXPECT_NE(month.problems().find("pace: rate"), std::string::npos);
+  month.spec.pace = "rate";
+  EXPECT_EQ(month.problems(), "");
+  const EventFile centuries("key,time\na,1700-01-01\na,2200-01-01\n", ".csv");
+  EXPECT_FALSE(centuries.read().workload.has_value());
+  EXPECT_NE(centuries.problems().find("the limit of simulated time is 366 days"), std::string::npos);
+}
+
+TEST(EventFile, null_keys_are_spread_over_partitions_and_null_values_are_refused) {
+  const EventFile file("{\"key\":null,\"time\":1}\n{\"key\":null,\"time\":2}\n", ".jsonl");
+  EXPECT_EQ(file.read(2).workload->count(0), 1u);
+  EXPECT_EQ(file.read(2).workload->count(1), 1u);
+  EXPECT_EQ(records_of(R"({"key":"a","time":1,"value":null})", ".jsonl"), ":1: value: the field is null\n");
+}
+
+TEST(EventFile, debezium_deletes_are_events_and_tombstones_are_not) {
+  EventFile file(R"({"before":null,"after":{"id":1,"n":5},"time":1}
+{"before":{"id":1,"n":5},"after":null,"time":2}
+null
+{"before":{"id":2,"n":null},"after":null,"time":3})",
+                 ".jsonl");
+  file.spec.key = "after.id";
+  file.spec.value = "after.n";
+  EXPECT_EQ(records_of(file), "1 1 5;1 2 5;2 3 0;");
+  EXPECT_TRUE(file.read().workload->description().ends_with(
+      "2 deletes read from 'before'; 1 delete without a value counted as 0; 1 tombstone skipped"));
+}
+
+TEST(EventFile, a_pipe_serves_several_reads_with_different_settings) {
+  int ends[2];
+  ASSERT_EQ(::pipe(ends), 0);
+  const std::string_view text = "key,time,value\na,1,7\n";
+  ASSERT_EQ(::write(ends[1], text.data(), text.size()), static_cast<ssize_t>(text.size()));
+  ::close(ends[1]);
+  WorkloadSpec spec;
+  spec.file = fmt::format("/dev/fd/{}", ends[0]);
+  EXPECT_EQ(make_workload(spec, {}, Random(1)).workload.value().at(0, 0).record.value, 1);
+  ::close(ends[0]);
+  spec.value = "value";
+  EXPECT_EQ(make_workload(spec, {}, Random(1)).workload.value().at(0, 0).record.value, 7);
+}
+
+TEST(EventFile, a_file_that_changes_is_read_again) {
+  const EventFile file("key,time\na,1\n", ".csv");
+  EXPECT_EQ(records_of(file), "a 1 1;");
+  std::ofstream(file.spec.file) << "key,time\nb,2\n";
+  EXPECT_EQ(records_of(file), "b 2 1;");
 }
 
 TEST(EventFile, the_catalogues_orders_are_all_readable_and_slightly_out_of_order) {

@@ -1,0 +1,82 @@
+// libFuzzer target for the project's own parsers. The first byte of an input chooses the parser. See run.sh.
+#include <cstdint>
+#include <string_view>
+
+#include "env/check.h"
+#include "env/option.h"
+#include "faults/selector.h"
+#include "scenarios/events/columns.h"
+#include "scenarios/events/reader.h"
+
+namespace wavetank {
+namespace {
+
+void fuzz_selector(std::string_view text) {
+  static const faults::Population population{
+      {{{"worker-1", "worker", "a"}, {"worker-2", "worker", "b"}, {"broker-1", "broker", "a"}}, {{}, {"sum", "sum/0"}}},
+      {2},
+      {{1, 0}}};
+  (void)faults::validate_link(text, population.roster, {});
+  Random random(1);
+  if (const Result<faults::Selector> selector = faults::Selector::parse(text))
+    for (const NodeId node : selector->resolve(population, random))
+      CHECK(node < population.roster.nodes.size(), "node {}", node);
+}
+
+/// The canonical form of an accepted text must mean the same.
+template <class... T>
+void fuzz_units(std::string_view text) {
+  const auto round_trip = [&](auto value) {
+    auto again = value;
+    if (parse_option(text, value))
+      CHECK(parse_option(format_option(value), again) && again == value, "{}", format_option(value));
+  };
+  (round_trip(T{}), ...);
+}
+
+void fuzz_distribution(std::string_view text) {
+  const Result<Distribution> distribution = Distribution::parse(text);
+  if (!distribution) return;
+  CHECK(Distribution::parse(distribution->text()).has_value(), "{}", distribution->text());
+  Duration previous;
+  for (const uint64_t draw : {uint64_t{0}, UINT64_MAX / 2, UINT64_MAX - (UINT64_MAX >> 11), UINT64_MAX}) {
+    CHECK(distribution->quantile(draw) >= previous, "quantiles of {} descend", distribution->text());
+    previous = distribution->quantile(draw);
+  }
+}
+
+void fuzz_cell(std::string_view text) {
+  (void)event_files::NumberColumn({}).parse(text);
+  for (const char* format : {"auto", "ms", "mdy", "spreadsheet"})
+    (void)event_files::TimeColumn({.time_format = format}).parse(text);
+}
+
+void fuzz_file(std::string_view bytes, std::vector<std::string> fields) {
+  const auto reader = event_files::Reader::open(event_files::memory_stream(bytes), {std::move(fields)});
+  if (!reader) return;
+  uint64_t line = 0;
+  for (event_files::Record record; (*reader)->next(record).value_or(false); line = record.line) {
+    CHECK(record.line > line, "line {} follows line {}", record.line, line);
+    if (!record.problem.empty()) continue;
+    for (const event_files::Field& field : record.fields)
+      CHECK(event_files::is_utf8(field.text), "line {} is not UTF-8", record.line);
+  }
+}
+
+}  // namespace
+}  // namespace wavetank
+
+extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
+  using namespace wavetank;
+  if (size == 0) return 0;
+  const std::string_view text(reinterpret_cast<const char*>(data) + 1, size - 1);
+  if (data[0] == 's') fuzz_selector(text);
+  if (data[0] == 'u')
+    fuzz_units<int64_t, uint32_t, Decimal, Duration, CpuTime, ByteSize, Bandwidth, Rate, Probability, CountRange>(text);
+  if (data[0] == 'd') fuzz_distribution(text);
+  if (data[0] == 'c') fuzz_cell(text);
+  if (data[0] == 'f') fuzz_file(text, {"k", "t"});
+  if (data[0] == 'n') fuzz_file(text, {"1", "2"});
+  if (data[0] == 'j') fuzz_file(text, {"k", "p.after.v"});
+  return 0;
+}

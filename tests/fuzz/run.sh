@@ -1,0 +1,24 @@
+#!/usr/bin/env bash
+# run.sh [SECONDS]: builds parsers.cc with libFuzzer and sanitizers, and fuzzes for SECONDS (default: 60).
+# The corpus and any failing input stay in build/fuzz. To reproduce a failure: build/fuzz/parsers build/fuzz/crash-…
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+out=build/fuzz
+mkdir -p "$out/corpus"
+
+# One translation unit compiles in a fraction of the time of twenty.
+printf '#include "%s"\n' env/{check,decimal,distribution,escape,nearest,option,time}.cc faults/selector.cc \
+  scenarios/events/*.cc tests/fuzz/parsers.cc >"$out/all.cc"
+clang++ -std=c++20 -O1 -gline-tables-only -fsigned-char -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all \
+  -I. "$out/all.cc" -o "$out/parsers" -lfmt -lsimdjson -lz -lzstd
+
+seeds=(
+  'sany 2 of (worker-*, zone: a), leader-of(brokers) <-> owner-of(sum/0)'
+  'u4m30.5s' 'u-1.25k' 'u32KiB' 'u1Gbit/s' 'u50k/s' 'u0.1%' 'u10..20k' 'u9223372036854775807ns'
+  'dlognormal(p50: 1ms, p99: 8ms)' 'duniform(1ms, 3d)' 'dexponential(mean: 2w)'
+  'c2024-05-03T10:00:04.25+02:00[Europe/Berlin]' 'cFri May 3 08:00:00 PM CEST 2024' 'c5/3/24 8:00' 'c-1.234,5e+12'
+  $'fTitle\r\n\r\nk;t\r\n"a""\n";1,5\r\n\xfc;2' $'na,1\nb,2\n'
+  $'j{"k":"\\u00fc","x":[1,{"y":null}],"p":"{\\"before\\":{\\"v\\":1.5},\\"after\\":null}"}\nnull'
+)
+for i in "${!seeds[@]}"; do printf '%s' "${seeds[i]}" >"$out/corpus/seed-$i"; done
+"$out/parsers" -max_total_time="${1:-60}" -max_len=512 -timeout=10 -print_funcs=0 -artifact_prefix="$out/" "$out/corpus"
