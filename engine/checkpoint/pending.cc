@@ -85,7 +85,7 @@ Checkpoints::Actions Checkpoints::give_up(AbortReason reason, std::vector<uint32
   // Who tolerates three failures waits for three timeouts, however long each has become.
   const int64_t timeouts = (now - pending_->began) / config_.timeout;
   failures_ += static_cast<uint32_t>(std::max(timeouts, int64_t{1}));
-  if (now >= expires_at()) ++expired_;
+  if (grows_ && now >= expires_at()) ++expired_;
   if (triggered) aborted_ = pending_->checkpoint;
   pending_.reset();
   next_trigger_ = std::max(next_trigger_, now + config_.min_pause);

@@ -55,6 +55,8 @@ class Checkpoints {
 
   /// Tasks may still hold channels for that checkpoint, which another coordinator has triggered.
   void given_up(uint64_t checkpoint) { aborted_ = checkpoint; }
+  /// Keeps the timeout as configured, however many checkpoints expire.
+  void fix_timeout() { grows_ = false; }
   Actions tick(Time now);
   Actions reserved(uint64_t checkpoint);
   Actions acknowledge(const AcknowledgeCheckpoint& ack);
@@ -119,6 +121,7 @@ class Checkpoints {
   bool final_ = false;
   uint32_t failures_ = 0;
   uint32_t expired_;
+  bool grows_ = true;
 };
 
 }  // namespace wavetank::engine

@@ -3,8 +3,6 @@
 
 #include <algorithm>
 
-#include "engine/control/placement.h"
-
 namespace wavetank::engine {
 namespace {
 
@@ -25,6 +23,12 @@ Execution::Execution(const EngineConfig& config, const Plan& plan, const Roster&
       late_orders_(lessons.late_orders),
       late_deployments_(lessons.late_deployments),
       blocklist_(std::move(lessons.blocklist)) {}
+
+Execution::Actions Execution::restart_after_lease(Time now) {
+  phase_ = Phase::kBackingOff;
+  resume_at_ = now + config_.failover.lease;
+  return {Restarting{config_.failover.lease, FailureReason::kCoordinator}};
+}
 
 void Execution::take_over(Time until, uint32_t epoch) {
   phase_ = Phase::kTakingOver;
@@ -59,6 +63,7 @@ Execution::Actions Execution::tick(Time now) {
     actions.push_back(Begin{attempt_ + 1});
   }
   watch_deployment(now, actions);
+  watch_slot_request(now, actions);
   // A worker can answer heartbeats and yet never hear that its tasks are to end. Given up, it has to register anew,
   // which ends them.
   if (phase_ == Phase::kCancelling && now >= cancel_until_)
@@ -85,6 +90,32 @@ void Execution::watch_slots(Time now) {
     slots_since_ = now;
 }
 
+/// No task is running, so there is nothing to cancel.
+void Execution::watch_slot_request(Time now, Actions& actions) {
+  if (!slot_request_.fails(lacks_slots(), attempt_ == 0, now)) return;
+  failure_ = FailureReason::kNoSlots;
+  actions.push_back(Failing{0, failure_});
+  back_off(now, actions);
+}
+
+/// Held slots are reused unless the blocklist has a worker to avoid.
+std::vector<NodeId> Execution::place() {
+  const bool spread = config_.load_balance == "slots";
+  if (!config_.slots.retained) return blocklist_.place(plan_, roster_.workers(), attempt_, spread);
+  std::vector<NodeId> nodes = blocklist_.blocks_any() ? blocklist_.place(plan_, roster_.workers(), attempt_, spread)
+                                                      : place_in_held_slots(plan_, roster_.workers(), held_, spread);
+  if (nodes.empty()) return nodes;
+  held_.resize(plan_.slots);
+  for (size_t i = 0; i < nodes.size(); ++i)
+    held_[plan_.tasks[i].subtask] = {nodes[i], roster_.find(nodes[i])->incarnation};
+  return nodes;
+}
+
+bool Execution::holds_slot_on(const LiveWorker& worker) const {
+  return std::ranges::any_of(
+      held_, [&](const HeldSlot& slot) { return slot.node == worker.node && slot.worker == worker.incarnation; });
+}
+
 void Execution::begun(uint32_t attempt) {
   attempt_ = attempt;
   tasks_.clear();
@@ -93,8 +124,7 @@ void Execution::begun(uint32_t attempt) {
 Execution::Actions Execution::deploy(Time now) {
   if (phase_ != Phase::kPreparing) return {};
   const uint32_t turns = blocklist_.turns();
-  const std::vector<NodeId> nodes =
-      blocklist_.place(plan_, roster_.workers(), attempt_, config_.load_balance == "slots");
+  const std::vector<NodeId> nodes = place();
   on_blamed_workers_ = blocklist_.turns() != turns;
   if (nodes.empty()) return fail(FailureReason::kWorkerLost, now);
   tasks_.assign(plan_.tasks.size(), {});
@@ -172,6 +202,11 @@ Execution::Actions Execution::start_all() {
   return {OutputGone{static_cast<uint32_t>(lost - tasks_.begin()) + 1, committed}};
 }
 
+Execution::Actions Execution::start_despite_lost_output() {
+  started_ = true;
+  return repeat();
+}
+
 Execution::Actions Execution::running(const TaskRunning& said, Address from, Time now) {
   const bool taken = phase_ == Phase::kTakingOver && said.epoch == epoch_;
   if (taken && said.attempt == attempt_ && said.task >= 1 && said.task <= tasks_.size()) {
@@ -240,13 +275,13 @@ void Execution::watch_deployment(Time now, Actions& actions) {
     if (first == 0) first = task;
     if (late.insert(status.node).second) actions.push_back(Expired{task, status.node});
   }
-  ++(unheard ? late_orders_ : late_deployments_);
+  if (config_.growing_timeouts) ++(unheard ? late_orders_ : late_deployments_);
   const Actions failing = fail(first, FailureReason::kDeployment, now);
   actions.insert(actions.end(), failing.begin(), failing.end());
   // Where most are late, it is no worker's fault: there is much to read.
   const bool most = 2 * late.size() > roster_.workers().size();
   for (const NodeId node : late) {
-    if (!most) blocklist_.block(node, attempt_);
+    if (!most && config_.restart.blocklist) blocklist_.block(node, attempt_);
     actions.push_back(GiveUp{node});
   }
 }
@@ -254,7 +289,8 @@ void Execution::watch_deployment(Time now, Actions& actions) {
 Execution::Actions Execution::failed(uint32_t attempt, uint32_t task, FailureReason reason, Time now) {
   if (attempt != attempt_ || task == 0 || task > tasks_.size()) return {};
   // Also while the attempt is being cancelled: of many workers that have lost the store, each one is to be known.
-  if (reason == FailureReason::kSource || reason == FailureReason::kSink || reason == FailureReason::kRestore) {
+  if (config_.restart.blocklist &&
+      (reason == FailureReason::kSource || reason == FailureReason::kSink || reason == FailureReason::kRestore)) {
     if (most_are_ready())
       blocklist_.block(tasks_[task - 1].node, attempt);
     else
@@ -278,6 +314,7 @@ void Execution::peers_silent(const PeersSilent& said, Time now) {
 /// Who could not reach whom is known from those that tried. Else tasks wait for barriers from those before them: only
 /// the first chain that has not acknowledged may have held them up.
 Execution::Actions Execution::checkpoints_failed(const std::vector<uint32_t>& missing, FailureReason reason, Time now) {
+  if (!config_.restart.blocklist) return fail(reason, now);
   const Time lately = now - std::max(config_.heartbeat.timeout, 2 * config_.request.timeout);  // tasks repeat it
   std::erase_if(silent_, [&](const auto& each) { return each.second < lately; });
   for (const auto& [two, told] : silent_) blocklist_.apart(two.first, two.second, attempt_);
@@ -337,19 +374,21 @@ Execution::Actions Execution::worker_lost(NodeId node, Time now) {
 
 void Execution::back_off(Time now, Actions& actions) {
   // Only what has run can be restarted, and only what has failed: not an attempt that could merely not be taken over.
-  // To go back to an older checkpoint, or to read one again, has limits of its own.
+  // To go back to an older checkpoint, or to read one again, has limits of its own; without rollback a
+  // failed restore counts like any other failure.
   const bool unread = failure_ == FailureReason::kUnreadable || failure_ == FailureReason::kReadRefused ||
                       failure_ == FailureReason::kRestore;
   const bool at_once = not_taken_over(failure_) || failure_ == FailureReason::kOutputExpired;
   const bool missing = tasks_.empty() && failure_ == FailureReason::kWorkerLost;  // waited for as it is
   std::optional<Duration> delay = 0_s;
-  if (!unread && !at_once && !tasks_.empty())
+  if (failure_ == FailureReason::kNoSlots || (unread ? !config_.checkpoint.rollback : !at_once && !tasks_.empty()))
     delay = backoff_.failed(now, random_);
   else if (!at_once && !missing)
     delay = kReadAgain;
   phase_ = delay ? Phase::kBackingOff : Phase::kOver;
   if (!delay) return actions.push_back(GivenUp{});
   resume_at_ = now + *delay;
+  if (config_.models_flink()) backoff_.count_reset_from(resume_at_);
   actions.push_back(Restarting{*delay, failure_});
 }
 

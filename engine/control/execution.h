@@ -11,7 +11,9 @@
 #include "engine/config.h"
 #include "engine/control/lessons.h"
 #include "engine/control/messages.h"
+#include "engine/control/placement.h"
 #include "engine/control/roster.h"
+#include "engine/control/slot_request.h"
 #include "engine/job/plan.h"
 
 namespace wavetank::engine {
@@ -102,6 +104,10 @@ class Execution {
   Execution(const EngineConfig& config, const Plan& plan, const Roster& roster, uint32_t attempt, Lessons lessons,
             Random& random);
 
+  /// The coordinator became the leader at `now`: a standalone cluster's start-up time begins.
+  void cluster_started(Time now) { slot_request_.cluster_started(now, attempt_ != 0); }
+  /// Instead of take_over(): the job restarts when the previous leader's lease has expired. Not a restart attempt.
+  Actions restart_after_lease(Time now);
   /// Before anything else. Only what tasks say to this `epoch` counts.
   void take_over(Time until, uint32_t epoch);
   /// A worker has these tasks, each of which will say how it is when it has time.
@@ -116,6 +122,8 @@ class Execution {
   Actions ready(const TaskReady& said, Address from, Time now);
   Actions running(const TaskRunning& said, Address from, Time now);
   Actions not_running(const TaskNotRunning& said, Time now);
+  /// In answer to OutputGone: the tasks start anyway, and sinks skip the commits that their brokers refuse.
+  Actions start_despite_lost_output();
   /// Nobody may be started yet. What tasks have said grows old meanwhile: all have to say anew that they are ready.
   void hold() { started_ = false; }
   /// A task that counts acknowledges a checkpoint, as it does again and again while its broker keeps its output.
@@ -137,6 +145,8 @@ class Execution {
   bool proven(Time now) const;
   /// There are not enough workers, and nothing else is in its way.
   bool lacks_slots() const { return phase_ == Phase::kWaitingForSlots && slots_since_ == Time::never(); }
+  /// Whether the job retains a slot on this incarnation of the worker.
+  bool holds_slot_on(const LiveWorker& worker) const;
   /// Checkpoints fail, the last one for want of these tasks' acknowledgements.
   Actions checkpoints_failed(const std::vector<uint32_t>& missing, FailureReason reason, Time now);
   /// `node` runs no task of this attempt any more.
@@ -184,6 +194,8 @@ class Execution {
   Actions run(Time now, Running how);
   std::vector<uint32_t> starting() const;
   void watch_slots(Time now);
+  void watch_slot_request(Time now, Actions& actions);
+  std::vector<NodeId> place();
   void watch_deployment(Time now, Actions& actions);
   Actions fail(uint32_t task, FailureReason reason, Time now);
   void cancel_all(Actions& actions);
@@ -195,6 +207,8 @@ class Execution {
   const Roster& roster_;
   Random& random_;
   RestartBackoff backoff_;
+  SlotRequest slot_request_{config_.slots};
+  std::vector<HeldSlot> held_;  ///< by subtask index, with `slots.retained`
   Phase phase_ = Phase::kWaitingForSlots;
   uint32_t attempt_;
   std::vector<TaskStatus> tasks_;  ///< by number, from 1

@@ -36,4 +36,25 @@ std::vector<NodeId> place_tasks(const Plan& plan, const std::vector<LiveWorker>&
   return nodes;
 }
 
+std::vector<NodeId> place_in_held_slots(const Plan& plan, std::vector<LiveWorker> workers,
+                                        const std::vector<HeldSlot>& held, bool spread) {
+  std::vector<NodeId> slots(plan.slots, kNoNode);
+  uint32_t missing = plan.slots;
+  for (size_t slot = 0; slot < held.size(); ++slot) {
+    const auto worker = std::ranges::find(workers, held[slot].node, &LiveWorker::node);
+    if (worker == workers.end() || worker->incarnation != held[slot].worker) continue;
+    slots[slot] = worker->node;
+    --worker->slots;
+    --missing;
+  }
+  const std::vector<NodeId> fresh = spread ? dealt(missing, workers) : filled(missing, workers);
+  if (fresh.size() < missing) return {};
+  auto next = fresh.begin();
+  for (NodeId& slot : slots)
+    if (slot == kNoNode) slot = *next++;
+  std::vector<NodeId> nodes;
+  for (const TaskPlan& task : plan.tasks) nodes.push_back(slots[task.subtask]);
+  return nodes;
+}
+
 }  // namespace wavetank::engine

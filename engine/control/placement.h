@@ -13,4 +13,15 @@ namespace wavetank::engine {
 /// Empty if there are too few slots.
 std::vector<NodeId> place_tasks(const Plan& plan, const std::vector<LiveWorker>& workers, bool spread = true);
 
+/// A slot that a job holds: on which worker, in which incarnation.
+struct HeldSlot {
+  NodeId node = kNoNode;
+  Incarnation worker;
+};
+
+/// Like place_tasks(), but each subtask index keeps its slot in `held` if that worker is still in `workers`, reachable
+/// or not. Only the other slots are allocated anew.
+std::vector<NodeId> place_in_held_slots(const Plan& plan, std::vector<LiveWorker> workers,
+                                        const std::vector<HeldSlot>& held, bool spread);
+
 }  // namespace wavetank::engine

@@ -47,6 +47,9 @@ class RestartBackoff {
     return exponential ? backoff_.delay(before, random) : config_.initial;
   }
 
+  /// Flink counts `reset_after` from the restart, not from the failure before it.
+  void count_reset_from(Time restart) { history_.last_failure = restart; }
+
   const RestartHistory& history() const { return history_; }
 
  private:

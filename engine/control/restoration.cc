@@ -180,6 +180,7 @@ void Restoration::teach(Lessons& lessons) const {
 }
 
 void Restoration::keep_output(Time now, std::vector<BrokerMessage>& out) {
+  if (!config_.transaction_renewal) return;
   if (runs_ || catalogue_.newest() == nullptr || now < keep_at_) return;
   keep_at_ = now + keep_every_;
   for (size_t i = 0; i < sinks_.size(); ++i) {
@@ -214,6 +215,7 @@ void Restoration::unread(uint32_t task, StoreStatus why, Time now) {
 
 /// What brokers have said of newer output stays so; but what a disk reads may change.
 bool Restoration::looks_back() const {
+  if (!config_.checkpoint.rollback) return false;
   const CheckpointPointer* const newest = catalogue_.newest();
   if (newest == nullptr || newest->checkpoint != unread_ || !why_ || !long_enough(kToGoBack)) return false;
   if (why_ == StoreStatus::kDiskTrouble && stores_ == 1) return true;
@@ -227,6 +229,7 @@ bool Restoration::long_enough(Duration limit) const {
 
 /// To be asked when the newest checkpoint has just not been read.
 std::optional<Restoration::PassOver> Restoration::decide() const {
+  if (!config_.checkpoint.rollback) return std::nullopt;
   const PassOver one{1, task_, *why_};
   if (why_ == StoreStatus::kNotFound) return one;
   bool harmless = false;

@@ -60,6 +60,10 @@ WriteOutcome PartitionLog::produce(const BatchHeader& batch, const Bytes& body, 
   return {ruling.status, ruling.append, transactions_.next_sequence(batch.producer)};
 }
 
+void PartitionLog::pin_transaction_start(const BatchHeader& batch, Time now) {
+  if (const auto marker = transactions_.start_marker(batch)) append(*marker, {}, now);
+}
+
 WriteOutcome PartitionLog::end_transaction(const EndTransactionRequest& request, Time now) {
   const Ruling ruling = transactions_.rule_on_end(request.producer, request.epoch, request.transaction, request.commit);
   if (ruling.append) {
@@ -338,6 +342,7 @@ Bytes PartitionLog::fetch(const FetchRequest& request, FetchReply& reply) const 
 }
 
 bool PartitionLog::is_control(const Entry& entry) const {
+  if (Transactions::is_start_marker(entry.kind, entry.transaction)) return false;
   if (entry.kind != BatchKind::kRecords) return entry.kind != BatchKind::kSeal;
   return entry.use != kNoTransaction && transactions_.at(entry.use).first_offset == entry.base_offset;
 }

@@ -49,6 +49,8 @@ class PartitionLog {
 
   // Writing. A request judged kOk changes the state at once; what it appends waits in take_unwritten().
   WriteOutcome produce(const BatchHeader& batch, const Bytes& body, Time now);
+  /// Records when the transaction of `batch` began, as Kafka does: from then on its timeout cannot be renewed.
+  void pin_transaction_start(const BatchHeader& batch, Time now);
   WriteOutcome end_transaction(const EndTransactionRequest& request, Time now);
   /// Aborts what the producer has open, but for `request.keep`, and begins the epoch; tells the aborted ones.
   WriteOutcome init_producer(const InitProducerRequest& request, Time now, std::vector<MarkerWritten>& aborted);

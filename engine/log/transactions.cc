@@ -126,6 +126,7 @@ TransactionIndex Transactions::apply(const BatchHeader& batch, uint64_t offset, 
       return kNoTransaction;
     case BatchKind::kEpoch:
       producer.epoch = batch.epoch;
+      if (is_start_marker(batch.kind, batch.transaction)) pin(producer, batch);
       return kNoTransaction;
     case BatchKind::kStart:
       CHECK(false, "a start batch at offset {}", offset);
@@ -176,7 +177,32 @@ void Transactions::renew_open(Time now) {
   forget_ended_timeouts();
 }
 
+std::optional<BatchHeader> Transactions::start_marker(const BatchHeader& batch) const {
+  const Producer* producer = find(batch.producer);
+  const Transaction* use = producer == nullptr ? nullptr : current_use(*producer, batch.transaction, batch.epoch);
+  if (use == nullptr || use->state != TransactionState::kOpen || use->pinned) return std::nullopt;
+  BatchHeader marker;
+  marker.kind = BatchKind::kEpoch;
+  marker.producer = batch.producer;
+  marker.epoch = producer->epoch;
+  marker.transaction = batch.transaction;
+  marker.sequence = static_cast<uint64_t>(use->timeout_from.ns);
+  return marker;
+}
+
+void Transactions::pin(const Producer& producer, const BatchHeader& marker) {
+  const TransactionIndex index = producer.transactions.at(marker.transaction);
+  Transaction& use = all_[index];
+  use.pinned = true;
+  use.timeout_from = Time{static_cast<int64_t>(marker.sequence)};
+  std::erase_if(timeouts_, [&](const Timeout& timeout) { return timeout.transaction == index; });
+  timeouts_.insert(std::ranges::upper_bound(timeouts_, use.timeout_from, {}, &Timeout::from),
+                   {index, use.timeout_from});
+  forget_ended_timeouts();
+}
+
 void Transactions::start_timeout(TransactionIndex transaction, Time from) {
+  if (all_[transaction].pinned) return;
   all_[transaction].timeout_from = from;
   timeouts_.push_back({transaction, from});
 }

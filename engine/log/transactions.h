@@ -3,6 +3,7 @@
 
 #include <deque>
 #include <map>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -21,6 +22,7 @@ struct Transaction {
   uint64_t first_offset = 0;  ///< of its first record, or of its end if it has none
   uint64_t end_offset = 0;    ///< of the marker that ended it
   Time timeout_from;          ///< when it began, or was last prepared
+  bool pinned = false;        ///< the log records `timeout_from`, and renewals do not change it
 };
 
 BOOST_DESCRIBE_STRUCT(Transaction, (), (producer, number, epoch, state, first_offset, end_offset))
@@ -60,8 +62,16 @@ class Transactions {
   /// The timeout of those of `transactions` that are open begins anew.
   void prepare(uint64_t producer, const std::vector<uint64_t>& transactions, Time now);
 
-  /// The same of all that are open.
+  /// The same of all that are open, except pinned ones.
   void renew_open(Time now);
+
+  /// The marker that pins the start time of the open transaction that `batch` belongs to, so that it survives broker
+  /// restarts and leader changes. None if the transaction is pinned already, or is not open.
+  std::optional<BatchHeader> start_marker(const BatchHeader& batch) const;
+  /// A start marker is an epoch batch that names a transaction. Its sequence holds the start time.
+  static bool is_start_marker(BatchKind kind, uint64_t transaction) {
+    return kind == BatchKind::kEpoch && transaction != 0;
+  }
 
   const Transaction& at(TransactionIndex index) const { return all_[index]; }
   /// What became of the latest use of a transaction number; one that is not known counts as aborted.
@@ -94,6 +104,7 @@ class Transactions {
   LogStatus check_epoch(const Producer* producer, uint32_t epoch) const;
   TransactionIndex apply_records(Producer& producer, const BatchHeader& batch, uint64_t offset, Time now);
   TransactionIndex apply_end(Producer& producer, const BatchHeader& batch, uint64_t offset);
+  void pin(const Producer& producer, const BatchHeader& marker);
   void start_timeout(TransactionIndex transaction, Time from);
   void forget_ended_timeouts();
 

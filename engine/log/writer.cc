@@ -61,13 +61,14 @@ Message PartitionWriter::renewal(std::vector<uint64_t> transactions, Time now) {
                                                  std::move(transactions), renewed});
 }
 
-void PartitionWriter::end(uint64_t transaction, bool commit) {
+void PartitionWriter::end(uint64_t transaction, bool commit, bool skippable) {
   for (const End& end : ends_) {
     if (end.transaction != transaction) continue;
     CHECK(end.commit == commit, "transaction {} is to be committed and aborted", transaction);
     return;
   }
-  ends_.push_back({transaction, commit, popped_ + queue_.size(), 0, Attempts(options_.request, options_.budget)});
+  ends_.push_back(
+      {transaction, commit, popped_ + queue_.size(), 0, Attempts(options_.request, options_.budget), skippable});
 }
 
 std::vector<Message> PartitionWriter::poll(Time now, Random& random) {
@@ -318,6 +319,11 @@ void PartitionWriter::ended(const EndTransactionReply& reply) {
     if (reply.request == end->request) end->attempts.refused(reply.status == LogStatus::kNotLeader);
     return;
   }
+  if (reply.status == LogStatus::kAborted && end->skippable) {
+    skipped_.push_back(end->transaction);
+    ends_.erase(end);
+    return;
+  }
   if (reply.status != LogStatus::kOk) {
     commit_refused_ = end->commit && reply.status == LogStatus::kAborted;
     return give_up(reply.status);
@@ -330,5 +336,6 @@ void PartitionWriter::give_up(LogStatus status) { failure_ = status; }
 
 std::vector<uint64_t> PartitionWriter::take_committed() { return std::exchange(committed_, {}); }
 std::vector<uint64_t> PartitionWriter::take_aborted() { return std::exchange(aborted_, {}); }
+std::vector<uint64_t> PartitionWriter::take_skipped() { return std::exchange(skipped_, {}); }
 
 }  // namespace wavetank::engine

@@ -39,7 +39,8 @@ class PartitionWriter {
   /// its answer counts however many have followed it. Of each of `transactions`, one at least, the broker has a batch.
   Message renewal(std::vector<uint64_t> transactions, Time now);
   /// Ends a transaction once all that was appended before this call is acknowledged. Also for kept ones.
-  void end(uint64_t transaction, bool commit);
+  /// With `skippable`, a refused commit goes to take_skipped() and does not fail the writer.
+  void end(uint64_t transaction, bool commit, bool skippable = false);
 
   /// The messages to send now: first sends and retries.
   std::vector<Message> poll(Time now, Random& random);
@@ -74,6 +75,8 @@ class PartitionWriter {
   /// Transactions whose commit (abort) became known since the last call.
   std::vector<uint64_t> take_committed();
   std::vector<uint64_t> take_aborted();
+  /// Skippable commits that the broker has refused since the last call.
+  std::vector<uint64_t> take_skipped();
   /// A commit came too late: the broker had aborted the transaction.
   bool commit_refused() const { return commit_refused_; }
   /// Why the writer has given up: kFenced, kAborted (a transaction that was to be committed, prepared or appended to
@@ -105,6 +108,7 @@ class PartitionWriter {
     uint64_t after_batch;  ///< number of the first batch appended later
     uint64_t request;
     Attempts attempts;
+    bool skippable;
   };
 
   uint64_t new_request() { return base_ + ++requests_; }
@@ -147,6 +151,7 @@ class PartitionWriter {
   std::vector<End> ends_;
   std::vector<uint64_t> committed_;
   std::vector<uint64_t> aborted_;
+  std::vector<uint64_t> skipped_;
   std::optional<LogStatus> failure_;
   size_t in_flight_ = 0;
   bool probing_ = false;  ///< one batch is sent again, to find out whether the window has arrived

@@ -38,6 +38,7 @@ LogSink::LogSink(const SinkOptions& options)
                .epoch = options.attempt,
                .request = options.request,
                .budget = options.budget}),
+      expiry_(options.expiry),
       weight_(options.weight.record),
       batch_bytes_(options.weight.batch(kBatchRecords) * sizeof(Record)),
       // Numbers of different attempts never meet.
@@ -85,6 +86,7 @@ void LogSink::renew(Time now, std::vector<BrokerMessage>& out) {
 }
 
 Duration LogSink::promise_age(Time now) const {
+  if (!expiry_.renews) return {};
   const std::vector<uint64_t>& lost = writer_.kept_lost();
   const Promise& promise = writer_.promise();
   const bool keeps = std::ranges::any_of(pending_, [&](const PendingTransaction& pending) {
@@ -96,7 +98,7 @@ Duration LogSink::promise_age(Time now) const {
 void LogSink::commit_restored() {
   for (const PendingTransaction& pending : pending_) {
     committing_ = std::max(committing_, pending.checkpoint);
-    writer_.end(pending.transaction, true);
+    writer_.end(pending.transaction, true, expiry_.skips_on_restore);
   }
 }
 
@@ -136,7 +138,7 @@ void LogSink::pre_commit(uint64_t checkpoint) {
   // When nothing was written there is nothing to commit.
   if (std::exchange(open_transaction_, false)) pending_.push_back({checkpoint, first_transaction_ + transactions_});
   // Also those whose commit is on its way: it may be lost for long.
-  writer_.prepare(pending_transactions());
+  if (expiry_.renews) writer_.prepare(pending_transactions());
 }
 
 Prepared LogSink::prepared() const {
@@ -147,20 +149,25 @@ Prepared LogSink::prepared() const {
 
 void LogSink::commit(uint64_t checkpoint) {
   for (const PendingTransaction& pending : pending_)
-    if (pending.checkpoint > committing_ && pending.checkpoint <= checkpoint) writer_.end(pending.transaction, true);
+    if (pending.checkpoint > committing_ && pending.checkpoint <= checkpoint)
+      writer_.end(pending.transaction, true, expiry_.skips_while_running);
   committing_ = std::max(committing_, checkpoint);
 }
 
-std::vector<PendingTransaction> LogSink::take_committed() {
-  std::vector<PendingTransaction> committed;
-  for (const uint64_t transaction : writer_.take_committed()) {
+std::vector<PendingTransaction> LogSink::take_committed() { return remove_pending(writer_.take_committed()); }
+
+std::vector<PendingTransaction> LogSink::take_skipped() { return remove_pending(writer_.take_skipped()); }
+
+std::vector<PendingTransaction> LogSink::remove_pending(const std::vector<uint64_t>& transactions) {
+  std::vector<PendingTransaction> removed;
+  for (const uint64_t transaction : transactions) {
     const auto place = std::find_if(pending_.begin(), pending_.end(),
                                     [&](const PendingTransaction& p) { return p.transaction == transaction; });
     if (place == pending_.end()) continue;
-    committed.push_back(*place);
+    removed.push_back(*place);
     pending_.erase(place);
   }
-  return committed;
+  return removed;
 }
 
 uint64_t LogSink::committed() const {

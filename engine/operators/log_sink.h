@@ -34,7 +34,7 @@ class LogSink : public Sink {
 
   void open(std::vector<PendingTransaction> restored, std::optional<uint64_t> covered) override;
   std::optional<RestoredOutput> restored() const override;
-  void keep() override { renewal_due_ = true; }
+  void keep() override { renewal_due_ = expiry_.renews; }
   Duration promise_age(Time now) const override;
   void commit_restored() override;
   void write(Lane lane, std::span<const Record> records) override;
@@ -43,6 +43,7 @@ class LogSink : public Sink {
   const std::vector<PendingTransaction>& pending() const override { return pending_; }
   void commit(uint64_t checkpoint) override;
   std::vector<PendingTransaction> take_committed() override;
+  std::vector<PendingTransaction> take_skipped() override;
   uint64_t committed() const override;
   void poll(Time now, Random& random, std::vector<BrokerMessage>& out) override;
   Time next_wake() const override { return writer_.next_wake(); }
@@ -59,12 +60,14 @@ class LogSink : public Sink {
   void append(Lane lane);
   void renew(Time now, std::vector<BrokerMessage>& out);
   std::vector<uint64_t> pending_transactions() const;
+  std::vector<PendingTransaction> remove_pending(const std::vector<uint64_t>& transactions);
   /// Those that are not lost.
   std::vector<uint64_t> to_keep() const;
   /// Records of this attempt that the broker has acknowledged.
   uint64_t appended_durably() const;
 
   PartitionWriter writer_;
+  ExpiryPolicy expiry_;
   uint32_t weight_;
   size_t batch_bytes_;
   size_t last_batch_bytes_ = 0;

@@ -17,6 +17,17 @@
 
 namespace wavetank::engine {
 
+/// How a sink treats transactions that may expire: `engine.transaction_renewal` and `engine.refused_commit`.
+struct ExpiryPolicy {
+  bool renews = true;
+  bool skips_on_restore = false;     ///< a refused commit of a restored transaction does not fail the sink
+  bool skips_while_running = false;  ///< nor does a refused commit of any other transaction
+};
+
+inline ExpiryPolicy expiry_policy(const EngineConfig& config) {
+  return {config.transaction_renewal, config.refused_commit != "fail", config.refused_commit == "skip"};
+}
+
 struct SinkOptions {
   PartitionId partition;
   uint64_t producer = 0;
@@ -24,6 +35,7 @@ struct SinkOptions {
   RequestConfig request;
   WeightConfig weight;            ///< of each record: so many fewer make a batch
   RetryBudget* budget = nullptr;  ///< if given, outlives the sink and decides what may be repeated
+  ExpiryPolicy expiry;
 };
 
 /// What a sink says of a checkpoint before it may complete.
@@ -74,7 +86,9 @@ class Sink {
   virtual void commit(uint64_t checkpoint) = 0;
   /// Transactions known to be committed since the last call.
   virtual std::vector<PendingTransaction> take_committed() = 0;
-  /// All output of checkpoints up to this one is committed.
+  /// Transactions whose commit was refused and skipped since the last call. Their records are lost.
+  virtual std::vector<PendingTransaction> take_skipped() { return {}; }
+  /// All output of checkpoints up to this one is committed or skipped.
   virtual uint64_t committed() const = 0;
 
   virtual void poll(Time now, Random& random, std::vector<BrokerMessage>& out) = 0;

@@ -25,7 +25,8 @@ class Broker final : public Actor {
     for (HostedPartition& hosted : options.partitions) {
       ids_.push_back(hosted.id);
       partitions_.emplace_back(hosted.id, std::move(hosted.replicas), options.config, windows_);
-      if (!hosted.input) partitions_.back().commit_offset(Consumer::kJob, ~uint64_t{0});
+      if (!hosted.input || !options.config.retention.waits_for_job)
+        partitions_.back().commit_offset(Consumer::kJob, ~uint64_t{0});
     }
     operations_.resize(partitions_.size());
     wakes_ = Deadlines(partitions_.size());

@@ -26,6 +26,7 @@ BrokerPartition::BrokerPartition(PartitionId id, std::vector<NodeId> replicas, c
                                  CongestionWindows& windows)
     : id_(id),
       transaction_timeout_(config.transaction_timeout),
+      transaction_renewal_(config.transaction_renewal),
       costs_(config.costs),
       storage_(storage_of(id, log_, std::move(replicas), config, windows)),
       retention_(config.retention),
@@ -70,6 +71,7 @@ void BrokerPartition::produce(Address from, const ProduceRequest& request, const
   if (const auto status = refusal()) return answer(pending, *status);
   const WriteOutcome outcome = log_.produce(request.batch, body, env_->now());
   if (outcome.status == LogStatus::kFenced) refuse_fenced(request.batch.producer, request.batch.epoch);
+  if (outcome.appended && !transaction_renewal_) log_.pin_transaction_start(request.batch, env_->now());
   settle(outcome, pending);
 }
 

@@ -95,6 +95,7 @@ class BrokerPartition {
 
   PartitionId id_;
   Duration transaction_timeout_;
+  bool transaction_renewal_;
   bool told_to_return_ = false;        ///< somebody has been, who wants to keep or end transactions
   Time expired_seen_ = Time::never();  ///< when a transaction was found to have expired that is still open
   CostConfig costs_;

@@ -31,6 +31,7 @@ bool vouches_for_output(const Message& message) {
 }
 
 Roster empty_roster(const HeartbeatConfig& heartbeat) {
+  if (heartbeat.rpc_failures >= kHeartbeatTimeoutOnly) return Roster(heartbeat.timeout, heartbeat.timeout);
   return Roster(heartbeat.timeout, heartbeat.interval * static_cast<int64_t>(heartbeat.rpc_failures));
 }
 
@@ -87,10 +88,12 @@ void Coordinator::lead() {
   if (failed) tell_failure();
   if (state.has_job && !state.finished && !failed) {
     const bool several = !options_.layout.coordinators.empty();
-    if (state.attempt != 0 && !several)
+    const bool takeover = several && config_.failover.takeover;
+    if (state.attempt != 0 && !takeover)
       report(events::JobFailing{0, static_cast<int64_t>(FailureReason::kCoordinator)});
     begin_execution();
-    if (state.attempt != 0 && several)
+    if (state.attempt != 0 && !config_.failover.takeover) act(execution_->restart_after_lease(env_->now()));
+    if (state.attempt != 0 && takeover)
       execution_->take_over(env_->now() + kHeartbeatsToFind * config_.heartbeat.interval, epoch_);
   }
   drop();
@@ -102,6 +105,7 @@ void Coordinator::step_down() {
   vain_attempts_ = 0;
   submitting_ = finishing_ = restore_waits_ = start_waits_ = false;
   roster_ = empty_roster(config_.heartbeat);
+  deferred_.clear();
   execution_.reset();
   checkpoints_.reset();
   sweeps_.clear();
@@ -194,6 +198,7 @@ void Coordinator::tick() {
 /// them over; nor for vain attempts while another one is tried, which may only need its time, or before its lessons are
 /// journalled.
 bool Coordinator::watch_reach() {
+  if (!config_.failover.takeover) return false;
   using Phase = Execution::Phase;
   const Phase phase = execution_ ? execution_->phase() : Phase::kOver;
   if (phase != Phase::kRunning) down_since_ = std::min(down_since_, env_->now());
@@ -357,6 +362,7 @@ bool Coordinator::dispatch_task(Address from, const Message& message) {
 // Workers.
 
 void Coordinator::worker_arrived(NodeId node, const RegisterWorker& registration) {
+  if (defers_registration(node, registration)) return;
   const LiveWorker* counted = roster_.find(node);
   const std::optional<LiveWorker> earlier = counted == nullptr ? std::nullopt : std::optional(*counted);
   // Whoever says so again, or so late, is not to end what runs in that life.
@@ -372,6 +378,20 @@ void Coordinator::worker_arrived(NodeId node, const RegisterWorker& registration
     report(events::WorkerRegistered{node, registration.slots, registration.worker.process,
                                     registration.worker.registration});
   env_->send({node, kRoleActor}, make_message(WorkerAccepted{registration.worker, epoch_}));
+}
+
+/// Where only the heartbeat timeout reveals a death, as in Flink 1.12, the job keeps a dead process's slots until then,
+/// even if the worker has restarted. The roster has one entry per node, so the new process is registered at that
+/// moment.
+bool Coordinator::defers_registration(NodeId node, const RegisterWorker& registration) {
+  const LiveWorker* const counted = roster_.find(node);
+  if (counted == nullptr || counted->incarnation.process >= registration.worker.process) return false;
+  if (config_.heartbeat.rpc_failures < kHeartbeatTimeoutOnly || !execution_ || !execution_->holds_slot_on(*counted))
+    return false;
+  if (registration.epoch != epoch_) return false;
+  deferred_[node] = registration;
+  if (roster_.unreachable(node, counted->incarnation.process)) act(execution_->worker_unreachable(node, env_->now()));
+  return true;
 }
 
 void Coordinator::ask_again(NodeId node, Incarnation worker) {
@@ -395,6 +415,7 @@ void Coordinator::worker_lost(const std::optional<LiveWorker>& worker, LostReaso
   const Incarnation life = worker->incarnation;
   report(events::WorkerLost{worker->node, static_cast<int64_t>(reason), life.process, life.registration});
   if (execution_) act(execution_->worker_lost(worker->node, env_->now()));
+  if (const auto successor = deferred_.extract(worker->node)) worker_arrived(successor.key(), successor.mapped());
 }
 
 void Coordinator::unreachable(NodeId peer, uint32_t incarnation) {

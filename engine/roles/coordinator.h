@@ -1,6 +1,7 @@
 // Coordinator: the role that owns the job. Its cores decide; it sends, persists and arms timers for them.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -72,6 +73,7 @@ class Coordinator final : public Actor {
   bool dispatch_checkpoint(const Message& message);
   bool dispatch_broker(Address from, const Message& message);
   void worker_arrived(NodeId node, const RegisterWorker& registration);
+  bool defers_registration(NodeId node, const RegisterWorker& registration);
   void ask_again(NodeId node, Incarnation worker);
   void worker_goes_on(NodeId node, const WorkerGoesOn& said);
   void worker_lost(const std::optional<LiveWorker>& worker, LostReason reason);
@@ -158,8 +160,9 @@ class Coordinator final : public Actor {
 
   Plan plan_;
   Roster roster_;
-  std::optional<Execution> execution_;      ///< of the job that is to run
-  std::optional<Checkpoints> checkpoints_;  ///< of the attempt that runs
+  std::map<NodeId, RegisterWorker> deferred_;  ///< new processes whose predecessors have not been declared dead yet
+  std::optional<Execution> execution_;         ///< of the job that is to run
+  std::optional<Checkpoints> checkpoints_;     ///< of the attempt that runs
   std::optional<Catalogue> catalogue_;
   std::vector<Sweep> sweeps_;  ///< of each store
   std::optional<Storing> storing_;

@@ -26,9 +26,11 @@ void Coordinator::begin_execution() {
   plan_ = make_plan(state.job);
   expired_checkpoints_ = state.lessons.expired_checkpoints;
   Lessons lessons = state.lessons;
+  if (!config_.failover.takeover) lessons.restarts = {};
   lessons.restarts.no_later_than(env_->now());
   restoration_.emplace(config_, *catalogue_, sweeps_.size(), sinks(), lessons, env_->now());
   execution_.emplace(config_, plan_, roster_, static_cast<uint32_t>(state.attempt), std::move(lessons), env_->random());
+  execution_->cluster_started(env_->now());
 }
 
 void Coordinator::act(const Execution::Actions& actions) {
@@ -96,6 +98,7 @@ void Coordinator::begin_checkpoints(bool taken_over) {
   const Duration first = taken_over ? config_.checkpoint.min_pause : until_first_checkpoint();
   checkpoints_.emplace(config_.checkpoint, static_cast<uint32_t>(plan_.tasks.size()), used + 1, env_->now() + first,
                        expired_checkpoints_, completed);
+  if (!config_.growing_timeouts) checkpoints_->fix_timeout();
   commits_since_ = env_->now();
   if (!taken_over) return;
   if (used > completed) checkpoints_->given_up(used);
@@ -165,10 +168,11 @@ void Coordinator::task_failed(const TaskFailed& failed) {
 }
 
 /// The job was away for longer than brokers keep transactions. If nobody had committed any output of the checkpoint,
-/// the one before is as good; else some of it is lost, and the job says so with every attempt.
+/// the one before is as good; else some of it is lost, and sinks skip it or fail with every attempt.
 void Coordinator::output_gone(const Execution::OutputGone& gone) {
   const auto checkpoint = static_cast<int64_t>(restoring_->checkpoint);
-  const bool back = catalogue_->roll_back(gone.committed);
+  const bool back = config_.checkpoint.rollback && catalogue_->roll_back(gone.committed);
+  if (!back && expiry_policy(config_).skips_on_restore) return act(execution_->start_despite_lost_output());
   if (back) report(events::CheckpointRolledBack{checkpoint, gone.task});
   act(execution_->failed(attempt(), gone.task, back ? FailureReason::kOutputExpired : FailureReason::kOutputLost,
                          env_->now()));

@@ -70,7 +70,8 @@ void Task::open_sink() {
   const VertexSpec* const sink = vertex_of(deployment_, VertexKind::kSink);
   if (sink == nullptr) return;
   sink_ = type_of_vertex(*sink).make_sink({deployment_.sink_partition, sink_producer(sink->name, deployment_.subtask),
-                                           deployment_.attempt, config_.request, config_.weight, &budget_});
+                                           deployment_.attempt, config_.request, config_.weight, &budget_,
+                                           expiry_policy(config_)});
   std::vector<PendingTransaction> pending;
   uint64_t covered = 0;
   for (const SnapshotHandle& handle : deployment_.restore) {
@@ -243,8 +244,8 @@ void Task::wake(TimerId timer) {
 
 void Task::unreachable(NodeId peer, uint32_t /*incarnation*/) { directory_.lost(peer, env_->now()); }
 
-/// Channels keep frames until they are acknowledged, so nothing is lost with a connection but time. Flink, whose
-/// channels are connections, fails the task here.
+/// Channels keep frames until they are acknowledged, so nothing is lost with a connection but time. Flink's channels
+/// are connections, so without `reconnect` the task fails.
 void Task::disconnected(NodeId peer) {
   if (state_ != State::kRunning) return;
   bool ours = inputs_.reconnect(peer);
@@ -254,6 +255,7 @@ void Task::disconnected(NodeId peer) {
     ours = true;
   }
   if (ours) report(events::ConnectionLost{number(), peer});
+  if (ours && !config_.channel.reconnect) return fail(FailureReason::kConnection);
   stirred_ = true;
   begin_turn();
   go_on();

@@ -173,6 +173,9 @@ void Task::confirm_when_committed() {
     for (const PendingTransaction& committed : sink_->take_committed())
       report(events::SinkCommitted{static_cast<int64_t>(committed.checkpoint), number(), sink_->partition().topic,
                                    sink_->partition().partition});
+    for (const PendingTransaction& skipped : sink_->take_skipped())
+      report(events::CommitSkipped{static_cast<int64_t>(skipped.checkpoint), number(), sink_->partition().topic,
+                                   sink_->partition().partition, static_cast<int64_t>(skipped.transaction)});
   }
   const uint64_t done = sink_ ? std::min(completed_, sink_->committed()) : completed_;
   if (done <= confirmed_) return;

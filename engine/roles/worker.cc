@@ -8,6 +8,12 @@
 #include "engine/roles/task.h"
 
 namespace wavetank::engine {
+namespace {
+
+/// Flink's workers retry their registration much sooner than their heartbeat interval of 10 s.
+constexpr Duration kRegistrationRetry = 250_ms;
+
+}  // namespace
 
 void Worker::start(Env& env) {
   env_ = &env;
@@ -42,6 +48,7 @@ void Worker::join() {
 
 void Worker::say_register() {
   env_->send(directory_.coordinator(), make_message(RegisterWorker{incarnation_, epoch_, options_.slots}));
+  if (options_.config.models_flink()) env_->arm(kRegister, env_->now() + kRegistrationRetry);
 }
 
 void Worker::send_heartbeat() {
@@ -59,6 +66,7 @@ void Worker::wake(TimerId timer) {
   if (timer == kBundles) return send_bundles();
   if (timer == kUpload) return upload();
   if (timer == kHeartbeat) return beat();
+  if (timer == kRegister) return registered_ ? void() : say_register();
   join();
   env_->arm(kHeartbeat, env_->now() + options_.config.heartbeat.interval);
 }

@@ -37,7 +37,7 @@ class Worker final : public Actor {
   std::string inspect() const override;
 
  private:
-  enum Timer : TimerId { kHeartbeat, kUpload, kJoin, kBundles };
+  enum Timer : TimerId { kHeartbeat, kUpload, kJoin, kBundles, kRegister };
   struct Uploading {
     Copies copies;
     bool told = false;  ///< its task knows how it ended; stores that are behind still get theirs

@@ -57,9 +57,9 @@ TEST(Roster, orders_what_it_hears_as_its_transcript_says) {
 
 std::string words(FailureReason reason) {
   static constexpr const char* kWords[] = {
-      "none",        "source",       "sink",       "restore",      "worker lost", "checkpoints",
-      "coordinator", "deployment",   "unreadable", "would double", "output lost", "output expired",
-      "no restart",  "read refused", "commits",    "task gone",    "task silent"};
+      "none",       "source",     "sink",         "restore",     "worker lost",    "checkpoints", "coordinator",
+      "deployment", "unreadable", "would double", "output lost", "output expired", "no restart",  "read refused",
+      "commits",    "task gone",  "task silent",  "connection",  "no slots"};
   return kWords[static_cast<int>(reason)];
 }
 

@@ -78,8 +78,8 @@ class InstantBroker {
 
 struct SinkBench {
   explicit SinkBench(InstantBroker& log, uint32_t attempt = 1, std::vector<PendingTransaction> restored = {},
-                     std::optional<uint64_t> covered = {})
-      : broker(log), sink({kSinkPartition, 9, attempt, {}}) {
+                     std::optional<uint64_t> covered = {}, ExpiryPolicy expiry = {})
+      : broker(log), sink({.partition = kSinkPartition, .producer = 9, .attempt = attempt, .expiry = expiry}) {
     sink.open(std::move(restored), covered);
   }
   void write(int64_t value, Lane lane = Lane::kResults) {
@@ -285,6 +285,47 @@ TEST(LogSink, it_says_when_output_of_a_complete_checkpoint_is_lost) {
   after.talk();
   EXPECT_TRUE(after.sink.failure());
   EXPECT_TRUE(after.sink.lost_output());
+}
+
+TEST(LogSink, one_that_skips_refused_commits_loses_that_transaction_and_commits_the_next) {
+  InstantBroker log;
+  SinkBench bench(log, 1, {}, {}, {.renews = false, .skips_on_restore = true, .skips_while_running = true});
+  bench.write(10);
+  bench.sink.pre_commit(1);
+  bench.talk();
+  log.expire();
+  bench.write(11);
+  bench.sink.pre_commit(2);
+  bench.talk();
+  EXPECT_EQ(bench.sink.prepared(), Prepared::kReady) << "the broker is not asked";
+  bench.sink.commit(2);
+  bench.talk();
+  EXPECT_FALSE(bench.sink.failure());
+  const std::vector<PendingTransaction> skipped = bench.sink.take_skipped();
+  ASSERT_EQ(skipped.size(), 1u);
+  EXPECT_EQ(skipped[0].checkpoint, 1u);
+  EXPECT_EQ(bench.checkpoints_committed(), (std::vector<uint64_t>{2}));
+  EXPECT_EQ(log.committed(), (std::vector<int64_t>{11}));
+}
+
+TEST(LogSink, one_that_skips_only_on_restore_fails_first) {
+  const ExpiryPolicy policy{.renews = false, .skips_on_restore = true};
+  InstantBroker log;
+  SinkBench first(log, 1, {}, {}, policy);
+  first.write(10);
+  first.sink.pre_commit(1);
+  first.talk();
+  log.expire();
+  first.sink.commit(1);
+  first.talk();
+  EXPECT_TRUE(first.sink.lost_output());
+
+  SinkBench second(log, 2, first.sink.pending(), {}, policy);
+  second.talk();
+  second.sink.commit_restored();
+  second.talk();
+  EXPECT_FALSE(second.sink.failure());
+  EXPECT_EQ(second.sink.take_skipped().size(), 1u);
 }
 
 TEST(LogSink, a_completion_commits_older_checkpoints_too_and_no_newer_ones) {

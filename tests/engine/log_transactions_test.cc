@@ -109,6 +109,33 @@ TEST(LogTransactions, records_show_after_the_commit_and_never_after_an_abort) {
   EXPECT_EQ(partition.keys(), (Keys{2, 3}));
 }
 
+TEST(LogTransactions, a_pinned_start_time_survives_renewals_and_a_broker_restart) {
+  Partition partition;
+  const Time start = Time{} + 5_s;
+  partition.now = start;
+  partition.init(1);
+  partition.produce(1, 0, 2, 1);
+  BatchHeader batch;
+  batch.producer = kProducer;
+  batch.epoch = 1;
+  batch.transaction = 1;
+  partition.log.pin_transaction_start(batch, start);
+  const uint64_t end = partition.log.end_offset();
+  partition.log.pin_transaction_start(batch, start + 1_s);
+  EXPECT_EQ(partition.log.end_offset(), end) << "one marker per transaction";
+
+  partition.now = start + 10_s;
+  partition.init(2, {1});
+  partition.log.keep_open(kProducer, partition.now);
+  EXPECT_EQ(partition.log.oldest_timeout_from(), start);
+
+  PartitionLog restarted;
+  restarted.recover(partition.log.take_unwritten(), start + 15_s);
+  restarted.renew_open(start + 15_s);
+  EXPECT_FALSE(restarted.abort_expired(start + 19_s, 20_s));
+  EXPECT_TRUE(restarted.abort_expired(start + 20_s, 20_s));
+}
+
 TEST(LogTransactions, ends_are_idempotent_and_final) {
   Partition partition;
   partition.init(1);
