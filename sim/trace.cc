@@ -58,11 +58,11 @@ std::string TraceStep::text() const {
     case Kind::kTimer:
       return fmt::format("{} timer {} of {}", when, number, who);
     case Kind::kDisk:
-      return fmt::format("{} disk operation {} of {} ended", when, number, who);
+      return fmt::format("{} disk operation {} of {} completed", when, number, who);
     case Kind::kHint:
-      return fmt::format("{} {} is told that node {} died", when, who, number);
+      return fmt::format("{} {} is notified that node {} died", when, who, number);
     case Kind::kDisconnected:
-      return fmt::format("{} {} is told that its connection with node {} was cut", when, who, number);
+      return fmt::format("{} {} is notified that its connection to node {} was reset", when, who, number);
     case Kind::kEvent:
       return fmt::format("{} {} reported event {} phase {} attempt {}: {}", when, who, event.kind, event.phase,
                          event.attempt, fmt::join(event.values, " "));

@@ -53,7 +53,7 @@ std::string known_types(VertexKind kind) {
 void check_settings(const VertexSpec& vertex, std::vector<JobProblem>& problems) {
   const VertexType* type = find_vertex_type(vertex.kind, vertex.type);
   if (type == nullptr) {
-    problems.push_back({vertex.name, fmt::format("there is no {} of type '{}'; known are: {}", noun(vertex.kind),
+    problems.push_back({vertex.name, fmt::format("unknown {} type '{}'; the types are: {}", noun(vertex.kind),
                                                  vertex.type, known_types(vertex.kind))});
     return;
   }
@@ -67,19 +67,19 @@ void check_inputs(const JobSpec& job, std::vector<JobProblem>& problems) {
   for (const VertexSpec& vertex : job.vertices) {
     if (++seen[vertex.name] == 2) problems.push_back({vertex.name, "this name is used more than once"});
     if (vertex.kind == VertexKind::kSource && !vertex.inputs.empty())
-      problems.push_back({vertex.name, "a source reads from no other vertex"});
+      problems.push_back({vertex.name, "a source cannot have an input"});
     if (vertex.kind != VertexKind::kSource && vertex.inputs.empty())
       problems.push_back({vertex.name, fmt::format("this {} needs an input: from: NAME", noun(vertex.kind))});
     std::vector<std::string> inputs = vertex.inputs;
     std::sort(inputs.begin(), inputs.end());
     if (std::adjacent_find(inputs.begin(), inputs.end()) != inputs.end())
-      problems.push_back({vertex.name, "the same input is named twice"});
+      problems.push_back({vertex.name, "the same input is listed twice"});
     for (const std::string& input : vertex.inputs) {
       const auto found = index.find(input);
       if (found == index.end())
-        problems.push_back({vertex.name, fmt::format("it reads from '{}', which is no source or operator", input)});
+        problems.push_back({vertex.name, fmt::format("its input '{}' is not a source or operator of this job", input)});
       else if (job.vertices[found->second].kind == VertexKind::kSink)
-        problems.push_back({vertex.name, fmt::format("it reads from '{}', which is a sink", input)});
+        problems.push_back({vertex.name, fmt::format("its input '{}' is a sink, and sinks have no output", input)});
     }
   }
 }
@@ -91,13 +91,14 @@ void check_shape(const JobSpec& job, std::vector<JobProblem>& problems) {
   std::vector<std::vector<std::string>> members(static_cast<size_t>(components));
   for (uint32_t v = 0; v < job.vertices.size(); ++v) {
     members[static_cast<size_t>(component[v])].push_back(job.vertices[v].name);
-    if (boost::edge(v, v, graph).second) problems.push_back({job.vertices[v].name, "it reads from itself"});
+    if (boost::edge(v, v, graph).second) problems.push_back({job.vertices[v].name, "a vertex cannot be its own input"});
     if (job.vertices[v].kind != VertexKind::kSink && boost::out_degree(v, graph) == 0)
-      problems.push_back({job.vertices[v].name, fmt::format("nobody reads from this {}", noun(job.vertices[v].kind))});
+      problems.push_back(
+          {job.vertices[v].name, fmt::format("no operator or sink reads from this {}", noun(job.vertices[v].kind))});
   }
   for (const auto& cycle : members)
     if (cycle.size() > 1)
-      problems.push_back({cycle.front(), fmt::format("it is on a cycle: {}", fmt::join(cycle, ", "))});
+      problems.push_back({cycle.front(), fmt::format("the job graph has a cycle: {}", fmt::join(cycle, ", "))});
   const auto has = [&](VertexKind kind) {
     return std::any_of(job.vertices.begin(), job.vertices.end(), [&](const VertexSpec& v) { return v.kind == kind; });
   };
@@ -238,8 +239,8 @@ void check_counts(const JobSpec& job, std::vector<JobProblem>& problems) {
   for (const VertexSpec& vertex : job.vertices)
     if (makes_counts(vertex))
       problems.push_back(
-          {vertex.name, fmt::format("counts have no room beside values with {} decimals: give all values "
-                                    "and settings of the job at most {}",
+          {vertex.name, fmt::format("counts overflow when values have {} decimals: limit the decimals of all values "
+                                    "and settings of the job to {}",
                                     decimals, kMostBesideCounts)});
 }
 

@@ -14,7 +14,7 @@ std::vector<std::string> mistakes(const VertexSpec& vertex) {
   std::vector<std::string> mistakes;
   const int decimals = std::max(filter.at_least.decimals, filter.at_most.decimals);
   if (saturated_to(filter.at_least, decimals) > saturated_to(filter.at_most, decimals))
-    mistakes.emplace_back("at_least is above at_most: nothing would pass");
+    mistakes.emplace_back("at_least is greater than at_most, so every record would be dropped");
   if (filter.field != "value" && decimals > 0)
     mistakes.push_back(fmt::format("a {} has no decimals: at_least and at_most must be whole numbers", filter.field));
   if (filter.modulo < 1)
@@ -28,21 +28,22 @@ std::vector<std::string> mistakes(const VertexSpec& vertex) {
 
 const OptionTable& filter_options() {
   static const OptionTable table(
-      "filter",
-      {
-          option("field", &FilterSettings::field, "What is looked at.").one_of({"value", "key", "time"}),
-          option("at_least", &FilterSettings::at_least, "Smaller ones are dropped; in the unit of the value."),
-          option("at_most", &FilterSettings::at_most, "Larger ones are dropped; in the unit of the value."),
-          option("modulo", &FilterSettings::modulo, "Divide by this, and keep those with `remainder`."),
-          option("remainder", &FilterSettings::remainder, "The remainder to keep, 0 to modulo - 1."),
-      });
+      "filter", {
+                    option("field", &FilterSettings::field, "Field of the record that the filter tests.")
+                        .one_of({"value", "key", "time"}),
+                    option("at_least", &FilterSettings::at_least, "Drop records whose field is less than this."),
+                    option("at_most", &FilterSettings::at_most, "Drop records whose field is greater than this."),
+                    option("modulo", &FilterSettings::modulo,
+                           "Keep records whose field, divided by this number, leaves `remainder`."),
+                    option("remainder", &FilterSettings::remainder, "The remainder to keep, 0 to modulo - 1."),
+                });
   return table;
 }
 
 VertexType filter_type() {
   return {.name = "filter",
           .kind = VertexKind::kOperator,
-          .summary = "Keeps some records and drops the others.",
+          .summary = "Keeps the records that match a condition.",
           .options = &filter_options(),
           .make = &make_operator<FilterOperator, FilterSettings, filter_options>,
           .mistakes = &mistakes,

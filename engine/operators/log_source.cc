@@ -9,11 +9,12 @@ namespace wavetank::engine {
 
 const OptionTable& log_source_options() {
   static const OptionTable table(
-      "source", {
-                    option("partitions", &LogSourceSettings::partitions, "Partitions of the input topic."),
-                    option("out_of_order", &LogSourceSettings::out_of_order,
-                           "How far a record may trail the latest event time of its partition and still be on time."),
-                });
+      "source",
+      {
+          option("partitions", &LogSourceSettings::partitions, "Partitions of the input topic."),
+          option("out_of_order", &LogSourceSettings::out_of_order,
+                 "Maximum out-of-orderness: how far the watermark lags the latest event time of each partition."),
+      });
   return table;
 }
 

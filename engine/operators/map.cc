@@ -4,11 +4,11 @@
 namespace wavetank::engine {
 
 const OptionTable& map_options() {
-  static const OptionTable table("map",
-                                 {
-                                     option("multiply", &MapSettings::multiply, "The value is multiplied by this."),
-                                     option("add", &MapSettings::add, "Then this is added."),
-                                 });
+  static const OptionTable table(
+      "map", {
+                 option("multiply", &MapSettings::multiply, "Factor by which the value is multiplied."),
+                 option("add", &MapSettings::add, "Constant that is added after the multiplication."),
+             });
   return table;
 }
 

@@ -64,7 +64,7 @@ const OptionTable& window_options() {
       "window",
       {
           option("tumbling", &WindowSettings::tumbling, "Length of the windows, in event time.").must_be_given(),
-          option("aggregate", &WindowSettings::aggregate, "What a window computes of its values.")
+          option("aggregate", &WindowSettings::aggregate, "Aggregate function applied to the values in each window.")
               .one_of({"count", "sum", "min", "max"}),
       });
   return table;
@@ -207,7 +207,7 @@ Result<void> WindowOperator::restore(const Bytes& bytes, KeyGroupRange range) {
   if (!decoded) return tl::unexpected(decoded.error());
   const auto& [state, entries] = *decoded;
   if (state.group_starts.size() != kSnapshotGroups + 1 || state.group_starts.back() != entries.size())
-    return make_error(ErrorCode::kCorrupt, "a window snapshot whose key groups do not add up");
+    return make_error(ErrorCode::kCorrupt, "the key groups of a window snapshot are inconsistent");
   watermark_ns_ = std::max(watermark_ns_, state.watermark_ns);
   for (const PaneEntry& entry : entries) {
     if (!range.contains(key_group(entry.aggregate.key, range.groups))) continue;

@@ -37,16 +37,15 @@ TEST(Job, a_sound_job_has_no_problems) {
 
 TEST(Job, mistakes_of_inputs_are_found) {
   EXPECT_EQ(problems({source("in"), map("m", {"inn"}), sink("out", {"in", "m"})}),
-            "m: it reads from 'inn', which is no source or operator\n");
-  EXPECT_EQ(problems({source("in"), sink("out", {"in", "in"})}), "out: the same input is named twice\n");
+            "m: its input 'inn' is not a source or operator of this job\n");
+  EXPECT_EQ(problems({source("in"), sink("out", {"in", "in"})}), "out: the same input is listed twice\n");
   EXPECT_EQ(problems({source("in"), sink("out", {"in"}), sink("more", {"out"})}),
-            "more: it reads from 'out', which is a sink\n");
+            "more: its input 'out' is a sink, and sinks have no output\n");
   EXPECT_EQ(problems({source("in"), map("m", {}), sink("out", {"in", "m"})}),
             "m: this operator needs an input: from: NAME\n");
   VertexSpec reading = source("second");
   reading.inputs = {"in"};
-  EXPECT_EQ(problems({source("in"), reading, sink("out", {"second"})}),
-            "second: a source reads from no other vertex\n");
+  EXPECT_EQ(problems({source("in"), reading, sink("out", {"second"})}), "second: a source cannot have an input\n");
 }
 
 TEST(Job, a_name_used_more_than_once_is_one_problem) {
@@ -55,12 +54,16 @@ TEST(Job, a_name_used_more_than_once_is_one_problem) {
 }
 
 TEST(Job, mistakes_of_shape_are_found) {
-  EXPECT_EQ(problems({source("in"), map("m", {"m", "in"}), sink("out", {"m"})}), "m: it reads from itself\n");
+  EXPECT_EQ(problems({source("in"), map("m", {"m", "in"}), sink("out", {"m"})}),
+            "m: a vertex cannot be its own input\n");
   EXPECT_EQ(problems({source("in"), map("a", {"in", "b"}), map("b", {"a"}), sink("out", {"b"})}),
-            "a: it is on a cycle: a, b\n");
-  EXPECT_EQ(problems({source("in"), map("m", {"in"}), sink("out", {"in"})}), "m: nobody reads from this operator\n");
-  EXPECT_EQ(problems({source("in"), source("idle"), sink("out", {"in"})}), "idle: nobody reads from this source\n");
-  EXPECT_EQ(problems({source("in"), map("m", {"in"})}), "m: nobody reads from this operator\n: the job has no sink\n");
+            "a: the job graph has a cycle: a, b\n");
+  EXPECT_EQ(problems({source("in"), map("m", {"in"}), sink("out", {"in"})}),
+            "m: no operator or sink reads from this operator\n");
+  EXPECT_EQ(problems({source("in"), source("idle"), sink("out", {"in"})}),
+            "idle: no operator or sink reads from this source\n");
+  EXPECT_EQ(problems({source("in"), map("m", {"in"})}),
+            "m: no operator or sink reads from this operator\n: the job has no sink\n");
   EXPECT_EQ(problems({}), ": the job has no source\n: the job has no sink\n");
 }
 
@@ -74,8 +77,9 @@ TEST(Job, counts_need_room_beside_values_with_decimals) {
   const std::vector<JobProblem> found = validate(job("count", "0.0000000001"));
   ASSERT_EQ(found.size(), 1u);
   EXPECT_EQ(found[0].vertex, "w");
-  EXPECT_EQ(found[0].message,
-            "counts have no room beside values with 10 decimals: give all values and settings of the job at most 9");
+  EXPECT_EQ(
+      found[0].message,
+      "counts overflow when values have 10 decimals: limit the decimals of all values and settings of the job to 9");
   JobSpec by_column = job("count", "1");
   by_column.decimals = 12;
   EXPECT_EQ(validate(by_column).size(), 1u);
@@ -86,7 +90,8 @@ TEST(Job, mistakes_of_settings_are_found) {
     return problems(
         {source("in"), {"f", VertexKind::kOperator, "filter", std::move(settings), {"in"}, 0}, sink("out", {"f"})});
   };
-  EXPECT_EQ(filter({{"at_least", {"5"}}, {"at_most", {"4"}}}), "f: at_least is above at_most: nothing would pass\n");
+  EXPECT_EQ(filter({{"at_least", {"5"}}, {"at_most", {"4"}}}),
+            "f: at_least is greater than at_most, so every record would be dropped\n");
   EXPECT_EQ(filter({{"modulo", {"0"}}}), "f: modulo must be at least 1\n");
   EXPECT_EQ(filter({{"modulo", {"3"}}, {"remainder", {"3"}}}), "f: remainder must be 0 to 2\n");
   EXPECT_EQ(problems({source("in"), with(window("w", {"in"}), {{"tumbling", {"0s"}}}), sink("out", {"w"})}),
@@ -100,7 +105,7 @@ TEST(Job, mistakes_of_settings_are_found) {
 
 TEST(Job, a_type_that_does_not_exist_is_told_with_those_that_do) {
   EXPECT_EQ(problems({source("in"), {"j", VertexKind::kOperator, "join", {}, {"in"}, 0}, sink("out", {"j"})}),
-            "j: there is no operator of type 'join'; known are: map, filter, window\n");
+            "j: unknown operator type 'join'; the types are: map, filter, window\n");
 }
 
 TEST(Job, mistakes_of_parallelism_are_found) {

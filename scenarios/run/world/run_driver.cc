@@ -185,7 +185,7 @@ std::string RunDriver::not_running() const {
 
 std::string RunDriver::missing() const {
   if (act_ == Act::kReading) return "the job finished, but the log could not be read back";
-  if (given_up_) return "the job has failed for good: job.failed says why";
+  if (given_up_) return "the job failed permanently (see the job.failed event)";
   // What has come to pass before this world began is not in its counts.
   if (skip_convergence_) return running_ ? "the job did not finish after the end of its input" : not_running();
   const auto acknowledged = static_cast<uint64_t>(sum(acknowledged_));
@@ -193,9 +193,9 @@ std::string RunDriver::missing() const {
   if (acknowledged < records_)
     return fmt::format("brokers have acknowledged only {} of {} records", acknowledged, records_);
   if (!running_ && !finished_) return not_running();
-  if (processed < records_) return fmt::format("sources have handed on {} of {} records", processed, records_);
+  if (processed < records_) return fmt::format("sources have read only {} of {} records", processed, records_);
   if (finished_) return {};  // its input was bounded
-  if (checkpoints_ < 2) return fmt::format("{} of 2 checkpoints completed after healing", checkpoints_);
+  if (checkpoints_ < 2) return fmt::format("{} of 2 checkpoints completed after the faults ended", checkpoints_);
   if (act_ == Act::kEnding) return "the job did not finish after the end of its input";
   return {};
 }

@@ -48,12 +48,12 @@ std::string step_text(const Cluster& cluster, const sim::TraceStep& step) {
     case Kind::kTimer:
       return fmt::format("{}  timer {}", who, step.number);
     case Kind::kDisk:
-      return fmt::format("{}  disk operation {} ended", who, step.number);
+      return fmt::format("{}  disk operation {} completed", who, step.number);
     case Kind::kHint:
-      return fmt::format("{}  is told that {} died", who,
+      return fmt::format("{}  is notified that {} died", who,
                          actor_text(cluster, {static_cast<NodeId>(step.number), kRoleActor}));
     case Kind::kDisconnected:
-      return fmt::format("{}  is told that its connection with {} was cut", who,
+      return fmt::format("{}  is notified that its connection to {} was reset", who,
                          actor_text(cluster, {static_cast<NodeId>(step.number), kRoleActor}));
     case Kind::kEvent:
       return fmt::format("{}  {}", who, engine::to_string(step.event));
