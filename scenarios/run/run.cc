@@ -27,6 +27,7 @@
 #include "scenarios/run/checks/setbacks.h"
 #include "scenarios/run/checks/settled_output.h"
 #include "scenarios/run/trace/anchor.h"
+#include "scenarios/run/trace/caveats.h"
 #include "scenarios/run/trace/chronicling.h"
 #include "scenarios/run/trace/engine_steps.h"
 #include "scenarios/run/trace/reached.h"
@@ -303,6 +304,8 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   result.takeovers = find_takeovers(context.history.outline(), evidence, context.deployment.node_names,
                                     scenario.engine.consensus.election_timeout);
   result.ledger = context.injector->ledger();
+  result.caveats =
+      find_caveats(scenario, {context.deployment.plan, context.deployment.node_names, context.history, result.ledger});
   if (scenario.engine.replication.unclean_election)
     name_unclean_losses(context.history, evidence.topology->topic_names, result.ledger);
   if (result.outcome != Outcome::kHeld) result.anchors = find_anchors(context.history, result.ledger);

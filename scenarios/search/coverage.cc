@@ -36,6 +36,7 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 25> kSetting
     {"transaction.aborted", "engine.transaction_timeout: 20s"},
     {"sink.commit-skipped", "engine.profile: flink-2 and engine.transaction_timeout: 20s"},
     {"checkpoint.rolled-back", "engine.transaction_timeout: 20s"},
+    {"sink.commit-skipped", "engine: {profile: flink-2, transaction_timeout: 20s}"},
     {"task.backpressured", "engine.channel.credits: 2"},
     {"task.drained", "workload.bounded: true"},
     {"checkpoint.unreadable", "misread_disk: {nodes: store-*} for a minute"},
