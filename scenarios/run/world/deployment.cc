@@ -56,7 +56,7 @@ Problem workload_problem(const Scenario& scenario, std::string_view source, std:
 
 Problem missing_column(const Scenario& scenario, const std::string& source, const MissingColumn& missing) {
   const std::string file = std::filesystem::path(workload_of(scenario, source).file).filename().string();
-  std::string hint = fmt::format("its columns: {}", fmt::join(missing.columns, ", "));
+  std::string hint = fmt::format("available columns: {}", fmt::join(missing.columns, ", "));
   if (const std::string meant = did_you_mean(missing.name, missing.columns); !meant.empty()) hint = meant + " " + hint;
   return workload_problem(scenario, source, missing.setting, missing.name,
                           fmt::format("{}: {} has no column '{}'", missing.setting, file, missing.name),
@@ -67,8 +67,9 @@ Problem missing_column(const Scenario& scenario, const std::string& source, cons
 Problem too_large(const Scenario& scenario, const SourceInput& source, int decimals) {
   const LargestValue largest = source.workload.largest_value();
   const WorkloadSpec& workload = workload_of(scenario, source.source);
-  std::string message = fmt::format("{} does not fit 64 bits with the {} decimal{} that other values of the job have",
-                                    source.workload.value_text(largest.value), decimals, decimals == 1 ? "" : "s");
+  std::string message =
+      fmt::format("{} does not fit in 64 bits with the {} decimal place{} that other values of the job need",
+                  source.workload.value_text(largest.value), decimals, decimals == 1 ? "" : "s");
   if (largest.line != 0) return {workload.file, largest.line, 0, workload.value + ": " + message, {}, {}};
   const std::string key = largest.value == workload.value_max ? "value_max" : "value_min";
   return workload_problem(scenario, source.source, key, {}, key + ": " + message);
