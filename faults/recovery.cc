@@ -9,6 +9,7 @@
 
 #include "engine/events/events.h"
 #include "env/check.h"
+#include "faults/recovery_outage.h"
 #include "faults/recovery_span.h"
 #include "faults/slot_waits.h"
 #include "faults/timeline.h"
@@ -187,6 +188,8 @@ std::vector<Episode> find_episodes(const History& faulty, const ProgressCurve& b
     inside = false;
     episodes.push_back(walk.end(spans[span++]));
   }
+  censor_after_input(faulty, baseline, options, episodes);
+  if (options.join_outages) return join_outages(faulty, options, std::move(episodes));
   return episodes;
 }
 

@@ -2,9 +2,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 
 #include "engine/events/events.h"
 #include "faults/invariant.h"
+#include "faults/limit_text.h"
 #include "faults/quiet.h"
 
 namespace wavetank::faults {
@@ -13,23 +15,50 @@ InvariantKind recovery_time_invariant();
 
 namespace {
 
-std::string words_of(const Episode& episode) {
+struct TimedPhase {
+  std::string_view name;
+  Duration length;
+  std::string_view remedy;  ///< what shortens it
+};
+
+std::array<TimedPhase, 8> timed_phases(const Episode& episode) {
   const RecoveryPhases& p = episode.phases;
-  const std::pair<const char*, Duration> phases[] = {
-      {"detect", p.detect},
-      {"elect", p.elect},
-      {"restart", p.restart},
-      {"wait for slots", p.wait_for_slots},
-      {"restore", p.restore},
-      {"replay", p.replay},
-      {episode.disturbance ? "waiting and catching up" : "catch up", p.catch_up}};
+  const Duration catch_up = p.catch_up - episode.without_commit;
+  return {{
+      {"detect", p.detect, "lower the timeout that detects this fault (engine.heartbeat.timeout for a silent worker)"},
+      {"elect", p.elect, "lower engine.consensus.election_timeout"},
+      {"restart", p.restart, "shorten the restart delay (engine.restart.initial and engine.restart.max)"},
+      {"wait for slots", p.wait_for_slots, "add spare workers or slots (cluster.workers)"},
+      {"restore", p.restore, "reduce the state or speed up the checkpoint store"},
+      {"replay", p.replay, "lower engine.checkpoint.interval"},
+      episode.disturbance ? TimedPhase{"wait and catch up", catch_up, "make the job fail over sooner, shorten the fault"}
+                          : TimedPhase{"catch up", catch_up, "give the job more spare capacity"},
+      {"no commit", episode.without_commit, "fix what keeps checkpoints from completing between the failures"},
+  }};
+}
+
+std::string words_of(const Episode& episode) {
   std::string parts;
-  for (const auto& [name, length] : phases)
-    if (length > 0_s) parts += fmt::format(", {}{} {}", parts.empty() ? "of it " : "", name, for_people(length));
+  for (const TimedPhase& phase : timed_phases(episode))
+    if (phase.length > 0_s) parts += fmt::format("{}{} {}", parts.empty() ? "" : ", ", phase.name, for_people(phase.length));
   const std::string causes =
-      episode.faults.empty() ? "no fault" : fmt::format("{}", fmt::join(episode.faults, " and "));
-  return fmt::format("at {}, after {}: {}{}{}", to_string(episode.began), causes, for_people(episode.total()),
-                     episode.censored ? " and not over yet" : "", parts);
+      episode.faults.empty() ? "failure" : fmt::format("{}", fmt::join(episode.faults, " and "));
+  const char* const result = episode.outlasted_input ? "caught up only because the input ended, after"
+                             : episode.censored      ? "not recovered after"
+                                                     : "recovered after";
+  return fmt::format("{} at {}: {} {}{}", causes, to_string(episode.began), result, for_people(episode.total()),
+                     parts.empty() ? "" : " (" + parts + ")");
+}
+
+/// Empty for a recovery that never ended: no phase of it is to blame.
+std::string recovery_advice(const Episode& episode) {
+  if (episode.outlasted_input)
+    return "The job has too little spare capacity to catch up while input arrives. Add cores or parallelism. If the "
+           "input is just too short to show the recovery, raise workload.duration.";
+  if (episode.censored) return {};
+  const TimedPhase longest = std::ranges::max(timed_phases(episode), {}, &TimedPhase::length);
+  return fmt::format("The longest phase is \"{}\" ({}): {}, or raise expect.recovery_time.max.", longest.name,
+                     for_people(longest.length), longest.remedy);
 }
 
 class RecoveryTime final : public Invariant {
@@ -47,7 +76,7 @@ class RecoveryTime final : public Invariant {
     const std::vector<Episode>& episodes = *evidence.episodes;
     const std::optional<Duration> limit = evidence.recovery_limits.max;
     if (episodes.empty() && limit && evidence.spare_lost)
-      return violations.finding(true, "a machine was away or cut off, and the job never fell behind");
+      return violations.finding(true, "a machine was down or cut off, and the job never fell behind");
     if (episodes.empty()) return violations.finding(false, "there was nothing to recover from");
     std::vector<TroubleSpan> excused = evidence.trouble;
     excused.insert(excused.end(), pauses_.begin(), pauses_.end());
@@ -56,21 +85,23 @@ class RecoveryTime final : public Invariant {
     for (const NodeAway& away : evidence.away)
       if (away.span.began < deployed_) excused.push_back({away.span.began, std::min(away.span.ended, deployed_)});
     const std::optional<Duration> calm = evidence.recovery_limits.calm;
-    Duration worst;
+    const Episode& worst = *std::ranges::max_element(
+        episodes, {}, [](const Episode& episode) { return std::pair(episode.censored, episode.total()); });
     for (const Episode& episode : episodes) {
-      worst = std::max(worst, episode.total());
       if (limit && (episode.censored || episode.total() > *limit)) violations.add(words_of(episode));
       if (!calm) continue;
       const Duration quiet = longest_quiet(excused, episode.began, episode.ended);
       // Too few slots are something wrong, too.
       const Duration stretch = quiet - std::min(quiet, episode.phases.wait_for_slots);
       if (stretch > *calm)
-        violations.add(fmt::format("{}; for {} nothing was wrong any more", words_of(episode), for_people(stretch)));
+        violations.add(fmt::format("{}; no fault was active for {} of that time", words_of(episode), for_people(stretch)));
     }
-    std::string summary =
-        fmt::format("{} episode{}, worst {}", episodes.size(), episodes.size() == 1 ? "" : "s", for_people(worst));
-    if (limit) summary += fmt::format(" of {}", for_people(*limit));
-    return violations.finding(limit || calm, std::move(summary));
+    const std::string longest = limit ? with_limit(worst.total(), *limit, worst.censored)
+                                      : (worst.censored ? "> " : "") + for_people(worst.total());
+    Finding finding = violations.finding(
+        limit || calm, fmt::format("{} {}, longest {}", episodes.size(), episodes.size() == 1 ? "recovery" : "recoveries", longest));
+    if (limit && (worst.censored || worst.total() > *limit)) finding.advice = recovery_advice(worst);
+    return finding;
   }
 
  private:
@@ -83,16 +114,15 @@ class RecoveryTime final : public Invariant {
 InvariantKind recovery_time_invariant() {
   return {
       .name = "recovery-time",
-      .sentence = "After a fault, progress is again what it would have been without, within the limit.",
+      .sentence = "After a fault, the job catches up with the fault-free run within the limit.",
       .checks =
-          "The time from a fault's first effect until the sources' progress is again that of the same run without "
-          "faults, and stays so. In one run only the limits `max` and `calm` are judged; quantiles belong to a suite.",
-      .witness =
-          "Names the moment, the faults, the whole time, and how much of it went into detection, restart, waiting for "
-          "slots, restoring, replay and catching up.",
+          "The time from a fault's first effect until the sources have caught up with the fault-free run and stay "
+          "caught up. Recoveries without a commit between them count as one. A job that catches up only because its "
+          "input ended meets no limit. One run is checked against the limits `max` and `calm`; quantiles need a suite.",
+      .witness = "Names the faults, the start and length of the recovery, and the length of each phase.",
       .causes =
-          "A heartbeat timeout that is too long, a death that is noticed late, restart pauses that have grown, too "
-          "few slots while a machine is away, large state, too little spare speed to catch up.",
+          "A long heartbeat timeout, a restart delay that has grown, too few slots while a machine is down, large "
+          "state, or too little spare capacity to catch up.",
       .make = [] { return std::unique_ptr<Invariant>(new RecoveryTime()); }};
 }
 

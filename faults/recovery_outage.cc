@@ -1,0 +1,178 @@
+// Judging episodes by the commits between them and by the end of the input.
+#include "faults/recovery_outage.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+#include "engine/events/events.h"
+#include "faults/timeline.h"
+
+namespace wavetank::faults {
+namespace {
+
+/// When the job started to run, triggered checkpoints and committed output.
+class CommitLog {
+ public:
+  explicit CommitLog(const History& history) {
+    for (Timeline timeline(history.outline()); !timeline.done(); timeline.advance())
+      if (const Event* event = timeline.next().event) observe(*event, timeline.next().at);
+  }
+
+  /// When the job last started to run within `episode`; its beginning if there was no restart.
+  Time resumed(const Episode& episode) const {
+    const auto after = std::ranges::upper_bound(running_, episode.ended);
+    return after == running_.begin() ? episode.began : std::max(episode.began, *std::prev(after));
+  }
+  Time first_trigger(Time from) const {
+    const auto trigger = std::ranges::lower_bound(triggers_, from);
+    return trigger == triggers_.end() ? Time::never() : *trigger;
+  }
+  /// The first commit of a checkpoint that was triggered at `from` or later; never if there is none.
+  Time first_commit(Time from) const {
+    const auto commit = std::find_if(std::ranges::lower_bound(commits_, from, {}, &Commit::at), commits_.end(),
+                                     [from](const Commit& one) { return one.triggered >= from; });
+    return commit == commits_.end() ? Time::never() : commit->at;
+  }
+
+ private:
+  struct Commit {
+    Time triggered;
+    Time at;
+  };
+
+  void observe(const Event& event, Time at) {
+    const int64_t checkpoint = engine::checkpoint_of(event);
+    switch (engine::kind_of(event)) {
+      case engine::EventKind::kJobRunning:
+        running_.push_back(at);
+        break;
+      case engine::EventKind::kJobDeploying:
+        uncommitted_.clear();
+        break;
+      case engine::EventKind::kCheckpointTriggered:
+        triggers_.push_back(at);
+        triggered_[checkpoint] = at;
+        break;
+      case engine::EventKind::kSinkPreCommitted:
+        pre_committed(engine::read<engine::events::SinkPreCommitted>(event));
+        break;
+      case engine::EventKind::kCheckpointCompleted:
+        if (event.phase == 0 && uncommitted_.empty()) commits_.push_back({triggered_[checkpoint], at});
+        break;
+      case engine::EventKind::kSinkCommitted:
+        commits_.push_back({triggered_[checkpoint], at});
+        if (const auto sink = uncommitted_.find(engine::task_of(event));
+            sink != uncommitted_.end() && sink->second <= checkpoint)
+          uncommitted_.erase(sink);
+        break;
+      default:
+        break;
+    }
+  }
+
+  /// The lower half of a transaction's number counts the sink's transactions in this attempt.
+  void pre_committed(const engine::events::SinkPreCommitted& step) {
+    const bool changed = std::exchange(transactions_[step.task], step.transaction) != step.transaction;
+    if (changed && static_cast<uint32_t>(step.transaction) != 0) uncommitted_[step.task] = step.checkpoint;
+  }
+
+  std::vector<Time> running_;
+  std::vector<Time> triggers_;
+  std::vector<Commit> commits_;
+  std::map<int64_t, Time> triggered_;        // by checkpoint
+  std::map<int64_t, int64_t> transactions_;  // by task: the newest one that it has pre-committed
+  std::map<int64_t, int64_t> uncommitted_;   // by task: the newest checkpoint for which it has output to commit
+};
+
+void wait_for_commit(Episode& outage, Time until) {
+  const Duration wait = std::max(until - outage.ended, 0_s);
+  outage.phases.catch_up += wait;
+  outage.without_commit += wait;
+  outage.ended += wait;
+}
+
+void append_episode(Episode& outage, const Episode& next) {
+  wait_for_commit(outage, next.began);
+  for (const std::string& fault : next.faults)
+    if (std::ranges::find(outage.faults, fault) == outage.faults.end()) outage.faults.push_back(fault);
+  using Phases = RecoveryPhases;
+  for (const auto phase : {&Phases::detect, &Phases::elect, &Phases::restart, &Phases::wait_for_slots, &Phases::restore,
+                           &Phases::replay, &Phases::catch_up})
+    outage.phases.*phase += next.phases.*phase;
+  outage.ended = next.ended;
+  outage.censored |= next.censored;
+  outage.outlasted_input |= next.outlasted_input;
+  outage.disturbance &= next.disturbance;
+  outage.attempts += next.attempts;
+}
+
+/// How long the job takes for `records` at the pace at which it read from `from` to `until`. The median of several
+/// slices, so that neither a retry backoff nor the filling of buffers decides.
+Duration time_to_read(const ProgressCurve& progress, Time from, Time until, int64_t records) {
+  constexpr int64_t kSlices = 7;
+  const auto& points = progress.points();
+  const auto end = std::ranges::upper_bound(points, until, {}, &ProgressCurve::Point::at);
+  // A restart takes progress back: the climb begins at the last low.
+  const auto first = std::ranges::upper_bound(points, from, {}, &ProgressCurve::Point::at);
+  if (first >= end) return 0_s;
+  auto point = std::prev(end);
+  while (point != first && std::prev(point)->total <= point->total) --point;
+  const int64_t low = point->total;
+  const int64_t backlog = std::prev(end)->total - low;
+  if (backlog < kSlices) return 0_s;
+  std::array<Duration, kSlices> slices;
+  for (int64_t slice = 0; slice < kSlices; ++slice) {
+    const Time began = point->at;
+    while (point->total < low + backlog * (slice + 1) / kSlices) ++point;
+    slices[static_cast<size_t>(slice)] = point->at - began;
+  }
+  std::ranges::sort(slices);
+  const __int128 ns = __int128{slices[kSlices / 2].ns} * kSlices * records / backlog;
+  return Duration{static_cast<int64_t>(std::min<__int128>(ns, INT64_MAX))};
+}
+
+}  // namespace
+
+void censor_after_input(const History& faulty, const ProgressCurve& fault_free, const RecoveryOptions& options,
+                        std::vector<Episode>& episodes) {
+  const auto episode = std::ranges::find_if(episodes, [&](const Episode& one) {
+    return one.began < options.input_ended && one.ended - options.slack > options.input_ended;
+  });
+  if (episode == episodes.end() || episode->censored) return;
+  const Duration input = options.input_ended - Time{};
+  const Duration work = time_to_read(progress_of(faulty), options.input_ended, episode->ended, fault_free.total());
+  // Input that had gone on would have left a backlog, which shrinks by the share of spare capacity.
+  const Duration tolerated = std::max(options.hold, episode->total() / 2);
+  const Duration missing = episode->ended - options.input_ended;
+  episode->outlasted_input = __int128{missing.ns} * work.ns > __int128{tolerated.ns} * (input - work).ns;
+  episode->censored = episode->outlasted_input;
+}
+
+std::vector<Episode> join_outages(const History& faulty, const RecoveryOptions& options,
+                                  std::vector<Episode> episodes) {
+  std::erase_if(episodes, [](const Episode& episode) { return !episode.counts(); });
+  if (episodes.size() < 2) return episodes;
+  const CommitLog commits(faulty);
+  std::vector<Episode> outages;
+  for (size_t next = 0; next < episodes.size();) {
+    const size_t first = next;
+    Episode& outage = outages.emplace_back(episodes[next++]);
+    Time resumed = commits.resumed(outage);
+    for (; next < episodes.size() && commits.first_commit(resumed) > episodes[next].began; ++next) {
+      append_episode(outage, episodes[next]);
+      resumed = commits.resumed(episodes[next]);
+    }
+    if (next - first == 1) continue;
+    const Time commit = commits.first_commit(resumed);
+    if (commit == Time::never()) {
+      outage.censored = true;
+      wait_for_commit(outage, options.observed_until);
+    } else if (commit - commits.first_trigger(resumed) > options.hold) {
+      wait_for_commit(outage, commit);
+    }
+  }
+  return outages;
+}
+
+}  // namespace wavetank::faults

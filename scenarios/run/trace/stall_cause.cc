@@ -1,0 +1,192 @@
+// Dividing a result's wait among the watermark, the job's downtime, checkpoints and commits.
+#include "scenarios/run/trace/stall_cause.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "engine/events/events.h"
+#include "faults/timeline.h"
+#include "scenarios/run/checks/covered_input.h"
+
+namespace wavetank::scenarios {
+namespace {
+
+/// Batching, the network and a prompt checkpoint stay below this.
+constexpr Duration kRoutineDelay = 1_s;
+/// A cause is named if it takes at least this fraction of the wait.
+constexpr int64_t kNotableFraction = 5;
+
+struct StallPart {
+  Time began = Time::never();
+  Duration length;
+  std::string text;
+
+  void add(Time from, Time until) {
+    if (until <= from) return;
+    began = std::min(began, from);
+    length += until - from;
+  }
+};
+
+/// Sums up, within one interval, the times in which the job was down and those in which a checkpoint was in progress.
+class JobStates {
+ public:
+  JobStates(const Deployment& deployment, const faults::History& history, Time from, Time until)
+      : deployment_(deployment), from_(from) {
+    for (faults::Timeline timeline(history.outline()); timeline.next().at < until; timeline.advance()) {
+      if (timeline.next().event == nullptr) continue;
+      pass(timeline.next().at);
+      observe(*timeline.next().event);
+    }
+    pass(until);
+    down_.text = failed_ ? "the job had failed permanently" : fmt::format("the job was not running for {}", for_people(down_.length));
+    checkpoints_.text = checkpoints_text();
+  }
+
+  const StallPart& down() const { return down_; }
+  const StallPart& checkpoints() const { return checkpoints_; }
+  /// The job ran and no checkpoint was in progress.
+  const StallPart& between() const { return between_; }
+
+ private:
+  struct Progress {
+    Duration length;
+    Duration longest_step;  // without any event
+    size_t waited_for = 0;  // the first task that had not acknowledged then; 0: all had
+  };
+
+  void pass(Time at) {
+    const Time from = std::max(std::exchange(now_, at), from_);
+    if (at <= from) return;
+    (!running_ ? down_ : pending_ != 0 ? checkpoints_ : between_).add(from, at);
+    if (!running_ || pending_ == 0) return;
+    Progress& progress = by_checkpoint_[pending_];
+    progress.length += at - from;
+    if (at - from <= progress.longest_step) return;
+    progress.longest_step = at - from;
+    progress.waited_for = first_missing_ < acknowledged_.size() ? first_missing_ : 0;
+  }
+
+  void observe(const Event& event) {
+    switch (engine::kind_of(event)) {
+      case engine::EventKind::kJobRunning:
+        running_ = true;
+        break;
+      case engine::EventKind::kJobFailed:
+        failed_ = true;
+        [[fallthrough]];
+      case engine::EventKind::kJobFailing:
+      case engine::EventKind::kJobDeploying:
+        running_ = false;
+        pending_ = 0;
+        break;
+      case engine::EventKind::kCheckpointTriggered:
+        pending_ = engine::checkpoint_of(event);
+        acknowledged_.assign(deployment_.plan.tasks.size() + 1, false);
+        first_missing_ = 1;
+        break;
+      case engine::EventKind::kCheckpointAcknowledged:
+        if (engine::checkpoint_of(event) != pending_) break;
+        acknowledged_.at(static_cast<size_t>(engine::task_of(event))) = true;
+        while (first_missing_ < acknowledged_.size() && acknowledged_[first_missing_]) ++first_missing_;
+        break;
+      case engine::EventKind::kCheckpointCompleted:
+      case engine::EventKind::kCheckpointAborted:
+        if (engine::checkpoint_of(event) == pending_) pending_ = 0;
+        break;
+      default:
+        break;
+    }
+  }
+
+  std::string checkpoints_text() const {
+    if (by_checkpoint_.empty()) return {};
+    const auto slowest = std::ranges::max_element(by_checkpoint_, {}, [](const auto& one) { return one.second.length; });
+    std::vector<int64_t> slow;
+    for (const auto& [checkpoint, progress] : by_checkpoint_)
+      if (progress.length * 10 >= slowest->second.length) slow.push_back(checkpoint);
+    const size_t task = slowest->second.waited_for;
+    return fmt::format("{} did not complete for {}{}",
+                       slow.size() == 1 ? fmt::format("checkpoint {}", slow.front())
+                                        : fmt::format("checkpoints {} to {}", slow.front(), slow.back()),
+                       for_people(checkpoints_.length),
+                       task == 0 ? "" : fmt::format(" (waiting for task {})", deployment_.task_names()[task]));
+  }
+
+  const Deployment& deployment_;
+  Time from_;
+  Time now_;
+  bool running_ = false;
+  bool failed_ = false;
+  int64_t pending_ = 0;  // the checkpoint in progress
+  std::vector<bool> acknowledged_;  // by task, from 1
+  size_t first_missing_ = 1;
+  std::map<int64_t, Progress> by_checkpoint_;
+  StallPart down_;
+  StallPart checkpoints_;
+  StallPart between_;
+};
+
+/// The job ran and no checkpoint was slow, and yet the result did not come: the source, the coordinator or the commit.
+StallPart other_stall(const faults::History& history, const ResultWait& wait,
+                      StallPart part) {
+  const InputPlace& input = wait.input.place;
+  bool passed_over = false;
+  for (const CoveredInput& covered : covered_inputs(history)) {
+    if (covered.completed < wait.input.arrival) continue;
+    if (covered.completed > wait.until) break;
+    const auto end = covered.ends.find({input.source->topic, input.partition});
+    // The log starts with its producer's epoch, so a record's offset is above its index.
+    if (end == covered.ends.end() || end->second <= input.index + 1) {
+      passed_over |= covered.completed > wait.input.arrival + kRoutineDelay;
+      continue;
+    }
+    const Duration late = wait.until - std::max(covered.completed, wait.from);
+    if (late * 2 <= part.length) break;
+    part.text = fmt::format("the output of completed checkpoint {} did not reach the consumer for {}",
+                            covered.checkpoint, for_people(late));
+    return part;
+  }
+  part.text = passed_over ? fmt::format("the job fell behind in reading partition {}", input.partition_name())
+                          : fmt::format("no checkpoint was triggered for {}", for_people(part.length));
+  return part;
+}
+
+}  // namespace
+
+Duration normal_commit_wait(const Scenario& scenario) {
+  return std::max(scenario.engine.checkpoint.interval, scenario.engine.checkpoint.min_pause) + kRoutineDelay;
+}
+
+std::string stall_cause(const Deployment& deployment, const faults::History& history, const ResultWait& wait) {
+  if (wait.input.place.source == nullptr) return {};
+  const Duration notable = (wait.until - wait.from) / kNotableFraction;
+  const Time released = std::clamp(wait.input.arrival, wait.from, std::max(wait.until, wait.from));
+  const JobStates job(deployment, history, released, wait.until);
+  std::vector<StallPart> parts;
+  const std::string partition = wait.input.place.partition_name();
+  if (wait.input.arrival == Time::never())
+    parts.push_back({wait.from, {}, fmt::format("idle partition {} held back the watermark", partition)});
+  else if (released - wait.from > std::max(notable, wait.out_of_order + kRoutineDelay))
+    parts.push_back({wait.from,
+                     {},
+                     fmt::format("partition {} held back the watermark for {}", partition,
+                                 for_people(released - wait.from))});
+  if (job.checkpoints().length > std::max(notable, kRoutineDelay)) parts.push_back(job.checkpoints());
+  // A restart also starts the checkpoint interval again, so it explains more than its own length.
+  const bool restarted = job.down().length > 0_s;
+  const Duration normal = normal_commit_wait(*deployment.scenario) * (restarted ? 2 : 1);
+  if (job.between().length > std::max(notable, normal))
+    parts.push_back(other_stall(history, wait, job.between()));
+  if (restarted) parts.push_back(job.down());
+  std::ranges::stable_sort(parts, {}, &StallPart::began);
+  std::string text;
+  for (const StallPart& part : parts) text += (text.empty() ? "" : "; ") + part.text;
+  return text;
+}
+
+}  // namespace wavetank::scenarios
