@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "cli/build.h"
+#include "env/escape.h"
 #include "reports/document.h"
 #include "reports/ink.h"
 #include "reports/words.h"
@@ -41,13 +42,14 @@ std::vector<std::string> FailureFolder::remarks(const scenarios::RunResult& resu
   std::vector<std::string> lines = {
       fmt::format("{}, seed {}: {}: {}", result.scenario, result.seed, reports::name_of(result.outcome),
                   what_failed(result)),
-      "See it again: " + reports::reproduce_command(again, {}),
-      "It came from: " + (origin.empty() ? reports::reproduce_command(result, settings_) : origin),
+      "Reproduce: " + reports::reproduce_command(again, {}),
+      "Found by: " + (origin.empty() ? reports::reproduce_command(result, settings_) : origin),
   };
   if (result.outcome != scenarios::Outcome::kNondeterministic)
-    lines.insert(lines.begin() + 2, "What has become of it, with this build or another: wavetank run " + path);
+    lines.insert(lines.begin() + 2,
+                 "Check whether it still fails, with any build: wavetank run " + escape::shell(path));
   if (!scenarios::has_no_result(result.outcome))
-    lines.push_back(fmt::format("With {} the digest is {}", version_line(), to_string(result.digest)));
+    lines.push_back(fmt::format("Digest with {}: {}", version_line(), to_string(result.digest)));
   return lines;
 }
 
@@ -91,12 +93,13 @@ std::string FailureFolder::keep(const scenarios::Scenario& scenario, const scena
 
 std::string FailureFolder::told() const {
   if (written_.empty()) return {};
-  std::string text = fmt::format("{} kept in {}", reports::counted(written_.size(), "failing run"), request_.failures);
+  std::string text =
+      fmt::format("{} written to {}", reports::counted(written_.size(), "reproducer"), request_.failures);
   if (const size_t others = *there_before_ - replaced_; others > 0)
-    text += fmt::format(", beside {} of earlier runs", reports::counted(others, "file"));
+    text += fmt::format(", which also holds {} from earlier runs", reports::counted(others, "file"));
   for (const auto& [name, runs] : left_out_)
-    text += fmt::format("; {} more of {} not kept", reports::grouped(runs), name);
-  return text + "\n";
+    text += fmt::format("; {} more for {} not written", reports::grouped(runs), name);
+  return escape::terminal(text) + "\n";
 }
 
 }  // namespace wavetank::cli

@@ -17,22 +17,22 @@ namespace {
 constexpr size_t kLastEvents = 20;
 
 constexpr const char* kHelp =
-    "  enter      goes on to the next event\n"
-    "  NUMBER     goes on by so many events\n"
-    "  TIME       goes on to a time, such as 12.5s\n"
-    "  EVENT:NTH  goes on to the nth event of that name since the beginning, such as checkpoint.completed:3\n"
-    "  nodes      shows every node's state\n"
-    "  quit       ends\n";
+    "  Enter      advance to the next event\n"
+    "  NUMBER     advance by that many events\n"
+    "  TIME       advance to a time, such as 12.5s\n"
+    "  EVENT:NTH  advance to the nth such event of the run, such as checkpoint.completed:3\n"
+    "  nodes      show the state of every node\n"
+    "  quit       exit\n";
 
 void show_news(scenarios::Replay& replay, size_t most) {
   const std::vector<std::string> news = replay.take_news();
   const size_t first = news.size() > most ? news.size() - most : 0;
-  if (first > 0) fmt::print("  … {} lines before\n", first);
+  if (first > 0) fmt::print("  … {} earlier events\n", first);
   for (size_t i = first; i < news.size(); ++i) fmt::print("  {}\n", news[i]);
 }
 
 void show_end(scenarios::Replay& replay) {
-  fmt::print("The run is over at {}, digest {}\n", to_string(replay.now()), to_string(replay.digest()));
+  fmt::print("The run ended at {}, digest {}\n", to_string(replay.now()), to_string(replay.digest()));
 }
 
 /// What one line of standard input asks for; false when it is the last.
@@ -52,9 +52,9 @@ bool obey(const std::string& line, scenarios::Replay& replay) {
     const Result<scenarios::StopPoint> place = scenarios::parse_place(line);
     const bool reached = place && replay.go_to(*place);
     if (!place)
-      fmt::print("  {}; help shows what can be said here\n", place.error().message);
+      fmt::print("  {}; type help for the commands\n", place.error().message);
     else if (!reached && !replay.over())
-      fmt::print("  that has passed: it is {}\n", to_string(replay.now()));
+      fmt::print("  that point has already passed; the time is {}\n", to_string(replay.now()));
     show_news(replay, kLastEvents);
   }
   if (!replay.over()) return true;
@@ -101,12 +101,12 @@ int replay_run(const Request& request) {
   const bool leads = !request.replay.until.empty() || !request.replay.step;
   const bool reached = !leads || replay.go_to(place) || request.replay.until.empty();
   if (leads) {
-    fmt::print("\nThe last events\n");
+    fmt::print("\nLast events\n");
     show_news(replay, kLastEvents);
     fmt::print("\nNodes at {}\n{}\n", to_string(replay.now()), replay.nodes());
   }
   if (!reached)
-    fmt::print(stderr, "wavetank: the run ended at {} and never came to {}\n", to_string(replay.now()),
+    fmt::print(stderr, "wavetank: the run ended at {} without reaching {}\n", to_string(replay.now()),
                request.replay.until);
   if (replay.over())
     show_end(replay);

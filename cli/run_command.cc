@@ -17,6 +17,7 @@
 #include "cli/plan.h"
 #include "cli/results_file.h"
 #include "cli/run_one.h"
+#include "cli/run_warnings.h"
 #include "cli/run_watcher.h"
 #include "cli/shrinking.h"
 #include "reports/baseline.h"
@@ -26,7 +27,6 @@
 #include "scenarios/suite/pool.h"
 #include "scenarios/suite/retrial.h"
 #include "scenarios/suite/suite.h"
-#include "scenarios/text/lints.h"
 
 namespace wavetank::cli {
 namespace {
@@ -59,12 +59,12 @@ bool takes_one_run(const Request& request, const Plan& plan) {
                                                              : nullptr;
   if (!option) return true;
   if (!plan.kept_failures.empty()) {
-    fmt::print(stderr, "wavetank: {} of a kept failure takes its seed: --seed {}\n", option,
+    fmt::print(stderr, "wavetank: {} needs a single run; for this reproducer, add --seed {}\n", option,
                plan.kept_failures.front().reproduces.seed);
     return false;
   }
   if (plan.runs > 1)
-    fmt::print(stderr, "wavetank: {} takes one scenario and one seed, not {} runs\n", option, plan.runs);
+    fmt::print(stderr, "wavetank: {} needs one scenario and one seed, but {} runs are planned\n", option, plan.runs);
   return plan.runs <= 1;
 }
 
@@ -78,19 +78,6 @@ bool shrink_failing(const Plan& plan, FailureShrinker& shrinker, scenarios::Suit
   std::vector<scenarios::Scenario> scenarios = plan.scenarios;
   scenarios.insert(scenarios.end(), plan.kept_failures.begin(), plan.kept_failures.end());
   return shrinker.shrink_all(scenarios, suite);
-}
-
-/// What `validate` would have said of scenarios that have failed: it may be why.
-std::string advice_again(const Plan& plan, const scenarios::SuiteResult& suite) {
-  std::string advice;
-  for (const scenarios::Scenario& scenario : plan.scenarios) {
-    const bool failed = std::ranges::any_of(suite.scenarios, [&](const scenarios::ScenarioResult& result) {
-      return result.name == scenario.name && result.path == scenario.path &&
-             result.conclusion == scenarios::ScenarioResult::Conclusion::kFailed;
-    });
-    if (failed) advice += scenarios::render(scenarios::lints(scenario));
-  }
-  return advice;
 }
 
 }  // namespace
@@ -115,10 +102,18 @@ int run_scenarios(const Request& request) {
   if (plan.exit_code != kHeld) return plan.exit_code;
   keep_own_part(request.shard, plan.kept_failures);
   if (!takes_one_run(request, plan)) return kUsageError;
-  if (plan.chosen_seeds.empty() && !plan.scenarios.empty()) print_seeds(request.seeds);
-
-  reports::TerminalOptions terminal_options{.color = colors(request), .all_timeline = request.timeline};
+  print_warnings(request, plan);
   const bool alone = plan.runs == 1 && plan.kept_failures.empty();
+  if (plan.chosen_seeds.empty() && !plan.scenarios.empty() && (request.seeds_given || !alone))
+    print_seeds(request.seeds);
+
+  reports::TerminalOptions terminal_options{.color = colors(request),
+                                            .all_timeline = request.timeline,
+                                            .verbose = request.verbose,
+                                            .columns = columns(request)};
+  terminal_options.place_of = [&](const scenarios::RunResult& run, const faults::Finding& finding) {
+    return place_of_finding(run.path, finding, plan.settings);
+  };
   const scenarios::RunOptions run_options{
       .trace_file = request.trace,
       .rows_file = request.rows,
@@ -160,7 +155,7 @@ int run_scenarios(const Request& request) {
   const bool shrunk = !request.shrink.wanted || suite.interrupted || shrink_failing(plan, shrinker, suite);
 
   watcher.end();
-  terminal_options.remark = failures.told() + advice_again(plan, suite);
+  terminal_options.remark = alone ? "" : failures.told();
   std::optional<reports::Comparison> comparison;
   if (*baseline) comparison = reports::compare(**baseline, suite, request.report.noise_floor);
   const reports::Contents contents{suite, comparison ? &*comparison : nullptr};

@@ -9,6 +9,12 @@
 #include "scenarios/suite/pool.h"
 
 namespace wavetank::cli {
+namespace {
+
+/// Failures beyond these are only counted while the suite runs; the report lists them.
+constexpr uint64_t kNamedFailures = 5;
+
+}  // namespace
 
 RunWatcher::RunWatcher(const Request& request, const reports::TerminalOptions& options)
     : request_(request),
@@ -20,7 +26,7 @@ void RunWatcher::run_finished(const scenarios::Scenario& /*scenario*/, const sce
                               uint64_t finished, uint64_t planned) {
   failing_ += failing;
   // The only run there is will be told in a moment.
-  if (failing && planned != 1) {
+  if (failing && planned != 1 && (failing_ <= kNamedFailures || request_.verbose)) {
     progress_.clear();
     named_ = true;
     say(reports::render_failure_line(result, options_), columns(request_));

@@ -51,7 +51,8 @@ struct RecoveryOptions {
   uint32_t slots = 0;       ///< that the job needs; 0: waiting for them counts as restart
   /// When the last record arrived. An episode that catches up only because of that is censored (recovery_outage.h).
   Time input_ended = Time::never();
-  bool join_outages = false;  ///< episodes without a commit between them are one, and those that cost nothing are left out
+  bool join_outages =
+      false;  ///< episodes without a commit between them are one, and those that cost nothing are left out
 };
 
 /// Every recovery in a run, in order of time, in O(n log f) for n events of both runs and f faults.

@@ -30,7 +30,7 @@ std::string FailingScenario::seeds(size_t most) const {
 }
 
 std::string FailureGroup::title() const {
-  return fmt::format("{}: {} of {}", sign, counted(runs(), "failing run"), counted(scenarios.size(), "scenario"));
+  return fmt::format("{}: {} in {}", sign, counted(runs(), "failing run"), counted(scenarios.size(), "scenario"));
 }
 
 size_t FailureGroup::runs() const {

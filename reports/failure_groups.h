@@ -30,7 +30,7 @@ struct FailureGroup {
   std::vector<FailingScenario> scenarios;
 
   size_t runs() const;
-  /// "exactly-once: 74 failing runs of 3 scenarios".
+  /// "exactly-once: 74 failing runs in 3 scenarios".
   std::string title() const;
   /// Those to tell first: one of each scenario, then the second of each, and so on; at most `most`.
   std::vector<const scenarios::RunResult*> told(size_t most) const;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -12,20 +13,41 @@
 namespace wavetank::reports {
 namespace {
 
-std::string told_faults(const scenarios::RunResult& run, const faults::Episode& episode) {
+std::string told_faults(const scenarios::RunResult& run, const std::vector<std::string>& ids) {
   std::string text;
-  for (const std::string& id : episode.faults) {
+  for (const std::string& id : ids) {
     const auto entry = std::ranges::find(run.ledger, id, &faults::LedgerEntry::id);
     text += (text.empty() ? "" : " + ") + id;
     if (entry != run.ledger.end() && entry->kind != id) text += ": " + entry->kind;
   }
-  return text.empty() ? "no fault near" : text;
+  return text.empty() ? "failure without a fault" : text;
 }
 
 double share_of_limit(const FailureKind& kind) {
   if (!kind.scenario->recovery_limit) return 0;
   return static_cast<double>(kind.longest.ns) /
          static_cast<double>(std::max<int64_t>(kind.scenario->recovery_limit->ns, 1));
+}
+
+/// The faults that took effect in some run and that no recovery is blamed on. "F1#2" counts as the periodic "F1".
+std::vector<FailureKind> harmless_faults(const scenarios::SuiteResult& suite) {
+  using Fault = std::pair<const scenarios::ScenarioResult*, std::string>;
+  std::map<Fault, std::string> kinds;
+  std::set<Fault> blamed;
+  for (const scenarios::RunResult& run : suite.runs) {
+    const scenarios::ScenarioResult* scenario = scenario_of(suite, run);
+    if (scenario == nullptr) continue;
+    const auto fault_of = [&](const std::string& id) { return Fault{scenario, id.substr(0, id.find('#'))}; };
+    for (const faults::LedgerEntry& entry : run.ledger)
+      if (entry.touched > 0) kinds[fault_of(entry.id)] = entry.kind;
+    for (const faults::Episode& episode : run.episodes)
+      for (const std::string& id : episode.faults) blamed.insert(fault_of(id));
+  }
+  std::vector<FailureKind> harmless;
+  for (const auto& [fault, kind] : kinds)
+    if (!blamed.contains(fault))
+      harmless.push_back({.scenario = fault.first, .faults = fault.second == kind ? kind : fault.second + ": " + kind});
+  return harmless;
 }
 
 }  // namespace
@@ -35,8 +57,8 @@ std::vector<FailureKind> failure_kinds(const scenarios::SuiteResult& suite) {
   for (const scenarios::RunResult& run : suite.runs)
     if (const scenarios::ScenarioResult* scenario = scenario_of(suite, run))
       for (const faults::Episode& episode : run.episodes)
-        recoveries[{scenario, told_faults(run, episode)}].push_back(&episode);
-  std::vector<FailureKind> kinds;
+        recoveries[{scenario, told_faults(run, episode.faults)}].push_back(&episode);
+  std::vector<FailureKind> kinds = harmless_faults(suite);
   for (auto& [key, episodes] : recoveries) {
     FailureKind kind{.scenario = key.first, .faults = key.second, .recoveries = episodes.size()};
     std::ranges::sort(episodes, {}, [](const faults::Episode* episode) { return episode->total(); });

@@ -27,6 +27,7 @@ class Ink {
 
   std::string mark(faults::Verdict verdict) const {
     if (verdict == faults::Verdict::kHolds) return good("✓");
+    if (verdict == faults::Verdict::kWaived) return doubt("~");
     return verdict == faults::Verdict::kViolated ? bad("✗") : doubt("–");
   }
 

@@ -34,18 +34,17 @@ const scenarios::RunResult* most_late(const scenarios::SuiteResult& suite, const
 }
 
 std::string late_share(const scenarios::RunResult& run) {
-  return fmt::format("{} of {} came too late for the results", grouped(run.counts.late_inputs),
+  return fmt::format("{} of {} arrived too late for their windows", grouped(run.counts.late_inputs),
                      counted(run.counts.input_records, "record"));
 }
 
 std::string late_advice(const scenarios::RunResult& run) {
   const Duration late_by = run.counts.late_by;
   return fmt::format(
-      "In {}, seed {}, {} of {} came when their windows were over: no result has them. With a "
-      "`job.sources.NAME.out_of_order` {} the source would have waited for them. If they are meant to be missing, "
-      "`expect: {{late: ..{}}}` says so.",
+      "In {}, seed {}, {} of {} arrived after their windows had closed and are missing from the results. Raise "
+      "`job.sources.NAME.out_of_order`{} to include them, or accept them with `expect: {{late: ..{}}}`.",
       run.scenario, run.seed, grouped(run.counts.late_inputs), counted(run.counts.input_records, "record"),
-      late_by > Duration{} ? for_people(late_by) + " longer" : "that is longer", run.counts.late_records);
+      late_by > Duration{} ? " by " + for_people(late_by) : "", run.counts.late_records);
 }
 
 }  // namespace wavetank::reports

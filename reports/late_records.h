@@ -16,7 +16,7 @@ bool lacks_late(const scenarios::SuiteResult& suite, const scenarios::RunResult&
 const scenarios::RunResult* most_late(const scenarios::SuiteResult& suite,
                                       const scenarios::ScenarioResult* scenario = nullptr);
 
-/// "118 of 3,000 records came too late for the results"; a record counts for each window that refused it.
+/// "118 of 3,000 records arrived too late for their windows"; a record counts for each window that refused it.
 std::string late_share(const scenarios::RunResult& run);
 
 /// What became of them in `run`, and what would help; a few sentences.

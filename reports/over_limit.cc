@@ -49,8 +49,11 @@ double OverLimit::failures_a_year() const {
 
 std::vector<OverLimit> over_limits(const scenarios::SuiteResult& suite) {
   std::vector<OverLimit> all;
-  for (const ScenarioResult& scenario : suite.scenarios)
-    if (scenario.recovery_limit && scenario.recovery.episodes > 0) all.push_back(over_limit(suite, scenario));
+  for (const ScenarioResult& scenario : suite.scenarios) {
+    if (!scenario.recovery_limit) continue;
+    const OverLimit one = over_limit(suite, scenario);
+    if (one.failures > 0) all.push_back(one);
+  }
   return all;
 }
 

@@ -23,7 +23,7 @@ struct OverLimit {
   double failures_a_year() const;  ///< 0 where the scenario does not say how often something fails
 };
 
-/// One for each scenario that has a limit and recovered from something, in the suite's order;
+/// One for each scenario that has a limit and a recovery or a fault that took effect, in the suite's order;
 /// `suite` must outlive them.
 std::vector<OverLimit> over_limits(const scenarios::SuiteResult& suite);
 

@@ -10,7 +10,19 @@ namespace wavetank::reports {
 namespace {
 
 /// In order of time; each has its place in a sum.
-enum Part : uint8_t { kDetect, kElect, kRestart, kSlots, kRestore, kReplay, kWait, kCatchUp, kUnfinished, kParts };
+enum Part : uint8_t {
+  kDetect,
+  kElect,
+  kRestart,
+  kSlots,
+  kRestore,
+  kReplay,
+  kWait,
+  kCatchUp,
+  kNoCommit,
+  kUnfinished,
+  kParts
+};
 
 using PartLengths = std::array<Duration, kParts>;
 
@@ -22,8 +34,9 @@ RecoveryPart named(size_t part, Duration length) {
       {"wait for slots", "─", "phase-slots"},
       {"restore", "▒", "phase-restore"},
       {"replay", "▓", "phase-replay"},
-      {"while the fault lasts", "~", "phase-wait"},
+      {"fault active", "~", "phase-wait"},
       {"catch up", "█", "phase-catch-up"},
+      {"no commit", "=", "phase-wait"},
       {"unfinished", "?", "phase-unfinished"},
   }};
   return {std::string(kLooks[part][0]), kLooks[part][1], kLooks[part][2], length};
@@ -48,10 +61,11 @@ PartLengths lengths_of(const faults::Episode& episode, const faults::LedgerEntry
                       phases.restore,
                       phases.replay,
                       {},
-                      phases.catch_up,
+                      phases.catch_up - episode.without_commit,
+                      episode.without_commit,
                       {}};
   if (episode.disturbance && fault != nullptr)
-    lengths[kWait] = std::clamp(std::min(fault->end, episode.ended) - episode.began, Duration{}, phases.catch_up);
+    lengths[kWait] = std::clamp(std::min(fault->end, episode.ended) - episode.began, Duration{}, lengths[kCatchUp]);
   lengths[kCatchUp] -= lengths[kWait];
   // What no phase accounts for: the rest of an episode that was never seen to end.
   Duration rest = episode.total();
@@ -63,8 +77,8 @@ PartLengths lengths_of(const faults::Episode& episode, const faults::LedgerEntry
 /// A machine that is gone for good is not what the job has waited for.
 std::string name_of_wait(const faults::LedgerEntry& fault, const faults::Episode& episode) {
   const bool gone = fault.end == Time::never() && (fault.kind == "power_off" || fault.kind == "kill");
-  return gone && !episode.censored ? fmt::format("until others make up for {}", fault.id)
-                                   : fmt::format("while {} lasts", fault.id);
+  return gone && !episode.censored ? fmt::format("failover after fault {}", fault.id)
+                                   : fmt::format("fault {} active", fault.id);
 }
 
 std::vector<RecoveryPart> without_empty(const PartLengths& lengths) {
@@ -80,7 +94,7 @@ std::vector<RecoveryPart> parts_of(const scenarios::RunResult& run, const faults
   const faults::LedgerEntry* const fault = longest_fault(run, episode);
   std::vector<RecoveryPart> parts = without_empty(lengths_of(episode, fault));
   for (RecoveryPart& part : parts)
-    if (part.style == named(kWait, {}).style) part.name = name_of_wait(*fault, episode);
+    if (part.glyph == named(kWait, {}).glyph) part.name = name_of_wait(*fault, episode);
   return parts;
 }
 

@@ -11,7 +11,7 @@ namespace wavetank::reports {
 
 /// One part of a recovery, or of several.
 struct RecoveryPart {
-  std::string name;        ///< "restart", "while cut-off lasts"
+  std::string name;        ///< "restart", "fault cut-off active"
   std::string_view glyph;  ///< one column wide
   std::string_view style;  ///< its class on the page
   Duration length;

@@ -6,6 +6,7 @@
 
 #include "env/option.h"
 #include "reports/changes.h"
+#include "reports/consumer_text.h"
 #include "reports/ink.h"
 #include "reports/late_records.h"
 #include "reports/over_limit.h"
@@ -17,6 +18,9 @@ namespace {
 
 /// Two checkpoints of most jobs: what comes sooner after the last record can still take some of it back.
 constexpr Duration kLongAfter = 10_s;
+/// A scenario with a smaller share of the recovery time is no main cause.
+constexpr double kMainShare = 0.6;
+constexpr size_t kMostCaveats = 3;
 
 using scenarios::ScenarioResult;
 using scenarios::SuiteResult;
@@ -25,24 +29,26 @@ std::string recovery_sentence(const SuiteResult& suite) {
   const ScenarioResult* worst = worst_recovery(suite);
   if (!worst) return {};
   const std::string length = longest_of(worst->recovery);
-  if (!worst->recovery_limit) return fmt::format("The longest recovery took {}, in {}.", length, worst->name);
-  const std::string limit = for_people(*worst->recovery_limit);
-  if (worst->recovery.censored > 0 || worst->recovery.max > *worst->recovery_limit)
-    return fmt::format("The recovery that is furthest over its limit took {}, where {} are allowed, in {}.", length,
-                       limit, worst->name);
-  return fmt::format("The recovery nearest to its limit took {} of {} allowed, in {}: none is over it.", length, limit,
-                     worst->name);
+  const std::string where = suite.scenarios.size() > 1 ? fmt::format(" (in {})", worst->name) : "";
+  if (!worst->recovery_limit) return fmt::format("The longest recovery{} took {}.", where, length);
+  const Duration limit = *worst->recovery_limit;
+  if (worst->recovery.censored > 0)
+    return fmt::format("A recovery{} had not finished when it was last observed; the limit is {}.", where,
+                       for_people(limit));
+  if (worst->recovery.max > limit)
+    return fmt::format("The worst recovery{} took {} and exceeded its limit of {} by {}.", where, length,
+                       for_people(limit), for_people(worst->recovery.max - limit));
+  return fmt::format("No recovery exceeded its limit; the closest{} took {} of {}.", where, length, for_people(limit));
 }
 
-/// Where most of the time goes in the recoveries of `scenario`, or in those that exceed its limit; "" when nothing
-/// stands out.
-std::string main_phase(const SuiteResult& suite, const ScenarioResult& scenario, bool over_limit) {
-  Duration waiting, detect, elect, restart, slots, restore, replay, catch_up;
+/// Where most of the time goes in the recoveries of `scenario`; "" when nothing stands out.
+std::string main_phase(const SuiteResult& suite, const ScenarioResult& scenario) {
+  Duration waiting, detect, elect, restart, slots, restore, replay, catch_up, no_commit;
   for (const scenarios::RunResult& run : suite.runs) {
     if (run.scenario != scenario.name || run.path != scenario.path) continue;
     for (const faults::Episode& episode : run.episodes) {
-      if (over_limit && episode.total() <= *scenario.recovery_limit) continue;
-      (episode.disturbance ? waiting : catch_up) += episode.phases.catch_up;
+      (episode.disturbance ? waiting : catch_up) += episode.phases.catch_up - episode.without_commit;
+      no_commit += episode.without_commit;
       detect += episode.phases.detect;
       elect += episode.phases.elect;
       restart += episode.phases.restart;
@@ -52,29 +58,30 @@ std::string main_phase(const SuiteResult& suite, const ScenarioResult& scenario,
     }
   }
   const std::pair<Duration, const char*> parts[] = {
-      {waiting, "Most of that time the job is not restarted: it waits, and catches up."},
-      {detect, "Most of that time passes until the failure is noticed."},
-      {elect, "Most of that time the coordinators elect the one that leads."},
-      {restart, "Most of that time passes until tasks start again."},
-      {slots, "Most of that time the job waits for slots: its workers that are left have too few."},
-      {restore, "Most of that time goes into restoring state."},
-      {replay, "Most of that time goes into reading again what had been read."},
-      {catch_up, "Most of that time goes into catching up."}};
-  const Duration all = waiting + detect + elect + restart + slots + restore + replay + catch_up;
+      {waiting, "waiting for the fault to end and catching up, without a restart"},
+      {detect, "detecting the failure"},
+      {elect, "electing a coordinator"},
+      {restart, "restarting the tasks"},
+      {slots, "waiting for slots"},
+      {restore, "restoring state"},
+      {replay, "replaying input"},
+      {catch_up, "catching up"},
+      {no_commit, "waiting for a commit"}};
+  const Duration all = waiting + detect + elect + restart + slots + restore + replay + catch_up + no_commit;
   for (const auto& [length, words] : parts)
     if (length * 2 > all) return words;
   return {};
 }
 
-/// "comes once a month", or what the scenarios say: "comes every 6h", "comes every 6h to every 3d, as each says".
+/// "once a month", or what the scenarios say: "every 6h", "at its stated rate (every 6h to 3d)".
 std::string rate_of_failures(const RecoveringYear& year) {
-  if (!year.stated) return "comes once a month";
+  if (!year.stated) return "once a month";
   std::vector<Duration> all;
   for (const OverLimit& one : year.scenarios)
     if (one.scenario->stated_failures) all.push_back(one.scenario->stated_failures->every);
   const auto [shortest, longest] = std::ranges::minmax(all);
-  const std::string often = "comes every " + format_option(shortest);
-  return shortest == longest ? often : fmt::format("{} to every {}, as each says", often, format_option(longest));
+  const std::string often = "every " + format_option(shortest);
+  return shortest == longest ? often : fmt::format("at its stated rate ({} to {})", often, format_option(longest));
 }
 
 /// What recoveries came to in a year; "" where that is not known. What they come to now has been said, unless the
@@ -84,36 +91,46 @@ std::string year_before(const Contents& contents) {
   if (comparison.seconds_a_year_before <= 0) return {};
   const std::string before = about(comparison.seconds_a_year_before);
   if (std::abs(comparison.seconds_a_year - recovering_year(contents.suite).recovering) < 1)
-    return fmt::format("In the baseline they took {}.", before);
-  return fmt::format("Of the scenarios that the baseline has, they take {} a year, and took {}.",
+    return fmt::format("In the baseline, it was {}.", before);
+  return fmt::format("For the scenarios that are also in the baseline, it is {} a year and was {}.",
                      about(comparison.seconds_a_year), before);
 }
 
 void add_year(const Contents& contents, std::vector<std::string>& sentences) {
   const SuiteResult& suite = contents.suite;
   const RecoveringYear year = recovering_year(suite);
-  if (year.scenarios.empty()) return;
-  const bool over = std::ranges::any_of(year.scenarios, [](const OverLimit& one) { return one.over > 0; });
-  sentences.push_back(fmt::format("Recoveries take {} a year, {} beyond their limits, if a failure{} {}.",
-                                  about(year.recovering), over ? about(year.over) + " of that" : "none of that",
-                                  year.scenarios.size() > 1 ? " of each scenario" : "", rate_of_failures(year)));
+  if (year.recovering <= 0) return;
+  const bool several = year.scenarios.size() > 1;
+  sentences.push_back(
+      fmt::format("If {} failure occurs {}, the job spends {} a year recovering{}.",
+                  several ? "each scenario's" : "this", rate_of_failures(year), about(year.recovering),
+                  year.over > 0 ? fmt::format(", {} of that beyond the limits", about(year.over)) : ""));
   if (contents.comparison)
     if (const std::string before = year_before(contents); !before.empty()) sentences.push_back(before);
-  const auto time_of = [&](const OverLimit& one) { return over ? year.over_of(one) : year.time_of(one); };
-  const auto most = std::ranges::max_element(year.scenarios, {}, time_of);
-  const double all = over ? year.over : year.recovering;
-  const ScenarioResult& cause = *most->scenario;
-  const std::string phase = main_phase(suite, cause, over);
-  // Where nothing is wrong, half of it is no main cause.
-  if (!over && (year.scenarios.size() == 1 || time_of(*most) < 0.6 * all)) {
-    if (!phase.empty() && year.scenarios.size() == 1) sentences.push_back(phase);
-    return;
-  }
-  std::string text = fmt::format("The main cause is {}", cause.name);
-  if (year.scenarios.size() > 1 && all > 0)
-    text += fmt::format(", with {:.0f} % of the time{}", 100 * time_of(*most) / all, over ? " beyond the limits" : "");
-  text += cause.summary.empty() ? "." : ": " + cause.summary;
-  sentences.push_back(text + (phase.empty() ? "" : " " + phase));
+  const OverLimit& most =
+      *std::ranges::max_element(year.scenarios, {}, [&](const OverLimit& one) { return year.time_of(one); });
+  const double share = year.time_of(most) / year.recovering;
+  const std::string phase = main_phase(suite, *most.scenario);
+  if (!several && !phase.empty()) sentences.push_back(fmt::format("Most of that time is spent {}.", phase));
+  if (several && share >= kMainShare)
+    sentences.push_back(fmt::format("The main cause is {}, with {:.0f} % of the recovery time{}.", most.scenario->name,
+                                    100 * share, phase.empty() ? "" : ", mostly spent " + phase));
+  if (!several || year.over <= 0) return;
+  const OverLimit& late =
+      *std::ranges::max_element(year.scenarios, {}, [&](const OverLimit& one) { return year.over_of(one); });
+  sentences.push_back(fmt::format("Of the time beyond the limits, {:.0f} % comes from {}.",
+                                  100 * year.over_of(late) / year.over, late.scenario->name));
+}
+
+/// Each caveat once, and the number of those that there is no room for.
+void add_caveats(const SuiteResult& suite, std::vector<std::string>& sentences) {
+  std::vector<std::string> caveats;
+  for (const ScenarioResult& scenario : suite.scenarios)
+    for (const std::string& caveat : scenario.caveats)
+      if (std::ranges::find(caveats, caveat) == caveats.end()) caveats.push_back(caveat);
+  for (size_t i = 0; i < std::min(caveats.size(), kMostCaveats); ++i) sentences.push_back("Caveat: " + caveats[i]);
+  if (caveats.size() > kMostCaveats)
+    sentences.push_back(fmt::format("`--verbose` lists {}.", counted(caveats.size() - kMostCaveats, "more caveat")));
 }
 
 /// What people ask first, where another promise is broken; "" where it is not so, or not known of every run.
@@ -129,7 +146,7 @@ std::string nothing_lost_sentence(const SuiteResult& suite) {
   });
   const bool failing = std::ranges::any_of(suite.scenarios, [](const ScenarioResult& one) { return one.failing > 0; });
   const bool late = std::ranges::any_of(suite.runs, [](const auto& run) { return run.counts.late_records > 0; });
-  return known && failing && !late ? "In every run each record counted exactly once: nothing was lost or doubled." : "";
+  return known && failing && !late ? "No record was lost or duplicated in any run." : "";
 }
 
 /// Runs whose faults came when all input had long been read, which a file does not tell beforehand: nothing was left to
@@ -146,15 +163,14 @@ std::string after_input_sentence(const SuiteResult& suite) {
     for (const faults::LedgerEntry& entry : run.ledger) {
       if (!entry.started) continue;
       if (done == samples.end() || entry.start <= done->at + kLongAfter) return false;
-      if (!any && example.empty()) example = fmt::format("{} of {}, seed {}", entry.id, run.scenario, run.seed);
+      if (!any && example.empty()) example = fmt::format("{} in {}, seed {}", entry.id, run.scenario, run.seed);
       any = true;
     }
     return any;
   });
   if (after == 0) return {};
-  return fmt::format(
-      "{} of {} had nothing to catch up with: their faults came when all input had been read, such as {}.",
-      grouped(static_cast<uint64_t>(after)), counted(suite.runs.size(), "run"), example);
+  return fmt::format("In {} of {}, the faults came after all input had been read (for example {}).",
+                     grouped(static_cast<uint64_t>(after)), counted(suite.runs.size(), "run"), example);
 }
 
 /// Runs whose faults struck only workers without a task, and that had nothing to recover from: they prove little.
@@ -163,11 +179,11 @@ std::string idle_sentence(const SuiteResult& suite) {
   const auto idle = std::ranges::count_if(suite.runs, [&](const scenarios::RunResult& run) {
     const faults::LedgerEntry* const struck = struck_in_vain(run);
     if (struck == nullptr) return false;
-    if (example.empty()) example = fmt::format("{} of {}, seed {}", struck->id, run.scenario, run.seed);
+    if (example.empty()) example = fmt::format("{} in {}, seed {}", struck->id, run.scenario, run.seed);
     return true;
   });
   if (idle == 0) return {};
-  return fmt::format("{} of {} had nothing to recover from: their faults struck workers that ran no task, such as {}.",
+  return fmt::format("In {} of {}, the faults hit only workers without a task (for example {}).",
                      grouped(static_cast<uint64_t>(idle)), counted(suite.runs.size(), "run"), example);
 }
 
@@ -185,19 +201,21 @@ std::string failures_sentence(const SuiteResult& suite) {
   if (suite.interrupted)
     text = fmt::format("Interrupted after {} of {} runs. ", grouped(suite.runs.size()), grouped(suite.planned));
   if (suite.stopped_at_max_fail)
-    text += fmt::format("Stopped after {} of {} runs: enough had failed. ", grouped(suite.runs.size()),
-                        grouped(suite.planned));
+    text +=
+        fmt::format("Stopped after {} of {} runs by --max-fail. ", grouped(suite.runs.size()), grouped(suite.planned));
   const std::string scenarios = counted(suite.scenarios.size(), "scenario");
-  if (suite.runs.empty()) return text + "No run was made, so nothing is known.";
+  if (suite.runs.empty()) return text + "Nothing was run.";
   if (failing > 0)
     return text + fmt::format("{} of {} failed, in {} of {}.", grouped(failing), counted(suite.runs.size(), "run"),
                               grouped(failed), scenarios);
   if (failed > 0)
-    return text + fmt::format("Every run held, and yet {} failed over all of its runs.", counted(failed, "scenario"));
-  if (open > 0)
     return text +
-           fmt::format("Nothing failed, but {} of {} cannot be decided from these runs.", grouped(open), scenarios);
-  return text + fmt::format("Everything held, in {} of {}.", counted(suite.runs.size(), "run"), scenarios);
+           fmt::format("No single run failed, but {} failed a check over all runs.", counted(failed, "scenario"));
+  if (open > 0)
+    return text + fmt::format("No run failed, but {} of {} {} inconclusive.", grouped(open), scenarios,
+                              open == 1 ? "is" : "are");
+  return text + fmt::format("{} of {} passed.",
+                            (suite.runs.size() > 1 ? "All " : "") + counted(suite.runs.size(), "run"), scenarios);
 }
 
 const faults::LedgerEntry* struck_in_vain(const scenarios::RunResult& run) {
@@ -211,6 +229,7 @@ const ScenarioResult* worst_recovery(const SuiteResult& suite) {
   // Any share of a limit counts for more than a length without one.
   const auto share = [](const ScenarioResult& scenario) {
     const auto length = static_cast<double>(scenario.recovery.max.ns);
+    if (scenario.recovery_limit && scenario.recovery.censored > 0) return length;  // beyond any limit
     return scenario.recovery_limit ? length / static_cast<double>(std::max<int64_t>(scenario.recovery_limit->ns, 1))
                                    : length * 1e-18;
   };
@@ -239,10 +258,12 @@ std::vector<std::string> summary_of(const Contents& contents) {
   if (const scenarios::RunResult* late = most_late(suite)) add(late_advice(*late));
   add(nothing_lost_sentence(suite));
   add(recovery_sentence(suite));
+  for (std::string& sentence : consumer_sentences(suite)) add(std::move(sentence));
   for (std::string& sentence : takeover_sentences(suite)) add(std::move(sentence));
   add(idle_sentence(suite));
   add(after_input_sentence(suite));
   add_year(contents, sentences);
+  add_caveats(suite, sentences);
   return sentences;
 }
 

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -27,21 +28,23 @@ std::string elections_sentence(const TakeoverKind& kind) {
   const auto quantile = [&](uint32_t percent) {
     return for_people(all[(all.size() * percent + 99) / 100 - 1]);  // the nearest rank
   };
-  return fmt::format("The coordinators had a new leader after {} in the median, {} in nine of ten times, {} at worst.",
-                     quantile(50), quantile(90), for_people(all.back()));
+  return fmt::format("A new coordinator was elected after {} (p50), {} (p90) and {} (max).", quantile(50), quantile(90),
+                     for_people(all.back()));
 }
 
-std::string sentence_of(const TakeoverKind& kind) {
+std::string sentence_of(const TakeoverKind& kind, bool name_scenario) {
   const Takeover& typical = kind.typical();
   const auto never = static_cast<uint64_t>(std::ranges::count(kind.all, true, &Takeover::censored));
-  const std::string lost = kind.all.size() == 1 ? "once" : grouped(kind.all.size()) + " times";
+  const std::string where = name_scenario ? fmt::format(" (in {})", kind.scenario) : "";
   if (typical.censored)
-    return fmt::format("A {} that led was lost {}; {}nobody took over.", kind.role(), lost,
-                       never == kind.all.size() ? "" : grouped(never) + " times ");
-  return fmt::format("A {} that led was lost {}; others had taken over after {} (detect {}, elect {}, take over {}){}.",
-                     kind.role(), lost, length_of(typical), for_people(typical.detect), for_people(typical.elect),
-                     for_people(typical.take_over),
-                     kind.all.size() == 1 ? "" : fmt::format(" in the median, {} at worst", length_of(kind.longest())));
+    return fmt::format("{} of {} did not finish{}.", grouped(never),
+                       counted(kind.all.size(), fmt::format("{} failover", kind.role())), where);
+  const std::string phases =
+      fmt::format("{} (detect {}, elect {}, take over {})", length_of(typical), for_people(typical.detect),
+                  for_people(typical.elect), for_people(typical.take_over));
+  if (kind.all.size() == 1) return fmt::format("The {} failover{} took {}.", kind.role(), where, phases);
+  return fmt::format("Of {} {} failovers{}, the median took {} and the longest {}.", grouped(kind.all.size()),
+                     kind.role(), where, phases, length_of(kind.longest()));
 }
 
 }  // namespace
@@ -66,10 +69,12 @@ std::string length_of(const Takeover& takeover) {
 
 std::vector<std::string> takeover_sentences(const scenarios::SuiteResult& suite) {
   std::vector<std::string> sentences;
-  if (suite.scenarios.size() != 1) return sentences;
+  const bool several = suite.scenarios.size() > 1;
+  std::set<bool> told;  // by `of_broker`
   for (const TakeoverKind& kind : takeover_kinds(suite)) {
-    sentences.push_back(sentence_of(kind));
-    if (std::string elections = kind.of_broker ? "" : elections_sentence(kind); !elections.empty())
+    if (!told.insert(kind.of_broker).second) continue;
+    sentences.push_back(sentence_of(kind, several));
+    if (std::string elections = kind.of_broker || several ? "" : elections_sentence(kind); !elections.empty())
       sentences.push_back(std::move(elections));
   }
   return sentences;

@@ -27,7 +27,8 @@ std::vector<TakeoverKind> takeover_kinds(const scenarios::SuiteResult& suite);
 /// "2.01 s"; "> 2.01 s" of one that never ended.
 std::string length_of(const scenarios::Takeover& takeover);
 
-/// Of a suite of one scenario: one for each kind, and the distribution of the coordinators' elections.
+/// One for each role, about the scenario with its longest takeover. A suite of one scenario also gets the distribution
+/// of the coordinators' elections.
 std::vector<std::string> takeover_sentences(const scenarios::SuiteResult& suite);
 
 }  // namespace wavetank::reports

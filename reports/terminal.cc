@@ -2,16 +2,21 @@
 #include "reports/terminal.h"
 
 #include <algorithm>
+#include <set>
 
+#include "env/escape.h"
 #include "reports/comparison_table.h"
+#include "reports/consumer_text.h"
 #include "reports/exploration_text.h"
 #include "reports/failure_groups.h"
 #include "reports/ink.h"
 #include "reports/summary.h"
 #include "reports/sweep_table.h"
+#include "reports/terminal_sections.h"
 #include "reports/trend_text.h"
 #include "reports/verdict.h"
 #include "reports/words.h"
+#include "reports/wrapped.h"
 
 namespace wavetank::reports {
 namespace {
@@ -23,6 +28,8 @@ using Conclusion = ScenarioResult::Conclusion;
 
 /// Of the failing runs of a scenario, so many are named.
 constexpr size_t kListedSeeds = 10;
+/// Of a larger suite, only the scenarios that did not pass are listed; likewise of those that fail in the same way.
+constexpr size_t kListedScenarios = 20;
 
 std::string mark(Conclusion conclusion, const Ink& ink) {
   switch (conclusion) {
@@ -44,36 +51,77 @@ std::string recovery_cell(const scenarios::RecoveryStatistics& recovery) {
   return fmt::format("{}{} / {}", median.unbounded ? "> " : "", for_people(median.value), longest_of(recovery));
 }
 
-std::string table(const SuiteResult& suite, const Ink& ink) {
-  size_t width = std::string_view("scenario").size();
-  for (const ScenarioResult& scenario : suite.scenarios) width = std::max(width, scenario.name.size());
-  std::string text = ink.faint(fmt::format("  {:<{}}  {:>6}  {:>7}  {}", "scenario", width, "seeds", "failing",
-                                           "recovery p50 / max")) +
-                     "\n";
-  for (const ScenarioResult& scenario : suite.scenarios) {
-    text += fmt::format("{} {:<{}}  {:>6}  {:>7}  {}\n", mark(scenario.conclusion, ink), scenario.name, width,
-                        scenario.runs, scenario.failing, recovery_cell(scenario.recovery));
-    if (!scenario.standing.empty()) text += fmt::format("    {}\n", scenario.standing);
-    for (const std::string& reason : scenario.reasons)
-      if (reason != scenario.standing) text += fmt::format("    {}\n", ink.doubt(reason));
-    for (const scenarios::LimitVerdict& limit : scenario.limits)
-      if (limit.verdict == scenarios::LimitVerdict::Kind::kHolds)
-        text += fmt::format("    {}\n", ink.faint(fmt::format("recovery p{} {}", limit.percent, limit.summary)));
+/// Every check of a scenario with how often it had which verdict, and the reasons for its waivers.
+std::string check_tallies(const SuiteResult& suite, const ScenarioResult& scenario) {
+  std::string text;
+  for (const scenarios::InvariantTally& tally : scenario.invariants) {
+    const CheckCounts counts{tally.held, tally.violated, tally.waived, tally.not_exercised};
+    text += fmt::format("    {:<23}  {}\n", escape::terminal(tally.invariant), counts.text());
+    std::set<std::string> waivers;
+    for (const RunResult& run : suite.runs) {
+      if (run.scenario != scenario.name || run.path != scenario.path) continue;
+      for (const faults::Finding& finding : run.findings)
+        if (finding.invariant == tally.invariant) waivers.insert(finding.waivers.begin(), finding.waivers.end());
+    }
+    for (const std::string& waiver : waivers) text += fmt::format("    {:<23}  {}\n", "", escape::terminal(waiver));
   }
+  for (const std::string& caveat : scenario.caveats) text += fmt::format("    caveat: {}\n", escape::terminal(caveat));
+  return text;
+}
+
+std::string scenario_notes(const ScenarioResult& scenario, const Ink& ink) {
+  std::string text;
+  if (!scenario.standing.empty()) text += fmt::format("    {}\n", escape::terminal(scenario.standing));
+  for (const std::string& reason : scenario.reasons)
+    if (reason != scenario.standing) text += fmt::format("    {}\n", ink.doubt(escape::terminal(reason)));
+  for (const scenarios::LimitVerdict& limit : scenario.limits)
+    if (limit.verdict == scenarios::LimitVerdict::Kind::kHolds)
+      text += fmt::format("    {}\n",
+                          ink.faint(fmt::format("recovery p{} {}", limit.percent, escape::terminal(limit.summary))));
+  return text;
+}
+
+std::string table(const SuiteResult& suite, const TerminalOptions& options) {
+  const Ink ink(options.color);
+  std::vector<const ScenarioResult*> listed;
+  size_t width = std::string_view("scenario").size();
+  for (const ScenarioResult& scenario : suite.scenarios) {
+    if (!options.verbose && suite.scenarios.size() > kListedScenarios && scenario.conclusion == Conclusion::kPassed)
+      continue;
+    listed.push_back(&scenario);
+    width = std::max(width, width_of(escape::terminal(scenario.name)));
+  }
+  constexpr std::string_view kRow = "{} {:<{}}  {:>5}  {:>7}  {:<19}  {:<10}  {}";
+  std::string text;
+  if (!listed.empty())
+    text = ink.faint(fmt::format(kRow, " ", "scenario", width, "seeds", "failing", "recovery p50 / max", "output gap",
+                                 "latency p99")) +
+           "\n";
+  for (const ScenarioResult* scenario : listed) {
+    const scenarios::ConsumerView view = scenario->consumer.value_or(scenarios::ConsumerView{});
+    text += fmt::format(kRow, mark(scenario->conclusion, ink), escape::terminal(scenario->name), width, scenario->runs,
+                        scenario->failing, recovery_cell(scenario->recovery), gap_length(view.longest_gap),
+                        latency_p99(view.latency));
+    text += "\n" + wrapped(scenario_notes(*scenario, ink), options.width());
+    if (options.verbose) text += check_tallies(suite, *scenario);
+  }
+  if (const size_t passed = suite.scenarios.size() - listed.size(); passed > 0)
+    text += fmt::format("{} {} passed (--verbose lists them)\n", ink.good("✓"),
+                        counted(passed, listed.empty() ? "scenario" : "other scenario"));
   return text;
 }
 
 /// In place of the scenarios, of which a sweep has one for each cell.
 std::string matrix(const scenarios::Sweep& sweep, const Ink& ink) {
   const std::vector<SweepLine> lines = sweep_table(sweep);
-  size_t first = std::string_view("at").size();
+  size_t first = std::string_view("event").size();
   std::vector<size_t> widths;
   for (const std::string& fault : sweep.faults) widths.push_back(fault.size());
   for (const SweepLine& line : lines) {
     first = std::max(first, line.event.size());
     for (size_t i = 0; i < widths.size(); ++i) widths[i] = std::max(widths[i], line.faults[i].text.size());
   }
-  std::string head = fmt::format("  {:<{}}  {:>6}", "at", first, "places");
+  std::string head = fmt::format("  {:<{}}  {:>6}", "event", first, "points");
   for (size_t i = 0; i < widths.size(); ++i) head += fmt::format("  {:<{}}", sweep.faults[i], widths[i] + 2);
   head.erase(head.find_last_not_of(' ') + 1);
   std::string text = ink.faint(head) + "\n";
@@ -92,37 +140,42 @@ std::string matrix(const scenarios::Sweep& sweep, const Ink& ink) {
   return text;
 }
 
-/// Some failures of the group in full, and by name all that there are.
+/// One failure of the group in full, or a few with --verbose, and the others by name.
 std::string failure_group(const FailureGroup& group, const SuiteResult& suite, const TerminalOptions& options) {
   std::string text;
-  const std::vector<const RunResult*> told = group.told(kWholeFailures);
+  const std::vector<const RunResult*> told = group.told(options.verbose ? kWholeFailures : 1);
   for (const RunResult* run : told) text += "\n" + render_failure(*run, suite.settings, options);
   if (group.runs() == told.size()) return text;
-  const Ink ink(options.color);
-  text += fmt::format("\n  {}, of which {} above\n", ink.strong(group.title()),
-                      told.size() == 1 ? "one is" : fmt::format("{} are", told.size()));
+  text += fmt::format("  {}\n", Ink(options.color).strong(escape::terminal(group.title())));
+  const size_t listed = options.verbose ? group.scenarios.size() : std::min(group.scenarios.size(), kListedScenarios);
   size_t width = 0;
-  for (const FailingScenario& scenario : group.scenarios) width = std::max(width, scenario.name.size());
-  for (const FailingScenario& scenario : group.scenarios)
-    text += fmt::format("    {:<{}}  {}\n", scenario.name, width, scenario.seeds(kListedSeeds));
+  for (size_t i = 0; i < listed; ++i) width = std::max(width, width_of(escape::terminal(group.scenarios[i].name)));
+  for (size_t i = 0; i < listed; ++i)
+    text += fmt::format("    {:<{}}  {}\n", escape::terminal(group.scenarios[i].name), width,
+                        group.scenarios[i].seeds(kListedSeeds));
+  if (listed < group.scenarios.size()) text += fmt::format("    … and {} more\n", group.scenarios.size() - listed);
   return text;
 }
 
-std::string last_words(const Contents& contents, const Ink& ink) {
+std::string last_words(const Contents& contents, const TerminalOptions& options) {
   const SuiteResult& suite = contents.suite;
+  std::string text;
+  const std::string in_figures = failures_sentence(suite);  // the totals below say the same
+  for (const std::string& sentence : summary_of(contents))
+    if (sentence != in_figures) text += escape::terminal(sentence) + "\n";
+  CheckCounts checks;
+  for (const RunResult& run : suite.runs) checks.add(run);
+  if (!suite.runs.empty()) text += fmt::format("Checks over all runs: {}.\n", checks.text());
   uint64_t failing_runs = 0;
   for (const ScenarioResult& scenario : suite.scenarios) failing_runs += scenario.failing;
-  std::string text = fmt::format("{}, {}, {} failing", counted(suite.scenarios.size(), "scenario"),
-                                 counted(suite.runs.size(), "run"), failing_runs);
-  if (suite.runs.size() < suite.planned) text += fmt::format(", {} not done", suite.planned - suite.runs.size());
+  text += fmt::format("{}, {}, {} failing", counted(suite.scenarios.size(), "scenario"),
+                      counted(suite.runs.size(), "run"), failing_runs);
+  if (suite.runs.size() < suite.planned) text += fmt::format(", {} not run", suite.planned - suite.runs.size());
   if (suite.repeated > 0) text += fmt::format(", {} repeated to compare digests", suite.repeated);
   text += fmt::format(", in {}\n", for_people(suite.wall_time));
   if (suite.stopped_at_max_fail) text += "stopped by --max-fail\n";
-  const std::string in_figures = failures_sentence(suite);  // has been said so
-  for (const std::string& sentence : summary_of(contents))
-    if (sentence != in_figures) text += sentence + "\n";
   const SuiteVerdict verdict = verdict_of(contents);
-  return text + ink.toned(verdict.tone, verdict.in_capitals()) + "\n";
+  return wrapped(text, options.width()) + Ink(options.color).toned(verdict.tone, verdict.in_capitals()) + "\n";
 }
 
 }  // namespace
@@ -140,13 +193,12 @@ std::string render_suite(const Contents& contents, const TerminalOptions& option
   const SuiteResult& suite = contents.suite;
   std::string told;
   for (const FailureGroup& group : failure_groups(suite)) told += failure_group(group, suite, options);
-  std::string text = suite.sweep ? matrix(*suite.sweep, ink) : table(suite, ink);
-  if (!told.empty()) text += "\n" + ink.strong("Failures") + "\n" + told;
+  std::string text = (suite.sweep ? matrix(*suite.sweep, ink) : table(suite, options)) + told;
   if (suite.exploration) {
     text += "\n" + ink.strong("Exploration") + "\n";
     for (const std::string& sentence : exploration_sentences(*suite.exploration)) text += "  " + sentence + "\n";
   }
-  return text + changes_text(contents, options) + "\n" + options.remark + last_words(contents, ink);
+  return text + changes_text(contents, options) + "\n" + options.remark + last_words(contents, options);
 }
 
 }  // namespace wavetank::reports

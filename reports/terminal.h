@@ -1,6 +1,9 @@
 // The report a person reads: a verdict on one run, or on a suite.
 #pragma once
 
+#include <algorithm>
+#include <cstddef>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -8,22 +11,32 @@
 
 namespace wavetank::reports {
 
+/// Prose is wrapped at this width, also in a wider terminal and in a log.
+constexpr size_t kReportColumns = 100;
+
 struct TerminalOptions {
   bool color = false;
   bool all_timeline = false;  ///< the whole timeline, not shortened
   std::string remark = {};    ///< lines to stand among the last ones
+  bool verbose = false;       ///< every check, fault and scenario
+  size_t columns = 0;         ///< of the terminal; 0: not known
+  /// The file and line that the advice of a finding is about; "" or no function: not known.
+  std::function<std::string(const scenarios::RunResult&, const faults::Finding&)> place_of = {};
+
+  size_t width() const { return columns == 0 ? kReportColumns : std::min(columns, kReportColumns); }
 };
 
-/// The whole of a suite that had one run: fault ledger, verdicts, recovery phase by phase, totals, digest.
+/// A suite of one run: faults, recoveries, output gap and latency, checks, digest and verdict. If it passed, lists are
+/// shortened until it fits in 25 lines.
 std::string render_run(const Contents& contents, const TerminalOptions& options);
 
-/// One line per scenario, what failed, verdicts over the suite, totals.
+/// A table of the scenarios, one example of each kind of failure, a summary and the verdict.
 std::string render_suite(const Contents& contents, const TerminalOptions& options);
 
 /// What is compared with a baseline, and the trends over builds, each after an empty line; "" without either.
 std::string changes_text(const Contents& contents, const TerminalOptions& options);
 
-/// One failing run: what is violated, by which witnesses, the end of the timeline, and how to see it again.
+/// One failing run: the violated checks with their witnesses and advice, and the command that reproduces it.
 std::string render_failure(const scenarios::RunResult& run, const std::vector<std::string>& settings,
                            const TerminalOptions& options);
 /// The same in a line.

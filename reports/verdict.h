@@ -12,8 +12,8 @@ struct SuiteVerdict {
   std::string_view word;  ///< "Passed"
   std::string_view tone;  ///< "good", "bad" or "doubt"
   int exit_code;          ///< one of scenarios::exit_codes
-  /// What takes from a good verdict and is no failure: "but 118 of 3,000 records came too late for the results"; "" :
-  /// nothing.
+  /// What takes from a good verdict and is no failure: "but 118 of 3,000 records arrived too late for their windows";
+  /// "" : nothing.
   std::string but = {};
 
   /// "PASSED", and what takes from it.

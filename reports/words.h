@@ -49,7 +49,7 @@ std::string headline(const scenarios::RunResult& run);
 
 /// `text` with every byte that is not part of a well-formed UTF-8 character replaced by U+FFFD.
 std::string valid_utf8(std::string_view text);
-/// valid_utf8 with control characters but tabs and newlines replaced too: safe on a terminal and in XML.
+/// Text of several lines: escape::terminal, except that tabs and newlines stay. Safe in XML.
 std::string printable(std::string_view text);
 std::string first_line(std::string_view text);
 

@@ -43,8 +43,8 @@ std::string changed_line(const std::string& before, const std::string& now) {
   const std::vector<std::string> new_lines = lines_of(now);
   const auto [one, other] = std::ranges::mismatch(old_lines, new_lines);
   if (one == old_lines.end() && other == new_lines.end()) return {};
-  if (one == old_lines.end()) return "there is now " + *other;
-  if (other == new_lines.end()) return *one + " is gone";
+  if (one == old_lines.end()) return *other + " was added";
+  if (other == new_lines.end()) return *one + " was removed";
   return *one + " is now " + *other;
 }
 

@@ -13,6 +13,8 @@
   INVARIANT(ingest)                    \
   INVARIANT(convergence)               \
   INVARIANT(recovery_time)             \
+  INVARIANT(output_gap)                \
+  INVARIANT(latency)                   \
   INVARIANT(transaction_outcome)       \
   INVARIANT(transactions_ended)        \
   INVARIANT(commit_after_checkpoint)   \

@@ -17,10 +17,9 @@ std::string gap_witness(const OutputGap& gap) {
 }
 
 std::string gap_advice(const ConsumerEvidence& consumer) {
-  const std::string windows = consumer.longest_window > 0_s
-                                  ? fmt::format(", and only after a window ({}) has closed",
-                                                for_people(consumer.longest_window))
-                                  : "";
+  const std::string windows = consumer.longest_window > 0_s ? fmt::format(", and only after a window ({}) has closed",
+                                                                          for_people(consumer.longest_window))
+                                                            : "";
   return fmt::format(
       "Nothing stalled: results are committed once per checkpoint (engine.checkpoint.interval is {}){}. Commit more "
       "often, or raise expect.output_gap.",
@@ -35,7 +34,8 @@ class OutputGapLimit final : public Invariant {
     if (consumer == nullptr || !consumer->gap_limit) return violations.finding(false, "no limit is set");
     const OutputGap& longest = consumer->view.longest_gap;
     if (longest.length == 0_s) return violations.finding(false, "no result was due while input arrived");
-    const OutputGap& worst = longest.length <= *consumer->gap_limit && consumer->open_gap ? *consumer->open_gap : longest;
+    const OutputGap& worst =
+        longest.length <= *consumer->gap_limit && consumer->open_gap ? *consumer->open_gap : longest;
     if (worst.censored || worst.length > *consumer->gap_limit) violations.add(gap_witness(worst));
     std::string summary = "longest gap " + with_limit(worst.length, *consumer->gap_limit, worst.censored);
     if (worst.censored) summary += "; output did not resume while input arrived";

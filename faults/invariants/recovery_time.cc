@@ -31,8 +31,9 @@ std::array<TimedPhase, 8> timed_phases(const Episode& episode) {
       {"wait for slots", p.wait_for_slots, "add spare workers or slots (cluster.workers)"},
       {"restore", p.restore, "reduce the state or speed up the checkpoint store"},
       {"replay", p.replay, "lower engine.checkpoint.interval"},
-      episode.disturbance ? TimedPhase{"wait and catch up", catch_up, "make the job fail over sooner, shorten the fault"}
-                          : TimedPhase{"catch up", catch_up, "give the job more spare capacity"},
+      episode.disturbance
+          ? TimedPhase{"wait and catch up", catch_up, "make the job fail over sooner, shorten the fault"}
+          : TimedPhase{"catch up", catch_up, "give the job more spare capacity"},
       {"no commit", episode.without_commit, "fix what keeps checkpoints from completing between the failures"},
   }};
 }
@@ -40,9 +41,9 @@ std::array<TimedPhase, 8> timed_phases(const Episode& episode) {
 std::string words_of(const Episode& episode) {
   std::string parts;
   for (const TimedPhase& phase : timed_phases(episode))
-    if (phase.length > 0_s) parts += fmt::format("{}{} {}", parts.empty() ? "" : ", ", phase.name, for_people(phase.length));
-  const std::string causes =
-      episode.faults.empty() ? "failure" : fmt::format("{}", fmt::join(episode.faults, " and "));
+    if (phase.length > 0_s)
+      parts += fmt::format("{}{} {}", parts.empty() ? "" : ", ", phase.name, for_people(phase.length));
+  const std::string causes = episode.faults.empty() ? "failure" : fmt::format("{}", fmt::join(episode.faults, " and "));
   const char* const result = episode.outlasted_input ? "caught up only because the input ended, after"
                              : episode.censored      ? "not recovered after"
                                                      : "recovered after";
@@ -94,12 +95,14 @@ class RecoveryTime final : public Invariant {
       // Too few slots are something wrong, too.
       const Duration stretch = quiet - std::min(quiet, episode.phases.wait_for_slots);
       if (stretch > *calm)
-        violations.add(fmt::format("{}; no fault was active for {} of that time", words_of(episode), for_people(stretch)));
+        violations.add(
+            fmt::format("{}; no fault was active for {} of that time", words_of(episode), for_people(stretch)));
     }
     const std::string longest = limit ? with_limit(worst.total(), *limit, worst.censored)
                                       : (worst.censored ? "> " : "") + for_people(worst.total());
     Finding finding = violations.finding(
-        limit || calm, fmt::format("{} {}, longest {}", episodes.size(), episodes.size() == 1 ? "recovery" : "recoveries", longest));
+        limit || calm,
+        fmt::format("{} {}, longest {}", episodes.size(), episodes.size() == 1 ? "recovery" : "recoveries", longest));
     if (limit && (worst.censored || worst.total() > *limit)) finding.advice = recovery_advice(worst);
     return finding;
   }
@@ -123,6 +126,7 @@ InvariantKind recovery_time_invariant() {
       .causes =
           "A long heartbeat timeout, a restart delay that has grown, too few slots while a machine is down, large "
           "state, or too little spare capacity to catch up.",
+      .waivers = {{WaiverReason::kNoCalmLimit, ""}},
       .make = [] { return std::unique_ptr<Invariant>(new RecoveryTime()); }};
 }
 

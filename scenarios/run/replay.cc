@@ -6,6 +6,7 @@
 #include <charconv>
 
 #include "engine/events/events.h"
+#include "env/escape.h"
 #include "faults/timeline.h"
 #include "scenarios/run/trace/story.h"
 #include "scenarios/run/world/run_context.h"
@@ -22,7 +23,7 @@ std::string lines_indented(const std::string& text) {
     const std::string line = text.substr(begin, end - begin);
     begin = end + 1;
     const bool silent = line.ends_with(": ");
-    if (!line.empty() && !silent) out += (line.starts_with("actor ") ? "  " : "    ") + line + "\n";
+    if (!line.empty() && !silent) out += (line.starts_with("actor ") ? "  " : "    ") + escape::terminal(line) + "\n";
   }
   return out;
 }
@@ -43,8 +44,9 @@ tl::unexpected<Error> no_such_event(std::string_view name) {
   std::vector<std::string> known;
   for (const engine::EventDescription& event : engine::event_descriptions()) known.emplace_back(event.name);
   const std::string meant = did_you_mean(name, known);
-  return make_error(ErrorCode::kInvalid, fmt::format("'{}' is neither a time such as 12.5s nor an event; {}", name,
-                                                     meant.empty() ? "`wavetank events` shows them" : meant));
+  return make_error(ErrorCode::kInvalid,
+                    fmt::format("'{}' is neither a time such as 12.5s nor an event; {}", escape::excerpt(name),
+                                meant.empty() ? "`wavetank events` lists all events" : meant));
 }
 
 }  // namespace
@@ -62,7 +64,8 @@ Result<StopPoint> parse_place(std::string_view text) {
     const auto [end, error] = std::from_chars(nth.data(), nth.data() + nth.size(), place.nth);
     if (error != std::errc{} || end != nth.data() + nth.size() || place.nth == 0)
       return make_error(ErrorCode::kInvalid,
-                        fmt::format("'{}' does not say which; write {}:3 for the third", text, text.substr(0, colon)));
+                        fmt::format("'{}' needs a positive number after the colon; {}:3 is the third occurrence",
+                                    escape::excerpt(text), escape::excerpt(text.substr(0, colon))));
     text = text.substr(0, colon);
   }
   const size_t slash = text.find('/');
@@ -72,10 +75,11 @@ Result<StopPoint> parse_place(std::string_view text) {
   if (slash == text.npos) return place;
   place.phase = text.substr(slash + 1);
   if (std::find(event->phases.begin(), event->phases.end(), place.phase) == event->phases.end())
-    return make_error(ErrorCode::kInvalid, event->phases.empty()
-                                               ? fmt::format("{} has no phases", place.event)
-                                               : fmt::format("{} has no phase '{}'; it has {}", place.event,
-                                                             place.phase, fmt::join(event->phases, ", ")));
+    return make_error(ErrorCode::kInvalid,
+                      event->phases.empty()
+                          ? fmt::format("{} has no phases", place.event)
+                          : fmt::format("{} has no phase '{}'; its phases are {}", place.event,
+                                        escape::excerpt(place.phase), fmt::join(event->phases, ", ")));
   return place;
 }
 

@@ -29,6 +29,7 @@
 #include "scenarios/run/trace/anchor.h"
 #include "scenarios/run/trace/caveats.h"
 #include "scenarios/run/trace/chronicling.h"
+#include "scenarios/run/trace/consumer.h"
 #include "scenarios/run/trace/engine_steps.h"
 #include "scenarios/run/trace/reached.h"
 #include "scenarios/run/trace/record_story.h"
@@ -135,6 +136,8 @@ void forget_other_promises(const Expectations& expect, std::vector<faults::Findi
   const bool sizes = expect.results || expect.late || !expect.sinks.empty();
   std::erase_if(findings, [&](const faults::Finding& finding) {
     if (finding.invariant == "output-size") return !sizes;
+    if (finding.invariant == "output-gap") return !expect.output_gap;
+    if (finding.invariant == "latency") return expect.latency == faults::LatencyLimits{};
     static constexpr std::array<std::string_view, 4> kPromises{"exactly-once", "upsert", "at-least-once",
                                                                "at-most-once"};
     return std::ranges::find(kPromises, finding.invariant) != kPromises.end() && finding.invariant != promise;
@@ -241,9 +244,10 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   evidence.recovery_limits = scenario.expect.recovery_time;
   if (!scenario.faults.faults.empty()) {
     evidence.episodes = faults::find_episodes(context.history, baseline,
-                                              {.observed_until = end, .slots = context.deployment.plan.slots});
-    // A fault that cost nothing is in the ledger alone.
-    std::erase_if(*evidence.episodes, [](const faults::Episode& episode) { return !episode.counts(); });
+                                              {.observed_until = end,
+                                               .slots = context.deployment.plan.slots,
+                                               .input_ended = context.deployment.inputs.end(),
+                                               .join_outages = true});
   }
   Gathered gathered;
   InputFingerprints inputs(context.deployment.whole);
@@ -283,6 +287,9 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
     evidence.waivers.push_back(faults::WaiverReason::kLogUnreadable);
   }
   evidence.restores = probe.judge(scenario, seed);
+  const faults::ConsumerEvidence consumer = measure_consumer(context.deployment, context.history, end);
+  evidence.consumer = &consumer;
+  result.consumer = consumer.view;
   result.findings = faults::judge(context.history, evidence);
   const std::string promise = invariant_of(scenario.expect.guarantee);
   forget_other_promises(scenario.expect, result.findings);

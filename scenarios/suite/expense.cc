@@ -48,21 +48,21 @@ std::vector<std::string> cheaper_ways(const Scenario& scenario) {
     const uint32_t each = (parallelism + workers.count - 1) / workers.count;
     const CpuTime cost{scenario.engine.costs.per_record.ps / each};
     ways.push_back(
-        fmt::format("one task for the {} slots of a worker: cluster.workers.slots 1, a parallelism of {} for {} in "
-                    "sources and operators alike, and "
-                    "engine.costs.per_record {}",
+        fmt::format("simulate the {} slots of a worker as one task: set cluster.workers.slots to 1, the parallelism of "
+                    "sources and operators to {} instead of {}, and engine.costs.per_record to {}",
                     each, workers.count, parallelism, format_option(cost)));
   }
   const double rate = offered_rate(scenario);
   if (rate > kManyRecords * parallelism) {
     const double heavier = scenario.engine.weight.record * rate / (kEnoughRecords * parallelism);
-    ways.push_back(fmt::format("engine.weight.record {}: {:.0f} records are simulated a second, and {:.0f} would do",
-                               round_down(heavier), rate, kEnoughRecords * parallelism));
+    ways.push_back(
+        fmt::format("set engine.weight.record to {}: {:.0f} records per second are simulated, and {:.0f} are enough",
+                    round_down(heavier), rate, kEnoughRecords * parallelism));
   }
   const Duration buffer_timeout = scenario.engine.channel.buffer_timeout;
   const size_t channels = plan.channels.size();
   if (buffer_timeout < 1_s && channels > kManyBuffers * static_cast<double>(buffer_timeout.ns) / 1e9)
-    ways.push_back(fmt::format("engine.channel.buffer_timeout 1s: {} channels send a buffer every {}", channels,
+    ways.push_back(fmt::format("set engine.channel.buffer_timeout to 1s: {} channels send a buffer every {}", channels,
                                format_option(buffer_timeout)));
   return ways;
 }

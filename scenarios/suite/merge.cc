@@ -89,7 +89,7 @@ class Merging {
           fmt::format("they come from different builds, {} and {}", suite_.build.identity, results.build.identity));
     if (results.settings != suite_.settings)
       return told(first, shard,
-                  fmt::format("their --set differ: '{}' and '{}'", fmt::join(suite_.settings, " "),
+                  fmt::format("their --set options differ: '{}' and '{}'", fmt::join(suite_.settings, " "),
                               fmt::join(results.settings, " ")));
     suite_.planned += results.planned;
     suite_.repeated += results.repeated;
@@ -144,11 +144,11 @@ class Merging {
     }
     ScenarioResult& asked = suite_.scenarios[place];
     if (demands(asked) != demands(scenario))
-      return told(*shard_of_[place], shard, fmt::format("scenario {} asks different things in them", scenario.name));
+      return told(*shard_of_[place], shard,
+                  fmt::format("scenario {} has different faults or expectations in them", scenario.name));
     if (const std::string changed = changed_line(asked.text, scenario.text); !changed.empty())
       return told(*shard_of_[place], shard,
-                  fmt::format("scenario {} has changed in between: {}. To see what became of it, give the older one as "
-                              "--baseline",
+                  fmt::format("scenario {} differs between them: {}. To compare them, pass the older one as --baseline",
                               scenario.name, changed));
     asked.complete &= scenario.complete;
     for (RunResult& run : shard.results.runs) {
@@ -164,7 +164,7 @@ class Merging {
     if (fresh) {
       for (const auto& [key, other] : runs)
         if (key.first == run.seed && key != place->first && *other.shard != shard.name)
-          return fmt::format("{} and {} cannot be merged: {}, seed {}, ran with other options: '{}' and '{}'",
+          return fmt::format("{} and {} cannot be merged: {}, seed {}, ran with different options: '{}' and '{}'",
                              *other.shard, shard.name, run.scenario, run.seed, key.second, place->first.second);
       kept = std::move(run);
       return {};

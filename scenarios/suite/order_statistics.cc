@@ -54,12 +54,12 @@ LimitVerdict judge_limit(uint32_t percent, Duration limit, uint64_t have, uint64
   const uint32_t tail = 100 - percent;
   if (have > 0 && binomial_at_most(over, have, tail) <= kSignificance) {
     judged.verdict = LimitVerdict::Kind::kHolds;
-    judged.summary = fmt::format("holds: {} of {} episodes over {}", over, have, for_people(limit));
+    judged.summary = fmt::format("holds: {} of {} recoveries over {}", over, have, for_people(limit));
   } else if (over > 0 && 1 - binomial_at_most(over - 1, have, tail) <= kSignificance) {
     judged.verdict = LimitVerdict::Kind::kViolated;
-    judged.summary = fmt::format("violated: {} of {} episodes over {}", over, have, for_people(limit));
+    judged.summary = fmt::format("violated: {} of {} recoveries over {}", over, have, for_people(limit));
   } else {
-    judged.summary = fmt::format("inconclusive: have {}, need {}", have, judged.needed);
+    judged.summary = fmt::format("inconclusive: needs {} runs with a recovery, has {}", judged.needed, have);
     if (over > 0) judged.summary += fmt::format(" ({} over {} so far)", over, for_people(limit));
   }
   return judged;

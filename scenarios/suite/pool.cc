@@ -96,7 +96,7 @@ std::string how_it_ended(int status, size_t received) {
   }
   const int code = WEXITSTATUS(status);
   if (code != 0) return fmt::format("the process exited with code {} and no result", code);
-  return fmt::format("the process sent {} bytes that are no result", received);
+  return fmt::format("the process sent {} bytes that are not a valid result", received);
 }
 
 }  // namespace
@@ -123,12 +123,12 @@ struct ProcessPool::Child {
   std::string how_it_hung(Duration watchdog) const {
     std::string text = fmt::format("no result after {}", for_people(watchdog));
     if (reached_ns == 0) return text;
-    text += fmt::format(": it had come to {} of virtual time", for_people(Duration{reached_ns}));
+    text += fmt::format(": the run had simulated {}", for_people(Duration{reached_ns}));
     const Duration planned{progress->planned_ns};
-    if (planned.ns > reached_ns) text += fmt::format(", of at least {}", for_people(planned));
+    if (planned.ns > reached_ns) text += fmt::format(" of at least {}", for_people(planned));
     const Duration stood = wall_clock() - moved;
-    if (stood.ns > watchdog.ns / 2) text += fmt::format(", and had not moved for {}", for_people(stood));
-    return text + "\n--timeout gives it longer";
+    if (stood.ns > watchdog.ns / 2) text += fmt::format(" and had made no progress for {}", for_people(stood));
+    return text + "\n--timeout raises the limit";
   }
 
   ~Child() {
@@ -149,7 +149,7 @@ bool ProcessPool::idle() const { return children_.empty() && refused_.empty(); }
 void ProcessPool::start(uint64_t token, const std::function<Bytes()>& work) {
   CHECK(!full(), "a pool of {} is full", options_.jobs);
   const auto refuse = [&] {
-    refused_.push_back({.token = token, .trouble = fmt::format("no process to run it: {}", std::strerror(errno))});
+    refused_.push_back({.token = token, .trouble = fmt::format("cannot start a process: {}", std::strerror(errno))});
   };
   std::array<int, 2> answers{};
   std::array<int, 2> complaints{};

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "env/escape.h"
 #include "scenarios/run/world/run_context.h"
 #include "scenarios/text/reader.h"
 
@@ -58,12 +59,7 @@ Scenario anchored(Scenario reproducer) {
 std::string reproducer_text(const Scenario& reproducer, const std::vector<std::string>& remarks,
                             const std::string& folder) {
   std::string text;
-  for (const std::string& remark : remarks) {
-    text += "# ";
-    // A line that a run wrote must not end the comment.
-    for (const char c : remark) text += static_cast<unsigned char>(c) < 0x20 ? ' ' : c;
-    text += '\n';
-  }
+  for (const std::string& remark : remarks) text += "# " + escape::terminal(remark) + "\n";
   return text + write_scenario(reproducer, folder);
 }
 

@@ -35,14 +35,15 @@ bool settle(const Scenario& reproducer, const std::string& build, RunResult& run
   const bool comparable = !kept.digest.empty() || kept.violated.empty();
   if (comparable && digest != kept.digest && build == kept.build) {
     run.outcome = Outcome::kNondeterministic;
-    run.trouble = fmt::format("this build kept the digest {} and now gives {}: unless a file that it reads has changed",
-                              kept.digest.empty() ? "of no whole run" : kept.digest, digest.empty() ? "none" : digest);
+    run.trouble =
+        fmt::format("the same build recorded the digest {} and now gives {}; check whether an event file has changed",
+                    kept.digest.empty() ? "none" : kept.digest, digest.empty() ? "none" : digest);
     result.conclusion = Conclusion::kFailed;
     return true;
   }
   if (!is_failure(run, reproducer.expect.violated)) return false;
   if (digest != kept.digest)
-    result.standing = fmt::format("violated: {} with seed {}, each fault at its time", wrongs(run), run.seed);
+    result.standing = fmt::format("violated: {} with seed {} and the recorded fault times", wrongs(run), run.seed);
   else if (has_no_result(run.outcome))
     result.standing = "reproduced: it still crashes";
   else
@@ -62,7 +63,7 @@ std::string missed_fault(const Scenario& reproducer, const RunResult& run) {
 
 std::string place_of(const Scenario& anchored_scenario, const std::string& fault) {
   const auto found = std::ranges::find(anchored_scenario.faults.faults, fault, &faults::Fault::id);
-  if (found->trigger.kind != faults::Trigger::Kind::kEvent) return "the fault before it";
+  if (found->trigger.kind != faults::Trigger::Kind::kEvent) return "the previous fault";
   return fmt::format("{}{}{}:{}", awaited(found->trigger), found->trigger.phase.empty() ? "" : "/",
                      found->trigger.phase, found->trigger.nth);
 }
@@ -86,14 +87,14 @@ void judge_anchored(const Scenario& scenario, const std::vector<RunResult*>& run
     return fmt::format("{} {}", numbers.size() == 1 ? "seed" : "seeds", fmt::join(numbers, ", "));
   };
   if (first != nullptr) {
-    result.standing = fmt::format("violated: {} with {}, of {} tried", wrongs(*first), seeds(failing), runs.size());
+    result.standing = fmt::format("violated: {} with {} ({} tried)", wrongs(*first), seeds(failing), runs.size());
   } else if (!missing.empty()) {
-    result.standing = fmt::format("stale: {} waited for {}, which never came with {}, of {} tried", missed,
+    result.standing = fmt::format("stale: {} waited for {}, which did not occur with {} ({} tried)", missed,
                                   place_of(scenario, missed), seeds(missing), runs.size());
     result.reasons.push_back(result.standing);
     result.conclusion = Conclusion::kInconclusive;
   } else {
-    result.standing = fmt::format("held: with {} seeds, each fault at its anchor", runs.size());
+    result.standing = fmt::format("held: no failure with {} seeds and each fault at its anchor", runs.size());
   }
 }
 

@@ -69,13 +69,13 @@ struct Task {
 /// How a repetition differs from its run; "" if it does not.
 std::string difference_between(const RunResult& run, const RunResult& repetition) {
   const auto tell = [](std::string_view what, const std::string& one, const std::string& other) {
-    return fmt::format("the same seed gave {} {} and then, in another process, {}", what, one, other);
+    return fmt::format("the same seed gave {} {} in one process and {} in another", what, one, other);
   };
-  if (has_no_result(repetition.outcome)) return tell("digest", to_string(run.digest), "none: " + repetition.trouble);
+  if (has_no_result(repetition.outcome))
+    return tell("digest", to_string(run.digest), fmt::format("no result ({})", repetition.trouble));
   if (repetition.digest != run.digest) return tell("digest", to_string(run.digest), to_string(repetition.digest));
   if (repetition.payload_digest != run.payload_digest)
-    return tell("other bytes in the same messages: digest", to_string(run.payload_digest),
-                to_string(repetition.payload_digest));
+    return tell("payload digest", to_string(run.payload_digest), to_string(repetition.payload_digest));
   return {};
 }
 
@@ -226,7 +226,7 @@ class Suite {
       Result<RunResult> decoded = decode<RunResult>(ending.answer);
       good = decoded.has_value();
       if (good) result = std::move(*decoded);
-      if (!good) trouble = "the process sent a result that does not decode";
+      if (!good) trouble = "the process sent a result that cannot be decoded";
     }
     if (!good) {
       result = RunResult{};
@@ -235,7 +235,7 @@ class Suite {
     }
     const Scenario& scenario = scenarios_[planned.scenario];
     if (ending.hung)
-      for (const std::string& way : cheaper_ways(scenario)) result.trouble += "\ncheaper would be " + way;
+      for (const std::string& way : cheaper_ways(scenario)) result.trouble += "\nto make it faster, " + way;
     result.scenario = scenario.name;
     result.path = scenario.path;
     result.seed = planned.seed;

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "env/check.h"
+#include "faults/waiver.h"
 #include "scenarios/suite/failure_model.h"
 #include "scenarios/suite/order_statistics.h"
 
@@ -23,6 +24,8 @@ std::vector<std::string> required_invariants(const Expectations& expect) {
   std::vector<std::string> names;
   if (expect.guarantee != "none") names.push_back(invariant_of(expect.guarantee));
   if (expect.recovery_time.max) names.push_back("recovery-time");
+  if (expect.output_gap) names.emplace_back("output-gap");
+  if (expect.latency != faults::LatencyLimits{}) names.emplace_back("latency");
   return names;
 }
 
@@ -143,7 +146,8 @@ std::vector<LimitVerdict> judge_limits(const std::vector<LimitVerdict>& asked, c
         judge_limit(one.percent, one.limit, sample.independent.size(), static_cast<uint64_t>(over)));
     if (runs != 1) continue;
     verdict.verdict = LimitVerdict::Kind::kNotJudged;
-    verdict.summary = fmt::format("not judged by one run; a suite needs {} episodes", sample_needed(one.percent, 0));
+    verdict.summary =
+        fmt::format("not checked in a single run; it needs at least {} seeds", sample_needed(one.percent, 0));
   }
   return verdicts;
 }
@@ -153,9 +157,43 @@ std::string why_no_recovery(const Runs& runs) {
   for (const RunResult* run : runs)
     for (const faults::LedgerEntry& entry : run->ledger)
       if (entry.idle && entry.touched > 0)
-        return fmt::format(": {} struck a worker that ran no task; `any 1 of owner-of(*)` always strikes one that does",
-                           entry.id);
-  return ": there was nothing to recover from; without `expect.recovery_time` that is no question";
+        return fmt::format(
+            ": fault {} hit a worker without a task; the target `any 1 of owner-of(*)` always picks a busy one",
+            entry.id);
+  return ": there was nothing to recover from; add a fault that affects the job, or remove `expect.recovery_time`";
+}
+
+/// Why a check that the scenario asks for never held and was never violated; "" if that leaves no question open.
+std::string why_unchecked(const ScenarioResult& result, const InvariantTally& tally, const Runs& runs) {
+  std::string waiver;
+  for (const RunResult* run : runs) {
+    const auto finding = std::ranges::find(run->findings, tally.invariant, &faults::Finding::invariant);
+    if (finding == run->findings.end() || finding->verdict != faults::Verdict::kWaived) continue;
+    // A job that is expected never to finish can only be checked up to its last checkpoint.
+    if (contains(result.expected_violations, "convergence") && !faults::waived_in_full(*finding)) return {};
+    if (waiver.empty() && !finding->waivers.empty()) waiver = finding->waivers.front();
+  }
+  if (tally.waived > 0) return fmt::format("{} was waived ({})", tally.invariant, waiver);
+  std::string reason;
+  if (tally.invariant == "recovery-time") reason = why_no_recovery(runs);
+  if (tally.not_exercised > 0 && (tally.invariant == "latency" || tally.invariant == "output-gap"))
+    reason = ": no result was due while input arrived; make the input longer than the windows";
+  return fmt::format("{} was never exercised{}", tally.invariant, reason);
+}
+
+/// The worst durations and the summed counts.
+void add_consumer(const ConsumerView& run, ConsumerView& all) {
+  if (run.longest_gap.length > all.longest_gap.length) all.longest_gap = run.longest_gap;
+  OutputLatency& latency = all.latency;
+  if (std::pair(run.latency.censored > 0, run.latency.max) > std::pair(latency.censored > 0, latency.max))
+    latency.cause = run.latency.cause;
+  latency.results += run.latency.results;
+  latency.censored += run.latency.censored;
+  latency.p50 = std::max(latency.p50, run.latency.p50);
+  latency.p99 = std::max(latency.p99, run.latency.p99);
+  latency.max = std::max(latency.max, run.latency.max);
+  latency.p50_censored |= run.latency.p50_censored;
+  latency.p99_censored |= run.latency.p99_censored;
 }
 
 /// The verdicts over all runs as lines for people; true when one of them is a failure.
@@ -165,10 +203,10 @@ bool give_reasons(ScenarioResult& result, const Runs& runs, bool complete) {
   for (const InvariantTally& tally : result.invariants) {
     if (!complete) break;
     if (tally.expected_violated && tally.violated == 0)
-      failures.push_back(fmt::format("{} was to be violated, and never was", tally.invariant));
+      failures.push_back(fmt::format("{} is listed in `expect.violated`, but no run violated it", tally.invariant));
     else if (tally.required && tally.held + tally.violated == 0)
-      questions.push_back(fmt::format("{} was never exercised{}", tally.invariant,
-                                      tally.invariant == "recovery-time" ? why_no_recovery(runs) : ""));
+      if (std::string question = why_unchecked(result, tally, runs); !question.empty())
+        questions.push_back(std::move(question));
   }
   for (const LimitVerdict& limit : result.limits) {
     if (limit.verdict == LimitVerdict::Kind::kViolated)
@@ -177,7 +215,7 @@ bool give_reasons(ScenarioResult& result, const Runs& runs, bool complete) {
       questions.push_back(fmt::format("recovery p{} {}", limit.percent, limit.summary));
   }
   for (const FaultTally& fault : result.faults)
-    if (fault.vacuous) questions.push_back(fmt::format("fault {} ({}) never touched anything", fault.id, fault.kind));
+    if (fault.vacuous) questions.push_back(fmt::format("fault {} ({}) had no effect in any run", fault.id, fault.kind));
   const bool failed = !failures.empty();
   result.reasons = std::move(failures);
   result.reasons.insert(result.reasons.end(), questions.begin(), questions.end());
@@ -249,6 +287,11 @@ ScenarioResult judge(const ScenarioResult& asked, const Runs& runs, bool complet
   for (const RunResult* run : runs)
     if (is_failure(*run, asked.expected_violations)) result.failing_seeds.push_back(run->seed);
   result.failing = result.failing_seeds.size();
+  for (const RunResult* run : runs) {
+    if (run->consumer) add_consumer(*run->consumer, result.consumer ? *result.consumer : result.consumer.emplace());
+    for (const std::string& caveat : run->caveats)
+      if (!contains(result.caveats, caveat)) result.caveats.push_back(caveat);
+  }
   result.invariants = tally_invariants(asked, runs);
   result.faults = tally_faults(asked, runs, complete);
   const Sample sample = recoveries(runs);

@@ -77,7 +77,9 @@ class ConsumerMeter {
     latency.results = latencies_.size();
     if (latency.results == 0) return evidence_;
     const auto rank = [&](uint64_t percent) { return (latency.results * percent + 99) / 100; };
-    const auto at = [&](uint64_t percent) { return latencies_.begin() + static_cast<std::ptrdiff_t>(rank(percent) - 1); };
+    const auto at = [&](uint64_t percent) {
+      return latencies_.begin() + static_cast<std::ptrdiff_t>(rank(percent) - 1);
+    };
     std::nth_element(latencies_.begin(), at(50), latencies_.end());
     latency.p50 = *at(50);
     std::nth_element(at(50), at(99), latencies_.end());
@@ -139,7 +141,8 @@ class ConsumerMeter {
     for (const Record& result : expected) {
       if (std::ranges::binary_search(committed, std::pair(result.key, result.time_ns))) continue;
       const ResultClock::Due due = clock.due(result);
-      if (due.release != ResultClock::Release::kEndOfInput && (input_over || due.at < owed)) count(result, due.at, batch);
+      if (due.release != ResultClock::Release::kEndOfInput && (input_over || due.at < owed))
+        count(result, due.at, batch);
     }
     return batch;
   }

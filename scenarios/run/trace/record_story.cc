@@ -116,7 +116,7 @@ class Story {
     for (size_t i = 0; i < shown; ++i)
       told.push_back(fmt::format("{}  {}", to_string(lines_[i].at, kTimelineDecimals), lines_[i].text));
     if (shown < lines_.size()) told.push_back(fmt::format("… and {} more lines", lines_.size() - shown));
-    if (lines_.empty()) told.push_back("no task ever saw it");
+    if (lines_.empty()) told.push_back("… no task ever processed it");
     return told;
   }
 
@@ -167,10 +167,10 @@ class Story {
         break;
       case Observation::Stage::kEmitted:
         if (!is_result(observation.record)) return;  // on its way to a channel: the next task says that it came
-        text = fmt::format("{} makes {}", who, record);
+        text = fmt::format("{} emits {}", who, record);
         break;
       case Observation::Stage::kLate:
-        text = fmt::format("{} refuses {} as late", who, record);
+        text = fmt::format("{} drops {} as late", who, record);
         break;
       case Observation::Stage::kWritten:
         text = fmt::format("{} writes {} in transaction {} of {}", who, record,
@@ -243,7 +243,7 @@ class Story {
   std::string barrier_received(const Event& event) const {
     const auto [checkpoint, number, channel] = engine::read<engine::events::BarrierReceived>(event);
     if (!involved_.contains(static_cast<uint32_t>(number))) return {};
-    return fmt::format("attempt {}: {} has the barrier of checkpoint {} from {}", event.attempt, task(number),
+    return fmt::format("attempt {}: {} receives the barrier of checkpoint {} from {}", event.attempt, task(number),
                        checkpoint, sender_over(channel));
   }
 
@@ -257,7 +257,7 @@ class Story {
   std::string write_refused(const Event& event) const {
     const auto [topic, partition, end_offset, records] = engine::read<engine::events::WriteRefused>(event);
     if (topic != topic_ || !partitions_written_.contains(partition)) return {};
-    return fmt::format("the disk of {} refuses to write: {} of {} after offset {} are taken back", node(event.node),
+    return fmt::format("a disk write fails on {}: it discards {} of {} after offset {}", node(event.node),
                        counted_records(records), place(partition), end_offset);
   }
 
@@ -310,7 +310,7 @@ std::vector<std::string> tell_record_stories(RunContext& original, uint64_t seed
   RunContext repetition(*original.deployment.scenario, seed, {}, true, &lineage);
   repetition.driver->run(true);
   if (repetition.world->statistics().digest != original.world->statistics().digest)
-    return {"the repetition that should tell the story was not the same run: no story is told"};
+    return {"not available: repeating the run to trace the records gave a different digest"};
   std::vector<std::string> lines;
   for (const Suspicion& suspicion : suspicions)
     for (std::string& line : Story(repetition, suspicion, lineage).tell()) lines.push_back(std::move(line));

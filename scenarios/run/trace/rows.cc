@@ -8,8 +8,8 @@
 #include <fstream>
 
 #include "env/calendar.h"
+#include "env/escape.h"
 #include "scenarios/run/checks/gathering.h"
-#include "scenarios/workload/csv.h"
 
 namespace wavetank::scenarios {
 
@@ -28,13 +28,13 @@ std::string write_rows(const Deployment& deployment, const std::string& path) {
         const std::string late =
             lane == engine::Lane::kResults ? "" : deployment.job.vertices.at(engine::refused_by(lane)).name;
         for (const engine::Record& record : run.span())
-          file << fmt::format("{},{},{},{},{},{}\n", topic.vertex, p, csv_field(key_name(record.key)),
-                              to_iso8601(record.time_ns), value_name(record.value), late);
+          file << fmt::format("{},{},{},{},{},{}\n", escape::csv(topic.vertex), p, escape::csv(key_name(record.key)),
+                              to_iso8601(record.time_ns), value_name(record.value), escape::csv(late));
       }
     }
   }
   file.close();
-  return file ? "" : fmt::format("{}: cannot be written: {}", path, std::strerror(errno));
+  return file ? "" : fmt::format("cannot write {}: {}", path, std::strerror(errno));
 }
 
 }  // namespace wavetank::scenarios

@@ -43,7 +43,8 @@ class JobStates {
       observe(*timeline.next().event);
     }
     pass(until);
-    down_.text = failed_ ? "the job had failed permanently" : fmt::format("the job was not running for {}", for_people(down_.length));
+    down_.text = failed_ ? "the job had failed permanently"
+                         : fmt::format("the job was not running for {}", for_people(down_.length));
     checkpoints_.text = checkpoints_text();
   }
 
@@ -105,7 +106,8 @@ class JobStates {
 
   std::string checkpoints_text() const {
     if (by_checkpoint_.empty()) return {};
-    const auto slowest = std::ranges::max_element(by_checkpoint_, {}, [](const auto& one) { return one.second.length; });
+    const auto slowest =
+        std::ranges::max_element(by_checkpoint_, {}, [](const auto& one) { return one.second.length; });
     std::vector<int64_t> slow;
     for (const auto& [checkpoint, progress] : by_checkpoint_)
       if (progress.length * 10 >= slowest->second.length) slow.push_back(checkpoint);
@@ -122,7 +124,7 @@ class JobStates {
   Time now_;
   bool running_ = false;
   bool failed_ = false;
-  int64_t pending_ = 0;  // the checkpoint in progress
+  int64_t pending_ = 0;             // the checkpoint in progress
   std::vector<bool> acknowledged_;  // by task, from 1
   size_t first_missing_ = 1;
   std::map<int64_t, Progress> by_checkpoint_;
@@ -132,8 +134,7 @@ class JobStates {
 };
 
 /// The job ran and no checkpoint was slow, and yet the result did not come: the source, the coordinator or the commit.
-StallPart other_stall(const faults::History& history, const ResultWait& wait,
-                      StallPart part) {
+StallPart other_stall(const faults::History& history, const ResultWait& wait, StallPart part) {
   const InputPlace& input = wait.input.place;
   bool passed_over = false;
   for (const CoveredInput& covered : covered_inputs(history)) {
@@ -172,16 +173,15 @@ std::string stall_cause(const Deployment& deployment, const faults::History& his
   if (wait.input.arrival == Time::never())
     parts.push_back({wait.from, {}, fmt::format("idle partition {} held back the watermark", partition)});
   else if (released - wait.from > std::max(notable, wait.out_of_order + kRoutineDelay))
-    parts.push_back({wait.from,
-                     {},
-                     fmt::format("partition {} held back the watermark for {}", partition,
-                                 for_people(released - wait.from))});
+    parts.push_back(
+        {wait.from,
+         {},
+         fmt::format("partition {} held back the watermark for {}", partition, for_people(released - wait.from))});
   if (job.checkpoints().length > std::max(notable, kRoutineDelay)) parts.push_back(job.checkpoints());
   // A restart also starts the checkpoint interval again, so it explains more than its own length.
   const bool restarted = job.down().length > 0_s;
   const Duration normal = normal_commit_wait(*deployment.scenario) * (restarted ? 2 : 1);
-  if (job.between().length > std::max(notable, normal))
-    parts.push_back(other_stall(history, wait, job.between()));
+  if (job.between().length > std::max(notable, normal)) parts.push_back(other_stall(history, wait, job.between()));
   if (restarted) parts.push_back(job.down());
   std::ranges::stable_sort(parts, {}, &StallPart::began);
   std::string text;

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "engine/events/events.h"
+#include "env/escape.h"
 #include "faults/slot_waits.h"
 #include "scenarios/run/trace/event_text.h"
 
@@ -76,7 +77,7 @@ std::vector<std::string> within_limit(std::vector<TimelineLine> all) {
     size_t end = i;
     while (end < all.size() && all[end].routine) ++end;
     if (shorten && end - i > kManyRoutineSteps) {
-      lines.push_back(fmt::format("… {} steps of checkpoints …", end - i));
+      lines.push_back(fmt::format("… {} checkpoint events …", end - i));
       i = end;
     }
     for (; i < std::min(end + 1, all.size()); ++i) lines.push_back(std::move(all[i].text));
@@ -84,7 +85,7 @@ std::vector<std::string> within_limit(std::vector<TimelineLine> all) {
   if (lines.size() <= kMostStoryLines) return lines;
   const size_t left_out = lines.size() - kMostStoryLines;
   const auto middle = lines.begin() + kMostStoryLines / 2;
-  *middle = fmt::format("… {} lines left out …", left_out + 1);
+  *middle = fmt::format("… {} lines omitted …", left_out + 1);
   lines.erase(middle + 1, middle + 1 + static_cast<std::ptrdiff_t>(left_out));
   return lines;
 }
@@ -105,7 +106,7 @@ const char* words(faults::FaultMark::Kind kind) {
 
 std::string tell_step(const faults::Timeline::Item& item, const Deployment& deployment) {
   if (item.mark != nullptr)
-    return fmt::format("{}  fault {} {}", to_string(item.at, kTimelineDecimals), item.mark->fault,
+    return fmt::format("{}  fault {} {}", to_string(item.at, kTimelineDecimals), escape::terminal(item.mark->fault),
                        words(item.mark->kind));
   return fmt::format("{}  {:<13} {}", to_string(item.at, kTimelineDecimals), deployment.node_names.at(item.event->node),
                      event_text(*item.event, deployment));
@@ -117,7 +118,7 @@ std::vector<std::string> tell_timeline(const faults::History& history, const Dep
   auto wait = waits.begin();
   const auto tell_waits_before = [&](Time at) {
     for (; wait != waits.end() && wait->from < at; ++wait)
-      lines.push_back({fmt::format("{}  the job waits for slots: it needs {}, and there are {}",
+      lines.push_back({fmt::format("{}  the job waits for slots: {} needed, {} available",
                                    to_string(wait->from, kTimelineDecimals), deployment.plan.slots, wait->slots)});
   };
   for (faults::Timeline timeline(history.outline()); !timeline.done(); timeline.advance()) {

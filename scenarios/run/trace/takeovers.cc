@@ -33,7 +33,7 @@ class TakeoverWalk {
         return elected(event, engine::read<events::LeaderElected>(event));
       case EventKind::kPartitionLed: {
         const auto led = engine::read<events::PartitionLed>(event);
-        return at_work(event, events::group_of(led.topic, led.partition), "serves the last of its partitions");
+        return at_work(event, events::group_of(led.topic, led.partition), "leads the last of its partitions");
       }
       case EventKind::kInSyncChanged:
         if (event.phase == events::InSyncChanged::kShrinks)
@@ -44,7 +44,7 @@ class TakeoverWalk {
         job_over_ = true;
         return;
       case EventKind::kJobTakenOver:
-        return at_work(event, 0, "goes on with the job");
+        return at_work(event, 0, "takes over the running job");
       case EventKind::kJobFailing:
         return at_work(event, 0, "restarts the job: " + why(engine::read<events::JobFailing>(event)));
       case EventKind::kJobDeploying:
@@ -122,7 +122,8 @@ class TakeoverWalk {
     Takeover& takeover = slowest_[group.loss - away_.data()] = *group.open;
     takeover.take_over = end - takeover.began - takeover.detect - takeover.elect;
     takeover.censored = true;
-    takeover.outcome = number == 0 ? "nobody has taken its place" : "some of its partitions are still not served";
+    takeover.outcome =
+        number == 0 ? "no other coordinator has taken over" : "some of its partitions still have no leader";
   }
 
   void fell_out(Time at, int64_t broker) {
@@ -144,9 +145,9 @@ class TakeoverWalk {
     const std::string task = failing.task == 0 ? "a task" : task_names_.at(static_cast<size_t>(failing.task));
     switch (static_cast<engine::FailureReason>(failing.reason)) {
       case engine::FailureReason::kTaskGone:
-        return task + " does not run any more";
+        return task + " is no longer running";
       case engine::FailureReason::kTaskSilent:
-        return task + " has not answered";
+        return task + " did not respond";
       default:
         return std::string(engine::reason_name(EventKind::kJobFailing, failing.reason));
     }

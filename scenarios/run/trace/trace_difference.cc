@@ -9,6 +9,7 @@
 #include <deque>
 #include <fstream>
 
+#include "env/escape.h"
 #include "env/time.h"
 #include "scenarios/workload/json_line.h"
 
@@ -33,18 +34,23 @@ class TraceReader {
   /// Reads the first line.
   Result<void> open() {
     std::string head;
-    if (!file_) return make_error(ErrorCode::kNotFound, fmt::format("cannot read {}: there is no such file", path_));
+    if (!file_) return make_error(ErrorCode::kNotFound, fmt::format("cannot read {}: no such file", path_));
     errno = 0;
     if (!std::getline(file_, head) && errno != 0)
       return make_error(ErrorCode::kNotFound, fmt::format("cannot read {}: {}", path_, std::strerror(errno)));
     const auto fields = parse_json_line(head);
     const std::string format = fields ? value_of(*fields, "trace") : "";
+    if (format != kTraceFormat && format.starts_with("wavetank.trace/"))
+      return make_error(ErrorCode::kInvalid,
+                        fmt::format("{}: written by a newer version of Wavetank (format {}; this version reads {}); "
+                                    "upgrade Wavetank to read it",
+                                    path_, escape::excerpt(format), kTraceFormat));
     if (format != kTraceFormat)
       return make_error(ErrorCode::kInvalid,
-                        fmt::format("{} is no trace: its first line does not say \"trace\": \"{}\"; `wavetank run "
+                        fmt::format("{} is not a trace: its first line lacks \"trace\": \"{}\"; `wavetank run "
                                     "SCENARIO --trace {}` writes one",
                                     path_, kTraceFormat, path_));
-    title_ = fmt::format("{}, seed {}", value_of(*fields, "scenario"), value_of(*fields, "seed"));
+    title_ = escape::terminal(fmt::format("{}, seed {}", value_of(*fields, "scenario"), value_of(*fields, "seed")));
     return {};
   }
   bool next(std::string& line) {
@@ -96,7 +102,7 @@ std::string tell_trace_line(std::string_view line) {
       told |= name == known;
     if (!told) what += fmt::format(" {}={}", name, value);
   }
-  return fmt::format("{}  {}  {}", to_string(at, kTraceDecimals), where, what);
+  return escape::terminal(fmt::format("{}  {}  {}", to_string(at, kTraceDecimals), where, what));
 }
 
 Result<TraceDifference> compare_traces(const std::string& path_a, const std::string& path_b) {
@@ -117,13 +123,13 @@ Result<TraceDifference> compare_traces(const std::string& path_a, const std::str
   }
   difference.same = !has_a && !has_b;
   if (difference.same) {
-    difference.text = fmt::format("the same: {} steps\n", difference.same_steps);
+    difference.text = fmt::format("the traces are identical: {} steps\n", difference.same_steps);
     return difference;
   }
   if (a.title() != b.title())
     difference.text = fmt::format("{}: {}\n{}: {}\n", a.path(), a.title(), b.path(), b.title());
-  difference.text += fmt::format("they part at step {}\n", difference.same_steps + 1);
-  if (!before.empty()) difference.text += "\nboth\n";
+  difference.text += fmt::format("the traces diverge at step {}\n", difference.same_steps + 1);
+  if (!before.empty()) difference.text += "\nin both\n";
   for (const std::string& line : before) difference.text += fmt::format("  {}\n", tell_trace_line(line));
   difference.text += tell_rest(a, line_a, has_a, difference.same_steps);
   difference.text += tell_rest(b, line_b, has_b, difference.same_steps);

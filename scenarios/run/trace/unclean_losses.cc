@@ -54,7 +54,7 @@ void name_unclean_losses(const faults::History& history, const std::vector<std::
   for (auto& [entry, lost] : losses) {
     if (const size_t all = lost.size(); all > kMostNamed + 1) {
       lost.resize(kMostNamed);
-      lost.push_back(fmt::format("and the ends of {} more", all - kMostNamed));
+      lost.push_back(fmt::format("and the tails of {} more partitions", all - kMostNamed));
     }
     entry->what += fmt::format("; unclean elections lost {}", fmt::join(lost, ", "));
   }

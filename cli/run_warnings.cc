@@ -1,0 +1,69 @@
+// Lints for a run, and the line of a key in its file.
+#include "cli/run_warnings.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+
+#include "reports/ink.h"
+#include "scenarios/text/document.h"
+#include "scenarios/text/lints.h"
+
+namespace wavetank::cli {
+namespace {
+
+/// More warnings than this would bury the results of a suite.
+constexpr size_t kMostSuiteWarnings = 5;
+
+std::string key_of_finding(const faults::Finding& finding) {
+  if (!finding.setting.empty()) return finding.setting;
+  if (finding.invariant == "recovery-time") return "expect.recovery_time.max";
+  if (finding.invariant == "output-gap") return "expect.output_gap";
+  return finding.invariant == "latency" ? "expect.latency" : "";
+}
+
+}  // namespace
+
+void print_warnings(const Request& request, const Plan& plan) {
+  std::vector<scenarios::Problem> warnings;
+  uint64_t warned = 0;
+  for (const scenarios::Scenario& scenario : plan.scenarios) {
+    std::vector<scenarios::Problem> own = scenarios::lints(scenario);
+    if (plan.scenarios.size() == 1 && plan.kept_failures.empty())  // make_plan() has printed these
+      for (const scenarios::Problem& printed : scenarios::fault_lints(scenario)) std::erase(own, printed);
+    warned += !own.empty();
+    std::ranges::move(own, std::back_inserter(warnings));
+  }
+  if (plan.scenarios.size() == 1 || warnings.size() <= kMostSuiteWarnings || request.verbose)
+    fmt::print(stderr, "{}", scenarios::render(warnings));
+  else
+    fmt::print(stderr, "wavetank: {} in {}; --verbose or `wavetank validate` shows them\n",
+               reports::counted(warnings.size(), "warning"), reports::counted(warned, "scenario"));
+}
+
+std::string place_of_finding(const std::string& path, const faults::Finding& finding,
+                             const std::vector<std::string>& settings) {
+  const std::string key = key_of_finding(finding);
+  const bool overridden = std::ranges::any_of(settings, [&](const std::string& setting) {
+    const std::string_view name = std::string_view(setting).substr(0, setting.find('='));
+    return name.starts_with(key) || key.starts_with(name);
+  });
+  std::error_code ignored;
+  if (key.empty() || overridden || !std::filesystem::is_regular_file(path, ignored)) return {};
+  // The file itself: the text of a scenario that extends another one has other line numbers.
+  std::ifstream file(path, std::ios::binary);
+  const scenarios::Document document =
+      scenarios::parse_document(path, std::string(std::istreambuf_iterator<char>(file), {}));
+  const scenarios::Node* node = &document.root;
+  for (std::string_view rest = key; node != nullptr && !rest.empty();) {
+    const std::string_view part = rest.substr(0, rest.find('.'));
+    node = node->find(part);
+    rest.remove_prefix(std::min(rest.size(), part.size() + 1));
+  }
+  return node == nullptr ? "" : fmt::format("{}:{}", path, node->line);
+}
+
+}  // namespace wavetank::cli

@@ -1,0 +1,258 @@
+// Lists of faults, recoveries, checks and events as lines for a terminal.
+#include "reports/terminal_sections.h"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <set>
+#include <span>
+#include <vector>
+
+#include "env/escape.h"
+#include "reports/recovery_bar.h"
+#include "reports/words.h"
+#include "reports/wrapped.h"
+
+namespace wavetank::reports {
+namespace {
+
+using scenarios::RunResult;
+
+constexpr uint32_t kBarCells = 40;
+constexpr size_t kWitnesses = 5;
+constexpr size_t kTimelineLines = 20;
+/// Up to so many checkpoint events in a row are shown, since a line in their place would save nothing.
+constexpr size_t kFewSteps = 2;
+
+/// With milliseconds, as in timelines.
+std::string moment(Time time) { return time == Time::never() ? "–" : to_string(time, 3); }
+
+std::string left_out(size_t all, size_t shown) {
+  return all > shown ? fmt::format("  … and {} more (--verbose lists all)\n", grouped(all - shown)) : "";
+}
+
+/// The `most` longest of `all`, those that never ended first, in their original order.
+template <class Timed>
+std::vector<const Timed*> longest_ones(const std::vector<Timed>& all, size_t most) {
+  std::vector<const Timed*> chosen;
+  chosen.reserve(all.size());
+  for (const Timed& one : all) chosen.push_back(&one);
+  std::ranges::stable_sort(chosen, std::greater(),
+                           [](const Timed* one) { return std::pair(one->censored, one->total()); });
+  chosen.resize(std::min(chosen.size(), most));
+  std::ranges::sort(chosen);
+  return chosen;
+}
+
+std::string blamed_faults(const faults::Episode& episode) {
+  constexpr size_t kNamed = 3;
+  if (episode.faults.empty()) return "failure without a fault";
+  const size_t named = std::min(episode.faults.size(), kNamed);
+  const std::string text = escape::terminal(fmt::format("{}", fmt::join(std::span(episode.faults).first(named), ", ")));
+  return named == episode.faults.size() ? text : fmt::format("{} and {} more", text, episode.faults.size() - named);
+}
+
+std::string witness_lines(const faults::Finding& finding, size_t depth) {
+  std::string text;
+  const size_t shown = std::min(finding.witnesses.size(), kWitnesses);
+  for (size_t i = 0; i < shown; ++i)
+    text += fmt::format("{:{}}- {}\n", "", depth, escape::terminal(finding.witnesses[i]));
+  const uint64_t all = std::max<uint64_t>(finding.violations, finding.witnesses.size());
+  if (shown > 0 && all > shown) text += fmt::format("{:{}}  and {} more\n", "", depth, grouped(all - shown));
+  return text;
+}
+
+bool is_routine(const std::string& line) {
+  return line.find(" checkpoint.triggered ") != line.npos || line.find(" checkpoint.completed ") != line.npos;
+}
+
+/// A line, and how many events it stands for.
+struct ShownSteps {
+  std::string line;
+  size_t steps = 1;
+};
+
+std::vector<std::string> shortened(const std::vector<std::string>& timeline) {
+  std::vector<ShownSteps> shown;
+  for (size_t i = 0; i < timeline.size();) {
+    size_t end = i;
+    while (end < timeline.size() && is_routine(timeline[end])) ++end;
+    if (end - i > kFewSteps)
+      shown.push_back({fmt::format("… {} checkpoint events …", end - i), end - i});
+    else
+      for (size_t step = i; step < end; ++step) shown.push_back({timeline[step]});
+    if (end < timeline.size()) shown.push_back({timeline[end]});
+    i = end + 1;
+  }
+  std::vector<std::string> lines;
+  size_t first = 0;
+  if (shown.size() > kTimelineLines) {
+    // The line that says so takes the place of one.
+    size_t earlier = 0;
+    while (shown.size() - first > kTimelineLines - 1) earlier += shown[first++].steps;
+    lines.push_back(fmt::format("… {} …", counted(earlier, "earlier event")));
+  }
+  for (; first < shown.size(); ++first) lines.push_back(shown[first].line);
+  return lines;
+}
+
+}  // namespace
+
+std::string faults_section(const RunResult& run, const RunDetail& detail, const Ink& ink) {
+  if (run.ledger.empty()) return {};
+  const auto shown = std::span(run.ledger).first(std::min(run.ledger.size(), detail.items));
+  size_t id_width = 0;
+  size_t kind_width = 0;
+  for (const faults::LedgerEntry& entry : shown) {
+    id_width = std::max(id_width, width_of(escape::terminal(entry.id)));
+    kind_width = std::max(kind_width, entry.kind.size());
+  }
+  std::string text = ink.strong("Faults") + "\n";
+  for (const faults::LedgerEntry& entry : shown) {
+    text += fmt::format("  {}  {}  ", padded(escape::terminal(entry.id), id_width),
+                        padded(escape::terminal(entry.kind), kind_width));
+    const std::string what = escape::terminal(entry.what);
+    if (!entry.started) {
+      text += ink.doubt("never started") + (what.empty() ? "" : ": " + what) + "\n";
+      continue;
+    }
+    const std::string until = entry.end == Time::never() ? "to the end" : "– " + moment(entry.end);
+    text += fmt::format("{:>9} {:<11}  {}\n", moment(entry.start), until,
+                        entry.touched == 0 ? ink.doubt("had no effect") : what);
+  }
+  return text + left_out(run.ledger.size(), shown.size());
+}
+
+std::string failovers_section(const RunResult& run, const RunDetail& detail, const Ink& ink) {
+  if (run.takeovers.empty()) return {};
+  std::string text = ink.strong("Failovers") + "\n";
+  for (const scenarios::Takeover* each : longest_ones(run.takeovers, detail.items)) {
+    const std::string length = for_people(each->total());
+    const std::string outcome = escape::terminal(each->outcome);
+    text += fmt::format("  {} lost at {}: {}\n", escape::terminal(each->node), moment(each->began),
+                        each->censored ? ink.bad(fmt::format("after {}, {}", length, outcome))
+                                       : fmt::format("after {}, {}", ink.strong(length), outcome));
+    if (!detail.phases) continue;
+    if (!each->censored)
+      text += fmt::format("    detect {}  elect {}  take over {}\n", for_people(each->detect), for_people(each->elect),
+                          for_people(each->take_over));
+    if (each->kept_in_sync > 0_s)
+      text +=
+          fmt::format("    writes to the partitions that it followed waited {} for it to leave the in-sync replicas\n",
+                      for_people(each->kept_in_sync));
+  }
+  return text + left_out(run.takeovers.size(), detail.items);
+}
+
+std::string recoveries_section(const RunResult& run, const RunDetail& detail, const Ink& ink) {
+  if (run.episodes.empty()) return {};
+  const Duration longest = std::ranges::max(run.episodes, {}, &faults::Episode::total).total();
+  std::string text = ink.strong("Recoveries") + "\n";
+  for (const faults::Episode* episode : longest_ones(run.episodes, detail.items)) {
+    const std::string length = for_people(episode->total());
+    const std::string fate = episode->outlasted_input
+                                 ? ink.bad("not recovered; caught up only because the input ended, after " + length)
+                             : episode->censored ? ink.bad("not recovered after " + length)
+                                                 : ink.strong(length);
+    text += fmt::format("  {} at {}: {}, {}\n", blamed_faults(*episode), moment(episode->began), fate,
+                        episode->attempts == 0 ? "no restart" : counted(episode->attempts, "restart"));
+    const std::vector<RecoveryPart> parts = parts_of(run, *episode);
+    if (detail.bars) text += fmt::format("    {}\n", recovery_bar(parts, longest, kBarCells));
+    if (detail.phases && !parts.empty())
+      text += recovery_figures(parts, {.glyphs = detail.bars, .indent = 4, .width = kReportColumns}) + "\n";
+  }
+  return text + left_out(run.episodes.size(), detail.items);
+}
+
+std::string checks_section(const RunResult& run, const Ink& ink) {
+  if (run.findings.empty()) return {};
+  size_t width = 0;
+  for (const faults::Finding& finding : run.findings) width = std::max(width, finding.invariant.size());
+  std::string text = ink.strong("Checks") + "\n";
+  for (const faults::Finding& finding : run.findings) {
+    text += fmt::format("  {} {:<{}}  {}\n", ink.mark(finding.verdict), escape::terminal(finding.invariant), width,
+                        escape::terminal(finding.sentence));
+    std::string verdict = finding.verdict == faults::Verdict::kHolds ? "held" : std::string(name_of(finding.verdict));
+    std::ranges::replace(verdict, '_', ' ');
+    const auto add = [&](const std::string& line) {
+      text += fmt::format("    {:{}}  {}\n", "", width, ink.faint(escape::terminal(line)));
+    };
+    add(finding.summary.empty() ? verdict : verdict + ": " + finding.summary);
+    for (const std::string& waiver : finding.waivers)
+      if (finding.summary.find(waiver) == std::string::npos) add(waiver);
+  }
+  return text;
+}
+
+std::string violations_text(const RunResult& run, const TerminalOptions& options, size_t depth) {
+  const Ink ink(options.color);
+  std::string text;
+  std::set<std::string> advised;
+  for (const faults::Finding& finding : run.findings) {
+    if (finding.verdict != faults::Verdict::kViolated) continue;
+    text += fmt::format("{:{}}{} {}: {}\n", "", depth, ink.bad("✗"), ink.strong(escape::terminal(finding.invariant)),
+                        escape::terminal(finding.summary));
+    text += fmt::format("{:{}}{}\n", "", depth + 2, ink.faint("Expected: " + escape::terminal(finding.sentence)));
+    text += witness_lines(finding, depth + 2);
+    if (finding.advice.empty() || !advised.insert(finding.advice).second) continue;
+    const std::string place = options.place_of ? options.place_of(run, finding) : "";
+    text += wrapped(
+        fmt::format("{:{}}{} {}\n", "", depth + 2,
+                    ink.strong(place.empty() ? "Advice:" : fmt::format("Advice ({}):", escape::terminal(place))),
+                    escape::terminal(finding.advice)),
+        options.width());
+  }
+  return text;
+}
+
+std::string story_section(const RunResult& run, const TerminalOptions& options, size_t depth) {
+  if (run.story.empty()) return {};
+  // An event begins with its time; the headline of a result does not.
+  const auto is_event = [](const std::string& line) {
+    return line.starts_with("…") || (!line.empty() && line.front() >= '0' && line.front() <= '9');
+  };
+  const auto end =
+      options.verbose ? run.story.end() : std::find_if_not(run.story.begin() + 1, run.story.end(), is_event);
+  std::string text = fmt::format("{:{}}{}{}\n", "", depth, Ink(options.color).strong("History of a wrong result"),
+                                 end == run.story.end() ? "" : " (--verbose shows more)");
+  for (auto line = run.story.begin(); line != end; ++line)
+    text += fmt::format("{:{}}{}\n", "", depth + (is_event(*line) ? 4 : 2), escape::terminal(*line));
+  return text;
+}
+
+std::string timeline_section(const RunResult& run, const TerminalOptions& options, size_t depth) {
+  if (run.timeline.empty()) return {};
+  const std::vector<std::string> lines = options.all_timeline ? run.timeline : shortened(run.timeline);
+  std::string text = fmt::format("{:{}}{}", "", depth, Ink(options.color).strong("Timeline"));
+  if (lines.size() < run.timeline.size())
+    text += fmt::format(" (--timeline shows all {})", counted(run.timeline.size(), "event"));
+  text += "\n";
+  for (const std::string& line : lines) text += fmt::format("{:{}}{}\n", "", depth + 2, escape::terminal(line));
+  return text;
+}
+
+std::string indented_lines(std::string_view text, size_t depth) {
+  std::string lines;
+  while (!text.empty()) {
+    const size_t end = std::min(text.find('\n'), text.size());
+    lines += fmt::format("{:{}}{}\n", "", depth, escape::terminal(text.substr(0, end)));
+    text.remove_prefix(std::min(end + 1, text.size()));
+  }
+  return lines;
+}
+
+void CheckCounts::add(const RunResult& run) {
+  for (const faults::Finding& finding : run.findings) {
+    held += finding.verdict == faults::Verdict::kHolds;
+    violated += finding.verdict == faults::Verdict::kViolated;
+    waived += finding.verdict == faults::Verdict::kWaived;
+    not_exercised += finding.verdict == faults::Verdict::kNotExercised;
+  }
+}
+
+std::string CheckCounts::text() const {
+  return fmt::format("{} held, {}{} waived, {} not exercised", grouped(held),
+                     violated == 0 ? "" : grouped(violated) + " violated, ", grouped(waived), grouped(not_exercised));
+}
+
+}  // namespace wavetank::reports
