@@ -152,7 +152,7 @@ class RunReport {
     for (size_t i = 0; i < shown; ++i) text += labelled(i == 0 ? "Caveats" : "", escape::terminal(run_.caveats[i]));
     if (const size_t more = run_.caveats.size() - shown; more > 0)
       text += labelled(shown == 0 ? "Caveats" : "",
-                       fmt::format("{} not shown (--verbose lists all)", counted(more, "caveat")));
+                       fmt::format("{}{} (--verbose lists all)", more, shown == 0 ? "" : " more"));
     return text;
   }
 

@@ -211,8 +211,7 @@ TEST(Invariants, a_recovery_must_not_go_on_when_nothing_is_wrong_any_more) {
   evidence.trouble = {{Time{} + 1_s, Time{} + 10_s}};
   const Finding finding = judged("recovery-time", {}, evidence);
   EXPECT_EQ(finding.verdict, Verdict::kViolated);
-  EXPECT_NE(finding.witnesses[0].find("for 20.0 s nothing was wrong any more"), std::string::npos)
-      << finding.witnesses[0];
+  EXPECT_NE(finding.witnesses[0].find("no fault was active for 20.0 s"), std::string::npos) << finding.witnesses[0];
   evidence.episodes->front().phases.wait_for_slots = 15_s;
   EXPECT_EQ(judged("recovery-time", {}, evidence).verdict, Verdict::kHolds) << "too few slots are something wrong";
 }
@@ -235,7 +234,7 @@ TEST(Invariants, recovery_time_of_one_run_is_judged_by_its_worst_episode) {
   evidence.episodes->front().censored = true;
   const Finding finding = judged("recovery-time", {}, evidence);
   EXPECT_EQ(finding.verdict, Verdict::kViolated);
-  EXPECT_EQ(finding.witnesses[0].substr(0, 43), "at 1 s, after F1: 2.00 s and not over yet, ");
+  EXPECT_EQ(finding.witnesses[0], "F1 at 1 s: not recovered after 2.00 s (catch up 2.00 s)");
 }
 
 }  // namespace

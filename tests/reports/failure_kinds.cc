@@ -46,5 +46,14 @@ TEST(FailureKinds, tell_typical_and_longest_recoveries_of_each_fault) {
   EXPECT_EQ(kinds[1].over, 0u);
 }
 
+TEST(FailureKinds, a_fault_that_never_needed_a_recovery_has_a_row) {
+  scenarios::SuiteResult suite = suite_of_one_good_run();
+  suite.runs.front().episodes.resize(1);
+  const std::vector<FailureKind> kinds = failure_kinds(suite);
+  ASSERT_EQ(kinds.size(), 2u) << "F3 had no effect and F4 never started";
+  EXPECT_EQ(kinds[1].faults, "F2: partition");
+  EXPECT_EQ(kinds[1].recoveries, 0u);
+}
+
 }  // namespace
 }  // namespace wavetank::reports

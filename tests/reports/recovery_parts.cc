@@ -18,10 +18,16 @@ std::string told(Time fault_ends, uint64_t touched = 14) {
 }
 
 TEST(RecoveryParts, without_a_restart_the_wait_for_the_fault_is_a_part_of_its_own) {
-  EXPECT_EQ(told(Time{} + 20'700_ms), "~ while F2 lasts 700 ms  █ catch up 300 ms");
-  EXPECT_EQ(told(Time{} + 40_s), "~ while F2 lasts 1.00 s");
-  EXPECT_EQ(told(Time::never()), "~ while F2 lasts 1.00 s");
+  EXPECT_EQ(told(Time{} + 20'700_ms), "~ fault F2 active 700 ms  █ catch up 300 ms");
+  EXPECT_EQ(told(Time{} + 40_s), "~ fault F2 active 1.00 s");
+  EXPECT_EQ(told(Time::never()), "~ fault F2 active 1.00 s");
   EXPECT_EQ(told(Time{} + 20'700_ms, 0), "█ catch up 1.00 s");
+}
+
+TEST(RecoveryParts, the_time_without_a_commit_is_no_catching_up) {
+  scenarios::RunResult run = suite_of_one_good_run().runs.front();
+  run.episodes[0].without_commit = 400_ms;
+  EXPECT_TRUE(recovery_figures(parts_of(run, run.episodes[0])).ends_with("█ catch up 100 ms  = no commit 400 ms"));
 }
 
 TEST(RecoveryParts, with_a_restart_the_parts_are_the_phases) {

@@ -22,11 +22,18 @@ TEST(TakeoverKinds, tell_the_phases_of_the_median_one) {
                                  {"a", {}, 2_s, 20_ms, 100_ms, ""}});
   EXPECT_EQ(
       takeover_sentences(suite),
-      (std::vector<std::string>{"A coordinator that led was lost 3 times; others had taken over after 3.01 s (detect "
-                                "1.00 s, elect 10.0 ms, take over 2.00 s) in the median, 5.00 s at worst.",
-                                "The coordinators had a new leader after 2.02 s in the median, 4.00 s in nine of ten "
-                                "times, 4.00 s at worst."}));
+      (std::vector<std::string>{"Of 3 coordinator failovers, the median took 3.01 s (detect 1.00 s, elect 10.0 ms, "
+                                "take over 2.00 s) and the longest 5.00 s.",
+                                "A new coordinator was elected after 2.02 s (p50), 4.00 s (p90) and 4.00 s (max)."}));
   EXPECT_NE(html_page({suite}).find("<td>b restarts the job</td>"), std::string::npos);
+}
+
+TEST(TakeoverKinds, a_suite_of_several_scenarios_names_the_one_with_the_longest) {
+  auto suite = suite_with({{"a", {}, 1_s, 1_s, 1_s, ""}, {"a", {}, 2_s, 1_s, 1_s, ""}});
+  suite.scenarios.emplace_back().name = suite.runs.back().scenario = "slow";
+  EXPECT_EQ(takeover_sentences(suite),
+            std::vector<std::string>{
+                "The coordinator failover (in slow) took 4.00 s (detect 2.00 s, elect 1.00 s, take over 1.00 s)."});
 }
 
 TEST(TakeoverKinds, one_that_never_ended_is_the_longest) {

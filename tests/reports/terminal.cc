@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 #include "reports/words.h"
 #include "tests/reports/example_suite.h"
 
@@ -55,11 +57,40 @@ TEST(TerminalReport, the_whole_timeline_is_shown_when_asked_for) {
   EXPECT_NE(text.find("\n  25.000000000s  checkpoint.completed"), std::string::npos);
   const std::string short_text = render_run({suite_of_one_bad_run()}, {});
   EXPECT_EQ(short_text.find("\n  2.000000000s"), std::string::npos);
-  EXPECT_NE(short_text.find("31 steps\n  … 3 steps before …\n  3.000000000s  worker.lost"), std::string::npos)
+  EXPECT_NE(short_text.find("31 events)\n  … 3 earlier events …\n  3.000000000s  worker.lost"), std::string::npos)
       << short_text;
-  EXPECT_NE(short_text.find("\n  19.000000000s  worker.lost worker=19\n  … 10 steps of checkpoints …\n  31.0"),
+  EXPECT_NE(short_text.find("\n  19.000000000s  worker.lost worker=19\n  … 10 checkpoint events …\n  31.0"),
             std::string::npos)
       << short_text;
+}
+
+TEST(TerminalReport, verbose_gives_the_reason_for_each_waiver) {
+  scenarios::SuiteResult suite = suite_of_one_good_run();
+  faults::Finding& finding = suite.runs.front().findings.front();
+  finding.verdict = faults::Verdict::kWaived;
+  finding.waivers = {"not checked: a reason"};
+  suite.scenarios.front().invariants = {{.invariant = finding.invariant, .waived = 1}};
+  EXPECT_NE(render_run({suite}, {}).find("1 held, 1 waived, 1 not exercised"), std::string::npos);
+  EXPECT_EQ(render_run({suite}, {}).find("a reason"), std::string::npos);
+  EXPECT_NE(render_run({suite}, {.verbose = true}).find("not checked: a reason"), std::string::npos);
+  EXPECT_NE(render_suite({suite}, {.verbose = true}).find("not checked: a reason"), std::string::npos);
+}
+
+TEST(TerminalReport, caveats_that_do_not_fit_are_counted) {
+  scenarios::SuiteResult suite = suite_of_one_good_run();
+  suite.runs.front().caveats.assign(30, "Timers are not simulated.");
+  const std::string text = render_run({suite}, {});
+  EXPECT_LE(std::ranges::count(text, '\n'), 25);
+  EXPECT_NE(text.find("Timers are not simulated.\n            28 more (--verbose"), std::string::npos) << text;
+}
+
+TEST(TerminalReport, a_large_suite_lists_only_what_did_not_pass) {
+  scenarios::SuiteResult suite = suite_of_many();
+  suite.scenarios.resize(30, suite.scenarios.front());
+  const std::string text = render_suite({suite}, {});
+  EXPECT_EQ(text.find("✓ smoke"), std::string::npos);
+  EXPECT_NE(text.find("? open-question"), std::string::npos);
+  EXPECT_NE(text.find("26 other scenarios passed"), std::string::npos) << text;
 }
 
 TEST(ReproduceCommand, words_are_quoted_for_a_shell) {
@@ -88,7 +119,7 @@ TEST(Words, bytes_that_are_no_utf8_are_replaced_and_the_rest_is_kept) {
   EXPECT_EQ(valid_utf8("\xe2\x9c"), "\xEF\xBF\xBD\xEF\xBF\xBD");
   EXPECT_EQ(valid_utf8("\xed\xa0\x80").find("\xed"), std::string::npos) << "a surrogate is no character";
   EXPECT_EQ(valid_utf8("\xc0\x80").find("\xc0"), std::string::npos) << "neither is an overlong zero";
-  EXPECT_EQ(printable("tab\tline\nbell\x07"), "tab\tline\nbell\xEF\xBF\xBD");
+  EXPECT_EQ(printable("tab\tline\nbell\x07"), "tab\tline\nbell\\x07");
 }
 
 }  // namespace

@@ -56,6 +56,7 @@ void expect_verdict(const Contents& contents, const std::string& word, int exit_
   EXPECT_EQ(root.attribute("failures").as_int() + root.attribute("errors").as_int() > 0, exit_code != 0) << word;
   if (contents.suite.runs.size() == 1) {
     EXPECT_EQ(small(behind(render_run(contents, {}), ", seed 7: ", "\n")), word + rest);
+    EXPECT_EQ(small(last_line(render_run(contents, {}))), word + rest);
   }
 }
 
@@ -107,15 +108,16 @@ TEST(Verdict, records_that_came_too_late_are_told_beside_it_and_fail_nothing) {
   suite.runs.front().counts.late_inputs = 2'400;
   suite.runs.front().counts.late_records = 2'400;
   suite.runs.front().counts.late_by = 7960_ms;
-  expect_verdict({suite}, "passed", 0, ", but 2,400 of 60,000 records came too late for the results");
+  expect_verdict({suite}, "passed", 0, ", but 2,400 of 60,000 records arrived too late for their windows");
   EXPECT_EQ(verdict_of({suite}).tone, "doubt") << "no green page";
   const std::string advice =
-      "In worker-dies, seed 7, 2,400 of 60,000 records came when their windows were over: no result has them. With a "
-      "`job.sources.NAME.out_of_order` 7.96 s longer the source would have waited for them. If they are meant to be "
-      "missing, "
-      "`expect: {late: ..2400}` says so.";
-  EXPECT_EQ(last_line(render_run({suite}, {})), advice) << "where a terminal stands still";
-  EXPECT_NE(render_suite({suite}, {}).find(advice), std::string::npos);
+      "In worker-dies, seed 7, 2,400 of 60,000 records arrived after their windows had closed and are missing from the "
+      "results. Raise `job.sources.NAME.out_of_order` by 7.96 s to include them, or accept them with `expect: {late: "
+      "..2400}`.";
+  for (std::string text : {render_run({suite}, {}), render_suite({suite}, {})}) {
+    std::ranges::replace(text, '\n', ' ');
+    EXPECT_NE(text.find(advice), std::string::npos) << text;
+  }
   EXPECT_NE(to_junit({suite}).find(advice), std::string::npos);
   EXPECT_NE(to_annotations({suite}, "").find("::warning file=scenarios/catalog/worker-dies.yaml"), std::string::npos);
 

@@ -86,12 +86,22 @@ TEST(Year, all_scenarios_together_are_a_sentence_with_their_main_cause) {
   suite.runs.back().scenario = "calm";
   EXPECT_EQ(summary_of({suite}),
             (std::vector<std::string>{
-                "Everything held, in 4 runs of 2 scenarios.",
-                "The recovery that is furthest over its limit took 7.10 s, where 4.10 s are allowed, in worker-dies.",
-                "Recoveries take about 4 minutes a year, about 26 seconds of that beyond their limits, if a failure "
-                "of each scenario comes every 14d.",
-                "The main cause is worker-dies, with 100 % of the time beyond the limits: A worker dies between two "
-                "checkpoints; nothing is lost."}));
+                "All 4 runs of 2 scenarios passed.",
+                "The worst recovery (in worker-dies) took 7.10 s and exceeded its limit of 4.10 s by 3.00 s.",
+                "If each scenario's failure occurs every 14d, the job spends about 4 minutes a year recovering, about "
+                "26 seconds of that beyond the limits.",
+                "Of the time beyond the limits, 100 % comes from worker-dies."}));
+  suite.scenarios.back().stated_failures->every = 60_min;
+  EXPECT_EQ(summary_of({suite}).at(3), "The main cause is calm, with 100 % of the recovery time.")
+      << "not the scenario that is over its limit";
+}
+
+TEST(Year, a_failure_that_needs_no_recovery_has_a_row) {
+  SuiteResult suite = suite_of_one_good_run();
+  suite.runs.front().episodes.clear();
+  suite.scenarios.front().recovery_limit = 1_s;
+  ASSERT_EQ(over_limits(suite).size(), 1u);
+  EXPECT_EQ(over_limits(suite).front().mean_total, 0);
 }
 
 TEST(Year, kept_failures_that_were_run_again_are_counted_apart) {
@@ -151,14 +161,16 @@ TEST(Year, the_table_stands_also_where_nothing_is_over_and_sums_up_as_the_summar
   two.scenarios.back().name = "again";
   for (const RunResult& run : suite.runs) two.runs.emplace_back(run).scenario = "again";
   EXPECT_NE(year_of(two).find("All||24|2.04|none|"), std::string::npos) << year_of(two);
-  EXPECT_EQ(summary_of({two}).back().find("Recoveries take about 2 minutes a year"), 0u) << summary_of({two}).back();
+  EXPECT_EQ(
+      summary_of({two}).back().find("If each scenario's failure occurs once a month, the job spends about 2 minutes"),
+      0u)
+      << summary_of({two}).back();
   suite.scenarios.front().recovery.max = 7100_ms;
-  EXPECT_EQ(summary_of({suite}),
-            (std::vector<std::string>{
-                "Everything held, in 3 runs of 1 scenario.",
-                "The recovery nearest to its limit took 7.10 s of 10.0 s allowed, in worker-dies: none is over it.",
-                "Recoveries take about 1 minute a year, none of that beyond their limits, if a failure comes once a "
-                "month."}));
+  EXPECT_EQ(
+      summary_of({suite}),
+      (std::vector<std::string>{
+          "All 3 runs of 1 scenario passed.", "No recovery exceeded its limit; the closest took 7.10 s of 10.0 s.",
+          "If this failure occurs once a month, the job spends about 1 minute a year recovering."}));
   suite.scenarios.front().recovery_limit.reset();
   EXPECT_EQ(year_of(suite), "");
 }

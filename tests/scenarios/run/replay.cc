@@ -223,9 +223,10 @@ TEST_F(Traces, the_first_step_that_differs_is_told_with_its_context) {
   const TraceDifference difference = compare_traces(a, b).value();
   EXPECT_FALSE(difference.same);
   EXPECT_EQ(difference.same_steps, 1u);
-  EXPECT_EQ(difference.text, "they part at step 2\n\nboth\n  1.000000000 s  worker-1  started incarnation=1\n\n" + a +
-                                 "\n> 2.000000000 s  worker-1/3 → store-1  sent store.put bytes=40 number=7\n\n" + b +
-                                 "\n  ends here, after 1 steps\n");
+  EXPECT_EQ(difference.text,
+            "the traces diverge at step 2\n\nin both\n  1.000000000 s  worker-1  started incarnation=1\n\n" + a +
+                "\n> 2.000000000 s  worker-1/3 → store-1  sent store.put bytes=40 number=7\n\n" + b +
+                "\n  ends here, after 1 steps\n");
 }
 
 TEST_F(Traces, what_is_no_trace_is_refused_by_name) {

@@ -176,7 +176,7 @@ TEST(Run, the_story_of_a_missing_result_has_the_write_that_the_disk_refused_and_
     outputs.at("totals").committed.erase(outputs.at("totals").committed.begin() + static_cast<std::ptrdiff_t>(row));
     bool committed = false;
     for (const std::string& line : tell_record_stories(context, 1, outputs)) {
-      refused |= line.find("the disk of broker-1 refuses to write") != std::string::npos;
+      refused |= line.find("a disk write fails on broker-1") != std::string::npos;
       EXPECT_FALSE(line.ends_with("is committed")) << line;
       committed |= line.ends_with("is committed, without this result");
     }

@@ -168,8 +168,8 @@ TEST(Suite, a_hung_run_is_a_finding) {
   ASSERT_EQ(suite.runs.size(), 1u);
   EXPECT_EQ(suite.runs.front().outcome, Outcome::kTooSlow);
   EXPECT_EQ(suite.runs.front().trouble,
-            "no result after 50.0 ms\ncheaper would be engine.weight.record 1000: "
-            "30000 records are simulated a second, and 300 would do");
+            "no result after 50.0 ms\nto make it faster, set engine.weight.record to 1000: "
+            "30000 records per second are simulated, and 300 are enough");
 }
 
 TEST(Suite, no_run_starts_after_enough_have_failed) {

@@ -21,11 +21,11 @@ TEST(Expense, slots_and_light_records_are_advised_against) {
   const std::vector<std::string> slots = cheaper({"cluster.workers.slots=4", "job.operators.sums.parallelism=48"});
   ASSERT_EQ(slots.size(), 1u);
   EXPECT_EQ(slots[0],
-            "one task for the 4 slots of a worker: cluster.workers.slots 1, a parallelism of 12 for 48 in sources and "
-            "operators alike, and engine.costs.per_record 5us");
+            "simulate the 4 slots of a worker as one task: set cluster.workers.slots to 1, the parallelism of sources "
+            "and operators to 12 instead of 48, and engine.costs.per_record to 5us");
   const std::vector<std::string> records = cheaper({"engine.weight.record=10"});
   ASSERT_EQ(records.size(), 1u);
-  EXPECT_EQ(records[0], "engine.weight.record 1000: 30000 records are simulated a second, and 300 would do");
+  EXPECT_EQ(records[0], "set engine.weight.record to 1000: 30000 records per second are simulated, and 300 are enough");
 }
 
 }  // namespace

@@ -143,14 +143,14 @@ TEST(Merge, what_has_no_common_verdict_is_refused_by_name) {
   other = seeds(7, 9);
   other.settings = {"engine.protocol=aligned"};
   EXPECT_EQ(refusal(seeds(1, 6), other),
-            "a.json and b.json cannot be merged: their --set differ: '' and 'engine.protocol=aligned'");
+            "a.json and b.json cannot be merged: their --set options differ: '' and 'engine.protocol=aligned'");
   other = seeds(7, 9);
   other.scenarios[0].limits[0].limit = 20_s;
   EXPECT_EQ(refusal(seeds(1, 6), other),
-            "a.json and b.json cannot be merged: scenario crash asks different things in them");
+            "a.json and b.json cannot be merged: scenario crash has different faults or expectations in them");
   const auto probed = [](RunResult& run) { run.options = "--probe restore", run.digest.low = 2; };
   EXPECT_EQ(refusal(seeds(1, 6), seeds(6, 6, probed)),
-            "a.json and b.json cannot be merged: crash, seed 6, ran with other options: '' and '--probe restore'");
+            "a.json and b.json cannot be merged: crash, seed 6, ran with different options: '' and '--probe restore'");
 }
 
 TEST(Merge, of_an_interrupted_suite_nothing_is_said_of_what_never_happened) {

@@ -59,7 +59,7 @@ TEST(OrderStatistics, the_samples_needed_are_the_smallest_that_decide) {
 
 TEST(OrderStatistics, a_limit_is_judged_only_by_enough_episodes) {
   EXPECT_EQ(judge_limit(99, 15_s, 12, 0).verdict, Kind::kInconclusive);
-  EXPECT_EQ(judge_limit(99, 15_s, 12, 0).summary, "inconclusive: have 12, need 299");
+  EXPECT_EQ(judge_limit(99, 15_s, 12, 0).summary, "inconclusive: needs 299 runs with a recovery, has 12");
   EXPECT_EQ(judge_limit(99, 15_s, 298, 0).verdict, Kind::kInconclusive);
   EXPECT_EQ(judge_limit(99, 15_s, 299, 0).verdict, Kind::kHolds);
   EXPECT_EQ(judge_limit(99, 15_s, 299, 1).verdict, Kind::kInconclusive);

@@ -60,7 +60,7 @@ TEST(ProcessPool, a_signal_an_exit_code_and_an_exception_are_told_apart) {
 TEST(ProcessPool, a_child_that_leaves_well_without_an_answer_has_not_answered) {
   const ChildEnding ending = ending_of([]() -> Bytes { ::_exit(0); });
   EXPECT_FALSE(ending.answered);
-  EXPECT_EQ(ending.trouble, "the process sent 0 bytes that are no result");
+  EXPECT_EQ(ending.trouble, "the process sent 0 bytes that are not a valid result");
 }
 
 TEST(ProcessPool, garbage_on_the_pipe_is_no_answer) {
@@ -71,7 +71,7 @@ TEST(ProcessPool, garbage_on_the_pipe_is_no_answer) {
     return Bytes::copy_of("an answer behind garbage");
   });
   EXPECT_FALSE(ending.answered);
-  EXPECT_NE(ending.trouble.find("bytes that are no result"), std::string::npos) << ending.trouble;
+  EXPECT_NE(ending.trouble.find("bytes that are not a valid result"), std::string::npos) << ending.trouble;
 }
 
 TEST(ProcessPool, a_hung_child_is_killed_by_the_watchdog) {
@@ -93,9 +93,9 @@ TEST(ProcessPool, of_a_run_that_takes_too_long_it_is_told_how_far_it_has_come) {
       },
       {.jobs = 1, .watchdog = 200_ms});
   EXPECT_TRUE(ending.trouble.starts_with(
-      "no result after 200 ms: it had come to 3.25 s of virtual time, of at least 20.0 s, and had not moved for "))
+      "no result after 200 ms: the run had simulated 3.25 s of at least 20.0 s and had made no progress for "))
       << ending.trouble;
-  EXPECT_NE(ending.trouble.find("--timeout gives it longer"), std::string::npos);
+  EXPECT_NE(ending.trouble.find("--timeout raises the limit"), std::string::npos);
 }
 
 TEST(ProcessPool, a_child_that_closes_its_files_and_hangs_is_killed_too) {

@@ -69,7 +69,7 @@ TEST(Retrial, the_same_digest_that_fails_is_reproduced) {
 
 TEST(Retrial, another_run_that_fails_is_violated) {
   const SuiteResult at_once = retry("new", [](const Scenario&, uint64_t seed) { return a_run(seed, {3, 4}, true); });
-  EXPECT_EQ(at_once.scenarios.at(0).standing, "violated: exactly-once with seed 7, each fault at its time");
+  EXPECT_EQ(at_once.scenarios.at(0).standing, "violated: exactly-once with seed 7 and the recorded fault times");
   const SuiteResult anchored = retry("new", [](const Scenario& scenario, uint64_t seed) {
     return a_run(seed, {3, seed}, is_anchored(scenario) && seed == 8, seed != 9);
   });
@@ -86,7 +86,7 @@ TEST(Retrial, what_fails_with_no_seed_is_held) {
     if (is_anchored(scenario)) seeds.push_back(seed);
     return a_run(seed, {3, seed}, false);
   });
-  EXPECT_EQ(suite.scenarios.at(0).standing, "held: with 3 seeds, each fault at its anchor");
+  EXPECT_EQ(suite.scenarios.at(0).standing, "held: no failure with 3 seeds and each fault at its anchor");
   EXPECT_EQ(seeds, (std::vector<uint64_t>{7, 8, 9}));
   EXPECT_EQ(exit_code(suite), 0);
 }
@@ -96,7 +96,7 @@ TEST(Retrial, a_fault_that_waits_in_vain_is_stale) {
     return a_run(seed, {3, seed}, false, !is_anchored(scenario) || seed != 8);
   });
   EXPECT_EQ(suite.scenarios.at(0).standing,
-            "stale: crash waited for checkpoint.triggered:2, which never came with seed 8, of 3 tried");
+            "stale: crash waited for checkpoint.triggered:2, which did not occur with seed 8 (3 tried)");
   EXPECT_EQ(exit_code(suite), 6);
 }
 
@@ -121,7 +121,7 @@ TEST(Retrial, a_crash_that_is_no_more_is_held_and_one_that_is_is_reproduced) {
   EXPECT_EQ(standing([](const Scenario&, uint64_t seed) {
               return a_run(seed, {3, seed}, false);
             }),
-            "held: with 2 seeds, each fault at its anchor");
+            "held: no failure with 2 seeds and each fault at its anchor");
 }
 
 TEST(Retrial, a_reproducer_reads_back_with_its_run_and_its_anchors) {

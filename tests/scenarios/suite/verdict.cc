@@ -82,7 +82,7 @@ RunResult with_entry(const std::string& id, uint64_t touched) {
 TEST(Verdict, a_fault_that_touches_nothing_in_any_run_is_vacuous) {
   const ScenarioResult vacuous = judge_all(with_fault(), {with_entry("F1", 0), with_entry("F1", 0)});
   EXPECT_EQ(vacuous.conclusion, Conclusion::kInconclusive);
-  EXPECT_EQ(vacuous.reasons, std::vector<std::string>{"fault F1 (kill) never touched anything"});
+  EXPECT_EQ(vacuous.reasons, std::vector<std::string>{"fault F1 (kill) had no effect in any run"});
   EXPECT_EQ(judge_all(with_fault(), {with_entry("F1", 0), with_entry("F1", 1)}).conclusion, Conclusion::kPassed);
   EXPECT_EQ(judge_all(with_fault(false), {with_entry("F1", 0)}).conclusion, Conclusion::kPassed);
 }
@@ -134,7 +134,8 @@ TEST(Verdict, an_expected_violation_passes_only_when_it_comes_and_comes_alone) {
   EXPECT_EQ(judge_all(scenario, {good_run(), violated}).conclusion, Conclusion::kPassed);
   const ScenarioResult never = judge_all(scenario, {good_run(), good_run()});
   EXPECT_EQ(never.conclusion, Conclusion::kFailed);
-  EXPECT_EQ(never.reasons, std::vector<std::string>{"exactly-once was to be violated, and never was"});
+  EXPECT_EQ(never.reasons,
+            std::vector<std::string>{"exactly-once is listed in `expect.violated`, but no run violated it"});
   EXPECT_EQ(judge_all(scenario, {violated, both}).conclusion, Conclusion::kFailed);
 }
 
@@ -161,7 +162,7 @@ TEST(Verdict, a_quantile_limit_needs_enough_independent_episodes) {
   scenario.expect.recovery_time.p99 = 15_s;
   const ScenarioResult few = judge_all(scenario, runs_recovering(12, 0, 15_s));
   EXPECT_EQ(few.conclusion, Conclusion::kInconclusive);
-  EXPECT_EQ(few.reasons, std::vector<std::string>{"recovery p99 inconclusive: have 12, need 299"});
+  EXPECT_EQ(few.reasons, std::vector<std::string>{"recovery p99 inconclusive: needs 299 runs with a recovery, has 12"});
   EXPECT_EQ(judge_all(scenario, runs_recovering(299, 0, 15_s)).conclusion, Conclusion::kPassed);
   EXPECT_EQ(judge_all(scenario, runs_recovering(299, 20, 15_s)).conclusion, Conclusion::kFailed);
 }
@@ -251,6 +252,19 @@ TEST(ExitCode, the_first_match_of_the_table_wins) {
     for (const Conclusion conclusion : one.conclusions) suite.scenarios.emplace_back().conclusion = conclusion;
     EXPECT_EQ(exit_code(suite), one.code) << one.what;
   }
+}
+
+TEST(Verdict, a_required_check_that_was_only_waived_is_inconclusive) {
+  ScenarioResult asked;
+  asked.invariants = {{.invariant = "exactly-once", .required = true}};
+  RunResult run;
+  run.findings = {{.invariant = "exactly-once", .verdict = faults::Verdict::kWaived, .waivers = {"not checked: why"}}};
+  run.caveats = {"Timers are not simulated."};
+  const ScenarioResult result = judge(asked, {&run, &run}, true);
+  EXPECT_EQ(result.conclusion, ScenarioResult::Conclusion::kInconclusive);
+  EXPECT_EQ(result.reasons, std::vector<std::string>{"exactly-once was waived (not checked: why)"});
+  EXPECT_EQ(result.invariants.front().waived, 2u);
+  EXPECT_EQ(result.caveats, run.caveats);
 }
 
 }  // namespace

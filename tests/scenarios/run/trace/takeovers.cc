@@ -43,7 +43,7 @@ TEST(Takeovers, a_coordinator_says_why_it_restarts) {
   const std::vector<Takeover> found = story.after_loss_at(4_s);
   ASSERT_EQ(found.size(), 1u);
   EXPECT_EQ(std::tuple(found[0].detect, found[0].elect, found[0].take_over), std::tuple(1_s, 2_s, 3_s));
-  EXPECT_EQ(found[0].outcome, "b restarts the job: sink/0 has not answered");
+  EXPECT_EQ(found[0].outcome, "b restarts the job: sink/0 did not respond");
   EXPECT_TRUE(story.after_loss_at(8_s).empty()) << "it did not lead any more";
 }
 
