@@ -62,6 +62,8 @@ class CommitLog {
         break;
       case engine::EventKind::kSinkCommitted:
         commits_.push_back({triggered_[checkpoint], at});
+        [[fallthrough]];
+      case engine::EventKind::kCommitSkipped:
         if (const auto sink = uncommitted_.find(engine::task_of(event));
             sink != uncommitted_.end() && sink->second <= checkpoint)
           uncommitted_.erase(sink);

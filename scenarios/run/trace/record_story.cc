@@ -197,7 +197,7 @@ class Story {
           lines_.push_back({item.at, fmt::format("fault {} takes effect", item.mark->fault)});
       } else if (std::string text = step(*item.event); !text.empty()) {
         const bool settles = kind == EventKind::kTransactionCommitted || kind == EventKind::kTransactionAborted ||
-                             kind == EventKind::kJobDeploying;
+                             kind == EventKind::kJobDeploying || kind == EventKind::kCommitSkipped;
         lines_.push_back({item.at, std::move(text), settles});
       }
     }
@@ -226,6 +226,8 @@ class Story {
                                 : "";
       case EventKind::kTransactionAborted:
         return ended(engine::read<engine::events::TransactionAborted>(event), "aborted");
+      case EventKind::kCommitSkipped:
+        return commit_skipped(event);
       case EventKind::kWriteRefused:
         return write_refused(event);
       default:
@@ -252,6 +254,14 @@ class Story {
     if (!transactions_.contains({event.producer, event.transaction}) || event.topic != topic_) return {};
     return fmt::format("transaction {} of {} is {}", engine::transaction_name(event.transaction),
                        place(event.partition), how);
+  }
+
+  std::string commit_skipped(const Event& event) const {
+    const auto skipped = engine::read<engine::events::CommitSkipped>(event);
+    const int64_t producer = producer_of(static_cast<uint32_t>(skipped.task));
+    if (skipped.topic != topic_ || !transactions_.contains({producer, skipped.transaction})) return {};
+    return fmt::format("attempt {}: {} cannot commit the expired transaction {} and skips it", event.attempt,
+                       task(skipped.task), engine::transaction_name(skipped.transaction));
   }
 
   std::string write_refused(const Event& event) const {

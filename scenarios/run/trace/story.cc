@@ -38,6 +38,7 @@ bool notable(const Event& event) {
     case EventKind::kCheckpointRolledBack:
     case EventKind::kCheckpointUnreadable:
     case EventKind::kTransactionAborted:
+    case EventKind::kCommitSkipped:
     case EventKind::kProducerFenced:
     case EventKind::kBrokerRecovered:
     case EventKind::kStoreRecovered:
