@@ -20,5 +20,6 @@ engine:
   transaction_timeout: 10min
 faults:
   - {id: crash, on: {event: checkpoint.completed, nth: 5, phase: before-notify}, kill: "owner-of(per_key/1)", restart_after: 3s}
-  - {id: cut, on: {event: checkpoint.completed, nth: 5, phase: before-notify}, permanent: true, partition: {groups: ["worker-3", "broker-1"]}}
+  # The job has three tasks, so the sixth deployment completes the placement of the second attempt.
+  - {id: cut, on: {event: task.deployed, nth: 6}, permanent: true, partition: {groups: ["owner-of(per_key/1)", "broker-1"]}}
 expect: {converge_within: 300min}

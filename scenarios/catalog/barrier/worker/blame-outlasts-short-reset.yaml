@@ -11,5 +11,5 @@ job:
 workload: {rate: 20/s, keys: {count: 10}, duration: 20s, out_of_order: 200ms}
 engine: {restart: {reset_after: 1min}}
 faults:
-  - {id: cut, at: 8s, partition: {groups: [worker-2, broker-2]}, permanent: true}
+  - {id: cut, at: 8s, partition: {groups: ["owner-of(events/1)", broker-2]}, permanent: true}
 expect: {guarantee: exactly_once, converge_within: 6min}
