@@ -8,6 +8,7 @@
 #include "cli/build.h"
 #include "cli/commands.h"
 #include "env/escape.h"
+#include "scenarios/run/input_review.h"
 #include "scenarios/run/world/deployment.h"
 #include "scenarios/text/extends.h"
 #include "scenarios/text/find.h"
@@ -41,6 +42,12 @@ bool check_inputs(const Scenario& scenario, LoadedScenarios& loaded) {
     add_new(loaded.problems, {{scenario.path, 0, 0, fmt::format("{}: {}", problem.vertex, problem.message), "", ""}});
     good = false;
   }
+  if (!good) return false;
+  scenarios::InputReview review = scenarios::review_inputs(scenario, inputs);
+  good = review.problems.empty();
+  for (Problem& problem : review.problems) scenarios::point_to_source(problem, scenario.path);
+  add_new(loaded.problems, std::move(review.problems));
+  loaded.notes[scenario.path] = std::move(review.notes);
   return good;
 }
 

@@ -44,7 +44,7 @@ Result<std::string> read_scenario_file(const std::string& path) {
   if (text.size() > limits::kScenarioBytes)
     return make_error(ErrorCode::kInvalid, fmt::format("it is larger than the limit of {} MiB for a scenario file",
                                                        limits::kScenarioBytes / limits::kMiB));
-  return text;
+  return as_utf8(text);
 }
 
 Document parse_scenario_document(const std::string& path, std::string_view text) {

@@ -72,9 +72,11 @@ std::string invariant_list() {
 std::string explain_invariant(std::string_view name) {
   const faults::InvariantKind* kind = faults::find_invariant(name);
   if (kind == nullptr) return {};
-  return fmt::format("Invariant {}\n{}\n  What is checked\n{}\n  What a violation reports\n{}\n  Common causes\n{}",
+  std::string waivers = kind->waivers.empty() ? "" : "\n  Waivers\n";
+  for (const faults::Waiver& waiver : kind->waivers) waivers += paragraph(faults::to_string(waiver), "    ");
+  return fmt::format("Invariant {}\n{}\n  What is checked\n{}\n  What a violation reports\n{}\n  Common causes\n{}{}",
                      kind->name, paragraph(kind->sentence, "  "), paragraph(kind->checks, "    "),
-                     paragraph(kind->witness, "    "), paragraph(kind->causes, "    "));
+                     paragraph(kind->witness, "    "), paragraph(kind->causes, "    "), waivers);
 }
 
 std::string message_list() {

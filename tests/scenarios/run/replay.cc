@@ -11,6 +11,7 @@
 #include "scenarios/run/trace/trace_difference.h"
 #include "scenarios/run/world/run_context.h"
 #include "scenarios/suite/reproducer.h"
+#include "scenarios/text/find.h"
 #include "scenarios/text/reader.h"
 #include "tests/scenarios/golden.h"
 
@@ -141,8 +142,8 @@ bool has_new_words(const std::filesystem::path& file, std::set<std::string>& kno
 TEST(Reproducer, whatever_the_scenarios_of_wavetank_say_is_the_same_run_when_written_out) {
   std::set<std::pair<uintmax_t, std::filesystem::path>> files;
   for (const char* folder : {"scenarios/catalog", "tests/planted"})
-    for (const auto& entry : std::filesystem::directory_iterator(source_path(folder)))
-      if (entry.path().extension() == ".yaml") files.emplace(entry.file_size(), entry.path());
+    for (const std::string& file : find_scenarios({source_path(folder)}, {}).files)
+      files.emplace(std::filesystem::file_size(file), file);
   std::set<std::string> words;
   size_t tried = 0;
   // The longest first: they have the most words for one run.
