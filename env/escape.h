@@ -6,12 +6,17 @@
 
 namespace wavetank::escape {
 
-/// `text` with each byte that is not part of a well-formed UTF-8 character replaced by U+FFFD. Every function below
-/// returns valid UTF-8, too.
+/// `text` with each byte that is not part of a well-formed UTF-8 character replaced by U+FFFD. The functions below
+/// return valid UTF-8, too.
 std::string valid_utf8(std::string_view text);
 
-/// One line for a terminal or a log. Control characters are shown as `\n`, `\t`, `\x1b` or `\u009b`, never sent.
+/// One line for a terminal or a log. Control characters are shown as `\n`, `\t`, `\x1b` or `\u009b`, never sent, and
+/// `log_commands` is applied.
 std::string terminal(std::string_view text);
+
+/// Any number of lines, unchanged except where a GitHub runner would read a command: `::name::` at the start of a line
+/// becomes `\::name::`, and `##[` anywhere becomes `##\u005b`. JSON keeps its meaning. Bytes are not validated.
+std::string log_commands(std::string_view text);
 
 /// `terminal(text)`, cut to `most` characters and marked with "…" if it was longer. For quoting input in a message.
 std::string excerpt(std::string_view text, size_t most = 60);
@@ -27,10 +32,21 @@ std::string yaml(std::string_view text);
 /// such as `-3.5` does not.
 std::string csv(std::string_view text);
 
-/// One shell word on one line. Text with control characters uses `$'…'`, which bash, zsh and ksh read.
+/// One shell word on one line, with exactly the bytes of `text`. Control characters and invalid UTF-8 need `$'…'`,
+/// which bash, zsh and ksh read.
 std::string shell(std::string_view text);
 
 /// Inline Markdown text on one line, also safe in a table cell.
 std::string markdown(std::string_view text);
+
+/// A JSON string on one line, with its quotes.
+std::string json(std::string_view text);
+
+/// Text for an XML writer, which escapes the markup itself. Line feeds and tabs stay; other control characters, most of
+/// which XML 1.0 forbids, are shown as in `terminal`.
+std::string xml_characters(std::string_view text);
+
+/// The value of a Prometheus or OpenMetrics label, with its quotes.
+std::string metric_label(std::string_view text);
 
 }  // namespace wavetank::escape
