@@ -9,9 +9,11 @@
 #include "cli/documents.h"
 #include "cli/output.h"
 #include "cli/results_file.h"
+#include "env/escape.h"
 #include "reports/baseline.h"
 #include "reports/formats/json.h"
 #include "reports/history_store.h"
+#include "reports/json_schema.h"
 #include "reports/page/page.h"
 #include "reports/terminal.h"
 #include "reports/tune_json.h"
@@ -22,7 +24,7 @@ namespace wavetank::cli {
 namespace {
 
 int complain_of(const std::string& message) {
-  fmt::print(stderr, "wavetank: {}\n", message);
+  fmt::print(stderr, "wavetank: {}\n", escape::terminal(message));
   return kUsageError;
 }
 
@@ -38,18 +40,16 @@ Result<std::vector<reports::Trend>> trends_in(const Request& request, const scen
   return reports::trends_for(*history, suite, request.report.noise_floor);
 }
 
-/// Whether this is what `tune --json` wrote: its schema stands at the beginning.
-bool is_tuning(const std::string& text) { return text.substr(0, 200).find("\"wavetank.tuning/") != std::string::npos; }
-
-int report_tuning(const Request& request, const std::string& text) {
+int report_tuning(const Request& request, const reports::JsonValue& document) {
   const std::string& path = request.paths.front();
-  const Result<scenarios::tuning::Tuning> tuning = reports::read_tuning(text);
+  const Result<scenarios::tuning::Tuning> tuning = reports::read_tuning(document);
   if (!tuning) return complain_of(path + ": " + tuning.error().message);
   if (!request.report.baseline.empty() || !request.history.file.empty())
-    return complain_of(path + " is a tuning; --baseline and --history are for results of runs");
+    return complain_of(path + " is a tuning result; --baseline and --history apply only to results of runs");
   for (const auto& [format, file] : request.documents)
     if (!file.empty() && format != "html")
-      return complain_of(fmt::format("{} is a tuning, for which there is no {}; write it as html", path, format));
+      return complain_of(
+          fmt::format("{} is a tuning result, which cannot be written with --{}; use --html", path, format));
   if (request.format == OutputFormat::kJson)
     say(reports::to_json(*tuning));
   else
@@ -64,7 +64,8 @@ int exit_code_of(const Request& request, const reports::Contents& contents) {
   const int verdict = reports::verdict_of(contents).exit_code;
   // What the other parts found may be what fails.
   if (request.report.fail_on_verdict && verdict == kHeld && !contents.suite.shard.empty()) {
-    fmt::print(stderr, "wavetank: this is part {} alone; name the results of all parts\n", contents.suite.shard);
+    fmt::print(stderr, "wavetank: these are the results of shard {} only; pass the files of all shards\n",
+               contents.suite.shard);
     return scenarios::exit_codes::kInconclusive;
   }
   if (request.report.fail_on_verdict) return verdict;
@@ -73,35 +74,46 @@ int exit_code_of(const Request& request, const reports::Contents& contents) {
   return worse && request.report.fail_on_regression ? kDifferent : kHeld;
 }
 
-}  // namespace
-
-int report_results(const Request& request) {
-  if (!documents_can_be_written(request)) return kUsageError;
-  std::optional<reports::Comparison> comparison;
-  if (request.paths.size() == 1 && request.paths.front() != "-") {
-    const Result<std::string> text = read_text(request.paths.front());
-    if (!text) return complain_of(text.error().message);
-    if (is_tuning(*text)) return report_tuning(request, *text);
-    comparison = reports::read_comparison(*text);
-  }
-  const Result<scenarios::SuiteResult> suite = read_merged_results(request.paths);
-  if (!suite) return complain_of(suite.error().message);
+int report_suite(const Request& request, const scenarios::SuiteResult& suite,
+                 std::optional<reports::Comparison> comparison) {
   const Result<std::optional<scenarios::SuiteResult>> baseline = read_baseline(request);
   if (!baseline) return complain_of(baseline.error().message);
-  if (*baseline) comparison = reports::compare(**baseline, *suite, request.report.noise_floor);
+  if (*baseline) comparison = reports::compare(**baseline, suite, request.report.noise_floor);
   std::optional<std::vector<reports::Trend>> trends;
   if (!request.history.file.empty()) {
-    Result<std::vector<reports::Trend>> read = trends_in(request, *suite);
+    Result<std::vector<reports::Trend>> read = trends_in(request, suite);
     if (!read) return complain_of("--history " + read.error().message);
     trends = std::move(*read);
   }
-  const reports::Contents contents{*suite, comparison ? &*comparison : nullptr, trends ? &*trends : nullptr};
+  const reports::Contents contents{suite, comparison ? &*comparison : nullptr, trends ? &*trends : nullptr};
   if (request.format == OutputFormat::kJson)
     say(reports::to_json(contents));
   else
     say(report_for_people(request, contents), columns(request));
   if (request.format == OutputFormat::kGithub && !tell_github(contents)) return kOwnFailure;
   return write_documents(request, contents) ? exit_code_of(request, contents) : kOwnFailure;
+}
+
+/// A single file may be a tuning result, or may hold its own comparison with a baseline.
+int report_file(const Request& request) {
+  const std::string& path = request.paths.front();
+  const Result<reports::JsonValue> document = read_json_file(path);
+  if (!document) return complain_of(document.error().message);
+  if (reports::kTuningSchema.is_kind_of(*document)) return report_tuning(request, *document);
+  const Result<scenarios::SuiteResult> suite = reports::read_results(*document);
+  if (!suite) return complain_of(path + ": " + suite.error().message);
+  Result<std::optional<reports::Comparison>> comparison = reports::read_comparison(*document);
+  if (!comparison) return complain_of(path + ": " + comparison.error().message);
+  return report_suite(request, *suite, std::move(*comparison));
+}
+
+}  // namespace
+
+int report_results(const Request& request) {
+  if (!documents_can_be_written(request)) return kUsageError;
+  if (request.paths.size() == 1) return report_file(request);
+  const Result<scenarios::SuiteResult> suite = read_merged_results(request.paths);
+  return suite ? report_suite(request, *suite, std::nullopt) : complain_of(suite.error().message);
 }
 
 }  // namespace wavetank::cli

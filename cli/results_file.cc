@@ -1,47 +1,91 @@
-// Reading a file of results whole, and naming it in every message.
+// Reading a results file within the input limits, and naming it in every message.
 #include "cli/results_file.h"
 
 #include <fmt/format.h>
+#include <sys/stat.h>
 
 #include <array>
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
+#include <memory>
 
+#include "env/limits.h"
 #include "reports/formats/json.h"
+#include "reports/json_limits.h"
 #include "scenarios/suite/merge.h"
 
 namespace wavetank::cli {
 namespace {
 
-Result<std::string> text_of(std::FILE* file) {
-  if (!file) return make_error(ErrorCode::kNotFound, std::strerror(errno));
+struct CloseResultsFile {
+  void operator()(std::FILE* file) const { std::fclose(file); }
+};
+using OwnedResultsFile = std::unique_ptr<std::FILE, CloseResultsFile>;
+
+/// Until a file is known to be within the limits, no more of it than this is held in memory.
+constexpr size_t kUncheckedBytes = 32 * limits::kMiB;
+
+tl::unexpected<Error> read_failure(std::string_view step = "") {
+  return make_error(ErrorCode::kInputOutput, fmt::format("{}{}", step, std::strerror(errno)));
+}
+
+/// Checks the limits while it reads. A large file is read twice; a large pipe goes through an unnamed temporary file.
+Result<std::string> text_within_limits(std::FILE* file) {
+  constexpr std::string_view kSpooling = "cannot buffer the input in a temporary file: ";
+  struct stat status {};
+  const bool regular = ::fstat(::fileno(file), &status) == 0 && S_ISREG(status.st_mode);
+  if (const Result<void> size = reports::check_results_size(regular ? status.st_size : 0); !size)
+    return tl::unexpected(size.error());
+  reports::JsonLimits checker;
+  OwnedResultsFile spool;
   std::string text;
+  size_t total = 0;
   std::array<char, 65536> chunk;
-  errno = 0;
-  while (const size_t count = std::fread(chunk.data(), 1, chunk.size(), file)) text.append(chunk.data(), count);
-  // A folder opens, and then does not read.
-  if (std::ferror(file)) return make_error(ErrorCode::kInputOutput, std::strerror(errno));
+  while (const size_t count = std::fread(chunk.data(), 1, chunk.size(), file)) {
+    if (const Result<void> scanned = checker.scan({chunk.data(), count}); !scanned)
+      return tl::unexpected(scanned.error());
+    total += count;
+    text.append(chunk.data(), count);
+    if (total <= kUncheckedBytes) continue;
+    if (!regular && !spool) spool.reset(std::tmpfile());
+    if (!regular && (!spool || std::fwrite(text.data(), 1, text.size(), spool.get()) != text.size()))
+      return read_failure(kSpooling);
+    text.clear();
+  }
+  // A directory opens, and then does not read.
+  if (std::ferror(file)) return read_failure();
+  if (total <= kUncheckedBytes) return text;
+  std::FILE* const source = spool ? spool.get() : file;
+  if (std::fseek(source, -static_cast<long>(total), SEEK_CUR) != 0) return read_failure(spool ? kSpooling : "");
+  text.resize(total);
+  text.resize(std::fread(text.data(), 1, total, source));
   return text;
+}
+
+Result<reports::JsonValue> parsed_file(const std::string& path) {
+  const OwnedResultsFile file(path == "-" ? nullptr : std::fopen(path.c_str(), "rb"));
+  if (!file && path != "-") return make_error(ErrorCode::kNotFound, std::strerror(errno));
+  const Result<std::string> text = text_within_limits(file ? file.get() : stdin);
+  if (!text) return tl::unexpected(text.error());
+  if (text->empty()) return make_error(ErrorCode::kInvalid, "the file is empty");
+  return reports::parse_json(*text);
+}
+
+template <class T>
+Result<T> with_path(const std::string& path, Result<T> result) {
+  if (!result) return make_error(result.error().code, fmt::format("{}: {}", path, result.error().message));
+  return result;
 }
 
 }  // namespace
 
-Result<std::string> read_text(const std::string& path) {
-  const bool standard_input = path == "-";
-  std::FILE* const file = standard_input ? stdin : std::fopen(path.c_str(), "rb");
-  Result<std::string> text = text_of(file);
-  if (file && !standard_input) std::fclose(file);
-  if (!text) return make_error(text.error().code, fmt::format("{}: {}", path, text.error().message));
-  return text;
-}
+Result<reports::JsonValue> read_json_file(const std::string& path) { return with_path(path, parsed_file(path)); }
 
 Result<scenarios::SuiteResult> read_results_file(const std::string& path) {
-  const Result<std::string> text = read_text(path);
-  if (!text) return tl::unexpected(text.error());
-  Result<scenarios::SuiteResult> results = reports::read_results(*text);
-  if (!results) return make_error(results.error().code, fmt::format("{}: {}", path, results.error().message));
-  return results;
+  const Result<reports::JsonValue> document = read_json_file(path);
+  if (!document) return tl::unexpected(document.error());
+  return with_path(path, reports::read_results(*document));
 }
 
 Result<scenarios::SuiteResult> read_merged_results(const std::vector<std::string>& paths) {

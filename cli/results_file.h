@@ -7,12 +7,14 @@
 
 #include "cli/command_line.h"
 #include "env/result.h"
+#include "reports/json_value.h"
 #include "scenarios/result.h"
 
 namespace wavetank::cli {
 
-/// The whole of a file; "-" is standard input. On failure the message begins with its path.
-Result<std::string> read_text(const std::string& path);
+/// Parses a results or tuning file within the limits of env/limits.h; "-" is standard input. On failure the message
+/// begins with its path.
+Result<reports::JsonValue> read_json_file(const std::string& path);
 
 /// Reads one; "-" is standard input. On failure the message begins with its path.
 Result<scenarios::SuiteResult> read_results_file(const std::string& path);

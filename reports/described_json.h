@@ -9,8 +9,8 @@
 //   std::optional             the value, or null
 //   std::vector               a list; its name gets the unit of its elements
 //   described structs         an object of their members
-// A reader ignores members that it does not know and insists on those that it does. A member that comes to a struct
-// which has been published already is named in kAddedLater (json.cc) if older files are still to be read without it.
+// A reader ignores members that it does not know. It insists only on those of the first release (required_members.h):
+// every other member is optional and keeps its default value, so choose a default that means "not recorded".
 #pragma once
 
 #include <boost/describe.hpp>
@@ -19,16 +19,17 @@
 #include <concepts>
 #include <limits>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <type_traits>
 #include <vector>
 
 #include "env/codec.h"
+#include "env/escape.h"
 #include "env/hash.h"
 #include "env/time.h"
 #include "reports/json_value.h"
+#include "reports/required_members.h"
 #include "reports/words.h"
 
 namespace wavetank::reports {
@@ -110,9 +111,6 @@ JsonValue as_json(const T& value, std::string_view member = {}) {
 /// Reads described structs; after the first mistake nothing more is read.
 class JsonReading {
  public:
-  /// `may_lack`: published names of members that a document need not have.
-  explicit JsonReading(std::span<const std::string_view> may_lack = {}) : may_lack_(may_lack) {}
-
   /// False once something was missing or wrong; then trouble() says "runs[3].episodes[0].began_ns: …".
   bool ok() const { return trouble_.empty(); }
   const std::string& trouble() const { return trouble_; }
@@ -129,7 +127,7 @@ class JsonReading {
       read_digest(json, value);
     } else if constexpr (std::is_same_v<T, std::string>) {
       if (const std::string* text = json.text()) return void(value = *text);
-      expected("a text", json);
+      expected("a string", json);
     } else if constexpr (std::is_same_v<T, bool>) {
       if (const bool* boolean = std::get_if<bool>(&json.value)) return void(value = *boolean);
       expected("true or false", json);
@@ -141,6 +139,9 @@ class JsonReading {
       read_number(json, value);
     } else if constexpr (described::Measure<T>) {
       read(json, described::number_of(value));
+    } else if constexpr (std::is_same_v<T, scenarios::UnmetEvent>) {
+      // The first release wrote only the name of the event.
+      json.text() ? read(json, value.event) : read_members(json, value);
     } else if constexpr (codec::Described<T>) {
       read_members(json, value);
     } else if constexpr (requires { value.has_value(); }) {
@@ -169,12 +170,7 @@ class JsonReading {
     if (ok()) trouble_ = path_.empty() ? what : path_ + ": " + what;
   }
   void expected(std::string_view what, const JsonValue& json) {
-    refuse("this must be " + std::string(what) + ", and is " + std::string(json.kind()));
-  }
-  bool may_lack(std::string_view name) const {
-    for (const std::string_view lacking : may_lack_)
-      if (lacking == name) return true;
-    return false;
+    refuse("expected " + std::string(what) + ", found " + std::string(json.kind()));
   }
 
   template <class T>
@@ -186,14 +182,14 @@ class JsonReading {
       const Within within(path_, (path_.empty() ? "" : ".") + name);
       if (const JsonValue* found = json.find(name))
         read(*found, value.*each.pointer, each.name);
-      else if (!may_lack(name))
-        refuse("this is missing");
+      else if (described::is_required<T>(each.name))
+        refuse("this required member is missing");
     });
   }
   template <class T>
   void read_items(const JsonValue& json, T& values, std::string_view member) {
     const auto* list = std::get_if<JsonValue::List>(&json.value);
-    if (!list) return expected("a list", json);
+    if (!list) return expected("an array", json);
     values.clear();
     values.reserve(list->size());
     for (size_t i = 0; i < list->size() && ok(); ++i) {
@@ -205,17 +201,18 @@ class JsonReading {
   void read_integer(const JsonValue& json, T& value) {
     const auto* negative = std::get_if<int64_t>(&json.value);
     const auto* natural = std::get_if<uint64_t>(&json.value);
-    if (!negative && !natural) return expected("a whole number", json);
+    if (!negative && !natural) return expected("an integer", json);
     if (negative ? !std::in_range<T>(*negative) : !std::in_range<T>(*natural))
-      return refuse("this number is too " + std::string(negative ? "small" : "large"));
+      return refuse("the number is too " + std::string(negative ? "small" : "large"));
     value = negative ? static_cast<T>(*negative) : static_cast<T>(*natural);
   }
   template <class T>
   void read_seed(const JsonValue& json, T& value) {
     const std::string* text = json.text();
-    if (!text) return expected("a seed, written as a text", json);
+    if (!text) return expected("a seed as a string", json);
     const auto [end, error] = std::from_chars(text->data(), text->data() + text->size(), value);
-    if (error != std::errc{} || end != text->data() + text->size()) refuse("\"" + *text + "\" is no seed");
+    if (error != std::errc{} || end != text->data() + text->size())
+      refuse("\"" + escape::excerpt(*text) + "\" is not a seed");
   }
   template <class T>
   void read_number(const JsonValue& json, T& value) {
@@ -235,7 +232,7 @@ class JsonReading {
     value = {};
     if (text && text->empty()) return;
     if (!text || text->size() != 32 || !read_half(0, value.high) || !read_half(16, value.low))
-      refuse("this must be a digest of 32 hexadecimal digits");
+      refuse("expected a digest of 32 hexadecimal digits");
   }
   template <class T>
   void read_enum(const JsonValue& json, T& value) {
@@ -247,10 +244,12 @@ class JsonReading {
       choices += (choices.empty() ? "" : ", ") + std::string(name);
       if (text && *text == name) value = each.value, found = true;
     });
-    if (!found) refuse(text ? "\"" + *text + "\" is none of " + choices : "this must be one of " + choices);
+    if (found) return;
+    if (!text) return expected("one of " + choices, json);
+    refuse("unknown value \"" + escape::excerpt(*text) + "\"; expected one of " + choices +
+           " (the file may come from a newer version of Wavetank)");
   }
 
-  std::span<const std::string_view> may_lack_;
   std::string path_;
   std::string trouble_;
 };

@@ -6,12 +6,13 @@
 #include <nlohmann/json.hpp>
 #include <type_traits>
 
+#include "env/escape.h"
+#include "env/limits.h"
+
 namespace wavetank::reports {
 namespace {
 
 using Json = nlohmann::ordered_json;
-
-constexpr size_t kDeepest = 100;
 
 /// "line 3, column 7" of the byte at `offset`.
 std::string place_in(std::string_view text, size_t offset) {
@@ -44,8 +45,8 @@ class Builder : public nlohmann::json_sax<Json> {
   bool parse_error(size_t position, const std::string& last, const nlohmann::detail::exception&) override {
     const size_t offset = position == 0 ? 0 : position - 1;
     const bool cut = text_.find_first_not_of(" \t\r\n", position) == std::string_view::npos && offset >= text_.size();
-    complaint_ = cut ? fmt::format("{}: the document ends here, in the middle", place_in(text_, text_.size()))
-                     : fmt::format("{}: this is no JSON, at '{}'", place_in(text_, offset), last);
+    complaint_ = cut ? fmt::format("{}: unexpected end of file", place_in(text_, text_.size()))
+                     : fmt::format("{}: invalid JSON near '{}'", place_in(text_, offset), escape::excerpt(last));
     return false;
   }
 
@@ -64,8 +65,8 @@ class Builder : public nlohmann::json_sax<Json> {
     return true;
   }
   bool open(JsonValue&& value) {
-    if (open_.size() == kDeepest) {
-      complaint_ = fmt::format("this is nested in more than {} levels", kDeepest);
+    if (open_.size() == limits::kNesting) {
+      complaint_ = fmt::format("nested in more than {} levels, which is the limit", limits::kNesting);
       return false;
     }
     JsonValue& here = place();
@@ -114,8 +115,8 @@ const JsonValue* JsonValue::find(std::string_view name) const {
 }
 
 std::string_view JsonValue::kind() const {
-  constexpr std::string_view kKinds[] = {"null",     "a boolean", "a whole number", "a whole number",
-                                         "a number", "a text",    "a list",         "an object"};
+  constexpr std::string_view kKinds[] = {"null",     "a boolean", "an integer", "an integer",
+                                         "a number", "a string",  "an array",   "an object"};
   return kKinds[value.index()];
 }
 

@@ -23,7 +23,7 @@ struct JsonValue {
   const JsonValue* find(std::string_view name) const;
   /// The text that this is; nullptr when it is something else.
   const std::string* text() const { return std::get_if<std::string>(&value); }
-  /// "a text", "a list", "null": how messages call it.
+  /// "a string", "an array", "null": how messages call it.
   std::string_view kind() const;
 };
 

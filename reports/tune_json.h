@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "env/result.h"
+#include "reports/json_value.h"
 #include "scenarios/tuning/result.h"
 
 namespace wavetank::reports {
@@ -13,6 +14,7 @@ namespace wavetank::reports {
 std::string to_json(const scenarios::tuning::Tuning& tuning);
 
 /// Reads what to_json() wrote. Fails when `json` is something else; the message says what and where.
+Result<scenarios::tuning::Tuning> read_tuning(const JsonValue& document);
 Result<scenarios::tuning::Tuning> read_tuning(std::string_view json);
 
 }  // namespace wavetank::reports

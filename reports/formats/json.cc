@@ -3,7 +3,11 @@
 
 #include <fmt/format.h>
 
+#include <charconv>
+
+#include "env/escape.h"
 #include "reports/described_json.h"
+#include "reports/json_schema.h"
 #include "reports/summary.h"
 #include "reports/verdict.h"
 #include "reports/words.h"
@@ -11,55 +15,20 @@
 namespace wavetank::reports {
 namespace {
 
-constexpr std::string_view kResultsSchema = "wavetank.results/1";
-
-/// Members that came after the format was first published: older files lack them.
-constexpr std::string_view kAddedLater[] = {
-    "build",
-    "waivers",
-    "setting",
-    "advice",
-    "waived",
-    "consumer",
-    "caveats",
-    "takeovers",
-    "of_broker",
-    "censored",
-    "kept_in_sync_ns",
-    "unread",
-    "settings_before",
-    "options",
-    "must_touch",
-    "failed_over_suite",
-    "complete",
-    "payload_digest",
-    "standing",
-    "anchors",
-    "lost",
-    "doubled",
-    "chronicle",
-    "sweep",
-    "encounters",
-    "offered",
-    "latency_ns",
-    "blocked_permille",
-    "recovery_limit_ns",
-    "text",
-    "steps",
-    "stated_failures",
-    "shrunk",
-    "exploration",
-    "event_kinds",
-    "date",
-    "wait_for_slots_ns",
-    "elect_ns",
-    "idle",
-    "late_expected",
-    "shard",
-    "reached",
-    "places",
-    "met",
-};
+/// Whether `shard` is "" or "I/N" with I from 1 to N. Merging keeps a flag for each of the N shards.
+bool is_valid_shard(std::string_view shard) {
+  constexpr uint32_t kMostShards = 1'000'000;
+  const auto number = [](std::string_view digits) {
+    uint32_t value = 0;
+    const char* const end = digits.data() + digits.size();
+    return std::from_chars(digits.data(), end, value).ptr == end ? value : 0;
+  };
+  const size_t slash = shard.find('/');
+  if (slash == std::string_view::npos) return shard.empty();
+  const uint32_t index = number(shard.substr(0, slash));
+  const uint32_t count = number(shard.substr(slash + 1));
+  return index >= 1 && index <= count && count <= kMostShards;
+}
 
 /// What follows from the rest, for readers who do not want to work it out.
 void add_what_follows(JsonValue& json, const scenarios::SuiteResult& suite, const scenarios::RunResult& run) {
@@ -86,7 +55,7 @@ std::string to_json(const Contents& contents) {
     auto& runs = std::get<JsonValue::List>(member.value.value);
     for (size_t i = 0; i < runs.size(); ++i) add_what_follows(runs[i], suite, suite.runs[i]);
   }
-  members.insert(members.begin(), {{"schema", {std::string(kResultsSchema)}},
+  members.insert(members.begin(), {{"schema", {kResultsSchema.name()}},
                                    {"exit_code", as_json(verdict.exit_code)},
                                    {"verdict", {in_small_letters(verdict.word)}},
                                    {"summary", as_json(summary_of(contents))}});
@@ -95,30 +64,30 @@ std::string to_json(const Contents& contents) {
   return to_text(document);
 }
 
-std::optional<Comparison> read_comparison(std::string_view json) {
-  const Result<JsonValue> document = parse_json(json);
-  const JsonValue* const member = document ? document->find("comparison") : nullptr;
-  if (member == nullptr) return std::nullopt;
-  Comparison comparison;
-  JsonReading reading(kAddedLater);
-  reading.read(*member, comparison);
-  return reading.ok() ? std::optional(std::move(comparison)) : std::nullopt;
+Result<std::optional<Comparison>> read_comparison(const JsonValue& document) {
+  const JsonValue* const member = document.find("comparison");
+  std::optional<Comparison> comparison;
+  JsonReading reading;
+  if (member != nullptr) reading.read(*member, comparison);
+  if (!reading.ok()) return make_error(ErrorCode::kInvalid, "comparison: " + reading.trouble());
+  return comparison;
+}
+
+Result<scenarios::SuiteResult> read_results(const JsonValue& document) {
+  if (const Result<void> known = kResultsSchema.check(document); !known) return tl::unexpected(known.error());
+  scenarios::SuiteResult suite;
+  JsonReading reading;
+  reading.read(document, suite);
+  if (!reading.ok()) return make_error(ErrorCode::kInvalid, reading.trouble());
+  if (!is_valid_shard(suite.shard))
+    return make_error(ErrorCode::kInvalid, fmt::format(R"(shard: expected a shard such as "2/4", found "{}")",
+                                                       escape::excerpt(suite.shard)));
+  return suite;
 }
 
 Result<scenarios::SuiteResult> read_results(std::string_view json) {
   const Result<JsonValue> document = parse_json(json);
-  if (!document) return tl::unexpected(document.error());
-  const JsonValue* schema = document->find("schema");
-  if (!schema || !schema->text() || *schema->text() != kResultsSchema)
-    return make_error(ErrorCode::kInvalid,
-                      fmt::format("it has not \"schema\": \"{}\"; `wavetank run … --json FILE` writes "
-                                  "such a file",
-                                  kResultsSchema));
-  scenarios::SuiteResult suite;
-  JsonReading reading(kAddedLater);
-  reading.read(*document, suite);
-  if (!reading.ok()) return make_error(ErrorCode::kInvalid, reading.trouble());
-  return suite;
+  return document ? read_results(*document) : tl::unexpected(document.error());
 }
 
 }  // namespace wavetank::reports

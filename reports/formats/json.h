@@ -8,6 +8,7 @@
 
 #include "env/result.h"
 #include "reports/contents.h"
+#include "reports/json_value.h"
 #include "scenarios/result.h"
 
 namespace wavetank::reports {
@@ -18,11 +19,13 @@ namespace wavetank::reports {
 std::string to_json(const Contents& contents);
 inline std::string to_json(const scenarios::SuiteResult& suite) { return to_json(Contents{suite}); }
 
-/// Reads what to_json() wrote. Members that are not known are passed over. Fails when `json` is cut short or something
-/// else (the message says line and column), and when a member is missing or wrong (it says which:
-/// "runs[3].episodes[0].began_ns: this is missing").
+/// Reads the results of this or any earlier release; unknown members are ignored. Fails for another kind of file, a
+/// newer schema, and a required member that is missing or wrong; the message names it ("runs[3].episodes[0].began_ns:
+/// …").
+Result<scenarios::SuiteResult> read_results(const JsonValue& document);
+/// The same from text. A syntax error has its line and column.
 Result<scenarios::SuiteResult> read_results(std::string_view json);
-/// The comparison with a baseline that to_json() wrote with them, if there is one that can be read.
-std::optional<Comparison> read_comparison(std::string_view json);
+/// The comparison with a baseline that is stored with the results, if any. A damaged one fails: it decides the verdict.
+Result<std::optional<Comparison>> read_comparison(const JsonValue& document);
 
 }  // namespace wavetank::reports

@@ -49,7 +49,8 @@ T any() {
 std::string bytes_of(const SuiteResult& suite) { return std::string(encode(suite).text()); }
 
 RC_GTEST_PROP(JsonRoundTrip, any_suite_reads_back_as_it_was, ()) {
-  const auto suite = any<SuiteResult>();
+  auto suite = any<SuiteResult>();
+  suite.shard = "2/4";
   const Result<SuiteResult> again = read_results(to_json(suite));
   if (!again) RC_FAIL(again.error().message);
   RC_ASSERT(bytes_of(*again) == bytes_of(suite));
@@ -78,6 +79,22 @@ TEST(JsonRoundTrip, results_of_before_a_member_came_are_still_read) {
   EXPECT_EQ(read_results(json)->build, scenarios::Build{});
 }
 
+struct GrownLater {
+  uint64_t added = 7;
+  std::vector<faults::LedgerEntry> entries;
+};
+BOOST_DESCRIBE_STRUCT(GrownLater, (), (added, entries))
+
+TEST(JsonRoundTrip, a_new_member_is_optional_without_being_listed) {
+  GrownLater value;
+  JsonReading reading;
+  reading.read(parse_json("{}").value(), value);
+  EXPECT_EQ(reading.trouble(), "");
+  EXPECT_EQ(value.added, 7u);
+  reading.read(parse_json(R"({"entries": [{}]})").value(), value);
+  EXPECT_EQ(reading.trouble(), "entries[0].id: this required member is missing");
+}
+
 std::string complaint_about(const std::string& json) {
   const Result<SuiteResult> results = read_results(json);
   return results ? "" : results.error().message;
@@ -93,36 +110,44 @@ std::string example_with(const std::string& text, const std::string& other) {
 
 TEST(JsonRoundTrip, what_is_missing_or_wrong_is_named_with_its_place) {
   EXPECT_EQ(complaint_about(example_with("\"began_ns\"", "\"begun_ns\"")),
-            "runs[0].episodes[0].began_ns: this is missing");
+            "runs[0].episodes[0].began_ns: this required member is missing");
   EXPECT_EQ(complaint_about(example_with("\"began_ns\": 12000000000", "\"began_ns\": \"noon\"")),
-            "runs[0].episodes[0].began_ns: this must be a whole number, and is a text");
-  EXPECT_EQ(complaint_about(example_with("\"planned\": 1", "\"planned\": -1")), "planned: this number is too small");
+            "runs[0].episodes[0].began_ns: expected an integer, found a string");
+  EXPECT_EQ(complaint_about(example_with("\"planned\": 1", "\"planned\": -1")), "planned: the number is too small");
   EXPECT_EQ(complaint_about(example_with("\"planned\": 1", "\"planned\": 1.5")),
-            "planned: this must be a whole number, and is a number");
+            "planned: expected an integer, found a number");
   EXPECT_EQ(complaint_about(example_with("\"censored\": false", "\"censored\": 0")),
-            "runs[0].episodes[0].censored: this must be true or false, and is a whole number");
-  EXPECT_EQ(complaint_about(example_with("\"seed\": \"7\"", "\"seed\": \"7x\"")), "runs[0].seed: \"7x\" is no seed");
+            "runs[0].episodes[0].censored: expected true or false, found an integer");
+  EXPECT_EQ(complaint_about(example_with("\"seed\": \"7\"", "\"seed\": \"7x\"")), "runs[0].seed: \"7x\" is not a seed");
   EXPECT_EQ(complaint_about(example_with("\"seed\": \"7\"", "\"seed\": 7")),
-            "runs[0].seed: this must be a seed, written as a text, and is a whole number");
+            "runs[0].seed: expected a seed as a string, found an integer");
   EXPECT_EQ(complaint_about(example_with("\"outcome\": \"held\"", "\"outcome\": \"hold\"")),
-            "runs[0].outcome: \"hold\" is none of crashed, too_slow, nondeterministic, violated, not_converged, held");
+            "runs[0].outcome: unknown value \"hold\"; expected one of crashed, too_slow, nondeterministic, violated, "
+            "not_converged, held (the file may come from a newer version of Wavetank)");
   EXPECT_EQ(complaint_about(example_with("\"0123456789abcdef", "\"0123456789abcdeg")),
-            "runs[0].digest: this must be a digest of 32 hexadecimal digits");
+            "runs[0].digest: expected a digest of 32 hexadecimal digits");
+}
+
+TEST(JsonRoundTrip, a_newer_schema_and_an_impossible_shard_are_refused) {
+  EXPECT_TRUE(complaint_about(example_with("results/1", "results/2")).starts_with("written by a newer version"));
+  for (const std::string shard : {"0/2", "3/2", "x/y", "1/4000000000", "2"})
+    EXPECT_TRUE(complaint_about(example_with(R"("shard": ")", R"("shard": ")" + shard)).starts_with("shard: "))
+        << shard;
 }
 
 TEST(JsonRoundTrip, a_document_that_is_cut_short_says_where_it_ends) {
   const std::string json = to_json(suite_of_one_good_run());
   const std::string cut = json.substr(0, json.find("\"stopped_at_max_fail\""));
-  EXPECT_EQ(complaint_about(cut), "line 17, column 3: the document ends here, in the middle");
+  EXPECT_EQ(complaint_about(cut), "line 17, column 3: unexpected end of file");
   for (size_t length = 1; length + 1 < json.size(); length += 7)
     EXPECT_NE(complaint_about(json.substr(0, length)), "") << length;
-  EXPECT_EQ(complaint_about("{\n  \"schema\": ?"), "line 2, column 13: this is no JSON, at '\"schema\": ?'");
+  EXPECT_EQ(complaint_about("{\n  \"schema\": ?"), "line 2, column 13: invalid JSON near '\"schema\": ?'");
 }
 
 TEST(JsonRoundTrip, other_documents_and_endless_ones_are_refused) {
   for (const char* text : {"[]", "1", "{}", R"({"schema": 7})", R"({"schema": "another/1"})"})
-    EXPECT_NE(complaint_about(text).find("it has not \"schema\": \"wavetank.results/1\""), std::string::npos) << text;
-  EXPECT_EQ(complaint_about(std::string(100'000, '[')), "this is nested in more than 100 levels");
+    EXPECT_NE(complaint_about(text).find("expected \"schema\": \"wavetank.results/1\""), std::string::npos) << text;
+  EXPECT_EQ(complaint_about(std::string(100'000, '[')), "nested in more than 100 levels, which is the limit");
 }
 
 }  // namespace

@@ -27,7 +27,7 @@ TEST(JsonValue, keeps_numbers_of_64_bits_and_the_order_of_members) {
   EXPECT_EQ(to_text(*json), text);
   EXPECT_EQ(std::get<uint64_t>(json->find("z")->value), 18446744073709551615u);
   EXPECT_EQ(json->find("b"), nullptr);
-  EXPECT_EQ(json->find("a")->kind(), "a list");
+  EXPECT_EQ(json->find("a")->kind(), "an array");
 }
 
 TEST(JsonValue, a_mistake_has_its_line_and_column) {
