@@ -6,14 +6,16 @@
 #include "cli/commands.h"
 #include "cli/output.h"
 #include "cli/results_file.h"
+#include "env/escape.h"
 #include "reports/history_store.h"
+#include "reports/ink.h"
 #include "reports/trend_text.h"
 
 namespace wavetank::cli {
 namespace {
 
 int complain_of(const Error& error) {
-  fmt::print(stderr, "wavetank: {}\n", error.message);
+  fmt::print(stderr, "wavetank: {}\n", escape::terminal(error.message));
   switch (error.code) {
     case ErrorCode::kCorrupt:
       return kNotDeterministic;
@@ -30,19 +32,23 @@ int complain_of(const Error& error) {
 int add_to_history(const Request& request) {
   const Result<scenarios::SuiteResult> suite = read_merged_results(request.paths);
   if (!suite) {
-    fmt::print(stderr, "wavetank: {}\n", suite.error().message);
+    fmt::print(stderr, "wavetank: {}\n", escape::terminal(suite.error().message));
     return kUsageError;
   }
   const std::string build = request.history.build.empty() ? suite->build.identity : request.history.build;
   if (build.empty()) {
-    fmt::print(stderr, "wavetank: these results do not say which build they are of; --build does\n");
+    fmt::print(stderr, "wavetank: the results do not identify their build; name it with --build\n");
     return kUsageError;
   }
   Result<reports::HistoryStore> history = reports::HistoryStore::open(request.history.file, true);
   if (!history) return complain_of(history.error());
+  if (!history->backup().empty())
+    fmt::print(stderr, "wavetank: migrated {} to the current schema; the previous file is saved as {}\n",
+               escape::terminal(request.history.file), escape::terminal(history->backup()));
   const Result<reports::HistoryStore::Added> added = history->add(*suite, build);
   if (!added) return complain_of(added.error());
-  say(fmt::format("build {}: {} runs added, {} were there already\n", build, added->runs, added->already));
+  say(fmt::format("build {}: {} added, {} already stored\n", escape::terminal(build),
+                  reports::counted(added->runs, "run"), added->already));
   return kHeld;
 }
 

@@ -91,6 +91,7 @@ TrendPoint figures_of(const HistoricBuild& build, const Pool& pool) {
   const Lengths lengths = pool.lengths();
   TrendPoint point;
   point.build = build.build;
+  point.sampled = build.sampled;
   point.runs = pool.runs();
   point.failing = pool.failing();
   point.recoveries = lengths.size();

@@ -28,6 +28,7 @@ struct HistoricRun {
 struct HistoricBuild {
   std::string build;
   std::vector<HistoricRun> runs;
+  bool sampled = false;  ///< stored by the first release, which kept one recovery per run and only those with a restart
 };
 
 /// How a build differs from those before it, since the last change.
@@ -54,6 +55,7 @@ struct TrendPoint {
   TrendChange failures = TrendChange::kNone;
   double recovery_chance = 1;  ///< the p-value behind `recovery`, before correction
   double failure_chance = 1;   ///< and behind `failures`
+  bool sampled = false;        ///< as HistoricBuild::sampled
 };
 
 struct Trend {
@@ -75,7 +77,7 @@ double rank_sum_chance(const std::vector<int64_t>& one, const std::vector<int64_
 
 BOOST_DESCRIBE_STRUCT(TrendPoint, (),
                       (build, runs, failing, recoveries, unfinished, p50, p99, max, recovery, failures, recovery_chance,
-                       failure_chance))
+                       failure_chance, sampled))
 BOOST_DESCRIBE_STRUCT(Trend, (), (scenario, points))
 
 }  // namespace wavetank::reports

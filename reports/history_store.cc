@@ -1,4 +1,4 @@
-// The only file that knows SQLite: schema, migrations, and the few statements on them.
+// The statements that add results to a history and read them back.
 #include "reports/history_store.h"
 
 #include <fmt/format.h>
@@ -6,174 +6,17 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <map>
-#include <optional>
 
+#include "reports/history_schema.h"
 #include "reports/words.h"
 
 namespace wavetank::reports {
 namespace {
 
-/// "WvTk": says of a SQLite file that it is ours.
-constexpr int64_t kApplication = 0x5776546B;
-constexpr int kWaitMs = 2000;
-
-/// Each brings the schema from its place in the list to the next version; none of them is ever changed.
-constexpr const char* kMigrations[] = {
-    R"(CREATE TABLE builds (id INTEGER PRIMARY KEY, name TEXT NOT NULL UNIQUE, version TEXT NOT NULL);
-       CREATE TABLE scenarios (id INTEGER PRIMARY KEY, name TEXT NOT NULL UNIQUE);
-       CREATE TABLE runs (
-         build INTEGER NOT NULL REFERENCES builds (id),
-         scenario INTEGER NOT NULL REFERENCES scenarios (id),
-         seed INTEGER NOT NULL,
-         options TEXT NOT NULL,
-         outcome TEXT NOT NULL,
-         failing INTEGER NOT NULL,
-         digest TEXT NOT NULL,
-         recovery_ns INTEGER,
-         censored INTEGER NOT NULL,
-         PRIMARY KEY (build, scenario, seed, options)) WITHOUT ROWID;)",
-    "CREATE INDEX runs_by_scenario ON runs (scenario, build);",
-    // Before this version a recovery without a restart did not count. Figures of both kinds in one trend would show a
-    // change that no build made; results that are added again bring theirs back.
-    "UPDATE runs SET recovery_ns = NULL, censored = 0;",
-    // Before this version a run had one recovery, whatever it had gone through, and figures were not those of reports.
-    R"(CREATE TABLE recoveries (
-         build INTEGER NOT NULL REFERENCES builds (id),
-         scenario INTEGER NOT NULL REFERENCES scenarios (id),
-         seed INTEGER NOT NULL,
-         options TEXT NOT NULL,
-         number INTEGER NOT NULL,
-         length_ns INTEGER NOT NULL,
-         censored INTEGER NOT NULL,
-         independent INTEGER NOT NULL,
-         PRIMARY KEY (scenario, build, seed, options, number)) WITHOUT ROWID;
-       ALTER TABLE runs DROP COLUMN recovery_ns;
-       ALTER TABLE runs DROP COLUMN censored;)",
-};
-constexpr int64_t kNewestSchema = std::size(kMigrations);
-
-}  // namespace
-
-/// A connection; its failures are Errors that name the file.
-class HistoryStore::Database {
- public:
-  explicit Database(std::string path) : path_(std::move(path)) {}
-  Database(const Database&) = delete;
-  Database& operator=(const Database&) = delete;
-  ~Database() { sqlite3_close(connection_); }
-
-  Result<void> open(bool create) {
-    const int flags = SQLITE_OPEN_READWRITE | (create ? SQLITE_OPEN_CREATE : 0);
-    if (sqlite3_open_v2(path_.c_str(), &connection_, flags, nullptr) != SQLITE_OK) return failure();
-    sqlite3_busy_timeout(connection_, kWaitMs);
-    return {};
-  }
-
-  Result<void> execute(const std::string& statements) {
-    if (sqlite3_exec(connection_, statements.c_str(), nullptr, nullptr, nullptr) != SQLITE_OK) return failure();
-    return {};
-  }
-
-  tl::unexpected<Error> failure() const {
-    const int code = connection_ ? sqlite3_errcode(connection_) : SQLITE_NOMEM;
-    switch (code) {
-      case SQLITE_BUSY:
-      case SQLITE_LOCKED:
-        return make_error(ErrorCode::kInputOutput,
-                          fmt::format("{}: another program holds it; waited {} s", path_, kWaitMs / 1000));
-      case SQLITE_NOTADB:
-        return refusal("it is no SQLite database");
-      case SQLITE_FULL:
-        return make_error(ErrorCode::kFull, fmt::format("{}: the disk is full", path_));
-      default:
-        return make_error(code == SQLITE_CANTOPEN ? ErrorCode::kNotFound : ErrorCode::kInputOutput,
-                          fmt::format("{}: {}", path_, connection_ ? sqlite3_errmsg(connection_) : "no memory"));
-    }
-  }
-  tl::unexpected<Error> refusal(const std::string& why) const {
-    return make_error(ErrorCode::kInvalid, fmt::format("{}: {}", path_, why));
-  }
-
-  sqlite3* connection() const { return connection_; }
-
- private:
-  std::string path_;
-  sqlite3* connection_ = nullptr;
-};
-
-namespace {
-
-/// A prepared statement; values are bound and read by place, from 1 and from 0, as SQLite has it.
-class Statement {
- public:
-  Statement(sqlite3* connection, const char* text) {
-    good_ = sqlite3_prepare_v2(connection, text, -1, &statement_, nullptr) == SQLITE_OK;
-  }
-  Statement(const Statement&) = delete;
-  Statement& operator=(const Statement&) = delete;
-  ~Statement() { sqlite3_finalize(statement_); }
-
-  bool good() const { return good_; }
-  void bind(int place, const std::string& text) {
-    sqlite3_bind_text64(statement_, place, text.data(), text.size(), SQLITE_TRANSIENT, SQLITE_UTF8);
-  }
-  void bind(int place, int64_t number) { sqlite3_bind_int64(statement_, place, number); }
-
-  /// True when there is a row to read; then and at the end good() stays true.
-  bool step() {
-    if (!good_) return false;
-    const int code = sqlite3_step(statement_);
-    good_ = code == SQLITE_ROW || code == SQLITE_DONE;
-    return code == SQLITE_ROW;
-  }
-  void reset() { sqlite3_reset(statement_); }
-
-  int64_t number(int place) const { return sqlite3_column_int64(statement_, place); }
-  bool is_null(int place) const { return sqlite3_column_type(statement_, place) == SQLITE_NULL; }
-  std::string text(int place) const {
-    const auto* bytes = reinterpret_cast<const char*>(sqlite3_column_text(statement_, place));
-    return bytes ? std::string(bytes, static_cast<size_t>(sqlite3_column_bytes(statement_, place))) : std::string();
-  }
-
- private:
-  sqlite3_stmt* statement_ = nullptr;
-  bool good_ = false;
-};
+using sql::Statement;
 
 /// Seeds keep their 64 bits in a signed column.
 int64_t stored(uint64_t seed) { return static_cast<int64_t>(seed); }
-
-/// What is written in the file's header, or nothing if it cannot be read.
-std::optional<int64_t> pragma(sqlite3* connection, const char* statement) {
-  Statement query(connection, statement);
-  if (!query.step()) return std::nullopt;
-  return query.number(0);
-}
-
-/// Undone when it is not committed.
-class Transaction {
- public:
-  explicit Transaction(sqlite3* connection) : connection_(connection) {
-    good_ = sqlite3_exec(connection, "BEGIN IMMEDIATE", nullptr, nullptr, nullptr) == SQLITE_OK;
-    open_ = good_;
-  }
-  Transaction(const Transaction&) = delete;
-  Transaction& operator=(const Transaction&) = delete;
-  ~Transaction() {
-    if (open_) sqlite3_exec(connection_, "ROLLBACK", nullptr, nullptr, nullptr);
-  }
-  bool good() const { return good_; }
-  bool commit() {
-    open_ = sqlite3_exec(connection_, "COMMIT", nullptr, nullptr, nullptr) != SQLITE_OK;
-    return !open_;
-  }
-
- private:
-  sqlite3* connection_;
-  bool good_ = false;
-  bool open_ = false;
-};
 
 /// The number of `name` in a table of names, added when it is new; 0 when that fails.
 int64_t number_of(sqlite3* connection, const char* insert, const char* select, const std::string& name,
@@ -195,44 +38,29 @@ std::string historic_name(const scenarios::SuiteResult& suite, const std::string
 
 }  // namespace
 
-HistoryStore::HistoryStore(std::unique_ptr<Database> database) : database_(std::move(database)) {}
-HistoryStore::HistoryStore(HistoryStore&&) noexcept = default;
-HistoryStore& HistoryStore::operator=(HistoryStore&&) noexcept = default;
-HistoryStore::~HistoryStore() = default;
-
-Result<HistoryStore> HistoryStore::open(const std::string& path, bool create) {
+Result<HistoryStore> HistoryStore::open(const std::string& path, bool for_writing) {
   std::error_code ignored;
-  if (!create && !std::filesystem::exists(path, ignored))
-    return make_error(ErrorCode::kNotFound, path + ": there is no such file; `wavetank history add` makes it");
-  auto database = std::make_unique<Database>(path);
-  if (const Result<void> opened = database->open(create); !opened) return tl::unexpected(opened.error());
-  sqlite3* const connection = database->connection();
-  const auto application = pragma(connection, "PRAGMA application_id");
-  const auto version = pragma(connection, "PRAGMA user_version");
-  const auto tables = pragma(connection, "SELECT count(*) FROM sqlite_schema");
-  if (!application || !version || !tables) return database->failure();
-  if (*application != kApplication && *tables > 0)
-    return database->refusal("it is a database, but no history of Wavetank's results");
-  if (*version > kNewestSchema)
-    return database->refusal(
-        fmt::format("a newer Wavetank has written it (schema {}, this one knows {})", *version, kNewestSchema));
-  if (*version == kNewestSchema) return HistoryStore(std::move(database));
-  Transaction transaction(connection);
-  if (!transaction.good()) return database->failure();
-  // Another process may have been quicker.
-  for (int64_t step = pragma(connection, "PRAGMA user_version").value_or(kNewestSchema); step < kNewestSchema; ++step)
-    if (const Result<void> done = database->execute(kMigrations[step]); !done) return tl::unexpected(done.error());
-  const std::string marks =
-      fmt::format("PRAGMA application_id = {}; PRAGMA user_version = {};", kApplication, kNewestSchema);
-  if (const Result<void> done = database->execute(marks); !done) return tl::unexpected(done.error());
-  if (!transaction.commit()) return database->failure();
-  return HistoryStore(std::move(database));
+  if (!for_writing && !std::filesystem::exists(path, ignored))
+    return make_error(ErrorCode::kNotFound, path + ": no such file; `wavetank history add` creates it");
+  if (std::filesystem::is_directory(path, ignored)) return make_error(ErrorCode::kInvalid, path + ": is a directory");
+  HistoryStore store(std::make_unique<sql::Database>(path));
+  sql::Database& database = *store.database_;
+  if (const Result<void> opened = for_writing ? database.open_for_writing() : database.open_read_only(); !opened)
+    return tl::unexpected(opened.error());
+  if (for_writing) {
+    Result<std::string> backup = prepare_for_writing(database);
+    if (!backup) return tl::unexpected(backup.error());
+    store.backup_ = std::move(*backup);
+  } else if (const Result<void> prepared = prepare_for_reading(database); !prepared) {
+    return tl::unexpected(prepared.error());
+  }
+  return store;
 }
 
 Result<HistoryStore::Added> HistoryStore::add(const scenarios::SuiteResult& suite, const std::string& build) {
   sqlite3* const connection = database_->connection();
-  Transaction transaction(connection);
-  if (!transaction.good()) return database_->failure();
+  sql::Transaction transaction(*database_);
+  if (!transaction.is_open()) return database_->failure();
   const int64_t build_number = number_of(connection, "INSERT OR IGNORE INTO builds (name, version) VALUES (?1, ?2)",
                                          "SELECT id FROM builds WHERE name = ?1", build,
                                          suite.build.version.empty() ? "?" : suite.build.version);
@@ -245,6 +73,9 @@ Result<HistoryStore::Added> HistoryStore::add(const scenarios::SuiteResult& suit
                             "INSERT OR IGNORE INTO recoveries "
                             "(build, scenario, seed, options, number, length_ns, censored, independent) "
                             "VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)");
+  Statement delete_sample(connection,
+                          "DELETE FROM recoveries "
+                          "WHERE build = ?1 AND scenario = ?2 AND seed = ?3 AND options = ?4 AND number = ?5");
   Added added;
   for (const scenarios::RunResult& run : suite.runs) {
     const int64_t scenario =
@@ -268,13 +99,22 @@ Result<HistoryStore::Added> HistoryStore::add(const scenarios::SuiteResult& suit
     begin(select);
     if (!select.step()) return database_->failure();
     if (select.text(0) != digest)
-      return make_error(ErrorCode::kCorrupt,
-                        fmt::format("{}, seed {}, is there for build {} with digest {}, and now has {}: give a "
-                                    "changed scenario or setting a name of its own (--build); else the run is not "
-                                    "deterministic",
-                                    run.scenario, run.seed, build, select.text(0), digest));
+      return make_error(
+          ErrorCode::kCorrupt,
+          fmt::format(
+              "{}, seed {}, is already stored for build {} with digest {}, but now has digest {}. If the scenario or a "
+              "setting changed, choose another --build name; otherwise the run is not deterministic",
+              run.scenario, run.seed, build, select.text(0), digest));
+    // All recoveries of a run supersede the one of them that an older schema kept.
+    if (std::ranges::any_of(run.episodes, &faults::Episode::counts)) {
+      begin(delete_sample);
+      delete_sample.bind(5, kSampledRecovery);
+      delete_sample.step();
+      if (!delete_sample.good()) return database_->failure();
+    }
     for (size_t i = 0; i < run.episodes.size(); ++i) {
       const faults::Episode& episode = run.episodes[i];
+      if (!episode.counts()) continue;
       begin(insert_recovery);
       insert_recovery.bind(5, static_cast<int64_t>(i));
       insert_recovery.bind(6, episode.total().ns);
@@ -286,7 +126,7 @@ Result<HistoryStore::Added> HistoryStore::add(const scenarios::SuiteResult& suit
     }
     ++(fresh ? added.runs : added.already);
   }
-  if (!transaction.commit()) return database_->failure();
+  if (const Result<void> done = transaction.commit(); !done) return tl::unexpected(done.error());
   return added;
 }
 
@@ -300,7 +140,7 @@ Result<std::vector<std::string>> HistoryStore::scenarios() {
 
 Result<std::vector<HistoricBuild>> HistoryStore::builds_of(const std::string& scenario) {
   Statement query(database_->connection(),
-                  "SELECT builds.name, runs.seed, failing, length_ns, censored, independent, options FROM runs "
+                  "SELECT builds.name, runs.seed, failing, length_ns, censored, independent, options, number FROM runs "
                   "JOIN builds ON builds.id = runs.build JOIN scenarios ON scenarios.id = runs.scenario "
                   "LEFT JOIN recoveries USING (scenario, build, seed, options) "
                   "WHERE scenarios.name = ?1 ORDER BY builds.id, runs.seed, options, number");
@@ -318,6 +158,7 @@ Result<std::vector<HistoricBuild>> HistoryStore::builds_of(const std::string& sc
     }
     if (!query.is_null(3))
       runs.back().recoveries.push_back({Duration{query.number(3)}, query.number(4) != 0, query.number(5) != 0});
+    builds.back().sampled |= query.number(7) == kSampledRecovery;
   }
   if (!query.good()) return database_->failure();
   return builds;
@@ -332,7 +173,7 @@ Result<std::vector<Trend>> trends(HistoryStore& store, const std::vector<std::st
     const Result<std::vector<HistoricBuild>> builds = store.builds_of(scenario);
     if (!builds) return tl::unexpected(builds.error());
     if (builds->empty())
-      return make_error(ErrorCode::kNotFound, fmt::format("no build has run a scenario '{}'", scenario));
+      return make_error(ErrorCode::kNotFound, fmt::format("the history has no scenario '{}'", scenario));
     all.push_back(trend_of(scenario, *builds, floor));
   }
   return all;

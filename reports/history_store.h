@@ -7,6 +7,7 @@
 
 #include "env/result.h"
 #include "reports/history.h"
+#include "reports/history_database.h"
 #include "scenarios/result.h"
 
 namespace wavetank::reports {
@@ -14,13 +15,13 @@ namespace wavetank::reports {
 /// An open history. Several processes may use one file; each waits some seconds for the others.
 class HistoryStore {
  public:
-  /// Opens `path`, or makes it when `create`. An older schema is brought up to date. Fails when it is no file that can
-  /// be opened, no history, newer than this program, or locked; the message begins with the path.
-  static Result<HistoryStore> open(const std::string& path, bool create);
+  /// Opens `path`. Reading never changes the file. For writing, the file is created, or migrated from an older schema.
+  /// Fails if it cannot be opened, is not a history, has a newer schema, or is locked; the message begins with the
+  /// path.
+  static Result<HistoryStore> open(const std::string& path, bool for_writing);
 
-  HistoryStore(HistoryStore&&) noexcept;
-  HistoryStore& operator=(HistoryStore&&) noexcept;
-  ~HistoryStore();
+  /// The copy of the file that open() made before it migrated the schema; "" if it did not.
+  const std::string& backup() const { return backup_; }
 
   struct Added {
     uint64_t runs = 0;     ///< that were not there yet, or without their recoveries
@@ -37,9 +38,10 @@ class HistoryStore {
   Result<std::vector<HistoricBuild>> builds_of(const std::string& scenario);
 
  private:
-  class Database;
-  explicit HistoryStore(std::unique_ptr<Database> database);
-  std::unique_ptr<Database> database_;
+  explicit HistoryStore(std::unique_ptr<sql::Database> database) : database_(std::move(database)) {}
+
+  std::unique_ptr<sql::Database> database_;
+  std::string backup_;
 };
 
 /// The trends of these scenarios, or of all when none is named. Fails for a name that is not there.

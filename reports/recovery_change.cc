@@ -177,7 +177,8 @@ std::vector<SeededRecovery> recoveries_by_seed(const scenarios::SuiteResult& sui
   for (const scenarios::RunResult& run : suite.runs) {
     if (run.scenario != scenario.name || run.path != scenario.path) continue;
     for (const faults::Episode& episode : run.episodes)
-      recoveries.push_back({run.seed, episode.total(), episode.censored});
+      // The first release also stored faults that cost no time.
+      if (episode.counts()) recoveries.push_back({run.seed, episode.total(), episode.censored});
   }
   std::ranges::stable_sort(recoveries, {}, &SeededRecovery::seed);
   return recoveries;

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "env/escape.h"
 #include "reports/described_json.h"
 #include "reports/ink.h"
 #include "reports/words.h"
@@ -27,13 +28,15 @@ std::string told_change(const TrendPoint& point, const Ink& ink) {
     if (change == TrendChange::kWorse) text += ink.bad(fmt::format("  ▲ {} ({})", worse, chance(p)));
     if (change == TrendChange::kBetter) text += ink.good(fmt::format("  ▼ {} ({})", better, chance(p)));
   };
-  add(point.recovery, "recovery slower", "recovery faster", point.recovery_chance);
+  add(point.recovery, "slower recovery", "faster recovery", point.recovery_chance);
   add(point.failures, "more failures", "fewer failures", point.failure_chance);
   return text;
 }
 
+std::string build_cell(const TrendPoint& point) { return escape::terminal(point.build) + (point.sampled ? "*" : ""); }
+
 std::string line_of(const TrendPoint& point, size_t width, const Ink& ink) {
-  return fmt::format("  {:<{}}  {:>6}  {:>7}  {:>10}  {:>10}  {:>10}{}\n", point.build, width, point.runs,
+  return fmt::format("  {}  {:>6}  {:>7}  {:>12}  {:>10}  {:>10}{}\n", padded(build_cell(point), width), point.runs,
                      point.failing, figure(point.p50, point.recoveries),
                      quantile_cell(99, point.recoveries, figure(point.p99, point.recoveries)),
                      figure(point.max, point.recoveries), told_change(point, ink));
@@ -44,20 +47,26 @@ std::string text_of(const Trend& trend, const Ink& ink) {
   std::vector<std::optional<double>> medians;
   std::vector<std::optional<double>> failing;
   for (const TrendPoint& point : trend.points) {
-    width = std::max(width, point.build.size());
+    width = std::max(width, width_of(build_cell(point)));
     medians.push_back(point.p50 ? std::optional(static_cast<double>(point.p50->ns)) : std::nullopt);
     const double share = point.runs == 0 ? 0 : static_cast<double>(point.failing) / static_cast<double>(point.runs);
     failing.emplace_back(share);
   }
-  std::string text = fmt::format("{}: {}\n", ink.strong(trend.scenario), counted(trend.points.size(), "build"));
-  text += ink.faint(fmt::format("  {:<{}}  {:>6}  {:>7}  {:>10}  {:>10}  {:>10}", "build", width, "runs", "failing",
-                                "p50", "p99", "max")) +
+  std::string text =
+      fmt::format("{}: {}\n", ink.strong(escape::terminal(trend.scenario)), counted(trend.points.size(), "build"));
+  text += ink.faint(fmt::format("  {:<{}}  {:>6}  {:>7}  {:>12}  {:>10}  {:>10}", "build", width, "runs", "failed",
+                                "recovery p50", "p99", "max")) +
           "\n";
   const size_t first = trend.points.size() > kShownBuilds ? trend.points.size() - kShownBuilds : 0;
-  if (first > 0) text += ink.faint(fmt::format("  … {} earlier", counted(first, "build"))) + "\n";
+  if (first > 0)
+    text +=
+        ink.faint(fmt::format("  … {}, shown only where something changed", counted(first, "earlier build"))) + "\n";
   for (size_t i = 0; i < trend.points.size(); ++i)
     if (i >= first || !told_change(trend.points[i], ink).empty()) text += line_of(trend.points[i], width, ink);
-  text += fmt::format("  recovery p50 {}\n  failing      {}\n", sparkline(medians), sparkline(failing));
+  text += fmt::format("  recovery p50 {}\n  failed runs  {}\n", sparkline(medians), sparkline(failing));
+  if (std::ranges::any_of(trend.points, &TrendPoint::sampled))
+    text +=
+        ink.faint("  * Stored by an older version: one recovery per run, and only recoveries with a restart.") + "\n";
   return text;
 }
 

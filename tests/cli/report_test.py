@@ -226,11 +226,11 @@ class Results(unittest.TestCase):
             del results["runs"][2]["seed"]
 
         done = self.wavetank(2, "report", self.changed("a", without_seed))
-        self.assertRegex(done.stderr, r"changed-0\.json: runs\[2\]\.seed: this is missing\n$")
+        self.assertRegex(done.stderr, r"changed-0\.json: runs\[2\]\.seed: this required member is missing\n$")
         with open(self.shard("a"), encoding="utf-8") as whole, open(self.path("cut.json"), "w", encoding="utf-8") as cut:
             cut.write(whole.read()[:3000])
         done = self.wavetank(2, "report", self.path("cut.json"))
-        self.assertRegex(done.stderr, r"cut\.json: line \d+, column \d+: the document ends here, in the middle\n$")
+        self.assertRegex(done.stderr, r"cut\.json: line \d+, column \d+: unexpected end of file\n$")
         done = self.wavetank(2, "report", self.path("no.json"))
         self.assertIn("no.json: No such file", done.stderr)
         self.wavetank(2, "report")
@@ -266,10 +266,10 @@ class Results(unittest.TestCase):
 
         for build in ("one", "two"):
             done = self.wavetank(0, "history", "add", self.shard("whole"), "--db", database, "--build", build)
-            self.assertIn("16 runs added, 0 were there already", done.stdout)
+            self.assertIn("16 runs added, 0 already stored", done.stdout)
         self.wavetank(0, "history", "add", self.changed("whole", slower), "--db", database, "--build", "three")
         done = self.wavetank(0, "history", "add", self.shard("a"), "--db", database, "--build", "one")
-        self.assertIn("0 runs added, 9 were there already", done.stdout)
+        self.assertIn("0 runs added, 9 already stored", done.stdout)
         done = self.wavetank(0, "history", "show", "--db", database, "--json", self.path("trend.json"))
         lines = [line for line in done.stdout.splitlines() if re.match(r"  (one|two|three) ", line)]
         self.assertEqual(["slower" in line for line in lines], [False, False, True], done.stdout)
@@ -286,7 +286,7 @@ class Results(unittest.TestCase):
     def test_a_history_refuses_what_is_none_and_what_contradicts_it(self):
         database = self.path("history.sqlite")
         done = self.wavetank(2, "history", "show", "--db", database)
-        self.assertIn("there is no such file", done.stderr)
+        self.assertIn("no such file", done.stderr)
         self.wavetank(2, "history", "add", self.shard("a"), "--db", self.shard("a"))
         self.wavetank(0, "history", "add", self.shard("a"), "--db", database)
 
@@ -295,15 +295,15 @@ class Results(unittest.TestCase):
 
         self.wavetank(4, "history", "add", self.changed("a", other_digest), "--db", database)
         done = self.wavetank(2, "history", "show", "no-such", "--db", database)
-        self.assertIn("no build has run a scenario 'no-such'", done.stderr)
+        self.assertIn("the history has no scenario 'no-such'", done.stderr)
         connection = sqlite3.connect(database)
         connection.execute("BEGIN EXCLUSIVE")
         done = self.wavetank(3, "history", "show", "--db", database)
-        self.assertIn("another program holds it", done.stderr)
+        self.assertIn("locked by another process", done.stderr)
         connection.execute("PRAGMA user_version = 99")
         connection.commit()
         done = self.wavetank(2, "history", "show", "--db", database)
-        self.assertIn("a newer Wavetank has written it", done.stderr)
+        self.assertIn("written by a newer version", done.stderr)
         connection.close()
         self.wavetank(2, "history")
         self.wavetank(2, "history", "show")

@@ -33,6 +33,10 @@ class Store : public testing::Test {
     const Result<HistoryStore> store = HistoryStore::open(path_, create);
     return store ? "" : store.error().message;
   }
+  static std::string content(const std::string& path) {
+    std::ifstream file(path, std::ios::binary);
+    return {std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
+  }
   /// What another program does with the file.
   void execute(const std::string& statements) const {
     sqlite3* connection = nullptr;
@@ -92,13 +96,42 @@ constexpr const char* kOlderHistory = R"(
   PRAGMA application_id = 0x5776546B;
   PRAGMA user_version = 2;)";
 
-TEST_F(Store, an_older_history_keeps_its_runs_and_has_recoveries_when_they_are_added_again) {
+TEST_F(Store, reading_an_older_history_shows_its_recoveries_and_writes_nothing) {
+  execute(kOlderHistory);
+  const std::string before = content(path_);
+  const HistoricBuild build = HistoryStore::open(path_, false)->builds_of("worker-dies")->at(0);
+  ASSERT_EQ(build.runs.at(0).recoveries.size(), 1u);
+  EXPECT_EQ(build.runs[0].recoveries[0].length, 1_s);
+  EXPECT_TRUE(build.sampled);
+  EXPECT_EQ(content(path_), before);
+  EXPECT_EQ(std::distance(fs::directory_iterator(folder_), fs::directory_iterator()), 1);
+}
+
+TEST_F(Store, a_migration_keeps_every_recovery_and_leaves_a_backup) {
+  execute(kOlderHistory);
+  const std::string before = content(path_);
+  std::ofstream(path_ + ".schema-2.bak") << "an earlier backup";
+  HistoryStore store = open();
+  EXPECT_EQ(content(store.backup()), before);
+  EXPECT_EQ(content(path_ + ".schema-2.bak"), "an earlier backup");
+  EXPECT_EQ(store.builds_of("worker-dies")->at(0).runs.at(0).recoveries.at(0).length, 1_s);
+  EXPECT_EQ(open().backup(), "");
+}
+
+TEST_F(Store, a_migration_that_fails_halfway_changes_nothing) {
+  execute(kOlderHistory);
+  execute("CREATE INDEX prevents_the_last_step ON runs (censored)");
+  const std::string before = content(path_);
+  EXPECT_NE(refusal(true), "");
+  EXPECT_EQ(content(path_), before);
+}
+
+TEST_F(Store, adding_a_migrated_run_again_completes_its_recoveries) {
   execute(kOlderHistory);
   HistoryStore store = open();
-  ASSERT_EQ(store.builds_of("worker-dies")->size(), 1u);
-  EXPECT_TRUE(store.builds_of("worker-dies")->at(0).runs.at(0).recoveries.empty()) << "they were measured otherwise";
   EXPECT_EQ(store.add(suite_of_one_good_run(), "one")->runs, 1u);
   EXPECT_EQ(store.builds_of("worker-dies")->at(0).runs.at(0).recoveries.size(), 2u);
+  EXPECT_FALSE(store.builds_of("worker-dies")->at(0).sampled);
   EXPECT_EQ(store.add(suite_of_one_good_run(), "one")->already, 1u);
 }
 
@@ -112,7 +145,8 @@ TEST_F(Store, another_digest_for_the_same_run_is_refused_and_nothing_of_it_is_ke
   const Result<HistoryStore::Added> added = store.add(other, "one");
   ASSERT_FALSE(added);
   EXPECT_EQ(added.error().code, ErrorCode::kCorrupt);
-  EXPECT_TRUE(added.error().message.starts_with("worker-dies, seed 7, is there for build one with digest 0123"))
+  EXPECT_TRUE(
+      added.error().message.starts_with("worker-dies, seed 7, is already stored for build one with digest 0123"))
       << added.error().message;
   EXPECT_EQ(store.builds_of("worker-dies")->at(0).runs.size(), 1u) << "seed 8 came before the refusal";
   EXPECT_TRUE(store.add(other, "two"));
@@ -128,7 +162,7 @@ TEST_F(Store, scenarios_of_one_name_go_by_their_paths_too) {
 }
 
 TEST_F(Store, a_file_that_is_not_there_is_only_made_to_add_to_it) {
-  EXPECT_EQ(refusal(), path_ + ": there is no such file; `wavetank history add` makes it");
+  EXPECT_EQ(refusal(), path_ + ": no such file; `wavetank history add` creates it");
   EXPECT_FALSE(fs::exists(path_));
   path_ = (folder_ / "no/such/history.sqlite").string();
   EXPECT_EQ(refusal(true), path_ + ": unable to open database file");
@@ -137,16 +171,19 @@ TEST_F(Store, a_file_that_is_not_there_is_only_made_to_add_to_it) {
 TEST_F(Store, another_file_is_refused_and_left_as_it_is) {
   std::ofstream(path_) << "This is a letter, and longer than the header of a database, which has a hundred bytes.\n"
                        << "It goes on for another line, so that it is long enough to be read as one.\n";
-  EXPECT_EQ(refusal(true), path_ + ": it is no SQLite database");
+  EXPECT_EQ(refusal(true), path_ + ": not a SQLite database");
   path_ = (folder_ / "accounts.sqlite").string();
   execute("CREATE TABLE accounts (name TEXT)");
-  EXPECT_EQ(refusal(true), path_ + ": it is a database, but no history of Wavetank's results");
+  EXPECT_EQ(refusal(true), path_ + ": a SQLite database, but not a Wavetank history");
 }
 
 TEST_F(Store, a_newer_schema_is_refused) {
   ASSERT_TRUE(open().add(suite_of_one_good_run(), "one"));
   execute("PRAGMA user_version = 99");
-  EXPECT_EQ(refusal(), path_ + ": a newer Wavetank has written it (schema 99, this one knows 4)");
+  const std::string before = content(path_);
+  for (const bool for_writing : {false, true})
+    EXPECT_TRUE(refusal(for_writing).starts_with(path_ + ": written by a newer version of Wavetank (schema 99;"));
+  EXPECT_EQ(content(path_), before);
 }
 
 TEST_F(Store, a_file_that_another_program_holds_is_told) {
@@ -154,7 +191,7 @@ TEST_F(Store, a_file_that_another_program_holds_is_told) {
   sqlite3* connection = nullptr;
   ASSERT_EQ(sqlite3_open(path_.c_str(), &connection), SQLITE_OK);
   ASSERT_EQ(sqlite3_exec(connection, "BEGIN EXCLUSIVE", nullptr, nullptr, nullptr), SQLITE_OK);
-  EXPECT_EQ(refusal(), path_ + ": another program holds it; waited 2 s");
+  EXPECT_EQ(refusal(), path_ + ": locked by another process; gave up after 2 s");
   sqlite3_close(connection);
 }
 
@@ -163,7 +200,7 @@ TEST_F(Store, trends_are_of_all_or_of_those_that_are_named) {
   ASSERT_TRUE(store.add(suite_of_many(), "one"));
   EXPECT_EQ(trends(store, {}, {})->size(), 5u);
   EXPECT_EQ(trends(store, {"smoke"}, {})->at(0).points.at(0).runs, 1u);
-  EXPECT_EQ(trends(store, {"smoek"}, {}).error().message, "no build has run a scenario 'smoek'");
+  EXPECT_EQ(trends(store, {"smoek"}, {}).error().message, "the history has no scenario 'smoek'");
 }
 
 }  // namespace
