@@ -1,0 +1,181 @@
+#!/usr/bin/env python3
+"""What a release offered still works, and what it wrote still opens. Usage: released_test.py BINARY CATALOGUE.
+
+tests/released/COMMIT/ holds small files that each release wrote, and the list of its names.
+"""
+
+import csv
+import gzip
+import json
+import os
+import shlex
+import shutil
+import sqlite3
+import subprocess
+import sys
+import tempfile
+import unittest
+import xml.etree.ElementTree
+from contextlib import closing
+from pathlib import Path
+
+RELEASED = Path(__file__).resolve().parents[1] / "released"
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(RELEASED))
+import names  # noqa: E402
+
+BINARY, CATALOGUE = os.path.abspath(sys.argv[1]), os.path.abspath(sys.argv[2])
+RELEASES = sorted(folder.name for folder in RELEASED.iterdir() if (folder / "names.txt").exists())
+# Sentences for people, which are worded anew each time that results are written.
+SENTENCES = {"summary", "runs.reproduce"}
+
+
+def lines_of(path):
+    return [line for line in path.read_text().splitlines() if not line.startswith("#")]
+
+
+def differences(old, new, path=""):
+    """Where `new` lacks or changes something of `old`. It may have more members."""
+    if isinstance(old, dict) and isinstance(new, dict):
+        for name, value in old.items():
+            place = f"{path}.{name}".lstrip(".")
+            if name not in new:
+                yield f"{place} is gone"
+            elif place not in SENTENCES:
+                yield from differences(value, new[name], place)
+    elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
+        for one, other in zip(old, new, strict=True):
+            yield from differences(one, other, path)
+    elif old != new:
+        yield f"{path}: {old!r} became {new!r}"
+
+
+class Released(unittest.TestCase):
+    def copy_of(self, release):
+        """Makes a fresh copy of the release's files the working directory of the following commands."""
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="wavetank-released-")))
+        shutil.copytree(RELEASED / release, self.folder, dirs_exist_ok=True)
+        for packed in self.folder.glob("*.gz"):
+            packed.with_suffix("").write_bytes(gzip.decompress(packed.read_bytes()))
+
+    def wavetank(self, code, *arguments):
+        done = subprocess.run([BINARY, *arguments], capture_output=True, text=True, cwd=self.folder, timeout=300,
+                              check=False, env=dict(os.environ, WAVETANK_CATALOG=CATALOGUE))
+        self.assertEqual(done.returncode, code, f"{arguments}\n{done.stdout}{done.stderr}")
+        return done
+
+    def document(self, name):
+        return json.loads((self.folder / name).read_text())
+
+    def files(self):
+        return {path: path.read_bytes() for path in self.folder.rglob("*") if path.is_file()}
+
+    def test_no_released_name_disappears(self):
+        offered = names.names(BINARY, CATALOGUE)
+        for release in RELEASES:
+            self.assertEqual(sorted(set(lines_of(RELEASED / release / "names.txt")) - offered), [], release)
+
+    def test_the_retired_key_is_accepted(self):
+        self.copy_of("ded3c16")
+        self.wavetank(0, "validate", "job.yaml", "--set", "engine.deployment.avoid=2min")
+
+    def test_each_command_exits_as_it_did_and_only_adding_writes(self):
+        for release in RELEASES:
+            self.copy_of(release)
+            for line in lines_of(RELEASED / "commands.txt"):
+                command, code = line.split("#")
+                with self.subTest(release=release, command=command):
+                    before = self.files()
+                    self.wavetank(int(code), *shlex.split(command)[1:])
+                    self.assertEqual(self.files() != before, "history add" in command)
+
+    def test_results_keep_every_member_and_value(self):
+        for release in RELEASES:
+            self.copy_of(release)
+            for name in (packed.stem for packed in self.folder.glob("*.json.gz")):
+                with self.subTest(release=release, file=name):
+                    again = json.loads(self.wavetank(0, "report", name, "--format", "json").stdout)
+                    self.assertEqual(list(differences(self.document(name), again)), [])
+                    self.wavetank(0, "report", name, "--html", "page.html")
+
+    def test_an_exploration_in_the_form_of_the_first_release_opens(self):
+        self.copy_of("15a7428")
+        results = self.document("explore.json")
+        exploration = results["exploration"]
+        del exploration["met"], exploration["places"]
+        exploration.update(meetings=17, unmet=["checkpoint.unreadable"])
+        (self.folder / "first.json").write_text(json.dumps(results))
+        again = json.loads(self.wavetank(0, "report", "first.json", "--format", "json").stdout)["exploration"]
+        self.assertEqual((again["meetings"], again["unmet"][0]["event"]), (17, "checkpoint.unreadable"))
+
+    def test_a_history_keeps_every_figure_when_it_is_shown_and_when_it_is_migrated(self):
+        for release in RELEASES:
+            with self.subTest(release=release):
+                self.copy_of(release)
+                original = (self.folder / "history.sqlite").read_bytes()
+                self.wavetank(0, "history", "show", "--db", "history.sqlite", "--json", "shown.json")
+                self.assertEqual(list(differences(self.document("trend.json"), self.document("shown.json"))), [])
+                self.wavetank(0, "history", "add", "results.json", "--db", "history.sqlite", "--build", "second")
+                self.wavetank(0, "history", "show", "--db", "history.sqlite", "--json", "shown.json")
+                self.assertEqual(list(differences(self.document("trend.json"), self.document("shown.json"))), [])
+                backups = [path.read_bytes() for path in self.folder.glob("*.bak")]
+                self.assertEqual(backups, [original] if release == "ded3c16" else [])
+
+    def test_csv_keeps_its_columns_and_junit_its_attributes(self):
+        def attributes(name):
+            root = xml.etree.ElementTree.parse(self.folder / name).getroot()
+            return {(element.tag, attribute) for element in root.iter() for attribute in element.attrib}
+
+        def rows(name):
+            return list(csv.DictReader((self.folder / name).read_text().splitlines()))
+
+        for release in RELEASES:
+            with self.subTest(release=release):
+                self.copy_of(release)
+                self.wavetank(0, "report", "results.json", "--csv", "again.csv", "--junit", "again.xml")
+                old, new = rows("recoveries.csv"), rows("again.csv")
+                self.assertEqual(list(differences(old, new)), [])
+                self.assertLessEqual(attributes("results.xml"), attributes("again.xml"))
+                # The second release moved columns of the first; its places are the ones that stay.
+                if release != "ded3c16":
+                    self.assertEqual(list(new[0])[:len(old[0])], list(old[0]))
+
+    def test_exit_codes_keep_their_meaning(self):
+        self.copy_of("15a7428")
+
+        def verdict(code, outcome, conclusion, **suite):
+            results = self.document("results.json")
+            results["runs"][0]["outcome"] = outcome
+            results["scenarios"][0]["conclusion"] = conclusion
+            (self.folder / "changed.json").write_text(json.dumps(results | suite))
+            self.wavetank(code, "report", "changed.json", "--fail-on-verdict")
+
+        self.wavetank(0, "run", "job.yaml")
+        self.wavetank(2, "run", "job.yaml", "--no-such-flag")
+        verdict(1, "violated", "failed")
+        verdict(3, "crashed", "failed")
+        verdict(4, "nondeterministic", "failed")
+        verdict(5, "held", "not_run", runs=[])
+        verdict(6, "held", "inconclusive")
+        verdict(130, "held", "passed", interrupted=True)
+
+    def test_files_of_a_newer_version_are_refused_untouched(self):
+        self.copy_of("15a7428")
+        self.wavetank(0, "diff", "trace.jsonl", "trace.jsonl")
+        for name, kind in (("results.json", "results"), ("tune.json", "tuning"), ("trace.jsonl", "trace")):
+            path = self.folder / name
+            path.write_text(path.read_text().replace(f"wavetank.{kind}/1", f"wavetank.{kind}/2"))
+        with closing(sqlite3.connect(self.folder / "history.sqlite")) as connection:
+            connection.execute("PRAGMA user_version = 99")
+        before = self.files()
+        for command in ("report results.json --json results.json", "report tune.json", "run --failed results.json",
+                        "run job.yaml --baseline results.json", "history add results.json --db new.sqlite",
+                        "history show --db history.sqlite", "history add sweep.json --db history.sqlite",
+                        "report sweep.json --history history.sqlite", "diff trace.jsonl trace.jsonl"):
+            with self.subTest(command=command):
+                self.assertIn("newer version", self.wavetank(2, *command.split()).stderr)
+                self.assertEqual(self.files(), before)
+
+
+if __name__ == "__main__":
+    unittest.main(argv=[sys.argv[0], *sys.argv[3:]])
