@@ -10,6 +10,8 @@
 #include <optional>
 #include <string_view>
 
+#include "env/escape.h"
+
 namespace wavetank::cli {
 namespace {
 
@@ -20,7 +22,8 @@ std::optional<std::time_t> read_fixed_moment() {
   int64_t seconds = 0;
   const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), seconds);
   if (error == std::errc{} && end == digits.data() + digits.size()) return seconds;
-  fmt::print(stderr, "wavetank: SOURCE_DATE_EPOCH is '{}', and no number of seconds since 1970\n", digits);
+  fmt::print(stderr, "wavetank: SOURCE_DATE_EPOCH is ignored: '{}' is not a number of seconds since 1970\n",
+             escape::excerpt(digits));
   return std::nullopt;
 }
 
@@ -40,6 +43,28 @@ std::string date_of_run() {
   char text[64];
   const size_t length = std::strftime(text, sizeof text, fixed ? "%Y-%m-%d %H:%M UTC" : "%Y-%m-%d %H:%M %Z", &parts);
   return {text, length};
+}
+
+std::optional<int64_t> parse_date(const std::string& text) {
+  // A larger number is most likely in milliseconds.
+  constexpr int64_t kYear3000 = 32'503'680'000;
+  const auto in_range = [](int64_t seconds) {
+    return seconds >= 0 && seconds < kYear3000 ? std::optional(seconds) : std::nullopt;
+  };
+  const char* const end = text.data() + text.size();
+  int64_t seconds = 0;
+  if (const auto [stop, error] = std::from_chars(text.data(), end, seconds); error == std::errc{} && stop == end)
+    return in_range(seconds);
+  for (const char* format : {"%Y-%m-%dT%H:%M:%S%z", "%Y-%m-%d"}) {
+    std::tm parts{};
+    if (::strptime(text.c_str(), format, &parts) != end) continue;
+    const int64_t offset = parts.tm_gmtoff;
+    const int day = parts.tm_mday;
+    seconds = ::timegm(&parts) - offset;
+    // timegm moves a day that does not exist, such as 30 February, into the next month.
+    return parts.tm_mday == day ? in_range(seconds) : std::nullopt;
+  }
+  return std::nullopt;
 }
 
 bool dates_are_fixed() { return fixed_moment().has_value(); }

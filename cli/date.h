@@ -1,6 +1,8 @@
 // The date of a run, and documents that are the same byte for byte whenever they are made.
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string>
 
 #include "scenarios/result.h"
@@ -10,6 +12,9 @@ namespace wavetank::cli {
 /// "2026-03-01 14:05 CET": now, by the clock and in the time zone of this machine. Where the environment has
 /// SOURCE_DATE_EPOCH, a number of seconds since 1970, it is that moment, in UTC.
 std::string date_of_run();
+
+/// Seconds since 1970 of "1772373900", "2026-03-01T14:05:00Z", "2026-03-01T15:05:00+01:00" or "2026-03-01" (UTC).
+std::optional<int64_t> parse_date(const std::string& text);
 
 /// Whether SOURCE_DATE_EPOCH is set: then documents hold nothing that differs between two runs of the same.
 bool dates_are_fixed();

@@ -10,6 +10,7 @@
 
 #include "cli/date.h"
 #include "cli/output.h"
+#include "env/escape.h"
 #include "reports/github.h"
 
 namespace wavetank::cli {
@@ -39,17 +40,18 @@ bool wants_document(const Request& request, const std::string& name) {
 }
 
 bool write_documents(const Request& request, const reports::Contents& contents) {
+  const int64_t start = parse_date(request.openmetrics_start).value_or(0);
   if (dates_are_fixed()) {
     scenarios::SuiteResult timeless = contents.suite;
     forget_wall_times(timeless);
-    return write_each(request, {timeless, contents.comparison, contents.trends, request.title});
+    return write_each(request, {timeless, contents.comparison, contents.trends, request.title, start});
   }
-  return write_each(request, {contents.suite, contents.comparison, contents.trends, request.title});
+  return write_each(request, {contents.suite, contents.comparison, contents.trends, request.title, start});
 }
 
 bool tell_github(const reports::Contents& contents) {
   const char* root = std::getenv("GITHUB_WORKSPACE");
-  say(reports::to_annotations(contents, root ? root : ""));
+  say_verbatim(reports::to_annotations(contents, root ? root : ""));
   const char* path = std::getenv("GITHUB_STEP_SUMMARY");
   if (!path || !*path) return true;
   // Other steps' parts stay, and the limit is for this step's.
@@ -58,7 +60,9 @@ bool tell_github(const reports::Contents& contents) {
   bool written = file && std::fwrite(summary.data(), 1, summary.size(), file) == summary.size();
   const int reason = errno;
   if (file) written = std::fclose(file) == 0 && written;
-  if (!written) fmt::print(stderr, "wavetank: cannot write the step summary {}: {}\n", path, std::strerror(reason));
+  if (!written)
+    fmt::print(stderr, "wavetank: cannot write the step summary {}: {}\n", escape::terminal(path),
+               std::strerror(reason));
   return written;
 }
 

@@ -9,6 +9,7 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "env/escape.h"
 #include "reports/document.h"
 #include "reports/wrapped.h"
 
@@ -23,7 +24,11 @@ bool is_set(const char* name) {
 }  // namespace
 
 void say(const std::string& text, size_t columns) {
-  std::fputs(reports::wrapped(text, columns).c_str(), stdout);
+  say_verbatim(escape::log_commands(reports::wrapped(text, columns)));
+}
+
+void say_verbatim(const std::string& text) {
+  std::fwrite(text.data(), 1, text.size(), stdout);
   std::fflush(stdout);
 }
 
@@ -48,13 +53,15 @@ bool can_be_written(std::string_view option, const std::string& path) {
   const std::filesystem::path folder = std::filesystem::path(path).parent_path();
   std::error_code ignored;
   if (folder.empty() || std::filesystem::is_directory(folder, ignored)) return true;
-  fmt::print(stderr, "wavetank: {} {}: there is no folder {}\n", option, path, folder.string());
+  fmt::print(stderr, "wavetank: {} {}: directory {} does not exist\n", option, escape::terminal(path),
+             escape::terminal(folder.string()));
   return false;
 }
 
 bool write_or_complain(const std::string& path, const std::string& text) {
   const Result<void> written = reports::write_document(path, text);
-  if (!written) fmt::print(stderr, "wavetank: {}; the verdict above stands\n", written.error().message);
+  if (!written)
+    fmt::print(stderr, "wavetank: {}; the verdict above is still valid\n", escape::terminal(written.error().message));
   return written.has_value();
 }
 

@@ -10,8 +10,11 @@
 namespace wavetank::cli {
 
 /// Writes to standard output at once and without exceptions: that it could not be written is found out, and said, at
-/// the end, when the documents are safe. Lines are broken to `columns`, if not 0.
+/// the end, when the documents are safe. Lines are broken to `columns`, if not 0. Nothing in `text` becomes a
+/// GitHub workflow command.
 void say(const std::string& text, size_t columns = 0);
+/// The same without any change to `text`: for workflow commands.
+void say_verbatim(const std::string& text);
 
 /// Whether `file` shows colours and lines that are redrawn: never where the output is for a log.
 bool terminal(int file, const Request& request);

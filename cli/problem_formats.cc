@@ -3,16 +3,14 @@
 
 #include <fmt/format.h>
 
+#include "env/escape.h"
 #include "reports/annotation.h"
-#include "reports/words.h"
-#include "scenarios/text/json_text.h"
 
 namespace wavetank::cli {
 namespace {
 
+using escape::json;
 using scenarios::Problem;
-
-std::string json(std::string_view text) { return scenarios::json_text(text); }
 
 template <class Items, class Tell>
 std::string list(const Items& items, Tell tell) {

@@ -5,7 +5,9 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 
+#include "cli/date.h"
 #include "cli/options.h"
+#include "env/escape.h"
 #include "env/option.h"
 #include "reports/formats/formats.h"
 
@@ -30,42 +32,43 @@ void add_documents(CLI::App& command, Request& request, bool of_one_run) {
                     std::string(format.summary))
         ->type_name("FILE");
   }
-  command.add_option("--title", request.title, "The heading of the --html page, in place of the scenarios' names")
+  command
+      .add_option("--openmetrics-start", request.openmetrics_start,
+                  "Date the --openmetrics samples from this time: RFC 3339 or Unix seconds (default: 0)")
+      ->type_name("TIME");
+  command.add_option("--title", request.title, "Title of the HTML report (default: the scenario names)")
       ->type_name("TEXT");
 }
 
 void add_baseline(CLI::App& command, Request& request, ResultTexts& texts) {
-  command
-      .add_option("--baseline", request.report.baseline,
-                  "Results of --json to compare with, such as the main branch's; says what became worse since")
+  command.add_option("--baseline", request.report.baseline, "Report regressions against these earlier --json results")
       ->type_name("FILE");
-  command.add_option("--noise-floor", texts.noise_floor, "Changes of a recovery figure up to this share are none (5%)")
-      ->type_name("SHARE");
+  command
+      .add_option("--noise-floor", texts.noise_floor,
+                  "Ignore recovery-time changes below this percentage (default: 5%)")
+      ->type_name("PERCENT");
 }
 
 void describe_report(CLI::App& report, Request& request, ResultTexts& texts, std::string& format) {
   report
       .add_option("RESULTS", request.paths,
-                  "Files of `wavetank run … --json FILE`; several are merged; - reads standard input")
+                  "Files written by --json, or - for standard input; several files are merged")
       ->required()
       ->type_name("");
-  report.add_option("-o,--output", texts.output, "Writes the document that the file's ending names: " + endings())
+  report.add_option("-o,--output", texts.output, "Write the format given by the extension: " + endings())
       ->type_name("FILE");
   add_documents(report, request);
   add_baseline(report, request, texts);
   report
-      .add_option("--history", request.history.file,
-                  "Shows the trend of these scenarios in a file of `wavetank history`")
+      .add_option("--history", request.history.file, "Add the scenarios' trends from this `wavetank history` database")
       ->type_name("FILE");
   report.add_flag("--fail-on-regression", request.report.fail_on_regression,
-                  "Leaves with 1 when something became worse");
+                  "Exit with 1 on a regression against --baseline");
   report.add_flag("--fail-on-verdict", request.report.fail_on_verdict,
-                  "Leaves with the exit code that `wavetank run` would");
-  report
-      .add_option("--format", format,
-                  "human, json, or github: annotations too, and a summary where GITHUB_STEP_SUMMARY says")
+                  "Exit with the code that `wavetank run` gives for these results");
+  report.add_option("--format", format, "Output format; github adds annotations and a step summary (default: human)")
       ->type_name("human|json|github");
-  report.add_flag("--timeline", request.timeline, "Shows the timeline from its beginning, and each step");
+  report.add_flag("--timeline", request.timeline, "Show the full event timeline of a run");
   report.footer(
       "Examples:\n"
       "  wavetank report results.json --junit results.xml\n"
@@ -73,42 +76,52 @@ void describe_report(CLI::App& report, Request& request, ResultTexts& texts, std
       "  wavetank report results.json --baseline main.json --fail-on-regression\n"
       "\n"
       "Exit codes:\n"
-      "  0 done   1 worse than the baseline, with --fail-on-regression   2 usage error, or no results\n"
-      "  3 wavetank itself failed   4 shards have another digest for the same run");
+      "  0  report written, whatever the verdict (unless --fail-on-verdict is given)\n"
+      "  1  regression, with --fail-on-regression\n"
+      "  2  usage error or unreadable results\n"
+      "  3  internal error, or an output could not be written\n"
+      "  4  two files have different digests for the same run");
 }
 
 void describe_history(CLI::App& history, Request& request, ResultTexts& texts) {
   history.require_subcommand(1);
-  history.footer("`wavetank history add --help` and `wavetank history show --help` have the examples.");
+  history.footer("For examples, see `wavetank history add --help` and `wavetank history show --help`.");
   const auto add = [&](const char* name, const char* summary, Command command) -> CLI::App& {
     CLI::App* subcommand = history.add_subcommand(name, summary);
     subcommand->callback([&request, command] { request.command = command; });
-    subcommand->add_option("--db", request.history.file, "The file of the history")->required()->type_name("FILE");
+    subcommand->add_option("--db", request.history.file, "The history database (SQLite)")
+        ->required()
+        ->type_name("FILE");
     return *subcommand;
   };
-  CLI::App& adding = add("add", "Adds results to a history, which is made when it is not there", Command::kHistoryAdd);
-  adding.add_option("RESULTS", request.paths, "Files of `wavetank run … --json FILE`; several are merged")
+  CLI::App& adding = add("add", "Add results to a history, creating the database if necessary", Command::kHistoryAdd);
+  adding.add_option("RESULTS", request.paths, "Files written by --json; several files are merged")
       ->required()
       ->type_name("");
   adding
       .add_option("--build", request.history.build,
-                  "What to call this build, such as its commit; its own identity unless told")
+                  "Name of this build, such as its commit (default: the Wavetank build ID)")
       ->type_name("NAME");
   adding.footer(
       "Examples:\n"
       "  wavetank history add results.json --db history.sqlite --build $(git rev-parse --short HEAD)\n"
       "\n"
-      "Adding the same again changes nothing.\n"
+      "Adding the same results again changes nothing. A database of an older version is backed up\n"
+      "and then migrated.\n"
       "\n"
       "Exit codes:\n"
-      "  0 done   2 usage error, or no results or history   3 wavetank itself failed\n"
-      "  4 a run of this build is there with another digest");
+      "  0  results added\n"
+      "  2  usage error, or unreadable results or history\n"
+      "  3  internal error, or the database is locked or could not be written\n"
+      "  4  the history has a run of this build with a different digest");
   CLI::App& showing =
-      add("show", "Shows the trend of failures and recovery times, and its changes", Command::kHistoryShow);
-  showing.add_option("SCENARIO", request.paths, "Only these scenarios")->type_name("");
-  showing.add_option("--json", request.documents["json"], "Writes the trends as JSON")->type_name("FILE");
-  showing.add_option("--noise-floor", texts.noise_floor, "Changes of the median up to this share are none (5%)")
-      ->type_name("SHARE");
+      add("show", "Show failures and recovery times by build, and mark significant changes", Command::kHistoryShow);
+  showing.add_option("SCENARIO", request.paths, "Scenarios to show (default: all)")->type_name("");
+  showing.add_option("--json", request.documents["json"], "Write the trends as JSON")->type_name("FILE");
+  showing
+      .add_option("--noise-floor", texts.noise_floor,
+                  "Ignore changes of the median recovery time below this percentage (default: 5%)")
+      ->type_name("PERCENT");
   showing.footer(
       "Examples:\n"
       "  wavetank history show --db history.sqlite\n"
@@ -121,8 +134,15 @@ std::string understand(const ResultTexts& texts, Request& request) {
     const auto format =
         std::ranges::find_if(formats, [&](const auto& one) { return texts.output.ends_with(one.ending); });
     if (format == formats.end())
-      return fmt::format("-o {}: the ending says no document; it is one of {}", texts.output, endings());
+      return fmt::format("-o {}: unknown extension; expected one of {}", escape::terminal(texts.output), endings());
     request.documents[std::string(format->name)] = texts.output;
+  }
+  if (!request.openmetrics_start.empty()) {
+    if (!parse_date(request.openmetrics_start))
+      return fmt::format(
+          "--openmetrics-start: expected a time such as 2026-03-01T14:05:00Z or Unix seconds, found '{}'",
+          escape::excerpt(request.openmetrics_start));
+    if (request.documents["openmetrics"].empty()) return "--openmetrics-start requires --openmetrics";
   }
   if (!texts.noise_floor.empty()) {
     Probability share;
@@ -131,7 +151,7 @@ std::string understand(const ResultTexts& texts, Request& request) {
     request.report.noise_floor.percent = (share.ppb + 5'000'000) / 10'000'000;
   }
   if (request.report.fail_on_regression && request.report.baseline.empty())
-    return "--fail-on-regression compares with a --baseline";
+    return "--fail-on-regression requires --baseline";
   return {};
 }
 

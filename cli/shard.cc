@@ -9,6 +9,8 @@
 #include <optional>
 #include <string_view>
 
+#include "env/escape.h"
+
 namespace wavetank::cli {
 namespace {
 
@@ -40,10 +42,10 @@ std::optional<uint32_t> number(std::string_view text) {
 }
 
 Result<Shard> checked(const std::string& from, uint32_t index, uint32_t count) {
-  if (count == 0 || index == 0 || index > count)
-    return wavetank::make_error(
-        ErrorCode::kInvalid,
-        fmt::format("{0} is no part: of {1} parts they are 1/{1} to {1}/{1}", from, count == 0 ? 4 : count));
+  if (count == 0) return wavetank::make_error(ErrorCode::kInvalid, from + ": the number of shards must be at least 1");
+  if (index == 0 || index > count)
+    return wavetank::make_error(ErrorCode::kInvalid,
+                                fmt::format("{0} is out of range: the shards are 1/{1} to {1}/{1}", from, count));
   return Shard{index, count};
 }
 
@@ -56,24 +58,25 @@ Result<Shard> from_environment(const Environment& environment, uint32_t count) {
       const char* const text = name == nullptr ? nullptr : environment(name);
       return text == nullptr ? otherwise : number(text).value_or(0);
     };
-    const std::optional<uint32_t> index = number(given);
+    const std::string source = fmt::format("{}={}", system.index, escape::excerpt(given));
     const uint32_t of = count != 0 ? count : value(system.count, 0);
-    if (of == 0 && system.count == nullptr)
-      return wavetank::make_error(ErrorCode::kInvalid,
-                                  fmt::format("{} says which part this is ({}={}) and not of how many: write auto/N",
-                                              system.name, system.index, given));
-    const uint32_t lowest = value(system.lowest, system.first);
-    const uint32_t step = std::max(value(system.step, 1), 1u);
-    if (!index || *index < lowest || of == 0)
-      return wavetank::make_error(ErrorCode::kInvalid,
-                                  fmt::format("{} has {}={} and {}={}, which is no part of anything", system.name,
-                                              system.index, given, system.count, of));
-    return checked(fmt::format("{}={}, one of {}", system.index, given, of), (*index - lowest) / step + 1, of);
+    if (of == 0)
+      return wavetank::make_error(
+          ErrorCode::kInvalid,
+          fmt::format("{} sets {} but not the number of shards; use --shard auto/N", system.name, source));
+    uint32_t lowest = value(system.lowest, system.first);
+    uint32_t step = std::max(value(system.step, 1), 1u);
+    // A resubmitted part of a Slurm array has a minimum and a step of its own, which say nothing of the whole array.
+    if (system.lowest != nullptr && value(system.count, of) < of) {
+      lowest = std::min(lowest, 1u);
+      step = 1;
+    }
+    const std::optional<uint32_t> index = number(given);
+    return checked(source, index && *index >= lowest ? (*index - lowest) / step + 1 : 0, of);
   }
   std::string names;
   for (const System& system : kSystems) names += (names.empty() ? "" : ", ") + std::string(system.index);
-  return wavetank::make_error(ErrorCode::kInvalid,
-                              fmt::format("nothing here says which part this is: none of {} is set", names));
+  return wavetank::make_error(ErrorCode::kInvalid, fmt::format("cannot detect the shard: none of {} is set", names));
 }
 
 }  // namespace
@@ -87,7 +90,9 @@ Result<Shard> parse_shard(const std::string& text, const Environment& environmen
     return from_environment(environment, count.value_or(0));
   const std::optional<uint32_t> index = number(first);
   if (!index || !count)
-    return wavetank::make_error(ErrorCode::kInvalid, fmt::format("'{}' is not like 2/4, auto or auto/4", text));
+    return wavetank::make_error(
+        ErrorCode::kInvalid,
+        fmt::format("expected I/N (such as 2/4), auto or auto/N, found '{}'", escape::excerpt(text)));
   return checked(text, *index, *count);
 }
 

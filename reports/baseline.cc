@@ -47,8 +47,8 @@ std::map<std::string, std::vector<uint64_t>> ways_of_failing(const ScenarioResul
   for (const auto& [seed, run] : runs) {
     if (!scenarios::is_failure(*run, scenario.expected_violations)) continue;
     const std::vector<std::string> violated = scenarios::violated_by(*run, scenario.expected_violations);
-    for (const std::string& invariant : violated) ways[invariant + " is violated"].push_back(seed);
-    if (violated.empty()) ways[fmt::format("a run is {}", name_of(run->outcome))].push_back(seed);
+    for (const std::string& invariant : violated) ways[invariant + " violated"].push_back(seed);
+    if (violated.empty()) ways[fmt::format("outcome {}", name_of(run->outcome))].push_back(seed);
   }
   return ways;
 }
@@ -67,8 +67,9 @@ std::string signed_for_people(std::optional<Duration> difference) {
 
 std::string told_change(const RecoveryChange& change) {
   const auto figure = [](const std::optional<Duration>& length) { return length ? for_people(*length) : "unfinished"; };
-  return fmt::format("recovery {} {} → {} (95 % interval of the change {} to {})", change.figure, figure(change.before),
-                     figure(change.now), signed_for_people(change.low), signed_for_people(change.high));
+  return fmt::format("recovery {} {} → {} (95 % confidence interval of the change: {} to {})", change.figure,
+                     figure(change.before), figure(change.now), signed_for_people(change.low),
+                     signed_for_people(change.high));
 }
 
 class Comparing {
@@ -114,8 +115,8 @@ class Comparing {
       const uint64_t records = run->counts.input_records;
       const uint64_t records_before = before->second->counts.input_records;
       if (compared_.changed.empty() && records != records_before && records > 0 && records_before > 0)
-        compared_.changed =
-            fmt::format("its input has {} records, and had {}", grouped(records), grouped(records_before));
+        compared_.changed = fmt::format("the input has {} records; in the baseline it had {}", grouped(records),
+                                        grouped(records_before));
     }
   }
 
@@ -123,12 +124,12 @@ class Comparing {
     const auto before = ways_of_failing(scenario_before_, runs_before_);
     for (const auto& [way, seeds] : ways_of_failing(scenario_, runs_))
       if (!before.contains(way))
-        compared_.regressions.push_back(fmt::format("{}, which it was not in {} before ({})", way,
-                                                    counted(compared_.runs_before, "run"), told_seeds(seeds)));
+        compared_.regressions.push_back(fmt::format("new failure: {} ({}), not seen in {} of the baseline", way,
+                                                    told_seeds(seeds), counted(compared_.runs_before, "run")));
     const uint64_t all_failing = compared_.failing_before + compared_.failing;
     const uint64_t all_runs = compared_.runs_before + compared_.runs;
     const std::string change =
-        fmt::format("{} of {} failing, before {} of {}", compared_.failing, counted(compared_.runs, "run"),
+        fmt::format("{} of {} failed; in the baseline, {} of {}", compared_.failing, counted(compared_.runs, "run"),
                     compared_.failing_before, compared_.runs_before);
     const bool failed_before = compared_.failing_before > 0;
     if (failed_before && chance_of_failures(compared_.failing, compared_.runs, all_failing, all_runs) <= kSignificance)
@@ -139,7 +140,7 @@ class Comparing {
 
   void compare_limits() {
     if (scenario_.failed_over_suite && !scenario_before_.failed_over_suite)
-      compared_.regressions.push_back(scenario_.reasons.empty() ? "a verdict over all runs"
+      compared_.regressions.push_back(scenario_.reasons.empty() ? "a check over all runs now fails"
                                                                 : scenario_.reasons.front());
   }
 

@@ -28,12 +28,12 @@ void tell_comparison(const Comparison& comparison, std::vector<std::string>& sen
     else if (!scenario.improvements.empty())
       better.push_back(scenario.name);
   }
-  sentences.push_back(worse.empty() ? "Nothing became worse than in the baseline."
-                                    : fmt::format("Worse than in the baseline: {}.", listed(worse)));
-  if (!better.empty()) sentences.push_back(fmt::format("Better than in the baseline: {}.", listed(better)));
+  sentences.push_back(worse.empty() ? "No regressions against the baseline."
+                                    : fmt::format("Regressed against the baseline: {}.", listed(worse)));
+  if (!better.empty()) sentences.push_back(fmt::format("Improved against the baseline: {}.", listed(better)));
   if (comparison.missing > 0)
-    sentences.push_back(fmt::format("{} of the baseline were not run: nothing is known of them.",
-                                    counted(comparison.missing, "scenario")));
+    sentences.push_back(
+        fmt::format("Not compared: {} that only the baseline ran.", counted(comparison.missing, "scenario")));
 }
 
 /// The worst that a build changed; "" : nothing.
@@ -69,8 +69,7 @@ std::string trend_sentence(const std::vector<Trend>& trends, bool compared) {
   for (const Trend& trend : trends) builds = std::max(builds, trend.points.size());
   if (builds < 2) return {};
   const TrendPoint* newest = newest_change(trends);
-  if (!newest)
-    return compared ? "" : fmt::format("Nothing has changed over {} builds by more than runs differ anyway.", builds);
+  if (!newest) return compared ? "" : fmt::format("No significant change over {} builds.", builds);
   const std::string_view change = change_at(*newest);
   std::vector<std::string> scenarios;
   for (const Trend& trend : trends)
@@ -78,7 +77,8 @@ std::string trend_sentence(const std::vector<Trend>& trends, bool compared) {
           return point.build == newest->build && change_at(point) == change;
         }))
       scenarios.push_back(trend.scenario);
-  return fmt::format("Over {} builds: {} since build {} in {}.", builds, change, newest->build, listed(scenarios));
+  return fmt::format("History of {} builds: {} in {} since build {}.", builds, change, listed(scenarios),
+                     newest->build);
 }
 
 }  // namespace

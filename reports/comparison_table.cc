@@ -6,8 +6,8 @@
 
 #include <algorithm>
 
+#include "env/escape.h"
 #include "reports/ink.h"
-#include "reports/over_limit.h"
 #include "reports/words.h"
 
 namespace wavetank::reports {
@@ -25,7 +25,7 @@ std::string failing_cell(const ScenarioComparison& scenario) {
 }
 
 std::vector<std::string> cells(const ScenarioComparison& scenario) {
-  std::vector<std::string> row = {scenario.name, failing_cell(scenario)};
+  std::vector<std::string> row = {escape::terminal(scenario.name), failing_cell(scenario)};
   for (const RecoveryChange& change : scenario.recovery) row.push_back(recovery_cell(change));
   row.resize(5, "–");
   return row;
@@ -42,13 +42,15 @@ const RecoveryChange* first_with_too_few(const Comparison& comparison) {
 std::string builds_and_settings(const Comparison& comparison, const std::vector<std::string>& settings) {
   const bool same_settings = settings == comparison.settings_before;
   const auto told = [&](const scenarios::Build& build, const std::vector<std::string>& set) {
-    std::string program = build.identity.empty() ? "unknown" : build.identity;
+    std::string program = build.identity.empty() ? "unknown build" : escape::terminal(build.identity);
     if (same_settings) return program;
-    return program + (set.empty() ? ", without --set" : fmt::format(", --set {}", fmt::join(set, " --set ")));
+    program += set.empty() ? ", without --set" : ",";
+    for (const std::string& setting : set) program += " --set " + escape::shell(setting);
+    return program;
   };
   if (same_settings && comparison.build == comparison.build_before)
-    return fmt::format("  both by the same program, {}\n", told(comparison.build, {}));
-  return fmt::format("  before {}\n  now    {}\n", told(comparison.build_before, comparison.settings_before),
+    return fmt::format("  both ran with Wavetank {}\n", told(comparison.build, {}));
+  return fmt::format("  baseline  {}\n  current   {}\n", told(comparison.build_before, comparison.settings_before),
                      told(comparison.build, settings));
 }
 
@@ -78,7 +80,7 @@ std::string recovery_cell(const RecoveryChange& change) {
 
 std::string comparison_table(const Comparison& comparison, const std::vector<std::string>& settings, bool color) {
   const Ink ink(color);
-  std::vector<std::vector<std::string>> rows = {{"scenario", "failing", "recovery p50", "p99", "max"}};
+  std::vector<std::vector<std::string>> rows = {{"scenario", "failed runs", "recovery p50", "p99", "max"}};
   for (const ScenarioComparison& scenario : comparison.scenarios) rows.push_back(cells(scenario));
   std::vector<size_t> widths(rows.front().size());
   for (const auto& row : rows)
@@ -89,24 +91,27 @@ std::string comparison_table(const Comparison& comparison, const std::vector<std
     return text + row.back();
   };
 
-  std::string text = ink.strong("Against the baseline") + "\n" + builds_and_settings(comparison, settings) + "\n";
+  std::string text = ink.strong("Compared with the baseline") + "\n" + builds_and_settings(comparison, settings) + "\n";
   text += ink.faint("  " + line(rows.front())) + "\n";
   for (size_t i = 0; i < comparison.scenarios.size(); ++i) {
     const ScenarioComparison& scenario = comparison.scenarios[i];
     text += fmt::format("{} {}\n", mark(scenario, ink), line(rows[i + 1]));
-    if (!scenario.changed.empty()) text += fmt::format("    {}\n", ink.doubt("changed: " + scenario.changed));
-    for (const std::string& worse : scenario.regressions) text += fmt::format("    {}\n", ink.bad("worse: " + worse));
+    if (!scenario.changed.empty())
+      text += fmt::format("    {}\n", ink.doubt("scenario changed: " + escape::terminal(scenario.changed)));
+    for (const std::string& worse : scenario.regressions)
+      text += fmt::format("    {}\n", ink.bad("regression: " + escape::terminal(worse)));
     for (const std::string& better : scenario.improvements)
-      text += fmt::format("    {}\n", ink.good("better: " + better));
+      text += fmt::format("    {}\n", ink.good("improvement: " + escape::terminal(better)));
   }
-  text += ink.faint(
-      fmt::format("\nA recovery figure is called worse or better (▲ ▼) when the 95 % interval of its change does not "
-                  "include 0\nand the change exceeds {} % and {}",
-                  comparison.noise_floor.percent, for_people(comparison.noise_floor.absolute)));
-  const RecoveryChange* const too_few = first_with_too_few(comparison);
-  if (too_few != nullptr)
-    text += ink.faint(fmt::format("; \"({} of {})\" are too few recoveries to say so", too_few->have, too_few->needed));
-  return text + ink.faint(".") + "\n";
+  text += "\n" +
+          ink.faint(fmt::format("▲ slower, ▼ faster: the change is significant at 95 % and exceeds {} % and {}.",
+                                comparison.noise_floor.percent, for_people(comparison.noise_floor.absolute))) +
+          "\n";
+  if (const RecoveryChange* const too_few = first_with_too_few(comparison))
+    text += ink.faint(fmt::format("({0} of {1}): not compared, because it needs {1} seeds with a recovery and has {0}.",
+                                  too_few->have, too_few->needed)) +
+            "\n";
+  return text;
 }
 
 }  // namespace wavetank::reports

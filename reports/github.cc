@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "reports/annotation.h"
+#include "reports/formats/remarks.h"
 #include "reports/ink.h"
 #include "reports/late_records.h"
 #include "reports/words.h"
@@ -40,7 +41,9 @@ Annotation failure(const scenarios::SuiteResult& suite, const ScenarioResult& sc
         fmt::format("{}: {} of {} failed", scenario.name, scenario.failing, counted(scenario.runs, "run"));
     if (const scenarios::RunResult* run = first_failing(suite, scenario)) {
       lines.push_back(headline(*run));
-      lines.push_back("See it again: " + reproduce_command(*run, suite.settings));
+      for (const faults::Finding& finding : run->findings)
+        if (!finding.advice.empty()) lines.push_back(finding.advice);
+      lines.push_back("Reproduce: " + reproduce_command(*run, suite.settings));
     }
   }
   lines.insert(lines.end(), scenario.reasons.begin(), scenario.reasons.end());
@@ -67,6 +70,7 @@ std::string commands(std::vector<Annotation> annotations, std::string_view what)
 std::string to_annotations(const Contents& contents, const std::string& root) {
   std::vector<Annotation> errors;
   std::vector<Annotation> warnings;
+  std::vector<Annotation> notices;
   for (const ScenarioResult& scenario : contents.suite.scenarios) {
     if (scenario.conclusion == Conclusion::kFailed) errors.push_back(failure(contents.suite, scenario));
     if (scenario.conclusion == Conclusion::kInconclusive)
@@ -75,15 +79,25 @@ std::string to_annotations(const Contents& contents, const std::string& root) {
     if (const scenarios::RunResult* late = most_late(contents.suite, &scenario))
       warnings.push_back({"warning", scenario.path, 1, 0, fmt::format("{}: {}", scenario.name, late_share(*late)),
                           late_advice(*late)});
+    if (!scenario.caveats.empty())
+      warnings.push_back({"warning", scenario.path, 1, 0, scenario.name + " depends on behaviour that is not simulated",
+                          joined(scenario.caveats)});
+    std::vector<std::string> waived;
+    for (const WaivedCheck& check : waived_checks(runs_of_scenario(contents.suite, scenario)))
+      waived.push_back(check.sentence(scenario.runs));
+    if (!waived.empty())
+      notices.push_back({"notice", scenario.path, 1, 0,
+                         fmt::format("{}: {} waived", scenario.name, counted(waived.size(), "check")), joined(waived)});
   }
   if (contents.comparison)
     for (const ScenarioComparison& scenario : contents.comparison->scenarios)
       if (!scenario.regressions.empty())
-        errors.push_back({"error", scenario.path, 1, 0, scenario.name + " is worse than its baseline",
+        errors.push_back({"error", scenario.path, 1, 0, scenario.name + " regressed against the baseline",
                           joined(scenario.regressions)});
-  for (std::vector<Annotation>* annotations : {&errors, &warnings})
+  for (std::vector<Annotation>* annotations : {&errors, &warnings, &notices})
     for (Annotation& annotation : *annotations) annotation.file = below(root, annotation.file);
-  return commands(std::move(errors), "errors") + commands(std::move(warnings), "warnings");
+  return commands(std::move(errors), "errors") + commands(std::move(warnings), "warnings") +
+         commands(std::move(notices), "notices");
 }
 
 }  // namespace wavetank::reports

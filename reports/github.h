@@ -12,9 +12,9 @@ namespace wavetank::reports {
 constexpr size_t kMostAnnotations = 10;
 constexpr size_t kMostSummaryBytes = 1024 * 1024;
 
-/// Workflow commands for a step's output: an error for each scenario that failed or became worse than its baseline, a
-/// warning for each that is inconclusive, or lacks late records that it does not expect to. Of more than ten of a level
-/// the last says how many more there are. Paths below `root` are told from there on.
+/// Workflow commands for a step's output. Each scenario gets an error if it failed or regressed; a warning if it is
+/// inconclusive, has caveats, or dropped late records unexpectedly; and a notice if checks were waived. Of more than
+/// ten of a level, the last names the rest. Paths below `root` are made relative to it.
 std::string to_annotations(const Contents& contents, const std::string& root);
 
 /// The results as Markdown: the verdict, a table of scenarios, what failed and how to see it again, the comparison with

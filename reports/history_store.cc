@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "reports/formats/remarks.h"
 #include "reports/history_schema.h"
 #include "reports/words.h"
 
@@ -28,12 +29,6 @@ int64_t number_of(sqlite3* connection, const char* insert, const char* select, c
   Statement finding(connection, select);
   finding.bind(1, name);
   return finding.step() ? finding.number(0) : 0;
-}
-
-/// By what name a scenario goes: its own, with its path where the suite has several of that name.
-std::string historic_name(const scenarios::SuiteResult& suite, const std::string& name, const std::string& path) {
-  const auto named = std::ranges::count(suite.scenarios, name, &scenarios::ScenarioResult::name);
-  return named > 1 ? fmt::format("{} ({})", name, path) : name;
 }
 
 }  // namespace
@@ -80,7 +75,7 @@ Result<HistoryStore::Added> HistoryStore::add(const scenarios::SuiteResult& suit
   for (const scenarios::RunResult& run : suite.runs) {
     const int64_t scenario =
         number_of(connection, "INSERT OR IGNORE INTO scenarios (name) VALUES (?1)",
-                  "SELECT id FROM scenarios WHERE name = ?1", historic_name(suite, run.scenario, run.path));
+                  "SELECT id FROM scenarios WHERE name = ?1", distinct_name(suite, run.scenario, run.path));
     const auto begin = [&](Statement& statement) {
       statement.reset();
       statement.bind(1, build_number);
@@ -185,7 +180,7 @@ Result<std::vector<Trend>> trends_for(HistoryStore& store, const scenarios::Suit
   if (!known) return tl::unexpected(known.error());
   std::vector<std::string> wanted;
   for (const scenarios::ScenarioResult& scenario : suite.scenarios)
-    if (const std::string name = historic_name(suite, scenario.name, scenario.path);
+    if (const std::string name = distinct_name(suite, scenario.name, scenario.path);
         std::ranges::find(*known, name) != known->end())
       wanted.push_back(name);
   if (wanted.empty()) return std::vector<Trend>();

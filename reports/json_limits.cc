@@ -47,7 +47,9 @@ Result<void> JsonLimits::scan_outside_string(char byte) {
         return refusal(fmt::format("nested in more than {} levels, which is the limit", limits::kNesting));
       [[fallthrough]];
     case ',':
-      ++values_;
+      if (++values_ > limits::kResultsValues)
+        return refusal(
+            fmt::format("the file has more values than the limit of {} million", limits::kResultsValues / 1'000'000));
       token_bytes_ = 0;
       break;
     case '}':

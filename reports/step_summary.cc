@@ -2,9 +2,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <algorithm>
-
+#include "env/escape.h"
 #include "reports/comparison_table.h"
+#include "reports/formats/remarks.h"
 #include "reports/github.h"
 #include "reports/ink.h"
 #include "reports/summary.h"
@@ -14,24 +14,12 @@
 namespace wavetank::reports {
 namespace {
 
+using escape::markdown;
 using scenarios::ScenarioResult;
 using Conclusion = ScenarioResult::Conclusion;
 
-constexpr std::string_view kLeftOut = "\n\n**The rest is left out: a summary may not be larger than {} bytes.**\n";
-
-/// A text that is no markup, on one line.
-std::string plain(std::string_view text) {
-  std::string out;
-  for (const char c : printable(text)) {
-    if (c == '\n' || c == '\t')
-      out += ' ';
-    else if (std::string_view("\\`*_{}[]<>#+|~!&").find(c) != std::string_view::npos)
-      out += fmt::format("&#{};", static_cast<unsigned>(static_cast<unsigned char>(c)));
-    else
-      out += c;
-  }
-  return out;
-}
+/// Pieces of Markdown, each ending in a newline. The summary can be cut after any of them.
+using Pieces = std::vector<std::string>;
 
 std::string_view mark(Conclusion conclusion) {
   switch (conclusion) {
@@ -47,84 +35,114 @@ std::string_view mark(Conclusion conclusion) {
   return "?";
 }
 
-std::string figures(const scenarios::RecoveryStatistics& recovery) {
+std::string name_cell(const scenarios::SuiteResult& suite, const std::string& name, const std::string& path) {
+  return markdown(distinct_name(suite, name, path));
+}
+
+std::string recovery_figures(const scenarios::RecoveryStatistics& recovery) {
   if (recovery.episodes == 0) return "– | – | –";
-  const auto told = [&](uint32_t percent) -> std::string {
+  const auto cell = [&](uint32_t percent) -> std::string {
     for (const scenarios::RecoveryQuantile& quantile : recovery.quantiles)
       if (quantile.percent == percent)
-        return quantile_cell(percent, recovery.episodes, (quantile.unbounded ? "> " : "") + for_people(quantile.value));
+        return quantile_cell(percent, recovery.episodes, duration_or_bound(quantile.value, quantile.unbounded));
     return "–";
   };
-  return fmt::format("{} | {} | {}", told(50), told(99), longest_of(recovery));
+  return fmt::format("{} | {} | {}", cell(50), cell(99), longest_of(recovery));
 }
 
-std::string headline_of(const Contents& contents) {
-  std::string text = fmt::format("## Wavetank: {}\n\n", plain(verdict_of(contents).in_a_sentence()));
-  for (const std::string& sentence : summary_of(contents)) text += plain(sentence) + "\n";
-  return text + "\n";
+std::string consumer_figures(const std::optional<scenarios::ConsumerView>& consumer) {
+  if (!consumer) return "– | –";
+  const scenarios::OutputLatency& latency = consumer->latency;
+  return fmt::format("{} | {}", duration_or_bound(consumer->longest_gap.length, consumer->longest_gap.censored),
+                     latency.results == 0 ? "–" : duration_or_bound(latency.p99, latency.p99_censored));
 }
 
-std::string table_of(const scenarios::SuiteResult& suite) {
-  std::string text = "| | scenario | runs | failing | recovery p50 | p99 | max |\n|---|---|--:|--:|--:|--:|--:|\n";
+void add_headline(Pieces& pieces, const Contents& contents) {
+  pieces.push_back(fmt::format("## Wavetank: {}\n\n", markdown(verdict_of(contents).in_a_sentence())));
+  for (const std::string& sentence : summary_of(contents)) pieces.push_back(markdown(sentence) + "\n");
+}
+
+void add_scenario_table(Pieces& pieces, const scenarios::SuiteResult& suite) {
+  pieces.emplace_back(
+      "\n| | scenario | runs | failed | recovery p50 | p99 | max | output gap | latency p99 | waived checks |\n"
+      "|---|---|--:|--:|--:|--:|--:|--:|--:|--:|\n");
   for (const ScenarioResult& scenario : suite.scenarios)
-    text += fmt::format("| {} | {} | {} | {} | {} |\n", mark(scenario.conclusion), plain(scenario.name), scenario.runs,
-                        scenario.failing, figures(scenario.recovery));
-  return text;
+    pieces.push_back(fmt::format("| {} | {} | {} | {} | {} | {} | {} |\n", mark(scenario.conclusion),
+                                 name_cell(suite, scenario.name, scenario.path), scenario.runs, scenario.failing,
+                                 recovery_figures(scenario.recovery), consumer_figures(scenario.consumer),
+                                 waived_checks(runs_of_scenario(suite, scenario)).size()));
 }
 
-/// A scenario that is not passed: why, and how to see it.
-std::string trouble_of(const scenarios::SuiteResult& suite, const ScenarioResult& scenario) {
-  std::string text = fmt::format("\n### {} {}\n\n", mark(scenario.conclusion), plain(scenario.name));
-  for (const std::string& reason : scenario.reasons) text += fmt::format("- {}\n", plain(reason));
-  for (const scenarios::RunResult& run : suite.runs) {
-    if (run.scenario != scenario.name || run.path != scenario.path || !failing(suite, run)) continue;
-    text += fmt::format("- seed {}: {}\n\n  ```sh\n  {}\n  ```\n", run.seed, plain(headline(run)),
-                        printable(first_line(reproduce_command(run, suite.settings))));
-  }
-  return text;
-}
-
-std::string comparison_of(const Comparison& comparison) {
-  std::string text = fmt::format(
-      "\n## Against the baseline: {}\n\n",
-      comparison.regressed == 0 ? "nothing became worse" : counted(comparison.regressed, "scenario") + " became worse");
-  text += "| | scenario | failing before | now | recovery p50 | p99 | max |\n|---|---|--:|--:|--:|--:|--:|\n";
+void add_baseline_table(Pieces& pieces, const scenarios::SuiteResult& suite, const Comparison& comparison) {
+  pieces.push_back(fmt::format(
+      "\n## Compared with the baseline: {}\n\n"
+      "| | scenario | failed in the baseline | failed now | recovery p50 | p99 | max |\n"
+      "|---|---|--:|--:|--:|--:|--:|\n",
+      comparison.regressed == 0 ? "no regressions" : counted(comparison.regressed, "scenario") + " regressed"));
+  Pieces details = {"\n"};
   for (const ScenarioComparison& scenario : comparison.scenarios) {
+    const std::string name = name_cell(suite, scenario.name, scenario.path);
     std::vector<std::string> cells;
-    for (const RecoveryChange& change : scenario.recovery) cells.push_back(recovery_cell(change));
+    for (const RecoveryChange& change : scenario.recovery) cells.push_back(markdown(recovery_cell(change)));
     cells.resize(3, "–");
-    text += fmt::format("| {} | {} | {} of {} | {} of {} | {} |\n", scenario.regressions.empty() ? "" : "❌",
-                        plain(scenario.name), scenario.failing_before, scenario.runs_before, scenario.failing,
-                        scenario.runs, fmt::join(cells, " | "));
-  }
-  for (const ScenarioComparison& scenario : comparison.scenarios)
+    pieces.push_back(fmt::format("| {} | {} | {} of {} | {} of {} | {} |\n", scenario.regressions.empty() ? "" : "❌",
+                                 name, scenario.failing_before, scenario.runs_before, scenario.failing, scenario.runs,
+                                 fmt::join(cells, " | ")));
     if (!scenario.changed.empty())
-      text += fmt::format("\n- {} has changed: {}", plain(scenario.name), plain(scenario.changed));
-  for (const ScenarioComparison& scenario : comparison.scenarios)
+      details.push_back(
+          fmt::format("- {} differs from the baseline's scenario: {}\n", name, markdown(scenario.changed)));
     for (const std::string& worse : scenario.regressions)
-      text += fmt::format("\n- **{}**: {}", plain(scenario.name), plain(worse));
-  return text + "\n";
+      details.push_back(fmt::format("- **{}**: {}\n", name, markdown(worse)));
+  }
+  if (details.size() > 1) pieces.insert(pieces.end(), details.begin(), details.end());
+}
+
+/// Why a scenario did not pass, and the command that reproduces each failure.
+void add_failures(Pieces& pieces, const scenarios::SuiteResult& suite, const ScenarioResult& scenario) {
+  pieces.push_back(
+      fmt::format("\n### {} {}\n\n", mark(scenario.conclusion), name_cell(suite, scenario.name, scenario.path)));
+  for (const std::string& reason : scenario.reasons) pieces.push_back(fmt::format("- {}\n", markdown(reason)));
+  for (const scenarios::RunResult* run : runs_of_scenario(suite, scenario)) {
+    if (!failing(suite, *run)) continue;
+    std::string advice;
+    for (const faults::Finding& finding : run->findings)
+      if (!finding.advice.empty()) advice += fmt::format("\n  {}\n", markdown(finding.advice));
+    // The command is one line that begins with "wavetank", so it cannot close its fence.
+    pieces.push_back(fmt::format("- seed {}: {}\n{}\n  ```sh\n  {}\n  ```\n", run->seed, markdown(headline(*run)),
+                                 advice, escape::terminal(reproduce_command(*run, suite.settings))));
+  }
+}
+
+void add_limitations(Pieces& pieces, const scenarios::SuiteResult& suite) {
+  Pieces section = {"\n### Waived checks and caveats\n\n"};
+  for (const ScenarioResult& scenario : suite.scenarios) {
+    const std::string name = name_cell(suite, scenario.name, scenario.path);
+    for (const WaivedCheck& check : waived_checks(runs_of_scenario(suite, scenario)))
+      section.push_back(fmt::format("- **{}**: {}\n", name, markdown(check.sentence(scenario.runs))));
+    for (const std::string& caveat : scenario.caveats)
+      section.push_back(fmt::format("- **{}**: {}\n", name, markdown(caveat)));
+  }
+  if (section.size() > 1) pieces.insert(pieces.end(), section.begin(), section.end());
 }
 
 }  // namespace
 
 std::string to_step_summary(const Contents& contents, size_t most_bytes) {
-  std::string text = headline_of(contents) + table_of(contents.suite);
-  if (contents.comparison) text += comparison_of(*contents.comparison);
+  Pieces pieces;
+  add_headline(pieces, contents);
+  add_scenario_table(pieces, contents.suite);
+  if (contents.comparison) add_baseline_table(pieces, contents.suite, *contents.comparison);
   for (const ScenarioResult& scenario : contents.suite.scenarios)
     if (scenario.conclusion == Conclusion::kFailed || scenario.conclusion == Conclusion::kInconclusive)
-      text += trouble_of(contents.suite, scenario);
+      add_failures(pieces, contents.suite, scenario);
+  add_limitations(pieces, contents.suite);
+
+  std::string text = fmt::format("{}", fmt::join(pieces, ""));
   if (text.size() <= most_bytes) return text;
-  const std::string left_out = fmt::format(fmt::runtime(kLeftOut), most_bytes);
-  // At the end of a line, so that no character and no cell is cut in two.
-  const size_t room = most_bytes > left_out.size() ? most_bytes - left_out.size() : 0;
-  const size_t end = text.rfind('\n', room);
-  text.resize(end == std::string::npos ? 0 : end);
-  // A line of code that is cut from the line that closes it would swallow the rest.
-  size_t fences = 0;
-  for (size_t at = 0; (at = text.find("```", at)) != std::string::npos; at += 3) ++fences;
-  if (fences % 2 == 1) text.resize(text.rfind("```"));
-  return text + left_out;
+  const std::string notice = fmt::format("\n**Truncated: a step summary is limited to {} bytes.**\n", most_bytes);
+  for (; !pieces.empty() && text.size() + notice.size() > most_bytes; pieces.pop_back())
+    text.resize(text.size() - pieces.back().size());
+  return text + notice;
 }
 
 }  // namespace wavetank::reports

@@ -6,21 +6,21 @@
 #include "reports/formats/junit.h"
 #include "reports/formats/open_metrics.h"
 #include "reports/formats/perfetto.h"
+#include "reports/formats/suite_metrics.h"
 #include "reports/page/page.h"
 
 namespace wavetank::reports {
 namespace {
 
 constexpr Format kFormats[] = {
-    {"json", ".json", "Writes all results as JSON", to_json},
-    {"junit", ".xml", "Writes all results as JUnit XML", to_junit},
-    {"html", ".html", "Writes a report for people, one HTML file that needs nothing else",
+    {"json", ".json", "Write all results as JSON", to_json},
+    {"junit", ".xml", "Write JUnit XML, one test case per run", to_junit},
+    {"html", ".html", "Write a self-contained HTML report",
      [](const Contents& contents) { return html_page(contents); }},
-    {"csv", ".csv", "Writes the recoveries as CSV, a line each",
-     [](const Contents& contents) { return to_csv(contents.suite); }},
-    {"openmetrics", ".om", "Writes figures and the course of runs as OpenMetrics text",
-     [](const Contents& contents) { return to_open_metrics(contents.suite); }},
-    {"perfetto", ".perfetto-trace", "Writes a trace for ui.perfetto.dev: nodes, tasks, faults, recoveries, checkpoints",
+    {"csv", ".csv", "Write CSV, one row per recovery", [](const Contents& contents) { return to_csv(contents.suite); }},
+    {"prometheus", ".prom", "Write metrics for Pushgateway or node_exporter's textfile collector", to_prometheus},
+    {"openmetrics", ".om", "Write timestamped metrics and each run's time series as OpenMetrics", to_open_metrics},
+    {"perfetto", ".perfetto-trace", "Write a timeline of nodes, tasks, faults and checkpoints for ui.perfetto.dev",
      [](const Contents& contents) { return to_perfetto(contents.suite); }},
 };
 

@@ -79,6 +79,9 @@ Result<scenarios::SuiteResult> read_results(const JsonValue& document) {
   JsonReading reading;
   reading.read(document, suite);
   if (!reading.ok()) return make_error(ErrorCode::kInvalid, reading.trouble());
+  // The second release wrote `met` without its count.
+  if (suite.exploration && suite.exploration->meetings == 0)
+    suite.exploration->meetings = suite.exploration->met.size();
   if (!is_valid_shard(suite.shard))
     return make_error(ErrorCode::kInvalid, fmt::format(R"(shard: expected a shard such as "2/4", found "{}")",
                                                        escape::excerpt(suite.shard)));

@@ -2,10 +2,14 @@
 #include "reports/formats/junit.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include <map>
 #include <pugixml.hpp>
 #include <sstream>
 
+#include "env/escape.h"
+#include "reports/formats/remarks.h"
 #include "reports/late_records.h"
 #include "reports/shrunk_text.h"
 #include "reports/summary.h"
@@ -15,17 +19,8 @@
 namespace wavetank::reports {
 namespace {
 
-/// Only what XML 1.0 allows: pugixml would write control characters, and readers then refuse the whole file.
-std::string for_xml(std::string_view text) {
-  std::string allowed = printable(text);
-  // U+FFFE and U+FFFF are characters of UTF-8 but not of XML.
-  for (const std::string_view refused : {"\xEF\xBF\xBE", "\xEF\xBF\xBF"})
-    for (size_t place; (place = allowed.find(refused)) != std::string::npos;) allowed.replace(place, 3, "\xEF\xBF\xBD");
-  return allowed;
-}
-
 void set(pugi::xml_node node, const char* name, std::string_view value) {
-  node.append_attribute(name).set_value(for_xml(value).c_str());
+  node.append_attribute(name).set_value(escape::xml_characters(value).c_str());
 }
 
 std::string seconds(Duration duration) {
@@ -39,7 +34,7 @@ void add_problem(pugi::xml_node test, const char* element, std::string_view type
   pugi::xml_node node = test.append_child(element);
   set(node, "type", type);
   set(node, "message", message);
-  node.text().set(for_xml(text).c_str());
+  node.text().set(escape::xml_characters(text).c_str());
 }
 
 struct Tally {
@@ -68,66 +63,116 @@ std::string story(const scenarios::RunResult& run, const std::vector<std::string
     if (finding.verdict != faults::Verdict::kViolated) continue;
     text += fmt::format("{}: {}\n  {}\n", finding.invariant, finding.summary, finding.sentence);
     for (const std::string& witness : finding.witnesses) text += fmt::format("  - {}\n", witness);
+    if (!finding.advice.empty()) text += fmt::format("  {}\n", finding.advice);
   }
   text += "reproduce: " + reproduce_command(run, settings) + "\n";
   if (!run.reproducer.empty()) text += "reproducer: " + run.reproducer + "\n";
   return text + shrunk_lines(run, 0, Ink(false));
 }
 
-void add_run(pugi::xml_node suite_node, Tally& tally, const scenarios::SuiteResult& suite,
-             const scenarios::RunResult& run) {
-  pugi::xml_node test = suite_node.append_child("testcase");
-  set(test, "classname", run.scenario);
-  set(test, "name", fmt::format("seed {}", run.seed));
-  set(test, "time", seconds(run.wall_time));
-  ++tally.tests;
-  tally.time += run.wall_time;
-  // No element of the dialect says that a run proves little, or that its results lack something, but this text does.
-  std::string remark;
-  if (const faults::LedgerEntry* idle = struck_in_vain(run))
-    remark = idle->id + " struck a worker that ran no task: there was nothing to recover from\n";
-  if (lacks_late(suite, run)) remark += late_advice(run) + "\n";
-  if (!remark.empty()) test.append_child("system-out").text().set(for_xml(remark).c_str());
-  if (!failing(suite, run)) return;
-  const bool error = scenarios::has_no_result(run.outcome) || run.outcome == scenarios::Outcome::kNondeterministic;
-  ++(error ? tally.errors : tally.failures);
-  add_problem(test, error ? "error" : "failure", name_of(run.outcome), headline(run), story(run, suite.settings));
-}
-
-/// The verdicts over all runs, as a test case, for readers that know nothing above test cases.
-void add_verdict(pugi::xml_node suite_node, Tally& tally, const scenarios::ScenarioResult& scenario) {
-  if (scenario.reasons.empty()) return;
-  pugi::xml_node test = suite_node.append_child("testcase");
-  set(test, "classname", scenario.name);
-  set(test, "name", "over all seeds");
-  set(test, "time", "0.000");
-  ++tally.tests;
+/// What a run's test case has to say besides its verdict.
+std::string remarks_on(const scenarios::SuiteResult& suite, const scenarios::RunResult& run) {
   std::string text;
-  for (const std::string& reason : scenario.reasons) text += reason + "\n";
-  ++(scenario.failed_over_suite ? tally.failures : tally.errors);
-  add_problem(test, scenario.failed_over_suite ? "failure" : "error",
-              scenario.failed_over_suite ? "failed" : "inconclusive", scenario.reasons.front(), text);
+  const auto cause = [](const std::string& reason) { return reason.empty() ? "" : " (" + reason + ")"; };
+  if (run.consumer) {
+    const scenarios::OutputGap& gap = run.consumer->longest_gap;
+    const scenarios::OutputLatency& latency = run.consumer->latency;
+    text += fmt::format("longest output gap: {}{}\n", duration_or_bound(gap.length, gap.censored), cause(gap.cause));
+    if (latency.results > 0)
+      text += fmt::format("end-to-end latency: p50 {}, p99 {}, max {}{}\n",
+                          duration_or_bound(latency.p50, latency.p50_censored),
+                          duration_or_bound(latency.p99, latency.p99_censored),
+                          duration_or_bound(latency.max, latency.censored > 0), cause(latency.cause));
+  }
+  for (const WaivedCheck& check : waived_checks({&run}))
+    text += fmt::format("waived: {}: {}\n", check.check, check.reason);
+  for (const std::string& caveat : run.caveats) text += fmt::format("caveat: {}\n", caveat);
+  if (const faults::LedgerEntry* idle = struck_in_vain(run))
+    text += fmt::format("fault {} hit a worker without tasks, so no recovery was tested\n", idle->id);
+  if (lacks_late(suite, run)) text += late_advice(run) + "\n";
+  return text;
 }
 
-/// What has become of the scenario since the baseline, as a test case.
-void add_comparison(pugi::xml_node suite_node, Tally& tally, const Comparison& comparison,
-                    const scenarios::ScenarioResult& scenario) {
-  for (const ScenarioComparison& compared : comparison.scenarios) {
-    if (compared.name != scenario.name || compared.path != scenario.path ||
-        compared.presence != ScenarioComparison::Presence::kBoth)
-      continue;
-    pugi::xml_node test = suite_node.append_child("testcase");
-    set(test, "classname", scenario.name);
-    set(test, "name", "against the baseline");
-    set(test, "time", "0.000");
-    ++tally.tests;
-    if (compared.regressions.empty()) continue;
-    std::string text;
-    for (const std::string& worse : compared.regressions) text += worse + "\n";
-    ++tally.failures;
-    add_problem(test, "failure", "worse", compared.regressions.front(), text);
+/// The <testsuite> of one scenario.
+class ScenarioCases {
+ public:
+  /// `taken` counts the class and case names used so far in the document.
+  ScenarioCases(pugi::xml_node root, const scenarios::SuiteResult& suite, const scenarios::ScenarioResult& scenario,
+                std::map<std::string, uint64_t>& taken)
+      : node_(root.append_child("testsuite")),
+        suite_(suite),
+        scenario_(scenario),
+        name_(distinct_name(suite, scenario.name, scenario.path)),
+        taken_(taken) {
+    set(node_, "name", name_);
+    set(node_, "file", scenario.path);
   }
-}
+
+  Tally write(const Comparison* comparison) {
+    const std::vector<const scenarios::RunResult*> runs = runs_of_scenario(suite_, scenario_);
+    for (const scenarios::RunResult* run : runs) add_run(*run);
+    add_verdict();
+    if (comparison) add_comparison(*comparison);
+    const std::vector<WaivedCheck> waived = waived_checks(runs);
+    for (const WaivedCheck& check : waived)
+      set(add_case("check " + check.check).append_child("skipped"), "message", check.sentence(runs.size()));
+    tally_.write(node_);
+    if (!waived.empty()) set(node_, "skipped", std::to_string(waived.size()));
+    return tally_;
+  }
+
+ private:
+  pugi::xml_node add_case(const std::string& name, Duration time = {}) {
+    // GitLab keeps only one of several cases with the same name.
+    const uint64_t number = ++taken_[name_ + "\n" + name];
+    pugi::xml_node test = node_.append_child("testcase");
+    set(test, "classname", name_);
+    set(test, "name", number == 1 ? name : fmt::format("{} #{}", name, number));
+    set(test, "time", seconds(time));
+    ++tally_.tests;
+    tally_.time += time;
+    return test;
+  }
+
+  void add_run(const scenarios::RunResult& run) {
+    pugi::xml_node test = add_case(fmt::format("seed {}", run.seed), run.wall_time);
+    if (const std::string remarks = remarks_on(suite_, run); !remarks.empty())
+      test.append_child("system-out").text().set(escape::xml_characters(remarks).c_str());
+    if (!failing(suite_, run)) return;
+    const bool error = scenarios::has_no_result(run.outcome) || run.outcome == scenarios::Outcome::kNondeterministic;
+    ++(error ? tally_.errors : tally_.failures);
+    add_problem(test, error ? "error" : "failure", name_of(run.outcome), headline(run), story(run, suite_.settings));
+  }
+
+  /// The verdicts over all runs, as a test case, for readers that know nothing above test cases.
+  void add_verdict() {
+    if (scenario_.reasons.empty()) return;
+    const bool failed = scenario_.failed_over_suite;
+    ++(failed ? tally_.failures : tally_.errors);
+    add_problem(add_case("over all seeds"), failed ? "failure" : "error", failed ? "failed" : "inconclusive",
+                scenario_.reasons.front(), fmt::format("{}\n", fmt::join(scenario_.reasons, "\n")));
+  }
+
+  void add_comparison(const Comparison& comparison) {
+    for (const ScenarioComparison& compared : comparison.scenarios) {
+      if (compared.name != scenario_.name || compared.path != scenario_.path ||
+          compared.presence != ScenarioComparison::Presence::kBoth)
+        continue;
+      const pugi::xml_node test = add_case("against the baseline");
+      if (compared.regressions.empty()) continue;
+      ++tally_.failures;
+      add_problem(test, "failure", "worse", compared.regressions.front(),
+                  fmt::format("{}\n", fmt::join(compared.regressions, "\n")));
+    }
+  }
+
+  pugi::xml_node node_;
+  const scenarios::SuiteResult& suite_;
+  const scenarios::ScenarioResult& scenario_;
+  std::string name_;
+  std::map<std::string, uint64_t>& taken_;
+  Tally tally_;
+};
 
 /// The whole as a test case of its own, where no other says that it is not good: interrupted, or nothing ran.
 void add_whole(pugi::xml_node root, Tally& all, const Contents& contents, const SuiteVerdict& verdict) {
@@ -156,18 +201,9 @@ std::string to_junit(const Contents& contents) {
   const SuiteVerdict verdict = verdict_of(contents);
   set(root, "name", "wavetank: " + in_small_letters(verdict.word));
   Tally all;
-  for (const scenarios::ScenarioResult& scenario : suite.scenarios) {
-    pugi::xml_node node = root.append_child("testsuite");
-    set(node, "name", scenario.name);
-    set(node, "file", scenario.path);
-    Tally tally;
-    for (const scenarios::RunResult& run : suite.runs)
-      if (run.scenario == scenario.name && run.path == scenario.path) add_run(node, tally, suite, run);
-    add_verdict(node, tally, scenario);
-    if (contents.comparison) add_comparison(node, tally, *contents.comparison, scenario);
-    tally.write(node);
-    all += tally;
-  }
+  std::map<std::string, uint64_t> taken;
+  for (const scenarios::ScenarioResult& scenario : suite.scenarios)
+    all += ScenarioCases(root, suite, scenario, taken).write(contents.comparison);
   if (verdict.exit_code != scenarios::exit_codes::kHeld && all.failures + all.errors == 0)
     add_whole(root, all, contents, verdict);
   all.write(root);

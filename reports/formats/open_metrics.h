@@ -1,16 +1,16 @@
-// Results as metrics in text, for Prometheus and what reads its formats: figures of scenarios, and the course of runs.
+// Results as OpenMetrics, for backfilling into Prometheus: the suite's metrics and the time series of its runs.
 #pragma once
 
 #include <string>
 
-#include "scenarios/result.h"
+#include "reports/contents.h"
 
 namespace wavetank::reports {
 
-/// OpenMetrics text, restricted to what Prometheus' older text format has too, so that readers of either take it. Every
-/// sample has a timestamp: the virtual time since the run began, in whole seconds; the figures of a scenario stand at
-/// the end of its longest run. Of several samples within a second the last is taken. Runs whose course the results
-/// keep have their progress, and all have their recoveries and faults.
-std::string to_open_metrics(const scenarios::SuiteResult& suite);
+/// Every sample is dated `contents.metrics_start` plus its simulated time, in whole seconds; of several samples within
+/// a second the last is kept. All runs have their recoveries and faults, and those that kept it have their progress.
+/// Only syntax that the Prometheus text format also has is used.
+std::string to_open_metrics(const Contents& contents);
+inline std::string to_open_metrics(const scenarios::SuiteResult& suite) { return to_open_metrics(Contents{suite}); }
 
 }  // namespace wavetank::reports

@@ -8,7 +8,7 @@
 #include <map>
 #include <vector>
 
-#include "reports/described_json.h"
+#include "env/escape.h"
 #include "reports/words.h"
 
 namespace wavetank::reports {
@@ -19,24 +19,10 @@ using scenarios::RunResult;
 /// A text in quotes. A backslash goes by its number: Perfetto takes the quote of `\\"` for an escaped one, and then
 /// loses what follows.
 std::string quoted(std::string_view text) {
-  std::string out = "\"";
-  for (const char c : printable(text)) switch (c) {
-      case '"':
-        out += "\\\"";
-        break;
-      case '\\':
-        out += "\\u005c";
-        break;
-      case '\n':
-        out += "\\n";
-        break;
-      case '\t':
-        out += "\\t";
-        break;
-      default:
-        out += c;
-    }
-  return out + "\"";
+  std::string out = escape::json(text);
+  for (size_t at = out.find('\\'); at != std::string::npos; at = out.find('\\', at + 2))
+    if (out[at + 1] == '\\') out.replace(at + 1, 1, "u005c");
+  return out;
 }
 
 /// Microseconds, as the format has it, with the nanoseconds behind the point.

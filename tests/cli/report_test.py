@@ -102,7 +102,7 @@ class Results(unittest.TestCase):
 
         baseline = self.changed("whole", faster)
         done = self.wavetank(0, "report", self.shard("whole"), "--baseline", baseline)
-        self.assertRegex(done.stdout, r"worse: recovery p50 .* → .* \(95 % interval of the change \+")
+        self.assertRegex(done.stdout, r"regression: recovery p50 .* → .* \(95 % confidence interval of the change: \+")
         self.assertTrue(done.stdout.endswith("\nWORSE THAN BEFORE\n"), done.stdout)
         for flag in ("--fail-on-regression", "--fail-on-verdict"):
             self.wavetank(1, "report", self.shard("whole"), "--baseline", baseline, flag)
@@ -124,7 +124,7 @@ class Results(unittest.TestCase):
         with open(self.path("now.html"), encoding="utf-8") as page:
             self.assertIn("</span>Worse than before</h1>", page.read())
         done = self.wavetank(1, "report", self.path("now.json"), "--fail-on-verdict")
-        self.assertIn("Against the baseline", done.stdout, "the results bring their comparison")
+        self.assertIn("Compared with the baseline", done.stdout, "the results bring their comparison")
         self.wavetank(0, "run", SCENARIO, "--seeds", "16", "--baseline", self.shard("whole"))
         done = self.wavetank(2, "run", SCENARIO, "--baseline", self.path("no.json"))
         self.assertIn("--baseline", done.stderr)
@@ -138,7 +138,7 @@ class Results(unittest.TestCase):
 
         done = self.wavetank(1, "report", self.changed("whole", violated), "--baseline", self.shard("whole"),
                              "--fail-on-regression", "--junit", self.path("results.xml"))
-        self.assertIn("is violated, which it was not in 16 runs before (seed 4)", done.stdout)
+        self.assertIn("violated (seed 4), not seen in 16 runs of the baseline", done.stdout)
         cases = xml.etree.ElementTree.parse(self.path("results.xml")).getroot().iter("testcase")
         worse = [case for case in cases if case.get("name") == "against the baseline"]
         self.assertEqual(len(worse), 1)
@@ -153,7 +153,7 @@ class Results(unittest.TestCase):
         self.wavetank(6, "report", path, "--fail-on-verdict")
 
     def test_every_document_is_written_by_report_as_by_run(self):
-        kinds = ("json", "junit", "html", "csv", "openmetrics")
+        kinds = ("json", "junit", "html", "csv", "openmetrics", "prometheus")
         told = [word for kind in kinds for word in (f"--{kind}", self.path(f"run.{kind}"))]
         self.wavetank(0, "run", SCENARIO, "--seed", "1", *told)
         told = [word for kind in kinds for word in (f"--{kind}", self.path(f"report.{kind}"))]
@@ -167,7 +167,7 @@ class Results(unittest.TestCase):
         self.assertEqual([row["faults"] for row in rows], ["crash", "cut-off"])
 
     def test_with_a_fixed_date_two_runs_write_the_same_bytes(self):
-        kinds = ("json", "junit", "html", "csv", "openmetrics")
+        kinds = ("json", "junit", "html", "csv", "openmetrics", "prometheus")
         for turn in ("one", "two"):
             told = [word for kind in kinds for word in (f"--{kind}", self.path(f"{turn}.{kind}"))]
             self.wavetank(0, "run", SCENARIO, "--seeds", "2", *told, SOURCE_DATE_EPOCH="1772373900")
@@ -177,7 +177,7 @@ class Results(unittest.TestCase):
                 self.assertEqual(text, two.read(), kind)
             self.assertEqual("2026-03-01 14:05 UTC" in text, kind in ("json", "html"), kind)
         done = self.wavetank(0, "run", "smoke", "--html", self.path("now.html"), SOURCE_DATE_EPOCH="today")
-        self.assertEqual(done.stderr.count("no number of seconds since 1970"), 1)
+        self.assertEqual(done.stderr.count("is not a number of seconds since 1970"), 1)
         with open(self.path("now.html"), encoding="utf-8") as page:
             self.assertRegex(page.read(), r"Run on</dt><dd>\d{4}-\d\d-\d\d \d\d:\d\d \S+</dd>")
 
@@ -234,6 +234,44 @@ class Results(unittest.TestCase):
         done = self.wavetank(2, "report", self.path("no.json"))
         self.assertIn("no.json: No such file", done.stderr)
         self.wavetank(2, "report")
+
+    def test_large_files_are_read_up_to_the_limits_and_refused_beyond(self):
+        with open(self.shard("a"), encoding="utf-8") as file:
+            padded = file.read().replace("{", "{" + " " * 40_000_000, 1)
+        with open(self.path("large.json"), "w", encoding="utf-8") as file:
+            file.write(padded)
+        piped = subprocess.run([BINARY, "report", "-"], input=padded, capture_output=True, text=True, check=True)
+        self.assertEqual(piped.stdout, self.wavetank(0, "report", self.path("large.json")).stdout)
+        os.truncate(self.path("large.json"), 5 << 30)
+        self.assertIn("limit of 1024 MiB", self.wavetank(2, "report", self.path("large.json")).stderr)
+        self.assertIn("not a JSON object", self.wavetank(2, "report", "/dev/zero").stderr)
+
+    def test_a_damaged_comparison_is_not_dropped_in_silence(self):
+        path = self.changed("a", lambda results: results.update(comparison={"regressed": 1}))
+        self.assertIn("comparison: ", self.wavetank(2, "report", path, "--fail-on-verdict").stderr)
+
+    def test_metrics_are_dated_from_a_given_start(self):
+        for start in ("1772373900", "2026-03-01T14:05:00Z", "2026-03-01T15:05:00+01:00"):
+            self.wavetank(0, "report", self.shard("a"), "-o", self.path("m.om"), "--openmetrics-start", start)
+            with open(self.path("m.om"), encoding="utf-8") as file:
+                self.assertEqual(min(map(int, re.findall(r"(?m)^wavetank_.* (\d+)$", file.read()))), 1772373900, start)
+        for start in ("yesterday", "2026-02-30", "2026-03-01T14:05:00", "1772373900000"):
+            done = self.wavetank(2, "report", self.shard("a"), "-o", self.path("m.om"), "--openmetrics-start", start)
+            self.assertIn("--openmetrics-start: expected", done.stderr)
+
+    def test_a_users_text_becomes_no_github_command_and_a_reproduce_command_stays_whole(self):
+        def awkward(results):
+            results["settings"] = ["summary=a\n::warning::b"]
+            results["runs"][0]["outcome"] = "violated"
+            results["runs"][0]["findings"][0].update(verdict="violated", summary="x\n::warning::c ##[warning]d")
+            results["scenarios"][0].update(conclusion="failed", failing=1, summary="::warning::e", reasons=["::warning::f"])
+
+        summary = self.path("summary.md")
+        done = self.wavetank(0, "report", self.changed("a", awkward), "--format", "github", GITHUB_STEP_SUMMARY=summary)
+        others = [line for line in done.stdout.splitlines() if not re.match("::(error|notice) file=", line)]
+        self.assertNotRegex("\n".join(others), r"(?m)^\s*::|##\[")
+        with open(summary, encoding="utf-8") as file:
+            self.assertIn("--set $'summary=a\\n::warning::b'\n", file.read())
 
     def test_github_gets_annotations_and_a_summary_behind_what_is_there(self):
         def violated(results):
@@ -354,7 +392,7 @@ expect: {{recovery_time: {{max: 1s}}}}
     @classmethod
     def formats(cls):
         """The documents that `run` offers; events and rows of a single run are none for results."""
-        offered = re.findall(r"--(\w+) FILE +Writes ", cls.run_wavetank("run", "--help").stdout)
+        offered = re.findall(r"--(\w+) FILE +Writes? ", cls.run_wavetank("run", "--help").stdout)
         return [name for name in offered if name not in ("trace", "rows")]
 
     def read(self, name):
@@ -399,6 +437,7 @@ expect: {{recovery_time: {{max: 1s}}}}
             "html": self.from_page,
             "csv": self.from_csv,
             "openmetrics": self.from_metrics,
+            "prometheus": self.from_metrics,
         }
         self.assertEqual({*readers, "perfetto"}, set(self.formats()), "a new document needs a reader here")
         for name, figures_of in readers.items():
@@ -410,7 +449,8 @@ expect: {{recovery_time: {{max: 1s}}}}
     @staticmethod
     def from_junit(text):
         root = xml.etree.ElementTree.fromstring(text)
-        return {suite.get("name"): (suite.get("tests"), suite.get("failures")) for suite in root}
+        return {suite.get("name"): (int(suite.get("tests")) - int(suite.get("skipped", 0)), suite.get("failures"))
+                for suite in root}
 
     @staticmethod
     def from_page(text):
@@ -432,7 +472,7 @@ expect: {{recovery_time: {{max: 1s}}}}
     @staticmethod
     def from_metrics(text):
         def of(metric, more=""):
-            return dict(re.findall(rf'(?m)^{metric}{{scenario="(\w+)",path="[^"]*"{more}}} (\S+) ', text))
+            return dict(re.findall(rf'(?m)^{metric}{{scenario="(\w+)",path="[^"]*"{more}}} (\S+)', text))
 
         figures = [of("wavetank_runs"), of("wavetank_failing_runs"), of("wavetank_recovery_seconds", ',quantile="0.5"'),
                    of("wavetank_recovery_max_seconds")]
@@ -446,7 +486,7 @@ expect: {{recovery_time: {{max: 1s}}}}
         for name, text in (("html", self.read("html")), ("step.md", self.read("step.md")), ("terminal", self.terminal)):
             # The terminal has the first one as figures.
             for sentence in sentences[name == "terminal":]:
-                self.assertIn(sentence, html.unescape(text), name)
+                self.assertIn(sentence, re.sub(r"\\(\W|_)", r"\1", html.unescape(text)), name)
 
     def test_what_so_few_recoveries_cannot_tell_is_called_their_maximum(self):
         for name in ("html", "step.md"):

@@ -39,6 +39,19 @@ TEST(Shard, is_found_as_each_system_says_it) {
   EXPECT_EQ(shard_of("auto", array).value(), (Shard{3, 4})) << "10, 12, 14, 16";
 }
 
+TEST(Shard, a_resubmitted_slurm_task_runs_its_own_shard) {
+  const auto task = [](const char* id, const char* lowest, const char* count) {
+    return shard_of("auto/8",
+                    {{"SLURM_ARRAY_TASK_ID", id}, {"SLURM_ARRAY_TASK_MIN", lowest}, {"SLURM_ARRAY_TASK_COUNT", count}});
+  };
+  EXPECT_EQ(task("5", "5", "1").value(), (Shard{5, 8}));
+  EXPECT_EQ(task("7", "3", "2").value(), (Shard{7, 8})) << "--array=3,7";
+  EXPECT_EQ(task("3", "0", "2").value(), (Shard{4, 8})) << "--array=0,3";
+  EXPECT_EQ(task("5", "0", "8").value(), (Shard{6, 8})) << "--array=0-7";
+  EXPECT_FALSE(task("14", "14", "1"));
+  EXPECT_FALSE(shard_of("auto/8", {{"JOB_COMPLETION_INDEX", "x"}}));
+}
+
 TEST(Shard, of_an_unknown_number_is_refused_and_so_is_none_at_all) {
   const Variables pod{{"JOB_COMPLETION_INDEX", "2"}};
   EXPECT_EQ(shard_of("auto/8", pod).value(), (Shard{3, 8}));

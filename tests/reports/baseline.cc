@@ -62,8 +62,9 @@ TEST(Baseline, the_same_results_are_the_same) {
 TEST(Baseline, a_failure_that_was_not_there_is_worse_even_once) {
   const Comparison comparison = compare(suite_of(40), suite_of(40, violating(37)), {});
   EXPECT_EQ(comparison.regressed, 1u);
-  EXPECT_EQ(only(comparison).regressions,
-            std::vector<std::string>{"exactly-once is violated, which it was not in 40 runs before (seed 37)"});
+  EXPECT_EQ(
+      only(comparison).regressions,
+      std::vector<std::string>{"new failure: exactly-once violated (seed 37), not seen in 40 runs of the baseline"});
   EXPECT_EQ(only(comparison).newly_failing_seeds, std::vector<uint64_t>{37});
   const ScenarioComparison mended = only(compare(suite_of(40, violating(37)), suite_of(40), {}));
   EXPECT_TRUE(mended.regressions.empty());
@@ -73,13 +74,14 @@ TEST(Baseline, a_failure_that_was_not_there_is_worse_even_once) {
 TEST(Baseline, another_way_of_failing_is_worse_though_no_more_runs_fail) {
   const Comparison comparison = compare(suite_of(40, violating(8)), suite_of(40, violating(8, "key-order")), {});
   ASSERT_EQ(only(comparison).regressions.size(), 1u);
-  EXPECT_TRUE(only(comparison).regressions[0].starts_with("key-order is violated")) << only(comparison).regressions[0];
+  EXPECT_TRUE(only(comparison).regressions[0].starts_with("new failure: key-order violated"))
+      << only(comparison).regressions[0];
 }
 
 TEST(Baseline, more_failures_of_a_known_kind_are_worse_when_chance_does_not_explain_them) {
   EXPECT_EQ(compare(suite_of(40, violating(10)), suite_of(40, violating(8)), {}).regressed, 0u) << "4 and 5 of 40";
   const Comparison comparison = compare(suite_of(40, violating(10)), suite_of(40, violating(3)), {});
-  EXPECT_EQ(only(comparison).regressions, std::vector<std::string>{"13 of 40 runs failing, before 4 of 40"});
+  EXPECT_EQ(only(comparison).regressions, std::vector<std::string>{"13 of 40 runs failed; in the baseline, 4 of 40"});
   EXPECT_EQ(only(compare(suite_of(40, violating(3)), suite_of(40, violating(10)), {})).improvements.size(), 1u);
 }
 
@@ -87,7 +89,8 @@ TEST(Baseline, slower_recovery_is_worse) {
   const Change slower = [](RunResult& run) { run.episodes[0].ended += 1_s; };
   const ScenarioComparison compared = only(compare(suite_of(40), suite_of(40, slower), {}));
   ASSERT_EQ(compared.regressions.size(), 2u);
-  EXPECT_TRUE(compared.regressions[0].starts_with("recovery p50 4.45 s → 5.45 s (95 % interval of the change +"))
+  EXPECT_TRUE(
+      compared.regressions[0].starts_with("recovery p50 4.45 s → 5.45 s (95 % confidence interval of the change: +"))
       << compared.regressions[0];
   EXPECT_TRUE(compared.regressions[1].starts_with("recovery max")) << compared.regressions[1];
   EXPECT_TRUE(only(compare(suite_of(40), suite_of(40, slower), {30, 10_ms})).regressions.empty());

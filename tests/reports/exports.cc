@@ -100,7 +100,7 @@ TEST(StepSummary, what_is_too_long_is_cut_at_a_line_and_says_so) {
   for (size_t most = 200; most < whole.size(); most += 13) {
     const std::string text = to_step_summary({suite_of_many()}, most);
     EXPECT_LE(text.size(), most);
-    EXPECT_NE(text.find("The rest is left out"), std::string::npos) << most;
+    EXPECT_NE(text.find("Truncated"), std::string::npos) << most;
     EXPECT_EQ(count_of(text, "```") % 2, 0u) << text;
   }
   EXPECT_EQ(to_step_summary({suite_of_many()}, whole.size()), whole);
@@ -136,9 +136,9 @@ TEST(Baseline, every_document_for_a_machine_tells_it) {
   const Comparison compared = comparison();
   const Contents contents{suite, &compared};
   EXPECT_NE(to_json(contents).find("\"comparison\": {"), std::string::npos);
-  EXPECT_NE(to_annotations(contents, "").find("title=smoke is worse than its baseline"), std::string::npos);
+  EXPECT_NE(to_annotations(contents, "").find("title=smoke regressed against the baseline"), std::string::npos);
   EXPECT_NE(to_junit(contents).find("name=\"against the baseline\""), std::string::npos);
-  EXPECT_NE(to_step_summary(contents).find("1 scenario became worse"), std::string::npos);
+  EXPECT_NE(to_step_summary(contents).find("1 scenario regressed"), std::string::npos);
   EXPECT_TRUE(read_results(to_json(contents)));
 }
 

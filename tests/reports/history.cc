@@ -128,7 +128,7 @@ TEST(TrendText, long_histories_show_their_end_and_every_change) {
   std::vector<HistoricBuild> builds;
   for (int i = 0; i < 40; ++i) builds.push_back(build(fmt::format("b{:02}", i), 1, i < 5 ? 0_s : 1_s));
   const std::string text = trend_text({trend_of("s", builds, {})}, false);
-  EXPECT_NE(text.find("… 20 builds earlier"), std::string::npos) << text;
+  EXPECT_NE(text.find("… 20 earlier builds"), std::string::npos) << text;
   EXPECT_EQ(text.find("b04"), std::string::npos);
   EXPECT_NE(text.find("b05"), std::string::npos);
   EXPECT_NE(text.find("b39"), std::string::npos);

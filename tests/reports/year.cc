@@ -132,14 +132,14 @@ TEST(Summary, the_newest_change_over_builds_is_told_what_became_worse_first) {
     return at;
   };
   std::vector<Trend> trends{{"calm", {point("a", TrendChange::kNone), point("b", TrendChange::kNone)}}};
-  EXPECT_EQ(changes_of({suite, nullptr, &trends}).back(),
-            "Nothing has changed over 2 builds by more than runs differ anyway.");
+  EXPECT_EQ(changes_of({suite, nullptr, &trends}).back(), "No significant change over 2 builds.");
   trends.push_back({"slow", {point("a", TrendChange::kNone), point("b", TrendChange::kWorse)}});
   trends.push_back({"fast", {point("a", TrendChange::kNone), point("b", TrendChange::kBetter)}});
-  EXPECT_EQ(changes_of({suite, nullptr, &trends}).back(), "Over 2 builds: slower recovery since build b in slow.");
+  EXPECT_EQ(changes_of({suite, nullptr, &trends}).back(),
+            "History of 2 builds: slower recovery in slow since build b.");
   trends.push_back({"slower", {point("a", TrendChange::kNone), point("b", TrendChange::kWorse)}});
   EXPECT_EQ(changes_of({suite, nullptr, &trends}).back(),
-            "Over 2 builds: slower recovery since build b in slow and slower.");
+            "History of 2 builds: slower recovery in slow and slower since build b.");
   EXPECT_EQ(summary_of({suite, nullptr, &trends})[1], changes_of({suite, nullptr, &trends}).back());
 }
 

@@ -1,0 +1,48 @@
+// Collecting remarks over the runs of a scenario.
+#include "reports/formats/remarks.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "reports/ink.h"
+
+namespace wavetank::reports {
+
+std::string distinct_name(const scenarios::SuiteResult& suite, const std::string& name, const std::string& path) {
+  const auto named = std::ranges::count(suite.scenarios, name, &scenarios::ScenarioResult::name);
+  return named > 1 ? fmt::format("{} ({})", name, path) : name;
+}
+
+std::vector<const scenarios::RunResult*> runs_of_scenario(const scenarios::SuiteResult& suite,
+                                                          const scenarios::ScenarioResult& scenario) {
+  std::vector<const scenarios::RunResult*> runs;
+  for (const scenarios::RunResult& run : suite.runs)
+    if (run.scenario == scenario.name && run.path == scenario.path) runs.push_back(&run);
+  return runs;
+}
+
+std::string WaivedCheck::sentence(uint64_t all_runs) const {
+  return fmt::format("{} was waived in {} of {}: {}", check, runs, counted(all_runs, "run"), reason);
+}
+
+std::vector<WaivedCheck> waived_checks(const std::vector<const scenarios::RunResult*>& runs) {
+  std::vector<WaivedCheck> checks;
+  for (const scenarios::RunResult* run : runs)
+    for (const faults::Finding& finding : run->findings) {
+      if (finding.verdict != faults::Verdict::kWaived) continue;
+      const auto known = std::ranges::find(checks, finding.invariant, &WaivedCheck::check);
+      if (known != checks.end())
+        ++known->runs;
+      else
+        checks.push_back({finding.invariant, 1, fmt::format("{}", fmt::join(finding.waivers, "; "))});
+    }
+  return checks;
+}
+
+std::string duration_or_bound(Duration length, bool lower_bound) {
+  return (lower_bound ? "> " : "") + for_people(length);
+}
+
+}  // namespace wavetank::reports

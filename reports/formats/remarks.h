@@ -1,0 +1,33 @@
+// Names and remarks that JUnit, the GitHub summary, CSV and metrics have in common.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "scenarios/result.h"
+
+namespace wavetank::reports {
+
+/// The name of a scenario, with its path if the suite has several scenarios of that name.
+std::string distinct_name(const scenarios::SuiteResult& suite, const std::string& name, const std::string& path);
+
+/// The runs of one scenario, in the order of the suite.
+std::vector<const scenarios::RunResult*> runs_of_scenario(const scenarios::SuiteResult& suite,
+                                                          const scenarios::ScenarioResult& scenario);
+
+/// A check that was switched off, wholly or in part, in some runs of a scenario.
+struct WaivedCheck {
+  std::string check;
+  uint64_t runs = 0;
+  std::string reason;  ///< in the first of these runs
+
+  /// "undisturbed was waived in 3 of 20 runs: …"
+  std::string sentence(uint64_t all_runs) const;
+};
+std::vector<WaivedCheck> waived_checks(const std::vector<const scenarios::RunResult*>& runs);
+
+/// "4.10 s", or "> 4.10 s" for a lower bound.
+std::string duration_or_bound(Duration length, bool lower_bound);
+
+}  // namespace wavetank::reports
