@@ -29,7 +29,10 @@ int complain_of(const std::string& message) {
 }
 
 std::string report_for_people(const Request& request, const reports::Contents& contents) {
-  const reports::TerminalOptions options{.color = colors(request), .all_timeline = request.timeline};
+  const reports::TerminalOptions options{.color = colors(request),
+                                         .all_timeline = request.timeline,
+                                         .verbose = request.verbose,
+                                         .columns = columns(request)};
   const bool one = contents.suite.planned == 1 && contents.suite.runs.size() == 1;
   return one ? reports::render_run(contents, options) : reports::render_suite(contents, options);
 }

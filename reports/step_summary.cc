@@ -4,6 +4,7 @@
 
 #include "env/escape.h"
 #include "reports/comparison_table.h"
+#include "reports/consumer_text.h"
 #include "reports/formats/remarks.h"
 #include "reports/github.h"
 #include "reports/ink.h"
@@ -39,12 +40,12 @@ std::string name_cell(const scenarios::SuiteResult& suite, const std::string& na
   return markdown(distinct_name(suite, name, path));
 }
 
-std::string recovery_figures(const scenarios::RecoveryStatistics& recovery) {
+std::string quantile_cells(const scenarios::RecoveryStatistics& recovery) {
   if (recovery.episodes == 0) return "– | – | –";
   const auto cell = [&](uint32_t percent) -> std::string {
     for (const scenarios::RecoveryQuantile& quantile : recovery.quantiles)
       if (quantile.percent == percent)
-        return quantile_cell(percent, recovery.episodes, duration_or_bound(quantile.value, quantile.unbounded));
+        return quantile_cell(percent, recovery.episodes, (quantile.unbounded ? "> " : "") + for_people(quantile.value));
     return "–";
   };
   return fmt::format("{} | {} | {}", cell(50), cell(99), longest_of(recovery));
@@ -52,9 +53,7 @@ std::string recovery_figures(const scenarios::RecoveryStatistics& recovery) {
 
 std::string consumer_figures(const std::optional<scenarios::ConsumerView>& consumer) {
   if (!consumer) return "– | –";
-  const scenarios::OutputLatency& latency = consumer->latency;
-  return fmt::format("{} | {}", duration_or_bound(consumer->longest_gap.length, consumer->longest_gap.censored),
-                     latency.results == 0 ? "–" : duration_or_bound(latency.p99, latency.p99_censored));
+  return fmt::format("{} | {}", gap_length(consumer->longest_gap), latency_p99(consumer->latency));
 }
 
 void add_headline(Pieces& pieces, const Contents& contents) {
@@ -69,7 +68,7 @@ void add_scenario_table(Pieces& pieces, const scenarios::SuiteResult& suite) {
   for (const ScenarioResult& scenario : suite.scenarios)
     pieces.push_back(fmt::format("| {} | {} | {} | {} | {} | {} | {} |\n", mark(scenario.conclusion),
                                  name_cell(suite, scenario.name, scenario.path), scenario.runs, scenario.failing,
-                                 recovery_figures(scenario.recovery), consumer_figures(scenario.consumer),
+                                 quantile_cells(scenario.recovery), consumer_figures(scenario.consumer),
                                  waived_checks(runs_of_scenario(suite, scenario)).size()));
 }
 

@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "env/escape.h"
+#include "reports/consumer_text.h"
 #include "reports/formats/remarks.h"
 #include "reports/late_records.h"
 #include "reports/shrunk_text.h"
@@ -73,17 +74,9 @@ std::string story(const scenarios::RunResult& run, const std::vector<std::string
 /// What a run's test case has to say besides its verdict.
 std::string remarks_on(const scenarios::SuiteResult& suite, const scenarios::RunResult& run) {
   std::string text;
-  const auto cause = [](const std::string& reason) { return reason.empty() ? "" : " (" + reason + ")"; };
-  if (run.consumer) {
-    const scenarios::OutputGap& gap = run.consumer->longest_gap;
-    const scenarios::OutputLatency& latency = run.consumer->latency;
-    text += fmt::format("longest output gap: {}{}\n", duration_or_bound(gap.length, gap.censored), cause(gap.cause));
-    if (latency.results > 0)
-      text += fmt::format("end-to-end latency: p50 {}, p99 {}, max {}{}\n",
-                          duration_or_bound(latency.p50, latency.p50_censored),
-                          duration_or_bound(latency.p99, latency.p99_censored),
-                          duration_or_bound(latency.max, latency.censored > 0), cause(latency.cause));
-  }
+  if (run.consumer)
+    text += fmt::format("longest output gap: {}\nend-to-end latency: {}\n", gap_text(run.consumer->longest_gap),
+                        latency_text(run.consumer->latency));
   for (const WaivedCheck& check : waived_checks({&run}))
     text += fmt::format("waived: {}: {}\n", check.check, check.reason);
   for (const std::string& caveat : run.caveats) text += fmt::format("caveat: {}\n", caveat);

@@ -41,8 +41,4 @@ std::vector<WaivedCheck> waived_checks(const std::vector<const scenarios::RunRes
   return checks;
 }
 
-std::string duration_or_bound(Duration length, bool lower_bound) {
-  return (lower_bound ? "> " : "") + for_people(length);
-}
-
 }  // namespace wavetank::reports

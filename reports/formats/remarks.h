@@ -27,7 +27,4 @@ struct WaivedCheck {
 };
 std::vector<WaivedCheck> waived_checks(const std::vector<const scenarios::RunResult*>& runs);
 
-/// "4.10 s", or "> 4.10 s" for a lower bound.
-std::string duration_or_bound(Duration length, bool lower_bound);
-
 }  // namespace wavetank::reports

@@ -55,7 +55,7 @@ TEST(Integrations, a_waived_check_is_a_skipped_junit_case) {
   ASSERT_TRUE(document.load_string(text.c_str()));
   const pugi::xml_node skipped = document.select_node("//testcase[@name='check recovery-time']/skipped").node();
   EXPECT_STREQ(skipped.attribute("message").value(), "recovery-time was waived in 1 of 1 run: the store was down");
-  expect_parts(text, {"skipped=\"1\"", "longest output gap: &gt; 9.00 s (partition clicks/3",
+  expect_parts(text, {"skipped=\"1\"", "longest output gap: &gt; 9.00 s", "partition clicks/3 held back",
                       "p50 1.00 s, p99 &gt; 8.00 s", "caveat: Timers are not simulated."});
 }
 
