@@ -1,0 +1,37 @@
+// Utilisation: how busy a job is under its offered load, computed from the scenario without running it.
+#pragma once
+
+#include <algorithm>
+#include <cmath>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "scenarios/scenario.h"
+
+namespace wavetank::scenarios {
+
+/// The load of a fault-free run. A task uses at most one core, and the tasks of a worker share the worker's cores.
+struct Utilisation {
+  double task = 0;            ///< share of one core that the busiest task needs
+  double worker = 0;          ///< share of its cores that the tasks of the busiest worker need together
+  uint32_t worker_tasks = 0;  ///< tasks on that worker
+  uint32_t worker_cores = 0;
+
+  bool limited_by_cores() const { return worker > task; }
+  /// The offered load as a share of the job's capacity. At 1 or more the job never catches up.
+  double share() const { return std::max(task, worker); }
+  uint32_t percent() const { return static_cast<uint32_t>(std::lround(std::min(100 * share(), 100'000.0))); }
+};
+
+/// The figure that `import`, `validate` and `tune` report. It is zero for an invalid job and for input from files.
+Utilisation utilisation_of(const Scenario& scenario);
+
+/// "the busiest task needs 74 % of a core", or "the 4 tasks of the busiest worker need 103 % of its 2 cores".
+std::string describe(const Utilisation& utilisation);
+
+/// Records per second that reach each vertex of a valid job, in the order of `job.vertices`. Filters on the generated
+/// value and on a remainder are taken into account; any other filter is assumed to keep every record.
+std::vector<double> input_rates(const Scenario& scenario);
+
+}  // namespace wavetank::scenarios
