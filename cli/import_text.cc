@@ -4,7 +4,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
+#include "env/escape.h"
 #include "reports/ink.h"
 #include "reports/words.h"
 
@@ -22,13 +24,13 @@ std::string_view name_of_basis(Basis basis) {
   return kNames[static_cast<size_t>(basis)];
 }
 
-/// "orders: RUNNING on Flink 2.0.2, 8 tasks of 2 operators"
+/// "orders: RUNNING on Flink 2.0.2, 8 tasks in 2 vertices"
 std::string heading(const flink::FlinkJob& job) {
   uint32_t tasks = 0;
   for (const flink::FlinkVertex& vertex : job.vertices) tasks += vertex.parallelism;
-  return fmt::format("{}: {} on Flink{}, {} of {}", reports::printable(job.name), job.state,
-                     job.version.empty() ? "" : " " + reports::printable(job.version), reports::counted(tasks, "task"),
-                     reports::counted(job.vertices.size(), "operator"));
+  return fmt::format("{}: {} on Flink{}, {} in {} {}", job.name, job.state,
+                     job.version.empty() ? " (version unknown)" : " " + job.version, reports::counted(tasks, "task"),
+                     job.vertices.size(), job.vertices.size() == 1 ? "vertex" : "vertices");
 }
 
 }  // namespace
@@ -36,7 +38,10 @@ std::string heading(const flink::FlinkJob& job) {
 std::string render_mapping(const flink::FlinkJob& job, const flink::Mapping& mapping,
                            const reports::TerminalOptions& options) {
   const Ink ink(options.color);
-  std::string text = ink.strong(heading(job)) + "\n\n";
+  std::string text = ink.strong(heading(job)) + "\n\nVertices:\n";
+  for (const flink::ImportedVertex& vertex : mapping.vertices)
+    text += fmt::format("  {}\n    {} {}\n", vertex.real, ink.faint("simulated as"), vertex.simulated);
+  text += "\nSettings (override any with --set KEY=VALUE):\n";
   size_t keys = 0;
   size_t values = 0;
   for (const Choice& choice : mapping.choices) {
@@ -45,11 +50,12 @@ std::string render_mapping(const flink::FlinkJob& job, const flink::Mapping& map
   }
   for (const Choice& choice : mapping.choices) {
     const std::string basis = padded(std::string(name_of_basis(choice.basis)), 7);
-    text += fmt::format("  {}  {}  {}  {}\n", padded(choice.key, keys), padded(choice.value, values),
+    text += fmt::format("  {}  {}  {}  {}\n", padded(choice.key, keys), padded(escape::terminal(choice.value), values),
                         choice.basis == Basis::kGuessed ? ink.doubt(basis) : basis, ink.faint(choice.from));
   }
-  text += "\nChange any of them with --set KEY=VALUE, here or when it runs.\n";
-  for (const std::string& remark : mapping.remarks) text += "- " + reports::printable(remark) + "\n";
+  if (!mapping.scenario.not_simulated.empty()) text += "\n" + ink.doubt("Not simulated:") + "\n";
+  for (const std::string& phrase : mapping.scenario.not_simulated) text += "  - " + escape::terminal(phrase) + "\n";
+  for (const std::string& remark : mapping.remarks) text += "\n" + remark + "\n";
   return text;
 }
 
@@ -64,7 +70,7 @@ std::string render_comparison(const std::vector<flink::Comparison>& rows, const 
   }
   std::string text = fmt::format("\n  {}  {}  real\n", padded("", whats), padded("simulated", figures));
   for (const flink::Comparison& row : rows) {
-    const std::string real = row.reported.empty() ? "not told" : row.reported;
+    const std::string real = row.reported.empty() ? "unknown" : row.reported;
     text += fmt::format("{} {}  {}  {}\n",
                         row.reported.empty() ? " "
                         : row.differs        ? ink.doubt("≠")
@@ -73,21 +79,29 @@ std::string render_comparison(const std::vector<flink::Comparison>& rows, const 
                         row.differs ? padded(real, figures) + "  " + row.reason : real);
   }
   text += "\n";
-  if (!trial.trouble.empty()) text += ink.bad(fmt::format("A trial run did not end well: {}.", trial.trouble)) + "\n";
+  if (!trial.trouble.empty()) text += ink.bad(fmt::format("A trial run failed: {}.", trial.trouble)) + "\n";
   if (!trial.recovery) return text;
-  text += fmt::format("When a worker's process dies, the simulated job is level again after {}.\n",
-                      for_people(*trial.recovery));
+  text += fmt::format("After a worker is killed, the simulated job catches up in {}.\n", for_people(*trial.recovery));
   if (other_weight.recovery && flink::far_apart(*trial.recovery, *other_weight.recovery))
-    text +=
-        ink.doubt(fmt::format("With another engine.weight.record it takes {}: simulate more records, by a smaller one.",
-                              for_people(*other_weight.recovery))) +
-        "\n";
+    text += ink.doubt(fmt::format(
+                "With a different engine.weight.record it takes {}. Lower the weight for a more precise result.",
+                for_people(*other_weight.recovery))) +
+            "\n";
   return text;
 }
 
-std::string header_of(const flink::FlinkJob& job, const std::string& where) {
-  return fmt::format("# The Flink job '{}' ({}), imported from {}.\n", reports::printable(job.name), job.id,
-                     reports::printable(where));
+std::string scenario_file(const flink::FlinkJob& job, const flink::Mapping& mapping, const std::string& where) {
+  std::string text = fmt::format("# Imported from {}: the Flink job '{}' ({}).\n", where, job.name, job.id);
+  for (const Choice& choice : mapping.choices)
+    if (choice.basis == Basis::kGuessed)
+      text += fmt::format("# Guessed: {} = {} ({})\n", choice.key, choice.value, choice.from);
+  // The phrases are long, so each gets a line of its own.
+  scenarios::Scenario scenario = mapping.scenario;
+  const std::vector<std::string> phrases = std::exchange(scenario.not_simulated, {});
+  text += scenarios::write_scenario(scenario);
+  if (!phrases.empty()) text += "not_simulated:\n";
+  for (const std::string& phrase : phrases) text += "  - " + escape::yaml(phrase) + "\n";
+  return text;
 }
 
 }  // namespace wavetank::cli

@@ -9,7 +9,7 @@
 
 namespace wavetank::cli {
 
-/// What was read, derived and guessed, a line each, and then what a scenario cannot say.
+/// A line for each vertex, for each setting with its origin, and for everything that is not simulated.
 std::string render_mapping(const flink::FlinkJob& job, const flink::Mapping& mapping,
                            const reports::TerminalOptions& options);
 
@@ -18,7 +18,7 @@ std::string render_mapping(const flink::FlinkJob& job, const flink::Mapping& map
 std::string render_comparison(const std::vector<flink::Comparison>& rows, const flink::Trial& trial,
                               const flink::Trial& other_weight, const reports::TerminalOptions& options);
 
-/// The first line of the scenario's file.
-std::string header_of(const flink::FlinkJob& job, const std::string& where);
+/// The text of the scenario file. `where` is the origin of the responses, without credentials.
+std::string scenario_file(const flink::FlinkJob& job, const flink::Mapping& mapping, const std::string& where);
 
 }  // namespace wavetank::cli

@@ -1,33 +1,39 @@
-// Answers are checked when they come, so that nobody who reads them later has to.
+// Responses are checked and redacted once, when they are added.
 #include "import/answers.h"
 
 #include <fmt/format.h>
 
-#include <algorithm>
-#include <nlohmann/json.hpp>
+#include "env/limits.h"
+#include "import/secrets.h"
 
 namespace wavetank::flink {
 
-Result<void> Answers::add(std::string path, std::string json, const std::string& place) {
-  try {
-    [[maybe_unused]] const auto parsed = nlohmann::json::parse(json);
-  } catch (const nlohmann::json::parse_error& error) {
-    const std::string_view before = std::string_view(json).substr(0, error.byte == 0 ? 0 : error.byte - 1);
-    const auto line = std::ranges::count(before, '\n') + 1;
-    const size_t column = before.size() - (before.rfind('\n') + 1) + 1;
-    return make_error(ErrorCode::kCorrupt,
-                      fmt::format("{}:{}:{}: this is no JSON, or not all of it", place, line, column));
-  }
-  by_path_[std::move(path)] = std::move(json);
+void Answers::add(const std::string& path, const Json& response) { by_path_[path] = redact(response, credentials_); }
+
+Result<void> Answers::add(const std::string& path, std::string_view text, const std::string& place) {
+  const Result<Json> response = Json::parse(text, place);
+  if (!response) return tl::unexpected(response.error());
+  add(path, *response);
   return {};
 }
 
-const std::string* Answers::find(std::string_view path) const {
+std::vector<Json> Answers::find_all(std::string_view path) const {
+  std::vector<Json> found;
   const std::string with_query = std::string(path) + "?";
-  const auto asked = by_path_.lower_bound(with_query);
-  if (asked != by_path_.end() && asked->first.starts_with(with_query)) return &asked->second;
-  const auto found = by_path_.find(std::string(path));
-  return found == by_path_.end() ? nullptr : &found->second;
+  for (auto at = by_path_.lower_bound(with_query); at != by_path_.end() && at->first.starts_with(with_query); ++at)
+    found.push_back(at->second);
+  if (const auto exact = by_path_.find(std::string(path)); exact != by_path_.end()) found.push_back(exact->second);
+  return found;
+}
+
+Json Answers::find(std::string_view path) const {
+  const std::vector<Json> found = find_all(path);
+  return found.empty() ? Json() : found.front();
+}
+
+tl::unexpected<Error> response_too_large(const std::string& place) {
+  return make_error(ErrorCode::kInvalid, fmt::format("{}: the response is larger than {} MB", place,
+                                                     limits::kRestResponseBytes / limits::kMiB));
 }
 
 }  // namespace wavetank::flink

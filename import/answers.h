@@ -1,48 +1,56 @@
-// Answers: what a JobManager's REST interface said, call by call; from a running one, or from files that kept it.
+// Answers: the responses of a JobManager's REST API by request path, from a live cluster or from saved files.
 #pragma once
 
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "env/result.h"
+#include "import/json.h"
 
 namespace wavetank::flink {
 
-/// JSON texts by the paths that were called: "/jobs/1e6a0943…/plan". Each of them is well-formed.
+/// Responses by path, such as "/jobs/1e6a0943…/plan". Every response is valid JSON and has been redacted.
 class Answers {
  public:
-  /// `where` they came from is for people: a folder, a file, an address.
-  explicit Answers(std::string where) : where_(std::move(where)) {}
+  /// `where` names the folder, file or URL in messages. `credentials` are removed from every response.
+  explicit Answers(std::string where, std::vector<std::string> credentials = {})
+      : where_(std::move(where)), credentials_(std::move(credentials)) {}
 
-  /// Keeps what `path` answered; of a path that was called twice, the last. Fails with kCorrupt when `json` is none,
-  /// and names `place` (a file or an address), line and column.
-  Result<void> add(std::string path, std::string json, const std::string& place);
+  /// Stores the response to `path` in place of an earlier one.
+  void add(const std::string& path, const Json& response);
+  /// The same for a text. Fails as Json::parse does.
+  Result<void> add(const std::string& path, std::string_view text, const std::string& place);
 
-  /// The answer of that path, with any query ("?get=…") rather than with none; nullptr if there is none.
-  const std::string* find(std::string_view path) const;
+  /// The responses to `path` with any query ("?get=…"), followed by the one without a query.
+  std::vector<Json> find_all(std::string_view path) const;
+  /// The first of them, or null.
+  Json find(std::string_view path) const;
 
-  const std::map<std::string, std::string>& all() const { return by_path_; }
+  const std::map<std::string, Json>& all() const { return by_path_; }
   const std::string& where() const { return where_; }
 
  private:
   std::string where_;
-  std::map<std::string, std::string> by_path_;
+  std::vector<std::string> credentials_;
+  std::map<std::string, Json> by_path_;
 };
 
-/// Stands for the id of the job in the path of an answer that does not name its job.
+/// Replaces "/jobs/ID" in the path of a saved response that does not name its job.
 inline constexpr std::string_view kSomeJob = "/jobs/?";
-/// What a first call of /jobs/ID had answered is kept as "/jobs/ID/earlier". What was counted between the two is the
-/// present; what was counted in all is not.
+/// The first of two responses to /jobs/ID is stored as "/jobs/ID/earlier". Their difference gives the current rates.
 inline constexpr std::string_view kEarlier = "/earlier";
 
-/// Reads what was saved at `path`: a HistoryServer archive, or a folder of answers, one a file. A file may be an answer
-/// as it came, which is known by its fields, or say its call: {"GET": "/jobs/…", "answer": …}. Fails when there is no
-/// such file or folder, when a file is no JSON, or when there is nothing of Flink in it.
+/// Reads a HistoryServer archive, or a folder with one response per file. A file holds either a plain response, which
+/// is recognised by its fields, or {"GET": "/jobs/…", "answer": …}. Fails if `path` does not exist, if a file is not
+/// valid JSON, or if there is no Flink response in it.
 Result<Answers> read_saved_answers(const std::string& path);
 
-/// Writes each of `answers` into `folder`, which is made if it is not there, so that read_saved_answers() finds them
-/// again.
+/// Writes `answers` to `folder`, which is created if necessary, in a form that read_saved_answers() reads.
 Result<void> save_answers(const Answers& answers, const std::string& folder);
+
+/// The error for a response that exceeds limits::kRestResponseBytes.
+tl::unexpected<Error> response_too_large(const std::string& place);
 
 }  // namespace wavetank::flink

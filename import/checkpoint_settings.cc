@@ -1,79 +1,198 @@
-// Checkpoints: when they are taken, and what writing them costs.
+// Checkpoints: when they are taken, in which mode, and what writing them costs.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
+#include "env/escape.h"
 #include "import/choice.h"
+#include "import/flink_text.h"
 #include "import/rounding.h"
 
 namespace wavetank::flink {
 namespace {
 
-/// A task with less says how long a store takes to answer, and nothing of how much it takes in a second.
-constexpr uint64_t kTellingBytes = 500'000;
+/// With less state in a task, a checkpoint's duration shows the store's latency and not its bandwidth.
+constexpr uint64_t kBandwidthBytes = 500'000;
 
-/// The vertex whose tasks hold most.
-const FlinkVertex& largest(const FlinkJob& job) {
-  return *std::ranges::max_element(job.vertices, {},
-                                   [](const FlinkVertex& v) { return v.state_bytes / v.parallelism; });
+/// A field of /checkpoints/config, and the value with which Flink behaves as the simulation does.
+struct CheckpointMode {
+  std::string_view field;
+  std::string_view simulated;
+  std::string_view phrase;  ///< for any other value, which replaces {}
+};
+
+constexpr CheckpointMode kCheckpointModes[] = {
+    {"mode", "exactly_once", "checkpointing mode {} (simulated barriers are always aligned, so nothing is duplicated)"},
+    {"unaligned_checkpoints", "false", "unaligned checkpoints"},
+    {"max_concurrent", "1", "up to {} concurrent checkpoints (the simulation takes one at a time)"},
+    {"state_changelog_enabled", "false", "the changelog state backend"},
+    {"state_backend", "HashMapStateBackend", "state backend {} (only its measured costs are simulated)"},
+    {"checkpoint_storage", "FileSystemCheckpointStorage",
+     "checkpoint storage {} (the simulation uses a durable store)"},
+    {"checkpoints_after_tasks_finish", "true", "checkpoints that stop when a task finishes"},
+};
+
+/// Fields that are imported, or that only refine a mode of the table above.
+const std::set<std::string> kAccountedCheckpointFields = {"interval",
+                                                          "timeout",
+                                                          "min_pause",
+                                                          "tolerable_failed_checkpoints",
+                                                          "aligned_checkpoint_timeout",
+                                                          "changelog_storage",
+                                                          "changelog_periodic_materialization_interval"};
+
+void name_checkpoint_modes(const Json& config, Choices& choices) {
+  for (const std::string& field : config.fields()) {
+    const auto* mode = std::ranges::find(kCheckpointModes, field, &CheckpointMode::field);
+    const std::string value = config[field].literal();
+    if (mode != std::end(kCheckpointModes)) {
+      if (lower_case(value) != lower_case(mode->simulated) && !config[field].is_null())
+        choices.not_simulated(replaced(std::string(mode->phrase), "{}", escape::excerpt(value)));
+    } else if (field == "externalization") {
+      if (config[field]["enabled"].literal() == "true") choices.not_simulated("externalized checkpoints");
+    } else if (!kAccountedCheckpointFields.contains(field)) {
+      choices.not_simulated("the checkpoint setting " + escape::excerpt(field));
+    }
+  }
+  // The response has the values that are in effect for this job.
+  const std::pair<const char*, const char*> kReported[] = {
+      {"mode", "execution.checkpointing.mode"},
+      {"unaligned_checkpoints", "execution.checkpointing.unaligned.enabled"},
+      {"max_concurrent", "execution.checkpointing.max-concurrent-checkpoints"},
+      {"state_backend", "state.backend.type"}};
+  for (const auto& [field, option] : kReported)
+    if (config.has(field)) choices.options().take(option);
+  if (lower_case(config["mode"].text()) == "at_least_once")
+    choices.choose("expect.guarantee", "at_least_once", Basis::kRead, "/checkpoints/config: mode");
 }
 
-void choose_store(const FlinkCheckpoints& told, Choices& choices) {
-  const Duration storing = std::max(told.storing.value_or(median(told.durations).value_or(0_s)), 1_ms);
-  const auto bytes = static_cast<double>(told.state_bytes);
-  const auto bandwidth = [](double bits) {
-    return format_option(Bandwidth{static_cast<uint64_t>(std::max(1e6, rounded(bits)))});
+void choose_timing(const FlinkCheckpoints& real, Choices& choices) {
+  struct Field {
+    const char* key;
+    const char* field;
+    const char* option;
+    std::string value;
+    const char* usual;  ///< Flink's default
   };
-  const double share = told.written_bytes == 0 ? 1 : std::min(1.0, static_cast<double>(told.written_bytes) / bytes);
-  const bool incremental = share <= 0.9;
-  const double bits = 8 * bytes * (incremental ? share : 1) / in_seconds(storing);
+  const Field fields[] = {{"interval", "interval", "interval", format_option(real.interval), ""},
+                          {"timeout", "timeout", "timeout", format_option(real.timeout), "10min"},
+                          {"min_pause", "min_pause", "min-pause", format_option(real.min_pause), "0s"},
+                          {"tolerable_failures", "tolerable_failed_checkpoints", "tolerable-failed-checkpoints",
+                           std::to_string(real.tolerable_failures), "0"}};
+  for (const Field& field : fields) {
+    const std::string key = std::string("engine.checkpoint.") + field.key;
+    const std::string option = std::string("execution.checkpointing.") + field.option;
+    const Choices::Convert convert = std::string_view(field.usual) == "0" ? as_positive_count : as_positive_duration;
+    if (!real.config.has(field.field)) {
+      const auto set = choices.options().find(option);
+      if (!set || set->value == "0" || !choices.import_option(key, option.c_str(), convert))
+        choices.choose(key, field.value, Basis::kGuessed,
+                       fmt::format("Flink's default; {} is not reported", field.field));
+      continue;
+    }
+    choices.choose(key, field.value, Basis::kRead, std::string("/checkpoints/config: ") + field.field);
+    const auto set = choices.options().take(option);
+    const std::string of_cluster = (set ? convert(set->value) : std::nullopt).value_or(field.usual);
+    if (choices.options().known() && of_cluster != field.value) choices.set_in_job(option);
+  }
+  choices.import_option("engine.checkpoint.retained", "execution.checkpointing.num-retained", as_positive_count);
+}
+
+bool incremental_is_configured(const FlinkJob& job) {
+  const auto set = job.configuration.find("execution.checkpointing.incremental");
+  return set && lower_case(set->value) == "true";
+}
+
+/// The heap backends ignore the option for incremental checkpoints.
+bool may_be_incremental(const FlinkJob& job, const FlinkCheckpoints& real) {
+  const auto set = job.configuration.find("state.backend.type");
+  const std::string backend = lower_case(real.config.has("state_backend") ? real.config["state_backend"].text()
+                                         : set                            ? set->value
+                                                                          : "");
+  if (backend.empty()) return incremental_is_configured(job);
+  return backend.find("rocksdb") != std::string::npos || backend.find("forst") != std::string::npos;
+}
+
+/// The share of the state that the latest checkpoint wrote.
+double written_share(const FlinkCheckpoints& real) {
+  if (!real.written_bytes || real.state_bytes == 0) return 1;
+  return std::min(1.0, static_cast<double>(*real.written_bytes) / static_cast<double>(real.state_bytes));
+}
+
+void choose_incremental(const FlinkJob& job, const FlinkCheckpoints& real, Choices& choices) {
+  choices.options().take("execution.checkpointing.incremental");
+  const double share = written_share(real);
+  if (share <= 0.9) {
+    choices.choose("engine.checkpoint.incremental", "true", Basis::kDerived, "checkpointed_size is below state_size");
+    choices.not_simulated(fmt::format(
+        "the size of incremental checkpoints ({:.0f} % of the state; in the simulation it follows from the keys)",
+        100 * share));
+  } else if (incremental_is_configured(job) && may_be_incremental(job, real)) {
+    choices.choose("engine.checkpoint.incremental", "true", Basis::kRead, "/jobmanager/config");
+  }
+}
+
+void choose_store(const FlinkCheckpoints& real, Choices& choices) {
+  const Duration storing = std::max(real.storing.value_or(median(real.durations).value_or(0_s)), 1_ms);
+  const auto bytes = static_cast<double>(real.state_bytes);
+  const auto bandwidth = [](double bits) {
+    return format_option(Bandwidth{static_cast<uint64_t>(std::clamp(rounded(bits), 1e6, 1e15))});
+  };
+  const double share = written_share(real);
+  const double bits = 8 * bytes * share / in_seconds(storing);
   choices.choose("cluster.store_disk.write", bandwidth(bits), Basis::kDerived,
-                 fmt::format("{} / {}", incremental ? "checkpointed_size" : "state_size",
-                             told.storing ? "checkpoint_duration.async" : "end_to_end_duration"));
-  if (told.restoring && *told.restoring > 0_s)
-    choices.choose("cluster.store_disk.read", bandwidth(8 * bytes / in_seconds(*told.restoring)), Basis::kDerived,
-                   "state_size / INITIALIZING, for it was restored");
+                 fmt::format("{} / {}", share < 1 ? "checkpointed_size" : "state_size",
+                             real.storing ? "checkpoint_duration.async" : "end_to_end_duration"));
+  if (real.restoring && *real.restoring > 0_s)
+    choices.choose("cluster.store_disk.read", bandwidth(8 * bytes / in_seconds(*real.restoring)), Basis::kDerived,
+                   "state_size / time in INITIALIZING at the last restore");
   else
-    choices.choose("cluster.store_disk.read", bandwidth(bits), Basis::kGuessed, "as fast as it is written");
-  if (!incremental) return;
-  choices.choose("engine.checkpoint.incremental", "true", Basis::kDerived, "checkpointed_size is less than state_size");
-  choices.remark(fmt::format(
-      "Checkpoints are incremental: each writes {:.0f} % of the state. Here that follows from how many keys there are.",
-      100 * share));
+    choices.choose("cluster.store_disk.read", bandwidth(bits), Basis::kGuessed, "the same as the write speed");
+}
+
+void choose_checkpoint_costs(const FlinkJob& job, const FlinkCheckpoints& real, double tasks_as_one, Choices& choices) {
+  const FlinkVertex& largest =
+      *std::ranges::max_element(job.vertices, {}, [](const FlinkVertex& v) { return v.state_bytes / v.parallelism; });
+  const uint64_t bytes = largest.state_bytes / largest.parallelism;
+  if ((bytes > 0 ? bytes : real.state_bytes) < kBandwidthBytes) return;
+  if (real.storing || !real.durations.empty()) choose_store(real, choices);
+  if (bytes == 0 || !largest.sync)
+    return choices.choose("engine.costs.per_snapshot_byte", "10ps", Basis::kGuessed,
+                          "checkpoint_duration.sync is not reported");
+  const double cost = rounded(static_cast<double>(largest.sync->ns) * 1000 / static_cast<double>(bytes) / tasks_as_one);
+  choices.choose("engine.costs.per_snapshot_byte", format_option(CpuTime{std::max(10ll, std::llround(cost))}),
+                 Basis::kDerived, "checkpoint_duration.sync / state_size of a task");
+}
+
+void choose_without_checkpoints(const FlinkJob& job, Choices& choices) {
+  const std::string key = "engine.checkpoint.interval";
+  if (job.checkpointing_off) {
+    choices.choose(key, "5s", Basis::kGuessed, "checkpoints are off, but a simulated job always takes them");
+    choices.choose("expect.guarantee", "none", Basis::kDerived, "checkpoints are off");
+    return choices.not_simulated("running without checkpoints (checkpoints are off, so a failure loses all state)");
+  }
+  if (!choices.import_option(key, "execution.checkpointing.interval", as_positive_duration))
+    choices.choose(key, "5s", Basis::kGuessed, "/checkpoints/config is missing");
+  choices.not_simulated("the job's checkpoint settings and state size (unknown; it may take no checkpoints at all)");
 }
 
 }  // namespace
 
-void choose_checkpoints(const FlinkJob& job, double tasks_as_one, Choices& choices) {
-  if (!job.checkpoints) {
-    choices.remark(
-        "No answer tells of checkpoints. If this job takes none, a failure costs it all its state; here it takes "
-        "them.");
-    return;
-  }
-  const FlinkCheckpoints& told = *job.checkpoints;
-  const auto read = [&](const char* key, const std::string& value, const char* field) {
-    choices.choose(std::string("engine.checkpoint.") + key, value, Basis::kRead,
-                   std::string("/checkpoints/config: ") + field);
-  };
-  read("interval", format_option(told.interval), "interval");
-  read("timeout", format_option(told.timeout), "timeout");
-  read("min_pause", format_option(told.min_pause), "min_pause");
-  read("tolerable_failures", std::to_string(told.tolerable_failures), "tolerable_failed_checkpoints");
-  choices.choose("engine.checkpoint.random_start", "true", Basis::kDerived, "as Flink does it");
+bool state_size_is_partial(const FlinkJob& job) {
+  return job.checkpoints && !job.checkpoints->written_bytes && may_be_incremental(job, *job.checkpoints);
+}
 
-  const FlinkVertex& vertex = largest(job);
-  const uint64_t bytes = vertex.state_bytes / vertex.parallelism;
-  const bool parts_told = bytes > 0;
-  if (told.state_bytes == 0 || (parts_told && bytes < kTellingBytes)) return;
-  if (told.storing || !told.durations.empty()) choose_store(told, choices);
-  if (!parts_told || !vertex.sync)
-    return choices.choose("engine.costs.per_snapshot_byte", "10ps", Basis::kGuessed,
-                          "no answer says how long tasks stand still");
-  const double cost = rounded(static_cast<double>(vertex.sync->ns) * 1000 / static_cast<double>(bytes) / tasks_as_one);
-  choices.choose("engine.costs.per_snapshot_byte", format_option(CpuTime{std::max(10ll, std::llround(cost))}),
-                 Basis::kDerived, "checkpoint_duration.sync / state_size of a task");
+void choose_checkpoints(const FlinkJob& job, double tasks_as_one, Choices& choices) {
+  if (!job.checkpoints) return choose_without_checkpoints(job, choices);
+  const FlinkCheckpoints& real = *job.checkpoints;
+  choose_timing(real, choices);
+  name_checkpoint_modes(real.config, choices);
+  choose_incremental(job, real, choices);
+  choose_checkpoint_costs(job, real, tasks_as_one, choices);
+  if (real.state_bytes == 0 && real.durations.empty())
+    choices.not_simulated("the size of the state (no completed checkpoint is reported)");
 }
 
 }  // namespace wavetank::flink

@@ -1,395 +1,327 @@
-// Reading answers field by field. Fields came and went between Flink 1.10 and 2.0: any of them may be missing.
+// Reads the responses field by field. Fields changed between Flink 1.10 and 2.0, so any of them may be missing.
 #include "import/flink_job.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
+#include <cstdio>
 #include <set>
 
+#include "env/escape.h"
 #include "import/flink_text.h"
-#include "import/recent_counts.h"
 
 namespace wavetank::flink {
 namespace {
 
-using nlohmann::json;
+constexpr size_t kLongestName = 200;
+constexpr size_t kMostVertices = 1000;
 
-/// Two failures with less between them are entries of one: each restart that fails again leaves another.
-constexpr Duration kOneFailure = 60_s;
+std::string printable_text(const Json& value) { return escape::excerpt(value.text(), kLongestName); }
+uint32_t small_count(const Json& value) { return static_cast<uint32_t>(std::min<int64_t>(value.count(), 1 << 20)); }
 
-const json kNothing;
-
-/// The value of that field, or null.
-const json& at(const json& object, const char* field) {
-  if (!object.is_object()) return kNothing;
-  const auto found = object.find(field);
-  return found == object.end() ? kNothing : *found;
-}
-
-std::string text(const json& value) { return value.is_string() ? value.get<std::string>() : std::string(); }
-
-/// A number, also where it is written as a text; nothing for "NaN".
-std::optional<double> number(const json& value) {
-  if (value.is_number()) return value.get<double>();
-  if (!value.is_string()) return {};
-  const std::string digits = value;
-  char* end = nullptr;
-  const double read = std::strtod(digits.c_str(), &end);
-  return end == digits.c_str() || read != read ? std::nullopt : std::optional(read);
-}
-
-uint64_t count(const json& value) {
-  const double read = number(value).value_or(0);
-  return read > 0 ? static_cast<uint64_t>(read) : 0;
-}
-uint32_t small_count(const json& value) { return static_cast<uint32_t>(std::min<uint64_t>(count(value), 1u << 20)); }
-
-/// Flink counts milliseconds; Long.MAX_VALUE is for ever, which is a year here.
-std::optional<Duration> milliseconds(const json& value) {
-  const std::optional<double> read = number(value);
+/// Flink's Long.MAX_VALUE for "never" becomes `most_ms`, by default a year.
+std::optional<Duration> milliseconds(const Json& value, double most_ms = 3.15e10) {
+  const std::optional<double> read = value.number();
   if (!read || *read < 0) return {};
-  return Duration{static_cast<int64_t>(std::min(*read, 3.15e10) * 1e6)};
+  return Duration{static_cast<int64_t>(std::min(*read, most_ms) * 1e6)};
 }
-
-/// What a web page would show: without entities and tags.
-std::string plain(std::string shown) {
-  const std::pair<std::string_view, std::string_view> kMeant[] = {{"<br/>", " "},   {"&gt;", ">"},  {"&lt;", "<"},
-                                                                  {"&quot;", "\""}, {"&#39;", "'"}, {"&amp;", "&"}};
-  for (const auto& [written, meant] : kMeant)
-    for (size_t place = shown.find(written); place != std::string::npos; place = shown.find(written, place + 1))
-      shown.replace(place, written.size(), meant);
-  return shown;
-}
+/// A time that is summed over tasks or spans the job's life; at most a century.
+std::optional<Duration> long_time(const Json& value) { return milliseconds(value, 3.15e12); }
+int64_t timestamp(const Json& value) { return std::min<int64_t>(value.count(), 9'000'000'000'000); }
 
 class JobAnswers {
  public:
   JobAnswers(const Answers& answers, const std::string& id) : answers_(answers), path_("/jobs/" + id) {}
 
-  /// The answer of that call, or null, which is noted.
-  json of(const std::string& call) {
-    const std::string* answer = answers_.find(call);
-    if (answer != nullptr) return json::parse(*answer);
-    note_missing(call);
-    return {};
+  /// The responses to a request below /jobs/ID.
+  std::vector<Json> all(const std::string& request) const {
+    std::vector<Json> found = answers_.find_all(path_ + request);
+    return found.empty() && !request.empty() ? answers_.find_all(std::string(kSomeJob) + request) : found;
   }
-  /// The same of a call below the job's.
-  json of_job(const std::string& call) {
-    const std::string* answer = answers_.find(std::string(kSomeJob) + call);
-    return answer != nullptr ? json::parse(*answer) : of(path_ + call);
+  /// The first of them, or null.
+  Json optional(const std::string& request) const {
+    const std::vector<Json> found = all(request);
+    return found.empty() ? Json() : found.front();
   }
-  /// Without being noted.
-  json if_there(const std::string& call) const {
-    const std::string* answer = answers_.find(path_ + call);
-    return answer != nullptr ? json::parse(*answer) : json();
+  /// The same, and a missing response is recorded under the name `shown`.
+  Json expected(const std::string& request, const std::string& shown = "") {
+    return noted(optional(request), "/jobs/ID" + (shown.empty() ? request : shown));
   }
+  Json of_cluster(const std::string& request) { return noted(answers_.find(request), request); }
 
-  std::vector<std::string> missing;  ///< as people write calls: "/jobs/ID/plan"
+  std::vector<std::string> missing;
 
  private:
-  void note_missing(const std::string& call) {
-    std::string written = call.starts_with(path_) ? "/jobs/ID" + call.substr(path_.size()) : call;
-    constexpr std::string_view kVertices = "/vertices/";
-    if (const size_t place = written.find(kVertices); place != std::string::npos)
-      written = written.substr(0, place + kVertices.size()) + "ID";
-    if (std::ranges::find(missing, written) == missing.end()) missing.push_back(written);
+  Json noted(Json response, const std::string& request) {
+    if (response.is_null() && std::ranges::find(missing, request) == missing.end()) missing.push_back(request);
+    return response;
   }
 
   const Answers& answers_;
   std::string path_;
 };
 
-void read_plan(const json& plan, std::vector<FlinkVertex>& vertices) {
-  for (const json& node : at(at(plan, "plan"), "nodes")) {
-    const std::string id = text(at(node, "id"));
-    const auto vertex = std::ranges::find(vertices, id, &FlinkVertex::id);
-    if (vertex == vertices.end()) continue;
-    vertex->description = plain(text(at(node, "description")));
-    for (const json& input : at(node, "inputs")) {
-      const std::string from = text(at(input, "id"));
-      const bool known = std::ranges::find(vertices, from, &FlinkVertex::id) != vertices.end();
-      // Two edges between the same vertices are one here.
-      if (known && std::ranges::find(vertex->inputs, from) == vertex->inputs.end()) vertex->inputs.push_back(from);
-    }
+Counters counters_in(const Json& metrics) {
+  Counters counters{.records_in = static_cast<double>(metrics["read-records"].count()),
+                    .records_out = static_cast<double>(metrics["write-records"].count()),
+                    .busy = long_time(metrics["accumulated-busy-time"])};
+  counters.busy_is_nan = metrics.has("accumulated-busy-time") && !counters.busy;
+  if (const std::optional<Duration> idle = long_time(metrics["accumulated-idle-time"]))
+    counters.waiting = *idle + long_time(metrics["accumulated-backpressured-time"]).value_or(0_s);
+  counters.complete =
+      metrics["read-records-complete"].literal() != "false" && metrics["write-records-complete"].literal() != "false";
+  return counters;
+}
+
+void read_plan_node(const Json& node, const std::set<std::string>& ids, FlinkVertex& vertex) {
+  for (const Json& input : node["inputs"].items()) {
+    ++vertex.edges;
+    const std::string from = input["id"].text();
+    if (ids.contains(from) && std::ranges::find(vertex.inputs, from, &FlinkInput::id) == vertex.inputs.end())
+      vertex.inputs.push_back({from, printable_text(input["ship_strategy"])});
   }
 }
 
-/// Each behind those it reads from, as Flink does not promise.
-void order(std::vector<FlinkVertex>& vertices) {
-  std::vector<FlinkVertex> ordered;
-  const auto placed = [&](const std::string& id) {
-    return std::ranges::find(ordered, id, &FlinkVertex::id) != ordered.end();
-  };
+/// Flink does not guarantee an order. A cycle is cut open.
+void sort_topologically(std::vector<FlinkVertex>& vertices) {
+  std::vector<FlinkVertex> sorted;
+  std::set<std::string> ids;
+  const auto placed = [&](const FlinkInput& input) { return ids.contains(input.id); };
   while (!vertices.empty()) {
     auto next = std::ranges::find_if(vertices, [&](const auto& v) { return std::ranges::all_of(v.inputs, placed); });
     if (next == vertices.end()) {
-      // A loop, as an iteration has, is cut open.
       next = vertices.begin();
-      std::erase_if(next->inputs, [&](const std::string& input) { return !placed(input); });
+      std::erase_if(next->inputs, [&](const FlinkInput& input) { return !placed(input); });
     }
-    ordered.push_back(std::move(*next));
+    ids.insert(next->id);
+    sorted.push_back(std::move(*next));
     vertices.erase(next);
   }
-  vertices = std::move(ordered);
+  vertices = std::move(sorted);
 }
 
-/// What /jobs/ID has counted: since the job's tasks run, or less what `earlier` had counted.
-void read_counts(const json& job, const json& earlier, FlinkJob& read) {
-  bool complete = true;
-  for (const json& entry : at(job, "vertices")) {
-    const auto vertex = std::ranges::find(read.vertices, text(at(entry, "id")), &FlinkVertex::id);
-    if (vertex == read.vertices.end()) continue;
-    json before;
-    for (const json& other : at(earlier, "vertices"))
-      if (at(other, "id") == at(entry, "id")) before = at(other, "metrics");
-    const json& metrics = at(entry, "metrics");
-    const auto counted = [&](const char* field) {
-      const uint64_t now = count(at(metrics, field));
-      return now - std::min(now, count(at(before, field)));
-    };
-    vertex->records_out = counted("write-records");
-    vertex->records_in = counted("read-records");
-    if (vertex->inputs.empty() && vertex->records_in == 0) vertex->records_in = vertex->records_out;
-    if (number(at(metrics, "accumulated-busy-time")))
-      vertex->busy = Duration{static_cast<int64_t>(counted("accumulated-busy-time")) * 1'000'000};
-    vertex->waited =
-        static_cast<int64_t>(counted("accumulated-idle-time") + counted("accumulated-backpressured-time")) * 1_ms;
-    complete = complete && at(metrics, "read-records-complete") != false;
+/// The elements of an array by their field "id".
+std::map<std::string, Json> by_id(const Json& array) {
+  std::map<std::string, Json> found;
+  for (const Json& item : array.items()) found[item["id"].text()] = item;
+  return found;
+}
+
+void read_vertices(const Json& response, const Json& plan, const Json& earlier, FlinkJob& job) {
+  std::map<std::string, Json> nodes = by_id(plan["nodes"]);
+  std::map<std::string, Json> before = by_id(earlier["vertices"]);
+  std::set<std::string> ids;
+  for (const Json& entry : response["vertices"].items()) ids.insert(entry["id"].text());
+  for (const Json& entry : response["vertices"].items()) {
+    FlinkVertex vertex{.id = entry["id"].text()};
+    if (std::ranges::find(job.vertices, vertex.id, &FlinkVertex::id) != job.vertices.end()) continue;
+    const std::string name = without_entities(entry["name"].text());
+    vertex.name = escape::excerpt(name, kLongestName);
+    vertex.operators = operators_of(escape::terminal(name), nodes[vertex.id]["description"].text());
+    vertex.parallelism = std::max(1u, small_count(entry["parallelism"]));
+    vertex.max_parallelism = small_count(entry["maxParallelism"]);
+    vertex.slot_sharing_group = entry["slotSharingGroupId"].text();
+    vertex.finished = entry["status"].text() == "FINISHED" && job.state == "RUNNING";
+    vertex.running = long_time(entry["duration"]).value_or(job.age);
+    vertex.counters = counters_in(entry["metrics"]);
+    // A restart between the samples resets the counters.
+    if (const Json& old = before[vertex.id];
+        old.is_object() && old["start-time"].count() == entry["start-time"].count())
+      vertex.earlier = counters_in(old["metrics"]);
+    read_plan_node(nodes[vertex.id], ids, vertex);
+    job.vertices.push_back(std::move(vertex));
   }
-  const auto source = std::ranges::find_if(read.vertices, [](const auto& v) { return v.inputs.empty(); });
-  if (!complete || source == read.vertices.end() || source->records_in == 0) read.counted = {};
+  sort_topologically(job.vertices);
+  if (earlier.is_object()) job.sampled = std::max<int64_t>(0, job.now_ms - timestamp(earlier["now"])) * 1_ms;
 }
 
-/// How long the tasks of a vertex have run, on average, and how long the slowest took to start.
-struct TaskTimes {
-  Duration running;
-  Duration initialising;  ///< the longest
-  Duration alive;
-  std::optional<Duration> starting;
-  int64_t all_ran_ms = 0;  ///< when the last of them began to run; 0: not told
+bool is_batch_job(const Json& response, const Json& plan) {
+  if (response["job-type"].text() == "BATCH" || plan["type"].text() == "BATCH") return true;
+  for (const Json& node : plan["nodes"].items())
+    for (const Json& input : node["inputs"].items())
+      if (lower_case(input["exchange"].text()).starts_with("blocking")) return true;
+  return false;
+}
+
+/// What the responses of /jobs/ID/vertices/ID report about all tasks together.
+struct TaskTotals {
   std::set<std::string> workers;
+  Duration initialising;  ///< the longest
 };
 
-TaskTimes times_of(const json& vertex) {
-  TaskTimes times;
-  const auto now = static_cast<int64_t>(count(at(vertex, "now")));
-  int64_t tasks = 0;
-  for (const json& task : at(vertex, "subtasks")) {
-    ++tasks;
-    const json& states = at(task, "status-duration");
-    const auto in = [&](const char* state) { return milliseconds(at(states, state)).value_or(0_s); };
-    const Duration whole = milliseconds(at(task, "duration")).value_or(0_s);
-    times.running += states.is_object() ? in("RUNNING") : whole;
-    if (states.is_object()) {
-      times.initialising = std::max(times.initialising, in("INITIALIZING"));
-      times.alive += in("INITIALIZING") + in("RUNNING");
-      times.starting = std::max(times.starting.value_or(0_s), in("DEPLOYING") + in("INITIALIZING"));
-      times.all_ran_ms = std::max(times.all_ran_ms, now - in("RUNNING") / 1_ms);
-    }
+void read_tasks(const Json& response, FlinkVertex& vertex, FlinkJob& job, TaskTotals& totals) {
+  const int64_t now = timestamp(response["now"]);
+  const std::vector<Json> tasks = response["subtasks"].items();
+  const auto count = static_cast<int64_t>(tasks.size());
+  Duration running;
+  for (const Json& task : tasks) {
     for (const char* field : {"taskmanager-id", "endpoint", "host"})
-      if (const std::string worker = text(at(task, field)); !worker.empty()) {
-        times.workers.insert(worker);
+      if (const std::string worker = task[field].text(); !worker.empty()) {
+        totals.workers.insert(worker);
         break;
       }
+    const Json states = task["status-duration"];
+    if (!states.is_object()) continue;
+    const auto in = [&](const char* state) { return milliseconds(states[state]).value_or(0_s); };
+    const Duration starting = in("DEPLOYING") + in("INITIALIZING");
+    running += in("RUNNING") / count;
+    vertex.alive += (in("INITIALIZING") + in("RUNNING")) / count;
+    vertex.starting = std::max(vertex.starting.value_or(0_s), starting);
+    totals.initialising = std::max(totals.initialising, in("INITIALIZING"));
+    job.scheduled = std::max(job.scheduled, in("SCHEDULED"));
+    job.all_running_ms = std::max(job.all_running_ms, now - in("RUNNING") / 1_ms);
+    job.all_deployed_ms = std::max(job.all_deployed_ms, now - (in("RUNNING") + starting) / 1_ms);
   }
-  if (tasks > 0) times.running = times.running / tasks;
-  if (tasks > 0) times.alive = times.alive / tasks;
-  return times;
+  if (running > 0_s) vertex.running = running;
 }
 
-void read_workers(const json& answer, const std::set<std::string>& used, FlinkJob& job) {
-  for (const json& entry : at(answer, "taskmanagers")) {
-    FlinkWorker worker{.id = text(at(entry, "id"))};
-    worker.slots = std::max(1u, small_count(at(entry, "slotsNumber")));
-    worker.free_slots = small_count(at(entry, "freeSlots"));
-    worker.cores = std::max(1u, small_count(at(at(entry, "hardware"), "cpuCores")));
-    worker.runs_this_job = used.empty() ? worker.free_slots < worker.slots : used.contains(worker.id);
+void read_meters(const std::vector<Json>& responses, FlinkVertex& vertex) {
+  std::map<std::string, double> sums;
+  for (const Json& response : responses)
+    for (const Json& metric : response.items())
+      if (const std::optional<double> sum = metric["sum"].number(); sum && *sum >= 0 && *sum < 1e15)
+        sums[metric["id"].text()] = *sum;
+  for (const auto& [id, sum] : sums)
+    if (is_source_meter(id)) vertex.source_mean = vertex.source_mean.value_or(0) + sum;
+  if (!sums.contains("numRecordsInPerSecond") && !sums.contains("numRecordsOutPerSecond")) return;
+  MinuteMeans means{.records_in = sums["numRecordsInPerSecond"],
+                    .records_out = sums["numRecordsOutPerSecond"],
+                    .backpressured = sums["backPressuredTimeMsPerSecond"] / 1000};
+  if (sums.contains("idleTimeMsPerSecond")) means.idle = sums["idleTimeMsPerSecond"] / 1000;
+  vertex.means = means;
+}
+
+void read_workers(const Json& response, const std::set<std::string>& used, FlinkJob& job) {
+  const std::vector<Json> entries = response["taskmanagers"].items();
+  // Older versions name a task's host, not its TaskManager.
+  const bool by_name =
+      std::ranges::any_of(entries, [&](const Json& entry) { return used.contains(entry["id"].text()); });
+  for (const Json& entry : entries) {
+    FlinkWorker worker{.id = entry["id"].text()};
+    worker.slots = std::max(1u, small_count(entry["slotsNumber"]));
+    worker.free_slots = std::min(worker.slots, small_count(entry["freeSlots"]));
+    worker.cores = std::max(1u, small_count(entry["hardware"]["cpuCores"]));
+    worker.runs_this_job = by_name ? used.contains(worker.id) : worker.free_slots < worker.slots;
     job.workers.push_back(worker);
   }
   if (!job.workers.empty()) return;
-  // An archive has none, but its tasks name where they ran.
+  // An archive lists no TaskManagers, but its tasks name the ones on which they ran.
   for (const std::string& id : used) job.workers.push_back({.id = id, .slots = 0, .cores = 0, .runs_this_job = true});
 }
 
-std::optional<MinuteMeans> means_of(const json& metrics) {
-  const auto sum = [&](const char* id) -> std::optional<double> {
-    for (const json& metric : metrics)
-      if (at(metric, "id") == id) return number(at(metric, "sum"));
-    return {};
-  };
-  const std::optional<double> in = sum("numRecordsInPerSecond");
-  const std::optional<double> idle = sum("idleTimeMsPerSecond");
-  if (!in || !idle) return {};
-  const double out = sum("numRecordsOutPerSecond").value_or(0);
-  // A source of Flink 1.x takes nothing in.
-  return MinuteMeans{.records_in = *in > 0 ? *in : out,
-                     .records_out = out,
-                     .waiting = (*idle + sum("backPressuredTimeMsPerSecond").value_or(0)) / 1000};
-}
-
-std::optional<double> cpu_load_of(const json& metrics) {
-  for (const json& metric : metrics)
-    if (at(metric, "id") == "Status.JVM.CPU.Load") return number(at(metric, "max"));
-  return {};
-}
-
-/// The parts of the newest checkpoint, vertex by vertex.
-void read_checkpoint_parts(JobAnswers& answers, const std::string& number, FlinkJob& job) {
-  const std::string call = "/checkpoints/details/" + number;
-  const json tasks = at(answers.if_there(call), "tasks");
+void read_checkpoint_details(JobAnswers& answers, int64_t id, FlinkCheckpoints& read, FlinkJob& job) {
+  const std::string request = fmt::format("/checkpoints/details/{}", id);
+  const Json tasks = answers.expected(request, "/checkpoints/details/N")["tasks"];
   for (FlinkVertex& vertex : job.vertices) {
-    vertex.state_bytes = count(at(at(tasks, vertex.id.c_str()), "state_size"));
-    const json part = at(answers.if_there(call + "/subtasks/" + vertex.id), "summary");
-    const json& durations = at(part, "checkpoint_duration");
-    if (vertex.state_bytes == 0) vertex.state_bytes = count(at(at(part, "state_size"), "avg")) * vertex.parallelism;
-    vertex.sync = milliseconds(at(at(durations, "sync"), "avg"));
-    const std::optional<Duration> storing = milliseconds(at(at(durations, "async"), "max"));
-    if (storing) job.checkpoints->storing = std::max(job.checkpoints->storing.value_or(0_s), *storing);
+    const Json part = answers.optional(request + "/subtasks/" + vertex.id);
+    const Json durations = part["summary"]["checkpoint_duration"];
+    vertex.state_bytes =
+        static_cast<uint64_t>(std::max(tasks[vertex.id]["state_size"].count(), part["state_size"].count()));
+    vertex.sync = milliseconds(durations["sync"]["avg"]);
+    if (const auto storing = milliseconds(durations["async"]["max"]))
+      read.storing = std::max(read.storing.value_or(0_s), *storing);
   }
 }
 
 void read_checkpoints(JobAnswers& answers, Duration initialising, FlinkJob& job) {
-  const json config = answers.of_job("/checkpoints/config");
-  const std::optional<Duration> interval = milliseconds(at(config, "interval"));
-  if (!interval || number(at(config, "interval")) > 1e17) return;
+  const Json config = answers.expected("/checkpoints/config");
+  const std::optional<Duration> interval = milliseconds(config["interval"]);
+  job.checkpointing_off = says_checkpointing_is_off(config) || config["interval"].number().value_or(0) > 1e17;
+  if (!interval || job.checkpointing_off) return;
   FlinkCheckpoints read{.interval = *interval,
-                        .timeout = milliseconds(at(config, "timeout")).value_or(600_s),
-                        .min_pause = milliseconds(at(config, "min_pause")).value_or(0_s),
-                        .tolerable_failures = small_count(at(config, "tolerable_failed_checkpoints"))};
-  const json checkpoints = answers.of_job("/checkpoints");
-  for (const json& entry : at(checkpoints, "history"))
-    if (at(entry, "status") == "COMPLETED" && at(entry, "is_savepoint") != true)
-      if (const auto duration = milliseconds(at(entry, "end_to_end_duration"))) read.durations.push_back(*duration);
-  const json newest = at(at(checkpoints, "latest"), "completed");
-  read.state_bytes = count(at(newest, "state_size"));
-  read.written_bytes = newest.contains("checkpointed_size") ? count(at(newest, "checkpointed_size")) : read.state_bytes;
-  if (at(at(checkpoints, "latest"), "restored").is_object()) read.restoring = initialising;
-  job.checkpoints = read;
-  if (newest.is_object()) read_checkpoint_parts(answers, std::to_string(count(at(newest, "id"))), job);
-}
-
-/// Failures, and how long the last of them lasted: until `all_ran_ms`.
-void read_failures(const json& answer, int64_t all_ran_ms, FlinkJob& job) {
-  std::vector<int64_t> times;
-  // Before 1.13 there was one list of all.
-  const json& history = at(answer, "exceptionHistory");
-  for (const json& entry : history.is_object() ? at(history, "entries") : at(answer, "all-exceptions"))
-    times.push_back(static_cast<int64_t>(count(at(entry, "timestamp"))));
-  std::ranges::sort(times);
-  int64_t last = 0;
-  for (size_t i = 0; i < times.size(); ++i)
-    if (i == 0 || times[i] - times[i - 1] > kOneFailure / 1_ms) {
-      ++job.failures;
-      last = times[i];
-    }
-  if (job.failures > 0 && all_ran_ms > last) job.restart = (all_ran_ms - last) * 1_ms;
-}
-
-/// What the times of all vertices come to.
-struct AllTimes {
-  std::set<std::string> workers;  ///< that run the job
-  int64_t all_ran_ms = 0;         ///< when the last task began to run
-  Duration initialising;          ///< the longest of any task
-};
-
-/// Also says how long the job's sources have run, as the time in which its records were counted.
-AllTimes read_times(JobAnswers& answers, FlinkJob& job) {
-  AllTimes all;
-  for (FlinkVertex& vertex : job.vertices) {
-    const TaskTimes times = times_of(answers.of_job("/vertices/" + vertex.id));
-    vertex.starting = times.starting;
-    vertex.alive = times.alive;
-    vertex.means = means_of(answers.if_there("/vertices/" + vertex.id + "/subtasks/metrics"));
-    if (vertex.inputs.empty()) job.counted = std::max(job.counted, times.running);
-    all.workers.insert(times.workers.begin(), times.workers.end());
-    all.all_ran_ms = std::max(all.all_ran_ms, times.all_ran_ms);
-    all.initialising = std::max(all.initialising, times.initialising);
+                        .timeout = milliseconds(config["timeout"]).value_or(600_s),
+                        .min_pause = milliseconds(config["min_pause"]).value_or(0_s),
+                        .tolerable_failures = small_count(config["tolerable_failed_checkpoints"]),
+                        .config = config};
+  const Json checkpoints = answers.expected("/checkpoints");
+  for (const Json& entry : checkpoints["history"].items())
+    if (entry["status"].text() == "COMPLETED" && entry["is_savepoint"].literal() != "true")
+      if (const auto duration = milliseconds(entry["end_to_end_duration"])) read.durations.push_back(*duration);
+  const Json latest = checkpoints["latest"]["completed"];
+  read.state_bytes = static_cast<uint64_t>(latest["state_size"].count());
+  if (latest.has("checkpointed_size")) read.written_bytes = static_cast<uint64_t>(latest["checkpointed_size"].count());
+  if (checkpoints["latest"]["restored"].is_object()) {
+    read.restoring = initialising;
+    job.restored = true;
   }
-  if (job.counted == 0_s) job.counted = job.age;
-  return all;
+  if (latest.is_object()) read_checkpoint_details(answers, latest["id"].count(), read, job);
+  job.checkpoints = std::move(read);
+}
+
+void read_exceptions(const Json& response, FlinkJob& job) {
+  // Before 1.13 Flink lists only the exceptions of the latest failure.
+  const Json history = response["exceptionHistory"];
+  for (const Json& entry : (history.is_object() ? history["entries"] : response["all-exceptions"]).items())
+    job.exceptions.push_back({timestamp(entry["timestamp"]), entry["exceptionName"].text()});
+  if (job.exceptions.empty() && response["timestamp"].count() > 0)
+    job.exceptions.push_back({timestamp(response["timestamp"]), ""});
+  std::ranges::sort(job.exceptions, {}, &FlinkException::at_ms);
+  job.exceptions_truncated = !history.is_object() || history["truncated"].literal() == "true";
+  job.restored = job.restored || !job.exceptions.empty();
 }
 
 void read_configuration(JobAnswers& answers, FlinkJob& job) {
-  job.restart_strategy = text(at(at(answers.of_job("/config"), "execution-config"), "restart-strategy"));
-  // An archive has it below the job.
-  json configuration = answers.if_there("/jobmanager/config");
-  if (configuration.is_null()) configuration = answers.of("/jobmanager/config");
-  for (const json& entry : configuration) job.configuration[text(at(entry, "key"))] = text(at(entry, "value"));
+  job.execution_config = answers.expected("/config")["execution-config"];
+  job.restart_strategy = job.execution_config["restart-strategy"].text();
+  // An archive has the cluster's configuration below the job.
+  Json entries = answers.optional("/jobmanager/config");
+  if (entries.is_null()) entries = answers.of_cluster("/jobmanager/config");
+  std::map<std::string, std::string> values;
+  for (const Json& entry : entries.items()) values[printable_text(entry["key"])] = entry["value"].literal();
+  job.configuration = Configuration(std::move(values));
 }
 
-/// Records and busy times, and in how long they were counted.
-void read_load(const JobAnswers& answers, const json& job_answer, FlinkJob& job) {
-  const json earlier = answers.if_there(std::string(kEarlier));
-  const auto now = static_cast<int64_t>(count(at(job_answer, "now")));
-  const int64_t between = now - static_cast<int64_t>(count(at(earlier, "now")));
-  job.between_calls = earlier.is_object() && between > 0;
-  if (job.between_calls) {
-    job.counted = between * 1_ms;
-  } else if (job.state == "RUNNING") {
-    // Workers are asked for their counts only now and then, so that these are half as old on average.
-    const auto set = job.configuration.find("metrics.fetcher.update-interval");
-    const auto interval = set == job.configuration.end() ? std::nullopt : parse_flink_duration(set->second);
-    job.counted -= std::min(interval.value_or(10_s) / 2, job.counted / 2);
-  }
-  read_counts(job_answer, earlier, job);
-  prefer_recent_counts(job);
+/// "" for a version that does not begin with two numbers, such as "<unknown>".
+std::string version_in(const Json& config) {
+  const std::string text = config["flink-version"].text();
+  const std::string version = text.substr(
+      0, std::min<size_t>(lower_case(text).find_first_not_of("0123456789.-abcdefghijklmnopqrstuvwxyz"), 40));
+  return FlinkJob{.version = version}.older_than(1000, 0) ? version : "";
 }
 
 }  // namespace
 
-Result<std::string> choose_job(const Answers& answers, const std::string& wanted) {
-  struct Job {
-    std::string id, name, state;
-  };
-  std::vector<Job> jobs;
-  const auto add = [&](const json& job) {
-    const Job read{text(at(job, "jid")), text(at(job, "name")), text(at(job, "state"))};
-    if (!read.id.empty() && std::ranges::find(jobs, read.id, &Job::id) == jobs.end()) jobs.push_back(read);
-  };
-  if (const std::string* answer = answers.find("/jobs/overview")) {
-    const json overview = json::parse(*answer);
-    for (const json& job : at(overview, "jobs")) add(job);
-  }
-  for (const auto& [path, answer] : answers.all())
-    if (path.starts_with("/jobs/") && path.find('/', 6) == std::string::npos) add(json::parse(answer));
-  const std::vector<Job> all = jobs;
-  std::erase_if(jobs, [&](const Job& job) { return job.name != wanted && !job.id.starts_with(wanted); });
-  if (jobs.size() > 1 && std::ranges::count(jobs, "RUNNING", &Job::state) == 1)
-    std::erase_if(jobs, [](const Job& job) { return job.state != "RUNNING"; });
-  if (jobs.size() == 1) return jobs.front().id;
-  if (all.empty()) return make_error(ErrorCode::kNotFound, fmt::format("{} tells of no job", answers.where()));
-  std::string known;
-  for (const Job& job : all) known += fmt::format("\n  {}  {:<9} {}", job.id, job.state, job.name);
-  return make_error(ErrorCode::kNotFound,
-                    jobs.empty() ? fmt::format("there is no job '{}'; there are:{}", wanted, known)
-                                 : fmt::format("there are several jobs; say which one with --job:{}", known));
+bool FlinkJob::older_than(int major, int minor) const {
+  int its_major = 0;
+  int its_minor = 0;
+  return std::sscanf(version.c_str(), "%3d.%3d", &its_major, &its_minor) == 2 &&
+         std::pair(its_major, its_minor) < std::pair(major, minor);
 }
 
 Result<FlinkJob> read_job(const Answers& answers, const std::string& id) {
   JobAnswers of(answers, id);
-  const json answer = of.of_job("");
-  FlinkJob job{.id = id, .name = text(at(answer, "name")), .state = text(at(answer, "state"))};
-  if (!answer.is_object())
-    return make_error(ErrorCode::kNotFound, fmt::format("{} has no answer of /jobs/{}", answers.where(), id));
-  job.version = text(at(of.of("/config"), "flink-version"));
-  job.age = milliseconds(at(answer, "duration")).value_or(0_s);
-  for (const json& entry : at(answer, "vertices"))
-    job.vertices.push_back({.id = text(at(entry, "id")),
-                            .name = plain(text(at(entry, "name"))),
-                            .parallelism = std::max(1u, small_count(at(entry, "parallelism")))});
-  if (job.vertices.empty())
-    return make_error(ErrorCode::kInvalid, fmt::format("/jobs/{} has no vertices: this is no job of Flink", id));
-  read_plan(answer.contains("plan") ? answer : of.of_job("/plan"), job.vertices);
-  order(job.vertices);
+  const Json response = of.optional("");
+  FlinkJob job{
+      .id = escape::excerpt(id), .name = printable_text(response["name"]), .state = printable_text(response["state"])};
+  const auto refuse = [&](const std::string& why) {
+    return make_error(ErrorCode::kInvalid, answers.where() + ": " + why);
+  };
+  if (!response.is_object()) return refuse(fmt::format("the response of /jobs/{} is missing", job.id));
+  const size_t vertices = response["vertices"].items().size();
+  if (vertices == 0) return refuse(fmt::format("job '{}' has no vertices yet; import it when it is running", job.name));
+  if (vertices > kMostVertices)
+    return refuse(fmt::format("job '{}' has more than {} vertices", job.name, kMostVertices));
+  const Json plan = (response["plan"].is_object() ? response : of.optional("/plan"))["plan"];
+  if (is_batch_job(response, plan))
+    return refuse(fmt::format("'{}' is a batch job. Wavetank simulates streaming jobs only", job.name));
+  if (vertices > 1 && plan["nodes"].items().empty())
+    return refuse(fmt::format("the edges of the job graph are unknown; add the response of /jobs/{}/plan", job.id));
+  job.version = version_in(of.of_cluster("/config"));
+  job.age = long_time(response["duration"]).value_or(0_s);
+  job.now_ms = timestamp(response["now"]);
+  job.restored = response["timestamps"]["RESTARTING"].count() > 0;
+  read_vertices(response, plan, of.optional(std::string(kEarlier)), job);
 
-  const AllTimes times = read_times(of, job);
+  TaskTotals totals;
+  for (FlinkVertex& vertex : job.vertices) {
+    read_tasks(of.expected("/vertices/" + vertex.id, "/vertices/ID"), vertex, job, totals);
+    read_meters(of.all("/vertices/" + vertex.id + "/subtasks/metrics"), vertex);
+  }
   read_configuration(of, job);
-  read_load(of, answer, job);
-  read_workers(of.of("/taskmanagers"), times.workers, job);
-  if (const std::string* metrics = answers.find("/taskmanagers/metrics"))
-    job.cpu_load = cpu_load_of(json::parse(*metrics));
-  read_checkpoints(of, times.initialising, job);
-  read_failures(of.of_job("/exceptions"), times.all_ran_ms, job);
+  read_workers(of.of_cluster("/taskmanagers"), totals.workers, job);
+  job.cpu_load = by_id(answers.find("/taskmanagers/metrics"))["Status.JVM.CPU.Load"]["max"].number();
+  read_checkpoints(of, totals.initialising, job);
+  read_exceptions(of.expected("/exceptions"), job);
   job.missing = std::move(of.missing);
   return job;
 }

@@ -1,4 +1,4 @@
-// FlinkJob: what a JobManager's answers say of one job, as plain values; nothing in here is derived or guessed.
+// FlinkJob: what the REST responses report about one job, as plain values. Nothing here is guessed.
 #pragma once
 
 #include <cstdint>
@@ -9,32 +9,56 @@
 
 #include "env/time.h"
 #include "import/answers.h"
+#include "import/configuration.h"
+#include "import/operators.h"
 
 namespace wavetank::flink {
 
-/// Means that Flink keeps of the last minute; of all tasks together, each second.
-struct MinuteMeans {
+/// The counters of a vertex since its tasks were last started, summed over the tasks.
+struct Counters {
   double records_in = 0;
   double records_out = 0;
-  double waiting = 0;  ///< seconds that they were idle or under backpressure
+  std::optional<Duration> busy;     ///< empty for a legacy source and before Flink 1.16
+  std::optional<Duration> waiting;  ///< idle or backpressured
+  bool busy_is_nan = false;         ///< Flink says that it cannot measure the busy time
+  bool complete = true;             ///< every task has reported
 };
 
-/// Operators that Flink has chained: a vertex of its job graph.
+/// Flink's meters, which average over one minute, summed over the tasks.
+struct MinuteMeans {
+  double records_in = 0;  ///< per second
+  double records_out = 0;
+  std::optional<double> idle;  ///< seconds per second
+  double backpressured = 0;
+};
+
+struct FlinkInput {
+  std::string id;
+  std::string ship_strategy;  ///< "HASH"; "": not reported
+};
+
+/// A chain of operators: a vertex of Flink's job graph.
 struct FlinkVertex {
   std::string id;
-  std::string name;         ///< "per_key -> totals: Writer"
-  std::string description;  ///< of the plan, in which alone a window stands
+  std::string name;                      ///< "per_key -> totals: Writer"
+  std::vector<FlinkOperator> operators;  ///< head first
   uint32_t parallelism = 1;
-  std::vector<std::string> inputs;  ///< ids
-  uint64_t records_in = 0;          ///< counted; of a source of Flink 1.x, what it handed on
-  uint64_t records_out = 0;
-  std::optional<Duration> busy;  ///< of all its tasks together, while that was counted
+  uint32_t max_parallelism = 0;  ///< 0: not reported
+  std::string slot_sharing_group;
+  bool finished = false;
+  std::vector<FlinkInput> inputs;  ///< one for each upstream vertex
+  uint32_t edges = 0;              ///< incoming; more than `inputs` for a self-join or an iteration
+
+  Counters counters;
+  std::optional<Counters> earlier;  ///< FlinkJob::sampled before `counters`
   std::optional<MinuteMeans> means;
-  Duration alive;                    ///< since its tasks were deployed, on average
-  Duration waited;                   ///< idle or under backpressure, of all its tasks together, in that time
-  std::optional<Duration> starting;  ///< the longest of any task, from being deployed to running
-  uint64_t state_bytes = 0;          ///< in the newest checkpoint
-  std::optional<Duration> sync;      ///< that its tasks stood still for that checkpoint, on average
+  std::optional<double> source_mean;  ///< records per second that its source operators emit, over one minute
+
+  Duration running;                  ///< since its tasks were last started, on average
+  Duration alive;                    ///< the same, with their initialisation
+  std::optional<Duration> starting;  ///< from deployment until running, of the slowest task
+  uint64_t state_bytes = 0;          ///< in the latest checkpoint
+  std::optional<Duration> sync;      ///< the synchronous part of that checkpoint, on average
 };
 
 struct FlinkWorker {
@@ -50,37 +74,58 @@ struct FlinkCheckpoints {
   Duration timeout;
   Duration min_pause;
   uint32_t tolerable_failures = 0;
-  std::vector<Duration> durations;    ///< of those completed that are remembered, savepoints left out; newest first
-  uint64_t state_bytes = 0;           ///< of the newest
-  uint64_t written_bytes = 0;         ///< of the newest; less than its state, if incremental
-  std::optional<Duration> restoring;  ///< the longest time that a task took until it had its state again
-  std::optional<Duration> storing;    ///< the longest time that a task took to store its part of the newest
+  Json config;                            ///< the whole response of /checkpoints/config
+  std::vector<Duration> durations;        ///< of the completed checkpoints in the history, latest first
+  uint64_t state_bytes = 0;               ///< of the latest checkpoint
+  std::optional<uint64_t> written_bytes;  ///< of the latest checkpoint; reported since Flink 1.15
+  std::optional<Duration> restoring;      ///< the longest initialisation of a task, if state was restored
+  std::optional<Duration> storing;        ///< the longest asynchronous part of the latest checkpoint
 };
 
+/// An entry of the exception history. One failure often leaves several.
+struct FlinkException {
+  int64_t at_ms = 0;
+  std::string name;
+};
+
+/// Times in `_ms` are on the JobManager's clock; 0: not reported.
 struct FlinkJob {
-  std::string version;  ///< "2.0.2"; "" : not told
+  std::string version;  ///< "2.0.2"; "": not reported
   std::string id;
   std::string name;
-  std::string state;                  ///< "RUNNING"
-  Duration age;                       ///< since it was submitted
-  std::vector<FlinkVertex> vertices;  ///< each behind those it reads from
-  Duration counted;            ///< how long records and busy times were counted; 0: they are not there, or not complete
-  bool between_calls = false;  ///< they were counted between two calls, and not from the beginning
-  std::vector<FlinkWorker> workers;  ///< none: not told
-  std::optional<double> cpu_load;    ///< share of its cores that the busiest worker's process uses
-  std::optional<FlinkCheckpoints> checkpoints;
-  std::string restart_strategy;                      ///< in words; "" : not told
-  std::map<std::string, std::string> configuration;  ///< of the JobManager: only what was set
-  uint32_t failures = 0;                             ///< entries close to each other are one failure
-  std::optional<Duration> restart;                   ///< from the last failure until all tasks ran again
-  std::vector<std::string> missing;                  ///< calls without an answer: "/taskmanagers", "/jobs/ID/plan"
+  std::string state;  ///< "RUNNING"
+  Duration age;       ///< since it was submitted
+  int64_t now_ms = 0;
+  std::vector<FlinkVertex> vertices;  ///< in topological order
+  Duration sampled;                   ///< between two samples of the counters; 0s: there is one
+  bool restored = false;              ///< it has restarted, or was started from a savepoint
+  std::vector<FlinkWorker> workers;   ///< empty: not reported
+  std::optional<double> cpu_load;     ///< share of its cores that the busiest TaskManager uses
+
+  std::optional<FlinkCheckpoints> checkpoints;  ///< empty: off, or not reported
+  bool checkpointing_off = false;
+  std::string restart_strategy;  ///< Flink's description; "": not reported
+  Json execution_config;
+  Configuration configuration;  ///< of the cluster: only what was set
+
+  std::vector<FlinkException> exceptions;  ///< oldest first
+  bool exceptions_truncated = false;
+  int64_t all_running_ms = 0;   ///< when the last task began to run
+  int64_t all_deployed_ms = 0;  ///< when the last task got its slot
+  Duration scheduled;           ///< the longest time for which a task waited for its slot
+
+  std::vector<std::string> missing;  ///< requests without a response: "/taskmanagers", "/jobs/ID/plan"
+
+  /// Whether the version is known and older than this one.
+  bool older_than(int major, int minor) const;
 };
 
-/// The id of the job that is called `wanted`, by name or by the beginning of its id; "" is the only one that runs, or
-/// the only one there is. Fails when there is none, or several: then it names them.
+/// The id of the job that `wanted` selects by name or by a prefix of its id. "" selects the only running job, or the
+/// only job. Fails with a list of the jobs if there is no match or more than one.
 Result<std::string> choose_job(const Answers& answers, const std::string& wanted);
 
-/// Reads what `answers` say of the job with that id. Fails when /jobs/ID is not among them, or is no job of Flink.
+/// Reads the job with that id. Its texts are safe to print. Fails if the response of /jobs/ID is missing or has no job
+/// graph, and for a batch job.
 Result<FlinkJob> read_job(const Answers& answers, const std::string& id);
 
 }  // namespace wavetank::flink

@@ -1,22 +1,43 @@
-// Texts of Flink: durations and names, as its configuration and its descriptions write them.
+// Parsers for the texts in Flink's responses: durations, numbers, sizes, ids and names.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "env/time.h"
+#include "import/json.h"
 
 namespace wavetank::flink {
 
 /// "10 s", "1 min", "1000" (milliseconds), "1000 ms", "PT1M30S".
 std::optional<Duration> parse_flink_duration(std::string_view text);
+/// "1.5", or "1,500000" from a JVM whose locale has a decimal comma.
+std::optional<double> parse_flink_number(std::string_view text);
+/// "32kb", "64 mb", "4096": bytes, in powers of 1024.
+std::optional<uint64_t> parse_flink_size(std::string_view text);
 
-/// What stands in `text` behind the first `before`, up to the next `after`; nothing if one of them is not there.
+/// The part of `text` between the first `before` and the next `after`; empty if either is missing.
 std::optional<std::string> between(std::string_view text, std::string_view before, std::string_view after);
+std::string lower_case(std::string_view text);
+std::string replaced(std::string text, std::string_view what, std::string_view with);
+/// `text` with the HTML entities of Flink's plans resolved.
+std::string without_entities(std::string text);
 
-/// What a person would call the operator "Source: clicks" or "GlobalWindowAggregate[5](groupBy=…)", as a scenario can
-/// name it: "clicks", "GlobalWindowAggregate"; "" if nothing is left.
+/// The ids of jobs and vertices in `text`: runs of 32 hexadecimal digits.
+std::vector<std::string> flink_ids_in(std::string_view text);
+
+/// A name that a scenario accepts for an operator: "Source: clicks" becomes "clicks", "GlobalWindowAggregate[5]"
+/// becomes "GlobalWindowAggregate". It is "" if no character is left.
 std::string short_name(std::string_view chained);
+
+/// The metric that has the output rate of a source operator: "Source__clicks.numRecordsOutPerSecond".
+std::string source_meter_of(std::string_view source);
+bool is_source_meter(std::string_view metric);
+
+/// Whether `response` is the error that the checkpoint endpoints return for a job without checkpoints.
+bool says_checkpointing_is_off(const Json& response);
 
 }  // namespace wavetank::flink

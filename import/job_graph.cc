@@ -1,14 +1,15 @@
-// The tasks of a Flink job, first as loads and rates, then as operators of ours. One cost per record holds for a whole
-// scenario, so that an operator which costs three times as much is three operators here.
+// A scenario has one cost per record for all operators, so a task that costs three times as much gets three operators.
 #include "import/job_graph.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>
 #include <set>
 
 #include "import/flink_text.h"
+#include "import/graph_omissions.h"
 #include "import/rounding.h"
 
 namespace wavetank::flink {
@@ -17,173 +18,188 @@ namespace {
 using engine::VertexKind;
 
 constexpr uint32_t kMostOperators = 10;    ///< in a task
-constexpr double kSameLoad = 0.05;         ///< of the busiest task: so much may a load be wrong
-constexpr uint64_t kLeastState = 100'000;  ///< offsets and counters are no state to speak of
+constexpr double kLoadTolerance = 0.05;    ///< as a share of the busiest task's load
+constexpr double kLeastLoad = 0.001;       ///< Flink rounds a lower busy time to zero
+constexpr uint64_t kLeastState = 100'000;  ///< less is only offsets and counters
 
-/// What becomes of a vertex of Flink.
-enum class Role : uint8_t { kSource, kStateless, kWindow, kKeepsState };
-
-struct Planned {
+struct PlannedVertex {
   const FlinkVertex* vertex = nullptr;
-  Role role = Role::kStateless;
+  VertexLoad load;
+  const SourceRate* source = nullptr;
   std::optional<FlinkWindow> window;
+  bool needs_state = false;  ///< it has state, and no window to hold it
   uint32_t parallelism = 1;
   uint32_t readers = 0;
-  size_t task = 0;     ///< place among the tasks
-  double rate_in = 0;  ///< records a second, as they will be here
-  double rate_out = 0;
-  uint32_t percent = 100;  ///< of the records of the sources, how many are left before a window
+  size_t task = 0;      ///< index into the planned tasks
+  double rate_out = 0;  ///< simulated records per second
+  /// A filter keeps the generated values from 1 to `percent`. After a window the values are sums, and none can.
+  uint32_t percent = 100;
+  bool filters = false;
+  bool after_window = false;
+  std::vector<std::string> ends;  ///< the simulated vertices that its readers read from
 };
 
-/// Vertices that run in one task here.
+/// Vertices that run in one simulated task.
 struct PlannedTask {
   size_t head = 0;
-  double load = 0;     ///< share of its time that the busiest of its vertices works
-  double rate_in = 0;  ///< of each of the parallel tasks
-  uint32_t least = 0;  ///< operators it cannot do without
-  uint32_t operators = 0;
-  double cost() const { return rate_in > 0 ? load / rate_in : 0; }
+  std::optional<double> load;  ///< of the busiest of them
+  double rate_in = 0;          ///< of each parallel task
+  uint32_t least = 0;          ///< windows and filters
+  uint32_t operators = 1;
 };
 
-double selectivity(const FlinkVertex& vertex) {
-  if (vertex.records_in == 0) return 1;
-  return static_cast<double>(vertex.records_out) / static_cast<double>(vertex.records_in);
+/// The fewest operators that come close enough to the task's load.
+uint32_t operators_for(const PlannedTask& task, double cost, double tolerance) {
+  const double each = cost * task.rate_in;
+  uint32_t count = std::max(1u, task.least);
+  while (count < kMostOperators && count * each + std::max(tolerance, each / 2) < task.load.value_or(0)) ++count;
+  return count;
 }
 
-/// "Source: clicks -> parse" as "Source: clicks" and "parse"; at least one.
-std::vector<std::string> split_chain(const std::string& name) {
-  constexpr std::string_view kThen = " -> ";
-  std::vector<std::string> chained;
-  for (size_t begin = 0; begin <= name.size();) {
-    const size_t end = std::min(name.find(kThen, begin), name.size());
-    chained.push_back(name.substr(begin, end - begin));
-    begin = end + kThen.size();
-  }
-  return chained;
-}
-
-bool is_sink(std::string_view chained) {
-  return chained.starts_with("Sink: ") || chained.ends_with(": Writer") || chained.ends_with(": Committer");
+std::string vertex_name(const FlinkVertex& vertex) {
+  const std::string name = short_name(vertex.operators.front().name);
+  return name.empty() ? "vertex" : name;
 }
 
 class GraphMapper {
  public:
-  GraphMapper(const FlinkJob& job, double tasks_as_one) : job_(job), tasks_as_one_(tasks_as_one) {}
+  GraphMapper(const FlinkJob& job, Choices& choices) : job_(job), choices_(choices) {}
 
-  JobGraph map() {
-    for (const FlinkVertex& vertex : job_.vertices) plan(vertex);
-    for (Planned& planned : planned_) place(planned);
-    choose_cost();
-    for (const Planned& planned : planned_) write(planned);
-    summarise();
+  JobGraph map(const JobLoad& load, const std::vector<SourceRate>& sources, double tasks_as_one) {
+    for (size_t i = 0; i < job_.vertices.size(); ++i) plan(job_.vertices[i], load.vertices[i], tasks_as_one);
+    for (const SourceRate& source : sources) {
+      planned_[source.vertex].source = &source;
+      names_.insert(source.name);
+    }
+    assign_state();
+    for (PlannedVertex& planned : planned_) place(planned);
+    count_operators();
+    graph_.tasks_of_a_slot = static_cast<uint32_t>(tasks_.size());
+    for (PlannedVertex& planned : planned_) write(planned);
     return std::move(graph_);
   }
 
  private:
-  Planned& of(const std::string& id) {
-    return *std::ranges::find_if(planned_, [&](const Planned& planned) { return planned.vertex->id == id; });
+  PlannedVertex& of(const FlinkInput& input) {
+    return *std::ranges::find_if(planned_,
+                                 [&](const PlannedVertex& planned) { return planned.vertex->id == input.id; });
   }
 
-  void plan(const FlinkVertex& vertex) {
-    Planned planned{.vertex = &vertex};
-    planned.parallelism = std::max(1u, static_cast<uint32_t>(std::lround(vertex.parallelism / tasks_as_one_)));
-    uint64_t all_state = 0;
-    for (const FlinkVertex& each : job_.vertices) all_state += each.state_bytes;
-    if (vertex.inputs.empty())
-      planned.role = Role::kSource;
-    else if ((planned.window = find_window(vertex.description + vertex.name)))
-      planned.role = Role::kWindow;
-    else if (vertex.state_bytes > std::max(kLeastState, all_state / 20))
-      planned.role = Role::kKeepsState;
+  void plan(const FlinkVertex& vertex, const VertexLoad& load, double tasks_as_one) {
+    PlannedVertex planned{.vertex = &vertex, .load = load};
+    planned.parallelism = std::max(1u, static_cast<uint32_t>(std::lround(vertex.parallelism / tasks_as_one)));
+    const std::optional<FlinkWindow> window = find_window(vertex.operators.front().description);
+    if (window && window->every > 0_s && !vertex.inputs.empty() && !is_local_aggregate(vertex.operators.front()))
+      planned.window = window;
     planned_.push_back(planned);
-    for (const std::string& input : vertex.inputs) ++of(input).readers;
+    for (const FlinkInput& input : vertex.inputs) ++of(input).readers;
   }
 
-  /// Rates, and the task it runs in: that of its input, if the engine would chain the two.
-  void place(Planned& planned) {
-    const FlinkVertex& vertex = *planned.vertex;
-    const double seconds = std::max(1e-3, in_seconds(job_.counted));
-    const double passed = selectivity(vertex);
-    // What a source makes of one record is taken for records that come in.
-    if (planned.role == Role::kSource)
-      planned.rate_in = static_cast<double>(vertex.records_in) * std::max(1.0, passed) / seconds;
-    else if (passed > 1.05 && planned.role != Role::kWindow)
-      graph_.remarks.push_back(fmt::format(
-          "'{}' makes {:.3g} records of one. Here it hands on one, which costs as much.", vertex.name, passed));
-    for (const std::string& input : vertex.inputs) {
-      planned.rate_in += of(input).rate_out;
-      planned.percent = std::min(planned.percent, of(input).percent);
-    }
-    const bool filters = planned.role != Role::kWindow && planned.readers > 0 && passed < 0.995;
-    if (filters) planned.percent = std::max(1u, static_cast<uint32_t>(std::lround(planned.percent * passed)));
-    planned.rate_out = planned.rate_in * std::min(1.0, passed);
-    // Flink's clocks for busy times and for answers differ a little.
-    const double busy = vertex.busy ? in_seconds(*vertex.busy) : 0;
-    const double load = std::min(1.0, busy / seconds / vertex.parallelism);
+  /// The state is where the checkpoint's details show it. Without them it is in the windows, or else in the keyed
+  /// vertices, or else in the last vertex.
+  void assign_state() {
+    const uint64_t total = job_.checkpoints ? job_.checkpoints->state_bytes : 0;
+    if (total <= kLeastState) return;
+    const auto holders = [&] {
+      return std::ranges::count_if(planned_, [](const PlannedVertex& one) { return one.window || one.needs_state; });
+    };
+    for (PlannedVertex& planned : planned_)
+      planned.needs_state = !planned.window && planned.vertex->state_bytes > std::max(kLeastState, total / 20);
+    if (holders() == 0)
+      for (PlannedVertex& planned : planned_)
+        planned.needs_state = std::ranges::count(planned.vertex->inputs, "HASH", &FlinkInput::ship_strategy) > 0;
+    if (holders() == 0) planned_.back().needs_state = true;
+    if (holders() > 1) choices_.not_simulated("how the state is distributed over the stateful vertices");
+  }
 
-    if (joins_its_input(planned)) {
-      planned.task = of(vertex.inputs.front()).task;
-      tasks_[planned.task].load = std::max(tasks_[planned.task].load, load);
-      graph_.remarks.push_back(fmt::format(
-          "'{}' runs in the tasks of '{}' here, at the pace of the slower: in Flink each has tasks of its own.",
-          name_of(planned), name_of(of(vertex.inputs.front()))));
+  /// Sets the vertex's output rate, and decides whether a filter produces it.
+  void pass_records(PlannedVertex& planned, double rate_in) {
+    const FlinkVertex& vertex = *planned.vertex;
+    const double real_in = planned.source != nullptr ? rate_in : planned.load.in.value_or(0);
+    const double real_out = planned.load.out.value_or(0);
+    planned.rate_out = rate_in;
+    if (planned.window) {
+      planned.after_window = true;
+      planned.rate_out = real_out > 0 ? std::min(real_out, rate_in) : rate_in;
+      return;
+    }
+    const bool measured = planned.load.out && real_in > 0 && (real_out > 0 || planned.load.in);
+    if (!measured || planned.readers == 0 || std::ranges::any_of(vertex.operators, is_local_aggregate)) return;
+    // A source alone in its chain emits what it reads, whatever rate was given.
+    if (planned.source != nullptr && vertex.operators.size() == 1) return;
+    const double passed = real_out / real_in;
+    const auto percent = static_cast<uint32_t>(std::lround(planned.percent * std::min(passed, 1.0)));
+    if (passed > 1.05 || (passed < 0.95 && (planned.after_window || percent == 0)))
+      choices_.not_simulated(
+          fmt::format("the selectivity of {} ({:.3g} records for each input record)", label_of(vertex), passed));
+    if (planned.after_window || passed > 0.98 || std::max(percent, 1u) == planned.percent) return;
+    planned.rate_out = rate_in * std::max(percent, 1u) / planned.percent;
+    planned.percent = std::max(percent, 1u);
+    planned.filters = true;
+  }
+
+  /// Finds the task in which the vertex runs: that of its input if the engine chains the two.
+  void place(PlannedVertex& planned) {
+    const FlinkVertex& vertex = *planned.vertex;
+    double rate_in = planned.source != nullptr ? planned.source->measured : 0;
+    for (const FlinkInput& input : vertex.inputs) {
+      rate_in += of(input).rate_out;
+      planned.percent = std::min(planned.percent, of(input).percent);
+      planned.after_window = planned.after_window || of(input).after_window;
+    }
+    pass_records(planned, rate_in);
+    if (is_chained(planned)) {
+      const PlannedVertex& input = of(vertex.inputs.front());
+      planned.task = input.task;
+      choices_.not_simulated(fmt::format("the separate tasks of {} (chained to {}, with the higher of their loads)",
+                                         label_of(vertex), label_of(*input.vertex)));
     } else {
       planned.task = tasks_.size();
-      tasks_.push_back({.head = static_cast<size_t>(&planned - planned_.data()),
-                        .load = load,
-                        .rate_in = planned.rate_in / planned.parallelism});
+      tasks_.push_back(
+          {.head = static_cast<size_t>(&planned - planned_.data()), .rate_in = rate_in / planned.parallelism});
     }
-    tasks_[planned.task].least += (planned.role == Role::kWindow ? 1 : 0) + (filters ? 1 : 0);
+    PlannedTask& task = tasks_[planned.task];
+    if (planned.load.busy) task.load = std::max({task.load.value_or(0), *planned.load.busy, kLeastLoad});
+    task.least += (planned.window ? 1 : 0) + (planned.filters ? 1 : 0);
   }
 
-  /// Whether the engine will run it in the tasks of what it reads from.
-  bool joins_its_input(const Planned& planned) {
-    if (planned.role != Role::kStateless || planned.vertex->inputs.size() != 1) return false;
-    const Planned& input = of(planned.vertex->inputs.front());
-    return input.readers == 1 && input.role != Role::kKeepsState && input.parallelism == planned.parallelism;
+  bool is_chained(const PlannedVertex& planned) {
+    if (planned.window || planned.needs_state || planned.vertex->inputs.size() != 1) return false;
+    const PlannedVertex& input = of(planned.vertex->inputs.front());
+    return input.readers == 1 && !input.needs_state && input.parallelism == planned.parallelism;
   }
 
-  /// The cost of a record in one operator, such that whole numbers of operators give each task its load.
-  void choose_cost() {
-    const auto busiest = std::ranges::max_element(tasks_, {}, &PlannedTask::load);
-    graph_.utilisation = busiest->load;
-    graph_.busiest = name_of(planned_[busiest->head]);
-    const double may_differ = kSameLoad * busiest->load;
-    double least_error = 1e9;
-    for (uint32_t parts = std::max(1u, busiest->least); parts <= std::max(kMostOperators, busiest->least); ++parts) {
-      const double cost = busiest->cost() / parts;
+  /// Finds numbers of operators whose loads are in the same proportion as those of the real tasks.
+  void count_operators() {
+    const PlannedTask& busiest = *std::ranges::max_element(tasks_, {}, &PlannedTask::load);
+    graph_.utilisation = busiest.load.value_or(0);
+    graph_.busiest = label_of(*planned_[busiest.head].vertex);
+    const double tolerance = kLoadTolerance * graph_.utilisation;
+    double best_cost = 0;
+    double least_error = 1e300;
+    for (uint32_t parts = std::max(1u, busiest.least); parts <= std::max(kMostOperators, busiest.least); ++parts) {
+      const double cost = graph_.utilisation / std::max(busiest.rate_in, 1e-9) / parts;
       double error = 0;
-      for (const PlannedTask& task : tasks_)
-        error = std::max(error, std::abs(load_with(operators(task, cost, may_differ), task, cost) - task.load));
+      for (const PlannedTask& task : tasks_) {
+        const double load = operators_for(task, cost, tolerance) * cost * task.rate_in;
+        // A task whose load is unknown must only not become the busiest.
+        error = std::max(error, task.load ? std::abs(load - *task.load) : load - graph_.utilisation);
+      }
       if (error >= least_error) continue;
       least_error = error;
-      graph_.cost_seconds = cost;
-      if (error <= may_differ) break;
+      best_cost = cost;
+      if (error <= tolerance) break;
     }
-    for (PlannedTask& task : tasks_) {
-      task.operators = operators(task, graph_.cost_seconds, may_differ);
-      graph_.mapped_utilisation =
-          std::max(graph_.mapped_utilisation, load_with(task.operators, task, graph_.cost_seconds));
-    }
+    for (PlannedTask& task : tasks_) task.operators = operators_for(task, best_cost, tolerance);
   }
 
-  static double load_with(uint32_t operators, const PlannedTask& task, double cost) {
-    return operators * cost * task.rate_in;
-  }
-
-  /// As few as come near enough to the task's load.
-  static uint32_t operators(const PlannedTask& task, double cost, double may_differ) {
-    uint32_t count = std::max(1u, task.least);
-    while (count < kMostOperators &&
-           load_with(count, task, cost) + std::max(may_differ, cost * task.rate_in / 2) < task.load)
-      ++count;
-    return count;
-  }
-
-  std::string name_of(const Planned& planned) const {
-    const std::string first = short_name(split_chain(planned.vertex->name).front());
-    return first.empty() ? "vertex" : first;
-  }
+  /// The simulated vertices of one real vertex, as they are added.
+  struct Chain {
+    const PlannedVertex& planned;
+    std::vector<std::string> from;   ///< the inputs of the next one
+    std::vector<std::string> names;  ///< of the real operators, for the next ones
+    std::vector<std::string> parts;  ///< for ImportedVertex::simulated
+  };
 
   std::string unique(const std::string& name) {
     std::string free = name;
@@ -191,150 +207,111 @@ class GraphMapper {
     return free;
   }
 
-  /// Adds a vertex that reads from `inputs` and answers its name.
-  std::string add(const std::string& name, VertexKind kind, const std::string& type, std::vector<Setting> settings,
-                  std::vector<std::string> inputs, uint32_t parallelism) {
-    graph_.job.vertices.push_back({unique(name), kind, type, std::move(settings), std::move(inputs), parallelism});
-    return graph_.job.vertices.back().name;
+  /// Adds an operator to the end of the chain and returns its name.
+  std::string append(Chain& chain, const std::string& type, std::vector<Setting> settings) {
+    const std::string name = unique(chain.names.empty() ? vertex_name(*chain.planned.vertex) : chain.names.front());
+    if (!chain.names.empty()) chain.names.erase(chain.names.begin());
+    graph_.job.vertices.push_back(
+        {name, VertexKind::kOperator, type, std::move(settings), chain.from, chain.planned.parallelism});
+    chain.from = {name};
+    return name;
   }
 
-  /// The operators of one vertex, as they are added.
-  struct Chain {
-    const Planned& planned;
-    std::vector<std::string> from;   ///< whom the next one reads from
-    std::vector<std::string> names;  ///< of the operators that Flink has chained; those beyond are numbered
-    uint32_t made = 0;
-  };
-
-  void append(Chain& chain, const std::string& type, std::vector<Setting> settings) {
-    const std::string called = chain.made < chain.names.size() ? chain.names[chain.made] : name_of(chain.planned);
-    chain.from = {add(called, VertexKind::kOperator, type, std::move(settings), chain.from, chain.planned.parallelism)};
-    ++chain.made;
+  void add_topic(Chain& chain, VertexKind kind, const std::string& name) {
+    const uint32_t tasks = chain.planned.parallelism;
+    graph_.job.vertices.push_back({name, kind, "log", {{"partitions", {std::to_string(tasks)}}}, chain.from, tasks});
+    chain.parts.push_back((kind == VertexKind::kSource ? "source " : "sink ") + name);
+    chain.from = {name};
   }
 
-  void write(const Planned& planned) {
-    const FlinkVertex& vertex = *planned.vertex;
-    const std::vector<Setting> partitions{{"partitions", {std::to_string(planned.parallelism)}}};
-    Chain chain{.planned = planned, .from = {}, .names = chained_names(vertex)};
-    uint32_t percent = 100;
-    for (const std::string& input : vertex.inputs) {
-      chain.from.insert(chain.from.end(), ends_[input].begin(), ends_[input].end());
-      percent = std::min(percent, of(input).percent);
-    }
-    if (planned.role == Role::kSource) {
-      chain.from = {add(name_of(planned), VertexKind::kSource, "log", partitions, {}, planned.parallelism)};
-      graph_.source_rates.push_back(static_cast<uint64_t>(std::lround(planned.rate_in)));
-      if (!chain.names.empty()) chain.names.erase(chain.names.begin());
-    }
-    if (planned.role == Role::kWindow) {
-      append(chain, "window", {{"tumbling", {format_option(planned.window->every)}}});
-      note_window(planned);
-    }
-    const std::string state = planned.role == Role::kKeepsState ? add_state(planned, chain.from) : "";
-    if (planned.percent < percent && planned.role != Role::kWindow)
-      append(chain, "filter", {{"at_most", {std::to_string(planned.percent)}}});
-    for (uint32_t more = missing_operators(planned); more > 0; --more) append(chain, "map", {});
-    if (!state.empty()) {
-      // Whoever reads from both must find two.
-      if (chain.made == 0) append(chain, "map", {});
-      chain.from.push_back(state);
-    }
-    ends_[vertex.id] = chain.from;
-    if (planned.readers == 0)
-      add(sink_name(vertex, name_of(planned)), VertexKind::kSink, "log", partitions, chain.from, planned.parallelism);
+  void add_window(Chain& chain, const FlinkWindow& window) {
+    const std::string length = format_option(window.every);
+    chain.parts.push_back(fmt::format("window {} ({})", append(chain, "window", {{"tumbling", {length}}}), length));
+    graph_.window = std::min(graph_.window.value_or(window.every), window.every);
+    if (const double results = chain.planned.load.out.value_or(0) * in_seconds(window.every);
+        results >= 1 && !graph_.keys)
+      graph_.keys = static_cast<uint64_t>(std::min(results, 1e15));
   }
 
-  /// So many do nothing but cost what the task costs; they stand at its first vertex.
-  uint32_t missing_operators(const Planned& planned) const {
-    const PlannedTask& task = tasks_[planned.task];
-    const bool source_or_sink_is_enough = task.operators == 1 && task.least == 0;
-    return &planned != &planned_[task.head] || source_or_sink_is_enough ? 0 : task.operators - task.least;
-  }
-
-  /// In place of an operator that we do not have, a window keeps its state for so long that it hands on next to
-  /// nothing.
-  std::string add_state(const Planned& planned, const std::vector<std::string>& from) {
-    const std::string name = name_of(planned);
-    std::string state =
-        add(name + "-state", VertexKind::kOperator, "window", {{"tumbling", {"1h"}}}, from, planned.parallelism);
-    graph_.remarks.push_back(fmt::format(
-        "'{}' is an operator that we do not have. In its place '{}' holds as much state, and beside it '{}' "
-        "costs as much and hands on as much.",
-        planned.vertex->name, state, name));
-    ++graph_.states;
+  /// A window beside the chain holds the state. It is so long that it emits next to nothing.
+  std::string add_state(Chain& chain) {
+    const std::string name = vertex_name(*chain.planned.vertex) + "-state";
+    Chain branch{.planned = chain.planned, .from = chain.from, .names = {name}};
+    std::string state = append(branch, "window", {{"tumbling", {"1h"}}});
+    chain.parts.push_back(fmt::format("window {} (holds the state)", state));
+    choices_.not_simulated(fmt::format("the state of {} (the window '{}' stands in for its size)",
+                                       label_of(*chain.planned.vertex), state));
+    // The window, the task that reads from it, and behind a source the chain itself.
+    graph_.tasks_of_a_slot += chain.planned.source != nullptr ? 3 : 2;
     return state;
   }
 
-  /// Those of the operators that Flink has chained, without its sinks.
-  static std::vector<std::string> chained_names(const FlinkVertex& vertex) {
-    std::vector<std::string> names;
-    for (const std::string& chained : split_chain(vertex.name))
-      if (const std::string name = short_name(chained); !is_sink(chained) && !name.empty()) names.push_back(name);
-    return names;
+  /// Maps that only add the task's cost. They are placed at its first vertex.
+  uint32_t maps_for(const PlannedVertex& planned) const {
+    const PlannedTask& task = tasks_[planned.task];
+    if (&planned != &planned_[task.head]) return 0;
+    const bool only_sinks = planned.readers == 0 && std::ranges::all_of(planned.vertex->operators, is_sink);
+    const bool has_a_task = !planned.needs_state && (planned.source != nullptr || only_sinks);
+    if (task.least == 0) return task.operators == 1 && has_a_task ? 0 : task.operators;
+    // Its window or filter may belong to a later vertex of the task.
+    const bool has_an_operator = planned.window || planned.filters || has_a_task;
+    return std::max(task.operators - task.least, has_an_operator ? 0u : 1u);
   }
 
-  static std::string sink_name(const FlinkVertex& vertex, const std::string& name) {
-    for (const std::string& chained : split_chain(vertex.name))
-      if (std::string found = short_name(chained); is_sink(chained) && !found.empty()) return found;
-    return name + "-out";
+  Chain begin_chain(const PlannedVertex& planned) {
+    Chain chain{.planned = planned};
+    for (const FlinkInput& input : planned.vertex->inputs)
+      for (const std::string& end : of(input).ends)
+        if (std::ranges::find(chain.from, end) == chain.from.end()) chain.from.push_back(end);
+    for (const FlinkOperator& op : planned.vertex->operators) {
+      const bool source = planned.source != nullptr && &op == &planned.vertex->operators.front();
+      if (const std::string name = short_name(op.name); !source && !is_sink(op) && !name.empty())
+        chain.names.push_back(name);
+    }
+    return chain;
   }
 
-  void note_window(const Planned& planned) {
+  void write(PlannedVertex& planned) {
     const FlinkVertex& vertex = *planned.vertex;
-    ++graph_.states;
-    graph_.window = std::min(graph_.window.value_or(planned.window->every), planned.window->every);
-    if (planned.window->kind != "tumbling")
-      graph_.remarks.push_back(fmt::format("'{}' is a {} window; in its place stands one that begins anew each {}.",
-                                           vertex.name, planned.window->kind, format_option(planned.window->every)));
-    if (vertex.records_out > 0 && !graph_.keys)
-      graph_.keys = static_cast<uint64_t>(
-          std::lround(std::max(1.0, planned.rate_out * static_cast<double>(planned.window->every.ns) / 1e9)));
-  }
-
-  void summarise() {
-    for (const uint64_t rate : graph_.source_rates) graph_.rate_per_second += rate;
-    graph_.tasks_of_a_slot = static_cast<uint32_t>(tasks_.size());
+    const size_t first = graph_.job.vertices.size();
+    Chain chain = begin_chain(planned);
+    if (planned.source != nullptr) add_topic(chain, VertexKind::kSource, planned.source->name);
+    if (planned.window) add_window(chain, *planned.window);
+    const std::string state = planned.needs_state ? add_state(chain) : "";
+    if (planned.filters)
+      chain.parts.push_back("filter " + append(chain, "filter", {{"at_most", {std::to_string(planned.percent)}}}));
+    const uint32_t maps = maps_for(planned);
+    for (uint32_t i = 0; i < maps; ++i) append(chain, "map", {});
+    if (maps > 0) chain.parts.push_back(fmt::format("{} map{}", maps, maps == 1 ? "" : "s"));
+    if (!state.empty()) chain.from.push_back(state);
+    planned.ends = chain.from;
+    if (planned.readers == 0) {
+      const auto sink = std::ranges::find_if(vertex.operators, is_sink);
+      const std::string name = sink == vertex.operators.end() ? "" : short_name(sink->name);
+      add_topic(chain, VertexKind::kSink, unique(name.empty() ? vertex_name(vertex) + "-out" : name));
+    }
+    if (const PlannedTask& task = tasks_[planned.task]; &planned == &planned_[task.head])
+      graph_.tasks.push_back({graph_.job.vertices[first].name, task.operators, planned.parallelism, task.load});
+    graph_.vertices.push_back({vertex.name, chain.parts.empty() ? "part of the previous task"
+                                                                : fmt::to_string(fmt::join(chain.parts, ", "))});
+    const VertexStandIn stand_in{.window = planned.window, .has_sink = planned.readers == 0};
+    name_operators(vertex, stand_in, choices_);
+    name_edges(job_, vertex, stand_in, choices_);
   }
 
   const FlinkJob& job_;
-  const double tasks_as_one_;
-  std::vector<Planned> planned_;
+  Choices& choices_;
+  std::vector<PlannedVertex> planned_;
   std::vector<PlannedTask> tasks_;
   std::set<std::string> names_;
-  std::map<std::string, std::vector<std::string>> ends_;  ///< by id: whom the readers of a vertex read from
   JobGraph graph_;
 };
 
 }  // namespace
 
-std::optional<FlinkWindow> find_window(const std::string& description) {
-  struct Form {
-    const char* kind;
-    std::string_view opening;
-    std::string_view before;  ///< the time between two results
-    std::string_view after;
-  };
-  constexpr Form kForms[] = {
-      {"tumbling", "TumblingEventTimeWindows", "(", ")"},
-      {"tumbling", "TumblingProcessingTimeWindows", "(", ")"},
-      {"sliding", "SlidingEventTimeWindows", ", ", ")"},
-      {"sliding", "SlidingProcessingTimeWindows", ", ", ")"},
-      {"tumbling", "TUMBLE(", "size=[", "]"},
-      {"sliding", "HOP(", "slide=[", "]"},
-      {"cumulating", "CUMULATE(", "step=[", "]"},
-  };
-  for (const Form& form : kForms) {
-    const size_t place = description.find(form.opening);
-    if (place == std::string::npos) continue;
-    const auto told =
-        between(std::string_view(description).substr(place + form.opening.size()), form.before, form.after);
-    // An offset may stand behind the size.
-    const auto every = told ? parse_flink_duration(told->substr(0, told->find(','))) : std::nullopt;
-    if (every && *every > 0_s) return FlinkWindow{form.kind, *every};
-  }
-  return {};
+JobGraph map_graph(const FlinkJob& job, const JobLoad& load, const std::vector<SourceRate>& sources,
+                   double tasks_as_one, Choices& choices) {
+  return GraphMapper(job, choices).map(load, sources, tasks_as_one);
 }
-
-JobGraph map_graph(const FlinkJob& job, double tasks_as_one) { return GraphMapper(job, tasks_as_one).map(); }
 
 }  // namespace wavetank::flink

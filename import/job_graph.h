@@ -1,4 +1,4 @@
-// JobGraph: a Flink job's vertices as sources, operators and sinks of ours that cost as much and hand on as much.
+// JobGraph: a Flink job's vertices as simulated sources, operators and sinks with the same load and selectivity.
 #pragma once
 
 #include <optional>
@@ -6,34 +6,38 @@
 #include <vector>
 
 #include "engine/job/graph.h"
-#include "import/flink_job.h"
+#include "import/source_rates.h"
 
 namespace wavetank::flink {
 
-/// A length that stands in a window of Flink's, and what kind of window it is.
-struct FlinkWindow {
-  std::string kind;  ///< "tumbling", "sliding", "cumulating"
-  Duration every;    ///< between two results of a key
+/// A vertex of the real job, and what stands for it.
+struct ImportedVertex {
+  std::string real;       ///< "per_key -> totals: Writer"
+  std::string simulated;  ///< "window per_key (10s), 2 maps, sink totals"
 };
-/// The window that a vertex's description tells of, as the DataStream API and SQL write them.
-std::optional<FlinkWindow> find_window(const std::string& description);
+
+/// The parallel tasks of one simulated chain.
+struct SimulatedTask {
+  std::string head;  ///< its first simulated vertex
+  uint32_t operators = 1;
+  uint32_t parallelism = 1;
+  std::optional<double> load;  ///< share of the time for which the real tasks were busy
+};
 
 struct JobGraph {
   engine::JobSpec job;
-  uint64_t rate_per_second = 0;        ///< of all sources together
-  std::vector<uint64_t> source_rates;  ///< of each, in the order of the job
-  double cost_seconds = 0;             ///< one record through one operator; 0: not told
-  double utilisation = 0;              ///< of the busiest tasks, as Flink counted it
-  double mapped_utilisation = 0;       ///< of the busiest tasks here, with that cost
-  std::string busiest;                 ///< whose they are
-  uint32_t tasks_of_a_slot = 1;        ///< that run beside each other
-  std::optional<Duration> window;      ///< the shortest
-  std::optional<uint64_t> keys;        ///< results of one window, as many as it has keys
-  uint32_t states = 0;                 ///< operators that keep state
-  std::vector<std::string> remarks;    ///< what is another thing here than there, a sentence each
+  std::vector<ImportedVertex> vertices;
+  std::vector<SimulatedTask> tasks;
+  double utilisation = 0;          ///< of the busiest real tasks; 0: not measured
+  std::string busiest;             ///< their name
+  uint32_t tasks_of_a_slot = 1;    ///< simulated tasks that share a slot
+  std::optional<Duration> window;  ///< the shortest
+  std::optional<uint64_t> keys;    ///< results of one real window
 };
 
-/// `tasks_as_one` tasks of Flink are one here. Wants a job whose sources have counted records.
-JobGraph map_graph(const FlinkJob& job, double tasks_as_one);
+/// One simulated task stands for `tasks_as_one` real ones. Every operator and edge that the graph does not reproduce is
+/// named in `choices`.
+JobGraph map_graph(const FlinkJob& job, const JobLoad& load, const std::vector<SourceRate>& sources,
+                   double tasks_as_one, Choices& choices);
 
 }  // namespace wavetank::flink

@@ -1,252 +1,189 @@
-// Calls by libcurl, one after the other: a JobManager has better things to do.
+// The requests of a live import, in order.
 #include "import/job_manager.h"
 
-#include <curl/curl.h>
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <cctype>
 #include <chrono>
-#include <cstdlib>
-#include <memory>
-#include <nlohmann/json.hpp>
 #include <thread>
 
 #include "import/flink_job.h"
+#include "import/flink_text.h"
+#include "import/rest_client.h"
 
 namespace wavetank::flink {
 namespace {
 
-using nlohmann::json;
-
-constexpr long kMostRedirects = 3;         ///< one that does not lead sends us to the one that does
-constexpr size_t kMostBytes = 64'000'000;  ///< of an answer
-constexpr const char* kMeans =
-    "/subtasks/metrics?get=numRecordsInPerSecond,numRecordsOutPerSecond,idleTimeMsPerSecond,"
-    "backPressuredTimeMsPerSecond";
+constexpr const char* kTaskMeters =
+    "numRecordsInPerSecond,numRecordsOutPerSecond,idleTimeMsPerSecond,backPressuredTimeMsPerSecond";
 constexpr auto kPoll = std::chrono::milliseconds(500);
+/// A request makes the JobManager fetch metrics in the background. This is the time allowed for that.
+constexpr auto kMetricsFetch = std::chrono::seconds(1);
 
-struct Reply {
-  long status = 0;
-  std::string body;
-};
-
-size_t receive(const char* bytes, size_t size, size_t count, void* body) {
-  auto& text = *static_cast<std::string*>(body);
-  if (text.size() + size * count > kMostBytes) return 0;
-  text.append(bytes, size * count);
-  return size * count;
+/// Ids and metric names come from the server and become parts of a URL.
+std::string percent_encoded(const std::string& text) {
+  std::string encoded;
+  for (const char c : text) {
+    const auto byte = static_cast<unsigned char>(c);
+    const bool plain = std::isalnum(byte) != 0 || c == '_' || c == '-' || c == '.';
+    encoded += plain ? std::string(1, c) : fmt::format("%{:02X}", byte);
+  }
+  return encoded;
 }
 
-const char* from_environment(const char* name) {
-  const char* value = std::getenv(name);
-  return value != nullptr && *value != '\0' ? value : nullptr;
-}
-
-class Connection {
+class Collector {
  public:
-  Connection(std::string base, Duration timeout) : base_(std::move(base)), curl_(curl_easy_init(), &curl_easy_cleanup) {
-    set(CURLOPT_NOSIGNAL, 1L);
-    set(CURLOPT_PROTOCOLS_STR, "http,https");
-    set(CURLOPT_REDIR_PROTOCOLS_STR, base_.starts_with("https") ? "https" : "http,https");
-    set(CURLOPT_FOLLOWLOCATION, 1L);
-    set(CURLOPT_MAXREDIRS, kMostRedirects);
-    set(CURLOPT_ACCEPT_ENCODING, "");
-    set(CURLOPT_USERAGENT, "wavetank");
-    set(CURLOPT_TIMEOUT_MS, static_cast<long>(timeout / 1_ms));
-    set(CURLOPT_ERRORBUFFER, error_);
-    set(CURLOPT_WRITEFUNCTION, &receive);
-    if (const char* token = from_environment("WAVETANK_FLINK_TOKEN")) {
-      set(CURLOPT_HTTPAUTH, CURLAUTH_BEARER);
-      set(CURLOPT_XOAUTH2_BEARER, token);
-    }
-    for (const char* name : {"SSL_CERT_FILE", "CURL_CA_BUNDLE"})
-      if (const char* file = from_environment(name)) set(CURLOPT_CAINFO, file);
-    if (const char* file = from_environment("WAVETANK_FLINK_CERTIFICATE")) set(CURLOPT_SSLCERT, file);
-    if (const char* file = from_environment("WAVETANK_FLINK_KEY")) set(CURLOPT_SSLKEY, file);
-  }
+  Collector(RestClient& client, const JobManagerOptions& options)
+      : client_(client), options_(options), answers_(client.base(), client.credentials()) {}
 
-  /// Whatever the host answers; fails when it does not.
-  Result<Reply> get(const std::string& path) {
-    Reply reply;
-    error_[0] = '\0';
-    const std::string url = base_ + path;
-    set(CURLOPT_URL, url.c_str());
-    set(CURLOPT_WRITEDATA, &reply.body);
-    const CURLcode code = curl_easy_perform(curl_.get());
-    if (code != CURLE_OK)
-      return make_error(ErrorCode::kInputOutput,
-                        fmt::format("{}: {}", url, error_[0] != '\0' ? error_ : curl_easy_strerror(code)));
-    curl_easy_getinfo(curl_.get(), CURLINFO_RESPONSE_CODE, &reply.status);
-    return reply;
-  }
-
-  const std::string& base() const { return base_; }
-
- private:
-  template <class T>
-  void set(CURLoption option, T value) {
-    curl_easy_setopt(curl_.get(), option, value);
-  }
-
-  std::string base_;
-  char error_[CURL_ERROR_SIZE] = {};
-  std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> curl_;
-};
-
-class Interview {
- public:
-  Interview(Connection& connection, const JobManagerOptions& options)
-      : connection_(connection), options_(options), answers_(connection.base()) {}
-
-  Result<Answers> lead() {
-    if (auto known = ask_who_it_is(); !known) return tl::unexpected(known.error());
-    const Result<std::string> id = choose();
+  Result<Answers> collect() {
+    if (auto identified = identify_server(); !identified) return tl::unexpected(identified.error());
+    const Result<std::string> id = select_job();
     if (!id) return tl::unexpected(id.error());
-    job_ = "/jobs/" + *id;
-    if (options_.watch > 0_s)
-      if (auto watched = watch(); !watched) return tl::unexpected(watched.error());
+    job_ = "/jobs/" + percent_encoded(*id);
+    if (auto watched = watch(); !watched) return tl::unexpected(watched.error());
     if (auto asked = ask_about_job(); !asked) return tl::unexpected(asked.error());
     return std::move(answers_);
   }
 
  private:
-  void say(const std::string& what) const {
-    if (options_.progress) options_.progress(what);
+  void report(const std::string& step) const {
+    if (options_.progress) options_.progress(step);
   }
 
-  /// Keeps the answer if there is one: 404 is what Flink says of checkpoints that are off.
-  Result<void> ask(const std::string& path) {
-    const Result<Reply> reply = connection_.get(path);
+  /// The response, or null if there is none. The error that a job without checkpoints returns counts as a response.
+  Result<Json> fetch(const std::string& path) {
+    const Result<Reply> reply = client_.get(path);
     if (!reply) return tl::unexpected(reply.error());
-    if (reply->status == 200) return answers_.add(path, reply->body, connection_.base() + path);
+    Result<Json> response = Json::parse(reply->body, client_.base() + path);
+    return reply->status == 200 || (response && says_checkpointing_is_off(*response)) ? response : Json();
+  }
+
+  Result<void> ask(const std::string& path) {
+    const Result<Json> response = fetch(path);
+    if (!response) return tl::unexpected(response.error());
+    if (!response->is_null()) answers_.add(path, *response);
     return {};
   }
 
-  /// Whoever reads the answers then finds this job alone.
-  Result<std::string> choose() {
-    const std::string path = "/jobs/overview";
-    const Result<Reply> reply = connection_.get(path);
+  Result<void> identify_server() {
+    report("connecting to " + client_.base());
+    const std::string path = "/config";
+    const Result<Reply> reply = client_.get(path);
     if (!reply) return tl::unexpected(reply.error());
-    Answers jobs(connection_.base());
-    if (auto added = jobs.add(path, reply->body, connection_.base() + path); !added)
-      return tl::unexpected(added.error());
+    const std::string url = client_.base() + path;
+    if (reply->status == 401 || reply->status == 403)
+      return make_error(ErrorCode::kInvalid, fmt::format("{}: access denied (status {}): {}", url, reply->status,
+                                                         client_.explain_refusal()));
+    const Result<Json> config = Json::parse(reply->body, url);
+    const bool json = reply->body.starts_with('{') || reply->body.starts_with('[');
+    if (reply->status == 200 && json && !config) return tl::unexpected(config.error());
+    if (reply->status != 200 || !config || !config->has("flink-version"))
+      return make_error(ErrorCode::kInvalid,
+                        fmt::format("{} did not return a Flink version (status {}). Use the URL of the JobManager's "
+                                    "web UI",
+                                    url, reply->status));
+    answers_.add(path, *config);
+    return {};
+  }
+
+  /// The overview is not stored, so that the saved responses contain the selected job alone.
+  Result<std::string> select_job() {
+    const Result<Json> overview = fetch("/jobs/overview");
+    if (!overview) return tl::unexpected(overview.error());
+    Answers jobs(client_.base(), client_.credentials());
+    jobs.add("/jobs/overview", *overview);
     return choose_job(jobs, options_.job);
   }
 
-  Result<void> ask_who_it_is() {
-    say("asking " + connection_.base());
-    const std::string path = "/config";
-    const Result<Reply> reply = connection_.get(path);
-    if (!reply) return tl::unexpected(reply.error());
-    const std::string url = connection_.base() + path;
-    if (reply->status == 401 || reply->status == 403)
-      return make_error(
-          ErrorCode::kInvalid,
-          fmt::format("{} refuses ({}): WAVETANK_FLINK_TOKEN is for the token that it wants", url, reply->status));
-    const json config = json::parse(reply->body, nullptr, false);
-    if (reply->status != 200 || !config.is_object() || !config.contains("flink-version"))
-      return make_error(ErrorCode::kInvalid,
-                        fmt::format("{} answers with status {}, and not as Flink does: is this the "
-                                    "address of a JobManager's web interface?",
-                                    url, reply->status));
-    return answers_.add(path, reply->body, url);
+  /// A text that changes whenever Flink has refreshed the job's counters.
+  static std::string counters_of(const Json& job) {
+    std::string counters;
+    for (const Json& vertex : job["vertices"].items()) counters += vertex["metrics"].dump();
+    return counters;
   }
 
-  /// What the job has counted, as a text that changes when Flink has counted anew.
-  static std::string counts_of(const std::string& answer) {
-    const json job = json::parse(answer, nullptr, false);
-    std::string counts;
-    if (job.is_object() && job.contains("vertices"))
-      for (const json& vertex : job["vertices"])
-        if (vertex.is_object() && vertex.contains("metrics")) counts += vertex["metrics"].dump();
-    return counts;
-  }
-
-  /// Flink counts anew only now and then. So the two answers to compare are the first ones after it did: else up to ten
-  /// seconds would be missing between them, or too many.
+  /// Keeps two responses that each directly follow a refresh. Any others would be stale by different amounts.
   Result<void> watch() {
-    say(fmt::format("watching the job for {}", for_people(options_.watch)));
-    const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(options_.watch.ns);
-    std::string first;
-    std::string last;
-    std::string counts;
-    for (bool begun = false; std::chrono::steady_clock::now() < end; std::this_thread::sleep_for(kPoll)) {
-      const Result<Reply> reply = connection_.get(job_);
-      if (!reply) return tl::unexpected(reply.error());
-      const std::string now = reply->status == 200 ? counts_of(reply->body) : "";
-      if (now != counts && begun) (first.empty() ? first : last) = reply->body;
-      counts = now;
-      begun = true;
-    }
-    if (last.empty()) {
-      say("Flink has not counted twice in that time, so that totals must do; --watch can be longer");
+    if (options_.watch == 0_s) {
+      if (const Result<Json> stale = fetch(job_); !stale) return tl::unexpected(stale.error());
+      std::this_thread::sleep_for(kMetricsFetch);
       return {};
     }
-    if (auto added = answers_.add(job_ + std::string(kEarlier), first, connection_.base() + job_); !added) return added;
-    return answers_.add(job_, last, connection_.base() + job_);
+    report(fmt::format("sampling the job's metrics for {}", for_people(options_.watch)));
+    const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(options_.watch.ns);
+    Json first;
+    Json last;
+    std::string counters;
+    for (bool begun = false; std::chrono::steady_clock::now() < end; std::this_thread::sleep_for(kPoll)) {
+      const Result<Json> job = fetch(job_);
+      if (!job) return tl::unexpected(job.error());
+      const std::string now = counters_of(*job);
+      if (now != counters && begun) (first.is_null() ? first : last) = *job;
+      counters = now;
+      begun = true;
+    }
+    if (last.is_null()) {
+      report("Flink did not refresh its metrics twice during --watch; using a single sample");
+      return {};
+    }
+    answers_.add(job_ + std::string(kEarlier), first);
+    answers_.add(job_, last);
+    return {};
   }
 
   Result<void> ask_about_job() {
-    say("asking about the job");
-    std::vector<std::string> calls = {job_ + "/plan",        job_ + "/checkpoints/config",
+    report("reading the job's configuration and checkpoints");
+    std::vector<std::string> paths = {job_ + "/plan",        job_ + "/checkpoints/config",
                                       job_ + "/checkpoints", job_ + "/config",
                                       job_ + "/exceptions",  "/jobmanager/config",
                                       "/taskmanagers",       "/taskmanagers/metrics?get=Status.JVM.CPU.Load"};
-    if (answers_.find(job_) == nullptr) calls.insert(calls.begin(), job_);
-    for (const std::string& call : calls)
-      if (auto asked = ask(call); !asked) return asked;
-    const std::string* job = answers_.find(job_);
-    if (job == nullptr) return {};
-    const std::string checkpoint = newest_checkpoint();
-    if (!checkpoint.empty())
+    if (answers_.find(job_).is_null()) paths.insert(paths.begin(), job_);
+    for (const std::string& path : paths)
+      if (auto asked = ask(path); !asked) return asked;
+    const Json newest = answers_.find(job_ + "/checkpoints")["latest"]["completed"]["id"];
+    const std::string checkpoint = fmt::format("{}/checkpoints/details/{}", job_, newest.count());
+    if (newest.number())
       if (auto asked = ask(checkpoint); !asked) return asked;
-    const json answer = json::parse(*job);
-    if (!answer.contains("vertices")) return {};
-    for (const json& vertex : answer["vertices"]) {
-      if (!vertex.is_object() || !vertex.contains("id") || !vertex["id"].is_string()) continue;
-      const std::string id = vertex["id"];
-      for (const char* more : {"", kMeans})
-        if (auto asked = ask(job_ + "/vertices/" + id + more); !asked) return asked;
-      if (checkpoint.empty()) continue;
-      if (auto asked = ask(fmt::format("{}/subtasks/{}", checkpoint, id)); !asked) return asked;
+    for (const Json& vertex : answers_.find(job_)["vertices"].items()) {
+      const std::string id = percent_encoded(vertex["id"].text());
+      const std::string metrics = fmt::format("{}/vertices/{}/subtasks/metrics", job_, id);
+      paths = {job_ + "/vertices/" + id, metrics + "?get=" + kTaskMeters};
+      if (newest.number()) paths.push_back(fmt::format("{}/subtasks/{}", checkpoint, id));
+      for (const std::string& path : paths)
+        if (auto asked = ask(path); !asked) return asked;
+      if (vertex["name"].text().find("Source: ") == std::string::npos) continue;
+      if (auto asked = ask_source_meters(metrics); !asked) return asked;
     }
     return {};
   }
 
-  std::string newest_checkpoint() const {
-    const std::string* answer = answers_.find(job_ + "/checkpoints");
-    if (answer == nullptr) return {};
-    const json id = json::parse(*answer).value(json::json_pointer("/latest/completed/id"), json());
-    return id.is_number_unsigned() ? fmt::format("{}/checkpoints/details/{}", job_, id.get<uint64_t>()) : "";
+  /// Flink shortens and alters operator names in metric names, so they are taken from its list of metrics.
+  Result<void> ask_source_meters(const std::string& metrics) {
+    const Result<Json> available = fetch(metrics);
+    if (!available) return tl::unexpected(available.error());
+    for (const Json& metric : available->items())
+      if (const std::string id = metric["id"].text(); is_source_meter(id))
+        if (auto asked = ask(metrics + "?get=" + percent_encoded(id)); !asked) return asked;
+    return {};
   }
 
-  Connection& connection_;
+  RestClient& client_;
   const JobManagerOptions& options_;
   Answers answers_;
   std::string job_;
 };
 
-/// The id in "#/job/running/1e6a0943f40abf34af2718523a5038f6/overview"; "" if there is none.
-std::string job_in_page(const std::string& page) {
-  constexpr size_t kDigits = 32;
-  size_t digits = 0;
-  for (size_t i = 0; i < page.size(); ++i) {
-    digits = std::isxdigit(static_cast<unsigned char>(page[i])) != 0 ? digits + 1 : 0;
-    if (digits == kDigits) return page.substr(i + 1 - kDigits, kDigits);
-  }
-  return {};
-}
-
 }  // namespace
 
 Result<Answers> ask_job_manager(const std::string& url, const JobManagerOptions& given) {
+  const Result<Address> address = parse_address(url);
+  if (!address) return tl::unexpected(address.error());
   JobManagerOptions options = given;
-  std::string base = url.substr(0, url.find('#'));
-  if (options.job.empty()) options.job = job_in_page(url.substr(base.size()));
-  while (base.ends_with('/')) base.pop_back();
-  Connection connection(base, options.timeout);
-  return Interview(connection, options).lead();
+  const std::vector<std::string> ids = flink_ids_in(address->fragment);
+  if (options.job.empty() && !ids.empty()) options.job = ids.front();
+  RestClient client(*address, options.timeout);
+  return Collector(client, options).collect();
 }
 
 }  // namespace wavetank::flink

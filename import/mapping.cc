@@ -1,67 +1,29 @@
-// Sizes first: how many machines, tasks and records stand for the real ones, so that a run takes seconds and says the
-// same. Then every setting, with its reason.
+// Chooses every setting, builds the scenario, and then fits its costs and its state to the real job with the same
+// functions that `validate` and `tune` use.
 #include "import/mapping.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>
 
-#include "import/job_graph.h"
+#include "import/cluster.h"
+#include "import/failures.h"
 #include "import/rounding.h"
 #include "scenarios/text/name.h"
+#include "scenarios/text/state_size.h"
+#include "scenarios/text/utilisation.h"
 
 namespace wavetank::flink {
 namespace {
 
-constexpr uint32_t kMostTasks = 8;       ///< of an operator
-constexpr double kMostChannels = 160;    ///< they grow with the square of the tasks, and each has its messages
 constexpr double kMostRecords = 60'000;  ///< simulated in a run
-constexpr uint64_t kKeysOfATask = 200;   ///< at least: fewer are dealt too unevenly
-constexpr uint64_t kBytesOfAKey = 40;    ///< in a snapshot of a window
-constexpr double kBusyCores = 0.8;       ///< share of its cores; tasks that are busy for more do not only work
+constexpr uint64_t kKeysOfATask = 200;   ///< fewer keys are distributed too unevenly
+constexpr uint64_t kMostKeys = 1'000'000;
+constexpr double kGuessedLoad = 0.5;
+constexpr double kLoadDifference = 0.1;  ///< a task whose load differs by more is named
 
-/// What stands for the cluster.
-struct Size {
-  uint32_t workers = 1;  ///< that run the job
-  uint32_t spare = 0;    ///< with free slots
-  uint32_t slots = 1;
-  uint32_t cores = 0;         ///< of a real worker; 0: not told
-  uint32_t real_workers = 1;  ///< that run the job
-  double tasks_as_one = 1;    ///< tasks of Flink for each here
-  uint32_t parallelism() const { return workers * slots; }
-};
-
-Size size_of(const FlinkJob& job) {
-  Size size;
-  uint32_t tasks = 1;
-  for (const FlinkVertex& vertex : job.vertices) tasks = std::max(tasks, vertex.parallelism);
-  uint32_t used = 0;
-  uint32_t slots = 0;
-  for (const FlinkWorker& worker : job.workers) {
-    if (!worker.runs_this_job) {
-      size.spare += worker.free_slots > 0 ? 1 : 0;
-      continue;
-    }
-    ++used;
-    slots = std::max(slots, worker.slots);
-    size.cores = std::max(size.cores, worker.cores);
-  }
-  size.workers = size.real_workers = std::max(1u, used);
-  size.slots = std::max(slots, (tasks + size.workers - 1) / size.workers);
-  if (tasks <= kMostTasks) return size;
-  double edges = 1;
-  for (const FlinkVertex& vertex : job.vertices) edges += static_cast<double>(vertex.inputs.size());
-  const auto fitting = static_cast<uint32_t>(std::sqrt(kMostChannels / edges));
-  size.workers = std::min(size.workers, std::clamp(fitting, 2u, kMostTasks));
-  size.spare = std::min(size.spare, 1u);
-  size.slots = 1;
-  size.tasks_as_one = static_cast<double>(tasks) / size.workers;
-  return size;
-}
-
-/// 1, 2, 5, 10, 20, …: the first that is not smaller.
+/// The first of 1, 2, 5, 10, 20, … that is not smaller than `wanted`.
 uint32_t round_up(double wanted) {
   for (uint32_t ten = 1; ten < 1'000'000'000; ten *= 10)
     for (const uint32_t step : {1, 2, 5})
@@ -69,173 +31,178 @@ uint32_t round_up(double wanted) {
   return 1'000'000'000;
 }
 
+double total_rate(const std::vector<SourceRate>& sources, double SourceRate::*rate) {
+  double total = 0;
+  for (const SourceRate& source : sources) total += source.*rate;
+  return total;
+}
+
 class Mapper {
  public:
   Mapper(const FlinkJob& job, const std::vector<std::string>& given)
-      : job_(job), size_(size_of(job)), graph_(map_graph(job, size_.tasks_as_one)), choices_(given) {}
+      : job_(job), load_(measure_load(job)), size_(size_of_cluster(job)), choices_(job, given) {}
 
   Result<Mapping> map() {
-    choose_cluster();
+    Result<std::vector<SourceRate>> sources = choose_source_rates(job_, load_, choices_);
+    if (!sources) return tl::unexpected(sources.error());
+    sources_ = std::move(*sources);
+    rate_ = total_rate(sources_, &SourceRate::rate);
+    rate_factor_ = rate_ / total_rate(sources_, &SourceRate::measured);
     choose_checkpoints(job_, size_.tasks_as_one, choices_);
-    if (auto chosen = choose_workload(); !chosen) return tl::unexpected(chosen.error());
-    choose_costs();
-    choose_buffers();
+    graph_ = map_graph(job_, load_, sources_, size_.tasks_as_one, choices_);
+    choose_workers();
+    choose_workload();
+    choose_buffers(job_, size_, choices_);
     choose_pace();
-    choose_heartbeat(job_, choices_);
+    choose_runtime(job_, choices_);
     choose_restart(job_, choices_);
-    choose_failures();
-    return assemble();
+    const std::optional<Duration> restart = choose_failures(job_, choices_);
+
+    const Result<scenarios::Scenario> draft = build();
+    if (!draft) return tl::unexpected(draft.error());
+    fit_costs(*draft);
+    fit_state(*draft);
+    name_remaining_settings(job_, choices_);
+    Result<scenarios::Scenario> scenario = build();
+    if (!scenario) return tl::unexpected(scenario.error());
+    Mapping mapping{std::move(*scenario), graph_.vertices, choices_.all(), choices_.remarks(), {}, restart};
+    if (graph_.utilisation > 0 && load_.doubt.empty() && std::abs(rate_factor_ - 1) < 0.1)
+      mapping.utilisation = graph_.utilisation;
+    return mapping;
   }
 
  private:
-  void choose_cluster() {
-    const bool folded = size_.tasks_as_one > 1;
-    const std::string how = folded ? fmt::format("; one task here is {:.3g} there", size_.tasks_as_one) : "";
-    const bool told = size_.cores > 0;
-    const Basis basis = !told ? Basis::kGuessed : folded ? Basis::kDerived : Basis::kRead;
-    choices_.choose("cluster.workers.count", std::to_string(size_.workers + size_.spare), basis,
-                    told ? fmt::format("/taskmanagers: {} of them run the job{}", size_.real_workers, how)
-                         : "no answer of /taskmanagers" + how);
-    choices_.choose("cluster.workers.slots", std::to_string(size_.slots), basis,
-                    told && !folded ? "/taskmanagers: slotsNumber" : "as many as the job needs");
-    choose_cores(basis, how);
-    choices_.choose("cluster.network.bandwidth", "100Gbit/s", Basis::kGuessed, "fast enough that nothing waits for it");
-  }
-
-  void choose_cores(Basis basis, const std::string& how) {
-    double busy = 0;
-    for (const FlinkVertex& vertex : job_.vertices) busy += vertex.busy ? in_seconds(*vertex.busy) : 0;
-    busy /= std::max(1e-3, in_seconds(job_.counted)) * size_.real_workers;
-    const std::string one_each = std::to_string(size_.slots * graph_.tasks_of_a_slot);
-    const auto one_for_each = [&](Basis why, const std::string& from) {
-      choices_.choose("cluster.workers.cores", one_each, why, "one for each task" + from);
-    };
-    if (size_.cores == 0) return one_for_each(Basis::kGuessed, "");
-    if (job_.cpu_load && *job_.cpu_load * size_.cores < busy / 2)
-      return one_for_each(Basis::kDerived, fmt::format(": busy for {:.1f} s a second, they need a core for {:.1f} s",
-                                                       busy, *job_.cpu_load * size_.cores));
-    if (busy > kBusyCores * size_.cores)
-      return one_for_each(Basis::kDerived, fmt::format(": busy for {:.1f} s a second on {} cores, they must also wait",
-                                                       busy, size_.cores));
-    const double cores = size_.cores * size_.real_workers / (size_.tasks_as_one * size_.workers);
-    choices_.choose("cluster.workers.cores", std::to_string(std::max(1l, std::lround(cores))), basis,
-                    "/taskmanagers: hardware.cpuCores" + how);
+  void choose_workers() {
+    WorkerDemand demand{.tasks_of_a_slot = graph_.tasks_of_a_slot};
+    uint32_t key_groups = 0;
+    for (size_t i = 0; i < job_.vertices.size(); ++i) {
+      demand.busy_cores += load_.vertices[i].busy.value_or(0) * job_.vertices[i].parallelism / size_.real_workers;
+      key_groups = std::max(key_groups, job_.vertices[i].max_parallelism);
+    }
+    choose_cluster(job_, size_, demand, choices_);
+    if (key_groups >= size_.tasks && size_.tasks_as_one == 1 && key_groups != engine::key_groups(graph_.job))
+      choices_.choose("job.max_parallelism", std::to_string(key_groups), Basis::kRead, "/jobs/ID: maxParallelism");
   }
 
   Duration interval() const { return std::max(choices_.value_of("engine.checkpoint.interval", 5_s), 1_s); }
 
-  /// A worker dies after so many checkpoints: when the job has worked off what waited for it at the start.
+  /// A worker dies after so many checkpoints, when the job has caught up after its start.
   uint32_t checkpoints_before_failure() const {
     return static_cast<uint32_t>(std::clamp<int64_t>((40_s + interval() - 1_ns) / interval(), 1, 4));
   }
 
-  /// Until then, until it has caught up, and a checkpoint or two more.
+  /// Until the failure, until the job has caught up, and two more checkpoints.
   Duration duration() const {
-    const double busy = std::min(graph_.utilisation, 0.9);
-    const double wanted = in_seconds(interval()) * (checkpoints_before_failure() + 2 + busy / (1 - busy)) + 60;
-    return static_cast<int64_t>(std::ceil(wanted / 10)) * 10_s;
+    const double busy = std::min(graph_.utilisation > 0 ? graph_.utilisation * rate_factor_ : kGuessedLoad, 0.9);
+    const double checkpoints = in_seconds(interval()) * (checkpoints_before_failure() + 2);
+    const double restoring = job_.checkpoints ? in_seconds(median(job_.checkpoints->durations).value_or(0_s)) : 0;
+    const double backlog = in_seconds(interval()) + restoring + kUsualDowntime;
+    return static_cast<int64_t>(std::ceil(std::min(checkpoints + backlog / (1 - busy), 3e7) / 10)) * 10_s;
   }
 
-  /// What a run over hours need not do many times a second, for each there is a message.
+  /// Each of these timers sends a message, so a run of hours uses longer ones unless the cluster sets them.
   void choose_pace() {
     const auto choose = [&](const char* key, Duration usual) {
       const Duration pace = std::clamp(rounded(interval() / 200), usual, 10 * usual);
-      choices_.choose(key, format_option(pace), Basis::kDerived, "as fine as a run of this length needs");
+      choices_.choose(key, format_option(pace), Basis::kGuessed,
+                      pace == usual ? "the usual value" : "longer than usual, to keep a long run fast");
     };
     choose("workload.linger", 50_ms);
     choose("engine.channel.buffer_timeout", 100_ms);
     choose("engine.watermark_interval", 200_ms);
+    choices_.import_option("engine.channel.buffer_timeout", "execution.buffer-timeout.interval", as_positive_duration);
+    choices_.import_option("engine.watermark_interval", "pipeline.auto-watermark-interval", as_positive_duration);
   }
 
-  Result<void> choose_workload() {
-    const double counted = rounded(static_cast<double>(graph_.rate_per_second));
-    const bool several = graph_.source_rates.size() > 1 && counted > 0;
-    if (several) choose_rates_of_sources();
-    if (counted > 0 && !several)
-      choices_.choose("workload.rate", format_option(Rate{static_cast<uint64_t>(counted * 3600)}), Basis::kDerived,
-                      fmt::format("/jobs/ID: read-records in {}{}", for_people(job_.counted),
-                                  job_.between_calls ? " between two calls" : ""));
-    rate_ = several ? counted : static_cast<double>(choices_.value_of("workload.rate", Rate{0}).per_hour) / 3600;
-    if (rate_ == 0)
-      return make_error(ErrorCode::kNotFound,
-                        "/jobs/ID has not counted any records that this job read. After a failure that can last for "
-                        "minutes: ask again, or say how many there are with --set workload.rate=4k/s");
+  void choose_workload() {
     choices_.choose("workload.duration", format_option(duration()), Basis::kDerived,
-                    "a failure between two checkpoints, and time to catch up");
+                    "long enough for one failure and its recovery");
     const uint32_t weight = round_up(rate_ / std::clamp(kMostRecords / in_seconds(duration()), 50.0, 500.0));
     choices_.choose("engine.weight.record", std::to_string(weight), Basis::kDerived,
-                    fmt::format("so that a run has {:.0f} records a second", rate_ / weight));
+                    fmt::format("a run simulates {:.3g} records per second", rate_ / weight));
     choose_keys(std::max(1u, choices_.value_of("engine.weight.record", weight)));
-    return {};
-  }
-
-  void choose_rates_of_sources() {
-    size_t source = 0;
-    for (const engine::VertexSpec& vertex : graph_.job.vertices)
-      if (vertex.kind == engine::VertexKind::kSource)
-        choices_.choose(fmt::format("workload.sources.{}.rate", vertex.name),
-                        format_option(Rate{std::max<uint64_t>(graph_.source_rates[source++], 1) * 3600}),
-                        Basis::kDerived, "/jobs/ID: read-records of that source");
-  }
-
-  /// As many results of a window as there, each with the weight of a record, but enough keys for even tasks, as long as
-  /// a window sees them all; and state that weighs as much.
-  void choose_keys(uint32_t weight) {
-    const double in_window = rate_ / weight * in_seconds(graph_.window.value_or(60_s));
-    const uint64_t even = std::min<uint64_t>(kKeysOfATask * size_.parallelism(), static_cast<uint64_t>(in_window / 3));
-    const uint64_t told = graph_.keys.value_or(0) / weight;
-    const uint64_t wanted = std::max({uint64_t{10} * size_.parallelism(), even, told});
-    choices_.choose("workload.keys.count", std::to_string(wanted), graph_.keys ? Basis::kDerived : Basis::kGuessed,
-                    !graph_.keys     ? "no answer says how many keys there are"
-                    : wanted == told ? fmt::format("a window has {} results, and {} are one here", *graph_.keys, weight)
-                                     : fmt::format("enough for even tasks; a window has {} results", *graph_.keys));
-    if (graph_.states == 0 || !job_.checkpoints || job_.checkpoints->state_bytes == 0) return;
-    const uint64_t bytes = choices_.value_of("workload.keys.count", wanted) * kBytesOfAKey * graph_.states;
-    const uint64_t state = job_.checkpoints->state_bytes / std::max<uint64_t>(1, bytes);
-    choices_.choose("engine.weight.state", std::to_string(std::clamp<uint64_t>(state, 1, UINT32_MAX)), Basis::kDerived,
-                    "/checkpoints: latest.completed.state_size");
-  }
-
-  void choose_costs() {
-    const bool told = graph_.cost_seconds > 0;
-    const double cost = rounded(told ? graph_.cost_seconds : 0.5 * size_.parallelism() / rate_);
-    choices_.choose("engine.costs.per_record", format_option(CpuTime{std::llround(cost * 1e12)}),
-                    told ? Basis::kDerived : Basis::kGuessed,
-                    told ? fmt::format("busy time / read-records of '{}'", graph_.busiest)
-                         : "busy half of the time: no answer has accumulated-busy-time");
-    choices_.choose("engine.costs.per_byte_serialised", "1ps", Basis::kDerived, "it is in what a record costs");
-    if (told && graph_.utilisation > 0.95)
-      choices_.remark(fmt::format(
-          "'{}' is busy for {:.0f} % of the time: this job may not keep up, and then its rate is what it can take and "
-          "not what comes in.",
-          graph_.busiest, 100 * graph_.utilisation));
-  }
-
-  /// In Flink a channel has two buffers of its own, and all channels to a task share eight more.
-  void choose_buffers() {
-    constexpr uint32_t kOwn = 2;
-    constexpr uint32_t kShared = 8;
-    const uint32_t tasks = size_.parallelism();
-    const uint32_t credits = kOwn + (kShared + tasks - 1) / tasks;
-    choices_.choose("engine.channel.credits", std::to_string(credits), Basis::kDerived,
-                    "Flink's buffers-per-channel (2) and floating-buffers-per-gate (8)");
-    if (size_.tasks_as_one <= 1) return;
-    // One task here has the buffers of all that it stands for.
-    const double there = size_.tasks_as_one * (kOwn * size_.tasks_as_one * tasks + kShared);
-    const double larger = std::max(1.0, there / (tasks * credits));
-    choices_.choose("engine.channel.buffer", fmt::format("{}KiB", std::lround(32 * larger)), Basis::kDerived,
-                    fmt::format("32 KiB for each of {:.0f} buffers", larger));
-  }
-
-  void choose_failures() {
-    const bool seen = job_.failures > 0;
-    choices_.choose(
-        "failures.mtbf", format_option(seen ? rounded(job_.age / job_.failures) : 7 * 1440_min),
-        seen ? Basis::kDerived : Basis::kGuessed,
-        fmt::format("/exceptions: {} in {}", seen ? std::to_string(job_.failures) : "none", for_people(job_.age)));
-    choices_.choose("failures.restart_after", "30s", Basis::kGuessed, "no answer says when a lost worker is back");
+    choices_.choose("engine.costs.per_byte_serialised", "1ps", Basis::kDerived, "included in the cost per record");
     choices_.choose("expect.converge_within", format_option(std::max(600_s, interval() * 5)), Basis::kGuessed,
-                    "how long a run waits until it has caught up");
+                    "how long a run waits for the job to catch up");
+  }
+
+  /// As many results per window as the real job has, but enough keys for an even load if a window sees them all.
+  void choose_keys(uint32_t weight) {
+    const double in_window = std::min(rate_ / weight * in_seconds(graph_.window.value_or(60_s)), 1e15);
+    const uint64_t even = std::min<uint64_t>(kKeysOfATask * size_.tasks, static_cast<uint64_t>(in_window / 3));
+    const uint64_t results = graph_.keys.value_or(0);
+    const uint64_t wanted = std::max({uint64_t{10} * size_.tasks, even, std::min(results / weight, kMostKeys)});
+    choices_.choose("workload.keys.count", std::to_string(wanted), graph_.keys ? Basis::kDerived : Basis::kGuessed,
+                    !graph_.keys ? "Flink does not report the number of keys"
+                    : wanted == results / weight
+                        ? fmt::format("{} results per window / engine.weight.record", results)
+                        : fmt::format("enough for an even load; {} results per window", results));
+  }
+
+  /// Sets the cost per record so that the busiest task has the real job's load at the measured rates.
+  void fit_costs(scenarios::Scenario scenario) {
+    const std::string key = "engine.costs.per_record";
+    if (choices_.given(key)) return;
+    const bool measured = graph_.utilisation > 0;
+    scenario.source_workloads.clear();
+    for (const SourceRate& source : sources_) {
+      scenario.source_workloads.push_back({source.name, scenario.workload});
+      const double rate = measured ? source.measured : source.rate;
+      scenario.source_workloads.back().workload.rate = {static_cast<uint64_t>(std::clamp(rate * 3600, 1.0, 1e18))};
+    }
+    scenario.engine.costs.per_record = CpuTime::of(1_ms);
+    const scenarios::Utilisation unit = scenarios::utilisation_of(scenario);
+    const double seconds =
+        std::min(1e-3 * (measured ? graph_.utilisation / unit.task : kGuessedLoad / unit.share()), 1e4);
+    choices_.choose(key, format_option(CpuTime{std::max(1ll, std::llround(rounded(seconds) * 1e12))}),
+                    measured ? Basis::kDerived : Basis::kGuessed,
+                    measured ? fmt::format("busy time per record of {}", graph_.busiest)
+                             : "for a load of 50 %; Flink reports no busy time");
+    if (measured) name_load_differences(scenario, seconds);
+    if (graph_.utilisation > 0.95 && load_.doubt.empty())
+      choices_.remark(
+          fmt::format("{} is busy {:.0f} % of the time. If the job is falling behind, its input rate is higher than "
+                      "the measured one.",
+                      graph_.busiest, 100 * graph_.utilisation));
+  }
+
+  void name_load_differences(const scenarios::Scenario& scenario, double cost) {
+    const std::vector<double> rates = scenarios::input_rates(scenario);
+    const auto& vertices = scenario.job.vertices;
+    for (const SimulatedTask& task : graph_.tasks) {
+      const auto head = std::ranges::find(vertices, task.head, &engine::VertexSpec::name);
+      if (head == vertices.end()) continue;
+      const double load =
+          rates[static_cast<size_t>(head - vertices.begin())] * task.operators * cost / task.parallelism;
+      if (!task.load)
+        choices_.not_simulated(fmt::format("the load of '{}' (unknown: Flink reports no busy time for it)", task.head));
+      else if (std::abs(load - *task.load) > kLoadDifference)
+        choices_.not_simulated(fmt::format("the load of '{}' ({:.0f} % in Flink, {:.0f} % in the simulation)",
+                                           task.head, 100 * *task.load, 100 * load));
+    }
+  }
+
+  /// Sets the weight of the state so that a checkpoint has the real job's size.
+  void fit_state(scenarios::Scenario scenario) {
+    const std::string key = "engine.weight.state";
+    scenario.engine.weight.state = 1;
+    const std::optional<uint64_t> unit = scenarios::mean_state_bytes(scenario);
+    if (choices_.given(key) || !job_.checkpoints || job_.checkpoints->state_bytes == 0) return;
+    const auto real = static_cast<double>(job_.checkpoints->state_bytes);
+    if (!unit) {
+      if (real > 1e5) choices_.not_simulated(fmt::format("the state size of {:.3g} MB (set {})", real / 1e6, key));
+      return;
+    }
+    const double weight = std::clamp(std::round(real / static_cast<double>(*unit)), 1.0, 4e9);
+    const bool partial = state_size_is_partial(job_);
+    choices_.choose(
+        key, fmt::format("{:.0f}", weight), partial ? Basis::kGuessed : Basis::kDerived,
+        partial ? "a lower bound: state_size of one checkpoint" : "/checkpoints: latest.completed.state_size");
+    if (partial)
+      choices_.not_simulated(fmt::format(
+          "the full state size (before 1.15, Flink counts only the new files of an incremental checkpoint; multiply {} "
+          "by the size of a savepoint / {:.3g} MB)",
+          key, real / 1e6));
   }
 
   /// A worker dies half an interval after a checkpoint.
@@ -247,49 +214,44 @@ class Mapper {
         format_option(choices_.value_of("failures.restart_after", 30_s)));
   }
 
-  double mapped_utilisation() const {
-    if (graph_.cost_seconds == 0) return 0;
-    const CpuTime cost = choices_.value_of("engine.costs.per_record", CpuTime{});
-    return graph_.mapped_utilisation * static_cast<double>(cost.ps) / 1e12 / graph_.cost_seconds * rate_ /
-           static_cast<double>(graph_.rate_per_second);
-  }
-
-  Result<Mapping> assemble() const {
+  Result<scenarios::Scenario> build() const {
     scenarios::Scenario bare;
     bare.name = scenarios::as_scenario_name(job_.name);
     if (bare.name.empty()) bare.name = "imported";
-    bare.summary = fmt::format("The Flink job '{}', and a worker that dies.", job_.name);
+    bare.summary = fmt::format("The Flink job '{}' loses a worker.", job_.name);
     bare.job = graph_.job;
-    std::vector<Choice> choices = choices_.all();
     std::vector<std::string> settings;
-    for (const Choice& choice : choices) settings.push_back(choice.key + "=" + choice.value);
+    for (const Choice& choice : choices_.all()) settings.push_back(choice.key + "=" + choice.value);
     scenarios::ReadResult read =
         scenarios::read_scenario_text("the imported job", scenarios::write_scenario(bare) + faults(), settings);
     if (!read.scenario)
-      return make_error(ErrorCode::kInvalid, "this makes no valid scenario:\n" + scenarios::render(read.problems));
-    std::vector<std::string> remarks = graph_.remarks;
-    remarks.insert(remarks.end(), choices_.remarks().begin(), choices_.remarks().end());
-    if (!job_.missing.empty())
-      remarks.push_back(
-          fmt::format("There is no answer of {}: what it would tell is guessed.", fmt::join(job_.missing, ", ")));
-    return Mapping{.scenario = std::move(*read.scenario),
-                   .choices = std::move(choices),
-                   .remarks = std::move(remarks),
-                   .utilisation = graph_.utilisation,
-                   .mapped_utilisation = mapped_utilisation()};
+      return make_error(ErrorCode::kInvalid,
+                        "the imported settings are not a valid scenario; correct them with --set:\n" +
+                            scenarios::render(read.problems));
+    std::ranges::copy(choices_.omissions(), std::back_inserter(read.scenario->not_simulated));
+    if (!choices_.given("flink_set_in_job")) read.scenario->flink_set_in_job = choices_.options_set_in_job();
+    return std::move(*read.scenario);
   }
 
+  static constexpr double kUsualDowntime = 50;  ///< seconds: detection, a new worker, and the restart
+
   const FlinkJob& job_;
-  const Size size_;
-  const JobGraph graph_;
+  const JobLoad load_;
+  const ClusterSize size_;
   Choices choices_;
-  double rate_ = 0;  ///< records a second, of all sources together
+  std::vector<SourceRate> sources_;
+  JobGraph graph_;
+  double rate_ = 0;         ///< records per second of all sources together
+  double rate_factor_ = 1;  ///< that rate as a multiple of the one at which the load was measured
 };
 
 }  // namespace
 
 Result<Mapping> map_job(const FlinkJob& job, const std::vector<std::string>& settings) {
-  return Mapper(job, settings).map();
+  // Flink's defaults depend on the version, so a given version applies before anything is chosen.
+  FlinkJob versioned = job;
+  versioned.version = Choices(job, settings).value_of("flink_version", job.version);
+  return Mapper(versioned, settings).map();
 }
 
 }  // namespace wavetank::flink

@@ -1,4 +1,4 @@
-// Mapping: from a job as Flink tells of it to a scenario that runs at once. No file is read here, and nothing is asked.
+// Mapping: from a Flink job to a runnable scenario. It reads no file and sends no request.
 #pragma once
 
 #include <optional>
@@ -6,21 +6,22 @@
 #include <vector>
 
 #include "import/choice.h"
-#include "import/flink_job.h"
+#include "import/job_graph.h"
 #include "scenarios/text/reader.h"
 
 namespace wavetank::flink {
 
 struct Mapping {
-  scenarios::Scenario scenario;
-  std::vector<Choice> choices;       ///< one for each setting, those of the command line among them
-  std::vector<std::string> remarks;  ///< what a scenario cannot say, and what stands for what; a sentence each
-  double utilisation = 0;            ///< share of their time that the busiest tasks work, as Flink counted it
-  double mapped_utilisation = 0;     ///< the same here, with the costs and the rate of the scenario
+  scenarios::Scenario scenario;          ///< its `not_simulated` lists everything that it leaves out
+  std::vector<ImportedVertex> vertices;  ///< one for each vertex of the real job
+  std::vector<Choice> choices;           ///< one for each setting, including those of the command line
+  std::vector<std::string> remarks;      ///< sentences for the user
+  std::optional<double> utilisation;     ///< of the busiest real tasks, if it was measured at the scenario's rate
+  std::optional<Duration> restart;       ///< from the real job's last failure until all its tasks were running
 };
 
-/// The scenario for `job`, with `settings` ("KEY=VALUE", as for --set) above all that was found out. Fails when the job
-/// counts no records and no setting says how many there are, and when a setting is wrong.
+/// The scenario for `job`. `settings` ("KEY=VALUE", as for --set) override what the responses say. Fails if the rate of
+/// a source is neither measured nor given, and if a setting is invalid.
 Result<Mapping> map_job(const FlinkJob& job, const std::vector<std::string>& settings);
 
 }  // namespace wavetank::flink

@@ -1,161 +1,181 @@
-// Restart strategy and heartbeat. What a job was given itself stands in words in its execution-config; else the
-// JobManager's configuration counts, which names only what was set, and then Flink's defaults.
+// The restart strategy. A job that has its own describes it in words. Otherwise the cluster's configuration applies,
+// and then the default of the Flink version.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>
-#include <utility>
 
-#include "env/option.h"
+#include "env/escape.h"
 #include "import/choice.h"
 #include "import/flink_text.h"
 
 namespace wavetank::flink {
 namespace {
 
-constexpr const char* kDefault = "Flink's default, since no answer names another";
+using Converted = std::optional<std::string>;
 
-struct Strategy {
-  std::string name = "exponential";  ///< as engine.restart.strategy has it
-  Duration initial = 1_s;
-  double multiplier = 1.5;
-  Duration max = 60_s;
-  Duration reset_after = 3600_s;
-  double jitter = 0.1;
-  uint32_t attempts = 0;  ///< 0: no bound
-  Duration interval = 60_s;
-  std::string from;
-  Basis basis = Basis::kRead;
+/// Flink writes Integer.MAX_VALUE for "no limit", which is 0 in a scenario.
+Converted as_attempts(const std::string& value) {
+  return parse_flink_number(value).value_or(0) >= INT32_MAX ? "0" : as_positive_count(value);
+}
+Converted as_delay(const std::string& value) {
+  const std::optional<Duration> delay = parse_flink_duration(value);
+  return delay ? Converted(format_option(*delay)) : std::nullopt;
+}
+Converted as_multiplier_percent(const std::string& value) {
+  const double factor = parse_flink_number(value).value_or(0);
+  return factor >= 1 && factor <= 100 ? Converted(std::to_string(std::lround(100 * factor))) : std::nullopt;
+}
+Converted as_jitter(const std::string& value) {
+  const double share = parse_flink_number(value).value_or(-1);
+  return share >= 0 && share <= 1 ? Converted(fmt::format("{}%", std::lround(100 * share))) : std::nullopt;
+}
+
+/// One parameter of a strategy.
+struct RestartParameter {
+  std::string_view strategy;  ///< as engine.restart.strategy names it
+  const char* key;            ///< below engine.restart
+  const char* option;         ///< below restart-strategy
+  Choices::Convert convert;
+  const char* usual;        ///< Flink's default
+  const char* before_1_19;  ///< where it was different
+  std::string_view before;  ///< the words around the value in the job's description; "": it is not in there
+  std::string_view after;
 };
 
-bool before(const std::string& version, int major, int minor) {
-  int its_major = 0;
-  int its_minor = 0;
-  return std::sscanf(version.c_str(), "%d.%d", &its_major, &its_minor) == 2 &&
-         std::pair(its_major, its_minor) < std::pair(major, minor);
+constexpr RestartParameter kRestartParameters[] = {
+    {"fixed", "attempts", "fixed-delay.attempts", as_attempts, "1", nullptr, "#", " "},
+    {"fixed", "initial", "fixed-delay.delay", as_delay, "1s", nullptr, "(", ")"},
+    {"failure_rate", "attempts", "failure-rate.max-failures-per-interval", as_attempts, "1", nullptr, "maximum of ",
+     " "},
+    {"failure_rate", "within", "failure-rate.failure-rate-interval", as_delay, "1min", nullptr, "interval ", " and"},
+    {"failure_rate", "initial", "failure-rate.delay", as_delay, "1s", nullptr, "fixed delay ", ". "},
+    {"exponential", "attempts", "exponential-delay.attempts-before-reset-backoff", as_attempts, "0", nullptr, "", ""},
+    {"exponential", "initial", "exponential-delay.initial-backoff", as_delay, "1s", nullptr, "starting at ", ", "},
+    {"exponential", "multiplier_percent", "exponential-delay.backoff-multiplier", as_multiplier_percent, "150", "200",
+     "increasing by ", ", "},
+    {"exponential", "max", "exponential-delay.max-backoff", as_delay, "1min", "5min", "with maximum ", ". "},
+    {"exponential", "reset_after", "exponential-delay.reset-backoff-threshold", as_delay, "1h", nullptr,
+     "resets after ", " with"},
+    {"exponential", "jitter", "exponential-delay.jitter-factor", as_jitter, "10%", nullptr, "jitter ", " "},
+};
+
+std::string option_of(const RestartParameter& parameter) { return std::string("restart-strategy.") + parameter.option; }
+std::string key_of(const RestartParameter& parameter) { return std::string("engine.restart.") + parameter.key; }
+const char* default_of(const FlinkJob& job, const RestartParameter& parameter) {
+  return parameter.before_1_19 != nullptr && job.older_than(1, 19) ? parameter.before_1_19 : parameter.usual;
 }
 
-Duration duration_of(const std::string& text, Duration otherwise) {
-  return parse_flink_duration(text).value_or(otherwise);
+/// "" for a description that names no strategy.
+std::string strategy_described(const std::string& words) {
+  if (words.starts_with("Restart with fixed delay")) return "fixed";
+  if (words.starts_with("Restart with exponential delay")) return "exponential";
+  if (words.starts_with("Failure rate restart")) return "failure_rate";
+  return words.starts_with("Restart deactivated") ? "none" : "";
 }
 
-double number_of(const std::string& text, double otherwise) {
-  char* end = nullptr;
-  const double number = std::strtod(text.c_str(), &end);
-  return end == text.c_str() ? otherwise : number;
+/// "" for a value that Flink would not accept either. Flink ignores case.
+std::string strategy_configured(const std::string& value) {
+  const std::string type = replaced(lower_case(value), "-", "");
+  if (type == "fixeddelay") return "fixed";
+  if (type == "exponentialdelay") return "exponential";
+  if (type == "failurerate") return "failure_rate";
+  // YAML reads an unquoted `off` as false.
+  return type == "none" || type == "off" || type == "disable" || type == "false" ? "none" : "";
 }
 
-/// Flink has one attempt unless told, and the largest number of its kind for "as many as it takes".
-uint32_t attempts_of(const std::string& text) {
-  constexpr double kUnbounded = 2147483647;
-  const double attempts = number_of(text, 1);
-  return attempts >= kUnbounded ? 0 : static_cast<uint32_t>(std::max(attempts, 1.0));
+/// The description of an exponential delay lacks the limit on attempts, and no endpoint has a job's own options.
+void choose_undescribed_attempts(const FlinkJob& job, const RestartParameter& parameter, bool as_cluster,
+                                 Choices& choices) {
+  const std::string key = key_of(parameter);
+  if (job.older_than(1, 19) || choices.given(key)) return;
+  if (choices.import_option(key, option_of(parameter).c_str(), parameter.convert)) return;
+  if (as_cluster) return choices.choose_default(key, parameter.usual);
+  choices.choose(key, parameter.usual, Basis::kGuessed, "no limit; Flink does not report the job's own limit");
+  choices.not_simulated(
+      fmt::format("{}, if the job sets it (Flink does not report it; set {})", option_of(parameter), key));
 }
 
-/// As the classes of Flink's restart strategies describe themselves.
-std::optional<Strategy> strategy_in_words(const std::string& words) {
-  Strategy read{.from = "/jobs/ID/config: restart-strategy"};
-  const auto told = [&](std::string_view before, std::string_view after) {
-    return between(words + " ", before, after).value_or("");
-  };
-  if (words.starts_with("Restart with fixed delay")) {
-    read.name = "fixed";
-    read.initial = duration_of(told("(", ")"), 1_s);
-    read.attempts = attempts_of(told("#", " "));
-  } else if (words.starts_with("Restart with exponential delay")) {
-    read.initial = duration_of(told("starting at ", ","), read.initial);
-    read.multiplier = number_of(told("increasing by ", ","), read.multiplier);
-    read.max = duration_of(told("with maximum ", ". "), read.max);
-    read.reset_after = duration_of(told("resets after ", " with"), read.reset_after);
-    read.jitter = number_of(told("jitter ", " "), read.jitter);
-  } else if (words.starts_with("Failure rate restart")) {
-    read.name = "failure_rate";
-    std::string delay = told("fixed delay ", " ");
-    if (delay.ends_with('.')) delay.pop_back();
-    read.initial = duration_of(delay, 1_s);
-    read.attempts = attempts_of(told("maximum of ", " "));
-    read.interval = duration_of(told("interval ", " and"), read.interval);
-  } else if (words.starts_with("Restart deactivated")) {
-    read.name = "none";
-  } else {
-    return {};
+void choose_described(const FlinkJob& job, const std::string& strategy, const std::string& configured,
+                      Choices& choices) {
+  const std::string from = "/jobs/ID/config: restart-strategy";
+  choices.choose("engine.restart.strategy", strategy, Basis::kRead, from);
+  bool as_cluster = strategy == configured;
+  const RestartParameter* undescribed = nullptr;
+  for (const RestartParameter& parameter : kRestartParameters) {
+    if (parameter.strategy != strategy) continue;
+    if (parameter.before.empty()) {
+      undescribed = &parameter;
+      continue;
+    }
+    const std::string text = between(job.restart_strategy + " ", parameter.before, parameter.after).value_or("");
+    const Converted value = parameter.convert(text);
+    const auto set = job.configuration.find(option_of(parameter));
+    as_cluster = as_cluster && value == (set ? parameter.convert(set->value) : default_of(job, parameter));
+    if (value) {
+      choices.choose(key_of(parameter), *value, Basis::kRead, from);
+    } else if (text == "0" && parameter.convert == as_attempts) {
+      choices.choose("engine.restart.strategy", "none", Basis::kRead, from + " allows 0 attempts");
+    } else {
+      choices.choose(key_of(parameter), default_of(job, parameter), Basis::kGuessed, "Flink's default");
+      choices.not_simulated(
+          fmt::format("the job's {} (cannot read '{}')", option_of(parameter), escape::excerpt(text)));
+    }
   }
-  return read;
+  if (undescribed != nullptr) choose_undescribed_attempts(job, *undescribed, as_cluster, choices);
+  if (!as_cluster) choices.set_in_job("restart-strategy.type");
 }
 
-/// What the cluster's configuration says, under the names that 1.x and 2.x have for it.
-Strategy strategy_of_cluster(const FlinkJob& job) {
-  const auto set = [&](const std::string& key) {
-    const auto found = job.configuration.find("restart-strategy" + key);
-    return found == job.configuration.end() ? std::string() : found->second;
-  };
-  const std::string type = set(".type").empty() ? set("") : set(".type");
-  const bool old = before(job.version, 1, 19);
-  Strategy strategy{.from = "/jobmanager/config: restart-strategy"};
-  if (type.empty()) {
-    strategy.basis = job.configuration.empty() ? Basis::kGuessed : Basis::kDerived;
-    strategy.from = kDefault;
-    if (old) strategy.name = "fixed";
-  } else if (type.starts_with("fixed")) {
-    strategy.name = "fixed";
-    strategy.initial = duration_of(set(".fixed-delay.delay"), 1_s);
-    strategy.attempts = attempts_of(set(".fixed-delay.attempts"));
-  } else if (type.starts_with("failure")) {
-    strategy.name = "failure_rate";
-    strategy.initial = duration_of(set(".failure-rate.delay"), 1_s);
-    strategy.attempts = attempts_of(set(".failure-rate.max-failures-per-interval"));
-    strategy.interval = duration_of(set(".failure-rate.failure-rate-interval"), strategy.interval);
-  } else if (type.starts_with("exponential")) {
-    strategy.initial = duration_of(set(".exponential-delay.initial-backoff"), 1_s);
-    strategy.max = duration_of(set(".exponential-delay.max-backoff"), old ? 300_s : 60_s);
-    strategy.reset_after = duration_of(set(".exponential-delay.reset-backoff-threshold"), 3600_s);
-    strategy.multiplier = number_of(set(".exponential-delay.backoff-multiplier"), old ? 2.0 : 1.5);
-    strategy.jitter = number_of(set(".exponential-delay.jitter-factor"), strategy.jitter);
-    if (const std::string most = set(".exponential-delay.attempts-before-reset-backoff"); !most.empty())
-      strategy.attempts = attempts_of(most);
-  } else {
-    strategy.name = "none";
+void choose_configured(const FlinkJob& job, const std::string& strategy, const std::string& key, Choices& choices) {
+  choices.choose("engine.restart.strategy", strategy, Basis::kRead, "/jobmanager/config: " + key);
+  for (const RestartParameter& parameter : kRestartParameters) {
+    if (parameter.strategy != strategy) continue;
+    const auto set = job.configuration.find(option_of(parameter));
+    if (set && set->value == "0" && parameter.convert == as_attempts)
+      choices.choose("engine.restart.strategy", "none", Basis::kRead, "/jobmanager/config: " + set->key + " is 0");
+    else if (!choices.import_option(key_of(parameter), option_of(parameter).c_str(), parameter.convert))
+      choices.choose_default(key_of(parameter), default_of(job, parameter));
   }
-  return strategy;
+}
+
+/// Without restart-strategy.type, Flink ignores the options of every strategy.
+void choose_default_restart(const FlinkJob& job, Choices& choices) {
+  if (job.checkpointing_off)
+    return choices.choose("engine.restart.strategy", "none",
+                          job.configuration.known() ? Basis::kDerived : Basis::kGuessed,
+                          "Flink's default for a job without checkpoints");
+  if (job.older_than(1, 19)) {
+    choices.choose_default("engine.restart.strategy", "fixed");
+    return choices.choose_default("engine.restart.initial", "1s");
+  }
+  choices.choose_default("engine.restart.strategy", "exponential");
+  for (const RestartParameter& parameter : kRestartParameters)
+    if (parameter.strategy == "exponential") choices.choose_default(key_of(parameter), parameter.usual);
 }
 
 }  // namespace
 
 void choose_restart(const FlinkJob& job, Choices& choices) {
-  const Strategy strategy = strategy_in_words(job.restart_strategy).value_or(strategy_of_cluster(job));
-  const auto choose = [&](const char* key, const std::string& value) {
-    choices.choose(std::string("engine.restart.") + key, value, strategy.basis, strategy.from);
-  };
-  choose("strategy", strategy.name);
-  if (strategy.name == "none")
-    return choices.remark("This job does not restart after a failure: the first one ends it.");
-  if (strategy.attempts > 0) choose("attempts", std::to_string(strategy.attempts));
-  choose("initial", format_option(strategy.initial));
-  if (strategy.name == "failure_rate") choose("within", format_option(strategy.interval));
-  if (strategy.name != "exponential") return;
-  choose("max", format_option(strategy.max));
-  choose("multiplier_percent", std::to_string(std::lround(std::clamp(strategy.multiplier, 1.0, 100.0) * 100)));
-  choose("jitter", fmt::format("{}%", std::lround(std::clamp(strategy.jitter, 0.0, 1.0) * 100)));
-  choose("reset_after", format_option(strategy.reset_after));
-}
-
-void choose_heartbeat(const FlinkJob& job, Choices& choices) {
-  const auto choose = [&](const char* key, Duration otherwise) {
-    const std::string name = std::string("heartbeat.") + key;
-    const auto found = job.configuration.find(name);
-    const auto set = found == job.configuration.end() ? std::nullopt : parse_flink_duration(found->second);
-    const Basis basis = set ? Basis::kRead : job.configuration.empty() ? Basis::kGuessed : Basis::kDerived;
-    choices.choose("engine." + name, format_option(set.value_or(otherwise)), basis,
-                   set ? "/jobmanager/config: " + name : kDefault);
-  };
-  choose("interval", 10_s);
-  choose("timeout", 50_s);
-  const bool older = before(job.version, 1, 14);
-  choices.choose("engine.profile", older ? "flink-1.12" : "flink-2", Basis::kDerived,
-                 "starts, restarts and places tasks as Flink does");
-  if (const auto set = job.configuration.find("heartbeat.rpc-failure-threshold"); set != job.configuration.end())
-    choices.choose("engine.heartbeat.rpc_failures", set->second, Basis::kRead,
-                   "/jobmanager/config: heartbeat.rpc-failure-threshold");
+  const auto type = choices.options().take("restart-strategy.type");
+  const std::string configured = type ? strategy_configured(type->value) : "";
+  const std::string described = strategy_described(job.restart_strategy);
+  const bool inherits = job.restart_strategy.empty() || job.restart_strategy.starts_with("Cluster level default");
+  if (!described.empty())
+    choose_described(job, described, configured, choices);
+  else if (type && !configured.empty())
+    choose_configured(job, configured, type->key, choices);
+  else
+    choose_default_restart(job, choices);
+  if (described.empty() && (!inherits || (type && configured.empty()))) {
+    const std::string strategy = choices.value_of<std::string>("engine.restart.strategy", "");
+    choices.choose("engine.restart.strategy", strategy, Basis::kGuessed, "the real strategy is not recognised");
+    choices.not_simulated(
+        fmt::format("restart strategy '{}'", escape::excerpt(inherits ? type->value : job.restart_strategy)));
+  }
+  // The options of the other strategies have no effect on this job.
+  for (const RestartParameter& parameter : kRestartParameters) choices.options().take(option_of(parameter));
+  if (choices.value_of<std::string>("engine.restart.strategy", "") == "none")
+    choices.remark("This job does not restart: the first failure ends it.");
 }
 
 }  // namespace wavetank::flink

@@ -1,82 +1,108 @@
-// Answers in files: as they came, each with its call, or all in one archive of the HistoryServer.
+// Responses in files: as curl saved them, each with its request path, or together in a HistoryServer archive.
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cctype>
 #include <filesystem>
 #include <fstream>
-#include <iterator>
-#include <nlohmann/json.hpp>
 #include <vector>
 
+#include "env/escape.h"
+#include "env/limits.h"
 #include "import/answers.h"
+#include "import/flink_text.h"
+#include "import/secrets.h"
 
 namespace wavetank::flink {
 namespace {
 
 namespace fs = std::filesystem;
-using nlohmann::json;
 
-/// The call whose answer has such fields; "" when it is none that we ask for.
-std::string recognised_call(const json& answer) {
-  const auto has = [&](const char* field) { return answer.contains(field); };
-  const auto text = [&](const char* field) { return answer[field].is_string() ? std::string(answer[field]) : "?"; };
-  if (answer.is_array())
-    return !answer.empty() && answer[0].contains("key") && answer[0].contains("value") ? "/jobmanager/config" : "";
-  if (!answer.is_object()) return {};
-  const std::string some_job(kSomeJob);
-  if (has("flink-version") && has("refresh-interval")) return "/config";
-  if (has("taskmanagers") && answer["taskmanagers"].is_array()) return "/taskmanagers";
-  if (has("vertices") && has("jid")) return "/jobs/" + text("jid");
-  if (has("plan")) return some_job + "/plan";
-  if (has("interval") && has("min_pause")) return some_job + "/checkpoints/config";
-  if (has("counts") && has("latest")) return some_job + "/checkpoints";
-  if (has("execution-config")) return some_job + "/config";
-  if (has("exceptionHistory")) return some_job + "/exceptions";
-  if (has("subtasks") && has("now") && has("id")) return some_job + "/vertices/" + text("id");
-  return {};
+/// A path for a message. A URL that lacks its scheme arrives here, too, with its credentials.
+std::string shown_path(const std::string& path) { return escape::terminal(redact(path)); }
+
+/// The path of a request whose response does not name its vertex. The file's name must then end with the vertex's id.
+std::string vertex_request(const Json& response, const std::string& file_name) {
+  const std::vector<std::string> ids = flink_ids_in(file_name);
+  if (ids.empty()) return {};
+  if (response.is_array()) return fmt::format("{}/vertices/{}/subtasks/metrics?{}", kSomeJob, ids.back(), file_name);
+  return fmt::format("{}/checkpoints/details/{}/subtasks/{}", kSomeJob, response["id"].count(), ids.back());
 }
 
-std::string text_of(const fs::path& file) {
-  std::ifstream in(file, std::ios::binary);
-  return {std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>()};
-}
-
-/// Each `json` of an archive is a text that holds JSON again.
-Result<void> add_archive(const json& archive, const std::string& file, Answers& answers) {
-  for (const json& entry : archive) {
-    if (!entry.is_object() || !entry.contains("path") || !entry["path"].is_string()) continue;
-    const json& held = entry.value("json", json());
-    const std::string path = entry["path"];
-    if (!held.is_string()) continue;
-    if (auto added = answers.add(path, held, fmt::format("{} ({})", file, path)); !added) return added;
+/// The request that has a response with these fields; "" if the importer does not use it.
+std::string recognised_request(const Json& response, const std::string& file_name) {
+  const auto has = [&](const char* field) { return response.has(field); };
+  if (const std::vector<Json> items = response.items(); !items.empty()) {
+    if (items.front().has("key") && items.front().has("value")) return "/jobmanager/config";
+    if (items.front()["id"].text() == "Status.JVM.CPU.Load") return "/taskmanagers/metrics";
+    return items.front().has("sum") ? vertex_request(response, file_name) : "";
   }
+  const std::string some_job(kSomeJob);
+  if (has("flink-version")) return "/config";
+  if (response["taskmanagers"].is_array() && !has("now")) return "/taskmanagers";
+  if (has("vertices") && has("jid")) return "/jobs/" + response["jid"].text();
+  if (has("plan")) return some_job + "/plan";
+  if ((has("interval") && has("min_pause")) || says_checkpointing_is_off(response))
+    return some_job + "/checkpoints/config";
+  if (has("counts") && has("latest")) return some_job + "/checkpoints";
+  if (has("tasks") && has("trigger_timestamp"))
+    return fmt::format("{}/checkpoints/details/{}", some_job, response["id"].count());
+  if (has("subtasks") && has("summary")) return vertex_request(response, file_name);
+  if (has("execution-config")) return some_job + "/config";
+  if (has("exceptionHistory") || has("all-exceptions")) return some_job + "/exceptions";
+  if (has("subtasks") && has("now") && has("id")) return some_job + "/vertices/" + response["id"].text();
   return {};
+}
+
+Result<Json> read_response_file(const fs::path& path) {
+  const std::string place = shown_path(path.string());
+  std::ifstream in(path, std::ios::binary);
+  if (!in) return make_error(ErrorCode::kInputOutput, fmt::format("cannot read '{}'", place));
+  std::string text;
+  for (std::vector<char> block(limits::kMiB); in;) {
+    in.read(block.data(), static_cast<std::streamsize>(block.size()));
+    text.append(block.data(), static_cast<size_t>(in.gcount()));
+    if (text.size() > limits::kRestResponseBytes) return response_too_large(place);
+  }
+  return Json::parse(text, place);
 }
 
 Result<void> add_file(const fs::path& path, Answers& answers) {
-  const std::string file = path.string();
-  const std::string text = text_of(path);
-  Answers checked("");
-  if (auto added = checked.add(file, text, file); !added) return added;
-  const json content = json::parse(text);
-  const bool object = content.is_object();
-  if (object && content.contains("archive")) return add_archive(content["archive"], file, answers);
-  if (object && content.contains("answer") && content.value("GET", json()).is_string())
-    return answers.add(content["GET"], content["answer"].dump(), file);
-  const std::string call = recognised_call(content);
-  return call.empty() ? Result<void>() : answers.add(call, text, file);
+  const Result<Json> content = read_response_file(path);
+  if (!content) return tl::unexpected(content.error());
+  // An archive holds each response as a string of JSON.
+  for (const Json& entry : (*content)["archive"].items()) {
+    const std::string request = entry["path"].text();
+    if (request.empty() || !entry.has("json")) continue;
+    const std::string place = fmt::format("{} ({})", shown_path(path.string()), escape::excerpt(request, 200));
+    if (auto added = answers.add(request, entry["json"].text(), place); !added) return added;
+  }
+  if (const std::string request = (*content)["GET"].text(); !request.empty() && content->has("answer")) {
+    answers.add(request, (*content)["answer"]);
+    return {};
+  }
+  const std::string request = recognised_request(*content, path.filename().string());
+  // Of two responses to one request, the later one counts.
+  if (!request.empty() && (*content)["now"].count() >= answers.find(request)["now"].count())
+    answers.add(request, *content);
+  return {};
 }
 
-/// HistoryServer archives have the name of their job and no ending.
+/// A HistoryServer archive has the id of its job as its name. Files that begin with "._" are metadata of macOS.
 bool may_hold_answers(const fs::path& path) {
-  return path.extension() == ".json" || (path.extension().empty() && path.filename().string().size() == 32);
+  const std::string name = path.filename().string();
+  if (name.starts_with("._")) return false;
+  return lower_case(path.extension().string()) == ".json" || (path.extension().empty() && name.size() == 32);
 }
 
-/// "/jobs/1e6a/plan" as a file name: "jobs-1e6a-plan.json".
-std::string file_name_of(std::string path) {
-  std::ranges::replace(path, '/', '-');
-  std::ranges::replace(path, '?', '_');
-  return path.substr(1) + ".json";
+/// "/jobs/1e6a/plan" becomes "jobs-1e6a-plan". The query is left out, since it can be longer than a file name may be.
+std::string file_stem_of(const std::string& request) {
+  constexpr size_t kLongest = 200;
+  std::string stem = replaced(request, kSomeJob, "/job");
+  stem = stem.substr(0, std::min(stem.find('?'), kLongest));
+  std::ranges::replace_if(
+      stem, [](char c) { return std::isalnum(static_cast<unsigned char>(c)) == 0; }, '-');
+  return stem.substr(std::min(stem.find_first_not_of('-'), stem.size()));
 }
 
 }  // namespace
@@ -91,30 +117,32 @@ Result<Answers> read_saved_answers(const std::string& path) {
   } else if (fs::exists(path, error)) {
     files.emplace_back(path);
   } else {
-    return make_error(
-        ErrorCode::kNotFound,
-        fmt::format("there is no file or folder '{}'{}", path,
-                    path.find(':') == std::string::npos ? "" : "; an address begins with http:// or https://"));
+    const bool url = path.find(':') != std::string::npos;
+    return make_error(ErrorCode::kNotFound, fmt::format("there is no file or folder '{}'{}", shown_path(path),
+                                                        url ? "; a URL must begin with http:// or https://" : ""));
   }
-  Answers answers(path);
+  Answers answers(shown_path(path));
   for (const fs::path& file : files)
     if (auto added = add_file(file, answers); !added) return tl::unexpected(added.error());
   if (answers.all().empty())
     return make_error(ErrorCode::kNotFound,
-                      fmt::format("there is no answer of Flink's REST interface in '{}', and no archive of its "
-                                  "HistoryServer",
-                                  path));
+                      fmt::format("'{}' contains neither responses of Flink's REST API nor a HistoryServer archive",
+                                  answers.where()));
   return answers;
 }
 
 Result<void> save_answers(const Answers& answers, const std::string& folder) {
   std::error_code error;
   fs::create_directories(folder, error);
-  for (const auto& [path, text] : answers.all()) {
-    const fs::path file = fs::path(folder) / file_name_of(path);
+  std::map<std::string, int> uses;
+  for (const auto& [request, response] : answers.all()) {
+    const std::string stem = file_stem_of(request);
+    const int use = ++uses[stem];
+    const fs::path file = fs::path(folder) / (use == 1 ? stem + ".json" : fmt::format("{}.{}.json", stem, use));
     std::ofstream out(file, std::ios::binary);
-    out << json{{"GET", path}, {"answer", json::parse(text)}}.dump(1) << '\n';
-    if (!out.flush()) return make_error(ErrorCode::kInputOutput, fmt::format("cannot write '{}'", file.string()));
+    out << "{\"GET\": " << Json::quote(request) << ", \"answer\": " << response.dump(1) << "}\n";
+    if (!out.flush())
+      return make_error(ErrorCode::kInputOutput, fmt::format("cannot write '{}'", shown_path(file.string())));
   }
   return {};
 }

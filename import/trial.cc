@@ -11,6 +11,8 @@
 #include "import/rounding.h"
 #include "scenarios/run/run.h"
 #include "scenarios/suite/suite.h"
+#include "scenarios/text/state_size.h"
+#include "scenarios/text/utilisation.h"
 
 namespace wavetank::flink {
 namespace {
@@ -19,9 +21,10 @@ bool far_apart(double one, double other) { return std::max(one, other) > 1.25 * 
 
 std::string size_text(uint64_t bytes) {
   const auto size = static_cast<double>(bytes);
-  return size >= 1e9   ? fmt::format("{:.3g}GB", size / 1e9)
-         : size >= 1e6 ? fmt::format("{:.3g}MB", size / 1e6)
-                       : fmt::format("{:.3g}kB", size / 1e3);
+  const double shown = rounded(size);
+  return shown >= 1e9   ? fmt::format("{:g}GB", shown / 1e9)
+         : shown >= 1e6 ? fmt::format("{:g}MB", shown / 1e6)
+                        : fmt::format("{:g}kB", shown / 1e3);
 }
 
 Comparison compared(std::string what, std::optional<Duration> simulated, std::optional<Duration> reported,
@@ -36,13 +39,44 @@ Comparison compared(std::string what, std::optional<Duration> simulated, std::op
 }
 
 Comparison compared_restart(const FlinkJob& job, const Mapping& mapping, const Trial& trial) {
-  constexpr const char* kWhat = "running again after a failure";
-  if (job.restart) return compared(kWhat, trial.restart, job.restart, "Flink's tasks take time to start", "restart");
-  // One that has never failed has started once, and will wait before it starts again.
+  if (mapping.restart) {
+    const std::optional<Duration> restart =
+        trial.restart ? std::optional(*trial.restart + trial.waiting.value_or(0_s)) : std::nullopt;
+    return compared("restart after a failure", restart, mapping.restart,
+                    "see engine.startup and failures.restart_after", "restart");
+  }
+  // A job that has never failed has started once. That is no measurement of a restart, so `tune` does not get it.
   std::optional<Duration> starting;
   for (const FlinkVertex& vertex : job.vertices) starting = std::max(starting, vertex.starting);
   if (starting) *starting += mapping.scenario.engine.restart.initial;
-  return compared(kWhat, trial.restart, starting, "its tasks took that long to start, and a delay", "restart");
+  Comparison row = compared("restart after a failure", trial.restart, starting,
+                            "an estimate: the job's first start plus the restart delay; see engine.startup", "");
+  row.measured.clear();
+  return row;
+}
+
+Comparison compared_state(const FlinkJob& job, const Mapping& mapping, const Trial& trial) {
+  const uint64_t simulated = scenarios::mean_state_bytes(mapping.scenario).value_or(trial.state_bytes);
+  Comparison row{.what = "state size", .simulated = size_text(simulated)};
+  if (!job.checkpoints || job.checkpoints->state_bytes == 0 || state_size_is_partial(job)) return row;
+  const uint64_t real = job.checkpoints->state_bytes;
+  row.reported = size_text(real);
+  row.differs = far_apart(static_cast<double>(simulated), static_cast<double>(real));
+  row.reason = "see engine.weight.state";
+  row.measured = "state=" + row.reported;
+  return row;
+}
+
+Comparison compared_load(const Mapping& mapping) {
+  const scenarios::Utilisation load = scenarios::utilisation_of(mapping.scenario);
+  Comparison row{.what = "utilisation", .simulated = fmt::format("{} % busy", load.percent())};
+  if (!mapping.utilisation) return row;
+  const long percent = std::lround(100 * *mapping.utilisation);
+  row.reported = fmt::format("{} % busy", percent);
+  row.differs = far_apart(load.share(), *mapping.utilisation);
+  row.reason = load.limited_by_cores() ? "see cluster.workers.cores" : "see engine.costs.per_record";
+  if (percent > 0) row.measured = fmt::format("utilisation={}%", percent);
+  return row;
 }
 
 }  // namespace
@@ -79,7 +113,9 @@ Trial try_out(const scenarios::Scenario& scenario, uint64_t seeds, uint32_t jobs
   std::vector<Duration> durations;
   std::vector<uint64_t> sizes;
   std::vector<Duration> restarts;
+  std::vector<Duration> waits;
   std::vector<Duration> recoveries;
+  bool caught_up = true;
   for (const scenarios::RunResult& run : suite.runs) {
     const auto recovering = [&](const scenarios::CheckpointRow& row) {
       return std::ranges::any_of(run.episodes, [&](const faults::Episode& episode) {
@@ -94,33 +130,24 @@ Trial try_out(const scenarios::Scenario& scenario, uint64_t seeds, uint32_t jobs
     for (const faults::Episode& episode : run.episodes) {
       const faults::RecoveryPhases& phases = episode.phases;
       restarts.push_back(phases.detect + phases.restart + phases.restore);
+      waits.push_back(phases.wait_for_slots);
       recoveries.push_back(episode.total());
+      caught_up = caught_up && !episode.censored;
     }
     if (run.outcome != scenarios::Outcome::kHeld && trial.trouble.empty()) {
       const std::vector<std::string> violated = scenarios::violated_by(run);
-      trial.trouble = violated.empty() ? run.trouble : fmt::format("{} does not hold", violated.front());
-      if (trial.trouble.empty()) trial.trouble = "it did not catch up";
+      trial.trouble = violated.empty() ? run.trouble : fmt::format("{} is violated", violated.front());
+      if (trial.trouble.empty()) trial.trouble = "the job did not catch up";
     }
   }
   trial.checkpoint = median(durations);
   // How full a window is when a barrier comes is chance.
   if (!sizes.empty()) trial.state_bytes = std::accumulate(sizes.begin(), sizes.end(), uint64_t{0}) / sizes.size();
   trial.restart = median(restarts);
-  trial.recovery = median(recoveries);
+  trial.waiting = median(waits);
+  if (caught_up) trial.recovery = median(recoveries);
+  if (!caught_up && trial.trouble.empty()) trial.trouble = "the job did not catch up before its input ended";
   return trial;
-}
-
-bool weigh_state(const FlinkJob& job, const Trial& trial, Mapping& mapping) {
-  constexpr double kNearEnough = 0.05;
-  const auto choice = std::ranges::find(mapping.choices, "engine.weight.state", &Choice::key);
-  if (!job.checkpoints || trial.state_bytes == 0 || choice == mapping.choices.end() || choice->basis == Basis::kGiven)
-    return false;
-  const double ratio = static_cast<double>(job.checkpoints->state_bytes) / static_cast<double>(trial.state_bytes);
-  if (std::abs(ratio - 1) < kNearEnough) return false;
-  uint32_t& weight = mapping.scenario.engine.weight.state;
-  weight = static_cast<uint32_t>(std::clamp(std::round(weight * ratio), 1.0, 4e9));
-  choice->value = std::to_string(weight);
-  return true;
 }
 
 std::vector<Comparison> compare(const FlinkJob& job, const Mapping& mapping, const Trial& trial) {
@@ -133,26 +160,8 @@ std::vector<Comparison> compare(const FlinkJob& job, const Mapping& mapping, con
       compared("checkpoint duration", trial.checkpoint, checkpoint,
                mapping.scenario.cluster.store_disk.write ? "see cluster.store_disk.write" : "see cluster.disk.latency",
                "checkpoint_duration"));
-
-  Comparison state{.what = "state in a checkpoint", .simulated = size_text(trial.state_bytes)};
-  if (job.checkpoints && job.checkpoints->state_bytes > 0) {
-    const uint64_t bytes = job.checkpoints->state_bytes;
-    state.reported = size_text(bytes);
-    state.differs = far_apart(static_cast<double>(trial.state_bytes), static_cast<double>(bytes));
-    state.reason = "see engine.weight.state";
-    state.measured = "state=" + state.reported;
-  }
-  rows.push_back(state);
-
-  const double load = 100 * mapping.mapped_utilisation;
-  Comparison busy{.what = "busiest tasks", .simulated = fmt::format("{:.0f} % busy", load)};
-  if (mapping.utilisation > 0) {
-    busy.reported = fmt::format("{:.0f} % busy", 100 * mapping.utilisation);
-    busy.differs = far_apart(load, 100 * mapping.utilisation);
-    busy.reason = "see engine.costs.per_record";
-    busy.measured = fmt::format("utilisation={:.0f}%", 100 * mapping.utilisation);
-  }
-  rows.push_back(busy);
+  rows.push_back(compared_state(job, mapping, trial));
+  rows.push_back(compared_load(mapping));
   rows.push_back(compared_restart(job, mapping, trial));
   return rows;
 }

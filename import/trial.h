@@ -14,16 +14,13 @@ struct Trial {
   std::optional<Duration> checkpoint;  ///< how long one takes while nothing is to recover from
   uint64_t state_bytes = 0;            ///< that it holds, as weighted
   std::optional<Duration> restart;     ///< from the failure until the job ran again, without waiting for a machine
-  std::optional<Duration> recovery;    ///< until it was level again
+  std::optional<Duration> waiting;     ///< for slots, in addition to that
+  std::optional<Duration> recovery;    ///< until it had caught up; empty if a run did not
   std::string trouble;                 ///< why a run did not hold; "" : all did
 };
 
 /// Runs `scenario` with as many seeds, each in a process of its own, so many at once.
 Trial try_out(const scenarios::Scenario& scenario, uint64_t seeds, uint32_t jobs);
-
-/// Gives the simulated state the weight of the real one, which only a run can tell, and says so among the choices;
-/// false if it was near enough. A weight that the command line gave stays.
-bool weigh_state(const FlinkJob& job, const Trial& trial, Mapping& mapping);
 
 /// The same scenario with records, keys and state of half the weight, or of twice the weight where they have none: what
 /// a run says should not depend on it.
@@ -33,7 +30,7 @@ scenarios::Scenario with_another_weight(scenarios::Scenario scenario);
 struct Comparison {
   std::string what;  ///< "checkpoint duration"
   std::string simulated;
-  std::string reported;  ///< "" : the real job does not tell
+  std::string reported;  ///< "": Flink does not report it
   bool differs = false;  ///< by more than a quarter
   std::string reason;    ///< if so: the setting behind it, or what is not simulated
   std::string measured;  ///< for `wavetank tune --measured`: "checkpoint_duration=180ms"

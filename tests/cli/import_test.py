@@ -1,8 +1,10 @@
 #!/usr/bin/env python3
 """Imports Flink jobs as a user does, from files and from a server of our own. Usage: import_test.py BINARY CATALOGUE."""
 
+import contextlib
 import json
 import os
+import re
 import shutil
 import ssl
 import subprocess
@@ -13,6 +15,7 @@ import time
 import unittest
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
+from urllib.parse import unquote
 
 BINARY = os.path.abspath(sys.argv[1])
 STEADY = Path(__file__).resolve().parents[1] / "import/steady"
@@ -21,13 +24,34 @@ JOB = "1e6a0943f40abf34af2718523a5038f6"
 
 def saved_answers():
     files = [json.loads(file.read_text()) for file in STEADY.glob("*.json")]
-    return {file["GET"]: file["answer"] for file in files}
+    return {file["GET"].partition("?")[0]: file["answer"] for file in files}
+
+
+def running_job():
+    return {**saved_answers(), "/jobs/overview": {"jobs": [{"jid": JOB, "name": "spare", "state": "RUNNING"}]}}
+
+
+def sql_job():
+    """An old job whose source counts no input and is chained to an aggregate. The source emits 200 records a second."""
+    answers = running_job()
+    job = answers[f"/jobs/{JOB}"]
+    job["duration"] = 600_000
+    job["vertices"][0]["name"] = "Source: orders[1] -> LocalWindowAggregate[2]"
+    for vertex in job["vertices"]:
+        for task in answers[f"/jobs/{JOB}/vertices/{vertex['id']}"]["subtasks"]:
+            task["status-duration"]["RUNNING"] = 590_000
+        meters = {"numRecordsInPerSecond": 2, "numRecordsOutPerSecond": 2, "idleTimeMsPerSecond": 3600}
+        if vertex is job["vertices"][0]:
+            meters |= {"numRecordsInPerSecond": 0, "Source__orders[1].numRecordsOutPerSecond": 200}
+        path = f"/jobs/{JOB}/vertices/{vertex['id']}/subtasks/metrics"
+        answers[path] = [{"id": name, "sum": value} for name, value in meters.items()]
+    return answers
 
 
 class JobManager:
     """Answers as the recorded job did. Records are counted anew twice a second, 1,000 at a time."""
 
-    def __init__(self, answers, token=None, delay=0, tls=None):
+    def __init__(self, answers, token=None, delay=0, tls=None, intercept=None, counting=True):
         self.asked, began = [], time.monotonic()
         manager = self
 
@@ -35,13 +59,19 @@ class JobManager:
             def do_GET(self):
                 manager.asked.append((self.command, self.path))
                 time.sleep(delay)
+                if intercept and intercept(self):
+                    return None
                 if token and self.headers.get("Authorization") != f"Bearer {token}":
                     return self.reply(401, {"errors": ["who is asking?"]})
-                path = self.path.split("?")[0]
+                path, _, query = self.path.partition("?")
                 if path not in answers:
                     return self.reply(404, {"errors": ["Not found."]})
                 answer = json.loads(json.dumps(answers[path]))
-                if path == f"/jobs/{JOB}":
+                if path.endswith("/subtasks/metrics"):
+                    wanted = unquote(query.removeprefix("get=")).split(",")
+                    listed = [{"id": metric["id"]} for metric in answer]
+                    answer = [metric for metric in answer if metric["id"] in wanted] if query else listed
+                if path == f"/jobs/{JOB}" and counting:
                     steps = int((time.monotonic() - began) * 2)
                     answer["now"] += steps * 500
                     for vertex in answer["vertices"]:
@@ -49,10 +79,12 @@ class JobManager:
                         vertex["metrics"]["accumulated-busy-time"] += steps * 400
                 return self.reply(200, answer)
 
-            def reply(self, status, answer):
+            def reply(self, status, answer, **headers):
                 body = json.dumps(answer).encode()
                 self.send_response(status)
                 self.send_header("Content-Length", str(len(body)))
+                for name, value in headers.items():
+                    self.send_header(name, value)
                 self.end_headers()
                 self.wfile.write(body)
 
@@ -101,7 +133,7 @@ class Import(unittest.TestCase):
         self.assertIn("worker-dies", run.stdout)
 
     def test_a_running_job_is_watched_and_only_read_from(self):
-        manager = self.serve({**saved_answers(), "/jobs/overview": {"jobs": [{"jid": JOB, "name": "spare", "state": "RUNNING"}]}})
+        manager = self.serve(running_job())
         done = self.flink(manager.url + "/", "--watch", "4s", "--no-trial", "--save", "answers")
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         rate = float(next(line for line in done.stdout.splitlines() if "workload.rate" in line).split()[1].rstrip("k/s"))
@@ -115,7 +147,7 @@ class Import(unittest.TestCase):
         manager = self.serve({**saved_answers(), "/jobs/overview": {"jobs": jobs}})
         several = self.flink(manager.url, "--watch", "0s")
         self.assertEqual(several.returncode, 2)
-        self.assertIn("say which one with --job", several.stderr)
+        self.assertIn("select one with --job", several.stderr)
         self.assertIn("other", several.stderr)
         done = self.flink(f"{manager.url}/#/job/running/{JOB}/overview", "--watch", "0s", "--no-trial")
         self.assertEqual(done.returncode, 0, done.stderr)
@@ -126,7 +158,7 @@ class Import(unittest.TestCase):
         self.assertEqual(refused.returncode, 2)
         self.assertIn("WAVETANK_FLINK_TOKEN", refused.stderr)
         asked = self.flink(manager.url, "--watch", "0s", WAVETANK_FLINK_TOKEN="secret")
-        self.assertIn("tells of no job", asked.stderr)
+        self.assertIn("no job was found", asked.stderr)
 
     def test_a_certificate_must_be_trusted(self):
         if not shutil.which("openssl"):
@@ -138,7 +170,7 @@ class Import(unittest.TestCase):
         context.load_cert_chain(self.folder / "own.pem", self.folder / "key.pem")
         manager = self.serve({**saved_answers(), "/jobs/overview": {"jobs": []}}, tls=context)
         self.assertIn("certificate", self.flink(manager.url).stderr)
-        self.assertIn("tells of no job", self.flink(manager.url, CURL_CA_BUNDLE="own.pem").stderr)
+        self.assertIn("no job was found", self.flink(manager.url, CURL_CA_BUNDLE="own.pem").stderr)
 
     def test_who_does_not_answer_is_named(self):
         gone = JobManager({})
@@ -153,14 +185,14 @@ class Import(unittest.TestCase):
     def test_who_is_no_flink_is_told_so(self):
         done = self.flink(self.serve({"/config": {"color": "blue"}}).url)
         self.assertEqual(done.returncode, 2)
-        self.assertIn("not as Flink does", done.stderr)
+        self.assertIn("did not return a Flink version", done.stderr)
 
     def test_a_version_that_nobody_has_tried_is_named(self):
         for file in STEADY.glob("*.json"):
             (self.folder / file.name).write_text(file.read_text().replace('"2.0.2"', '"3.1.0"'))
         done = self.flink(".", "--no-trial")
         self.assertEqual(done.returncode, 0, done.stderr)
-        self.assertIn("Flink 3.1.0 is unknown here", done.stderr)
+        self.assertIn("Flink 3.1.0 is not a known version", done.stderr)
 
     def test_an_answer_that_is_cut_off_is_told_with_its_place(self):
         (self.folder / "answers").mkdir()
@@ -176,7 +208,85 @@ class Import(unittest.TestCase):
         done = self.flink("only.json", "--no-trial")
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertRegex(done.stdout, r"engine\.heartbeat\.timeout +50s +guessed")
-        self.assertIn("No answer tells of checkpoints", done.stdout)
+        self.assertIn("it may take no checkpoints at all", done.stdout)
+
+    def test_a_chained_source_is_asked_for_its_own_rate(self):
+        done = self.flink(self.serve(sql_job(), counting=False).url, "--watch", "0s", "--no-trial")
+        self.assertRegex(done.stdout, r"workload\.rate +200/s +derived", done.stderr)
+
+    def test_the_documented_curl_recipe_gives_the_same_as_a_live_import(self):
+        if not (shutil.which("curl") and shutil.which("jq")):
+            self.skipTest("the recipe needs curl and jq")
+        manager = self.serve(sql_job(), counting=False)
+        page = (STEADY.parents[2] / "docs/flink.md").read_text()
+        recipe = re.search(r"```bash\nflink=.*?\n(.*?)```", page, re.DOTALL)[1]
+        environment = {"PATH": os.environ["PATH"], "flink": manager.url, "job": JOB}
+        subprocess.run(["bash", "-ec", recipe], cwd=self.folder, env=environment, check=True, timeout=120)
+        saved = self.flink("responses", "--no-trial")
+        self.assertEqual(saved.returncode, 0, saved.stderr)
+        self.assertEqual(saved.stdout, self.flink(manager.url, "--watch", "0s", "--no-trial").stdout)
+
+    def test_no_secret_reaches_any_output(self):
+        answers = running_job()
+        answers["/jobmanager/config"].append({"key": "env.java.opts", "value": "-Ddb=hunter2"})
+        answers[f"/jobs/{JOB}/config"]["execution-config"]["user-config"] = {"db": "hunter2"}
+        headers = []
+        manager = self.serve(answers, intercept=lambda request: headers.append(request.headers["Authorization"]))
+        address = manager.url.removeprefix("http://")
+        done = self.flink(f"http://user:hunter2@{address}", "--watch", "0s", "--no-trial", "--save", "saved")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertEqual(set(headers), {"Basic dXNlcjpodW50ZXIy"})
+        failed = [self.flink(f"user:hunter2@{address}"), self.flink(f"http://user:hunter2@{address}/wrong?k=hunter2"),
+                  self.flink("saved", f"http://user:hunter2@{address}")]
+        self.assertEqual([run.returncode for run in failed], [2, 2, 2])
+        texts = [run.stdout + run.stderr for run in (done, *failed)]
+        for text in texts + [file.read_text() for file in self.folder.rglob("*") if file.is_file()]:
+            self.assertNotIn("hunter2", text)
+
+    def test_a_token_does_not_follow_a_redirect(self):
+        leader = self.serve(running_job(), token="secret")
+        standby = self.serve({}, intercept=lambda asked: not asked.reply(307, {}, Location=leader.url + asked.path))
+        done = self.flink(standby.url, WAVETANK_FLINK_TOKEN="secret")
+        self.assertEqual(done.returncode, 2)
+        self.assertIn(f"it redirects to {leader.url}, and the token was not sent", done.stderr)
+
+    def test_a_leader_election_is_retried_and_then_named(self):
+        electing = self.serve({}, intercept=lambda request: not request.reply(503, {}))
+        self.assertIn("leader election", self.flink(electing.url, "--timeout", "1s").stderr)
+        refusals = [503, 503]
+        elected = self.serve(running_job(), intercept=lambda asked: refusals and not asked.reply(refusals.pop(), {}))
+        self.assertEqual(self.flink(elected.url, "--watch", "0s", "--no-trial").returncode, 0)
+
+    def test_an_endless_response_is_cut_off(self):
+        def endless(request):
+            request.send_response(200)
+            request.end_headers()
+            with contextlib.suppress(OSError):
+                while True:
+                    request.wfile.write(b" " * 1_000_000)
+            return True
+
+        done = self.flink(self.serve({}, intercept=endless).url, "--timeout", "2min")
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("larger than 64 MB", done.stderr)
+
+    def test_names_stay_text(self):
+        job = saved_answers()[f"/jobs/{JOB}"]
+        job["name"] = job["state"] = job["vertices"][1]["name"] = "orders\ntags: [from-the-name] #\x1b[2J\r'\""
+        (self.folder / "job.json").write_text(json.dumps(job))
+        done = self.flink("job.json", "--no-trial")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertNotIn("\x1b", done.stdout)
+        self.assertNotRegex((self.folder / "job.yaml").read_text(), r"(?m)^tags:")
+        self.assertEqual(self.wavetank("validate", "job.yaml").returncode, 0)
+
+    def test_the_table_and_the_file_name_the_same_omissions(self):
+        done = self.flink(STEADY, "--no-trial")
+        phrases = re.findall(r"(?m)^  - (.*)$", done.stdout)
+        self.assertGreater(len(phrases), 2)
+        listed = (self.folder / "job.yaml").read_text().partition("\nnot_simulated:\n")[2]
+        for phrase in phrases:
+            self.assertIn(phrase, listed)
 
 
 if __name__ == "__main__":

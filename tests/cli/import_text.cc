@@ -12,15 +12,24 @@ TEST(ImportText, has_a_line_for_each_setting_and_each_remark) {
   flink::Mapping mapping;
   mapping.choices = {{"workload.rate", "4k/s", flink::Basis::kDerived, "read-records"},
                      {"failures.mtbf", "7d", flink::Basis::kGuessed, "none was seen"}};
-  mapping.remarks = {"Checkpoints are incremental."};
+  mapping.vertices = {{"Source: a", "source a"}};
+  mapping.scenario.not_simulated = {"unaligned checkpoints"};
+  mapping.remarks = {"This job does not restart."};
   EXPECT_EQ(render_mapping(job, mapping, {}),
-            "orders: RUNNING on Flink 2.0.2, 6 tasks of 2 operators\n"
+            "orders: RUNNING on Flink 2.0.2, 6 tasks in 2 vertices\n"
             "\n"
+            "Vertices:\n"
+            "  Source: a\n"
+            "    simulated as source a\n"
+            "\n"
+            "Settings (override any with --set KEY=VALUE):\n"
             "  workload.rate  4k/s  derived  read-records\n"
             "  failures.mtbf  7d    guessed  none was seen\n"
             "\n"
-            "Change any of them with --set KEY=VALUE, here or when it runs.\n"
-            "- Checkpoints are incremental.\n");
+            "Not simulated:\n"
+            "  - unaligned checkpoints\n"
+            "\n"
+            "This job does not restart.\n");
 }
 
 TEST(ImportText, says_why_the_simulated_job_differs) {
@@ -34,8 +43,8 @@ TEST(ImportText, says_why_the_simulated_job_differs) {
             "✓ checkpoint duration  200 ms     180 ms\n"
             "≠ restart              1.00 s     9.00 s     see y\n"
             "\n"
-            "When a worker's process dies, the simulated job is level again after 10.0 s.\n"
-            "With another engine.weight.record it takes 14.0 s: simulate more records, by a smaller one.\n");
+            "After a worker is killed, the simulated job catches up in 10.0 s.\n"
+            "With a different engine.weight.record it takes 14.0 s. Lower the weight for a more precise result.\n");
 }
 
 }  // namespace

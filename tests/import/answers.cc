@@ -33,8 +33,8 @@ class Folder {
 TEST(Answers, of_a_folder_are_found_by_their_calls) {
   const auto answers = read_saved_answers(std::string(kSourceFolder) + "/tests/import/steady");
   ASSERT_TRUE(answers) << answers.error().message;
-  EXPECT_NE(answers->find("/taskmanagers"), nullptr);
-  EXPECT_EQ(answers->find("/nothing"), nullptr);
+  EXPECT_TRUE(answers->find("/taskmanagers").is_object());
+  EXPECT_TRUE(answers->find("/nothing").is_null());
   EXPECT_EQ(choose_job(*answers, ""), "1e6a0943f40abf34af2718523a5038f6");
   EXPECT_EQ(choose_job(*answers, "spare"), "1e6a0943f40abf34af2718523a5038f6");
   EXPECT_FALSE(choose_job(*answers, "other"));
@@ -47,7 +47,7 @@ TEST(Answers, as_they_came_are_known_by_their_fields) {
   const auto answers = read_saved_answers(folder.path());
   ASSERT_TRUE(answers) << answers.error().message;
   EXPECT_EQ(choose_job(*answers, ""), "ab");
-  EXPECT_NE(answers->find(std::string(kSomeJob) + "/checkpoints/config"), nullptr);
+  EXPECT_TRUE(answers->find(std::string(kSomeJob) + "/checkpoints/config").is_object());
 }
 
 TEST(Answers, of_an_archive_hold_json_in_texts) {
@@ -78,12 +78,23 @@ TEST(Answers, are_found_again_where_they_were_saved) {
   const Folder folder("answers-saved");
   Answers answers("x");
   ASSERT_TRUE(answers.add("/jobs/ab/metrics?get=uptime", "[1]", "x"));
+  ASSERT_TRUE(answers.add("/jobs/ab/metrics?get=" + std::string(300, 'x'), "[2]", "x"));
   ASSERT_TRUE(answers.add("/jobs/ab/earlier", "{}", "x"));
   ASSERT_TRUE(save_answers(answers, folder.path()));
   const auto again = read_saved_answers(folder.path());
   ASSERT_TRUE(again) << again.error().message;
-  EXPECT_EQ(again->all(), answers.all());
-  EXPECT_EQ(*again->find("/jobs/ab/metrics"), "[1]");
+  EXPECT_EQ(again->all().size(), 3u);
+  for (const auto& [path, response] : answers.all()) EXPECT_EQ(again->find(path).dump(), response.dump());
+  EXPECT_EQ(again->find_all("/jobs/ab/metrics").size(), 2u);
+}
+
+TEST(Answers, are_nested_in_a_hundred_levels_at_most) {
+  const auto nested = [](size_t levels) { return std::string(levels, '[') + R"("[\"[")" + std::string(levels, ']'); };
+  EXPECT_TRUE(Json::parse(nested(100), "here"));
+  const Result<Json> deep = Json::parse(nested(1'000'000), "here");
+  ASSERT_FALSE(deep);
+  EXPECT_EQ(deep.error().message, "here:1:101: the response is nested in more than 100 levels");
+  EXPECT_FALSE(Json::parse("[1e999]", "here"));
 }
 
 }  // namespace

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "import/job_graph.h"
+#include "import/operators.h"
 
 namespace wavetank::flink {
 namespace {
@@ -37,6 +37,8 @@ TEST(FlinkText, windows_are_found_in_descriptions_of_streams_and_of_sql) {
   EXPECT_EQ(every("Window(SlidingProcessingTimeWindows(60000, 5000), …)"), 5_s);
   EXPECT_EQ(every("WindowAggregate(groupBy=[a], window=[TUMBLE(time_col=[ts], size=[10 min])], select=[a])"), 600_s);
   EXPECT_EQ(every("WindowAggregate(window=[HOP(time_col=[ts], size=[10 s], slide=[2 s])])"), 2_s);
+  EXPECT_EQ(every("GroupWindowAggregate(window=[TumblingGroupWindow('w, ts, 5000.millis)])"), 5_s);
+  EXPECT_EQ(every("GroupWindowAggregate(window=[TumblingGroupWindow('w, ts, 10.rows)])"), 0_s);
   EXPECT_EQ(every("KeyedProcess"), 0_s);
 }
 

@@ -7,8 +7,8 @@ namespace wavetank::flink {
 namespace {
 
 TEST(JobManager, that_cannot_be_reached_is_named_with_the_reason) {
-  // Nobody listens at port 1, and no name ends so.
-  for (const std::string url : {"http://127.0.0.1:1", "https://flink.invalid"}) {
+  // libcurl refuses this port before it connects.
+  for (const std::string url : {"http://127.0.0.1:99999", "https://127.0.0.1:99999"}) {
     const Result<Answers> answers = ask_job_manager(url + "/#/overview", {.timeout = 5_s});
     ASSERT_FALSE(answers);
     EXPECT_TRUE(answers.error().message.starts_with(url + "/config: ")) << answers.error().message;

@@ -16,15 +16,16 @@ Comparison row_named(const std::vector<Comparison>& rows, const std::string& wha
 TEST(Trial, marks_what_differs_by_more_than_a_quarter) {
   FlinkJob job;
   job.checkpoints = FlinkCheckpoints{.durations = {100_ms, 110_ms, 90_ms, 7_s, 9_s}, .state_bytes = 10'000'000};
-  job.restart = 20_s;
+  Mapping mapping;
+  mapping.restart = 20_s;
   const Trial trial{.checkpoint = 120_ms, .state_bytes = 15'000'000, .restart = 2_s};
-  const std::vector<Comparison> rows = compare(job, {}, trial);
+  const std::vector<Comparison> rows = compare(job, mapping, trial);
   const Comparison checkpoint = row_named(rows, "checkpoint duration");
   EXPECT_EQ(checkpoint.reported, "100 ms") << "the first ones of a process say nothing of the others";
   EXPECT_FALSE(checkpoint.differs);
-  EXPECT_TRUE(row_named(rows, "state in a checkpoint").differs);
-  EXPECT_TRUE(row_named(rows, "running again after a failure").differs);
-  EXPECT_EQ(row_named(rows, "running again after a failure").measured, "restart=20000ms");
+  EXPECT_TRUE(row_named(rows, "state size").differs);
+  EXPECT_TRUE(row_named(rows, "restart after a failure").differs);
+  EXPECT_EQ(row_named(rows, "restart after a failure").measured, "restart=20000ms");
 }
 
 TEST(Trial, takes_the_start_of_a_job_that_never_failed_for_a_restart) {
@@ -32,7 +33,8 @@ TEST(Trial, takes_the_start_of_a_job_that_never_failed_for_a_restart) {
   job.vertices.push_back({.starting = 4_s});
   Mapping mapping;
   mapping.scenario.engine.restart.initial = 1_s;
-  EXPECT_EQ(row_named(compare(job, mapping, {}), "running again after a failure").reported, "5.00 s");
+  EXPECT_EQ(row_named(compare(job, mapping, {}), "restart after a failure").reported, "5.00 s");
+  EXPECT_EQ(row_named(compare(job, mapping, {}), "restart after a failure").measured, "");
 }
 
 TEST(Trial, with_another_weight_stands_for_the_same_job) {

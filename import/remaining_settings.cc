@@ -1,0 +1,124 @@
+// Whatever no step has imported is named. The tables here only improve the wording: an option that is in neither of
+// them is named by its key.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <set>
+
+#include "env/escape.h"
+#include "import/choice.h"
+#include "import/flink_text.h"
+
+namespace wavetank::flink {
+namespace {
+
+/// An option that selects a mode, and the value with which Flink behaves as the simulation does.
+struct ModeOption {
+  const char* name;
+  std::string_view simulated;
+  const char* feature;
+};
+
+constexpr ModeOption kModeOptions[] = {
+    {"jobmanager.scheduler", "default", "the scheduler"},
+    {"scheduler-mode", "", "reactive rescaling"},
+    {"execution.state-recovery.from-local", "false", "local recovery"},
+    {"taskmanager.network.memory.buffer-debloat.enabled", "false", "buffer debloating"},
+};
+
+/// Options about deployment, of which a cluster has dozens. They are named by these patterns.
+constexpr std::string_view kOptionFamilies[] = {"blob.*",
+                                                "env.*",
+                                                "historyserver.*",
+                                                "jobmanager.memory.*",
+                                                "jobmanager.rpc.*",
+                                                "kubernetes.*",
+                                                "metrics.*",
+                                                "rest.*",
+                                                "security.*",
+                                                "taskmanager.memory.*",
+                                                "web.*",
+                                                "yarn.*",
+                                                "$internal.*",
+                                                "*host",
+                                                "*port"};
+
+bool in_family(std::string_view key, std::string_view pattern) {
+  if (pattern.ends_with('*')) return key.starts_with(pattern.substr(0, pattern.size() - 1));
+  const std::string last(pattern.substr(1));
+  return key.ends_with("." + last) || key.ends_with("-" + last);
+}
+
+void name_modes(Choices& choices) {
+  for (const ModeOption& mode : kModeOptions) {
+    const auto set = choices.options().take(mode.name);
+    if (!set) continue;
+    const std::string value = escape::excerpt(lower_case(set->value));
+    // "ng" is the earlier name of the default scheduler.
+    if (value == mode.simulated || value == "ng") continue;
+    const std::string feature = mode.simulated == "default" ? fmt::format("the {} scheduler", value) : mode.feature;
+    choices.not_simulated(fmt::format("{} ({}: {})", feature, set->key, value));
+  }
+}
+
+/// One all-to-all exchange makes a connected job a single failover region.
+void name_region_failover(const FlinkJob& job, Choices& choices) {
+  const auto strategy = choices.options().take("jobmanager.execution.failover-strategy");
+  if (strategy && lower_case(strategy->value) == "full") return;
+  size_t edges = 0;
+  bool all_to_all = false;
+  bool parallel = true;
+  for (const FlinkVertex& vertex : job.vertices) {
+    parallel = parallel && vertex.parallelism > 1;
+    edges += vertex.inputs.size();
+    for (const FlinkInput& input : vertex.inputs)
+      all_to_all = all_to_all || (input.ship_strategy != "FORWARD" && input.ship_strategy != "RESCALE");
+  }
+  if ((parallel && !all_to_all) || edges + 1 < job.vertices.size())
+    choices.not_simulated("region failover (every failure restarts the whole simulated job)");
+}
+
+void name_execution_config(const FlinkJob& job, Choices& choices) {
+  // The graph has the parallelism, and the measured cost of a record includes the effect of object reuse.
+  const std::set<std::string> kAccounted = {"restart-strategy", "job-parallelism", "object-reuse-mode", "user-config"};
+  for (const std::string& field : job.execution_config.fields())
+    if (!kAccounted.contains(field) && job.execution_config[field].text() != "PIPELINED")
+      choices.not_simulated(fmt::format("the job's execution setting {}", escape::excerpt(field)));
+  std::vector<std::string> parameters = job.execution_config["user-config"].fields();
+  for (std::string& parameter : parameters) parameter = escape::excerpt(parameter, 100);
+  if (!parameters.empty()) choices.not_simulated(fmt::format("job parameters: {}", fmt::join(parameters, ", ")));
+}
+
+void name_other_options(Choices& choices) {
+  std::vector<std::string> keys;
+  std::set<std::string_view> families;
+  for (const std::string& key : choices.options().remaining()) {
+    const auto* family =
+        std::ranges::find_if(kOptionFamilies, [&](std::string_view one) { return in_family(key, one); });
+    if (family == std::end(kOptionFamilies))
+      keys.push_back(key);
+    else
+      families.insert(*family);
+  }
+  if (!keys.empty()) choices.not_simulated(fmt::format("Flink options: {}", fmt::join(keys, ", ")));
+  if (!families.empty()) choices.not_simulated(fmt::format("deployment options: {}", fmt::join(families, ", ")));
+}
+
+}  // namespace
+
+void name_remaining_settings(const FlinkJob& job, Choices& choices) {
+  name_modes(choices);
+  name_region_failover(job, choices);
+  name_execution_config(job, choices);
+  choices.not_simulated(
+      "settings that Flink does not report: the sinks' delivery guarantee and transaction timeout, watermark "
+      "strategies, and other options set in the job");
+  // /taskmanagers and the job graph have the values that are in effect.
+  for (const char* name : {"taskmanager.numberOfTaskSlots", "parallelism.default"}) choices.options().take(name);
+  name_other_options(choices);
+  if (!job.missing.empty())
+    choices.not_simulated(fmt::format("whatever these missing responses contain: {}", fmt::join(job.missing, ", ")));
+}
+
+}  // namespace wavetank::flink

@@ -1,0 +1,22 @@
+// Secrets: responses are redacted when they arrive, so that no later step can print or save a credential.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "import/json.h"
+
+namespace wavetank::flink {
+
+/// Stands for a removed value, as in Flink's own responses.
+inline constexpr std::string_view kRedacted = "******";
+
+/// `text` without the user info of URLs and without the values of assignments such as `password='x'` or `?token=x`.
+std::string redact(std::string_view text);
+
+/// A response without stack traces, job parameters, and the values of all configuration options that the importer does
+/// not read. Every other string is passed through redact(), and each of `credentials` is removed from it.
+Json redact(const Json& response, const std::vector<std::string>& credentials = {});
+
+}  // namespace wavetank::flink

@@ -1,0 +1,45 @@
+// Credentials in URLs, options and free text.
+#include "import/secrets.h"
+
+#include "import/rest_client.h"
+#include "tests/import/fixture.h"
+
+namespace wavetank::flink {
+namespace {
+
+TEST(Secrets, are_removed_from_text) {
+  EXPECT_EQ(redact("s3://id:hunter2@bucket/chk"), "s3://******@bucket/chk");
+  EXPECT_EQ(redact("user:hun@ter2@host:8081"), "******@******@host:8081");
+  EXPECT_EQ(redact("jdbc:x://db?user=a&Password=hunter2&ssl=true"), "jdbc:x://db?user=a&Password=******&ssl=true");
+  EXPECT_EQ(redact("options:{'secret-key' = 'hunter 2', topic=a}"), "options:{'secret-key' =******, topic=a}");
+  for (const char* plain : {"tokenize: Writer", "Calc(select=[token, password])", "Source: a@prod"})
+    EXPECT_EQ(redact(plain), plain);
+}
+
+TEST(Secrets, are_removed_from_responses) {
+  for (const char* text : {R"([{"key": "harmless.looking", "value": "hunter2"}])",
+                           R"({"execution-config": {"user-config": {"db": "hunter2"}}})",
+                           R"({"exceptionHistory": {"entries": [{"stacktrace": "login hunter2 failed"}]}})",
+                           R"({"description": "Scan(password=&quot;a; hunter2&quot;)"})
+    ",
+    R"({"echo": "Bearer hunter2-token"})"
+}) {
+  const Result<Json> response = Json::parse(text, "here");
+  ASSERT_TRUE(response);
+  EXPECT_FALSE(contains(redact(*response, {"hunter2-token"}).dump(), "hunter2"));
+}
+}
+
+TEST(Secrets, are_split_off_a_url) {
+  const Result<Address> address = parse_address("HTTPS://user:hun@ter2@host:8081/flink/?token=x#/job/1");
+  ASSERT_TRUE(address);
+  EXPECT_EQ(address->base, "https://host:8081/flink");
+  EXPECT_EQ(address->user_info, "user:hun@ter2");
+  EXPECT_EQ(address->query, "token=x");
+  const Result<Address> ambiguous = parse_address("http://user:hunter2/x@host");
+  ASSERT_FALSE(ambiguous);
+  EXPECT_FALSE(contains(ambiguous.error().message, "hunter2"));
+}
+
+}  // namespace
+}  // namespace wavetank::flink
