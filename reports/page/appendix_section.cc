@@ -1,6 +1,7 @@
 // The appendix: environment, every run, the scenarios as they were written, and how figures are to be read.
 #include <algorithm>
 
+#include "reports/consumer_text.h"
 #include "reports/glossary.h"
 #include "reports/ink.h"
 #include "reports/page/sections.h"
@@ -26,20 +27,21 @@ void write_environment(Html& html, const Contents& page) {
       });
     };
     fact("Build", page.suite.build.version);
-    fact("Program", page.suite.build.identity);
-    for (const std::string& setting : page.suite.settings) fact("Setting", setting);
+    fact("Binary", page.suite.build.identity);
+    for (const std::string& setting : page.suite.settings) fact("Override", setting);
   });
 }
 
 void write_runs(Html& html, const Contents& page) {
   html.in("details", {{"class", "alternative"}}, [&] {
-    html.element("summary", fmt::format("Every run ({})", grouped(page.suite.runs.size())));
-    html.in("div", {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Every run"}}, [&] {
+    html.element("summary", fmt::format("All runs ({})", grouped(page.suite.runs.size())));
+    html.in("div", {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "All runs"}}, [&] {
       html.in("table", {{"class", "sortable"}}, [&] {
         html.element("caption", "The same build, scenario and seed give the same digest.");
         html.in("thead", {}, [&] {
           html.in("tr", {}, [&] {
-            for (const char* name : {"Scenario", "Seed", "Outcome", "Longest recovery", "Virtual time", "Digest"})
+            for (const char* name :
+                 {"Scenario", "Seed", "Outcome", "Longest recovery", "Output gap", "Simulated time", "Digest"})
               html.element("th", {{"scope", "col"}}, name);
           });
         });
@@ -54,6 +56,9 @@ void write_runs(Html& html, const Contents& page) {
               html.element("td", {{"class", failing(page.suite, run) ? "bad" : ""}}, name_of(run.outcome));
               html.element("td", {{"class", "number"}, {"data-value", std::to_string(longest.ns)}},
                            longest > Duration{} ? for_people(longest) : "–");
+              const Duration gap = run.consumer ? run.consumer->longest_gap.length : Duration{};
+              html.element("td", {{"class", "number"}, {"data-value", std::to_string(gap.ns)}},
+                           run.consumer ? gap_length(run.consumer->longest_gap) : "–");
               html.element("td", {{"class", "number"}, {"data-value", std::to_string(run.virtual_time.ns)}},
                            for_people(run.virtual_time));
               html.in("td", {}, [&] { html.element("code", to_string(run.digest)); });
@@ -65,7 +70,7 @@ void write_runs(Html& html, const Contents& page) {
     if (page.suite.runs.size() > kMostRuns)
       html.element(
           "p", {{"class", "quiet"}},
-          fmt::format("{} are in the results as JSON.", counted(page.suite.runs.size() - kMostRuns, "further run")));
+          fmt::format("The JSON results contain {}.", counted(page.suite.runs.size() - kMostRuns, "more run")));
   });
 }
 
@@ -80,12 +85,12 @@ void write_texts(Html& html, const Contents& page) {
   }
   if (shown > kMostTexts)
     html.element("p", {{"class", "quiet"}},
-                 fmt::format("The texts of {} are left out.", counted(shown - kMostTexts, "further scenario")));
+                 fmt::format("Not shown: the files of {}.", counted(shown - kMostTexts, "more scenario")));
 }
 
 void write_words(Html& html) {
   html.in("details", {{"class", "alternative"}}, [&] {
-    html.element("summary", "Words of this page");
+    html.element("summary", "Glossary");
     html.in("dl", {{"class", "words"}}, [&] {
       for (const Word& word : glossary()) {
         html.element("dt", word.name());

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "env/escape.h"
 #include "reports/ink.h"
 #include "reports/page/sections.h"
 #include "reports/words.h"
@@ -63,13 +64,14 @@ struct Chart {
 
 const std::vector<Chart>& charts() {
   static const std::vector<Chart> all = {
-      {"rate", "Records per second", "Over the second before.", {"read by sources", "committed output"}},
-      {"lag", "Lag in records", "Come to the clients and not yet read by a source.", {"this run", "without faults"}},
+      {"rate", "Records per second", "Averaged over one second.", {"read by sources", "committed output"}},
+      {"lag", "Lag in records", "Records produced but not yet read by a source.", {"this run", "fault-free run"}},
       {"latency",
-       "Latency of committed output",
-       "The longest wait of any record, from its coming until a committed checkpoint covers it.",
+       "Commit latency",
+       "The longest time from producing a record until a committed checkpoint covers it. Excludes waiting for windows "
+       "to close.",
        {"latency"}},
-      {"blocked", "Backpressure", "The share of all tasks' time that they stood without credit.", {"blocked"}},
+      {"blocked", "Backpressure", "The share of time that tasks were blocked waiting for credits.", {"blocked"}},
   };
   return all;
 }
@@ -91,7 +93,7 @@ Json run_json(const RunResult& run, const std::string& id) {
   for (const faults::LedgerEntry& entry : run.ledger) {
     if (!entry.started) continue;
     const Time end = entry.end == Time::never() ? Time{} + run.virtual_time : entry.end;
-    faults.push_back({valid_utf8(entry.id), entry.start.ns / 1'000'000, end.ns / 1'000'000});
+    faults.push_back({escape::valid_utf8(entry.id), entry.start.ns / 1'000'000, end.ns / 1'000'000});
   }
   return {{"id", id},
           {"end_ms", run.virtual_time.ns / 1'000'000},
@@ -106,20 +108,17 @@ Json run_json(const RunResult& run, const std::string& id) {
 void write_table(Html& html, const RunResult& run) {
   const std::vector<Point> points = points_of(run);
   html.in("details", {{"class", "alternative"}}, [&] {
-    html.element("summary", "The charts as a table");
+    html.element("summary", "Chart data");
     html.in(
         "div",
-        {{"class", "scroll"},
-         {"tabindex", "0"},
-         {"role", "region"},
-         {"aria-label", "The charts as a table, " + run_name(run)}},
+        {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Chart data, " + run_name(run)}},
         [&] {
           html.in("table", {}, [&] {
-            html.element("caption", "The course of the run, sampled");
+            html.element("caption", "Samples of the run");
             html.in("thead", {}, [&] {
               html.in("tr", {}, [&] {
                 for (const char* name :
-                     {"Time", "Read per s", "Committed per s", "Lag", "Lag without faults", "Latency", "Blocked"})
+                     {"Time", "Read/s", "Committed/s", "Lag", "Fault-free lag", "Commit latency", "Backpressure"})
                   html.element("th", {{"scope", "col"}, {"class", "number"}}, name);
               });
             });
@@ -157,10 +156,9 @@ std::string chart_data(const std::vector<const RunResult*>& runs, const std::vec
 
 void write_charts(Html& html, const RunResult& run, const std::string& id) {
   if (run.progress.size() < 2) return;
-  html.element("h4", "Course of the run");
+  html.element("h4", "Metrics over time");
   html.in("div", {{"class", "charts"}, {"data-run", id}}, [&] {
-    html.element("p", {{"class", "quiet no-script"}},
-                 "The charts are drawn by a script; the table below holds their figures.");
+    html.element("p", {{"class", "quiet no-script"}}, "The charts need JavaScript. The table below has the same data.");
     html.in("div", {{"class", "cursor"}, {"hidden", ""}}, [&] {
       html.in("label", {}, [&] {
         html.text("Cursor ");
@@ -168,10 +166,10 @@ void write_charts(Html& html, const RunResult& run, const std::string& id) {
                              {"min", "0"},
                              {"max", std::to_string(run.progress.size() - 1)},
                              {"value", "0"},
-                             {"aria-label", "Cursor of all charts of this run"}});
+                             {"aria-label", "Time cursor for the charts of this run"}});
       });
       html.element("output", {{"class", "moment"}}, "");
-      html.element("button", {{"type", "button"}, {"class", "whole"}, {"disabled", ""}}, "Whole run");
+      html.element("button", {{"type", "button"}, {"class", "whole"}, {"disabled", ""}}, "Reset zoom");
     });
     for (const Chart& chart : charts())
       html.in("figure", {{"class", "chart"}}, [&] {
@@ -191,7 +189,7 @@ void write_charts(Html& html, const RunResult& run, const std::string& id) {
                      {{"class", "plot"},
                       {"data-chart", chart.id},
                       {"role", "img"},
-                      {"aria-label", fmt::format("Chart: {}. The table below holds its figures.", chart.title)}},
+                      {"aria-label", fmt::format("Chart: {}. The table below has the data.", chart.title)}},
                      "");
       });
   });

@@ -32,9 +32,9 @@ const char* tone_of(RecoveryChange::Kind change) {
 
 std::string verdict_of(const ScenarioComparison& scenario) {
   if (scenario.presence == ScenarioComparison::Presence::kOnlyNow) return "new";
-  if (scenario.presence == ScenarioComparison::Presence::kOnlyBefore) return "gone";
-  if (!scenario.regressions.empty()) return "✗ worse";
-  return scenario.improvements.empty() ? "no change" : "✓ better";
+  if (scenario.presence == ScenarioComparison::Presence::kOnlyBefore) return "removed";
+  if (!scenario.regressions.empty()) return "✗ regressed";
+  return scenario.improvements.empty() ? "no change" : "✓ improved";
 }
 
 /// Without the last, which are of recovery: that stands in cells of its own.
@@ -76,8 +76,8 @@ void write_row(Html& html, const ScenarioComparison& scenario, bool on_paper) {
 
 /// Who ran the baseline, and how.
 std::string before(const Comparison& comparison) {
-  std::string text = comparison.build_before.version.empty()       ? "a build that is not known"
-                     : comparison.build_before == comparison.build ? "the same program"
+  std::string text = comparison.build_before.version.empty()       ? "an unknown build"
+                     : comparison.build_before == comparison.build ? "the same build"
                                                                    : comparison.build_before.version;
   if (!comparison.settings_before.empty())
     text += fmt::format(", with {}", fmt::join(comparison.settings_before, ", "));
@@ -99,17 +99,16 @@ void write_comparison(Html& html, const Contents& page) {
     return rank(a) < rank(b);
   });
   html.in("section", {{"id", "baseline"}, {"aria-labelledby", "baseline-title"}}, [&] {
-    write_heading(html, "baseline", "Beside the baseline",
-                  comparison.regressed == 0
-                      ? "Nothing became worse."
-                      : fmt::format("{} became worse.", counted(comparison.regressed, "scenario")));
+    write_heading(html, "baseline", "Comparison with the baseline",
+                  comparison.regressed == 0 ? "No regressions."
+                                            : fmt::format("{} regressed.", counted(comparison.regressed, "scenario")));
     html.element("p", {{"class", "quiet"}},
-                 fmt::format("Before: {}. Changes of less than {} % or {} do not count.", before(comparison),
+                 fmt::format("Baseline: {}. Changes below {} % or {} are ignored.", before(comparison),
                              comparison.noise_floor.percent, for_people(comparison.noise_floor.absolute)));
     html.element("p", {{"class", "quiet not-on-paper"}},
-                 "Below a recovery time stands the 95 % interval of its change.");
+                 "Each recovery time is followed by its change and the 95 % confidence interval of that change.");
     write_table(
-        html, "Table of changes", "Every scenario before and now",
+        html, "Table of changes", "Each scenario in the baseline and in this build",
         [&] {
           for (const char* name : {"Scenario", "Verdict"}) html.element("th", {{"scope", "col"}}, name);
           for (const char* name : {"Failing before", "Failing now", "p50", "p99", "Max"})
@@ -122,8 +121,8 @@ void write_comparison(Html& html, const Contents& page) {
     write_rest_of_paper(html, std::min(rows.size(), kRowsOnPaper), rows.size());
     if (rows.size() > kMostRows)
       html.element("p", {{"class", "quiet"}},
-                   fmt::format("{} are not shown; none of them became worse than these.",
-                               counted(rows.size() - kMostRows, "further scenario")));
+                   fmt::format("Not shown: {}. Regressions are listed first.",
+                               counted(rows.size() - kMostRows, "more scenario")));
   });
 }
 

@@ -13,7 +13,7 @@ namespace {
 using scenarios::ProtocolPhase;
 
 constexpr size_t kPhases = static_cast<size_t>(ProtocolPhase::kCount);
-constexpr std::array<const char*, kPhases> kNames = {"starting",          "between checkpoints", "barriers under way",
+constexpr std::array<const char*, kPhases> kNames = {"starting",          "between checkpoints", "barriers in flight",
                                                      "storing snapshots", "completing",          "committing",
                                                      "restarting",        "restoring",           "finished"};
 
@@ -29,10 +29,10 @@ int heat(uint64_t count) {
 void write_matrix(Html& html, const scenarios::Sweep& sweep) {
   for (const std::string& sentence : sweep_sentences(sweep)) html.element("p", sentence);
   write_table(
-      html, "Table of the sweep", "How each fault fared at each kind of place",
+      html, "Table of the sweep", "Results by fault and crash point",
       [&] {
-        html.element("th", {{"scope", "col"}}, "At");
-        html.element("th", {{"scope", "col"}, {"class", "number"}}, "places");
+        html.element("th", {{"scope", "col"}}, "Crash point");
+        html.element("th", {{"scope", "col"}, {"class", "number"}}, "Points");
         for (const std::string& fault : sweep.faults) html.element("th", {{"scope", "col"}}, fault);
       },
       [&] {
@@ -56,38 +56,38 @@ void write_coverage(Html& html, const Contents& page) {
   if (rows.empty()) return;
   html.in("section", {{"id", "coverage"}, {"aria-labelledby", "coverage-title"}}, [&] {
     write_heading(html, "coverage", "Coverage",
-                  "In which step of the protocol faults first took effect, over all runs. A dash is a moment that "
-                  "no run has tried with that kind of fault.");
+                  "How often each kind of fault first took effect in each phase of the checkpoint protocol. A dash "
+                  "marks an untested combination.");
     if (page.suite.exploration)
       for (const std::string& sentence : exploration_sentences(*page.suite.exploration)) html.element("p", sentence);
     if (page.suite.sweep) write_matrix(html, *page.suite.sweep);
-    html.in(
-        "div", {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Table of coverage"}}, [&] {
-          html.in("table", {{"class", "heat"}}, [&] {
-            html.element("caption", {{"class", "hidden"}}, "Faults by kind and by the step of the protocol they met");
-            html.in("thead", {}, [&] {
-              html.in("tr", {}, [&] {
-                html.element("th", {{"scope", "col"}}, "Fault");
-                for (const char* name : kNames)
-                  html.element("th", explained(name, {{"scope", "col"}, {"class", "number"}}), name);
-                html.element("th", {{"scope", "col"}, {"class", "number"}}, "all");
+    html.in("div", {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Table of coverage"}},
+            [&] {
+              html.in("table", {{"class", "heat"}}, [&] {
+                html.element("caption", {{"class", "hidden"}}, "Faults by kind and protocol phase");
+                html.in("thead", {}, [&] {
+                  html.in("tr", {}, [&] {
+                    html.element("th", {{"scope", "col"}}, "Fault");
+                    for (const char* name : kNames)
+                      html.element("th", explained(name, {{"scope", "col"}, {"class", "number"}}), name);
+                    html.element("th", {{"scope", "col"}, {"class", "number"}}, "total");
+                  });
+                });
+                html.in("tbody", {}, [&] {
+                  for (const auto& [kind, row] : rows)
+                    html.in("tr", {}, [&, &kind = kind, &row = row] {
+                      html.element("th", {{"scope", "row"}}, kind);
+                      uint64_t sum = 0;
+                      for (const uint64_t count : row) {
+                        sum += count;
+                        html.element("td", {{"class", fmt::format("number heat-{}", heat(count))}},
+                                     count == 0 ? "–" : grouped(count));
+                      }
+                      html.element("td", {{"class", "number"}}, grouped(sum));
+                    });
+                });
               });
             });
-            html.in("tbody", {}, [&] {
-              for (const auto& [kind, row] : rows)
-                html.in("tr", {}, [&, &kind = kind, &row = row] {
-                  html.element("th", {{"scope", "row"}}, kind);
-                  uint64_t sum = 0;
-                  for (const uint64_t count : row) {
-                    sum += count;
-                    html.element("td", {{"class", fmt::format("number heat-{}", heat(count))}},
-                                 count == 0 ? "–" : grouped(count));
-                  }
-                  html.element("td", {{"class", "number"}}, grouped(sum));
-                });
-            });
-          });
-        });
   });
 }
 

@@ -17,7 +17,7 @@ using scenarios::RunResult;
 std::string blame(const faults::Episode& episode) {
   std::string text;
   for (const std::string& fault : episode.faults) text += (text.empty() ? "" : ", ") + fault;
-  return text.empty() ? "no fault known" : text;
+  return text.empty() ? "unknown cause" : text;
 }
 
 std::string fate_of(const faults::Episode& episode) {
@@ -46,7 +46,7 @@ const char* status_text(CheckpointStatus status) {
     case CheckpointStatus::kLost:
       return "✗ lost";
     case CheckpointStatus::kPending:
-      return "… under way";
+      return "… in progress";
   }
   return "?";
 }
@@ -77,7 +77,7 @@ void write_episodes(Html& html, const RunResult& run) {
   if (run.episodes.empty()) return;
   Duration longest{1};
   for (const faults::Episode& episode : run.episodes) longest = std::max(longest, episode.total());
-  html.element("h4", "Recoveries, phase by phase");
+  html.element("h4", "Recovery phases");
   html.in("ol", {{"class", "episodes"}}, [&] {
     for (const faults::Episode& episode : run.episodes) write_episode(html, run, episode, longest);
   });
@@ -93,9 +93,9 @@ void write_checkpoints(Html& html, const RunResult& run) {
       {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Checkpoints of " + run_name(run)}},
       [&] {
         html.in("table", {{"class", "checkpoints"}}, [&] {
-          html.element(
-              "caption",
-              "Alignment, sync and async are the longest of any task; sync is known of tasks that align only.");
+          html.element("caption",
+                       "Alignment, sync and async durations are the maximum over all tasks. Sync is measured only for "
+                       "tasks that align barriers.");
           html.in("thead", {}, [&] {
             html.in("tr", {}, [&] {
               html.element("th", {{"scope", "col"}, {"class", "number"}}, "ID");
@@ -113,9 +113,9 @@ void write_checkpoints(Html& html, const RunResult& run) {
       });
   if (rows.size() <= kMostRows) return;
   const uint64_t all = std::max<uint64_t>(rows.size(), run.counts.checkpoints + run.counts.aborted_checkpoints);
-  std::string rest = fmt::format("{} more are in the results", counted(rows.size() - kMostRows, "checkpoint"));
+  std::string rest = fmt::format("The JSON results contain {}", counted(rows.size() - kMostRows, "more checkpoint"));
   if (all > rows.size())
-    rest += fmt::format(", which keep the first {} of {}: the chart above ends with them, too", grouped(rows.size()),
+    rest += fmt::format(". The results and the timeline above keep only the first {} of {}", grouped(rows.size()),
                         grouped(all));
   html.element("p", {{"class", "quiet"}}, rest + ".");
 }
@@ -148,12 +148,12 @@ void write_depth(Html& html, const Contents& page, const RunResult& run, const s
     html.in("summary", {}, [&] {
       html.in("h3", {}, [&] {
         html.text(fmt::format("{}, seed {} ", run.scenario, run.seed));
-        html.element("span", {{"class", fails ? "badge bad" : "badge good"}}, fails ? "✗ failing" : "✓ held");
+        html.element("span", {{"class", fails ? "badge bad" : "badge good"}}, fails ? "✗ failed" : "✓ passed");
       });
     });
     const scenarios::RunCounts& counts = run.counts;
     html.element("p", {{"class", "quiet"}},
-                 fmt::format("{} in, {} out, {} late; {} completed, {} given up; {}; {} of virtual time.",
+                 fmt::format("{} in, {} out, {} late; {} completed, {} aborted; {}; {} of simulated time.",
                              counted(counts.input_records, "record"), grouped(counts.output_records),
                              grouped(counts.late_records), counted(counts.checkpoints, "checkpoint"),
                              grouped(counts.aborted_checkpoints), counted(counts.restarts, "restart"),

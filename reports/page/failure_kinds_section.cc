@@ -1,4 +1,4 @@
-// How long each failure takes: what people ask first who live with the system.
+// Recovery time by fault: what people ask first who live with the system.
 #include "reports/failure_kinds.h"
 #include "reports/ink.h"
 #include "reports/page/sections.h"
@@ -22,6 +22,10 @@ void write_kind(Html& html, const FailureKind& kind, bool name_scenario, bool to
     const auto cell = [&](const std::string& text, const char* tone = "") {
       html.element("td", {{"class", fmt::format("number {}", tone)}}, text);
     };
+    if (kind.recoveries == 0) {
+      html.element("td", {{"class", "number"}, {"colspan", "4"}}, "no recovery needed");
+      return;
+    }
     cell((2 * kind.unfinished > kind.recoveries ? "> " : "") + for_people(kind.typical));
     cell((kind.unfinished > 0 ? "> " : "") + for_people(kind.longest));
     const std::optional<Duration>& limit = kind.scenario->recovery_limit;
@@ -38,13 +42,13 @@ void write_failure_kinds(Html& html, const Contents& page) {
   const std::vector<FailureKind> kinds = failure_kinds(page.suite);
   if (kinds.empty()) return;
   html.in("section", {{"id", "kinds"}, {"aria-labelledby", "kinds-title"}}, [&] {
-    write_heading(html, "kinds", "How long each failure takes",
-                  "From the first effect of a fault until the job is where it would have been without it.");
+    write_heading(html, "kinds", "Recovery time by fault",
+                  "The time from the first effect of a fault until the job has caught up with the fault-free run.");
     write_table(
-        html, "Table of failures", "Recoveries from each failure",
+        html, "Table of faults", "Recovery time by fault",
         [&] {
-          html.element("th", {{"scope", "col"}}, "What fails");
-          for (const char* name : {"Typical", "Longest", "Limit", "Over the limit"})
+          html.element("th", {{"scope", "col"}}, "Fault");
+          for (const char* name : {"Median", "Longest", "Limit", "Over the limit"})
             html.element("th", {{"scope", "col"}, {"class", "number"}}, name);
         },
         [&] {
@@ -53,8 +57,8 @@ void write_failure_kinds(Html& html, const Contents& page) {
         });
     if (kinds.size() > kMostKinds)
       html.element("p", {{"class", "quiet"}},
-                   fmt::format("{} are not shown; none of them comes nearer to its limit.",
-                               counted(kinds.size() - kMostKinds, "further failure")));
+                   fmt::format("Not shown: {}, none of them closer to its limit.",
+                               counted(kinds.size() - kMostKinds, "more fault")));
   });
 }
 

@@ -31,7 +31,7 @@ std::string outcome_text(const RunResult& run) {
     case scenarios::Outcome::kNotConverged:
       return "did not converge";
     case scenarios::Outcome::kHeld:
-      return "held";
+      return "passed";
   }
   return "?";
 }
@@ -39,11 +39,12 @@ std::string outcome_text(const RunResult& run) {
 void write_finding(Html& html, const faults::Finding& finding) {
   html.in("div", {{"class", "finding"}}, [&] {
     html.in("p", {}, [&] {
-      html.element("strong", "Not so: " + finding.sentence);
+      html.element("strong", "Violated: " + finding.sentence);
       html.text(" ");
       html.element("code", finding.invariant);
     });
     html.element("p", {{"class", "bad"}}, finding.summary);
+    if (!finding.advice.empty()) html.in("p", {{"class", "advice"}}, [&] { html.prose(finding.advice); });
     if (finding.witnesses.empty()) return;
     const size_t shown = std::min(finding.witnesses.size(), kWitnesses);
     html.in("ul", {{"class", "witnesses"}}, [&] {
@@ -60,10 +61,10 @@ void write_ledger(Html& html, const RunResult& run) {
           {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Faults of " + run_name(run)}},
           [&] {
             html.in("table", {}, [&] {
-              html.element("caption", "Faults, as this seed had them");
+              html.element("caption", "Faults injected in this run");
               html.in("thead", {}, [&] {
                 html.in("tr", {}, [&] {
-                  for (const char* name : {"Fault", "Kind", "From", "Until", "What it touched"})
+                  for (const char* name : {"Fault", "Kind", "From", "Until", "Affected"})
                     html.element("th", {{"scope", "col"}}, name);
                 });
               });
@@ -75,7 +76,7 @@ void write_ledger(Html& html, const RunResult& run) {
                     html.element("td", {{"class", "when"}}, entry.started ? clock_text(entry.start) : "never");
                     html.element("td", {{"class", "when"}},
                                  !entry.started               ? ""
-                                 : entry.end == Time::never() ? "the end"
+                                 : entry.end == Time::never() ? "end of run"
                                                               : clock_text(entry.end));
                     html.element("td",
                                  entry.what.empty() || (entry.started && entry.touched == 0) ? "nothing" : entry.what);
@@ -88,7 +89,7 @@ void write_ledger(Html& html, const RunResult& run) {
 /// The story of each record: a headline, and below it the steps, which begin with their time.
 void write_story(Html& html, const RunResult& run) {
   if (run.story.empty()) return;
-  html.element("h4", "What became of the records");
+  html.element("h4", "History of the affected records");
   std::string text;
   for (size_t i = 0; i < std::min(run.story.size(), kStoryLines); ++i) {
     const std::string& line = run.story[i];
@@ -109,8 +110,8 @@ void write_command(Html& html, std::string_view title, const std::string& comman
 void write_shrunk(Html& html, const RunResult& run) {
   if (!run.shrunk) return;
   const scenarios::ShrunkFailure& shrunk = *run.shrunk;
-  html.element("h4", "Shrunk");
-  html.element("p", shrunk_summary(shrunk) + fmt::format("; it fails with seed {}.", shrunk.seed));
+  html.element("h4", "Minimal reproducer");
+  html.element("p", shrunk_summary(shrunk) + fmt::format(". It fails with seed {}.", shrunk.seed));
   std::string faults;
   for (const std::string& fault : shrunk.faults) faults += fault + "\n";
   if (!faults.empty()) html.element("pre", {{"tabindex", "0"}}, faults);
@@ -119,7 +120,7 @@ void write_shrunk(Html& html, const RunResult& run) {
       for (const scenarios::SmallerSetting& setting : shrunk.smaller) html.element("li", smaller_text(setting));
     });
   if (const std::string command = shrunk_command(shrunk); !command.empty())
-    write_command(html, "See it small", command);
+    write_command(html, "Run the minimal reproducer", command);
 }
 
 void write_failure(Html& html, const Contents& page, const RunResult& run) {
@@ -134,8 +135,8 @@ void write_failure(Html& html, const Contents& page, const RunResult& run) {
     write_story(html, run);
     write_ledger(html, run);
     write_shrunk(html, run);
-    write_command(html, "See it again", reproduce_command(run, page.suite.settings));
-    if (!run.reproducer.empty()) html.element("p", {{"class", "quiet"}}, "Kept as " + run.reproducer);
+    write_command(html, "Reproduce", reproduce_command(run, page.suite.settings));
+    if (!run.reproducer.empty()) html.element("p", {{"class", "quiet"}}, "Reproducer: " + run.reproducer);
   });
 }
 
@@ -145,7 +146,7 @@ void write_reasons(Html& html, const Contents& page) {
   for (const ScenarioResult& scenario : page.suite.scenarios)
     if (!scenario.reasons.empty()) open.push_back(&scenario);
   if (open.empty()) return;
-  html.element("h3", "Over all runs of a scenario");
+  html.element("h3", "Checks across all runs of a scenario");
   html.in("ul", {{"class", "reasons"}}, [&] {
     for (const ScenarioResult* scenario : open)
       for (const std::string& reason : scenario->reasons)
@@ -162,7 +163,7 @@ size_t write_group(Html& html, const Contents& page, const FailureGroup& group, 
   const std::vector<const RunResult*> told = group.told(std::min(most, kWholeFailures));
   for (const RunResult* run : told) write_failure(html, page, *run);
   if (group.runs() == told.size()) return told.size();
-  html.element("p", {{"class", "quiet"}}, fmt::format("{} of them above. All that fail so:", told.size()));
+  html.element("p", {{"class", "quiet"}}, fmt::format("{} shown above. All runs with this failure:", told.size()));
   html.in("ul", {{"class", "quiet"}}, [&] {
     for (const FailingScenario& scenario : group.scenarios)
       html.element("li", fmt::format("{}, {}", scenario.name, scenario.seeds(kMostSeeds)));
@@ -177,8 +178,8 @@ void write_failures(Html& html, const Contents& page) {
   const bool reasons = std::ranges::any_of(page.suite.scenarios, [](const auto& s) { return !s.reasons.empty(); });
   if (groups.empty() && !reasons) return;
   html.in("section", {{"id", "failures"}, {"aria-labelledby", "failures-title"}}, [&] {
-    write_heading(html, "failures", groups.empty() ? "Open questions" : "Failures",
-                  groups.empty() ? "" : "Runs that break the same promises stand together.");
+    write_heading(html, "failures", groups.empty() ? "Inconclusive results" : "Failures",
+                  groups.empty() ? "" : "Runs are grouped by the checks that they violate.");
     write_reasons(html, page);
     size_t shown = 0;
     for (const FailureGroup& group : groups) shown += write_group(html, page, group, kMostFailures - shown);

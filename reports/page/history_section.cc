@@ -24,7 +24,7 @@ std::string change_text(const TrendPoint& point) {
     if (change == TrendChange::kBetter) text += fmt::format("{}✓ {}", text.empty() ? "" : ", ", better);
   };
   add(point.recovery, "slower", "faster");
-  add(point.failures, "fails more", "fails less");
+  add(point.failures, "more failures", "fewer failures");
   return text;
 }
 
@@ -46,34 +46,34 @@ void write_line(Html& html, const std::vector<TrendPoint>& points) {
   const auto y = [&](Duration length) {
     return percent(92 - 80 * static_cast<double>(length.ns) / static_cast<double>(most.ns), 100);
   };
-  html.in("svg",
-          {{"class", "trend"},
-           {"role", "img"},
-           {"aria-label", "Median recovery over builds; the table below holds its figures"}},
-          [&] {
-            for (size_t i = 1; i < points.size(); ++i)
-              if (points[i - 1].p50 && points[i].p50)
-                html.empty("line", {{"class", "between"},
-                                    {"x1", x(i - 1)},
-                                    {"y1", y(*points[i - 1].p50)},
-                                    {"x2", x(i)},
-                                    {"y2", y(*points[i].p50)}});
-            for (size_t i = 0; i < points.size(); ++i)
-              if (points[i].recoveries > 0 && !points[i].p50)
-                html.in("g", {{"class", "out"}}, [&] {
-                  html.element("title", fmt::format("{}: half or more never ended", points[i].build));
-                  html.element("text", {{"x", x(i)}, {"y", "14"}, {"text-anchor", "middle"}}, "↑");
-                });
-            for (size_t i = 0; i < points.size(); ++i)
-              if (points[i].p50)
-                html.in(
-                    "circle",
+  html.in(
+      "svg",
+      {{"class", "trend"},
+       {"role", "img"},
+       {"aria-label", "Median recovery over builds; the table below has the data"}},
+      [&] {
+        for (size_t i = 1; i < points.size(); ++i)
+          if (points[i - 1].p50 && points[i].p50)
+            html.empty("line", {{"class", "between"},
+                                {"x1", x(i - 1)},
+                                {"y1", y(*points[i - 1].p50)},
+                                {"x2", x(i)},
+                                {"y2", y(*points[i].p50)}});
+        for (size_t i = 0; i < points.size(); ++i)
+          if (points[i].recoveries > 0 && !points[i].p50)
+            html.in("g", {{"class", "out"}}, [&] {
+              html.element("title", fmt::format("{}: at least half of the recoveries did not finish", points[i].build));
+              html.element("text", {{"x", x(i)}, {"y", "14"}, {"text-anchor", "middle"}}, "↑");
+            });
+        for (size_t i = 0; i < points.size(); ++i)
+          if (points[i].p50)
+            html.in("circle",
                     {{"class", changed(points[i]) ? "out" : "candidate"},
                      {"cx", x(i)},
                      {"cy", y(*points[i].p50)},
                      {"r", changed(points[i]) ? "6" : "3.5"}},
                     [&] { html.element("title", fmt::format("{}: {}", points[i].build, for_people(*points[i].p50))); });
-          });
+      });
 }
 
 /// What became worse over builds, then what became better, then the rest.
@@ -89,17 +89,17 @@ int rank_of(const Trend& trend) {
 std::string last_change(const Trend& trend) {
   const auto point = std::find_if(trend.points.rbegin(), trend.points.rend(), changed);
   if (point != trend.points.rend()) return fmt::format("{} since {}", change_text(*point), point->build);
-  return trend.points.back().recovery == TrendChange::kTooFew ? "too few runs to tell" : "no change";
+  return trend.points.back().recovery == TrendChange::kTooFew ? "too few runs to compare" : "no change";
 }
 
 /// A line for each scenario, where there is no room for every build.
 void write_overview(Html& html, const std::vector<const Trend*>& trends) {
   html.in("div", {{"class", "only-on-paper"}}, [&] {
     write_table(
-        html, "Trends in short", "The median recovery of each scenario over builds",
+        html, "Trend summary", "The median recovery of each scenario over builds",
         [&] {
           html.element("th", {{"scope", "col"}}, "Scenario");
-          html.element("th", {{"scope", "col"}}, "Median recovery, build by build");
+          html.element("th", {{"scope", "col"}}, "Median recovery time by build");
           for (const char* name : {"Builds", "First", "Newest"})
             html.element("th", {{"scope", "col"}, {"class", "number"}}, name);
           html.element("th", {{"scope", "col"}}, "Change");
@@ -124,16 +124,17 @@ void write_trend(Html& html, const Trend& trend) {
   const std::vector<TrendPoint> points = newest(trend);
   html.element("h3", trend.scenario);
   if (std::ranges::count_if(points, [](const TrendPoint& point) { return point.p50.has_value(); }) > 1) {
-    html.element("p", {{"class", "axis-name"}}, "Median recovery, build by build, from zero; an arrow: it never ended");
+    html.element("p", {{"class", "axis-name"}},
+                 "Median recovery time by build. The axis starts at zero; an arrow marks an unfinished recovery.");
     write_line(html, points);
   }
   write_table(
-      html, "Builds of " + trend.scenario, "Builds, the newest last",
+      html, "Builds of " + trend.scenario, "Builds, oldest first",
       [&] {
         html.element("th", {{"scope", "col"}}, "Build");
         for (const char* name : {"Runs", "Failing", "p50", "p99", "Max"})
           html.element("th", {{"scope", "col"}, {"class", "number"}}, name);
-        html.element("th", {{"scope", "col"}}, "Since the last change");
+        html.element("th", {{"scope", "col"}}, "Change");
       },
       [&] {
         for (const TrendPoint& point : points)
@@ -158,15 +159,14 @@ void write_history(Html& html, const Contents& page) {
   for (const Trend& trend : *page.trends) trends.push_back(&trend);
   std::ranges::stable_sort(trends, {}, [](const Trend* trend) { return rank_of(*trend); });
   html.in("section", {{"id", "history"}, {"aria-labelledby", "history-title"}}, [&] {
-    write_heading(html, "history", "Over builds",
-                  "A change is marked, in the line by a large dot, where it is larger than what differs between runs "
-                  "anyway.");
+    write_heading(html, "history", "Build history",
+                  "A large dot marks a change that exceeds the normal variation between runs.");
     write_overview(html, trends);
     for (size_t i = 0; i < std::min(trends.size(), kMostScenarios); ++i) write_trend(html, *trends[i]);
     if (trends.size() > kMostScenarios)
       html.element("p", {{"class", "quiet not-on-paper"}},
-                   fmt::format("{} are not shown; `wavetank history show` has them.",
-                               counted(trends.size() - kMostScenarios, "further scenario")));
+                   fmt::format("Not shown: {}. To see all, use wavetank history show.",
+                               counted(trends.size() - kMostScenarios, "more scenario")));
   });
 }
 

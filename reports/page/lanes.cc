@@ -96,7 +96,7 @@ std::vector<std::pair<std::string, std::vector<const faults::LedgerEntry*>>> by_
 /// What a fault does: after its box, in it, or before it, as there is room.
 void write_label(Html& html, const Axis& axis, const faults::LedgerEntry& entry, Time end, const RunResult& run) {
   constexpr size_t kMostBytes = 48;
-  std::string text = fmt::format("{} {}", entry.kind, entry.touched == 0 ? "touched nothing" : entry.what);
+  std::string text = fmt::format("{} {}", entry.kind, entry.touched == 0 ? "had no effect" : entry.what);
   if (text.size() > kMostBytes) text = text.substr(0, kMostBytes) + "…";
   const auto share = [&](Duration part) {
     return static_cast<double>(part.ns) / static_cast<double>(run.virtual_time.ns);
@@ -211,7 +211,7 @@ void write_axis(Html& html, Axis& axis, const RunResult& run) {
 }
 
 void write_legend(Html& html) {
-  html.in("ul", {{"class", "legend"}, {"aria-label", "Conditions of a node"}}, [&] {
+  html.in("ul", {{"class", "legend"}, {"aria-label", "Node states"}}, [&] {
     for (const NodeCondition condition :
          {NodeCondition::kUp, NodeCondition::kDown, NodeCondition::kPaused, NodeCondition::kPartitioned,
           NodeCondition::kRestoring, NodeCondition::kCatchingUp}) {
@@ -231,16 +231,16 @@ void write_lane_table(Html& html, const RunResult& run) {
   const auto is_up = [](const LaneSpan& span) { return span.condition == NodeCondition::kUp; };
   if (std::ranges::all_of(run.chronicle.lanes,
                           [&](const NodeLane& lane) { return std::ranges::all_of(lane.spans, is_up); })) {
-    html.element("p", {{"class", "quiet"}}, "Every node was up all the time.");
+    html.element("p", {{"class", "quiet"}}, "All nodes were up for the whole run.");
     return;
   }
   html.in("details", {{"class", "alternative"}}, [&] {
-    html.element("summary", "The lanes as a table");
+    html.element("summary", "Node state data");
     html.in("table", {}, [&] {
-      html.element("caption", "When a node was anything but up");
+      html.element("caption", "Periods in which a node was not running normally");
       html.in("thead", {}, [&] {
         html.in("tr", {}, [&] {
-          for (const char* name : {"Node", "Condition", "From", "To"}) html.element("th", {{"scope", "col"}}, name);
+          for (const char* name : {"Node", "State", "From", "To"}) html.element("th", {{"scope", "col"}}, name);
         });
       });
       html.in("tbody", {}, [&] {
@@ -281,7 +281,7 @@ void write_lanes(Html& html, const RunResult& run) {
     }
     write_axis(html, axis, run);
     if (left_out > 0)
-      html.element("p", {{"class", "quiet"}}, fmt::format("{} not shown", counted(left_out, "further node")));
+      html.element("p", {{"class", "quiet"}}, fmt::format("{} not shown", counted(left_out, "more node")));
   });
   write_legend(html);
   write_lane_table(html, run);

@@ -53,13 +53,13 @@ Depth depth_of(const Contents& page) {
 void write_depths(Html& html, const Depth& depth) {
   if (depth.html.size() == 0) return;
   html.in("section", {{"id", "depth"}, {"aria-labelledby", "depth-title"}}, [&] {
-    write_heading(html, "depth", "Runs in depth",
-                  "The first failing run of each scenario, then those that held, the slowest recovery first.");
+    write_heading(html, "depth", "Run details",
+                  "The first failing run of each scenario, followed by passing runs in order of recovery time.");
     html.append(depth.html);
     if (depth.left_out > 0)
       html.element("p", {{"class", "quiet"}},
-                   fmt::format("{} left out to keep this page small: `wavetank run SCENARIO --html FILE` shows one.",
-                               counted(depth.left_out, "further run")));
+                   fmt::format("{} omitted to keep this page small. To see one, use wavetank run SCENARIO --html FILE.",
+                               counted(depth.left_out, "more run")));
   });
 }
 
@@ -91,8 +91,8 @@ std::string document(const std::string& title, const std::string& data, Main&& m
       });
       html.in("main", {{"id", "main"}}, [&] { main(html); });
       html.element("footer",
-                   "Charts drawn with dygraphs (MIT licence). Every figure is measured in virtual time, which is "
-                   "the same on every machine.");
+                   "Charts drawn with dygraphs (MIT licence). Results are measured in simulated time and do not depend "
+                   "on the speed of the machine.");
       html.in("script", {{"type", "application/json"}, {"id", "chart-data"}}, [&] { html.verbatim(data); });
       html.in("script", {}, [&] { html.verbatim(chart_script()); });
       html.in("script", {}, [&] { html.verbatim(page_script()); });
@@ -118,8 +118,9 @@ void write_heading(Html& html, const std::string& id, std::string_view title, st
 
 void write_rest_of_paper(Html& html, size_t on_paper, size_t all) {
   if (on_paper < all)
-    html.element("p", {{"class", "only-on-paper quiet"}},
-                 fmt::format("{} of {}; the page itself has all.", on_paper, counted(all, "scenario")));
+    html.element(
+        "p", {{"class", "only-on-paper quiet"}},
+        fmt::format("Showing {} of {}. The HTML report lists all of them.", on_paper, counted(all, "scenario")));
 }
 
 void write_table(Html& html, const std::string& label, const std::string& caption, const std::function<void()>& head,
@@ -168,11 +169,13 @@ std::string html_page(const Contents& page) {
   return document(page.title.empty() ? title_of(page.suite) : page.title, depth.data, [&](Html& html) {
     write_verdict(html, page);
     write_failure_kinds(html, page);
+    write_consumer_view(html, page);
     write_takeovers(html, page);
     write_year(html, page);
     write_failures(html, page);
     write_comparison(html, page);
     write_scenarios(html, page);
+    write_checks(html, page);
     write_depths(html, depth);
     write_recovery(html, page);
     write_coverage(html, page);

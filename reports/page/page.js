@@ -266,7 +266,7 @@
       data = JSON.parse(document.getElementById("chart-data").textContent);
     } catch {
       for (const note of document.querySelectorAll(".no-script"))
-        note.textContent = "The data of the charts cannot be read; everything else on this page stands without it.";
+        note.textContent = "The chart data cannot be read. The rest of this page is not affected.";
       return;
     }
     // Legends are ours, in HTML; dygraphs' own would write styles that the page's policy forbids.

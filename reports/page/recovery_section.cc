@@ -109,7 +109,7 @@ void write_histogram(Html& html, const Recoveries& all, const Frame& frame) {
   html.in("svg",
           {{"class", "histogram"},
            {"role", "img"},
-           {"aria-label", "Histogram of recovery times; the table below holds its figures"}},
+           {"aria-label", "Histogram of recovery times; the table below has the data"}},
           [&] {
             for (size_t bin = 0; bin < counts.size(); ++bin) {
               if (counts[bin] == 0) continue;
@@ -144,7 +144,7 @@ void write_distribution(Html& html, const Recoveries& all, const Frame& frame) {
       "svg",
       {{"class", "distribution"},
        {"role", "img"},
-       {"aria-label", "Share of recoveries that took no longer; the table below holds its figures"}},
+       {"aria-label", "Cumulative distribution of recovery times; the table below has the data"}},
       [&] {
         for (const int share : {0, 50, 90, 100}) {
           const std::string y = percent(100 - share, 100);
@@ -195,26 +195,24 @@ void write_figure(Html& html, const Recoveries& all) {
       html.element(
           "span", {{"class", "quiet"}},
           fmt::format(
-              "{}{}; half took at most {}, {}the longest {}{}.",
+              "{}{}; median {}, {}max {}{}.",
               all.seconds.size() == 1 ? "1 recovery" : fmt::format("{} recoveries", grouped(all.seconds.size())),
-              all.censored > 0 ? fmt::format(", {} of them not over when observation ended", all.censored) : "",
-              all.quantile(50),
-              scenarios::is_maximum(90, all.seconds.size()) ? ""
-                                                            : fmt::format("nine in ten at most {}, ", all.quantile(90)),
+              all.censored > 0 ? fmt::format(" ({} unfinished)", all.censored) : "", all.quantile(50),
+              scenarios::is_maximum(90, all.seconds.size()) ? "" : fmt::format("p90 {}, ", all.quantile(90)),
               all.censored > 0 ? "> " : "", for_people(std::ranges::max(all.ordered))));
     });
-    html.element("p", {{"class", "axis-name"}}, "How many took how long");
+    html.element("p", {{"class", "axis-name"}}, "Number of recoveries by duration");
     write_histogram(html, all, frame);
-    html.element("p", {{"class", "axis-name"}}, "Share that took no longer");
+    html.element("p", {{"class", "axis-name"}}, "Cumulative share of recoveries");
     write_distribution(html, all, frame);
     write_scale(html, frame);
     html.in("details", {{"class", "alternative"}}, [&] {
-      html.element("summary", "The histogram as a table");
+      html.element("summary", "Histogram data");
       html.in("table", {}, [&] {
-        html.element("caption", "Recoveries by length");
+        html.element("caption", "Recoveries by duration");
         html.in("thead", {}, [&] {
           html.in("tr", {}, [&] {
-            for (const char* name : {"From", "To", "Recoveries", "Share no longer"})
+            for (const char* name : {"From", "To", "Recoveries", "Cumulative share"})
               html.element("th", {{"scope", "col"}, {"class", "number"}}, name);
           });
         });
@@ -255,7 +253,7 @@ void write_recovery(Html& html, const Contents& page) {
     return std::pair(share, s->recovery.episodes);
   });
   html.in("section", {{"id", "recovery"}, {"aria-labelledby", "recovery-title"}}, [&] {
-    write_heading(html, "recovery", "Recovery over all runs", "");
+    write_heading(html, "recovery", "Distribution of recovery times", "");
     if (page.suite.scenarios.size() > 1) write_figure(html, recoveries_of(page.suite, nullptr));
     write_figure(html, recoveries_of(page.suite, *most));
   });

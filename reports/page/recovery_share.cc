@@ -39,9 +39,9 @@ void write_recovery_share(Html& html, const scenarios::SuiteResult& suite) {
   uint64_t recoveries = 0;
   for (const scenarios::RunResult& run : suite.runs) recoveries += run.episodes.size();
   html.in("div", {{"class", "time-share"}}, [&] {
-    html.element("p", {{"class", "axis-name"}},
-                 fmt::format("Where the time of {} goes",
-                             recoveries == 1 ? "the recovery" : grouped(recoveries) + " recoveries"));
+    html.element(
+        "p", {{"class", "axis-name"}},
+        fmt::format("Time by phase, over {}", recoveries == 1 ? "1 recovery" : grouped(recoveries) + " recoveries"));
     write_parts(html, parts, total, [total](Duration length) {
       const double share = 100 * static_cast<double>(length.ns) / static_cast<double>(total.ns);
       return share < 0.5 ? std::string("< 1 %") : fmt::format("{:.0f} %", share);

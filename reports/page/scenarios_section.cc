@@ -103,10 +103,8 @@ void write_scenarios(Html& html, const Contents& page) {
       rows_for_paper(page.suite.scenarios, page.trends ? kPageOfScenarios / 2 : kPageOfScenarios);
   html.in("section", {{"id", "scenarios"}, {"aria-labelledby", "scenarios-title"}}, [&] {
     write_heading(html, "scenarios", "Scenarios",
-                  "Recovery is measured from a fault's first effect until sources are again where the same run without "
-                  "faults is. Half of them took no longer than p50, 99 of 100 no longer than p99, which fewer than 100 "
-                  "do not have. Each seed is a run "
-                  "with other chance.");
+                  "Each seed is one run. Recovery time runs from a fault's first effect until the sources have caught "
+                  "up with the fault-free run. A p99 needs at least 100 recoveries.");
     html.in("div", {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Table of scenarios"}},
             [&] {
               html.in("table", {{"class", "sortable"}}, [&] {

@@ -13,10 +13,12 @@ namespace wavetank::reports {
 
 void write_verdict(Html& html, const Contents& page);
 void write_failure_kinds(Html& html, const Contents& page);
+void write_consumer_view(Html& html, const Contents& page);
 void write_takeovers(Html& html, const Contents& page);
 void write_year(Html& html, const Contents& page);
 void write_failures(Html& html, const Contents& page);
 void write_scenarios(Html& html, const Contents& page);
+void write_checks(Html& html, const Contents& page);
 void write_recovery(Html& html, const Contents& page);
 void write_comparison(Html& html, const Contents& page);
 void write_history(Html& html, const Contents& page);
@@ -52,7 +54,7 @@ Html::Attributes explained(std::string_view text, Html::Attributes attributes = 
 /// A heading that can be linked to, and the lead below it; "" : none.
 void write_heading(Html& html, const std::string& id, std::string_view title, std::string_view lead);
 
-/// Below a table of scenarios, on paper alone: "8 of 17 scenarios; the page itself has all."; nothing when it has all.
+/// Below a table of scenarios, on paper alone: "Showing 8 of 17 scenarios. …"; nothing when it has all.
 void write_rest_of_paper(Html& html, size_t on_paper, size_t all);
 
 /// A table that scrolls where it is too wide; `label` and `caption` are for those who do not see it. `head` writes the
@@ -67,6 +69,8 @@ std::string run_name(const scenarios::RunResult& run);
 
 /// "12.000 s" since the run began; "–" for never.
 std::string clock_text(Time time);
+/// Whether any run of `scenario` violated that invariant.
+bool violates(const scenarios::ScenarioResult& scenario, std::string_view invariant);
 /// A count of bytes: "12.3 kB".
 std::string size_text(uint64_t bytes);
 

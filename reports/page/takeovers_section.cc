@@ -37,28 +37,27 @@ void write_takeovers(Html& html, const Contents& page) {
   const std::vector<TakeoverKind> kinds = takeover_kinds(page.suite);
   if (kinds.empty()) return;
   html.in("section", {{"id", "takeovers"}, {"aria-labelledby", "takeovers-title"}}, [&] {
-    write_heading(html, "takeovers", "How long each takeover takes",
-                  "From the loss of a machine that led until another does its work. The phases are those of the "
-                  "typical one.");
+    write_heading(
+        html, "takeovers", "Leader failover",
+        "The time from the loss of a leader until a new leader is serving. Phases are shown for the median failover.");
     write_table(
-        html, "Table of takeovers", "Takeovers from each role",
+        html, "Table of failovers", "Failovers by role",
         [&] {
-          html.element("th", {{"scope", "col"}}, "Who is lost");
-          html.element("th", {{"scope", "col"}, {"class", "number"}}, "Times");
+          html.element("th", {{"scope", "col"}}, "Lost leader");
+          html.element("th", {{"scope", "col"}, {"class", "number"}}, "Count");
           for (const char* name : {"Detect", "Elect", "Take over"})
             html.element("th", explained(name, {{"scope", "col"}, {"class", "number"}}), name);
-          for (const char* name : {"Typical", "Longest"})
+          for (const char* name : {"Median", "Longest"})
             html.element("th", {{"scope", "col"}, {"class", "number"}}, name);
-          html.element("th", {{"scope", "col"}}, "After the longest");
+          html.element("th", {{"scope", "col"}}, "Outcome of the longest");
         },
         [&] {
           for (size_t i = 0; i < std::min(kinds.size(), kMostTakeoverRows); ++i)
             write_takeover_row(html, kinds[i], page.suite.scenarios.size() > 1);
         });
     if (kinds.size() > kMostTakeoverRows)
-      html.element(
-          "p", {{"class", "quiet"}},
-          fmt::format("{} more are not shown; none of them takes longer.", grouped(kinds.size() - kMostTakeoverRows)));
+      html.element("p", {{"class", "quiet"}},
+                   fmt::format("Not shown: {} more, none of them longer.", grouped(kinds.size() - kMostTakeoverRows)));
   });
 }
 

@@ -20,9 +20,9 @@ std::string joined(const std::vector<std::string>& texts, std::string_view betwe
 void write_placements(Html& html, const JobTopology& topology) {
   constexpr size_t kMost = 64;
   html.in("details", {{"class", "alternative"}}, [&] {
-    html.element("summary", "Where tasks ran");
+    html.element("summary", "Task placement");
     html.in("table", {}, [&] {
-      html.element("caption", "From attempt to attempt; a node that stayed is named once");
+      html.element("caption", "The nodes that ran each task, in order");
       html.in("thead", {}, [&] {
         html.in("tr", {}, [&] {
           for (const char* name : {"Task", "Nodes"}) html.element("th", {{"scope", "col"}}, name);
@@ -109,12 +109,12 @@ bool draw(Html& html, const scenarios::RunResult& run) {
   const double width = layout->width + 2 * kMargin;
   const double height = layout->height + 2 * kMargin;
   html.in("div",
-          {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Topology of " + run_name(run)}},
+          {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Job graph of " + run_name(run)}},
           [&] {
             html.in("svg",
                     {{"class", "topology"},
                      {"role", "img"},
-                     {"aria-label", "The job's chains and what flows between them; the list below holds the same"},
+                     {"aria-label", "The job graph; the list below has the same content"},
                      {"width", pixels(width)},
                      {"height", pixels(height)},
                      {"viewBox", fmt::format("{} {} {:.1f} {:.1f}", -kMargin, -kMargin, width, height)}},
@@ -132,10 +132,10 @@ bool draw(Html& html, const scenarios::RunResult& run) {
 void write_topology(Html& html, const scenarios::RunResult& run) {
   const JobTopology& topology = run.chronicle.topology;
   if (topology.vertices.empty()) return;
-  html.element("h4", "Topology");
+  html.element("h4", "Job graph");
   if (draw(html, run))
     html.in("details", {{"class", "alternative"}}, [&] {
-      html.element("summary", "The topology as a list");
+      html.element("summary", "Job graph as a list");
       write_list(html, topology);
     });
   else

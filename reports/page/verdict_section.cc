@@ -1,6 +1,7 @@
-// The top of the page: the verdict in a word and a few sentences that can be sent on, six figures, and what was run.
+// The top of the page: the verdict in a word and a few sentences that can be sent on, key figures, and what was run.
 #include <algorithm>
 
+#include "reports/consumer_text.h"
 #include "reports/ink.h"
 #include "reports/late_records.h"
 #include "reports/over_limit.h"
@@ -36,7 +37,7 @@ std::string seeds_of(const SuiteResult& suite) {
   if (seeds.size() == 1) return std::to_string(seeds.front());
   const bool range = seeds.back() - seeds.front() + 1 == seeds.size();
   return range ? fmt::format("{} to {}", seeds.front(), seeds.back())
-               : fmt::format("{} of them, {} to {}", seeds.size(), seeds.front(), seeds.back());
+               : fmt::format("{} between {} and {}", seeds.size(), seeds.front(), seeds.back());
 }
 
 void write_facts(Html& html, const Contents& page) {
@@ -51,24 +52,23 @@ void write_facts(Html& html, const Contents& page) {
     });
   };
   html.in("dl", {{"class", "facts"}}, [&] {
-    fact("Run on", suite.date);
+    fact("Date", suite.date);
     fact("Build", suite.build.version);
     fact("Scenarios", suite.scenarios.size() == 1 ? suite.scenarios.front().name : grouped(suite.scenarios.size()));
     fact("Runs", suite.planned == suite.runs.size()
                      ? grouped(suite.runs.size())
                      : fmt::format("{} of {}", grouped(suite.runs.size()), grouped(suite.planned)));
-    fact("Seeds (each another chance)", seeds_of(suite));
-    fact("Repeated to compare digests", suite.repeated == 0 ? "" : counted(suite.repeated, "run"));
+    fact("Seeds", seeds_of(suite));
+    fact("Determinism checked on", suite.repeated == 0 ? "" : counted(suite.repeated, "run"));
     fact("Simulated time", about(static_cast<double>(virtual_time.ns) / 1e9));
-    fact("Took", suite.wall_time > Duration{} ? for_people(suite.wall_time) : "");
+    fact("Wall time", suite.wall_time > Duration{} ? for_people(suite.wall_time) : "");
     std::string settings;
     for (const std::string& setting : suite.settings) settings += (settings.empty() ? "" : ", ") + setting;
-    fact("Set", settings);
+    fact("Overrides", settings);
   });
   // The page is sent on to people who have never heard of the program.
   html.element("p", {{"class", "quiet"}},
-               "This is a simulation: Wavetank's own stream engine went through these scenarios in a simulated world. "
-               "Nothing here was measured on a real cluster.");
+               "These results come from a simulation of a stream engine. Nothing here was measured on a real cluster.");
 }
 
 struct Tile {
@@ -80,12 +80,47 @@ struct Tile {
 
 Tile worst_tile(const SuiteResult& suite) {
   const ScenarioResult* worst = worst_recovery(suite);
-  if (!worst) return {"Worst recovery", "–", "no run had to recover", ""};
+  if (!worst) return {"Worst recovery", "–", "no recovery was needed", ""};
   const bool over = worst->recovery_limit && worst->recovery.max > *worst->recovery_limit;
   const std::string limit =
-      worst->recovery_limit ? fmt::format("of {} allowed", for_people(*worst->recovery_limit)) : "no limit is stated";
+      worst->recovery_limit ? fmt::format("limit {}", for_people(*worst->recovery_limit)) : "no limit set";
   return {"Worst recovery", longest_of(worst->recovery), fmt::format("{}, {}", limit, worst->name), over ? "bad" : ""};
 }
+
+/// The measured scenario for which `figure` is largest; nullptr if none was measured.
+const ScenarioResult* worst_for_consumers(const SuiteResult& suite,
+                                          Duration (*figure)(const scenarios::ConsumerView&)) {
+  const ScenarioResult* worst = nullptr;
+  for (const ScenarioResult& scenario : suite.scenarios)
+    if (scenario.consumer && (!worst || figure(*scenario.consumer) > figure(*worst->consumer))) worst = &scenario;
+  return worst;
+}
+
+const char* tone_of_check(const SuiteResult& suite, std::string_view invariant) {
+  const auto violated = [&](const ScenarioResult& scenario) { return violates(scenario, invariant); };
+  return std::ranges::any_of(suite.scenarios, violated) ? "bad" : "";
+}
+
+Tile gap_tile(const SuiteResult& suite) {
+  const ScenarioResult* worst =
+      worst_for_consumers(suite, [](const scenarios::ConsumerView& view) { return view.longest_gap.length; });
+  if (!worst || !worst->consumer) return {"Output gap", "–", "not measured", ""};
+  return {"Output gap", gap_length(worst->consumer->longest_gap), "longest, in " + worst->name,
+          tone_of_check(suite, "output-gap")};
+}
+
+Tile latency_tile(const SuiteResult& suite) {
+  const ScenarioResult* worst =
+      worst_for_consumers(suite, [](const scenarios::ConsumerView& view) { return view.latency.p99; });
+  if (!worst || !worst->consumer) return {"Latency p99", "–", "not measured", ""};
+  const char* tone = tone_of_check(suite, "latency");
+  const scenarios::OutputLatency& latency = worst->consumer->latency;
+  if (latency.results == 0) return {"Latency p99", "–", "no result was due", tone};
+  return {"Latency p99", (latency.p99_censored ? "> " : "") + for_people(latency.p99), "end to end, in " + worst->name,
+          tone};
+}
+
+bool output_is_unverified(const RunResult& run) { return run.counts.unread || scenarios::has_no_result(run.outcome); }
 
 std::vector<Tile> tiles_of(const SuiteResult& suite) {
   const uint64_t passed = scenarios_that(suite, ScenarioResult::Conclusion::kPassed);
@@ -101,25 +136,25 @@ std::vector<Tile> tiles_of(const SuiteResult& suite) {
   for (const RunResult& run : suite.runs)
     for (const faults::Finding& finding : run.findings) lost += finding.lost, doubled += finding.doubled;
   const RunResult* late = most_late(suite);
-  const auto unread =
-      static_cast<uint64_t>(std::ranges::count_if(suite.runs, [](const RunResult& run) { return run.counts.unread; }));
+  const auto unread = static_cast<uint64_t>(std::ranges::count_if(suite.runs, output_is_unverified));
   // Where nothing could be compared, to have found nothing says nothing.
   const auto found = [&](const char* name, uint64_t records, std::string what, const char* tone) {
     if (records > 0 || unread == 0) return Tile{name, grouped(records), std::move(what), records > 0 ? "bad" : tone};
     return Tile{name, unread == suite.runs.size() ? "?" : "0",
-                fmt::format("the log of {} could not be read", counted(unread, "run")), "doubt"};
+                fmt::format("output not verified in {}", counted(unread, "run")), "doubt"};
   };
   return {
       {"Passed", grouped(passed), fmt::format("of {}", counted(suite.scenarios.size(), "scenario")),
        passed == suite.scenarios.size() && passed > 0 ? "good" : ""},
       {"Failing", grouped(failing), fmt::format("of {}", counted(suite.runs.size(), "run")), failing > 0 ? "bad" : ""},
-      {"Vacuous", grouped(vacuous), fmt::format("of {} never struck anything", counted(faults, "fault")),
+      {"Ineffective faults", grouped(vacuous), fmt::format("of {} never took effect", counted(faults, "fault")),
        vacuous > 0 ? "doubt" : ""},
       worst_tile(suite),
-      found("Duplicates", doubled, "records counted twice", ""),
+      gap_tile(suite),
+      latency_tile(suite),
+      found("Duplicates", doubled, "records or results duplicated", ""),
       found("Losses", lost,
-            late ? fmt::format("and {} that came too late", grouped(late->counts.late_inputs))
-                 : "records missing in the results",
+            late ? fmt::format("plus {} late records", grouped(late->counts.late_inputs)) : "records or results lost",
             late ? "doubt" : "")};
 }
 
@@ -134,6 +169,21 @@ void write_summary(Html& html, const Contents& page, const SuiteVerdict& verdict
               [&] { html.prose(sentences[i]); });
     html.element("button", {{"type", "button"}, {"class", "copy"}, {"data-copy", sent}, {"hidden", ""}},
                  "Copy this summary");
+  });
+}
+
+/// Where the simulation differs from the real system in a way that these runs depended on.
+void write_caveats(Html& html, const SuiteResult& suite) {
+  std::vector<std::string> caveats;
+  for (const ScenarioResult& scenario : suite.scenarios)
+    for (const std::string& caveat : scenario.caveats)
+      if (std::ranges::find(caveats, caveat) == caveats.end()) caveats.push_back(caveat);
+  if (caveats.empty()) return;
+  html.in("div", {{"class", "caveats"}}, [&] {
+    html.element("p", explained("not simulated", {{"class", "axis-name"}}), "Not simulated");
+    html.in("ul", {{"class", "reasons"}}, [&] {
+      for (const std::string& caveat : caveats) html.element("li", caveat);
+    });
   });
 }
 
@@ -161,6 +211,7 @@ void write_verdict(Html& html, const Contents& page) {
           html.element("span", {{"class", "note"}}, tile.note);
         });
     });
+    write_caveats(html, page.suite);
     write_recovery_share(html, page.suite);
     write_facts(html, page);
   });

@@ -61,16 +61,15 @@ void write_rates(Html& html, const std::vector<OverLimit>& rows) {
   }
   for (const auto& [words, names] : statements)
     html.element("p", {{"class", "quiet"}},
-                 statements.size() == 1
-                     ? fmt::format("How often something fails is what the scenarios state: {}.", words)
-                     : fmt::format("Stated by {}: {}.", names, words));
+                 statements.size() == 1 ? fmt::format("Failure rate, as set in the scenarios: {}.", words)
+                                        : fmt::format("Failure rate of {}: {}.", names, words));
 }
 
 void write_example_rate(Html& html) {
   html.in("p", {{"class", "quiet"}}, [&] {
-    html.text("These scenarios do not say how often something fails: once a month is only an example. With ");
+    html.text("These scenarios set no failure rate, so one failure a month is assumed. Add ");
     html.element("code", "failures: {mtbf: …}");
-    html.text(" in the scenario, its own rate stands here.");
+    html.text(" to a scenario to use your own rate.");
   });
 }
 
@@ -86,16 +85,16 @@ void write_year(Html& html, const Contents& page) {
   const bool some_unharmed =
       std::ranges::any_of(rows, [](const OverLimit& one) { return one.failures > one.recoveries; });
   html.in("section", {{"id", "year"}, {"aria-labelledby", "year-title"}}, [&] {
-    write_heading(
-        html, "year", "Minutes a year in recovery",
-        fmt::format("How long the recovery from a failure takes on average, times how often something fails.{}{}",
-                    some_unharmed ? " A failure that did no harm counts as 0 s." : "",
-                    year.over > 0 ? " In brackets the 95 % interval over the recoveries of these runs." : ""));
+    write_heading(html, "year", "Recovery time per year",
+                  fmt::format("Mean recovery time multiplied by the failure rate.{}{}",
+                              some_unharmed ? " A failure that needs no recovery counts as 0 s." : "",
+                              year.over > 0 ? " Parentheses show the 95 % confidence interval." : ""));
     write_table(
-        html, "Table of minutes a year", "Minutes a year in recovery, by scenario",
+        html, "Table of recovery time per year", "Recovery time per year, by scenario",
         [&] {
           html.element("th", {{"scope", "col"}}, "Scenario");
-          for (const char* name : {"Limit", "Mean recovery", "Failures a year", "Minutes a year", "Beyond the limit"})
+          for (const char* name :
+               {"Limit", "Mean recovery", "Failures per year", "Minutes per year", "Minutes over the limit"})
             html.element("th", {{"scope", "col"}, {"class", "number"}}, name);
         },
         [&] { write_rows(html, year, rows); });
@@ -105,18 +104,17 @@ void write_year(Html& html, const Contents& page) {
       write_example_rate(html);
     const size_t silent = year.scenarios.size() - rows.size();
     if (silent > 0)
-      html.element("p", {{"class", "quiet"}},
-                   fmt::format("Not counted: {} without `failures`, which says how often something fails.",
-                               counted(silent, "scenario")));
+      html.element(
+          "p", {{"class", "quiet"}},
+          fmt::format("Excluded: {} without a failure rate (the key failures.mtbf).", counted(silent, "scenario")));
     const auto kept = static_cast<uint64_t>(
         std::ranges::count_if(over_limits(page.suite), [](const OverLimit& one) { return one.kept(); }));
     if (kept > 0)
       html.element("p", {{"class", "quiet"}},
-                   fmt::format("Nor {} that was run again: it once went wrong, and nobody says how often that comes.",
-                               counted(kept, "kept failure")));
+                   fmt::format("Excluded: {}, whose failure rate is unknown.", counted(kept, "reproducer")));
     html.element("p", {{"class", "quiet not-on-paper"}},
-                 "It takes for granted that failures are such as these runs had; wavetank tune draws each kind as "
-                 "often as the scenario says.");
+                 "This estimate assumes that real failures resemble the faults in these runs. For a mix of failure "
+                 "kinds, use wavetank tune.");
   });
 }
 

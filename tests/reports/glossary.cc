@@ -37,7 +37,7 @@ TEST(Glossary, a_word_is_found_however_its_parts_are_joined) {
   EXPECT_EQ(find_word(""), nullptr);
   EXPECT_EQ(find_word("catch"), nullptr);
   EXPECT_EQ(explain_word("wave"), "");
-  EXPECT_TRUE(explain_word("Vacuous").starts_with("A word of reports: vacuous\n  A fault that had to touch something"));
+  EXPECT_TRUE(explain_word("Vacuous").starts_with("Report term: ineffective faults\n  A fault that was required"));
 }
 
 TEST(Glossary, no_name_stands_for_two_words) {
@@ -59,7 +59,7 @@ TEST(Glossary, what_the_page_marks_as_explained_can_be_explained) {
     marked.insert(page.substr(begin, page.find('"', begin) - begin));
   }
   for (const std::string& word : marked) EXPECT_NE(explain_word(word), "") << word;
-  for (const char* word : {"vacuous", "recovery", "catch up", "inconclusive", "p99"})
+  for (const char* word : {"ineffective faults", "recovery", "catch up", "inconclusive", "p99"})
     EXPECT_TRUE(marked.contains(word)) << word;
 }
 
