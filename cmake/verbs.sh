@@ -108,7 +108,7 @@ same_on_arm() {
 some_scenarios() {
   local commit scenario
   commit=$(git rev-parse HEAD 2>/dev/null)
-  for scenario in scenarios/catalog/*.yaml; do echo "$(md5sum <<<"$commit $scenario") $scenario"; done |
+  for scenario in scenarios/catalog/*/*/*.yaml; do echo "$(md5sum <<<"$commit $scenario") $scenario"; done |
     sort | head -n "$1" | awk '{print $3}'
 }
 

@@ -10,7 +10,7 @@ function(add_command)
   string(TOUPPER "${title}" title)
   file(APPEND ${manual} ".SH ${title}\n.nf\n${page}.fi\n")
 
-  if(help MATCHES "\nSubcommands:")
+  if(help MATCHES "\nUsage:[^\n]* COMMAND\n")
     execute_process(COMMAND ${program} complete ${ARGN} "" OUTPUT_VARIABLE lines COMMAND_ERROR_IS_FATAL ANY)
     string(REGEX MATCHALL "(^|\n)[a-z]+" commands "${lines}")
     foreach(command ${commands})
@@ -22,7 +22,7 @@ endfunction()
 
 file(WRITE ${manual} ".TH WAVETANK 1 \"\" \"wavetank ${version}\" \"User Commands\"
 .SH NAME
-wavetank \\- runs a stream engine through faults and says whether every record counted exactly once
+wavetank \\- simulates a stream processing job under faults and checks that its output is exactly-once
 ")
 add_command()
 file(ARCHIVE_CREATE OUTPUT ${manual}.gz PATHS ${manual} FORMAT raw COMPRESSION GZip MTIME 0)
