@@ -139,7 +139,11 @@ void write_trend(Html& html, const Trend& trend) {
       [&] {
         for (const TrendPoint& point : points)
           html.in("tr", {}, [&] {
-            html.element("th", {{"scope", "row"}}, point.build);
+            html.in("th", {{"scope", "row"}}, [&] {
+              html.text(point.build);
+              if (point.sampled)
+                html.element("span", {{"class", "summary"}}, "Older format: one recovery with a restart per run.");
+            });
             const auto cell = [&](const std::string& text) { html.element("td", {{"class", "number"}}, text); };
             cell(grouped(point.runs));
             cell(grouped(point.failing));
