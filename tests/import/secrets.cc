@@ -17,17 +17,15 @@ TEST(Secrets, are_removed_from_text) {
 }
 
 TEST(Secrets, are_removed_from_responses) {
-  for (const char* text : {R"([{"key": "harmless.looking", "value": "hunter2"}])",
-                           R"({"execution-config": {"user-config": {"db": "hunter2"}}})",
-                           R"({"exceptionHistory": {"entries": [{"stacktrace": "login hunter2 failed"}]}})",
-                           R"({"description": "Scan(password=&quot;a; hunter2&quot;)"})
-    ",
-    R"({"echo": "Bearer hunter2-token"})"
-}) {
-  const Result<Json> response = Json::parse(text, "here");
-  ASSERT_TRUE(response);
-  EXPECT_FALSE(contains(redact(*response, {"hunter2-token"}).dump(), "hunter2"));
-}
+  for (const char* text :
+       {R"([{"key": "harmless.looking", "value": "hunter2"}])",
+        R"({"execution-config": {"user-config": {"db": "hunter2"}}})",
+        R"({"exceptionHistory": {"entries": [{"stacktrace": "login hunter2 failed"}]}})",
+        R"({"description": "Scan(password=&quot;a; hunter2&quot;), x"})", R"({"echo": "Bearer hunter2-token"})"}) {
+    const Result<Json> response = Json::parse(text, "here");
+    ASSERT_TRUE(response);
+    EXPECT_FALSE(contains(redact(*response, {"hunter2-token"}).dump(), "hunter2"));
+  }
 }
 
 TEST(Secrets, are_split_off_a_url) {
