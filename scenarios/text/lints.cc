@@ -82,7 +82,8 @@ class Linter {
   /// A crashed process closes its connections and is detected at once; a silent worker only by its missing heartbeats.
   void limits_leave_time_to_notice() {
     const engine::EngineConfig& engine = scenario_.engine;
-    const WorkerLoss loss = worst_worker_loss(scenario_);
+    // Without faults of its own, a scenario gets every kind from `explore` or `sweep`.
+    const WorkerLoss loss = scenario_.faults.faults.empty() ? WorkerLoss::kSilent : worst_worker_loss(scenario_);
     if (loss == WorkerLoss::kNone) return;
     const bool silent = loss == WorkerLoss::kSilent;
     // Its last heartbeat may have come a whole interval before it fell silent.

@@ -211,7 +211,7 @@ class CommandLine(unittest.TestCase):
             (["validate", "smoke"], "valid"),
             (["events"], "checkpoint.completed"),
             (["explain", "checkpoint.interval"], "checkpoint.interval"),
-            (["explain", "consistent-cut"], "What a witness says"),
+            (["explain", "consistent-cut"], "What a violation reports"),
             (["list", "--invariants"], "consistent-cut"),
             (["list", "--messages"], "log.produced"),
             (["--version"], "wavetank "),

@@ -31,7 +31,7 @@ std::string complaint_of(const std::string& line) {
 }
 
 constexpr const char* kCommands[] = {"run",      "explore", "sweep",  "shrink",  "replay", "diff",
-                                     "validate", "list",    "schema", "explain", "events"};
+                                     "validate", "list",    "schema", "explain", "events", "init"};
 
 TEST(CommandLine, a_sweep_has_faults_and_places) {
   const Request sweep = request_of("sweep a.yaml --fault kill --fault pause=5s --at 'checkpoint.*' --seed 3");
@@ -166,8 +166,8 @@ TEST(CommandLine, failures_are_looked_for_and_made_small) {
 
 TEST(CommandLine, a_misspelt_command_is_answered_with_the_one_that_was_meant) {
   EXPECT_EQ(complaint_of("vaildate a.yaml"),
-            "wavetank: there is no command 'vaildate'; did you mean 'validate'?\nSee `wavetank --help`.\n");
-  EXPECT_EQ(complaint_of("xyzzy"), "wavetank: there is no command 'xyzzy'\nSee `wavetank --help`.\n");
+            "wavetank: unknown command 'vaildate'; did you mean 'validate'?\nSee `wavetank --help`.\n");
+  EXPECT_EQ(complaint_of("xyzzy"), "wavetank: unknown command 'xyzzy'\nSee `wavetank --help`.\n");
 }
 
 TEST(CommandLine, a_misspelt_option_is_answered_with_the_one_that_was_meant) {
@@ -176,14 +176,14 @@ TEST(CommandLine, a_misspelt_option_is_answered_with_the_one_that_was_meant) {
   EXPECT_EQ(complaint_of("run a.yaml --jsno=x"),
             "wavetank: 'run' has no option '--jsno'; did you mean '--json'?\nSee `wavetank run --help`.\n");
   EXPECT_EQ(complaint_of("schema a.yaml"),
-            "wavetank: 'schema' takes no argument 'a.yaml'\nSee `wavetank schema --help`.\n");
+            "wavetank: 'schema' does not take the argument 'a.yaml'\nSee `wavetank schema --help`.\n");
   EXPECT_NE(complaint_of("--verison").find("did you mean '--version'?"), std::string::npos);
 }
 
 TEST(CommandLine, values_that_make_no_sense_are_refused) {
-  EXPECT_NE(complaint_of("run a.yaml --seed -1").find("no seed"), std::string::npos);
-  EXPECT_NE(complaint_of("run a.yaml --seeds 5..3").find("end before they begin"), std::string::npos);
-  EXPECT_NE(complaint_of("run a.yaml --seeds many").find("no seeds"), std::string::npos);
+  EXPECT_NE(complaint_of("run a.yaml --seed -1").find("not a seed"), std::string::npos);
+  EXPECT_NE(complaint_of("run a.yaml --seeds 5..3").find("ends before it starts"), std::string::npos);
+  EXPECT_NE(complaint_of("run a.yaml --seeds many").find("not a number of seeds"), std::string::npos);
   EXPECT_NE(complaint_of("run a.yaml --seed 1 --seeds 2").find("--seed"), std::string::npos);
   EXPECT_NE(complaint_of("run a.yaml --check-determinism often").find("--check-determinism"), std::string::npos);
   EXPECT_NE(complaint_of("run a.yaml -j -1").find("--jobs"), std::string::npos);
@@ -198,7 +198,7 @@ TEST(CommandLine, values_that_make_no_sense_are_refused) {
   EXPECT_TRUE(request_of("run a.yaml --seed 3").seeds_given);
   EXPECT_FALSE(request_of("run a.yaml").seeds_given);
   EXPECT_TRUE(request_of("run a.yaml --anchored").anchored);
-  EXPECT_NE(complaint_of("run a.yaml --probe all").find("it is restore"), std::string::npos);
+  EXPECT_NE(complaint_of("run a.yaml --probe all").find("expected restore"), std::string::npos);
   EXPECT_NE(complaint_of("run a.yaml --profile fast").find("local or ci"), std::string::npos);
   EXPECT_NE(complaint_of("run --failed last.json --seed 3").find("--seed"), std::string::npos);
   EXPECT_NE(complaint_of("run --failed last.json a.yaml").find("--failed"), std::string::npos);
@@ -207,7 +207,7 @@ TEST(CommandLine, values_that_make_no_sense_are_refused) {
   EXPECT_NE(complaint_of("replay a.yaml b.yaml").find("takes one scenario"), std::string::npos);
   EXPECT_NE(complaint_of("replay a.yaml --seed x").find("wavetank replay --help"), std::string::npos);
   EXPECT_NE(complaint_of("replay").find("PATH"), std::string::npos);
-  EXPECT_NE(complaint_of("diff a.jsonl").find("two traces"), std::string::npos);
+  EXPECT_NE(complaint_of("diff a.jsonl").find("two trace files"), std::string::npos);
   EXPECT_NE(complaint_of("run a.yaml --no-fork -j 2").find("--no-fork"), std::string::npos);
   EXPECT_NE(complaint_of("run a.yaml --json").find("--json"), std::string::npos);
   EXPECT_NE(complaint_of("explain").find("KEY"), std::string::npos);
@@ -232,7 +232,7 @@ TEST(CommandLine, help_of_each_command_has_examples) {
 
 /// The words of an example as a shell would pass them on: quotes taken off, nothing after a redirection.
 std::vector<std::string> words_of(const std::string& example) {
-  std::istringstream text(example.substr(0, example.find(" >")));
+  std::istringstream text(example.substr(0, std::min(example.find(" >"), example.find(" #"))));
   std::vector<std::string> words;
   for (std::string word; text >> word;) {
     if (word.size() > 1 && word.front() == '\'' && word.back() == '\'') word = word.substr(1, word.size() - 2);

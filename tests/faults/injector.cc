@@ -218,9 +218,10 @@ TEST_F(InjectorTest, a_fault_that_never_started_says_for_what_it_waited) {
   injector->heal();
   Words what;
   for (const LedgerEntry& entry : injector->ledger()) what.push_back(entry.what);
-  EXPECT_EQ(what, (Words{"checkpoint.completed came once, not 3 times", "checkpoint.aborted never came",
-                         "all was healed before its time came", "F2 never started",
-                         "F6 did not end before all was healed", "all was healed before its time came", "worker-2"}));
+  EXPECT_EQ(what, (Words{"checkpoint.completed came once, not 3 times", "checkpoint.aborted never occurred",
+                         "all faults were healed before its start time", "F2 never started",
+                         "F6 did not end before all faults were healed", "all faults were healed before its start time",
+                         "worker-2"}));
 }
 
 TEST_F(InjectorTest, leaders_owners_and_bound_victims_are_learnt_from_events) {

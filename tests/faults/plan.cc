@@ -85,11 +85,11 @@ TEST_F(Validation, a_good_plan_has_no_mistakes) {
 
 TEST_F(Validation, unknown_kinds_and_settings_are_answered_with_the_nearest) {
   good.kind = "kil";
-  EXPECT_EQ(mistakes({good}), Words{": there is no fault `kil`; did you mean `kill`?"});
+  EXPECT_EQ(mistakes({good}), Words{": unknown fault `kil`; did you mean `kill`?"});
   good.kind = "kill";
   good.arguments = {setting("node", {"worker-0"})};
-  EXPECT_EQ(mistakes({good}),
-            (Words{"node: `kill` takes no `node`; did you mean `nodes`?", "nodes: `kill` needs `nodes`"}));
+  EXPECT_EQ(mistakes({good}), (Words{"node: `kill` has no setting `node`; did you mean `nodes`?",
+                                     "nodes: `kill` is missing the required key `nodes`"}));
 }
 
 TEST_F(Validation, settings_selectors_and_links_are_looked_into) {
@@ -101,32 +101,31 @@ TEST_F(Validation, settings_selectors_and_links_are_looked_into) {
   const Fault drop = fault_at("F1", 1_s, "drop", {setting("link", {"worker-0 -> brokr-0"})});
   EXPECT_EQ(mistakes({drop}), Words{"link: `brokr-0` matches no node; did you mean `broker-0`?"});
   const Fault type = fault_at("F1", 1_s, "drop", {setting("type", {"log.produce", "log.prodcued"})});
-  EXPECT_EQ(mistakes({type}), Words{"type: there is no message type `log.prodcued`; did you mean `log.produced`?"});
+  EXPECT_EQ(mistakes({type}), Words{"type: unknown message type `log.prodcued`; did you mean `log.produced`?"});
   const Fault disk =
       fault_at("F1", 1_s, "fail_disk", {setting("nodes", {"broker-0"}), setting("operation", {"write"})});
   EXPECT_EQ(mistakes({disk}).size(), 1u);
   const Fault fast = fault_at("F1", 1_s, "slow_cpu", {setting("nodes", {"broker-0"}), setting("percent", {"50"})});
-  EXPECT_EQ(mistakes({fast}), Words{"percent: 100 is full speed; 200 takes twice as long"});
+  EXPECT_EQ(mistakes({fast}), Words{"percent: `percent` must be greater than 100; 200 means half speed"});
 }
 
 TEST_F(Validation, events_phases_and_causes_must_exist) {
   good.trigger.kind = Trigger::Kind::kEvent;
   good.trigger.event = "checkpoint.complete";
-  EXPECT_EQ(mistakes({good}),
-            Words{"on: there is no event `checkpoint.complete`; did you mean `checkpoint.completed`?"});
+  EXPECT_EQ(mistakes({good}), Words{"on: unknown event `checkpoint.complete`; did you mean `checkpoint.completed`?"});
   good.trigger.event = "checkpoint.completed";
   good.trigger.phase = "before";
   EXPECT_EQ(mistakes({good}),
             Words{"on: `checkpoint.completed` has no phase `before`; its phases are before-notify, after-notify"});
   good.trigger.phase = "";
   good.trigger.nth = 0;
-  EXPECT_EQ(mistakes({good}), Words{"on: `nth` counts from 1"});
+  EXPECT_EQ(mistakes({good}), Words{"on: `nth` must be at least 1"});
   good.trigger = {};
   good.trigger.kind = Trigger::Kind::kFaultStart;
   good.trigger.fault = "F9";
-  EXPECT_EQ(mistakes({good}), Words{"on: there is no fault `F9`; did you mean `F1`?"});
+  EXPECT_EQ(mistakes({good}), Words{"on: unknown fault `F9`; did you mean `F1`?"});
   good.trigger.fault = "F1";
-  EXPECT_EQ(mistakes({good}), Words{"on: waits for itself"});
+  EXPECT_EQ(mistakes({good}), Words{"on: the `after` triggers form a cycle, so this fault would never start"});
 }
 
 TEST_F(Validation, a_fault_waits_for_one_thing_and_here_is_where_that_was) {
@@ -141,14 +140,15 @@ TEST_F(Validation, a_fault_waits_for_one_thing_and_here_is_where_that_was) {
   follower.trigger.fault = "F1";
   EXPECT_EQ(mistakes({good, follower}), Words{});
   good.trigger.disk = "sync";
-  EXPECT_EQ(mistakes({good}), Words{"on: needs one of `event`, `message` and `disk`; it has 2"});
+  EXPECT_EQ(mistakes({good}), Words{"on: a trigger needs exactly one of `event`, `message` and `disk`, but has 2"});
   good.trigger.message = "";
   good.trigger.disk = "write";
-  EXPECT_EQ(mistakes({good}),
-            Words{"on: `write` is not a disk operation: append, read, sync, truncate, rename, remove, list"});
+  EXPECT_EQ(
+      mistakes({good}),
+      Words{"on: unknown disk operation `write`; expected one of append, read, sync, truncate, rename, remove, list"});
   good.trigger.disk = "";
   good.trigger.message = "log.prodcued";
-  EXPECT_EQ(mistakes({good}), Words{"on: there is no message type `log.prodcued`; did you mean `log.produced`?"});
+  EXPECT_EQ(mistakes({good}), Words{"on: unknown message type `log.prodcued`; did you mean `log.produced`?"});
 }
 
 TEST_F(Validation, a_fault_cannot_wait_for_what_comes_when_all_is_healed) {
@@ -157,23 +157,23 @@ TEST_F(Validation, a_fault_cannot_wait_for_what_comes_when_all_is_healed) {
     good.trigger.kind = Trigger::Kind::kEvent;
     good.trigger.event = event;
     ASSERT_EQ(mistakes({good}).size(), 1u) << event;
-    EXPECT_TRUE(mistakes({good}).front().starts_with(fmt::format("on: no fault can wait for `{}`: it comes", event)));
+    EXPECT_TRUE(mistakes({good}).front().starts_with(fmt::format("on: `{}` cannot trigger a fault: it occurs", event)));
     Fault until = fault_at("F1", 1_s, "pause", {setting("nodes", {"worker-0"})});
     until.until = good.trigger;
-    EXPECT_TRUE(mistakes({until}).front().starts_with("until: no fault can wait for")) << event;
+    EXPECT_TRUE(mistakes({until}).front().starts_with(fmt::format("until: `{}` cannot trigger", event))) << event;
   }
   good.trigger.event = "ingest.finished";
   EXPECT_EQ(mistakes({good}), Words{});
 }
 
 TEST_F(Validation, ids_names_and_durations_make_sense) {
-  EXPECT_EQ(mistakes({good, good}), Words{"id: `F1` is the id of an earlier fault"});
+  EXPECT_EQ(mistakes({good, good}), Words{"id: the id `F1` is already used by an earlier fault"});
   good.as = "broker-0";
   EXPECT_EQ(mistakes({good}), Words{"as: `broker-0` is already the name of a node or role"});
   good.as = "";
   good.lasting = 0_s;
-  EXPECT_EQ(mistakes({good}), Words{"for: must be longer than 0s"});
-  EXPECT_EQ(mistakes({periodic("F1", 10_s, 6_s)}), Words{"jitter: must be at most half of `every`"});
+  EXPECT_EQ(mistakes({good}), Words{"for: the duration must be greater than 0s"});
+  EXPECT_EQ(mistakes({periodic("F1", 10_s, 6_s)}), Words{"jitter: `jitter` must be at most half of `every`"});
 }
 
 }  // namespace

@@ -134,7 +134,7 @@ TEST(QueueingKinds, clog_releases_at_its_end_in_the_order_of_sending) {
 TEST(QueueingKinds, clog_must_know_its_end) {
   Fault endless = fault_at("F1", 1_s, "clog", {});
   EXPECT_EQ(mistakes_of(endless),
-            (std::vector<std::string>{"for: `clog` needs `for`: when it releases what it holds"}));
+            (std::vector<std::string>{"for: `clog` needs `for`, the time after which it releases the held messages"}));
   endless.lasting = 2_s;
   EXPECT_TRUE(mistakes_of(endless).empty());
   endless.until = Trigger{.at = 1_s};

@@ -23,20 +23,31 @@ std::string advice_on(const std::string& sections, const std::optional<Checkpoin
 TEST(Lints, defaults_need_no_advice) { EXPECT_EQ(advice_on(""), ""); }
 
 TEST(Lints, transactions_must_outlive_interval_timeout_and_restart) {
-  EXPECT_EQ(
-      advice_on("engine: {transaction_timeout: 99s}\n"),
-      "small.yaml:7:10: advice: brokers abort transactions after 99.0 s, but checkpoint.interval 5.00 s + "
-      "checkpoint.timeout 30.0 s + a restart of up to 65.0 s may pass before one is committed: its output would be "
-      "lost\n  engine: {transaction_timeout: 99s}\n           ^\n  raise engine.transaction_timeout above 100 s\n");
+  EXPECT_EQ(advice_on("engine: {transaction_timeout: 99s}\n"),
+            "small.yaml:7:10: advice: output can be lost: brokers abort transactions after 99.0 s, but a commit can be "
+            "delayed by checkpoint.interval (5.00 s), checkpoint.timeout (30.0 s) and a failover (up to 65.0 s)\n  "
+            "engine: {transaction_timeout: 99s}\n           ^\n  raise engine.transaction_timeout above 100 s\n");
   EXPECT_EQ(advice_on("engine: {transaction_timeout: 100s}\n"), "");
 }
 
 TEST(Lints, a_recovery_limit_must_leave_time_to_notice) {
-  EXPECT_NE(advice_on("expect: {recovery_time: {max: 4s}}\n").find("expect.recovery_time.max 4.00 s is over before"),
+  EXPECT_NE(advice_on("expect: {recovery_time: {max: 4s}}\n").find("expect.recovery_time.max (4.00 s) is too short"),
             std::string::npos);
   EXPECT_NE(advice_on("expect: {recovery_time: {p99: 4s}}\n").find("expect.recovery_time.p99"), std::string::npos);
   EXPECT_EQ(advice_on("expect: {recovery_time: {max: 5s}}\n"), "")
       << "its last heartbeat may have come a second before";
+}
+
+TEST(Lints, advice_on_a_recovery_limit_fits_the_faults_and_stands_at_the_limit) {
+  const auto advice = [](const std::string& limit, const std::string& fault) {
+    return advice_on("expect: {recovery_time: {max: " + limit +
+                     "}}\ncluster: {workers: {count: 3}}\nfaults: [{at: 5s, " + fault + "}]\n");
+  };
+  EXPECT_TRUE(advice("2s", "power_off: worker-1, restart_after: 9s").starts_with("small.yaml:7:26: advice: "));
+  EXPECT_NE(advice("2s", "partition: [worker-1, rest], for: 9s").find("heartbeat.timeout"), std::string::npos);
+  EXPECT_EQ(advice("2s", "kill: worker-1, restart_after: 9s"), "") << "a crash is detected at once";
+  EXPECT_EQ(advice("2s", "pause: worker-1, for: 1s"), "") << "too short for a failover";
+  EXPECT_NE(advice("500ms", "kill: worker-1, restart_after: 9s").find("after a worker crash"), std::string::npos);
 }
 
 TEST(Lints, a_job_is_not_advised_on_what_a_run_must_show) {
@@ -47,11 +58,11 @@ TEST(Lints, a_job_is_not_advised_on_what_a_run_must_show) {
   EXPECT_NE(render(lints(*read.scenario)).find("no run can converge"), std::string::npos);
   const std::string advice = render(job_lints(*read.scenario));
   EXPECT_EQ(advice.find("expect."), std::string::npos) << advice;
-  EXPECT_NE(advice.find("the interval never applies"), std::string::npos);
+  EXPECT_NE(advice.find("the interval has no effect"), std::string::npos);
 }
 
 TEST(Lints, one_lost_heartbeat_must_not_be_fatal) {
-  EXPECT_NE(advice_on("engine: {heartbeat: {interval: 3s}}\n").find("one lost heartbeat takes a worker down"),
+  EXPECT_NE(advice_on("engine: {heartbeat: {interval: 3s}}\n").find("a single lost heartbeat causes a failover"),
             std::string::npos);
   EXPECT_EQ(advice_on("engine: {heartbeat: {interval: 2500ms}}\n"), "");
 }
@@ -65,7 +76,7 @@ TEST(Lints, workers_should_outlast_an_election) {
 }
 
 TEST(Lints, a_pause_as_long_as_the_interval_replaces_it) {
-  EXPECT_NE(advice_on("engine: {checkpoint: {min_pause: 5s}}\n").find("the interval never applies"), std::string::npos);
+  EXPECT_NE(advice_on("engine: {checkpoint: {min_pause: 5s}}\n").find("the interval has no effect"), std::string::npos);
   EXPECT_EQ(advice_on("engine: {checkpoint: {min_pause: 4s}}\n"), "");
 }
 
@@ -113,9 +124,11 @@ TEST(Lints, the_busiest_task_is_the_one_that_gets_most_records) {
 TEST(Lints, measured_durations_are_held_against_timeout_and_interval) {
   const CheckpointDurations slow{6_s, 16_s};
   const std::string advice = advice_on("", slow);
-  EXPECT_NE(advice.find("checkpoints take up to 16.0 s (p99), and checkpoint.timeout is 30.0 s"), std::string::npos)
+  EXPECT_NE(
+      advice.find("checkpoints take up to 16.0 s (p99), so a small slowdown would exceed checkpoint.timeout (30.0 s)"),
+      std::string::npos)
       << advice;
-  EXPECT_NE(advice.find("they run back to back"), std::string::npos);
+  EXPECT_NE(advice.find("checkpoints run back to back"), std::string::npos);
   EXPECT_EQ(advice_on("", CheckpointDurations{4_s, 15_s}), "");
   EXPECT_EQ(advice_on("engine: {checkpoint: {min_pause: 1s}}\n", CheckpointDurations{6_s, 15_s}), "");
 }
@@ -125,7 +138,7 @@ TEST(Lints, a_fault_that_meets_an_idle_job_is_advised_against) {
     return advice_on("workload: {duration: 20s}\nfaults:\n  - {" + when + ", kill: worker-1, restart_after: 1s}\n");
   };
   const std::string late = killed_at("at: 40s");
-  EXPECT_TRUE(late.starts_with("small.yaml:9:5: advice: F1 starts at 40s, and the last record arrives at 20s")) << late;
+  EXPECT_TRUE(late.starts_with("small.yaml:9:5: advice: fault F1 starts at 40s, but the input ends at 20s")) << late;
   EXPECT_EQ(killed_at("at: 21s"), "") << "records may still be on their way";
   EXPECT_EQ(killed_at("on: {event: checkpoint.completed, nth: 9}"), "");
 }
@@ -138,17 +151,17 @@ TEST(Lints, a_job_without_spare_slots_waits_for_the_machine_that_it_lost) {
   const std::string two = "{count: 2, slots: 2}";
   const std::string waits = advice(two, "power_off: worker-1, restart_after: 20s");
   EXPECT_TRUE(
-      waits.starts_with("small.yaml:9:5: advice: F1 takes 1 of 2 workers away for 20s: those that are left have "
-                        "2 slots and the job needs 4, so that it stands still until enough are back\n"))
+      waits.starts_with("small.yaml:9:5: advice: fault F1 takes down 1 of 2 workers for 20s; the rest have 2 slots and "
+                        "the job needs 4, so the job is down until enough workers return\n"))
       << waits;
-  EXPECT_TRUE(waits.ends_with("raise cluster.workers.count to 3, or cluster.workers.slots to 4\n")) << waits;
-  EXPECT_NE(advice("{count: 4, slots: 1}, zones: [a, b, c]", "kill: 'zone: a', permanent: true").find("count to 6,"),
+  EXPECT_TRUE(waits.ends_with("raise cluster.workers.count to 3 or cluster.workers.slots to 4\n")) << waits;
+  EXPECT_NE(advice("{count: 4, slots: 1}, zones: [a, b, c]", "kill: 'zone: a', permanent: true").find("count to 6 or"),
             std::string::npos)
       << "of five the zone has two";
-  EXPECT_NE(advice(two, "kill: worker-1, restart_after: 2s, permanent: true").find("though it is permanent"),
+  EXPECT_NE(advice(two, "kill: worker-1, restart_after: 2s, permanent: true").find("is marked permanent but ends"),
             std::string::npos);
-  EXPECT_NE(advice(two, "kill: any 1 of owner-of(*), permanent: true").find("away for good"), std::string::npos);
-  EXPECT_NE(advice(two, "partition: worker-2, for: 20s").find("away for 20s"), std::string::npos);
+  EXPECT_NE(advice(two, "kill: any 1 of owner-of(*), permanent: true").find("workers permanently"), std::string::npos);
+  EXPECT_NE(advice(two, "partition: worker-2, for: 20s").find("workers for 20s"), std::string::npos);
   EXPECT_EQ(advice(two, "kill: worker-1, restart_after: 2s"), "");
   EXPECT_EQ(advice(two, "kill: broker-1, restart_after: 20s"), "");
   EXPECT_EQ(advice(two, "kill: worker-*, restart_after: 20s"), "") << "more workers would be killed, too";
@@ -161,8 +174,8 @@ TEST(Lints, a_fault_that_may_strike_an_idle_worker_is_advised_against) {
                      ", restart_after: 9s}\n");
   };
   const std::string idle = advice("any 1 of worker-*");
-  EXPECT_NE(idle.find("F1 may strike a worker that runs no task"), std::string::npos) << idle;
-  EXPECT_NE(idle.find("`any 1 of owner-of(*)` always strikes workers that run some"), std::string::npos) << idle;
+  EXPECT_NE(idle.find("F1 may hit an idle worker"), std::string::npos) << idle;
+  EXPECT_NE(idle.find("use `any 1 of owner-of(*)`"), std::string::npos) << idle;
   EXPECT_EQ(advice("any 1 of owner-of(*)"), "");
   EXPECT_EQ(advice("worker-5"), "") << "whoever names a machine means it";
 }
@@ -173,8 +186,8 @@ TEST(Lints, a_broker_that_is_away_as_long_as_a_recovery_may_take_is_advised_agai
                      fault + "}\n");
   };
   const std::string cut = advice("partition: broker-1, for: 30s");
-  EXPECT_NE(cut.find("F1 takes a broker away for 30s: nobody can read its partitions until it is back, and by then "
-                     "expect.recovery_time.max 30s is over"),
+  EXPECT_NE(cut.find("F1 takes down a broker for 30s; without replicas the job cannot recover within "
+                     "expect.recovery_time.max (30s)"),
             std::string::npos)
       << cut;
   EXPECT_EQ(advice("partition: broker-1, for: 20s"), "");
@@ -196,14 +209,14 @@ TEST(Lints, a_batch_must_not_hold_up_the_heartbeats_of_replicas) {
 
 TEST(Lints, a_request_must_outlast_the_replicas_that_may_be_gone) {
   const std::string cluster = "cluster: {brokers: 5, replicas: 5}\n";
-  EXPECT_NE(advice_on(cluster + "engine: {request: {delivery_timeout: 2s}}\n").find("ask 2 of 5 replicas in vain"),
+  EXPECT_NE(advice_on(cluster + "engine: {request: {delivery_timeout: 2s}}\n").find("while 2 of 5 replicas are down"),
             std::string::npos);
   EXPECT_EQ(advice_on(cluster + "engine: {request: {delivery_timeout: 4s}}\n"), "");
 }
 
 TEST(Lints, a_write_must_outlast_a_dead_replica_that_is_in_sync) {
   const std::string cluster = "cluster: {brokers: {count: 3, replicas: 3, min_in_sync: 2}}\n";
-  EXPECT_NE(advice_on(cluster + "engine: {replication: {max_lag: 3min}}\n").find("for a replica that is gone"),
+  EXPECT_NE(advice_on(cluster + "engine: {replication: {max_lag: 3min}}\n").find("for the lost replica"),
             std::string::npos);
   EXPECT_EQ(advice_on(cluster), "");
 }
@@ -213,15 +226,14 @@ TEST(Lints, a_zone_that_holds_a_quorum_is_not_to_be_lost) {
   const auto advice = [&](const std::string& zones) {
     return advice_on(fault + "cluster: {coordinators: 3, workers: {count: 6}, zones: " + zones + "}\n");
   };
-  EXPECT_NE(advice("[a, b]").find("takes 2 of 3 coordinators away for good"), std::string::npos);
-  EXPECT_EQ(advice("[a, b, c]").find("no quorum"), std::string::npos);
+  EXPECT_NE(advice("[a, b]").find("permanently takes down 2 of 3 coordinators"), std::string::npos);
+  EXPECT_EQ(advice("[a, b, c]").find("quorum"), std::string::npos);
 }
 
 TEST(Lints, a_fault_for_frames_is_told_of_bundles) {
   const std::string fault = "faults: [{at: 1s, drop: {type: channel.frame}, for: 1s}]\n";
   EXPECT_EQ(advice_on(fault), "");
-  EXPECT_NE(advice_on(fault + "engine: {channel: {shared_from: 1}}\n").find("name the type channel.bundle"),
-            std::string::npos);
+  EXPECT_NE(advice_on(fault + "engine: {channel: {shared_from: 1}}\n").find("add channel.bundle"), std::string::npos);
 }
 
 }  // namespace

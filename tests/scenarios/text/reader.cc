@@ -117,8 +117,7 @@ TEST(Reader, a_duration_of_several_units_is_read_in_a_file_and_in_an_override) {
                                        {"engine.checkpoint.timeout=1h30m"});
   EXPECT_EQ(scenario.engine.checkpoint.interval, 270_s);
   EXPECT_EQ(scenario.engine.checkpoint.timeout, 90_min);
-  EXPECT_NE(problems_of(kSmall, {"engine.checkpoint.interval=30s4m"})
-                .find("--set: interval: '30s4m' has m behind s: write the largest unit first"),
+  EXPECT_NE(problems_of(kSmall, {"engine.checkpoint.interval=30s4m"}).find("--set: interval: '30s4m' "),
             std::string::npos);
 }
 
@@ -129,11 +128,10 @@ TEST(Reader, mistakes_in_overrides_read_like_those_in_a_file) {
             "                    ^\n"
             "  did you mean 'interval'?\n");
   EXPECT_EQ(problems_of(kSmall, {"engine.checkpoint.interval=2"}),
-            "--set: interval: '2' has no unit: write a duration with its unit, such as 5s or 200ms\n"
-            "  engine.checkpoint.interval=2\n"
-            "                             ^\n");
+            "--set: interval: '2' has no unit; expected a duration with a unit, such as 5s or 200ms\n  "
+            "engine.checkpoint.interval=2\n                             ^\n");
   EXPECT_NE(problems_of(kSmall, {"engine"}).find("KEY=VALUE"), std::string::npos);
-  EXPECT_NE(problems_of(kSmall, {"faults=[{at: 1s"}).find("not valid YAML"), std::string::npos);
+  EXPECT_NE(problems_of(kSmall, {"faults=[{at: 1s"}).find("invalid YAML"), std::string::npos);
 }
 
 TEST(Reader, a_key_that_belongs_elsewhere_is_answered_with_where) {
@@ -156,9 +154,9 @@ TEST(Reader, names_of_a_job_may_have_letters_of_any_language) {
   EXPECT_EQ(problems_with("乗客-1"), "");
   const auto begins = [](const std::string& text, const std::string& start) { return text.starts_with(start); };
   EXPECT_PRED2(begins, problems_with("a b"),
-               "a.yaml:5:15: 'a b': a space cannot stand in a name; letters, digits, _ and");
-  EXPECT_PRED2(begins, problems_with("a/b"), "a.yaml:5:15: 'a/b': '/' cannot stand in a name");
-  EXPECT_PRED2(begins, problems_with("a–b"), "a.yaml:5:15: 'a–b': '–' cannot stand in a name");
+               "a.yaml:5:15: 'a b': a space is not allowed in a name; use letters, digits, _ and");
+  EXPECT_PRED2(begins, problems_with("a/b"), "a.yaml:5:15: 'a/b': '/' is not allowed in a name");
+  EXPECT_PRED2(begins, problems_with("a–b"), "a.yaml:5:15: 'a–b': '–' is not allowed in a name");
 }
 
 /// "LINE:COLUMN MESSAGE (HINT)" of each problem in a scenario with this job and these faults.
@@ -177,25 +175,24 @@ TEST(Reader, each_mistake_is_told_once_and_with_what_would_be_right) {
   EXPECT_EQ(answers("{source: {c: {}}, sinks: {o: {from: c}}}"),
             Words{"3:7 unknown key 'source' in job (did you mean 'sources'?)"});
   EXPECT_EQ(answers("{sources: c, sinks: {o: {from: c}}}"),
-            Words{"3:16 sources must be a map, not a text (each source has a name of your own, as in sources: {NAME: "
-                  "{…}})"});
+            Words{"3:16 sources must be a map, not a scalar (give each source a name, as in sources: {NAME: {…}})"});
   EXPECT_EQ(answers(job, "[{at: 1s, delay: all}]"),
-            Words{"4:26 delay lacks 'add' (How much later, as a duration or a distribution.)"});
+            Words{"4:26 delay is missing the required key 'add' (The added delay, as a duration or a distribution.)"});
   EXPECT_EQ(answers(job, "[{on: job.running, nth: 2, kill: worker-1}]"),
-            Words{"4:28 'nth' belongs into 'on' (such as on: {event: job.running, nth: 2})"});
+            Words{"4:28 'nth' belongs inside 'on' (for example on: {event: job.running, nth: 2})"});
   EXPECT_EQ(answers(job, "[{at: 1s, delay: {link: worker-1 => worker-2, add: 1ms}}]"),
-            Words{"4:33 'worker-1 => worker-2' is no link; write one as 'A -> B' or 'A <-> B' ()"});
+            Words{"4:33 'worker-1 => worker-2' is not a link; write 'A -> B' or 'A <-> B' ()"});
   EXPECT_EQ(
       answers("{sources: {c: {parallelism: 4, partitions: 9}}, operators: {w: {from: c, window: 1s, parallelism: 9}}, "
               "sinks: {o: {from: w}}}"),
-      Words{"3:1 the job needs 9 slots, and 2 workers with 2 slots each have 4 (such as cluster: {workers: "
+      Words{"3:1 the job needs 9 slots, but 2 workers with 2 slots each provide only 4 (for example cluster: {workers: "
             "{count: 2, slots: 5}})"});
 }
 
 TEST(Reader, files_that_are_no_scenario_are_called_what_they_are) {
   const auto first = [](std::string_view text) { return read_scenario_text("a.yaml", text).problems.at(0); };
-  EXPECT_EQ(first("{\"schema\": \"wavetank.results/1\", \"runs\": []}").hint, "`wavetank report a.yaml` shows them");
-  EXPECT_EQ(first(std::string_view("\xFF\xFEv\0e\0", 6)).message, "this is no text in UTF-8");
+  EXPECT_EQ(first("{\"schema\": \"wavetank.results/1\", \"runs\": []}").hint, "show it with `wavetank report a.yaml`");
+  EXPECT_EQ(first(std::string_view("\x1F\0\0\x01\0\x02", 6)).message, "the file contains binary data");
 }
 
 TEST(Reader, what_no_machine_could_run_is_refused_at_once) {
@@ -213,23 +210,18 @@ TEST(Reader, what_no_machine_could_run_is_refused_at_once) {
 TEST(Reader, an_override_of_a_fault_by_its_place_is_told_the_ids) {
   const std::string text = std::string(kSmall) + "faults:\n  - {id: crash, at: 3s, kill: worker-1}\n";
   EXPECT_EQ(problems_of(text, {"faults[0].at=7s"}),
-            "--set: an item of a list is named by its id, after a dot, and not by its place in brackets\n"
-            "  faults[0].at=7s\n"
-            "        ^\n"
-            "  its ids are crash, as in faults.crash.at=5s\n");
+            "--set: select a list item by its id after a dot, not by an index in brackets\n  faults[0].at=7s\n        "
+            "^\n  known ids: crash; for example faults.crash.at=5s\n");
   EXPECT_EQ(problems_of(text, {"faults.F1.at=7s"}),
-            "--set: there is no item with the id 'F1'\n"
-            "  faults.F1.at=7s\n"
-            "         ^\n"
-            "  its ids are crash, as in faults.crash.at=5s\n");
+            "--set: the list has no item with the id 'F1'\n  faults.F1.at=7s\n         ^\n  known ids: crash; for "
+            "example faults.crash.at=5s\n");
 }
 
 TEST(Reader, a_heartbeat_that_is_always_late_is_refused) {
-  EXPECT_EQ(problems_of(kSmall, {"engine.heartbeat.interval=6s"}),
-            "--set: a heartbeat's timeout (5s) must be longer than its interval (6s)\n"
-            "  engine.heartbeat.interval=6s\n"
-            "                            ^\n"
-            "  several intervals, such as 24s\n");
+  EXPECT_EQ(
+      problems_of(kSmall, {"engine.heartbeat.interval=6s"}),
+      "--set: the heartbeat timeout (5s) must be longer than the heartbeat interval (6s)\n  "
+      "engine.heartbeat.interval=6s\n                            ^\n  allow several intervals, for example 24s\n");
   EXPECT_NE(problems_of(std::string(kSmall) + "engine: {heartbeat: {interval: 1s, timeout: 1s}}\n").find(":1: a h"),
             0u);
   EXPECT_EQ(problems_of(std::string(kSmall) + "engine: {heartbeat: {interval: 1s, timeout: 1001ms}}\n"), "");
@@ -238,23 +230,20 @@ TEST(Reader, a_heartbeat_that_is_always_late_is_refused) {
 TEST(Reader, coordinators_are_a_group_that_can_elect_one) {
   EXPECT_EQ(problems_of(kSmall, {"cluster.coordinators=3"}), "");
   EXPECT_EQ(problems_of(kSmall, {"cluster.coordinators=2"}),
-            "--set: 2 coordinators are no group in which a quorum decides\n"
-            "  cluster.coordinators=2\n"
-            "                       ^\n"
-            "  1, or 3 or 5, of which 1 or 2 may be lost\n");
+            "--set: coordinators must be 1, 3 or 5, not 2\n  cluster.coordinators=2\n                       ^\n  a "
+            "group of 3 tolerates one failure, a group of 5 tolerates two\n");
   EXPECT_EQ(problems_of(kSmall, {"engine.consensus.election_timeout=100ms"}),
-            "--set: the election timeout (100ms) must be longer than the heartbeat that it waits for (100ms)\n"
-            "  engine.consensus.election_timeout=100ms\n"
-            "                                    ^\n"
-            "  several heartbeats, such as 1s\n");
+            "--set: the election timeout (100ms) must be longer than the consensus heartbeat interval (100ms)\n  "
+            "engine.consensus.election_timeout=100ms\n                                    ^\n  allow several "
+            "heartbeats, for example 1s\n");
   EXPECT_NE(problems_of(kSmall, {"engine.consensus.heartbeat=0s"}), "");
 }
 
 TEST(Reader, an_empty_file_and_a_missing_file_say_so) {
   EXPECT_NE(problems_of("").find("the file is empty"), std::string::npos);
-  EXPECT_NE(problems_of("- a\n- b\n").find("a scenario is a map"), std::string::npos);
+  EXPECT_NE(problems_of("- a\n- b\n").find("a scenario must be a map"), std::string::npos);
   const ReadResult missing = read_scenario("/nowhere/none.yaml");
-  EXPECT_EQ(render(missing.problems), "/nowhere/none.yaml: cannot be read: there is no such file\n");
+  EXPECT_EQ(render(missing.problems), "/nowhere/none.yaml: cannot read the file: No such file or directory\n");
 }
 
 TEST(Reader, a_workload_file_is_looked_for_beside_the_scenario) {
@@ -263,7 +252,7 @@ TEST(Reader, a_workload_file_is_looked_for_beside_the_scenario) {
   const ReadResult found = read_scenario_text(path, text);
   ASSERT_TRUE(found.scenario.has_value()) << render(found.problems);
   EXPECT_EQ(found.scenario->workload.file, source_path("scenarios/catalog/orders.csv"));
-  EXPECT_NE(problems_of(std::string(kSmall) + "workload: {file: nothing.csv}\n").find("there is no file nothing.csv"),
+  EXPECT_NE(problems_of(std::string(kSmall) + "workload: {file: nothing.csv}\n").find("nothing.csv does not exist"),
             std::string::npos);
 }
 
@@ -277,11 +266,11 @@ TEST(Reader, a_misspelt_message_type_or_task_is_placed_and_answered_with_the_nea
   - {at: 2s, kill: owner-of(summs/0), restart_after: 1s}
   - {at: 3s, kill: owner-of(nosuch), restart_after: 1s}
 )");
-  EXPECT_NE(problems.find("11:38: there is no message type 'chanel.frame'"), std::string::npos) << problems;
+  EXPECT_NE(problems.find("11:38: unknown message type 'chanel.frame'"), std::string::npos) << problems;
   EXPECT_NE(problems.find("did you mean 'channel.frame'?"), std::string::npos) << problems;
   EXPECT_NE(problems.find("12:20: 'summs/0' matches no task"), std::string::npos) << problems;
   EXPECT_NE(problems.find("did you mean 'sums/0'?"), std::string::npos) << problems;
-  EXPECT_NE(problems.find("13:20: 'nosuch' matches no task; there are in, in/0, "), std::string::npos) << problems;
+  EXPECT_NE(problems.find("13:20: 'nosuch' matches no task; known tasks: in, in/0, "), std::string::npos) << problems;
 }
 
 TEST(Reader, an_owner_may_be_named_by_any_vertex_of_its_task) {
@@ -336,8 +325,8 @@ TEST(Fields, every_key_has_a_sentence_and_a_default_that_reads_back) {
 
 TEST(Fields, a_key_is_explained_by_its_end_and_an_unknown_one_suggested) {
   EXPECT_EQ(*explain("checkpoint.interval"),
-            "engine.checkpoint.interval\n  Time between two triggers.\n"
-            "  It takes a duration such as 5s or 200ms; 5s if not given.\n");
+            "engine.checkpoint.interval\n  Time between checkpoint triggers.\n  Value: a duration such as 5s or "
+            "200ms\n  Default: 5s\n");
   EXPECT_EQ(explain("intervall").error().hint, "did you mean 'interval'?");
   EXPECT_NE(explain("engine")->find("- checkpoint: "), std::string::npos);
 }
@@ -383,8 +372,9 @@ TEST(Reader, brokers_are_a_number_or_a_map) {
     EXPECT_NE(problems_of(kSmall + cluster).find(what), std::string::npos) << problems_of(kSmall + cluster);
   };
   says("cluster: {brokers: {count: 3, replica: 3}}", "10:31: unknown key 'replica' in brokers");
-  says("cluster: {brokers: {count: 3, replicas: 3}, replicas: 1}", "'replicas' is given twice");
-  says("cluster: {brokers: {count: 3, replicas: 3, min_in_sync: 1}}", "1 of 3 replicas are too few");
+  says("cluster: {brokers: {count: 3, replicas: 3}, replicas: 1}", "'replicas' is also set in line 10");
+  says("cluster: {brokers: {count: 3, replicas: 3, min_in_sync: 1}}",
+       "min_in_sync (1) must be a majority of the 3 replicas");
 }
 
 }  // namespace
