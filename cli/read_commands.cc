@@ -11,16 +11,17 @@
 #include "scenarios/run/trace/trace_difference.h"
 #include "scenarios/text/fields.h"
 #include "scenarios/text/lints.h"
+#include "scenarios/text/utilisation.h"
 #include "scenarios/text/vocabulary.h"
 #include "scenarios/tuning/figures.h"
 
 namespace wavetank::cli {
 namespace {
 
-/// "; the busiest task will be busy for 61 % of the time", where it has any work to speak of.
+/// "; the busiest task needs 61 % of a core", or "" for a negligible load.
 std::string busiest_task(const scenarios::Scenario& scenario) {
-  const uint32_t percent = scenarios::utilisation_percent(scenario);
-  return percent == 0 ? "" : fmt::format("; the busiest task will be busy for {} % of the time", percent);
+  const scenarios::Utilisation load = scenarios::utilisation_of(scenario);
+  return load.percent() == 0 ? "" : "; " + scenarios::describe(load);
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "engine/operators/log_sink.h"
 #include "scenarios/text/document.h"
 #include "scenarios/text/extends.h"
+#include "scenarios/text/utilisation.h"
 
 namespace wavetank::scenarios {
 namespace {
@@ -180,20 +181,19 @@ class Linter {
   }
 
   void there_is_headroom() {
-    const uint32_t percent = utilisation_percent(scenario_);
+    const Utilisation load = utilisation_of(scenario_);
+    const uint32_t percent = load.percent();
     if (percent <= kTargetPercent) return;
+    const char* const remedy =
+        load.limited_by_cores() ? "raise cluster.workers.cores or cluster.workers.count" : "raise the parallelism";
     if (percent >= 100)
-      return advise("workload.rate",
-                    fmt::format("the busiest task needs {} % of a core for the offered load: the job falls behind and "
-                                "never catches up",
-                                percent),
-                    "lower workload.rate, raise the parallelism, or correct engine.costs");
+      return advise("workload.rate", describe(load) + ", so the job falls behind and never catches up",
+                    fmt::format("{}, lower workload.rate, or correct engine.costs", remedy));
     const Duration minute = 60_s;
     advise("workload.rate",
-           fmt::format("the busiest task needs {} % of a core for the offered load: catching up takes lag / (capacity "
-                       "- rate), so a minute's outage costs about {} more",
-                       percent, for_people(minute * percent / (100 - percent))),
-           fmt::format("leave headroom: raise the parallelism until it needs {} % or less", kTargetPercent));
+           fmt::format("{}, so catching up after a one-minute outage takes about {}", describe(load),
+                       for_people(minute * percent / (100 - percent))),
+           fmt::format("{} until the load is {} % or less", remedy, kTargetPercent));
   }
 
   void the_timeout_leaves_room() {

@@ -117,7 +117,7 @@ TEST(Reader, a_duration_of_several_units_is_read_in_a_file_and_in_an_override) {
                                        {"engine.checkpoint.timeout=1h30m"});
   EXPECT_EQ(scenario.engine.checkpoint.interval, 270_s);
   EXPECT_EQ(scenario.engine.checkpoint.timeout, 90_min);
-  EXPECT_NE(problems_of(kSmall, {"engine.checkpoint.interval=30s4m"}).find("--set: interval: '30s4m' "),
+  EXPECT_NE(problems_of(kSmall, {"engine.checkpoint.interval=30s4m"}).find("--set: interval: '30s4m' has m after s"),
             std::string::npos);
 }
 
