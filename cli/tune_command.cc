@@ -1,5 +1,6 @@
 // `wavetank tune`: which setting of a scenario loses least, found by simulation.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -12,6 +13,7 @@
 #include "cli/interruption.h"
 #include "cli/output.h"
 #include "cli/tune_progress.h"
+#include "env/escape.h"
 #include "reports/page/page.h"
 #include "reports/tune_json.h"
 #include "reports/tune_terminal.h"
@@ -36,7 +38,7 @@ std::string scenario_file(const Request& request) {
   fmt::print(stderr, "{}", scenarios::render(found.problems));
   if (!found.problems.empty()) return {};
   if (found.files.size() == 1) return found.files.front();
-  fmt::print(stderr, "wavetank: tune takes one scenario, not {}\n", found.files.size());
+  fmt::print(stderr, "wavetank: tune takes exactly one scenario, but {} were given\n", found.files.size());
   return {};
 }
 
@@ -83,12 +85,15 @@ std::vector<std::string> advice(const std::string& file, const Tuning& tuning) {
   if (read.scenario)
     for (const scenarios::Problem& problem : scenarios::job_lints(*read.scenario, durations))
       sentences.push_back(fmt::format("{}; {}.", problem.message, problem.hint));
+  if (read.scenario && !read.scenario->not_simulated.empty())
+    sentences.push_back(fmt::format("Not simulated: {}.", fmt::join(read.scenario->not_simulated, "; ")));
   return sentences;
 }
 
 bool refused(const PlannedTune& planned) {
   fmt::print(stderr, "{}", scenarios::render(planned.problems));
-  for (const std::string& complaint : planned.complaints) fmt::print(stderr, "wavetank: {}\n", complaint);
+  for (const std::string& complaint : planned.complaints)
+    fmt::print(stderr, "wavetank: {}\n", escape::terminal(complaint));
   return !planned.plan;
 }
 
@@ -133,7 +138,10 @@ int tune_scenario(const Request& request) {
   tuning.date = date_of_run();
   if (dates_are_fixed()) tuning.wall_time = {};
   std::ranges::move(advice(file, tuning), std::back_inserter(tuning.notes));
-  say(reports::render_tuning(tuning, {.color = colors(request)}), columns(request));
+  // Only sentences are wrapped: a broken line of configuration could not be pasted.
+  say(reports::render_tuning(tuning,
+                             {.color = colors(request), .verbose = request.verbose, .columns = columns(request)}),
+      0);
   const bool json = request.tune.json.empty() || write_or_complain(request.tune.json, reports::to_json(tuning));
   const bool html =
       request.tune.html.empty() || write_or_complain(request.tune.html, reports::html_page(tuning, version_line()));

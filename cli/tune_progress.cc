@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "env/escape.h"
 #include "reports/ink.h"
 
 namespace wavetank::cli {
@@ -17,17 +18,18 @@ constexpr Duration kLineInterval = 30_s;
 }  // namespace
 
 std::string progress_text(const TuneStep& step) {
-  std::string text = fmt::format("{}: {} of {}", step.what, step.finished, reports::counted(step.planned, "world"));
+  std::string text =
+      fmt::format("{}: {} of {}", step.what, step.finished, reports::counted(step.planned, "simulation"));
   // Less than a second starts no world; those under way still come to their end.
-  if (step.most && *step.most < 1_s) return text + ", and the budget is spent";
+  if (step.most && *step.most < 1_s) return text + "; the budget has run out";
   if (step.then && step.finished > 0) {
     const Duration each = step.elapsed / static_cast<int64_t>(step.finished);
     Duration left = each * static_cast<int64_t>(step.planned - step.finished) + *step.then;
     if (step.most) left = std::min(left, *step.most);
-    text += fmt::format("; the answer in about {}", for_people(left));
+    text += fmt::format("; about {} left", for_people(left));
     if (step.most && *step.most > left) text += fmt::format(", at most {}", for_people(*step.most));
   } else if (step.most) {
-    text += fmt::format("; the answer in at most {}", for_people(*step.most));
+    text += fmt::format("; at most {} left", for_people(*step.most));
   }
   return text;
 }
@@ -45,7 +47,7 @@ void TuneProgress::progress(const TuneStep& step) {
 
 void TuneProgress::advise(const std::string& sentence) {
   clear();
-  fmt::print(out_, "advice: {}\n", sentence);
+  fmt::print(out_, "note: {}\n", escape::terminal(sentence));
 }
 
 void TuneProgress::clear() {

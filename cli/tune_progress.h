@@ -9,7 +9,7 @@
 
 namespace wavetank::cli {
 
-/// "8 failures of 5 candidates: 12 of 40 worlds; the answer in about 90 s, at most 200 s".
+/// "simulating 8 failures for 5 candidates: 12 of 40 simulations; about 90 s left, at most 200 s".
 std::string progress_text(const scenarios::tuning::TuneStep& step);
 
 /// Writes to `out`, which it does not own.

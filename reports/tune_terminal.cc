@@ -1,12 +1,17 @@
-// A tuning on a terminal: table, curve, answer, how far it can be trusted, and what to paste.
+// A tuning on a terminal: table, recommendation, sensitivity, and the lines to paste.
 #include "reports/tune_terminal.h"
 
-#include <algorithm>
-#include <cmath>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include <algorithm>
+#include <numeric>
+
+#include "env/escape.h"
 #include "reports/ink.h"
 #include "reports/tune_text.h"
 #include "reports/words.h"
+#include "reports/wrapped.h"
 
 namespace wavetank::reports {
 namespace {
@@ -19,186 +24,230 @@ using scenarios::tuning::SensitivityRow;
 using scenarios::tuning::Tuning;
 using scenarios::tuning::Unit;
 
-std::string in_one_line(const std::vector<std::string>& values) { return fmt::format("{}", fmt::join(values, " ")); }
+constexpr size_t kTuningColumns = 100;
+/// Columns that give way until the table fits, the first ones first.
+constexpr std::string_view kOptionalColumns[] = {"overhead", "downtime", "latency p99"};
+/// Columns that only the verbose table has.
+constexpr std::string_view kVerboseColumns[] = {"rework", "checkpoint", "simulations"};
 
-using Row = std::vector<std::string>;
-
-Row header(const Tuning& tuning) {
-  Row row{""};
-  for (const auto& parameter : tuning.parameters) row.push_back(short_name(parameter));
-  const Row columns = candidate_columns(tuning);
-  row.insert(row.end(), columns.begin(), columns.end());
-  return row;
+std::string in_one_line(const std::vector<std::string>& values) {
+  return escape::terminal(fmt::format("{}", fmt::join(values, " ")));
 }
 
-Row row_of(const Tuning& tuning, size_t place) {
-  const Candidate& candidate = tuning.candidates[place];
-  Row row{std::string(candidate_mark(tuning, place))};
-  row.insert(row.end(), candidate.values.begin(), candidate.values.end());
-  if (candidate.metrics.empty()) {
-    row.push_back(candidate.trouble.empty() ? "not measured" : candidate.trouble);
-    return row;
-  }
-  const Row cells = candidate_cells(tuning, candidate);
-  row.insert(row.end(), cells.begin(), cells.end());
-  return row;
-}
-
-std::string table(const Tuning& tuning, const Ink& ink) {
-  std::vector<Row> rows{header(tuning)};
-  for (size_t i = 0; i < tuning.candidates.size(); ++i) rows.push_back(row_of(tuning, i));
-  std::vector<size_t> widths(rows.front().size(), 1);
-  for (const Row& row : rows)
-    for (size_t i = 0; i < row.size() && row.size() == widths.size(); ++i)
-      widths[i] = std::max(widths[i], width_of(row[i]));
-  for (const Row& row : rows)
-    for (size_t i = 0; i <= tuning.parameters.size(); ++i) widths[i] = std::max(widths[i], width_of(row[i]));
-  std::string text;
-  for (const Row& row : rows) {
-    std::string line;
-    for (size_t i = 0; i < row.size(); ++i) line += (i == 0 ? "" : "  ") + padded(row[i], widths[i]);
-    line.erase(line.find_last_not_of(' ') + 1);
-    const bool best = row.front() == "→";
-    text += (&row == &rows.front() ? ink.faint(line) : best ? ink.strong(line) : line) + "\n";
-  }
-  return text;
-}
-
-/// The objective over the candidates as a line of blocks, by its logarithm; × where nothing could be measured.
-std::string sparkline(const Tuning& tuning) {
-  static constexpr const char* kBlocks[] = {"▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"};
-  double low = 0;
-  double high = 0;
-  for (const Candidate& candidate : tuning.candidates) {
-    if (!(candidate.objective.value > 0)) continue;
-    low = low == 0 ? candidate.objective.value : std::min(low, candidate.objective.value);
-    high = std::max(high, candidate.objective.value);
-  }
-  if (!(high > low) || tuning.parameters.size() != 1) return {};
-  std::string line;
-  for (const Candidate& candidate : tuning.candidates) {
-    if (!(candidate.objective.value > 0)) {
-      line += "×";
-      continue;
+/// The table of candidates, header first. A candidate without figures has only its mark, its values and a remark.
+class CandidateTable {
+ public:
+  explicit CandidateTable(const Tuning& tuning) : leading_(tuning.parameters.size() + 1), rows_{{""}} {
+    for (const auto& parameter : tuning.parameters) rows_[0].push_back(escape::terminal(short_name(tuning, parameter)));
+    for (const std::string& name : candidate_columns(tuning)) rows_[0].push_back(escape::terminal(name));
+    for (size_t i = 0; i < tuning.candidates.size(); ++i) {
+      const Candidate& candidate = tuning.candidates[i];
+      Row& row = rows_.emplace_back(Row{std::string(candidate_mark(tuning, i))});
+      for (const std::string& value : candidate.values) row.push_back(escape::terminal(value));
+      row.resize(leading_);
+      if (candidate.metrics.empty())
+        row.emplace_back(candidate.fate == Candidate::Fate::kBroken ? "rejected" : "not measured");
+      else
+        std::ranges::move(candidate_cells(tuning, candidate), std::back_inserter(row));
     }
-    const double part = std::log(candidate.objective.value / low) / std::log(high / low);
-    line += kBlocks[std::min(static_cast<size_t>(part * 8), size_t{7})];
   }
-  return fmt::format("{} {} {}   (from {} to {})\n", in_one_line(tuning.candidates.front().values), line,
-                     in_one_line(tuning.candidates.back().values), in_words(tuning.objective_unit, low),
-                     in_words(tuning.objective_unit, high));
-}
 
-std::string section(const Ink& ink, std::string_view title) { return "\n" + ink.strong(title) + "\n"; }
-
-/// Why there is nothing to choose: said before anything else.
-std::string refusal(const Tuning& tuning, const Ink& ink) {
-  std::string text = ink.bad("No recommendation") + "\n";
-  for (const std::string& sentence : tuning.recommendation.words) text += fmt::format("  {}\n", sentence);
-  return text + "\n";
-}
-
-std::string answer(const Tuning& tuning, const Ink& ink) {
-  const auto& recommendation = tuning.recommendation;
-  std::string text = section(ink, "Recommendation");
-  for (const std::string& sentence : recommendation.words) text += fmt::format("  {}\n", sentence);
-  for (const LimitCheck& limit : recommendation.fresh.limits) {
-    const auto [word, tone] = limit_word(limit);
-    text += fmt::format("  {}: {} ({})\n", ink.toned(tone, word), limit.text, limit.reason);
+  /// Removes a column other than the objective's.
+  void remove(std::string_view name) {
+    const auto found = std::find(rows_[0].begin() + static_cast<std::ptrdiff_t>(leading_) + 1, rows_[0].end(), name);
+    if (found == rows_[0].end()) return;
+    const std::ptrdiff_t column = found - rows_[0].begin();
+    for (Row& row : rows_)
+      if (std::ssize(row) > column) row.erase(row.begin() + column);
   }
-  if (const std::string again = measured_again(tuning); !again.empty()) text += ink.faint("  " + again) + "\n";
-  if (const std::string apart = separation(tuning); !apart.empty()) text += ink.faint("  " + apart) + "\n";
-  return text;
-}
+  size_t width() const {
+    const std::vector<size_t> all = widths();
+    return std::accumulate(all.begin(), all.end(), 2 * (all.size() - 1));
+  }
+  std::string text(const Ink& ink) const {
+    const std::vector<size_t> all = widths();
+    std::string text;
+    for (const Row& row : rows_) {
+      std::string line;
+      for (size_t i = 0; i < row.size(); ++i) line += (i == 0 ? "" : "  ") + padded(row[i], all[i]);
+      line.erase(line.find_last_not_of(' ') + 1);
+      if (&row == &rows_.front()) line = ink.faint(line);
+      text += (row.front() == "→" ? ink.strong(line) : line) + "\n";
+    }
+    return text;
+  }
+
+ private:
+  using Row = std::vector<std::string>;
+
+  std::vector<size_t> widths() const {
+    std::vector<size_t> all(rows_.front().size(), 1);
+    for (const Row& row : rows_)
+      for (size_t i = 0; i < row.size(); ++i) all[i] = std::max(all[i], width_of(row[i]));
+    return all;
+  }
+
+  size_t leading_;
+  std::vector<Row> rows_;
+};
 
 /// What would be best at other costs, and what the recommendation would then lose against it.
 std::string best_then(const Tuning& tuning, const SensitivityRow& row) {
-  if (row.values.empty()) return "no setting would keep its limits";
+  if (row.values.empty()) return tuning.limits.empty() ? "no candidate keeps up" : "no candidate meets the limits";
   const std::string best = in_one_line(row.values);
-  if (!tuning.recommendation.given)
-    return fmt::format("{} would be best{}", best, tuning.limits.empty() ? "" : ", and keep the limits");
-  if (row.values == tuning.candidates[tuning.recommendation.candidate].values) return best + " stays best";
-  const bool lost = tuning.objective == "capacity_lost";
+  if (!tuning.recommendation.given) return best + " is best";
+  const std::vector<std::string>& chosen = tuning.candidates[tuning.recommendation.candidate].values;
+  if (row.values == chosen) return best + " stays best";
   const std::string more = in_words(tuning.objective_unit, row.regret);
-  const std::string recommended = in_one_line(tuning.candidates[tuning.recommendation.candidate].values);
-  if (row.over_limit) return fmt::format("{} is best; {} would break a limit", best, recommended);
-  if (row.regret <= 0 || more.starts_with("0 ")) return best + " is as good";
-  return fmt::format("{} is best; {} would {} {}{} more", best, recommended, lost ? "lose" : "have", more,
-                     lost ? " of capacity" : "");
+  if (row.over_limit) return fmt::format("{} is best; {} violates a limit", best, in_one_line(chosen));
+  if (row.regret <= 0 || more.starts_with("0 ")) return best + " is equally good";
+  return fmt::format("{} is best; {} is worse by {}", best, in_one_line(chosen), more);
 }
 
-std::string row_text(const Tuning& tuning, const SensitivityRow& row) {
-  const std::string what =
-      row.cost == "your figures" ? "with your figures" : fmt::format("{} × {:g}", row.cost, row.factor);
-  return fmt::format("  {}  {}{}\n", padded(what, 25), best_then(tuning, row), near_capacity(row));
-}
+class TuningReport {
+ public:
+  TuningReport(const Tuning& tuning, const TerminalOptions& options)
+      : tuning_(tuning),
+        recommendation_(tuning.recommendation),
+        ink_(options.color),
+        verbose_(options.verbose),
+        columns_(options.columns == 0 ? kTuningColumns : std::min(options.columns, kTuningColumns)) {}
 
-std::string trust(const Tuning& tuning, const Ink& ink) {
-  if (tuning.sensitivity.empty()) return {};
-  std::string text = section(ink, "If costs are not as simulated");
-  text += ink.faint("  An interval says how sure the simulation is of itself, and nothing of a wrong table of costs.") +
-          "\n";
-  for (const SensitivityRow& row : tuning.sensitivity) text += row_text(tuning, row);
-  text += ink.faint(fmt::format("  ({})", tuning.sensitivity_method)) + "\n";
-  for (const auto& row : tuning.calibration)
-    text += fmt::format("  {} {}: measured {}, simulated {}{}\n", row.far ? ink.bad("✗") : ink.good("✓"), row.figure,
-                        in_words(row.unit, row.measured), in_words(row.unit, row.simulated),
-                        row.far ? ": more than a quarter apart; correct engine.costs or the workload" : "");
-  if (tuning.calibration.empty())
-    text += "  Tell what you measured: --measured checkpoint_duration=12s,state=200GB,restart=40s\n";
-  return text;
-}
-
-std::string closed_forms(const Tuning& tuning, const Ink& ink) {
-  const auto& forms = tuning.closed_forms;
-  if (!forms.applicable) return {};
-  std::string text = section(ink, "Closed forms, from what was measured");
-  const auto seconds = [](double value) { return in_words(Unit::kSeconds, value); };
-  text += fmt::format("  a checkpoint costs {}, a failure every {}, running again after {}\n",
-                      seconds(forms.checkpoint_cost), seconds(forms.mtbf), seconds(forms.restart));
-  text += fmt::format("  optimum: Young {}, Daly {}, exact expectation {}\n", seconds(forms.young), seconds(forms.daly),
-                      seconds(forms.exact));
-  for (size_t i = 0; i < tuning.candidates.size() && i < forms.curve.size(); ++i) {
-    const Candidate& candidate = tuning.candidates[i];
-    const auto* lost = find_metric(candidate, "capacity_lost");
-    if (lost == nullptr) continue;
-    text += fmt::format("  {}  exact {}  simulated {}\n", padded(in_one_line(candidate.values), 8),
-                        padded(in_words(Unit::kShare, forms.curve[i].value), 8),
-                        with_interval(Unit::kShare, lost->estimate));
+  std::string render() && {
+    heading();
+    if (!recommendation_.given) {
+      text_ += "\n" + ink_.bad("No recommendation") + "\n";
+      sentences(recommendation_.words);
+    }
+    table();
+    if (recommendation_.given) answer();
+    calibration();
+    sensitivity();
+    if (verbose_) closed_forms();
+    if (!tuning_.notes.empty()) section("Notes");
+    sentences(tuning_.notes);
+    lines_to_paste("Scenario settings", recommendation_.engine_lines);
+    lines_to_paste(flink_title(tuning_), recommendation_.flink_lines);
+    text_ += fmt::format("\n{}, ", counted(tuning_.runs, "simulation"));
+    if (tuning_.wall_time > Duration{}) text_ += fmt::format("{} wall time, ", for_people(tuning_.wall_time));
+    text_ += fmt::format("seed {}\n", tuning_.seed);
+    return std::move(text_);
   }
-  for (const std::string& sentence : forms.partings) text += fmt::format("  - {}\n", sentence);
-  return text;
-}
 
-std::string lines_to_paste(const Tuning& tuning, const Ink& ink) {
-  std::string text = section(ink, "For a scenario");
-  for (const std::string& line : tuning.recommendation.engine_lines) text += fmt::format("  {}\n", line);
-  if (tuning.recommendation.flink_lines.empty()) return text;
-  text += section(ink, "For Flink");
-  for (const std::string& line : tuning.recommendation.flink_lines) text += fmt::format("  {}\n", line);
-  return text;
-}
+ private:
+  void line(const std::string& text) { text_ += wrapped(text + "\n", columns_); }
+  void section(std::string_view title) { text_ += "\n" + ink_.strong(escape::terminal(title)) + "\n"; }
+  void sentences(const std::vector<std::string>& all) {
+    for (const std::string& sentence : all) line("  - " + escape::terminal(sentence));
+  }
+
+  void heading() {
+    std::string goal = ": minimise " + tuning_.objective;
+    if (!tuning_.limits.empty()) goal += fmt::format(", subject to {}", fmt::join(tuning_.limits, ", "));
+    line(ink_.strong(escape::terminal(tuning_.scenario)) + escape::terminal(goal));
+    line("Failures: " + escape::terminal(tuning_.failure_model));
+    if (!tuning_.pause_model.empty()) line("GC pauses: " + escape::terminal(tuning_.pause_model));
+  }
+
+  void table() {
+    CandidateTable table(tuning_);
+    if (!verbose_) {
+      for (const std::string_view name : kVerboseColumns) table.remove(name);
+      for (const std::string_view name : kOptionalColumns)
+        if (table.width() > columns_) table.remove(name);
+    }
+    text_ += "\n" + table.text(ink_);
+    static constexpr std::pair<std::string_view, std::string_view> kMarks[] = {
+        {"→", "recommended"}, {"≈", "about as good"}, {"?", "limit undecided"}, {"✗", "rejected"}};
+    std::string legend;
+    for (const auto& [mark, meaning] : kMarks) {
+      bool used = false;
+      for (size_t i = 0; i < tuning_.candidates.size(); ++i) used |= candidate_mark(tuning_, i) == mark;
+      if (used) legend += fmt::format("{} {}, ", mark, meaning);
+    }
+    if (std::ranges::any_of(tuning_.candidates, [](const Candidate& one) { return !one.metrics.empty(); }))
+      line(ink_.faint("   " + legend + "(95 % confidence interval)"));
+  }
+
+  void answer() {
+    section("Recommendation");
+    sentences(recommendation_.words);
+    if (verbose_ && was_measured_again(tuning_)) sentences({measured_again(tuning_)});
+    if (const std::string apart = separation(tuning_); !apart.empty() && (verbose_ || !recommendation_.separated))
+      sentences({apart});
+    for (const LimitCheck& limit : recommendation_.fresh.limits) {
+      const auto [word, tone] = limit_word(limit);
+      line(fmt::format("  {}: {} ({})", ink_.toned(tone, word), escape::terminal(limit.text),
+                       escape::terminal(limit.reason)));
+    }
+  }
+
+  void calibration() {
+    if (!tuning_.calibration.empty()) section("Compared with your measurements");
+    for (const auto& row : tuning_.calibration)
+      line(fmt::format("  {} {}: measured {}, simulated {}{}", row.far ? ink_.bad("✗") : ink_.good("✓"),
+                       escape::terminal(row.figure), in_words(row.unit, row.measured),
+                       in_words(row.unit, row.simulated), row.far ? " (over 25 % apart; adjust the scenario)" : ""));
+  }
+
+  /// Unless verbose, only the rows that change the outcome.
+  void sensitivity() {
+    if (tuning_.sensitivity.empty()) return;
+    section("If the real costs differ (estimated)");
+    size_t unchanged = 0;
+    for (const SensitivityRow& row : tuning_.sensitivity) {
+      const std::string outcome = best_then(tuning_, row);
+      const bool same = recommendation_.given ? outcome.ends_with("stays best") || outcome.ends_with("equally good")
+                                              : row.values.empty();
+      if (same && !verbose_) {
+        ++unchanged;
+        continue;
+      }
+      line(fmt::format("  {}  {}{}", padded(escape::terminal(sensitivity_case(row)), 25), outcome, near_capacity(row)));
+    }
+    if (unchanged == tuning_.sensitivity.size())
+      line(fmt::format("  The outcome is the same in all {} cases (--verbose lists them).", unchanged));
+    else if (unchanged > 0)
+      line(fmt::format("  The outcome is the same in {} (--verbose lists them).", counted(unchanged, "other case")));
+  }
+
+  void closed_forms() {
+    const auto& forms = tuning_.closed_forms;
+    if (!forms.applicable) return;
+    section("Analytical optimum");
+    const auto seconds = [](double value) { return in_words(Unit::kSeconds, value); };
+    line(fmt::format("  Inputs: checkpoint cost {}, mean time between failures {}, downtime {}",
+                     seconds(forms.checkpoint_cost), seconds(forms.mtbf), seconds(forms.restart)));
+    line(fmt::format("  Optimal interval: Young {}, Daly {}, exact formula {}", seconds(forms.young),
+                     seconds(forms.daly), seconds(forms.exact)));
+    for (size_t i = 0; i < tuning_.candidates.size() && i < forms.curve.size(); ++i) {
+      const Candidate& candidate = tuning_.candidates[i];
+      const auto* lost = find_metric(candidate, "capacity_lost");
+      if (lost == nullptr) continue;
+      line(fmt::format("  {}  capacity lost: formula {}  simulated {}", padded(in_one_line(candidate.values), 8),
+                       padded(in_words(Unit::kShare, forms.curve[i].value), 8),
+                       with_interval(Unit::kShare, lost->estimate)));
+    }
+    sentences(forms.partings);
+  }
+
+  void lines_to_paste(std::string_view title, const std::vector<std::string>& lines) {
+    if (!lines.empty()) section(title);
+    for (const std::string& one : lines) text_ += fmt::format("  {}\n", escape::terminal(one));
+  }
+
+  const Tuning& tuning_;
+  const scenarios::tuning::Recommendation& recommendation_;
+  Ink ink_;
+  bool verbose_;
+  size_t columns_;
+  std::string text_;
+};
 
 }  // namespace
 
 std::string render_tuning(const Tuning& tuning, const TerminalOptions& options) {
-  const Ink ink(options.color);
-  std::string text = ink.strong(tuning.scenario) + fmt::format(": least {}", tuning.objective);
-  if (!tuning.limits.empty()) text += fmt::format(", subject to {}", fmt::join(tuning.limits, ", "));
-  if (tuning.candidates.size() > 1) text += "; of equals the one that recovers first";
-  text += fmt::format("\n{}\n\n", tuning.failure_model);
-  if (!tuning.recommendation.given) text += refusal(tuning, ink);
-  text += table(tuning, ink);
-  if (const std::string line = sparkline(tuning); !line.empty()) text += "\n  " + line;
-  if (tuning.recommendation.given) text += answer(tuning, ink);
-  text += closed_forms(tuning, ink) + trust(tuning, ink);
-  if (tuning.recommendation.given) text += lines_to_paste(tuning, ink);
-  if (!tuning.notes.empty()) text += section(ink, "Notes");
-  for (const std::string& sentence : tuning.notes) text += fmt::format("  {}\n", sentence);
-  text += fmt::format("\n{} worlds, ", tuning.runs);
-  if (tuning.wall_time > Duration{}) text += fmt::format("{} of wall time, ", for_people(tuning.wall_time));
-  text += fmt::format("seed {}\n", tuning.seed);
-  return text;
+  return TuningReport(tuning, options).render();
 }
 
 }  // namespace wavetank::reports

@@ -35,6 +35,12 @@ std::string value_of(const Candidate& candidate, const char* name) {
   return metric == nullptr ? "–" : in_words(metric->unit, metric->estimate.value);
 }
 
+bool tunes_heartbeats(const Tuning& tuning) {
+  return std::ranges::any_of(tuning.parameters, [](const auto& parameter) {
+    return parameter.key.starts_with("engine.heartbeat.") || parameter.key.starts_with("failures.pauses.");
+  });
+}
+
 }  // namespace
 
 std::string with_interval(Unit unit, const Estimate& estimate) { return in_words(unit, estimate, "–"); }
@@ -61,29 +67,51 @@ std::string_view candidate_mark(const Tuning& tuning, size_t place) {
 }
 
 std::vector<std::string> candidate_columns(const Tuning& tuning) {
-  return {tuning.objective == "capacity_lost" ? "capacity lost" : tuning.objective,
-          "overhead",
-          "downtime",
-          "rework",
-          "recovery p50 / max",
-          "latency p99",
-          "checkpoint",
-          "runs"};
+  std::vector<std::string> names{tuning.objective == "capacity_lost" ? "capacity lost" : tuning.objective,
+                                 "overhead",
+                                 "downtime",
+                                 "rework",
+                                 "recovery p50 / max",
+                                 "latency p99",
+                                 "output gap",
+                                 "checkpoint",
+                                 "simulations"};
+  if (tunes_heartbeats(tuning)) names.insert(names.begin() + 1, "GC failovers");
+  return names;
 }
 
 std::vector<std::string> candidate_cells(const Tuning& tuning, const Candidate& candidate) {
-  return {with_interval(tuning.objective_unit, candidate.objective),
-          value_of(candidate, "overhead"),
-          value_of(candidate, "downtime"),
-          value_of(candidate, "rework"),
-          value_of(candidate, "recovery_time.p50") + " / " + value_of(candidate, "recovery_time.max"),
-          value_of(candidate, "latency.p99"),
-          value_of(candidate, "checkpoint_duration.p50"),
-          std::to_string(candidate.runs)};
+  std::vector<std::string> cells{
+      with_interval(tuning.objective_unit, candidate.objective),
+      value_of(candidate, "overhead"),
+      value_of(candidate, "downtime"),
+      value_of(candidate, "rework"),
+      value_of(candidate, "recovery_time.p50") + " / " + value_of(candidate, "recovery_time.max"),
+      value_of(candidate, "latency.p99"),
+      value_of(candidate, "output_gap"),
+      value_of(candidate, "checkpoint_duration.p50"),
+      std::to_string(candidate.runs)};
+  if (tunes_heartbeats(tuning)) cells.insert(cells.begin() + 1, value_of(candidate, "pause_failovers_per_year"));
+  return cells;
 }
 
-std::string short_name(const scenarios::tuning::Parameter& parameter) {
-  return parameter.key.substr(parameter.key.rfind('.') + 1);
+std::string short_name(const Tuning& tuning, const scenarios::tuning::Parameter& parameter) {
+  const std::string& key = parameter.key;
+  const size_t dot = key.rfind('.');
+  if (dot == std::string::npos || dot == 0) return key;
+  const auto ends_alike = [&](const auto& other) { return other.key.ends_with(key.substr(dot)); };
+  return key.substr((std::ranges::count_if(tuning.parameters, ends_alike) > 1 ? key.rfind('.', dot - 1) : dot) + 1);
+}
+
+std::string flink_title(const Tuning& tuning) {
+  const std::string& version = tuning.recommendation.flink_version;
+  if (version.empty()) return "Flink configuration";
+  return fmt::format("Flink configuration (version {}{})", version,
+                     version.ends_with("assumed") ? "; set flink_version to change" : "");
+}
+
+std::string sensitivity_case(const SensitivityRow& row) {
+  return row.cost == "your figures" ? "your measurements" : fmt::format("{} × {:g}", row.cost, row.factor);
 }
 
 bool was_measured_again(const Tuning& tuning) {
@@ -95,8 +123,8 @@ std::string measured_again(const Tuning& tuning) {
   if (!was_measured_again(tuning)) return {};
   const Candidate& fresh = tuning.recommendation.fresh;
   return fmt::format(
-      "Measured again on {} fresh failures in {} worlds: what it loses is of both; in the search it was {}.",
-      fresh.failures, fresh.runs,
+      "Confirmed with new seeds on {} failures. The objective above combines both samples; the search alone gave {}.",
+      fresh.failures,
       with_interval(tuning.objective_unit, tuning.candidates[tuning.recommendation.candidate].objective));
 }
 
@@ -106,20 +134,16 @@ std::string separation(const Tuning& tuning) {
       tuning.candidates, [](const Candidate& candidate) { return candidate.fate == Candidate::Fate::kUnmeasured; });
   const bool scaled = std::all_of(tuning.parameters.begin(), tuning.parameters.end(),
                                   [](const auto& parameter) { return parameter.logarithmic; });
-  const char* const others = scaled ? "very setting a factor of 4 away" : "very other setting";
-  const char* const limits = tuning.limits.empty() ? "" : ", or breaks a limit";
-  const char* const worse = std::ranges::any_of(tuning.candidates, &Candidate::indistinguishable)
-                                ? "worse, or as good and recovers later,"
-                                : "worse";
-  return tuning.recommendation.separated ? fmt::format("{}{} is {} with 95 % confidence{}.",
-                                                       all ? "E" : "Of what was measured, e", others, worse, limits)
-                                         : fmt::format("Not e{} is shown, with 95 % confidence, to be worse{}.", others,
-                                                       tuning.limits.empty() ? "" : " or to break a limit");
+  const std::string others = fmt::format("{} {}", all ? "candidates" : "measured candidates",
+                                         scaled ? "that differ by a factor of 4 or more" : "other than this one");
+  if (!tuning.recommendation.separated)
+    return fmt::format("Some {} may be equally good: the difference is not significant.", others);
+  return fmt::format("With 95 % confidence, all {} are worse, recover more slowly or were rejected.", others);
 }
 
 std::string near_capacity(const SensitivityRow& row) {
   constexpr double kBusy = 0.8;
-  return row.utilisation < kBusy ? "" : fmt::format("; the job would be {:.0f} % busy", row.utilisation * 100);
+  return row.utilisation < kBusy ? "" : fmt::format("; utilisation {:.0f} %", row.utilisation * 100);
 }
 
 LimitWord limit_word(const LimitCheck& limit) {
@@ -127,7 +151,7 @@ LimitWord limit_word(const LimitCheck& limit) {
     case LimitCheck::Kind::kMet:
       return {"✓ met", "good"};
     case LimitCheck::Kind::kBroken:
-      return {"✗ broken", "bad"};
+      return {"✗ violated", "bad"};
     case LimitCheck::Kind::kUndecided:
       break;
   }

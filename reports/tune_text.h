@@ -24,12 +24,16 @@ std::string_view candidate_mark(const scenarios::tuning::Tuning& tuning, size_t 
 std::vector<std::string> candidate_columns(const scenarios::tuning::Tuning& tuning);
 std::vector<std::string> candidate_cells(const scenarios::tuning::Tuning& tuning,
                                          const scenarios::tuning::Candidate& candidate);
-/// "interval" of "engine.checkpoint.interval".
-std::string short_name(const scenarios::tuning::Parameter& parameter);
+/// "interval" of "engine.checkpoint.interval"; "checkpoint.interval" if another parameter ends alike.
+std::string short_name(const scenarios::tuning::Tuning& tuning, const scenarios::tuning::Parameter& parameter);
+/// The heading above the lines for Flink, with the version that they are for.
+std::string flink_title(const scenarios::tuning::Tuning& tuning);
+/// "state size × 2".
+std::string sensitivity_case(const scenarios::tuning::SensitivityRow& row);
 
 /// Whether the recommended candidate was measured again after the search: there are two sets of figures of it then.
 bool was_measured_again(const scenarios::tuning::Tuning& tuning);
-/// "Measured again on 32 fresh failures in 40 worlds: …; in the search it was 0.37 % (0.29–0.46)."
+/// "Confirmed with new seeds on 32 failures. …"
 std::string measured_again(const scenarios::tuning::Tuning& tuning);
 /// Whether what lies far from the choice is shown to be worse.
 std::string separation(const scenarios::tuning::Tuning& tuning);

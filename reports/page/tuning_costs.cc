@@ -51,10 +51,10 @@ std::string joined(const std::vector<std::string>& texts) {
 
 void write_forms(Html& html, const ClosedForms& forms) {
   if (!forms.applicable) return;
-  html.element("h3", "Closed forms beside the simulation");
+  html.element("h3", "Analytical optimum");
   const auto seconds = [](double value) { return in_words(Unit::kSeconds, value); };
-  write_table(html, "Computed from what the simulation measured",
-              {"Checkpoint cost", "Mean time between failures", "Restart", "Young", "Daly", "Exact"},
+  write_table(html, "Optimal checkpoint intervals by formula, from the simulated costs",
+              {"Checkpoint cost", "Mean time between failures", "Downtime", "Young", "Daly", "Exact"},
               {{seconds(forms.checkpoint_cost), seconds(forms.mtbf), seconds(forms.restart), seconds(forms.young),
                 seconds(forms.daly), seconds(forms.exact)}});
   if (forms.partings.empty()) return;
@@ -67,9 +67,9 @@ void write_forms(Html& html, const ClosedForms& forms) {
 std::string worse_by(const Tuning& tuning, const SensitivityRow& row) {
   const bool same =
       tuning.recommendation.given && row.values == tuning.candidates[tuning.recommendation.candidate].values;
-  if (same) return "the same setting";
-  if (row.over_limit) return "it breaks a limit";
-  return row.regret > 0 ? in_words(tuning.objective_unit, row.regret) : "as good";
+  if (same) return "unchanged";
+  if (row.over_limit) return "violates a limit";
+  return row.regret > 0 ? in_words(tuning.objective_unit, row.regret) : "equally good";
 }
 
 }  // namespace
@@ -77,29 +77,28 @@ std::string worse_by(const Tuning& tuning, const SensitivityRow& row) {
 void write_tuning_costs(Html& html, const Tuning& tuning) {
   if (!tuning.closed_forms.applicable && tuning.sensitivity.empty() && tuning.calibration.empty()) return;
   html.in("section", {{"id", "costs"}, {"aria-labelledby", "costs-title"}}, [&] {
-    write_heading(html, "costs", "What it rests on",
-                  "A sampling interval says nothing about a wrong cost table. Compare these figures with your own "
-                  "before you decide.");
+    write_heading(html, "costs", "Assumptions",
+                  "Confidence intervals cover sampling error only, not wrong costs in the scenario. Compare these "
+                  "figures with your job before you apply the recommendation.");
     if (!tuning.calibration.empty()) {
       std::vector<std::vector<std::string>> rows;
       for (const Calibration& row : tuning.calibration)
         rows.push_back({row.figure, in_words(row.unit, row.measured), in_words(row.unit, row.simulated),
-                        row.far ? "✗ more than a quarter apart" : "✓"});
-      html.element("h3", "Measured on your system, and here");
-      write_table(html, "Your figures beside the simulated ones", {"Figure", "Yours", "Simulated", "Near enough"},
-                  rows);
+                        row.far ? "✗ over 25 % apart" : "✓"});
+      html.element("h3", "Compared with your measurements");
+      write_table(html, "Measured and simulated values", {"Figure", "Measured", "Simulated", "Within 25 %"}, rows);
     }
     if (!tuning.sensitivity.empty()) {
       std::vector<std::vector<std::string>> rows;
       for (const SensitivityRow& row : tuning.sensitivity)
-        rows.push_back({row.cost, row.cost == "your figures" ? "–" : fmt::format("× {:g}", row.factor),
-                        row.values.empty() ? "none keeps its limits" : joined(row.values) + near_capacity(row),
+        rows.push_back({sensitivity_case(row),
+                        row.values.empty() ? "none meets the limits" : joined(row.values) + near_capacity(row),
                         worse_by(tuning, row)});
-      html.element("h3", "If a cost were another");
+      html.element("h3", "If the real costs differ");
       if (!tuning.sensitivity_method.empty())
         html.element("p", {{"class", "quiet"}}, sentence(tuning.sensitivity_method));
-      write_table(html, "The best setting then, and how much worse the recommended one would be",
-                  {"Cost", "Factor", "Best then", "Worse by"}, rows);
+      write_table(html, "The best candidate in each case, and how the recommendation compares",
+                  {"Case", "Best candidate", "Recommendation is worse by"}, rows);
     }
     write_forms(html, tuning.closed_forms);
   });

@@ -58,9 +58,9 @@ std::string tick_text(double value, Unit unit) {
   return fmt::format("{:g}{}", shown,
                      unit == Unit::kShare            ? " %"
                      : unit == Unit::kSeconds        ? " s"
-                     : unit == Unit::kPerYear        ? " a year"
+                     : unit == Unit::kPerYear        ? " per year"
                      : unit == Unit::kSecondsPerHour ? " s/h"
-                     : unit == Unit::kMinutesPerYear ? " min a year"
+                     : unit == Unit::kMinutesPerYear ? " min per year"
                                                      : "");
 }
 
@@ -156,12 +156,12 @@ void write_curve(Html& html, const Tuning& tuning) {
   const Scale x(low, high, tuning.parameters[0].logarithmic && low > 0);
   const Scale y = far_apart ? Scale(0.9 * std::min(lowest, least), most * 1.1, true) : Scale(0, most, false);
   html.element("p", {{"class", "axis-name"}},
-               fmt::format("{} by {}, with 95 % intervals{}", tuning.objective, tuning.parameters[0].key,
-                           far_apart ? "; its scale is logarithmic" : ""));
+               fmt::format("{} by {}, with 95 % confidence intervals{}", tuning.objective, tuning.parameters[0].key,
+                           far_apart ? " (logarithmic scale)" : ""));
   html.in("svg",
           {{"class", "curve"},
            {"role", "img"},
-           {"aria-label", "The objective of every candidate; the table below holds the same"}},
+           {"aria-label", "The objective of every candidate; the table below has the same data"}},
           [&] {
             write_axes(html, x, tuning.parameters[0].unit, y, tuning.objective_unit);
             if (tuning.closed_forms.applicable) write_closed_forms(html, tuning.closed_forms, x, y);
@@ -217,15 +217,15 @@ void write_front(Html& html, const Tuning& tuning) {
   if (least_y > 0) most_y = std::min(most_y, 6 * least_y);
   const Scale x(0, most_x * 1.05, false);
   const Scale y(0, most_y * 1.05, false);
-  html.element("h3", "What is traded for what");
+  html.element("h3", "Objective against recovery time");
   html.element("p", {{"class", "quiet"}},
-               "Full marks are the Pareto front: nothing else is better both ways. Rings are beaten in both. Arrows "
-               "point to what lies beyond the drawing.");
+               "Filled points form the Pareto front: no other candidate is better on both axes. Arrows point to "
+               "candidates outside the chart.");
   html.element("p", {{"class", "axis-name"}}, fmt::format("{} by {}", tuning.objective, named->name));
   html.in("svg",
           {{"class", "curve"},
            {"role", "img"},
-           {"aria-label", "Objective against recovery time of every candidate; the table below holds the same"}},
+           {"aria-label", "Objective against recovery time of every candidate; the table below has the same data"}},
           [&] {
             write_axes(html, x, named->unit, y, tuning.objective_unit);
             for (size_t i = 0; i < tuning.candidates.size(); ++i) {
@@ -265,15 +265,14 @@ void write_front(Html& html, const Tuning& tuning) {
 void write_tuning_curve(Html& html, const Tuning& tuning) {
   if (tuning.candidates.empty() || tuning.parameters.empty()) return;
   html.in("section", {{"id", "curve"}, {"aria-labelledby", "curve-title"}}, [&] {
-    write_heading(html, "curve", "The trade-off", "");
+    write_heading(html, "curve", "Trade-off", "");
     if (tuning.parameters.size() == 1 && !tuning.parameters[0].named) write_curve(html, tuning);
     html.in("ul", {{"class", "legend marks"}, {"aria-label", "Marks"}}, [&] {
-      html.element("li", "large: recommended");
-      html.element("li", "ring: as good, as far as can be told");
-      html.element("li", "cross: breaks a limit");
-      html.element("li", "arrow: beyond the drawing");
-      if (tuning.closed_forms.applicable)
-        html.element("li", "dashed: exact expectation under the closed forms' assumptions");
+      html.element("li", "large point: recommended");
+      html.element("li", "ring: about as good");
+      html.element("li", "cross: rejected");
+      html.element("li", "arrow: outside the chart");
+      if (tuning.closed_forms.applicable) html.element("li", "dashed line: analytical formula");
     });
     write_front(html, tuning);
   });

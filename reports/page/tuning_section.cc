@@ -23,15 +23,15 @@ std::string fate_text(const Tuning& tuning, size_t place) {
   const Candidate& candidate = tuning.candidates[place];
   const std::string_view mark = candidate_mark(tuning, place);
   if (mark == "→") return "★ recommended";
-  if (mark == "≈") return "≈ as good, as far as can be told";
-  if (mark == "?") return "? may be as good, if it keeps the limits";
+  if (mark == "≈") return "≈ about as good";
+  if (mark == "?") return "? limit undecided";
   switch (candidate.fate) {
     case Candidate::Fate::kMeasured:
       return "measured";
     case Candidate::Fate::kDropped:
-      return "dropped early";
+      return "worse; eliminated early";
     case Candidate::Fate::kUnfit:
-      return "✗ breaks a limit";
+      return "✗ " + (candidate.trouble.empty() ? "violates a limit" : candidate.trouble);
     case Candidate::Fate::kBroken:
       return "✗ " + (candidate.trouble.empty() ? "cannot be measured" : candidate.trouble);
     case Candidate::Fate::kUnmeasured:
@@ -55,31 +55,27 @@ void write_metrics(Html& html, const Tuning& tuning) {
   if (searched.metrics.empty()) return;
   const bool again = was_measured_again(tuning);
   html.in("details", {{"class", "alternative"}}, [&] {
-    html.element("summary", "Everything that was measured of the recommended one");
-    html.in(
-        "div",
-        {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Everything that was measured"}},
-        [&] {
-          html.in("table", {}, [&] {
-            html.element("caption", again
-                                        ? "Measured again, on failures that the search had not seen, and in the search"
-                                        : "In the search");
-            std::vector<std::string> names{"Metric", "What it is"};
-            if (again) names.emplace_back("Measured again");
-            names.emplace_back("In the search");
-            write_head(html, names, 2);
-            html.in("tbody", {}, [&] {
-              for (const Metric& metric : searched.metrics)
-                html.in("tr", {}, [&] {
-                  const Metric* const fresh = find_metric(tuning.recommendation.fresh, metric.name);
-                  html.element("th", {{"scope", "row"}}, metric.name);
-                  html.element("td", metric.sentence);
-                  if (again) html.element("td", {{"class", "number"}}, fresh ? with_interval(*fresh) : "–");
-                  html.element("td", {{"class", "number"}}, with_interval(metric));
-                });
+    html.element("summary", "All metrics of the recommended candidate");
+    html.in("div", {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "All metrics"}}, [&] {
+      html.in("table", {}, [&] {
+        html.element("caption",
+                     again ? "Results of the confirmation with new seeds, and of the search" : "Results of the search");
+        std::vector<std::string> names{"Metric", "Meaning"};
+        if (again) names.emplace_back("Confirmation");
+        names.emplace_back("Search");
+        write_head(html, names, 2);
+        html.in("tbody", {}, [&] {
+          for (const Metric& metric : searched.metrics)
+            html.in("tr", {}, [&] {
+              const Metric* const fresh = find_metric(tuning.recommendation.fresh, metric.name);
+              html.element("th", {{"scope", "row"}}, metric.name);
+              html.element("td", metric.sentence);
+              if (again) html.element("td", {{"class", "number"}}, fresh ? with_interval(*fresh) : "–");
+              html.element("td", {{"class", "number"}}, with_interval(metric));
             });
-          });
         });
+      });
+    });
   });
 }
 
@@ -136,19 +132,20 @@ void write_answer(Html& html, const Tuning& tuning, const std::string& build) {
       fact("Objective", tuning.objective);
       fact("Subject to", limits);
       fact("Failures", tuning.failure_model);
-      fact("Runs", grouped(tuning.runs));
+      fact("GC pauses", tuning.pause_model);
+      fact("Simulations", grouped(tuning.runs));
       fact("Seed", std::to_string(tuning.seed));
       if (tuning.wall_time > Duration{})
         fact("Wall time", for_people(tuning.wall_time) + (tuning.interrupted    ? ", interrupted"
-                                                          : tuning.budget_spent ? ", all of its budget"
+                                                          : tuning.budget_spent ? ", budget used up"
                                                                                 : ""));
     });
     if (!tuning.notes.empty())
       html.in("ul", {{"class", "reasons"}}, [&] {
         for (const std::string& note : tuning.notes) html.element("li", note);
       });
-    write_lines(html, "For a scenario", tuning.recommendation.engine_lines);
-    write_lines(html, "For Flink", tuning.recommendation.flink_lines);
+    write_lines(html, "Scenario settings", tuning.recommendation.engine_lines);
+    write_lines(html, flink_title(tuning), tuning.recommendation.flink_lines);
   });
 }
 
@@ -174,18 +171,18 @@ void write_candidate(Html& html, const Tuning& tuning, size_t place) {
 void write_candidates(Html& html, const Tuning& tuning) {
   if (tuning.candidates.empty()) return;
   html.in("section", {{"id", "candidates"}, {"aria-labelledby", "candidates-title"}}, [&] {
-    write_heading(html, "candidates", "Every candidate",
-                  was_measured_again(tuning)
-                      ? "As the search measured them, all with the same failures and arrivals. The recommended one was "
-                        "then measured again with others, which is what the answer above quotes: the best of several "
-                        "has also been lucky."
-                      : "As the search measured them, all with the same failures and arrivals.");
+    write_heading(
+        html, "candidates", "Candidates",
+        was_measured_again(tuning)
+            ? "All candidates were simulated with the same failures and input. The recommendation above quotes a "
+              "second measurement with new seeds, because the best of several noisy results tends to look too good."
+            : "All candidates were simulated with the same failures and input.");
     html.in("div", {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Table of candidates"}},
             [&] {
               html.in("table", {{"class", "candidates"}}, [&] {
-                html.element("caption", {{"class", "hidden"}}, "Candidates and what was measured of them");
+                html.element("caption", {{"class", "hidden"}}, "Candidates and their metrics");
                 std::vector<std::string> names;
-                for (const auto& parameter : tuning.parameters) names.push_back(short_name(parameter));
+                for (const auto& parameter : tuning.parameters) names.push_back(short_name(tuning, parameter));
                 names.emplace_back("verdict");
                 const std::vector<std::string> columns = candidate_columns(tuning);
                 names.insert(names.end(), columns.begin(), columns.end());

@@ -154,7 +154,7 @@ std::string FailureModel::rate_in_words() const {
 }
 
 std::string FailureModel::words() const {
-  if (never()) return "nothing fails";
+  if (never()) return "no failures";
   std::string text = fmt::format("{}, {}", rate_in_words(), spec_.distribution);
   std::vector<std::string> kinds;
   for (const auto& [name, part] : {std::pair{"kill", spec_.kinds.kill},
@@ -162,9 +162,9 @@ std::string FailureModel::words() const {
                                    {"partition", spec_.kinds.partition},
                                    {"pause", spec_.kinds.pause}})
     if (part.ppb != 0) kinds.push_back(fmt::format("{:g} % {}", part.ppb / 1e7, name));
-  text += kinds.empty() ? ": all kill" : fmt::format(": {}", fmt::join(kinds, ", "));
-  text += fmt::format("; back after {}", format_option(spec_.restart_after));
-  if (correlated()) text += fmt::format("; {} take a second node along", format_option(spec_.correlated));
+  text += kinds.empty() ? "; 100 % kill" : fmt::format("; {}", fmt::join(kinds, ", "));
+  text += fmt::format("; node back after {}", format_option(spec_.restart_after));
+  if (correlated()) text += fmt::format("; {} are followed by a second failure", format_option(spec_.correlated));
   return text;
 }
 

@@ -37,6 +37,8 @@ class FailureModel {
 
   /// Nothing fails, or there is nobody to.
   bool never() const { return mtbf_ == 0 || nodes_.empty(); }
+  /// The names of the nodes that can fail.
+  const std::vector<std::string>& nodes() const { return nodes_; }
   /// Mean seconds between two failures anywhere.
   double mtbf() const;
   double failures_per_year() const;
@@ -51,7 +53,7 @@ class FailureModel {
   std::vector<PlannedFailure> draw(const FailurePoint& point, uint64_t seed, bool further, Duration horizon) const;
   /// "one failure every 6h in the cluster"
   std::string rate_in_words() const;
-  /// "one failure every 6h in the cluster, exponential: 70 % kill, 20 % power_off, 10 % partition".
+  /// "one failure every 6h in the cluster, exponential; 70 % kill, 30 % power_off; node back after 30s".
   std::string words() const;
 
  private:

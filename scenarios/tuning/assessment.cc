@@ -61,8 +61,8 @@ std::optional<SampleSize> enough(SampleSize have, const Doubt& doubt) {
   return size;
 }
 
-Assessment::Assessment(const Contender& contender, const Reference& reference, const Design& design) {
-  const Figures figures = contender.figures(reference);
+Assessment::Assessment(const Contender& contender, const Design& design) {
+  const Figures figures = contender.figures();
   values_ = figures.values();
   const size_t cycles = figures.cycles();
   size_ = {std::max(contender.sample.capacity.size(), kSteadySeeds), cycles};
@@ -72,7 +72,7 @@ Assessment::Assessment(const Contender& contender, const Reference& reference, c
     other_failures_.push_back(figures.values(draw));
   }
   recoveries_ = figures.recoveries();
-  for (const CycleObservation& cycle : contender.sample.cycles) censored_.push_back(cycle.censored);
+
   std::sort(recoveries_.begin(), recoveries_.end());
   if (cycles >= 4) student_ = student(cycles / 2) / kNormalQuantile;
 }
@@ -156,9 +156,8 @@ LimitCheck Assessment::check(const Limit& limit) const {
   const bool left = !limit.smaller().constant();
   const Expression& side = left ? limit.smaller() : limit.larger();
   const Estimate value = estimate([&](const Values& values) { return side.evaluate(values); });
-  check.reason =
-      fmt::format("{} ({} to {}){}", in_words(side.unit(), value.value), in_words(side.unit(), value.low),
-                  in_words(side.unit(), value.high), check.kind == LimitCheck::Kind::kUndecided ? "; undecided" : "");
+  check.reason = fmt::format("{}, 95 % interval {} to {}", in_words(side.unit(), value.value),
+                             in_words(side.unit(), value.low), in_words(side.unit(), value.high));
   return check;
 }
 

@@ -30,7 +30,7 @@ std::optional<SampleSize> enough(SampleSize have, const Doubt& doubt);
 /// The metrics of one contender, for all its observations and for each draw of them.
 class Assessment {
  public:
-  Assessment(const Contender& contender, const Reference& reference, const Design& design);
+  Assessment(const Contender& contender, const Design& design);
 
   /// The value of a formula with its interval.
   template <class Formula>
@@ -67,7 +67,7 @@ class Assessment {
   std::vector<Values> draws_;
   std::vector<Values> other_failures_;  ///< draws in which only failures fell otherwise, and no seed
   std::vector<double> recoveries_;      ///< ascending
-  std::vector<bool> censored_;
+
   double student_ = 1;  ///< how much wider Student's interval is for the number of pairs behind it
 };
 

@@ -22,26 +22,25 @@ void partings_of_costs(const Values& values, const CheckpointCosts& costs, const
                        std::vector<std::string>& partings) {
   const double utilisation = value_of(values, "utilisation");
   if (utilisation < 0.95)
-    partings.push_back(fmt::format(
-        "The job uses {:.0f} % of its capacity, so that what a failure rolls back is done again in less time than it "
-        "took. The formulas are for a job without headroom; with this they say {}.",
-        utilisation * 100, seconds(std::sqrt(2 * costs.cost * costs.mtbf / utilisation) + costs.cost)));
+    partings.push_back(
+        fmt::format("The formulas assume a fully loaded job. This job uses {:.0f} % of its capacity, so reprocessing "
+                    "is faster; corrected for that, the optimum is {}.",
+                    utilisation * 100, seconds(std::sqrt(2 * costs.cost * costs.mtbf / utilisation) + costs.cost)));
   const double duration = value_of(values, "checkpoint_duration.p50");
   if (duration > 1.5 * costs.cost)
     partings.push_back(
-        fmt::format("A checkpoint takes {} and costs {} of capacity: most of it runs beside the job. Until it is "
-                    "complete a failure "
-                    "falls back to the one before, which the formulas, whose checkpoints stop the job, leave out.",
+        fmt::format("The formulas assume that a checkpoint stops the job. Here it takes {} but costs only {} of "
+                    "capacity, and a failure during that time rolls back to the previous checkpoint.",
                     seconds(duration), seconds(costs.cost)));
   if (duration > 0 && costs.cost > 1.5 * duration)
-    partings.push_back(fmt::format("A checkpoint takes {} and costs {} of capacity: channels fill and drain around it.",
-                                   seconds(duration), seconds(costs.cost)));
+    partings.push_back(
+        fmt::format("A checkpoint takes {} but costs {} of capacity, because barrier alignment stalls the channels.",
+                    seconds(duration), seconds(costs.cost)));
   const double detect = value_of(values, "recovery.detect");
   const bool back_first = detect < static_cast<double>((heartbeat.timeout - heartbeat.interval).ns) / 1e9;
   if (detect > 0.2 * costs.restart)
-    partings.push_back(fmt::format(
-        "Of the {} until the job runs again, {} pass before the failure is noticed{}.", seconds(costs.restart),
-        seconds(detect), back_first ? ": the worker is back, and says so, before heartbeat.timeout is over" : ""));
+    partings.push_back(fmt::format("Of the downtime of {}, failure detection takes {}{}.", seconds(costs.restart),
+                                   seconds(detect), back_first ? ", less than the heartbeat timeout" : ""));
 }
 
 /// Seconds of capacity that one checkpoint takes. Every interval has told something of it, the short ones most: what
@@ -52,7 +51,7 @@ double checkpoint_cost(const Search& search) {
   double weights = 0;
   for (const Contender& contender : search.contenders()) {
     if (contender.sample.steady.empty() || contender.fate == Candidate::Fate::kBroken) continue;
-    const Figures figures = contender.figures(search.reference());
+    const Figures figures = contender.figures();
     const double cost = figures.checkpoint_cost();
     const double cycle = figures.checkpoint_cycle();
     if (!std::isfinite(cost) || !(cycle > 0)) continue;
@@ -68,8 +67,8 @@ ClosedForms closed_forms(const TunePlan& plan, const Search& search, const Conte
   ClosedForms forms;
   const bool about_interval = plan.parameters.size() == 1 && plan.parameters.front().parameter.key == kInterval;
   if (!about_interval || recommended.model.never() || recommended.sample.cycles.empty()) return forms;
-  const Figures figures = recommended.figures(search.reference());
-  const CheckpointCosts costs{checkpoint_cost(search), recommended.model.mtbf(), figures.downtime()};
+  const Figures figures = recommended.figures();
+  const CheckpointCosts costs{checkpoint_cost(search), figures.mtbf(), figures.downtime()};
   if (costs.cost <= 0) return forms;
   forms.applicable = true;
   forms.checkpoint_cost = costs.cost;
@@ -84,28 +83,26 @@ ClosedForms closed_forms(const TunePlan& plan, const Search& search, const Conte
   const double chosen = plan.candidates[recommended.place].positions.front();
   if (search.best() == recommended.place && chosen * kFarOff < forms.exact)
     forms.partings.emplace_back(
-        "They seek the least loss of capacity, whatever that means for recoveries and limits; a shorter interval that "
-        "loses next to nothing more recovers sooner.");
+        "The formulas minimise lost capacity only. The recommended interval is shorter because recovery time and "
+        "limits count too.");
   partings_of_costs(values, costs, plan.base.engine.heartbeat, forms.partings);
   for (auto contender = search.contenders().rbegin(); contender != search.contenders().rend(); ++contender) {
     if (contender->sample.steady.empty() || contender->fate == Candidate::Fate::kBroken) continue;
     const double interval = plan.candidates[contender->place].positions.front();
-    const double cycle = contender->figures(search.reference()).checkpoint_cycle();
+    const double cycle = contender->figures().checkpoint_cycle();
     if (cycle < kLate * interval) continue;
     forms.partings.push_back(
-        fmt::format("At {} and below, a checkpoint is not over when the next one is due: one "
-                    "comes every {}.",
+        fmt::format("At {} and below, checkpoints take longer than the interval and start only every {}.",
                     plan.candidates[contender->place].values.front(), seconds(cycle)));
     break;
   }
   if (search.failures_meet())
     forms.partings.emplace_back(
-        "Failures come during recoveries, and were simulated so; the exact form knows of those "
-        "that come while the job restarts, and Young's of none.");
+        "The simulation includes failures during recovery. The exact formula covers only failures during the restart, "
+        "and Young's covers none.");
   if (plan.base.failures.distribution != "exponential")
     forms.partings.emplace_back(
-        "Failures come in clusters (Weibull); the formulas are for a Poisson process of the "
-        "same rate.");
+        "The time between failures is Weibull-distributed; the formulas assume an exponential distribution.");
   return forms;
 }
 

@@ -5,8 +5,8 @@
 
 #include "engine/events/events.h"
 #include "faults/timeline.h"
-#include "scenarios/suite/expense.h"
 #include "scenarios/tuning/latency.h"
+#include "scenarios/tuning/output_gap.h"
 #include "scenarios/tuning/probe.h"
 #include "scenarios/tuning/trial.h"
 
@@ -24,7 +24,7 @@ constexpr Duration kLagStep = 50_ms;
 constexpr Duration kRead = 2_s;
 
 /// The failures as faults; the first one is anchored at a trigger, so that its phase is right for any interval.
-std::vector<faults::Fault> faults_of(const Scenario& scenario, const CycleQuestion& question) {
+std::vector<faults::Fault> faults_of(const CycleQuestion& question) {
   const Duration offset{static_cast<int64_t>(question.phase * static_cast<double>(question.cycle.ns))};
   // What strikes before the checkpoint of its cycle is complete needs the one before.
   const uint64_t nth = question.first_warm + (offset <= 2 * question.checkpoint ? 1 : 0);
@@ -35,7 +35,7 @@ std::vector<faults::Fault> faults_of(const Scenario& scenario, const CycleQuesti
     fault.kind = failure.kind;
     const bool cut = failure.kind == "partition";
     fault.arguments = {cut ? Setting{"groups", {failure.node, "rest"}} : Setting{"nodes", {failure.node}}};
-    fault.lasting = scenario.failures.restart_after;
+    fault.lasting = question.lasting;
     fault.must_touch = false;
     if (plan.size() == 1) {
       fault.trigger.kind = faults::Trigger::Kind::kEvent;
@@ -107,6 +107,9 @@ class Account {
       case EventKind::kJobFailing:
         stopped(event.at);
         break;
+      case EventKind::kJobRestarting:
+        ++seen_.restarts;
+        break;
       case EventKind::kJobDeploying:
         stopped(event.at);
         attempt_ = event.attempt;
@@ -161,9 +164,9 @@ class CycleWatch {
   CycleWatch(const Trial& trial, const Scenario& scenario, const CycleQuestion& question)
       : trial_(trial),
         question_(question),
-        slack_(static_cast<int64_t>(offered_rate(scenario) * static_cast<double>(kLevel.slack.ns) / 1e9)),
+        slack_(static_cast<int64_t>(sustained_rate(scenario) * static_cast<double>(kLevel.slack.ns) / 1e9)),
         // A failure that nobody has noticed by then is not going to be noticed.
-        notice_(2 * scenario.engine.heartbeat.timeout + scenario.failures.restart_after + 5_s) {}
+        notice_(2 * scenario.engine.heartbeat.timeout + question.lasting + 5_s) {}
 
   bool over() {
     look_for_failure();
@@ -251,7 +254,7 @@ Duration recovery_time(const Trial& trial, const Account& account, int64_t level
 
 void add_up_lag(const Trial& trial, const Scenario& scenario, const CycleQuestion& question, Time failed,
                 CycleObservation& seen) {
-  const double rate = offered_rate(scenario);
+  const double rate = sustained_rate(scenario);
   const Time end = failed + Duration{seen.recovery_ns};
   double area = 0;
   for (Time at = failed; at < end; at += kLagStep) {
@@ -265,12 +268,49 @@ void add_up_lag(const Trial& trial, const Scenario& scenario, const CycleQuestio
   seen.lag_area_ms = static_cast<int64_t>(area * 1000);
 }
 
+/// Workers that get no task when the job starts. Placement depends on the seed alone, so a short trial tells.
+std::vector<std::string> idle_at_start(const Scenario& scenario, uint64_t seed) {
+  if (scenario.cluster.workers.count == 1) return {};
+  Trial start(scenario, seed);
+  start.run([&] { return start.running(); }, Time{} + 10_min);
+  return start.running() ? start.idle_workers() : std::vector<std::string>{};
+}
+
+/// Directs a single failure at a node that matters, and records which share of all failures do.
+void avoid_idle_workers(const std::vector<std::string>& idle, CycleQuestion& question, CycleObservation& seen) {
+  std::vector<std::string> exposed = question.eligible;
+  std::erase_if(exposed, [&](const std::string& node) { return std::ranges::count(idle, node) != 0; });
+  if (exposed.empty()) return;
+  const auto place = static_cast<size_t>(question.victim * static_cast<double>(exposed.size()));
+  question.failures.front().node = exposed[std::min(place, exposed.size() - 1)];
+  seen.exposure_ppm = static_cast<int64_t>(1'000'000 * exposed.size() / question.eligible.size());
+}
+
+/// Why a setting with this outcome must not be recommended; "" if it may be.
+std::string fatal_outcome(const Trial& trial, const CycleQuestion& question, const CycleObservation& seen) {
+  if (trial.failed())
+    return fmt::format("the job fails permanently after a failure ({} restart attempts used; see engine.restart)",
+                       seen.restarts);
+  for (size_t i = 0; i < trial.history().size(); ++i)
+    if (engine::kind_of(trial.history()[i]) == EventKind::kCommitSkipped)
+      return "output is lost after a failure, because a transaction can no longer be committed";
+  // A burst of failures may legitimately outlast the observation.
+  if (seen.censored && question.failures.size() == 1)
+    return fmt::format("the job has not recovered {} after a failure", for_people(question.patience));
+  return {};
+}
+
 }  // namespace
 
-CycleObservation observe_cycle(const Scenario& scenario, uint64_t seed, const CycleQuestion& question) {
+CycleObservation observe_cycle(const Scenario& scenario, uint64_t seed, const CycleQuestion& asked) {
   CycleObservation seen;
-  Scenario world = endless(scenario, 1, question.window_phase);
-  world.faults.faults = faults_of(world, question);
+  Scenario world = endless(scenario, 1, asked.window_phase);
+  // The timeout that is needed is derived from the downtimes afterwards, for the worst phase of a failure.
+  if (!world.engine.transaction_renewal) world.engine.transaction_timeout = kNever;
+  CycleQuestion question = asked;
+  const std::vector<std::string> idle = idle_at_start(world, seed);
+  avoid_idle_workers(idle, question, seen);
+  world.faults.faults = faults_of(question);
   Trial trial(world, seed);
   CycleWatch watch(trial, world, question);
   const auto cycles = static_cast<int64_t>(question.first_warm + 5);
@@ -278,10 +318,15 @@ CycleObservation observe_cycle(const Scenario& scenario, uint64_t seed, const Cy
   trial.run([&] { return watch.over(); }, limit);
   const Time until = watch.ended().value_or(trial.now());
   const Account account(trial.history(), until, seen);
+  const auto is_idle = [&](const PlannedFailure& failure) {
+    const bool too_late = account.failed() && *account.failed() + failure.after > until;
+    return too_late || std::ranges::count(idle, failure.node) != 0;
+  };
+  seen.idle = seen.restarts == 0 && std::ranges::all_of(question.failures, is_idle);
   if (!account.failed()) {
     // Nobody noticed, or the node was idle: a failure like others, that cost nothing.
     const bool struck = !trial.history().marks().empty();
-    if (!struck) seen.trouble = "the checkpoint at which it was to fail never came";
+    if (!struck) seen.trouble = "the checkpoint after which the failure is injected was never triggered";
     seen.failures = struck ? 1 : 0;
     return seen;
   }
@@ -297,10 +342,14 @@ CycleObservation observe_cycle(const Scenario& scenario, uint64_t seed, const Cy
   }
   add_up_lag(trial, world, question, failed, seen);
   if (account.disturbed()) {
-    const auto usual = static_cast<int64_t>(static_cast<double>(question.mean_lag) / offered_rate(world) * 1e9);
+    const auto usual = static_cast<int64_t>(static_cast<double>(question.mean_lag) / sustained_rate(world) * 1e9);
     seen.down_ns += std::clamp<int64_t>(seen.lag_max_ns - usual, 0, seen.recovery_ns);
   }
   seen.latency = latencies(trial, failed, trial.now());
+  seen.output_gap_ns = longest_output_gap(trial, failed).ns;
+  const Time running = account.outages().empty() ? failed : std::min(account.outages().back().second, until);
+  seen.outage_ns = std::max((running - failed).ns, seen.down_ns);
+  seen.trouble = fatal_outcome(trial, question, seen);
   return seen;
 }
 

@@ -73,7 +73,7 @@ std::string known_metrics(const std::string& word) {
   std::vector<std::string> names;
   for (const MetricKind& kind : metric_kinds()) names.emplace_back(kind.name);
   const std::string meant = did_you_mean(word, names);
-  return meant.empty() ? fmt::format("metrics: {}", fmt::join(names, ", ")) : meant;
+  return meant.empty() ? fmt::format("the metrics are {}", fmt::join(names, ", ")) : meant;
 }
 
 }  // namespace
@@ -81,7 +81,7 @@ std::string known_metrics(const std::string& word) {
 Result<Expression> Expression::parse(const std::string& text) {
   Expression expression;
   expression.text_ = trimmed(text);
-  if (expression.text_.empty()) return make_error(ErrorCode::kInvalid, "an empty formula");
+  if (expression.text_.empty()) return make_error(ErrorCode::kInvalid, "the expression is empty");
   try {
     expression.parser_ = std::make_shared<Parser>(expression.text_);
     const std::vector<size_t> used = expression.parser_->used();
@@ -93,9 +93,9 @@ Result<Expression> Expression::parse(const std::string& text) {
   } catch (const mu::ParserError& error) {
     const std::string& word = error.GetToken();
     if (error.GetCode() == mu::ecUNASSIGNABLE_TOKEN)
-      return make_error(ErrorCode::kInvalid, fmt::format("there is no metric '{}' in '{}'; {}", word, expression.text_,
-                                                         known_metrics(word)));
-    return make_error(ErrorCode::kInvalid, fmt::format("'{}' cannot be read: {}", expression.text_, error.GetMsg()));
+      return make_error(ErrorCode::kInvalid,
+                        fmt::format("unknown metric '{}' in '{}'; {}", word, expression.text_, known_metrics(word)));
+    return make_error(ErrorCode::kInvalid, fmt::format("cannot parse '{}': {}", expression.text_, error.GetMsg()));
   }
   return expression;
 }
@@ -106,10 +106,11 @@ Result<Limit> Limit::parse(const std::string& text) {
   const size_t place = text.find_first_of("<>");
   if (place == std::string::npos)
     return make_error(ErrorCode::kInvalid,
-                      fmt::format("'{}' compares nothing: write a limit as \"recovery_time.p99 < 20s\"", text));
+                      fmt::format("'{}' is not a comparison; write a limit like \"recovery_time.p99 < 20s\"", text));
   const size_t end = place + (place + 1 < text.size() && text[place + 1] == '=' ? 2 : 1);
   if (text.find_first_of("<>", end) != std::string::npos)
-    return make_error(ErrorCode::kInvalid, fmt::format("'{}' compares twice: give two limits", text));
+    return make_error(ErrorCode::kInvalid,
+                      fmt::format("'{}' has two comparisons; give each in its own --subject-to", text));
   Result<Expression> left = Expression::parse(text.substr(0, place));
   Result<Expression> right = Expression::parse(text.substr(end));
   if (!left) return tl::unexpected(left.error());

@@ -30,11 +30,14 @@ std::string explain_metric(std::string_view name);
 /// One number for each metric; NaN for what was not measured.
 using Values = std::vector<double>;
 
-/// What all candidates are measured against.
+/// The capacity without checkpoints. Candidates share it unless their parameters change it.
 struct Reference {
   std::vector<BaselineObservation> worlds;  ///< without checkpoints, by number of the seed
   std::vector<double> capacity;             ///< simulated records a second in them
   double weight = 1;                        ///< records that each simulated one stands for
+  const Scenario* scenario = nullptr;       ///< the one that is measured; not owned
+  double overload = 0;                      ///< records per second that saturate the job; 0: not known yet
+  Time ends{};                              ///< of each of `worlds`
 
   /// What the job can process, in records as the scenario's author counts them.
   double records_a_second() const;
@@ -42,9 +45,10 @@ struct Reference {
 
 /// What comes to one candidate's job, which a parameter may be about.
 struct Load {
-  double offered = 0;   ///< simulated records a second
-  double weight = 1;    ///< records that each simulated one stands for
-  double interval = 0;  ///< seconds between the triggers of checkpoints, as the settings ask for
+  double offered = 0;         ///< simulated records a second
+  double weight = 1;          ///< records that each simulated one stands for
+  double interval = 0;        ///< seconds between the triggers of checkpoints, as the settings ask for
+  double pause_timeouts = 0;  ///< per second and worker
 };
 
 /// Costs, and a capacity, other than those that were simulated: what a figure would be if they were so many times as
@@ -56,7 +60,7 @@ struct CostFactors {
   double capacity = 1;    ///< records a second that the job can process; half of it is twice the load
 };
 
-/// One candidate's observations in the units of metrics. See docs/how-tuning-works.md for the derivations.
+/// One candidate's observations in the units of metrics. See docs/tuning.md for the derivations.
 class Figures {
  public:
   Figures(const Sample& sample, const Reference& reference, const FailureModel& model, const Load& load,
@@ -64,24 +68,37 @@ class Figures {
 
   Values values(const Draw& draw) const;
   Values values() const { return values(everything(cycles_.size())); }
-  /// Recovery times, one for each cycle, in seconds.
+  /// Recovery times, in seconds. Failures of idle workers have none.
   std::vector<double> recoveries() const;
   size_t cycles() const { return cycles_.size(); }
 
   // What closed forms ask for.
+  double mtbf() const;             ///< seconds between two failures that do not hit an idle worker
   double checkpoint_cost() const;  ///< seconds of capacity for one checkpoint
   double checkpoint_duration() const;
   double checkpoint_cycle() const;
   double downtime() const;
-  double restore() const;
+
   double state_bytes() const;
+
+  /// Failovers per second that pauses cause.
+  double pause_rate() const { return pause_rate_; }
 
  private:
   /// One cycle, in seconds.
   struct Cycle {
-    double failures, down, since_trigger, recovery, lag_area, lag_max, over_limit, rework_records;
+    double failures, down, since_trigger, recovery, lag_area, lag_max, over_limit, rework_records, gap;
     double phases[5];
+    bool idle;
   };
+  Cycle scaled(const CycleObservation& seen, const Sample& sample, const CostFactors& factors) const;
+  /// The draw without failures of idle workers. If that leaves none, all recoveries of the sample.
+  Draw recovering(const Draw& draw) const;
+  /// A cost per second, of failures and pause failovers together.
+  double per_second(double Cycle::*member, const Draw& draw) const;
+  /// The mean cost of a pause failover: as simulated, or else that of an ordinary failure.
+  double of_pause(double Cycle::*member, const Draw& draw) const;
+  void add_recoveries(const Draw& recovered, Values& values) const;
   double capacity_lost(double overhead, double capacity, const Draw& draw) const;
   /// What failures do, as far as some were simulated.
   void add_failures(const Draw& draw, Values& values) const;
@@ -99,6 +116,11 @@ class Figures {
   double steady_seconds_ = 0;
   LatencyCounts failing_latency_;
   std::vector<Cycle> cycles_;
+  std::vector<Cycle> pauses_;
+  LatencyCounts pause_latency_;
+  double pause_rate_ = 0;
+  double exposure_ = 1;             // the share of failures that the cycles represent
+  std::vector<double> steady_gap_;  // by seed
   bool several_failures_ = false;
 };
 

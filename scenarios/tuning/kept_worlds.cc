@@ -76,11 +76,10 @@ Result<KeptWorlds> KeptWorlds::open(std::string folder, std::string program, Dur
   std::error_code refused;
   std::filesystem::create_directories(folder, refused);
   if (refused)
-    return make_error(ErrorCode::kInputOutput, fmt::format("{} cannot be made: {}", folder, refused.message()));
+    return make_error(ErrorCode::kInputOutput, fmt::format("cannot create {}: {}", folder, refused.message()));
   const std::string trial = fmt::format("{}/.{}.trial", folder, this_process());
   if (!make_file(trial, "x"))
-    return make_error(ErrorCode::kInputOutput,
-                      fmt::format("{} cannot be written to: {}", folder, std::strerror(errno)));
+    return make_error(ErrorCode::kInputOutput, fmt::format("cannot write to {}: {}", folder, std::strerror(errno)));
   ::unlink(trial.c_str());
   return KeptWorlds(std::move(folder), std::move(program), patience);
 }

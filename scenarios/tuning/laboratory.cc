@@ -31,7 +31,7 @@ Laboratory::Laboratory(const TuneOptions& options, TuneObserver& observer)
   if (options.worlds.empty()) return;
   Result<KeptWorlds> kept = KeptWorlds::open(options.worlds, options.program, kWatchdog + kGrace);
   if (kept) kept_.emplace(std::move(*kept));
-  if (!kept) advise(fmt::format("worlds are not kept: {}", kept.error().message));
+  if (!kept) advise(fmt::format("simulation results are not cached: {}", kept.error().message));
 }
 
 bool Laboratory::may_start(double within) {

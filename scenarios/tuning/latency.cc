@@ -75,7 +75,8 @@ const CheckpointSeen* committing(const std::vector<CheckpointSeen>& checkpoints,
 
 LatencyCounts latencies(const Trial& trial, Time from, Time until) {
   LatencyCounts counts;
-  trial.each_result(from, until, [&](Time read, Time own) { counts.add(read - own, kPhases); });
+  trial.each_result(from, until,
+                    [&](const Trial::ResultTimes& times) { counts.add(times.readable - times.due, kPhases); });
   return counts;
 }
 
@@ -84,16 +85,17 @@ LatencyCounts latencies_over_phases(const Trial& trial, Duration window, Duratio
   const StoringTimes storing(trial, window);
   const LowestWatermark watermark(trial.history());
   // Results of one window come together.
-  std::map<std::pair<Time, Time>, uint64_t> alike;
-  trial.each_result(trial.first_window_end(), trial.now(), [&](Time read, Time own) { ++alike[{read, own}]; });
+  std::map<Trial::ResultTimes, uint64_t> alike;
+  trial.each_result(trial.first_window_end(), trial.now(), [&](const Trial::ResultTimes& times) { ++alike[times]; });
   for (const auto& [times, count] : alike) {
-    const auto& [read, own] = times;
+    const auto& [read, due, own] = times;
     const CheckpointSeen* const checkpoint = committing(trial.checkpoints(), read);
     if (checkpoint == nullptr) continue;
     const Time emitted = std::min(watermark.passed(own.ns + trial.epoch_ns()), checkpoint->taken);
     for (int64_t phase = 0; phase < kPhases; ++phase) {
       const Duration taken = std::max(emitted - own, 0_s) + cycle * (2 * phase + 1) / (2 * kPhases);
-      counts.add(taken + storing.at(Duration{taken.ns % window.ns}) + (read - checkpoint->completed), count);
+      counts.add(taken + storing.at(Duration{taken.ns % window.ns}) + (read - checkpoint->completed) - (due - own),
+                 count);
     }
   }
   return counts;

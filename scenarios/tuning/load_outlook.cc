@@ -22,9 +22,9 @@ std::string about(double records_a_second) {
 /// little time to catch up as if it could process so many times less.
 class Outlook {
  public:
-  Outlook(const Contender& contender, const Reference& reference) : contender_(contender), reference_(reference) {}
+  explicit Outlook(const Contender& contender) : contender_(contender) {}
 
-  Values at(double load) const { return contender_.figures(reference_, {.capacity = 1 / load}).values(); }
+  Values at(double load) const { return contender_.figures({.capacity = 1 / load}).values(); }
   std::string in_words(double load) const { return about(contender_.load.offered * contender_.load.weight * load); }
   /// The largest load at which the job keeps up.
   double most() const { return kMostUtilisation / at(1)[metric_place("utilisation")]; }
@@ -41,31 +41,30 @@ class Outlook {
 
  private:
   const Contender& contender_;
-  const Reference& reference_;
 };
 
 }  // namespace
 
-std::vector<std::string> load_words(const TunePlan& plan, const Contender& recommended, const Reference& reference) {
+std::vector<std::string> load_words(const TunePlan& plan, const Contender& recommended) {
   if (recommended.saturated || recommended.sample.steady.empty()) return {};
-  const Outlook outlook(recommended, reference);
+  const Outlook outlook(recommended);
   const double most = outlook.most();
   const double farthest = std::min(most, kMostLoad);
   std::vector<std::string> words;
+  std::string headroom = fmt::format("Estimated headroom: the job keeps up with at most {}", outlook.in_words(most));
   for (const double load : kMoreLoads) {
     const double recovery = outlook.at(load)[metric_place("recovery_time.p50")];
     if (most > load && std::isfinite(recovery))
-      words.push_back(fmt::format("With {:.0f} % more load ({}) a recovery would take {} (p50).", (load - 1) * 100,
-                                  outlook.in_words(load), in_words(Unit::kSeconds, recovery)));
+      headroom +=
+          fmt::format(load == kMoreLoads[0] ? fmt::runtime("; the median recovery takes {1} at {0:.0f} % more load")
+                                            : fmt::runtime(" and {1} at {0:.0f} % more"),
+                      (load - 1) * 100, in_words(Unit::kSeconds, recovery));
   }
-  std::string limits;
+  words.push_back(headroom + ".");
   for (const Limit& limit : plan.limits)
     if (limit.margin(outlook.at(1)) >= 0 && limit.margin(outlook.at(farthest)) < 0)
-      limits += fmt::format("{} holds up to {}, and ", limit.text(), outlook.in_words(outlook.most(limit, farthest)));
-  words.push_back(fmt::format(
-      "{}{} {} on the job cannot keep up: it can process {} (estimated from the same worlds, with as large "
-      "a state).",
-      limits, limits.empty() ? "From" : "from", outlook.in_words(most), outlook.in_words(most / kMostUtilisation)));
+      words.push_back(fmt::format("{} is met up to an estimated {}.", limit.text(),
+                                  outlook.in_words(outlook.most(limit, farthest))));
   return words;
 }
 

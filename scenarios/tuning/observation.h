@@ -40,13 +40,16 @@ struct SteadyObservation {
   int64_t store_ns = 0;      ///< from there until the last state is stored
   int64_t finish_ns = 0;     ///< from there until it is complete
   uint64_t aborted = 0;
-  int64_t cycle_ns = 0;     ///< mean time between two triggers
-  uint64_t first_warm = 0;  ///< the number, from 1, of the first trigger that found the state filled
-  uint64_t state_bytes = 0;
-  int64_t lag_max = 0;  ///< records
+  int64_t cycle_ns = 0;      ///< mean time between two triggers
+  uint64_t first_warm = 0;   ///< the number, from 1, of the first trigger that found the state filled
+  uint64_t state_bytes = 0;  ///< mean size of a completed checkpoint
+  int64_t lag_max = 0;       ///< records
   int64_t lag_mean = 0;
   LatencyCounts latency;
   int64_t latency_span_ns = 0;  ///< the time whose results those are
+  int64_t output_gap_ns = 0;    ///< the longest time without newly committed output
+  uint64_t busy_workers = 1;    ///< workers that run a task
+  bool stalled = false;         ///< results do not reach the consumer; `trouble` says why
 };
 
 /// A world in which nothing fails and more comes in than the job can take: how far it had got at equal steps through
@@ -84,17 +87,24 @@ struct CycleObservation {
   int64_t lag_area_ms = 0;  ///< lag-seconds beyond the usual, in thousandths
   int64_t lag_max_ns = 0;   ///< time behind
   int64_t over_limit_ns = 0;
-  LatencyCounts latency;  ///< of what was committed from the failure on
+  LatencyCounts latency;      ///< of what was committed from the failure on
+  int64_t output_gap_ns = 0;  ///< the longest time without newly committed output
+  int64_t outage_ns = 0;      ///< from the first failure until the job's last restart was over
+  uint64_t restarts = 0;      ///< restart attempts spent
+  bool idle = false;          ///< it hit only workers without tasks, so there was nothing to recover
+  /// The share of the model's failures that this one represents, in millionths. The others hit idle workers.
+  int64_t exposure_ppm = 1'000'000;
 };
 
 BOOST_DESCRIBE_STRUCT(LatencyCounts, (), (cells))
 BOOST_DESCRIBE_STRUCT(SteadyObservation, (),
                       (trouble, durations_ns, serialise_ns, store_ns, finish_ns, aborted, cycle_ns, first_warm,
-                       state_bytes, lag_max, lag_mean, latency, latency_span_ns))
+                       state_bytes, lag_max, lag_mean, latency, latency_span_ns, output_gap_ns, busy_workers, stalled))
 BOOST_DESCRIBE_STRUCT(CapacityObservation, (), (trouble, span_ns, first, last))
 BOOST_DESCRIBE_STRUCT(BaselineObservation, (), (trouble, step_ns, progress, keeps_up, rate_milli))
 BOOST_DESCRIBE_STRUCT(CycleObservation, (),
                       (trouble, failures, down_ns, rework, since_trigger_ns, detect_ns, restart_ns, restore_ns,
-                       replay_ns, catch_up_ns, recovery_ns, censored, lag_area_ms, lag_max_ns, over_limit_ns, latency))
+                       replay_ns, catch_up_ns, recovery_ns, censored, lag_area_ms, lag_max_ns, over_limit_ns, latency,
+                       output_gap_ns, outage_ns, restarts, idle, exposure_ppm))
 
 }  // namespace wavetank::scenarios::tuning

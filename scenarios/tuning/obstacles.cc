@@ -14,60 +14,57 @@ constexpr double kTargetLoad = 0.7;
 /// Improvements beyond this factor are no advice.
 constexpr double kMostImprovement = 10;
 
-std::string joined(const std::vector<std::string>& values) { return fmt::format("{}", fmt::join(values, " ")); }
-
 /// What it would take for a job whose load is `load` times its capacity to be able to catch up.
 std::string relief(double load, const Scenario& scenario) {
   const CpuTime cost = scenario.engine.costs.per_record;
   const WorkersSpec& workers = scenario.cluster.workers;
   std::string text = fmt::format(
-      "To use {:.0f} % of its capacity, and be able to catch up, it needs {:.1f} times as much: more parallel tasks "
-      "with cores of their own, or a lower engine.costs.per_record, if a record takes less than {}.",
+      "To run at {:.0f} % utilisation, the job needs {:.1f} times its capacity. Raise the parallelism and the number "
+      "of cores, or lower engine.costs.per_record if a record takes less than {}.",
       kTargetLoad * 100, load / kTargetLoad, format_option(cost));
   const uint32_t idle = workers.cores / std::max(workers.slots, 1u);
   if (idle > 1)
     text += fmt::format(
-        " Each worker has {} cores and {}: where a task stands for {} real ones beside each other, a record costs it "
-        "{}.",
+        " Each worker has {} cores and {}. If one simulated task stands for {} real subtasks, set "
+        "engine.costs.per_record to {}.",
         workers.cores, workers.slots == 1 ? "1 slot" : fmt::format("{} slots", workers.slots), idle,
         format_option(CpuTime{cost.ps / idle}));
   return text;
 }
 
 std::vector<std::string> overload(const TunePlan& plan, const Search& search) {
-  const Load& load = search.contenders().front().load;
-  const double offered = load.offered * load.weight;
-  const double capacity = search.reference().records_a_second();
-  return {
-      fmt::format("The job can never keep up: {} come in, and it can process {}, without any checkpoint. No interval "
-                  "changes that.",
-                  rate_in_words(offered), rate_in_words(capacity)),
-      relief(offered / capacity, plan.base),
-      "A job that is to work off a backlog, and need not be level, is tuned with --backfill."};
+  const Contender& measured =
+      *std::ranges::find_if(search.contenders(), [](const Contender& one) { return one.reference != nullptr; });
+  const double offered = measured.load.offered * measured.load.weight;
+  const double capacity = measured.reference->records_a_second();
+  return {fmt::format("The job cannot keep up at any checkpoint interval: the input rate is {}, and the capacity "
+                      "without checkpoints is {}.",
+                      rate_in_words(offered), rate_in_words(capacity)),
+          relief(offered / capacity, plan.base),
+          "To tune a job that processes a backlog and does not need to catch up, use --backfill."};
 }
 
-/// "recovery_time.p90 < 2min: the least is 390 s, with 1min".
-std::string shortfall(const Limit& limit, const Tuning& tuning, const Search& search) {
+/// "No candidate meets recovery_time.p90 < 2min. The closest is 1min, with 390 s (270 s off)."
+std::string shortfall(const TunePlan& plan, const Limit& limit, const Search& search) {
   const Contender* nearest = nullptr;
   double least = 0;
   Values best;
   for (const Contender& contender : search.contenders()) {
-    if (contender.fate == Candidate::Fate::kBroken || contender.sample.cycles.empty()) continue;
-    const Values values = contender.figures(search.reference()).values();
+    if (contender.fate == Candidate::Fate::kBroken || contender.sample.steady.empty()) continue;
+    const Values values = contender.figures().values();
     const double excess = -limit.margin(values);
     if (!std::isfinite(excess) || (nearest != nullptr && excess >= least)) continue;
     nearest = &contender;
     least = excess;
     best = values;
   }
-  if (nearest == nullptr) return fmt::format("Whether {} holds was not measured.", limit.text());
+  if (nearest == nullptr) return fmt::format("{} was not measured.", limit.text());
   const Expression& side = limit.smaller().constant() ? limit.larger() : limit.smaller();
-  const std::string with = joined(tuning.candidates[nearest->place].values);
+  const std::string with = label_of(plan, plan.candidates[nearest->place]);
   const std::string found = in_words(side.unit(), side.evaluate(best));
-  if (least <= 0)
-    return fmt::format("{} holds with {} ({}), but not beside the other limits.", limit.text(), with, found);
-  return fmt::format("No setting keeps {}: the nearest is {}, with {}, which misses it by {}.", limit.text(), found,
-                     with, in_words(side.unit(), least));
+  if (least <= 0) return fmt::format("{} meets {} ({}), but violates another limit.", with, limit.text(), found);
+  return fmt::format("No candidate meets {}. The closest is {}, with {} ({} off).", limit.text(), with, found,
+                     in_words(side.unit(), least));
 }
 
 /// One thing that could be better, by a factor, and how that reads of a contender.
@@ -82,14 +79,14 @@ constexpr Remedy kRemedies[] = {
      },
      [](double, const Values& now, const Values& then) {
        const size_t place = metric_place("downtime");
-       return fmt::format("running again within {} of a failure, and not {}", in_words(Unit::kSeconds, then[place]),
+       return fmt::format("a downtime of {} instead of {}", in_words(Unit::kSeconds, then[place]),
                           in_words(Unit::kSeconds, now[place]));
      }},
     {[](double factor) {
        return CostFactors{1 / factor, 1 / factor, 1, 1};
      },
      [](double factor, const Values&, const Values& then) {
-       return fmt::format("a store {:.1f} times as fast (checkpoints of {})", factor,
+       return fmt::format("checkpoint storage that is {:.1f} times as fast, for checkpoints of {}", factor,
                           in_words(Unit::kSeconds, then[metric_place("checkpoint_duration.p50")]));
      }},
     {[](double factor) {
@@ -97,7 +94,7 @@ constexpr Remedy kRemedies[] = {
      },
      [](double factor, const Values& now, const Values&) {
        const double load = now[metric_place("utilisation")];
-       return fmt::format("{:.3g} times the capacity (a load of {:.3g} %, and not {:.3g} %)", factor,
+       return fmt::format("{:.3g} times the capacity, for a utilisation of {:.3g} % instead of {:.3g} %", factor,
                           100 * load / factor, 100 * load);
      }},
 };
@@ -121,24 +118,33 @@ std::vector<std::string> remedies(const TunePlan& plan, const Search& search) {
     const auto contender =
         std::find_if(search.contenders().begin(), search.contenders().end(),
                      [&](const Contender& one) { return plan.candidates[one.place].values == row->values; });
-    enough.push_back(fmt::format("{} (with {})",
-                                 remedy.words(high, contender->figures(search.reference()).values(),
-                                              contender->figures(search.reference(), remedy.at(high)).values()),
-                                 joined(row->values)));
+    enough.push_back(fmt::format(
+        "{} (with {})", remedy.words(high, contender->figures().values(), contender->figures(remedy.at(high)).values()),
+        label_of(plan, plan.candidates[contender->place])));
   }
   return enough;
 }
 
 }  // namespace
 
-std::vector<std::string> troubles(const Tuning& tuning) {
+std::string label_of(const TunePlan& plan, const Candidate& candidate) {
+  if (plan.parameters.size() == 1) return candidate.values.front();
+  std::vector<std::string> parts;
+  for (size_t i = 0; i < plan.parameters.size(); ++i) {
+    const std::string& key = plan.parameters[i].parameter.key;
+    parts.push_back(key.substr(key.rfind('.') + 1) + "=" + candidate.values[i]);
+  }
+  return fmt::format("{}", fmt::join(parts, " "));
+}
+
+std::vector<std::string> troubles(const TunePlan& plan, const Tuning& tuning) {
   std::vector<std::pair<std::string, std::vector<std::string>>> reasons;
   for (const Candidate& candidate : tuning.candidates) {
     if (candidate.trouble.empty()) continue;
     auto known = std::find_if(reasons.begin(), reasons.end(),
                               [&](const auto& reason) { return reason.first == candidate.trouble; });
     if (known == reasons.end()) known = reasons.insert(reasons.end(), {candidate.trouble, {}});
-    known->second.push_back(joined(candidate.values));
+    known->second.push_back(label_of(plan, candidate));
   }
   std::vector<std::string> sentences;
   for (const auto& [reason, values] : reasons)
@@ -152,16 +158,21 @@ std::vector<std::string> obstacles(const TunePlan& plan, const Search& search, c
   const bool limited = std::any_of(tuning.candidates.begin(), tuning.candidates.end(),
                                    [](const Candidate& one) { return one.fate == Candidate::Fate::kUnfit; });
   if (limited) {
-    for (const Limit& limit : plan.limits) sentences.push_back(shortfall(limit, tuning, search));
+    for (const Limit& limit : plan.limits) sentences.push_back(shortfall(plan, limit, search));
     const std::vector<std::string> enough = remedies(plan, search);
     if (!enough.empty())
-      sentences.push_back(fmt::format("Any of these would be enough alone, as far as the same worlds tell: {}.",
-                                      fmt::join(enough, "; ")));
+      sentences.push_back(
+          fmt::format("Any one of these changes is estimated to be enough: {}.", fmt::join(enough, "; ")));
     else if (std::all_of(plan.limits.begin(), plan.limits.end(), [](const Limit& one) { return one.quantile_bound(); }))
-      sentences.emplace_back("Neither faster restarts nor a faster store nor more capacity would be enough alone.");
-    sentences.emplace_back("Without --subject-to you get the best of these settings, with lines to paste.");
+      sentences.emplace_back("Faster restarts, faster checkpoint storage or more capacity alone would not be enough.");
+    sentences.emplace_back("Run without --subject-to to get the best of these candidates.");
   }
-  for (std::string& sentence : troubles(tuning)) sentences.push_back(std::move(sentence));
+  const auto stalled = std::ranges::find_if(search.contenders(), &Contender::stalled);
+  if (!limited && stalled != search.contenders().end())
+    for (const LimitCheck& limit : tuning.candidates[stalled->place].limits)
+      if (limit.kind == LimitCheck::Kind::kBroken)
+        sentences.push_back(fmt::format("{} is violated: {}.", limit.text, limit.reason));
+  for (std::string& sentence : troubles(plan, tuning)) sentences.push_back(std::move(sentence));
   return sentences;
 }
 

@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 
+#include "env/escape.h"
 #include "env/option.h"
 #include "scenarios/suite/low_discrepancy.h"
 
@@ -83,11 +84,16 @@ Result<ParameterRange> range(ParameterRange range, const std::string& first, con
   const std::optional<Amount> low = read_amount(first);
   const std::optional<Amount> high = read_amount(last);
   const std::string& key = range.parameter.key;
-  if (!low) return refused(fmt::format("{}: '{}' is no amount, such as 5s, 10 or 1MB", key, first));
-  if (!high) return refused(fmt::format("{}: '{}' is no amount, such as 5s, 10 or 1MB", key, last));
+  if (!low)
+    return refused(
+        fmt::format("{}: '{}' is not a number or a quantity, such as 10, 5s or 1MB", key, escape::excerpt(first)));
+  if (!high)
+    return refused(
+        fmt::format("{}: '{}' is not a number or a quantity, such as 10, 5s or 1MB", key, escape::excerpt(last)));
   if (low->unit != high->unit)
-    return refused(fmt::format("{}: '{}' and '{}' are of different kinds", key, first, last));
-  if (!(low->value < high->value)) return refused(fmt::format("{}: '{}' is not less than '{}'", key, first, last));
+    return refused(fmt::format("{}: '{}' and '{}' have incompatible units", key, first, last));
+  if (!(low->value < high->value))
+    return refused(fmt::format("{}: the lower bound '{}' must be less than the upper bound '{}'", key, first, last));
   range.parameter.unit = low->unit;
   range.parameter.logarithmic = low->value > 0 && high->value > 4 * low->value;
   const std::vector<double> all = spread(low->value, high->value, range.parameter.logarithmic);
@@ -106,7 +112,7 @@ Result<ParameterRange> list(ParameterRange range, std::string_view texts) {
   while (!texts.empty()) {
     const size_t comma = std::min(texts.find(','), texts.size());
     const std::string text(texts.substr(0, comma));
-    if (text.empty()) return refused(fmt::format("{}: there is an empty value in the list", range.parameter.key));
+    if (text.empty()) return refused(fmt::format("{}: the list contains an empty value", range.parameter.key));
     values.emplace_back(read_amount(text), text);
     texts.remove_prefix(std::min(comma + 1, texts.size()));
   }
@@ -132,7 +138,9 @@ Result<ParameterRange> list(ParameterRange range, std::string_view texts) {
 Result<ParameterRange> parse_parameter(const std::string& text) {
   const size_t equals = text.find('=');
   if (equals == std::string::npos || equals == 0 || equals + 1 == text.size())
-    return refused(fmt::format("'{}' is not KEY=A..B or KEY=a,b,c, such as engine.checkpoint.interval=1s..5m", text));
+    return refused(
+        fmt::format("expected KEY=A..B or KEY=a,b,c, such as engine.checkpoint.interval=1s..5min, but got '{}'",
+                    escape::excerpt(text)));
   ParameterRange made;
   made.parameter.key = text.substr(0, equals);
   const std::string values = text.substr(equals + 1);

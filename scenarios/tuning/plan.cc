@@ -3,11 +3,13 @@
 
 #include <algorithm>
 
+#include "env/escape.h"
 #include "env/option.h"
 #include "scenarios/text/document.h"
 #include "scenarios/text/lints.h"
 #include "scenarios/text/reader.h"
-#include "scenarios/tuning/recommendation.h"
+#include "scenarios/tuning/flink_config.h"
+#include "scenarios/tuning/safety.h"
 #include "scenarios/tuning/tune.h"
 #include "scenarios/tuning/usual_intervals.h"
 
@@ -31,14 +33,21 @@ void add_new(std::vector<Problem>& problems, const std::vector<Problem>& found) 
 void refuse(const Scenario& scenario, const TuneOptions& options, std::vector<std::string>& complaints) {
   for (const engine::VertexSpec& vertex : scenario.job.vertices)
     if (vertex.kind == engine::VertexKind::kSource && !workload_of(scenario, vertex.name).file.empty())
-      complaints.push_back(
-          fmt::format("source {} reads a file, which ends: tune needs generated input, such as --set "
-                      "workload.rate=5k/s without file",
-                      vertex.name));
+      complaints.push_back(fmt::format(
+          "source {} reads a file, but tune needs unbounded generated input; replace workload.file with workload.rate",
+          vertex.name));
   if (scenario.failures.mtbf == 0_s && options.objective == "capacity_lost")
     complaints.emplace_back(
-        "nothing fails, and then no checkpoint is worth its cost: say how often something does, such as "
-        "--set failures.mtbf=6h");
+        "the scenario has no failure rate, so checkpoints have no benefit to weigh against their cost; set one, such "
+        "as --set failures.mtbf=6h");
+}
+
+/// Why the pause model is invalid; "" if it is valid.
+std::string pause_mistake(const PauseSpec& pauses) {
+  if (pauses.every == 0_s || (pauses.median > 0_s && pauses.p99 >= pauses.median)) return {};
+  return fmt::format(
+      "failures.pauses: median ({}) must be above 0s and at most p99 ({}); to disable pauses, set every to 0s",
+      format_option(pauses.median), format_option(pauses.p99));
 }
 
 /// Whether the scenario's author has said how long transactions may stay open.
@@ -52,46 +61,89 @@ bool transactions_are_bounded(const Scenario& scenario, const std::vector<std::s
 
 /// Brokers abort transactions after a time that fits the usual intervals. Where the scenario says nothing of it, a long
 /// interval brings the longer time that it needs; where it does, an interval that needs longer cannot work.
-void let_transactions_last(const std::vector<std::string>& settings, Scenario& scenario, Candidate& candidate) {
+void let_transactions_last(bool bounded, Scenario& scenario, Candidate& candidate) {
   engine::EngineConfig& engine = scenario.engine;
   const Duration needed = longest_transaction(engine);
   if (engine.transaction_timeout >= needed) return;
-  if (!transactions_are_bounded(scenario, settings)) {
+  if (!bounded) {
     engine.transaction_timeout = whole_minutes(needed);
     candidate.with.push_back("engine.transaction_timeout=" + format_option(engine.transaction_timeout));
   } else {
     candidate.fate = Candidate::Fate::kBroken;
-    candidate.trouble =
-        fmt::format("cannot work: brokers abort transactions after {} (engine.transaction_timeout); it needs {}",
-                    format_option(engine.transaction_timeout), format_option(whole_minutes(needed)));
+    candidate.trouble = fmt::format(
+        "can lose output: engine.transaction_timeout is {}, but the checkpoint interval, the checkpoint timeout and a "
+        "restart require {}",
+        format_option(engine.transaction_timeout), format_option(whole_minutes(needed)));
   }
+}
+
+/// One combination of values, and what the reader makes of it.
+struct Combination {
+  Candidate candidate;
+  ReadResult read;
+};
+
+Combination read_combination(const std::string& path, const TuneOptions& options, const TunePlan& plan,
+                             const std::vector<size_t>& choice) {
+  Combination made;
+  std::vector<std::string> settings = options.settings;
+  for (size_t p = 0; p < choice.size(); ++p) {
+    const ParameterRange& range = plan.parameters[p];
+    made.candidate.values.push_back(range.values[choice[p]]);
+    made.candidate.positions.push_back(range.positions[choice[p]]);
+    settings.push_back(range.parameter.key + "=" + made.candidate.values.back());
+  }
+  made.read = read_scenario(path, settings);
+  for (Problem& problem : made.read.problems)
+    if (std::ranges::count(options.settings, problem.excerpt) == 0 && problem.file == "--set") problem.file = "--param";
+  return made;
+}
+
+/// Whether an invalid combination only does not fit together, as opposed to holding a misspelt key or value: others
+/// are valid, and each of its values is an amount like the rest or occurs in a valid combination.
+bool is_only_infeasible(const TunePlan& plan, const Combination& invalid, const std::vector<Combination>& all) {
+  for (size_t p = 0; p < plan.parameters.size(); ++p) {
+    const auto vouches = [&](const Combination& other) {
+      return other.read.scenario &&
+             (!plan.parameters[p].parameter.named || other.candidate.values[p] == invalid.candidate.values[p]);
+    };
+    if (std::ranges::none_of(all, vouches)) return false;
+  }
+  return !invalid.read.problems.empty();
 }
 
 void add_candidates(const std::string& path, const TuneOptions& options, PlannedTune& planned) {
   TunePlan& plan = *planned.plan;
-  for (const std::vector<size_t>& choice : combinations(plan.parameters, kMostCandidates)) {
-    Candidate candidate;
-    std::vector<std::string> settings = options.settings;
-    for (size_t p = 0; p < choice.size(); ++p) {
-      const ParameterRange& range = plan.parameters[p];
-      candidate.values.push_back(range.values[choice[p]]);
-      candidate.positions.push_back(range.positions[choice[p]]);
-      settings.push_back(range.parameter.key + "=" + candidate.values.back());
+  plan.transactions_bounded =
+      plan.tunes("engine.transaction_timeout") || transactions_are_bounded(plan.base, options.settings);
+  std::vector<Combination> all;
+  for (const std::vector<size_t>& choice : combinations(plan.parameters, kMostCandidates))
+    all.push_back(read_combination(path, options, plan, choice));
+  for (const Combination& one : all) {
+    if (!one.read.scenario && !is_only_infeasible(plan, one, all)) {
+      add_new(planned.problems, one.read.problems);
+      continue;
     }
-    ReadResult read = read_scenario(path, settings);
-    for (Problem& problem : read.problems)
-      if (std::find(options.settings.begin(), options.settings.end(), problem.excerpt) == options.settings.end() &&
-          problem.file == "--set")
-        problem.file = "--param";
-    add_new(planned.problems, read.problems);
-    if (!read.scenario) continue;
-    let_transactions_last(settings, *read.scenario, candidate);
-    plan.candidates.push_back(std::move(candidate));
-    plan.scenarios.push_back(std::move(*read.scenario));
+    Candidate& candidate = plan.candidates.emplace_back(one.candidate);
+    Scenario& scenario = plan.scenarios.emplace_back(one.read.scenario.value_or(plan.base));
+    std::string obstacle =
+        one.read.scenario ? pause_mistake(scenario.failures.pauses) : one.read.problems.front().message;
+    if (obstacle.empty() && scenario.engine.models_flink()) obstacle = refused_by_flink(plan, scenario);
+    if (obstacle.empty()) {
+      let_transactions_last(plan.transactions_bounded, scenario, candidate);
+      continue;
+    }
+    candidate.fate = Candidate::Fate::kBroken;
+    candidate.trouble = "left out: " + obstacle;
   }
 }
 
 }  // namespace
+
+bool TunePlan::tunes(std::string_view prefix) const {
+  return std::ranges::any_of(parameters,
+                             [&](const ParameterRange& range) { return range.parameter.key.starts_with(prefix); });
+}
 
 Result<Measured> parse_measured(const std::string& text) {
   Measured measured;
@@ -119,8 +171,8 @@ Result<Measured> parse_measured(const std::string& text) {
       const std::vector<std::string> known = {"checkpoint_duration", "state", "restart", "utilisation"};
       const std::string meant = did_you_mean(name, known);
       return make_error(ErrorCode::kInvalid,
-                        fmt::format("there is no figure '{}'; {}", name,
-                                    meant.empty() ? fmt::format("it is one of {}", fmt::join(known, ", ")) : meant));
+                        fmt::format("unknown measurement '{}'; {}", escape::excerpt(name),
+                                    meant.empty() ? fmt::format("use one of {}", fmt::join(known, ", ")) : meant));
     }
     if (!read) return make_error(ErrorCode::kInvalid, fmt::format("{}: {}", name, read.error().message));
   }
@@ -157,6 +209,11 @@ PlannedTune plan_tune(const std::string& path, const TuneOptions& options) {
   if (base.scenario) {
     const bool understood = planned.complaints.empty();
     refuse(*base.scenario, options, planned.complaints);
+    if (std::string mistake = pause_mistake(base.scenario->failures.pauses); !mistake.empty())
+      planned.complaints.push_back(std::move(mistake));
+    if (!base.scenario->flink_version.empty() && !parse_flink_version(base.scenario->flink_version))
+      planned.complaints.push_back(fmt::format("flink_version: '{}' is not a version, such as 1.20 or 2.0.1",
+                                               escape::excerpt(base.scenario->flink_version)));
     plan.base = std::move(*base.scenario);
     if (understood) add_candidates(path, options, planned);
   }

@@ -35,6 +35,11 @@ struct CycleQuestion {
   int64_t mean_lag = 0;
   bool saturated = false;  ///< the job cannot catch up; its cycle ends when lost progress is regained
   Duration patience;       ///< so long after the first failure observation ends
+  Duration lasting;        ///< until a failed node is back
+  /// Nodes that may be hit instead of the planned one, where that is the only failure. The victim is the one at the
+  /// share `victim` of those among them that are not idle workers.
+  std::vector<std::string> eligible;
+  double victim = 0;
 };
 CycleObservation observe_cycle(const Scenario& scenario, uint64_t seed, const CycleQuestion& question);
 

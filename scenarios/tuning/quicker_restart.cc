@@ -5,28 +5,31 @@
 
 #include <algorithm>
 
+#include "scenarios/tuning/pauses.h"
 #include "scenarios/tuning/recommendation.h"
 
 namespace wavetank::scenarios::tuning {
 namespace {
 
-// A worker that stands still for longer than the timeout, in a long collection of garbage, is given up: shorter ones
-// than these are for those who know that theirs never do.
 constexpr Duration kHeartbeat = 2_s;
-constexpr Duration kHeartbeatTimeout = 10_s;
+constexpr Duration kHeartbeatTimeouts[] = {10_s, 15_s, 20_s, 30_s};
 constexpr Duration kFirstDelay = 1_s;
 constexpr Duration kLongestDelay = 10_s;
 /// A recovery that is shorter by less is not worth a change.
 constexpr double kMuch = 0.25;
+/// Pause failovers that a suggested timeout may cause for each failure.
+constexpr double kAcceptedPauseShare = 0.1;
 
-bool tried(const TunePlan& plan, std::string_view group) {
-  return std::ranges::any_of(plan.parameters, [&](const ParameterRange& range) {
-    return std::string_view(range.parameter.key).starts_with(group);
-  });
-}
-
-double recovery_of(const Contender& contender, const Reference& reference) {
-  return contender.figures(reference).values()[metric_place("recovery_time.p50")];
+/// The shortest of the usual timeouts that pauses rarely exceed; the present one if there is none.
+Duration shortest_safe_timeout(const Scenario& scenario, engine::HeartbeatConfig heartbeat) {
+  const Duration present = heartbeat.timeout;
+  const double mtbf = FailureModel(scenario).mtbf();
+  for (const Duration timeout : kHeartbeatTimeouts) {
+    heartbeat.timeout = timeout;
+    const double rate = pause_timeout_rate(scenario.failures.pauses, heartbeat) * scenario.cluster.workers.count;
+    if (rate * mtbf <= kAcceptedPauseShare) return timeout;
+  }
+  return present;
 }
 
 }  // namespace
@@ -38,32 +41,33 @@ std::vector<std::string> quicker_settings(const TunePlan& plan, engine::EngineCo
     value = to;
     settings.push_back(fmt::format("{}={}", key, format_option(to)));
   };
-  if (!tried(plan, "engine.heartbeat.")) {
+  if (!plan.tunes("engine.heartbeat.")) {
     shorten(engine.heartbeat.interval, kHeartbeat, "engine.heartbeat.interval");
-    shorten(engine.heartbeat.timeout, kHeartbeatTimeout, "engine.heartbeat.timeout");
+    shorten(engine.heartbeat.timeout, shortest_safe_timeout(plan.base, engine.heartbeat), "engine.heartbeat.timeout");
   }
-  if (engine.restart.strategy == "exponential" && !tried(plan, "engine.restart.")) {
+  if (engine.restart.strategy == "exponential" && engine.restart.multiplier_percent > 100 &&
+      !plan.tunes("engine.restart.")) {
     shorten(engine.restart.initial, kFirstDelay, "engine.restart.initial");
     shorten(engine.restart.max, kLongestDelay, "engine.restart.max");
   }
   return settings;
 }
 
-std::optional<std::string> quicker_words(const TunePlan& plan, const Search& search, const Contender& recommended,
-                                         const Contender& quicker, const Reference& reference,
+std::optional<std::string> quicker_words(const Contender& recommended, const Contender& quicker,
                                          const std::vector<std::string>& settings) {
+  if (!quicker.measured()) return {};
   Contender same = recommended;  // the same failures: chance is the same for both
   same.sample.cycles.resize(std::min(same.sample.cycles.size(), quicker.sample.cycles.size()));
-  const double before = recovery_of(same, reference);
-  const double after = quicker.measured() ? recovery_of(quicker, reference) : before;
-  if (!(after < (1 - kMuch) * before)) return {};
-  const bool best_of_all = std::ranges::all_of(search.contenders(), [&](const Contender& one) {
-    return !one.measured() || one.sample.cycles.empty() || recovery_of(one, search.reference()) > after;
-  });
-  return fmt::format("With {} a recovery would take {} in place of {} (p50 of {} failures){}.",
-                     fmt::join(settings, ", "), in_words(Unit::kSeconds, after), in_words(Unit::kSeconds, before),
-                     quicker.sample.cycles.size(),
-                     best_of_all && plan.candidates.size() > 1 ? ": more than any other choice here saves" : "");
+  const Values before = same.figures().values();
+  const Values after = quicker.figures().values();
+  const size_t median = metric_place("recovery_time.p50");
+  const size_t yearly = metric_place("recovery_per_year");
+  if (!(after[median] < (1 - kMuch) * before[median]) || !(after[yearly] < before[yearly])) return {};
+  return fmt::format(
+      "Also set {}: the median recovery time drops from {} to {} ({} failures simulated). GC pauses then cause {:.1f} "
+      "failovers per year.",
+      fmt::join(settings, ", "), in_words(Unit::kSeconds, before[median]), in_words(Unit::kSeconds, after[median]),
+      quicker.sample.cycles.size(), after[metric_place("pause_failovers_per_year")]);
 }
 
 }  // namespace wavetank::scenarios::tuning

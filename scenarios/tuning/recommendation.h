@@ -19,7 +19,7 @@ std::vector<SensitivityRow> sensitivity(const TunePlan& plan, const Search& sear
 
 /// The user's figures beside the simulated ones; and, where they differ, what would be best with theirs, as rows of
 /// sensitivity().
-std::vector<Calibration> calibrate(const Measured& measured, const Contender& recommended, const Reference& reference);
+std::vector<Calibration> calibrate(const Measured& measured, const Contender& recommended);
 std::optional<SensitivityRow> with_measured(const TunePlan& plan, const Search& search,
                                             const std::vector<Calibration>& calibration);
 
@@ -27,35 +27,27 @@ std::optional<SensitivityRow> with_measured(const TunePlan& plan, const Search& 
 std::vector<std::string> words(const TunePlan& plan, const Tuning& tuning);
 
 /// What more load would do to the recommended setting, and how much it can take; estimated from the same worlds.
-std::vector<std::string> load_words(const TunePlan& plan, const Contender& recommended, const Reference& reference);
+std::vector<std::string> load_words(const TunePlan& plan, const Contender& recommended);
 
 /// Checkpoints that come so much later than their interval says take longer than it.
 constexpr double kLate = 1.02;
 
-/// The next whole minute: what people write.
-constexpr Duration whole_minutes(Duration time) { return (time + 1_min - 1_ns) / 1_min * 1_min; }
-
-/// Heartbeats and restarts as they would be if a failure were to be noticed soon, where the scenario has longer ones
-/// and the tuning did not try any: as `--set` takes them. `engine` gets them, too.
+/// Shorter heartbeats and restart delays, as `--set` takes them, where the scenario has long ones that were not tuned.
+/// `engine` gets them, too. The heartbeat timeout stays long enough for the pauses of the failure model.
 std::vector<std::string> quicker_settings(const TunePlan& plan, engine::EngineConfig& engine);
-/// What they do to recoveries; nothing where that is not much.
-std::optional<std::string> quicker_words(const TunePlan& plan, const Search& search, const Contender& recommended,
-                                         const Contender& quicker, const Reference& reference,
+/// What they do to recoveries; nothing where they save little, pause failovers included.
+std::optional<std::string> quicker_words(const Contender& recommended, const Contender& quicker,
                                          const std::vector<std::string>& settings);
 
 /// The chosen values, and what they need beside them, as `--set` takes them.
 std::vector<std::string> choice_of(const TunePlan& plan, const Candidate& chosen);
 /// The same as YAML of a scenario.
 std::vector<std::string> engine_lines(const std::vector<std::string>& choice);
-/// The same as Flink's configuration, and what Flink needs beside it; nothing of what was not tried.
-std::vector<std::string> flink_lines(const std::vector<std::string>& choice, const Scenario& scenario,
-                                     const Values& measured);
-
-/// For the autoscaler of Flink's operator for Kubernetes: what a restart of this job takes.
-std::vector<std::string> autoscaler_lines(const Values& measured);
+/// "30s" for one parameter, "interval=30s slots=2" for several.
+std::string label_of(const TunePlan& plan, const Candidate& candidate);
 
 /// Candidates that could not be measured, by their reason.
-std::vector<std::string> troubles(const Tuning& tuning);
+std::vector<std::string> troubles(const TunePlan& plan, const Tuning& tuning);
 
 /// Why nothing is recommended: what is missing or which limit fails by how much, and what would change it.
 std::vector<std::string> obstacles(const TunePlan& plan, const Search& search, const Tuning& tuning);

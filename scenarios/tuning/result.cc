@@ -44,12 +44,12 @@ std::string in_words(Unit unit, double value) {
     case Unit::kBytes:
       return bytes_in_words(value);
     case Unit::kPerYear:
-      return three_digits(value) + " a year";
+      return three_digits(value) + " per year";
     case Unit::kSecondsPerHour:
       return three_digits(value) + " s/h";
     case Unit::kMinutesPerYear:
-      if (value >= kManyMinutes) return three_digits(value / 60) + " h a year";
-      return three_digits(value) + " min a year";
+      if (value >= kManyMinutes) return three_digits(value / 60) + " h per year";
+      return three_digits(value) + " min per year";
     case Unit::kCount:
     case Unit::kNumber:
       break;

@@ -133,6 +133,7 @@ struct Recommendation {
   std::vector<std::string> quicker;       ///< settings of heartbeats and restarts that shorten recoveries by much
   std::vector<std::string> engine_lines;  ///< the same as YAML, to paste into a scenario
   std::vector<std::string> flink_lines;   ///< YAML to paste into Flink's configuration
+  std::string flink_version{};  ///< that `flink_lines` are for: "1.17"; "2.0, assumed" if the scenario names none
 };
 
 /// Everything `wavetank tune` found.
@@ -159,6 +160,7 @@ struct Tuning {
   Duration wall_time;
   bool interrupted = false;
   bool budget_spent = false;  ///< it ended because of its budget
+  std::string pause_model;    ///< in words; "" without pauses
 };
 
 /// A figure in its unit, for people: "2.1 %", "18.2 s", "40.1 kB"; "–" if it was not measured.
@@ -187,10 +189,11 @@ BOOST_DESCRIBE_STRUCT(ClosedForms, (),
 BOOST_DESCRIBE_STRUCT(SensitivityRow, (), (cost, factor, values, regret, over_limit, utilisation))
 BOOST_DESCRIBE_STRUCT(Calibration, (), (figure, unit, measured, simulated, far))
 BOOST_DESCRIBE_STRUCT(Recommendation, (),
-                      (given, candidate, fresh, separated, words, choice, quicker, engine_lines, flink_lines))
+                      (given, candidate, fresh, separated, words, choice, quicker, engine_lines, flink_lines,
+                       flink_version))
 BOOST_DESCRIBE_STRUCT(Tuning, (),
                       (scenario, path, summary, date, seed, settings, parameters, objective, objective_unit, limits,
                        failure_model, candidates, recommendation, closed_forms, sensitivity, sensitivity_method,
-                       calibration, notes, runs, wall_time, interrupted, budget_spent))
+                       calibration, notes, runs, wall_time, interrupted, budget_spent, pause_model))
 
 }  // namespace wavetank::scenarios::tuning

@@ -34,6 +34,7 @@ struct Sample {
   std::vector<SteadyObservation> steady;      ///< by number of the seed
   std::vector<CapacityObservation> capacity;  ///< the same, and of further seeds
   std::vector<CycleObservation> cycles;       ///< by number in the design
+  std::vector<CycleObservation> pauses;       ///< failovers caused by pauses; empty if they are rare
   bool several_failures = false;              ///< cycles were drawn with further failures in them
   uint64_t runs = 0;
 };

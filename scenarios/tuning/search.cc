@@ -6,10 +6,14 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 #include <memory>
+#include <span>
+#include <utility>
 
 #include "scenarios/suite/expense.h"
 #include "scenarios/tuning/probe.h"
+#include "scenarios/tuning/safety.h"
 
 namespace wavetank::scenarios::tuning {
 namespace {
@@ -29,6 +33,28 @@ constexpr double kApart = 3.9;
 /// What is lost in capacity beyond this share, nobody notices; of any other objective, this share of itself.
 constexpr double kCapacityOfNote = 0.003;
 constexpr double kShareOfNote = 0.02;
+
+/// Simulations that measuring a reference takes, at least.
+constexpr uint64_t kWorldsOfReference = 2 + kSteadySeeds;
+/// A restart strategy that is being tuned must keep the job alive for this many seconds.
+constexpr double kRequiredLifetime = 365.25 * 86400;
+
+/// Keys that leave the job's capacity without checkpoints as it is.
+constexpr std::string_view kCapacityNeutral[] = {
+    "engine.checkpoint.",  "engine.heartbeat.",   "engine.restart.",
+    "engine.startup.",     "engine.slots.",       "engine.failover.",
+    "engine.transaction_", "engine.weight.state", "engine.costs.per_snapshot_byte",
+    "cluster.store_disk.", "failures.",           "workload.rate"};
+
+/// A candidate's values, without those of the parameters whose keys begin with one of `prefixes`.
+std::vector<std::string> values_except(const TunePlan& plan, size_t place, std::span<const std::string_view> prefixes) {
+  std::vector<std::string> values;
+  for (size_t i = 0; i < plan.parameters.size(); ++i) {
+    const auto matches = [&](std::string_view prefix) { return plan.parameters[i].parameter.key.starts_with(prefix); };
+    if (std::ranges::none_of(prefixes, matches)) values.push_back(plan.candidates[place].values[i]);
+  }
+  return values;
+}
 
 /// What is to be simulated next of a sample that should have `wanted`: no more than twice as much at once, for by then
 /// it may be decided.
@@ -69,13 +95,25 @@ double of_note(const TunePlan& plan, double objective) {
 }
 
 Search::Search(const TunePlan& plan, const TuneOptions& options, Laboratory& laboratory)
-    : plan_(plan), laboratory_(laboratory), design_(options.seed), measurement_(plan.base, design_, laboratory) {
+    : plan_(plan), laboratory_(laboratory), design_(options.seed), measurement_(design_, laboratory) {
+  std::map<std::vector<std::string>, std::shared_ptr<Reference>> references;
   for (size_t i = 0; i < plan.scenarios.size(); ++i) {
     Contender& contender = contenders_.emplace_back(plan.scenarios[i], i);
     contender.backfill = plan.backfill;
     contender.fate = plan.candidates[i].fate;
     contender.trouble = plan.candidates[i].trouble;
+    contender.transactions_bounded = plan.transactions_bounded;
+    if (!contender.measured()) continue;
+    const std::vector<std::string> values = values_except(plan, i, kCapacityNeutral);
+    std::shared_ptr<Reference>& reference = references[values];
+    if (!reference) {
+      reference = std::make_shared<Reference>();
+      reference->scenario = values.empty() ? &plan.base : contender.scenario;
+    }
+    reference->ends = std::max(reference->ends, capacity_ends(*contender.scenario));
+    contender.reference = reference;
   }
+  references_ = references.size();
 }
 
 std::vector<Contender*> Search::still_measured() {
@@ -85,7 +123,11 @@ std::vector<Contender*> Search::still_measured() {
   return all;
 }
 
-uint64_t Search::fewest_worlds() const { return first_worlds_ + (contenders_.size() + 1) * kWorldsOfOne; }
+uint64_t Search::fewest_worlds() const {
+  const auto valid =
+      static_cast<uint64_t>(std::ranges::count(plan_.candidates, Candidate::Fate::kMeasured, &Candidate::fate));
+  return std::max(first_worlds_, kWorldsOfReference) * references_ + (valid + 1) * kWorldsOfOne;
+}
 
 void Search::run() {
   if (!begun_ && !begin()) return;
@@ -99,42 +141,49 @@ bool Search::find_overload() {
   const bool alike = std::all_of(plan_.parameters.begin(), plan_.parameters.end(), [](const ParameterRange& range) {
     return range.parameter.key.starts_with("engine.checkpoint.");
   });
-  overloaded_ = alike && std::all_of(contenders_.begin(), contenders_.end(),
-                                     [this](const Contender& contender) { return contender.overloads(reference_); });
+  overloaded_ = alike && std::ranges::all_of(still_measured(), &Contender::overloads);
   if (overloaded_)
-    for (Contender& contender : contenders_) contender.cannot_keep_up(reference_.records_a_second());
+    for (Contender* contender : still_measured()) contender->cannot_keep_up();
   return overloaded_;
 }
 
-bool Search::begin() {
-  Time until;
-  for (const Scenario& scenario : plan_.scenarios) until = std::max(until, capacity_ends(scenario));
-  if (!measurement_.reference(reference_, until, trouble_)) {
+bool Search::measure_references(bool only_first) {
+  for (Contender* contender : still_measured()) {
+    if (!contender->measured() || !contender->reference->capacity.empty()) continue;
+    std::string trouble;
+    if (measurement_.reference(*contender->reference, trouble)) {
+      if (only_first) break;
+      continue;
+    }
     const bool spent = laboratory_.spent() || laboratory_.interrupted();
-    for (Contender* contender : still_measured())
-      spent ? contender->leave_unmeasured("the job's capacity was known") : contender->give_up(trouble_);
-    return false;
+    for (Contender* other : still_measured())
+      if (other->reference == contender->reference)
+        spent ? other->leave_unmeasured("the job's capacity was measured") : other->give_up(trouble);
   }
-  if (find_overload()) return false;
+  return !still_measured().empty();
+}
+
+bool Search::begin() {
+  if (!measure_references(true) || find_overload()) return false;
   first_worlds_ = laboratory_.runs();
   // The first worlds get more input than those to come, and take up to twice as long.
-  fit_into_budget(kWorldsOfOne, 0.5);
-  laboratory_.expect(first_worlds_ + (still_measured().size() + 1) * kWorldsOfOne);
-  if (!measurement_.steady(still_measured(), reference_)) {
-    trouble_ = "the budget ended before the checkpoints of every candidate were simulated";
+  fit_into_budget(kWorldsOfOne + (capacities_differ() ? kWorldsOfReference : 0), 0.5);
+  if (!measure_references(false)) return false;
+  laboratory_.expect(laboratory_.runs() + (still_measured().size() + 1) * kWorldsOfOne);
+  if (!measurement_.steady(still_measured())) {
     for (Contender* contender : still_measured()) contender->leave_unmeasured("its failures were simulated");
     return false;
   }
   const bool failing =
       std::any_of(contenders_.begin(), contenders_.end(), [](const Contender& c) { return !c.model.never(); });
-  if (!failing) return true;
+  if (!failing || still_measured().empty()) return true;
   fit_into_budget(kFirstRound, 1);
-  if (measurement_.cycles(still_measured(), reference_, kFirstRound, kSearchShare)) {
+  if (measurement_.cycles(still_measured(), kFirstRound, kSearchShare)) {
     draw_further_failures();
-    measurement_.cycles(still_measured(), reference_, kFirstRound, kSearchShare);
+    measurement_.cycles(still_measured(), kFirstRound, kSearchShare);
   }
-  if (still_measured().empty()) trouble_ = "the budget ended before enough failures were simulated";
-  return trouble_.empty();
+  measurement_.pauses(still_measured(), kSearchShare);
+  return !still_measured().empty();
 }
 
 void Search::fit_into_budget(uint64_t each, double as_long) {
@@ -154,23 +203,21 @@ void Search::fit_into_budget(uint64_t each, double as_long) {
       ++next;
     } else {
       all[i]->fate = Candidate::Fate::kUnmeasured;
-      all[i]->trouble = fmt::format("left out, so that the budget lasts for the others ({} does for all)", option);
+      all[i]->trouble = fmt::format("skipped to stay within the budget ({} covers all candidates)", option);
     }
   }
   const std::vector<std::string> cheaper = cheaper_ways(plan_.base);
-  laboratory_.advise(
-      fmt::format("the budget will not last for {} candidates, and {} stay: {}. {} would do for "
-                  "all{}{}",
-                  all.size(), kept, fmt::join(names, ", "), option,
-                  cheaper.empty() ? "" : ". It would be cheaper with ", fmt::join(cheaper, "; ")));
+  laboratory_.advise(fmt::format(
+      "the budget is too small for {} candidates; comparing only {}. {} covers all of them{}{}", all.size(),
+      fmt::join(names, ", "), option, cheaper.empty() ? "" : ". To simulate faster, use ", fmt::join(cheaper, "; ")));
 }
 
 /// Where a recovery leaves time for another failure, what was measured with single ones does not hold.
 void Search::draw_further_failures() {
   for (Contender* contender : still_measured()) {
-    double recovery = 0;
-    for (const double seconds : contender->figures(reference_).recoveries()) recovery += seconds / kFirstRound;
-    const bool meet = contender->model.correlated() || contender->model.further_within(recovery) > kMeeting;
+    const double recovery = contender->figures().values()[metric_place("recovery_time.mean")];
+    const bool meet = contender->model.correlated() ||
+                      (std::isfinite(recovery) && contender->model.further_within(recovery) > kMeeting);
     if (!meet) continue;
     contender->sample.several_failures = true;
     contender->sample.cycles.clear();
@@ -202,7 +249,7 @@ const Assessment& Search::assessment(const Contender& contender, SampleSize size
   Contender smaller = contender;
   smaller.sample.capacity.resize(size.seeds);
   smaller.sample.cycles.resize(size.cycles);
-  return assessments_.try_emplace(key, smaller, reference_, design_).first->second;
+  return assessments_.try_emplace(key, smaller, design_).first->second;
 }
 
 Estimate Search::difference(const Contender& one, const Contender& other, const Formula& formula, Chance chance) const {
@@ -216,7 +263,7 @@ Estimate Search::behind(const Contender& one, const Contender& other, Chance cha
 }
 
 Estimate Search::later(const Contender& one, const Contender& other) const {
-  static const size_t place = metric_place("recovery_time.mean");
+  static const size_t place = metric_place("recovery_per_year");
   return difference(one, other, [](const Values& values) { return values[place]; });
 }
 
@@ -250,7 +297,19 @@ const Search::Rival* Search::preferred(const std::vector<Rival>& rivals, bool on
 std::vector<Search::Rival> Search::rivals() {
   std::vector<Rival> all;
   for (Contender& contender : contenders_) {
+    // The comparison is repeated each round: the longer timeout may since have violated a limit.
+    if (std::exchange(contender.pause_prone, false)) {
+      contender.fate = Candidate::Fate::kMeasured;
+      contender.trouble.clear();
+    }
     if (!contender.measured() && contender.fate != Candidate::Fate::kDropped) continue;
+    const bool attempts_tuned = plan_.tunes("engine.restart.attempts") || plan_.tunes("engine.restart.strategy");
+    if (const auto life = time_until_attempts_run_out(contender); attempts_tuned && life && *life < kRequiredLifetime) {
+      contender.give_up(
+          fmt::format("the job fails permanently after about {}, because fixed-delay never resets its restart attempts",
+                      in_words(Unit::kSeconds, *life)));
+      continue;
+    }
     const Assessment& known = assessment(contender);
     if (!std::isfinite(objective(known.values()))) {
       contender.give_up(fmt::format("{} could not be measured", plan_.objective->text()));
@@ -262,7 +321,28 @@ std::vector<Search::Rival> Search::rivals() {
     else
       all.push_back({&contender, now.met, now.needed});
   }
+  remove_pause_prone(all);
   return all;
+}
+
+void Search::remove_pause_prone(std::vector<Rival>& rivals) {
+  static constexpr std::string_view kHeartbeat[] = {"engine.heartbeat."};
+  for (const Rival& rival : rivals) {
+    Contender& contender = *rival.contender;
+    const auto is_better = [&](const Rival& other) {
+      const Contender& longer = *other.contender;
+      return longer.scenario->engine.heartbeat.timeout > contender.scenario->engine.heartbeat.timeout &&
+             values_except(plan_, longer.place, kHeartbeat) == values_except(plan_, contender.place, kHeartbeat) &&
+             later(contender, longer).value > 0;
+    };
+    if (!contender.pauses_matter() || std::ranges::none_of(rivals, is_better)) continue;
+    contender.pause_prone = true;
+    contender.fate = Candidate::Fate::kUnfit;
+    contender.trouble =
+        "heartbeat timeout too short: failovers caused by GC pauses cost more recovery time than the faster detection "
+        "saves";
+  }
+  std::erase_if(rivals, [](const Rival& rival) { return rival.contender->pause_prone; });
 }
 
 void Search::choose(const std::vector<Rival>& rivals, const Rival& leader) {
@@ -297,7 +377,7 @@ bool Search::advance() {
   if (leader->contender->model.never()) return false;
   const SampleSize next = next_size(leader->contender->size(), leader->needed);
   if (leader->met || next == leader->contender->size()) return measure_others();
-  return measurement_.enlarge({leader->contender}, reference_, next, kSearchShare);
+  return measurement_.enlarge({leader->contender}, next, kSearchShare);
 }
 
 bool Search::measure_others() {
@@ -315,12 +395,11 @@ bool Search::measure_others() {
   }
   // What checkpoints cost is soon simulated, and may spare further failures.
   const auto has_fewer = [&](const Contender* one) { return one->size().seeds < next.seeds; };
-  if (std::ranges::any_of(some, has_fewer))
-    return measurement_.enlarge(some, reference_, {next.seeds, 0}, kSearchShare);
+  if (std::ranges::any_of(some, has_fewer)) return measurement_.enlarge(some, {next.seeds, 0}, kSearchShare);
   size_t fewest = kFewestCycles;
   for (const Contender* contender : still_measured()) fewest = std::min(fewest, contender->size().cycles);
-  if (fewest < kFewestCycles) return measurement_.enlarge(still_measured(), reference_, {0, 2 * fewest}, kSearchShare);
-  return some.size() > 1 && measurement_.enlarge(some, reference_, next, kSearchShare);
+  if (fewest < kFewestCycles) return measurement_.enlarge(still_measured(), {0, 2 * fewest}, kSearchShare);
+  return some.size() > 1 && measurement_.enlarge(some, next, kSearchShare);
 }
 
 std::optional<size_t> Search::nearest() const {
@@ -338,6 +417,11 @@ std::optional<size_t> Search::nearest() const {
   return nearest;
 }
 
+void Search::reject(size_t place, std::string reason) {
+  contenders_[place].give_up(std::move(reason));
+  run();
+}
+
 void Search::exclude(size_t place, std::vector<LimitCheck> limits) {
   contenders_[place].fate = Candidate::Fate::kUnfit;
   broken_again_[place] = std::move(limits);
@@ -345,6 +429,16 @@ void Search::exclude(size_t place, std::vector<LimitCheck> limits) {
 }
 
 namespace {
+
+/// A limit for a job whose output has stalled, so that latency and output gap grow without bound.
+LimitCheck check_when_stalled(const Limit& limit) {
+  Values values(metric_kinds().size(), unmeasured().value);
+  for (size_t i = 0; i < values.size(); ++i)
+    if (metric_kinds()[i].name.starts_with("latency") || metric_kinds()[i].name.starts_with("output_gap"))
+      values[i] = std::numeric_limits<double>::infinity();
+  if (limit.margin(values) < 0) return {limit.text(), LimitCheck::Kind::kBroken, "results wait indefinitely"};
+  return {limit.text(), LimitCheck::Kind::kUndecided, "not measured"};
+}
 
 /// Nothing else is better both in the objective and in recovery time.
 void mark_pareto_front(std::vector<Candidate>& candidates) {
@@ -379,6 +473,8 @@ std::vector<Candidate> Search::results() const {
     candidate.trouble = contender.trouble;
     candidate.runs = contender.sample.runs;
     for (const CycleObservation& cycle : contender.sample.cycles) candidate.failures += cycle.failures;
+    if (contender.stalled)
+      std::ranges::transform(plan_.limits, std::back_inserter(candidate.limits), check_when_stalled);
     if (contender.fate == Candidate::Fate::kBroken || contender.sample.steady.empty()) continue;
     const Assessment& all = assessment(contender);
     candidate.metrics = all.metrics();
@@ -405,35 +501,44 @@ std::vector<Candidate> Search::results() const {
   return results;
 }
 
-Contender Search::measure_again(size_t place, const Design& fresh, Reference& reference, size_t cycles) {
+Contender Search::measure_again(size_t place, const Design& fresh, size_t cycles) {
   Contender again(plan_.scenarios[place], place);
   again.sample.several_failures = contenders_[place].sample.several_failures;
+  again.sample.pauses = contenders_[place].sample.pauses;
   again.backfill = plan_.backfill;
-  Measurement measurement(plan_.base, fresh, laboratory_);
+  again.transactions_bounded = plan_.transactions_bounded;
+  again.reference = std::make_shared<Reference>();
+  again.reference->scenario = contenders_[place].reference->scenario;
+  again.reference->ends = capacity_ends(plan_.scenarios[place]);
+  Measurement measurement(fresh, laboratory_);
   std::string trouble;
-  if (!measurement.reference(reference, capacity_ends(plan_.scenarios[place]), trouble)) {
-    again.give_up(std::move(trouble));
+  if (!measurement.reference(*again.reference, trouble)) {
+    again.fate = Candidate::Fate::kUnmeasured;
+    again.trouble = std::move(trouble);
     return again;
   }
-  measurement.steady({&again}, reference);
+  measurement.steady({&again});
   if (!again.measured() || again.model.never()) return again;
-  measurement.cycles({&again}, reference, cycles, 1);
+  measurement.cycles({&again}, cycles, 1);
   while (again.measured()) {
-    const Standing now = standing(Assessment(again, reference, fresh), plan_.limits);
+    const Standing now = standing(Assessment(again, fresh), plan_.limits);
     const SampleSize next = next_size(again.size(), now.needed);
-    if (now.broken || next == again.size() || !measurement.enlarge({&again}, reference, next, 1)) break;
+    if (now.broken || next == again.size() || !measurement.enlarge({&again}, next, 1)) break;
   }
   return again;
 }
 
-Contender Search::measure_beside(const Contender& again, const Scenario& with, const Design& fresh,
-                                 const Reference& reference, size_t cycles) {
+Contender Search::measure_beside(const Contender& again, const Scenario& with, const Design& fresh, size_t cycles) {
   Contender beside(with, again.place);
   beside.sample = again.sample;
   beside.sample.cycles.clear();
+  beside.sample.pauses.clear();
+  beside.reference = again.reference;
+  beside.transactions_bounded = again.transactions_bounded;
   beside.backfill = again.backfill;
   beside.saturated = again.saturated;
-  Measurement(plan_.base, fresh, laboratory_).cycles({&beside}, reference, cycles, 1);
+  Measurement measurement(fresh, laboratory_);
+  if (measurement.cycles({&beside}, cycles, 1) && beside.measured()) measurement.pauses({&beside}, 1);
   return beside;
 }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "scenarios/tuning/assessment.h"
+#include "scenarios/tuning/measurement.h"
 
 namespace wavetank::scenarios::tuning {
 
@@ -32,21 +33,22 @@ class Search {
   void run();
   /// The best contender once more, on chance that the search has not seen: `cycles` failures, and more until each limit
   /// is met or broken.
-  Contender measure_again(size_t place, const Design& fresh, Reference& reference, size_t cycles);
+  Contender measure_again(size_t place, const Design& fresh, size_t cycles);
   /// The same with settings that matter only when something fails: the first `cycles` of the failures that `again` met.
-  Contender measure_beside(const Contender& again, const Scenario& with, const Design& fresh,
-                           const Reference& reference, size_t cycles);
+  Contender measure_beside(const Contender& again, const Scenario& with, const Design& fresh, size_t cycles);
   /// Measured again it broke limits: it is out, and the search goes on without it.
   void exclude(size_t place, std::vector<LimitCheck> limits);
+
+  /// Measured again it failed permanently or lost output: likewise.
+  void reject(size_t place, std::string reason);
 
   /// An answer that looks at every candidate takes no less, in all: what the job can take, worlds without failures and
   /// a first round of them for each candidate, and the winner's.
   uint64_t fewest_worlds() const;
-  /// Why there is nothing to compare; "" if there is.
-  const std::string& trouble() const { return trouble_; }
   /// More comes in than the job can process, with checkpoints or without: nothing else was measured.
   bool overloaded() const { return overloaded_; }
-  const Reference& reference() const { return reference_; }
+  /// The parameters change the job's capacity, so candidates are measured against different references.
+  bool capacities_differ() const { return references_ > 1; }
   const Design& design() const { return design_; }
   const std::deque<Contender>& contenders() const { return contenders_; }
   /// The place of the best that meets every limit; if none is known to, of the best that may. None if all break one,
@@ -71,6 +73,10 @@ class Search {
   };
 
   std::vector<Contender*> still_measured();
+  /// Measures the references of all remaining contenders, or only of the first. False if no contender remains.
+  bool measure_references(bool only_first);
+  /// Removes the rivals that another one beats by a longer heartbeat timeout alone.
+  void remove_pause_prone(std::vector<Rival>& rivals);
   /// Finds out whether the job is overloaded whatever its candidates are, and gives all up if so.
   bool find_overload();
   /// Failure-free worlds and the first failures of everybody; false if there is nothing to compare.
@@ -91,7 +97,7 @@ class Search {
   Estimate difference(const Contender& one, const Contender& other, const Formula& formula,
                       Chance chance = Chance::kAll) const;
   Estimate behind(const Contender& one, const Contender& other, Chance chance = Chance::kAll) const;
-  /// By how many seconds one recovers later than another.
+  /// How many more minutes per year one spends recovering than another.
   Estimate later(const Contender& one, const Contender& other) const;
   /// How much more of the objective than a contender has would be noticed.
   double of_note(const Contender& contender) const;
@@ -107,7 +113,7 @@ class Search {
   Laboratory& laboratory_;
   Design design_;
   Measurement measurement_;
-  Reference reference_;
+  size_t references_ = 0;
   std::deque<Contender> contenders_;
   std::map<size_t, std::vector<LimitCheck>> broken_again_;                   // by place: what was excluded, and why
   mutable std::map<std::pair<size_t, SampleSize>, Assessment> assessments_;  // by place and size of the sample
@@ -117,7 +123,6 @@ class Search {
   bool begun_ = false;
   uint64_t first_worlds_ = 0;  // until it was known what the job can take
   bool overloaded_ = false;
-  std::string trouble_;
 };
 
 }  // namespace wavetank::scenarios::tuning

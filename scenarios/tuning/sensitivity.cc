@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "scenarios/text/state_size.h"
+#include "scenarios/text/utilisation.h"
 #include "scenarios/tuning/recommendation.h"
 
 namespace wavetank::scenarios::tuning {
@@ -27,10 +29,10 @@ std::optional<SensitivityRow> best_at(const TunePlan& plan, const Search& search
   double recommended = 0;
   for (const Contender& contender : search.contenders()) {
     if (contender.fate == Candidate::Fate::kBroken || contender.sample.steady.empty()) continue;
-    if (!contender.model.never() && contender.sample.cycles.empty()) continue;
-    const Values values = contender.figures(search.reference(), factors).values();
+    if (contender.pause_prone || (!contender.model.never() && contender.sample.cycles.empty())) continue;
+    const Values values = contender.figures(factors).values();
     const double objective = plan.objective->evaluate(values);
-    const double recovery = contender.model.never() ? objective : values[metric_place("recovery_time.mean")];
+    const double recovery = contender.model.never() ? objective : values[metric_place("recovery_per_year")];
     const bool keeps_up = contender.saturated || values[metric_place("utilisation")] < kMostUtilisation;
     const bool allowed = std::all_of(plan.limits.begin(), plan.limits.end(),
                                      [&](const Limit& limit) { return limit.margin(values) >= 0; });
@@ -80,18 +82,20 @@ std::vector<SensitivityRow> sensitivity(const TunePlan& plan, const Search& sear
   return rows;
 }
 
-std::vector<Calibration> calibrate(const Measured& measured, const Contender& recommended, const Reference& reference) {
+std::vector<Calibration> calibrate(const Measured& measured, const Contender& recommended) {
   std::vector<Calibration> rows;
-  const Figures figures = recommended.figures(reference);
+  const Figures figures = recommended.figures();
   const auto compare = [&](const char* name, Unit unit, const std::optional<double>& theirs, double ours) {
     if (!theirs) return;
     const double ratio = *theirs / std::max(ours, 1e-12);
     rows.push_back({name, unit, *theirs, ours, ratio > kFar || ratio < 1 / kFar});
   };
   compare("checkpoint_duration", Unit::kSeconds, measured.checkpoint_duration, figures.checkpoint_duration());
-  compare("state", Unit::kBytes, measured.state_bytes, figures.state_bytes());
+  // State size and utilisation are the figures that `import` and `validate` print, so that the commands agree.
+  const std::optional<uint64_t> state = mean_state_bytes(*recommended.scenario);
+  compare("state", Unit::kBytes, measured.state_bytes, state ? static_cast<double>(*state) : figures.state_bytes());
   if (!recommended.sample.cycles.empty()) compare("restart", Unit::kSeconds, measured.restart, figures.downtime());
-  compare("utilisation", Unit::kShare, measured.utilisation, figures.values()[metric_place("utilisation")]);
+  compare("utilisation", Unit::kShare, measured.utilisation, utilisation_of(*recommended.scenario).share());
   return rows;
 }
 

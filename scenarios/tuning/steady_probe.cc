@@ -3,8 +3,8 @@
 #include <numeric>
 
 #include "engine/events/events.h"
-#include "scenarios/suite/expense.h"
 #include "scenarios/tuning/latency.h"
+#include "scenarios/tuning/output_gap.h"
 #include "scenarios/tuning/probe.h"
 #include "scenarios/tuning/sample.h"
 #include "scenarios/tuning/trial.h"
@@ -20,8 +20,8 @@ constexpr size_t kFewestSteadyCycles = 1;
 constexpr size_t kMostFilling = 8;
 /// Steps in half a cycle at which progress is looked at.
 constexpr int64_t kSteps = 64;
-/// Without checkpoints.
-constexpr Duration kNever = 86'400_s * 399;
+/// How much longer a sparse input may take to yield its first result.
+constexpr Duration kFirstResult = 10_min;
 constexpr Duration kBaselineHalf = 30_s;
 constexpr Duration kBaselineStep = 50_ms;
 
@@ -56,11 +56,12 @@ std::optional<Cycles> watch(Trial& trial, const Scenario& scenario, Time from, D
 }
 
 std::string no_cycles(const Trial& trial, const Scenario& scenario) {
+  if (trial.failed()) return "the job fails permanently even without injected failures";
   if (!trial.first_running()) return "the job does not start";
   if (trial.completed() == 0)
-    return fmt::format("no checkpoint completes: {} were triggered, with a timeout of {}", trial.checkpoints().size(),
-                       format_option(scenario.engine.checkpoint.timeout));
-  return "checkpoints fail again and again";
+    return fmt::format("no checkpoint completes ({} triggered, engine.checkpoint.timeout is {})",
+                       trial.checkpoints().size(), format_option(scenario.engine.checkpoint.timeout));
+  return "checkpoints fail repeatedly";
 }
 
 /// Progress, averaged over [from, until): what a batch more or less at the edges does to it is nothing.
@@ -107,12 +108,13 @@ void measure_checkpoints(const Trial& trial, Time from, SteadyObservation& seen)
     if (kind != engine::EventKind::kCheckpointCompleted || event.phase != 0) continue;
     const auto completed = engine::read<engine::events::CheckpointCompleted>(event);
     seen.durations_ns.push_back(completed.duration_ns);
-    seen.state_bytes = std::max(seen.state_bytes, static_cast<uint64_t>(completed.bytes));
+    seen.state_bytes += static_cast<uint64_t>(completed.bytes);
     seen.serialise_ns += (taken - triggered).ns;
     seen.store_ns += (stored - taken).ns;
     seen.finish_ns += (event.at - stored).ns;
   }
   const auto count = static_cast<int64_t>(std::max<size_t>(seen.durations_ns.size(), 1));
+  seen.state_bytes /= static_cast<uint64_t>(count);
   seen.serialise_ns /= count;
   seen.store_ns /= count;
   seen.finish_ns /= count;
@@ -153,6 +155,13 @@ SteadyObservation observe_steady(const Scenario& scenario, uint64_t seed, double
     seen.trouble = no_cycles(trial, scenario);
     return seen;
   }
+  const Time last_chance = trial.now() + longest_window(scenario) + 2 * cycles->cycle() + kFirstResult;
+  if (!stall_reason(trial).empty()) trial.run([&] { return stall_reason(trial).empty(); }, last_chance);
+  seen.trouble = stall_reason(trial);
+  seen.stalled = !seen.trouble.empty();
+  if (seen.stalled) return seen;
+  seen.output_gap_ns = longest_output_gap(trial, cycles->from).ns;
+  seen.busy_workers = scenario.cluster.workers.count - trial.idle_workers().size();
   seen.first_warm = first_filled(trial.checkpoints(), busy_from(scenario), kMostFilling).value_or(cycles->first) + 1;
   seen.cycle_ns = cycles->cycle().ns;
   measure_checkpoints(trial, cycles->from, seen);
@@ -210,7 +219,7 @@ BaselineObservation observe_baseline(const Scenario& scenario, uint64_t seed, do
   if (grown.records <= 0) seen.trouble = no_cycles(trial, world);
   const double seconds = static_cast<double>(grown.span.ns) / 1e9;
   seen.rate_milli = static_cast<int64_t>(grown.records / seconds * 1000);
-  seen.keeps_up = grown.records > 0.95 * offered_rate(world) * seconds;
+  seen.keeps_up = grown.records > 0.95 * sustained_rate(world) * seconds;
   seen.step_ns = kBaselineStep.ns;
   for (Time at; at <= until; at += kBaselineStep) seen.progress.push_back(trial.progress().at(at));
   return seen;

@@ -5,7 +5,10 @@
 #include <cmath>
 
 #include "engine/events/events.h"
+#include "engine/job/plan.h"
 #include "engine/operators/registry.h"
+#include "scenarios/run/trace/result_clock.h"
+#include "scenarios/text/roster.h"
 
 namespace wavetank::scenarios::tuning {
 namespace {
@@ -27,6 +30,7 @@ Scenario endless(Scenario scenario, double load, double window_phase) {
   const auto extend = [&](WorkloadSpec& workload) {
     workload.ahead = ahead;
     workload.duration = kEndless;
+    workload.silent.after = 0_s;
     workload.rate.per_hour =
         std::max<uint64_t>(static_cast<uint64_t>(std::llround(static_cast<double>(workload.rate.per_hour) * load)), 1);
   };
@@ -34,6 +38,17 @@ Scenario endless(Scenario scenario, double load, double window_phase) {
   for (SourceWorkload& own : scenario.source_workloads) extend(own.workload);
   scenario.faults.faults.clear();
   return scenario;
+}
+
+double sustained_rate(const Scenario& scenario) {
+  double rate = 0;
+  for (const engine::TopicPlan& topic : engine::make_plan(scenario.job).topics) {
+    if (!topic.input) continue;
+    const WorkloadSpec& workload = workload_of(scenario, topic.vertex);
+    const uint32_t active = topic.partitions - std::min(workload.silent.partitions, topic.partitions);
+    rate += static_cast<double>(workload.rate.per_hour) / 3600 * (static_cast<double>(active) / topic.partitions);
+  }
+  return std::max(rate / std::max<double>(scenario.engine.weight.record, 1), 1e-9);
 }
 
 Duration longest_window(const Scenario& scenario) {
@@ -45,10 +60,9 @@ Duration longest_window(const Scenario& scenario) {
 
 Duration warm_up(const Scenario& scenario) { return longest_window(scenario) + kStart; }
 
-Time busy_from(const Scenario& scenario) {
-  const Duration warm = warm_up(scenario);
-  return Time{} + (warm <= kShortWindow ? warm : kStart);
-}
+bool has_long_window(const Scenario& scenario) { return warm_up(scenario) > kShortWindow; }
+
+Time busy_from(const Scenario& scenario) { return Time{} + (has_long_window(scenario) ? kStart : warm_up(scenario)); }
 
 std::optional<size_t> first_filled(const std::vector<CheckpointSeen>& checkpoints, Time from, size_t most) {
   const auto begin = std::find_if(checkpoints.begin(), checkpoints.end(),
@@ -85,7 +99,7 @@ bool Trial::run(const std::function<bool()>& enough, Time limit) {
 void Trial::due(uint64_t /*token*/) {
   Cluster& cluster = context_.world->cluster();
   cluster.call_at(cluster.now() + kLook, this, 0);
-  if (!enough_ || !enough_()) return;
+  if (!failed_ && (!enough_ || !enough_())) return;
   stopped_ = true;
   cluster.stop();
 }
@@ -103,6 +117,13 @@ void Trial::observe(const Event& event) {
     case engine::EventKind::kJobRunning:
       running_ = true;
       if (!first_running_) first_running_ = event.at;
+      break;
+    case engine::EventKind::kTaskDeployed:
+      busy_workers_.insert(event.node);
+      break;
+    case engine::EventKind::kJobFailed:
+      failed_ = true;
+      running_ = false;
       break;
     case engine::EventKind::kJobFailing:
     case engine::EventKind::kJobDeploying:
@@ -129,6 +150,14 @@ void Trial::observe(const Event& event) {
   }
 }
 
+std::vector<std::string> Trial::idle_workers() const {
+  std::vector<std::string> idle;
+  const std::vector<faults::NodePlace> nodes = roster_of(context_.deployment.scenario->cluster).nodes;
+  for (NodeId node = 0; node < nodes.size(); ++node)
+    if (nodes[node].role == "worker" && !busy_workers_.contains(node)) idle.push_back(nodes[node].name);
+  return idle;
+}
+
 int64_t Trial::arrived(Time at) const {
   uint64_t sum = 0;
   for (const SourceInput& source : context_.deployment.inputs.sources)
@@ -136,12 +165,16 @@ int64_t Trial::arrived(Time at) const {
   return static_cast<int64_t>(sum);
 }
 
-void Trial::each_result(Time from, Time until, const std::function<void(Time read, Time own)>& tell) const {
-  for (const auto& [id, partition] : context_.deployment.tail.partitions)
+void Trial::each_result(Time from, Time until, const std::function<void(const ResultTimes&)>& tell) const {
+  const Deployment& deployment = context_.deployment;
+  for (const auto& [id, partition] : deployment.tail.partitions) {
+    const ResultClock clock(deployment, deployment.plan.topics[id.topic].vertex, now());
     for (const ReadRun& run : partition.runs) {
       if (run.at < from || run.at >= until || run.run.lane != engine::Lane::kResults) continue;
-      for (const engine::Record& record : run.span()) tell(run.at, Time{record.time_ns - epoch_ns()});
+      for (const engine::Record& record : run.span())
+        tell({run.readable, std::min(clock.due(record).at, run.readable), Time{record.time_ns - epoch_ns()}});
     }
+  }
 }
 
 }  // namespace wavetank::scenarios::tuning

@@ -4,6 +4,8 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "faults/recovery.h"
@@ -12,14 +14,22 @@
 
 namespace wavetank::scenarios::tuning {
 
+/// A timeout or an interval that no trial reaches.
+constexpr Duration kNever = 86'400_s * 399;
+
 /// The scenario as a trial runs it: generated input without end, at `load` times its rate. The longest window is
 /// `window_phase` of its length old when the run begins: where the checkpoint interval divides that length, checkpoints
-/// would else meet its state always as small, or always as large.
+/// would else meet its state always as small, or always as large. Partitions that fall silent do so at the start.
 Scenario endless(Scenario scenario, double load, double window_phase = 0);
+/// Simulated records per second in the long run: partitions that fall silent contribute none.
+double sustained_rate(const Scenario& scenario);
 /// 0 if it has none.
 Duration longest_window(const Scenario& scenario);
 /// Measurements whose results matter begin after this: the longest window has ended once, and the job has started.
 Duration warm_up(const Scenario& scenario);
+
+/// Whether the window is so long that a trial does not wait for two of its ends.
+bool has_long_window(const Scenario& scenario);
 
 /// Measurements of work alone begin here: as warm_up(), but nobody waits for the end of a long window.
 Time busy_from(const Scenario& scenario);
@@ -61,12 +71,23 @@ class Trial final : public Observer {
   int64_t lag(Time at) const { return arrived(at) - progress_.at(at); }
   bool running() const { return running_; }
   std::optional<Time> first_running() const { return first_running_; }
+  /// The job has failed permanently.
+  bool failed() const { return failed_; }
+  const Deployment& deployment() const { return context_.deployment; }
+  /// The names of the workers on which no task has been deployed so far.
+  std::vector<std::string> idle_workers() const;
   uint64_t completed() const { return completed_; }
   /// In the order of their triggers.
   const std::vector<CheckpointSeen>& checkpoints() const { return checkpoints_; }
-  /// Tells of each result that the reader of committed output had in [from, until): when it had it, and the result's
-  /// own time, which is the end of its window, or the arrival of its record.
-  void each_result(Time from, Time until, const std::function<void(Time read, Time own)>& tell) const;
+  /// The times of one result.
+  struct ResultTimes {
+    Time readable;  ///< for a reader of committed output
+    Time due;       ///< where its latency starts, as in a run
+    Time own;       ///< its event time, which for a window is the end
+    friend auto operator<=>(const ResultTimes&, const ResultTimes&) = default;
+  };
+  /// Tells of each result that the reader of committed output had in [from, until).
+  void each_result(Time from, Time until, const std::function<void(const ResultTimes&)>& tell) const;
 
   void observe(const Event& event) override;
   void due(uint64_t token) override;
@@ -77,6 +98,8 @@ class Trial final : public Observer {
   RunContext context_;
   faults::ProgressCurve progress_;
   bool running_ = false;
+  bool failed_ = false;
+  std::set<NodeId> busy_workers_;
   std::optional<Time> first_running_;
   uint64_t completed_ = 0;
   std::vector<CheckpointSeen> checkpoints_;

@@ -8,7 +8,9 @@
 #include <cmath>
 
 #include "scenarios/suite/expense.h"
+#include "scenarios/tuning/flink_config.h"
 #include "scenarios/tuning/recommendation.h"
+#include "scenarios/tuning/safety.h"
 #include "scenarios/tuning/search.h"
 
 namespace wavetank::scenarios::tuning {
@@ -24,7 +26,6 @@ constexpr uint64_t kFreshSeeds = 0x5EED'0F1B'D6A3'77C1ull;
 /// The winner once more.
 struct Again {
   Contender contender;
-  Reference reference;
   std::vector<LimitCheck> limits;
   bool broken() const {
     return std::any_of(limits.begin(), limits.end(),
@@ -33,11 +34,9 @@ struct Again {
 };
 
 Again measure_again(const TunePlan& plan, Search& search, size_t place, const Design& fresh) {
-  Reference reference;
-  Contender contender = search.measure_again(place, fresh, reference, kFreshCycles);
-  Again again{std::move(contender), std::move(reference), {}};
+  Again again{search.measure_again(place, fresh, kFreshCycles), {}};
   if (!again.contender.measured()) return again;
-  const Assessment assessment(again.contender, again.reference, fresh);
+  const Assessment assessment(again.contender, fresh);
   for (const Limit& limit : plan.limits) again.limits.push_back(assessment.check(limit));
   return again;
 }
@@ -50,10 +49,14 @@ std::optional<Again> search_and_confirm(const TunePlan& plan, const Design& fres
   while (search.best() && !laboratory.interrupted()) {
     const size_t place = *search.best();
     Again again = measure_again(plan, search, place, fresh);
+    if (again.contender.fate == Candidate::Fate::kBroken) {
+      search.reject(place, again.contender.trouble);
+      continue;
+    }
     if (!again.broken()) return again;
     tuning.notes.push_back(
-        fmt::format("{} had broken no limit in the search, and broke one when it was measured again.",
-                    fmt::join(plan.candidates[place].values, " ")));
+        fmt::format("{} violated no limit in the search, but did in the confirmation with new seeds.",
+                    label_of(plan, plan.candidates[place])));
     search.exclude(place, std::move(again.limits));
   }
   return std::nullopt;
@@ -81,15 +84,13 @@ void describe_fresh(const TunePlan& plan, const Again& again, const Design& fres
   if (!again.contender.measured()) {
     told = tuning.candidates[tuning.recommendation.candidate];
     told.trouble = again.contender.trouble;
-    tuning.notes.push_back(
-        fmt::format("The recommendation could not be measured again on fresh seeds ({}), so that its figures are a "
-                    "winner's: a little too good.",
-                    again.contender.trouble));
+    tuning.notes.emplace_back(
+        "The recommendation was not confirmed with new seeds, so its figures may be slightly optimistic.");
     return;
   }
   told = plan.candidates[tuning.recommendation.candidate];
   told.runs = again.contender.sample.runs;
-  const Assessment assessment(again.contender, again.reference, fresh);
+  const Assessment assessment(again.contender, fresh);
   told.metrics = assessment.metrics();
   told.objective =
       together(tuning.candidates[tuning.recommendation.candidate].objective, assessment.objective(*plan.objective));
@@ -104,44 +105,85 @@ void compare(const TunePlan& plan, const TuneOptions& options, const Search& sea
   const Contender& contender = search.contenders()[*looked_at];
   tuning.closed_forms = closed_forms(plan, search, contender);
   tuning.sensitivity = sensitivity(plan, search);
-  tuning.sensitivity_method =
-      "estimated anew from the same worlds with their costs scaled; no world was simulated again";
-  tuning.calibration = calibrate(options.measured, contender, search.reference());
+  tuning.sensitivity_method = "estimated by scaling the costs in the same simulations";
+  tuning.calibration = calibrate(options.measured, contender);
   if (std::optional<SensitivityRow> row = with_measured(plan, search, tuning.calibration))
     tuning.sensitivity.push_back(std::move(*row));
 }
 
-/// Looks whether heartbeats and restart delays matter more than what was tuned.
-void try_quicker(const TunePlan& plan, const Design& fresh, Search& search, const std::optional<Again>& again,
-                 Recommendation& recommendation) {
-  if (!again || !again->contender.measured() || again->contender.sample.cycles.size() < kQuickerCycles) return;
-  Scenario scenario = plan.scenarios[recommendation.candidate];
-  const std::vector<std::string> settings = quicker_settings(plan, scenario.engine);
+/// Looks whether heartbeats and restart delays matter more than what was tuned. If so, `scenario` gets the shorter
+/// ones.
+void try_quicker(const TunePlan& plan, const Design& fresh, Search& search, const Contender& confirmed,
+                 Scenario& scenario, Recommendation& recommendation) {
+  if (confirmed.sample.cycles.size() < kQuickerCycles) return;
+  Scenario changed = scenario;
+  const std::vector<std::string> settings = quicker_settings(plan, changed.engine);
   if (settings.empty()) return;
-  const Contender quicker = search.measure_beside(again->contender, scenario, fresh, again->reference, kQuickerCycles);
-  const auto words = quicker_words(plan, search, again->contender, quicker, again->reference, settings);
+  const Contender quicker = search.measure_beside(confirmed, changed, fresh, kQuickerCycles);
+  const auto words = quicker_words(confirmed, quicker, settings);
   if (!words) return;
   recommendation.words.push_back(*words);
   recommendation.quicker = settings;
+  scenario = changed;
+}
+
+/// The worst of the search and the confirmation.
+ObservedTimes observed_times(const Contender& searched, const Contender& confirmed) {
+  const auto duration = [](double seconds) {
+    return Duration{std::isfinite(seconds) ? std::llround(seconds * 1e9) : 0};
+  };
+  ObservedTimes times;
+  for (const Contender* contender : {&searched, &confirmed}) {
+    const Values values = contender->figures().values();
+    times.longest_checkpoint =
+        std::max(times.longest_checkpoint, duration(values[metric_place("checkpoint_duration.max")]));
+    times.longest_downtime = std::max(times.longest_downtime, longest_downtime(contender->sample));
+    times.mean_downtime = duration(values[metric_place("downtime")]);
+  }
+  return times;
+}
+
+/// Raises a transaction timeout that the user has not set until it covers the longest downtime.
+void cover_downtime(const TunePlan& plan, const Scenario& scenario, Duration downtime,
+                    std::vector<std::string>& choice) {
+  const Duration required = required_transaction_timeout(scenario.engine, downtime);
+  if (plan.transactions_bounded || required <= scenario.engine.transaction_timeout) return;
+  const std::string key = "engine.transaction_timeout=";
+  std::erase_if(choice, [&](const std::string& setting) { return setting.starts_with(key); });
+  choice.push_back(key + format_option(required));
 }
 
 void recommend(const TunePlan& plan, const Design& fresh, Search& search, const std::optional<Again>& again,
                Tuning& tuning) {
   Recommendation& recommendation = tuning.recommendation;
   const size_t place = recommendation.candidate;
+  const Contender& searched = search.contenders()[place];
+  const bool was_confirmed = again && again->contender.measured();
+  const Contender& confirmed = was_confirmed ? again->contender : searched;
+  Scenario scenario = plan.scenarios[place];
+  const ObservedTimes times = observed_times(searched, confirmed);
   recommendation.choice = choice_of(plan, tuning.candidates[place]);
+  cover_downtime(plan, scenario, times.longest_downtime, recommendation.choice);
   recommendation.words = words(plan, tuning);
-  try_quicker(plan, fresh, search, again, recommendation);
+  if (const std::optional<double> life = time_until_attempts_run_out(confirmed))
+    recommendation.words.push_back(
+        fmt::format("The job fails permanently after about {}, because fixed-delay never resets its {} restart "
+                    "attempts. Use another restart strategy.",
+                    in_words(Unit::kSeconds, *life), scenario.engine.restart.attempts));
+  if (was_confirmed) try_quicker(plan, fresh, search, confirmed, scenario, recommendation);
+  std::ranges::move(load_words(plan, confirmed), std::back_inserter(recommendation.words));
   std::vector<std::string> all = recommendation.choice;
   all.insert(all.end(), recommendation.quicker.begin(), recommendation.quicker.end());
-  const Values measured = search.contenders()[place].figures(search.reference()).values();
   recommendation.engine_lines = engine_lines(all);
-  recommendation.flink_lines = flink_lines(all, plan.scenarios[place], measured);
-  std::ranges::move(autoscaler_lines(measured), std::back_inserter(recommendation.flink_lines));
-  const bool measured_again = again && again->contender.measured() && !again->contender.sample.cycles.empty();
-  std::ranges::move(load_words(plan, measured_again ? again->contender : search.contenders()[place],
-                               measured_again ? again->reference : search.reference()),
-                    std::back_inserter(recommendation.words));
+  recommendation.flink_lines = flink_lines(all, scenario, times);
+  recommendation.flink_version = flink_version_text(scenario);
+}
+
+std::string pause_model(const FailureSpec& failures) {
+  if (failures.mtbf == 0_s || failures.pauses.every == 0_s) return {};
+  return fmt::format("one every {} per worker, median {}, p99 {}{}", format_option(failures.pauses.every),
+                     format_option(failures.pauses.median), format_option(failures.pauses.p99),
+                     failures.pauses == PauseSpec{} ? " (assumed; see failures.pauses)" : "");
 }
 
 /// How much more it takes where the budget did not last for an answer; "" where it did.
@@ -152,24 +194,24 @@ std::string more_budget(const TunePlan& plan, const Search& search, Laboratory& 
   const uint64_t needed = std::max(search.fewest_worlds(), laboratory.runs() + 1);
   const std::vector<std::string> cheaper = cheaper_ways(plan.base);
   return fmt::format(
-      "To compare all candidates takes {} worlds at least, and the budget ended after {}: give it {}, or fewer values "
-      "to "
-      "choose from.{}{}{}",
-      needed, laboratory.runs(), laboratory.option_for(needed), cheaper.empty() ? "" : " It would be cheaper with ",
+      "The budget ran out after {1} simulations, and comparing all candidates takes at least {0}. Use {2}, or try "
+      "fewer values.{3}{4}{5}",
+      needed, laboratory.runs(), laboratory.option_for(needed), cheaper.empty() ? "" : " To simulate faster, use ",
       fmt::join(cheaper, "; "), cheaper.empty() ? "" : ".");
 }
 
 void note(const Search& search, const Laboratory& laboratory, Tuning& tuning) {
   if (search.failures_meet())
     tuning.notes.emplace_back(
-        "Failures meet: a further one comes during a recovery with a chance of more than 10 %, or "
-        "together with the first. Cycles with all their failures were simulated.");
-  if (tuning.interrupted)
-    tuning.notes.emplace_back("Interrupted: this is what had been measured.");
-  else if (laboratory.spent() && search.best())
+        "Failures overlap often at this failure rate, so the simulations include further failures during recovery.");
+  if (search.capacities_differ() && tuning.objective == "capacity_lost")
     tuning.notes.emplace_back(
-        "The budget ended the search: more of it (--budget, --runs) would tell candidates further "
-        "apart.");
+        "Lost capacity is relative to each candidate's own capacity. To compare the capacities themselves, use "
+        "--objective utilisation.");
+  if (tuning.interrupted)
+    tuning.notes.emplace_back("Interrupted: the results are partial.");
+  else if (laboratory.spent() && search.best())
+    tuning.notes.emplace_back("The budget ran out. Raise --budget or --runs for narrower confidence intervals.");
 }
 
 }  // namespace
@@ -186,6 +228,7 @@ Tuning tune(const TunePlan& plan, const TuneOptions& options, TuneObserver& obse
   tuning.objective_unit = plan.objective->unit();
   tuning.limits = options.limits;
   tuning.failure_model = FailureModel(plan.base).words();
+  tuning.pause_model = pause_model(plan.base.failures);
   Laboratory laboratory(options, observer);
   Search search(plan, options, laboratory);
   const Design fresh(options.seed ^ kFreshSeeds);

@@ -52,6 +52,10 @@ struct TunePlan {
   std::optional<Expression> objective;
   std::vector<Limit> limits;
   bool backfill = false;
+  bool transactions_bounded = false;  ///< the user has set engine.transaction_timeout, so it is never raised
+
+  /// Whether the key of some parameter begins with `prefix`.
+  bool tunes(std::string_view prefix) const;
 };
 
 /// A plan, or why there is none: mistakes in the options, or in the scenario with some candidate's values.
@@ -64,7 +68,7 @@ PlannedTune plan_tune(const std::string& path, const TuneOptions& options);
 
 /// How far a tuning is.
 struct TuneStep {
-  std::string_view what;  ///< "8 failures of 9 candidates": what is being simulated
+  std::string_view what;  ///< "simulating 8 failures for 9 candidates": what is being simulated
   uint64_t finished = 0;  ///< worlds of this step
   uint64_t planned = 0;
   Duration elapsed;              ///< since the step began

@@ -1,9 +1,13 @@
 // A tuning as people and programs read it.
+#include <fmt/ranges.h>
 #include <gtest/gtest.h>
+
+#include <sstream>
 
 #include "reports/page/page.h"
 #include "reports/tune_json.h"
 #include "reports/tune_terminal.h"
+#include "reports/words.h"
 #include "tests/reports/example_suite.h"
 
 namespace wavetank::reports {
@@ -29,6 +33,7 @@ Candidate candidate(const std::string& interval, double seconds, double lost) {
                        {"lag_seconds", "", Unit::kSecondsPerHour, estimated(310, 20)},
                        {"latency.p50", "", Unit::kSeconds, estimated(seconds / 2, 0.2)},
                        {"latency.p99", "", Unit::kSeconds, estimated(seconds, 0.2)},
+                       {"output_gap", "", Unit::kSeconds, estimated(2 * seconds + 4, 0.2)},
                        {"checkpoint_duration.p50", "", Unit::kSeconds, estimated(3.15, 0.01)}};
   candidate.runs = 22;
   candidate.failures = 16;
@@ -43,7 +48,8 @@ Tuning example_tuning() {
   tuning.objective = "capacity_lost";
   tuning.objective_unit = Unit::kShare;
   tuning.limits = {"recovery_time.p99 < 200s"};
-  tuning.failure_model = "one failure every 1h in the cluster, exponential: all kill; back after 20s";
+  tuning.failure_model = "one failure every 1h in the cluster, exponential; 100 % kill; node back after 20s";
+  tuning.pause_model = "one every 1h per worker, median 500ms, p99 5s";
   tuning.candidates = {candidate("2s", 2, 0), candidate("32s", 32, 0.0398), candidate("128s", 128, 0.0177),
                        candidate("512s", 512, 0.03)};
   tuning.candidates[0].fate = Candidate::Fate::kBroken;
@@ -57,9 +63,10 @@ Tuning example_tuning() {
   recommendation.fresh.limits = {
       {"recovery_time.p99 < 200s", LimitCheck::Kind::kUndecided, "166 s; inconclusive: have 32, need 299", 32, 299}};
   recommendation.words = {"Checkpoint every 128s: 1.88 % (1.68 to 2.08 %) of capacity lost.",
-                          "It cannot be told apart from 512s."};
+                          "No significant difference: 512s."};
   recommendation.engine_lines = {"engine:", "  checkpoint:", "    interval: 128s"};
   recommendation.flink_lines = {"execution.checkpointing.interval: 128s"};
+  recommendation.flink_version = "1.20";
   tuning.closed_forms = {true,
                          1.18,
                          3600,
@@ -74,10 +81,10 @@ Tuning example_tuning() {
                         {"restart time", 2, {"128s"}, 0},
                         {"state size", 0.5, {"32s"}, 0, true},
                         {"state size", 2, {}, 0, true}};
-  tuning.sensitivity_method = "estimated anew from the same worlds with their costs scaled";
+  tuning.sensitivity_method = "estimated by scaling the costs in the same simulations";
   tuning.calibration = {{"checkpoint_duration", Unit::kSeconds, 12, 3.15, true},
                         {"restart", Unit::kSeconds, 5, 3.91, false}};
-  tuning.notes = {"The budget ended the search."};
+  tuning.notes = {"The budget ran out."};
   tuning.runs = 246;
   tuning.wall_time = 96'600_ms;
   return tuning;
@@ -86,7 +93,28 @@ Tuning example_tuning() {
 TEST(TuneReport, a_person_reads_the_sensitivity_before_anything_that_can_be_pasted) {
   const std::string text = render_tuning(example_tuning(), {});
   expect_golden("tuning.txt", text);
-  EXPECT_LT(text.find("If costs are not as simulated"), text.find("interval: 128s"));
+  EXPECT_LT(text.find("If the real costs differ"), text.find("interval: 128s"));
+}
+
+TEST(TuneReport, fits_100_columns_and_never_wraps_a_line_to_paste) {
+  Tuning tuning = example_tuning();
+  tuning.parameters.push_back({"engine.heartbeat.interval", Unit::kSeconds, false, false});
+  for (Candidate& one : tuning.candidates) one.values.emplace_back("2s");
+  tuning.recommendation.words.push_back(fmt::format("{}", fmt::join(std::vector<std::string>(40, "word"), " ")));
+  tuning.recommendation.flink_lines.emplace_back(
+      "# enableCheckpointing() in the job's code overrides the configuration.");
+  std::istringstream lines(render_tuning(tuning, {}));
+  for (std::string line; std::getline(lines, line);) EXPECT_LE(width_of(line), 100u) << line;
+  const std::string narrow = render_tuning(tuning, {.columns = 50});
+  for (const std::string& kept :
+       {tuning.recommendation.flink_lines.back(), std::string("output gap"), std::string("heartbeat.interval")})
+    EXPECT_NE(narrow.find(kept), std::string::npos) << kept;
+}
+
+TEST(TuneReport, control_characters_in_names_do_not_reach_the_terminal) {
+  Tuning tuning = example_tuning();
+  tuning.scenario = tuning.failure_model = tuning.notes[0] = tuning.candidates[1].values[0] = "a\x1b[2Jb";
+  EXPECT_EQ(render_tuning(tuning, {}).find('\x1b'), std::string::npos);
 }
 
 TEST(TuneReport, no_line_ends_in_blanks_and_no_number_in_an_exponent) {
@@ -99,8 +127,8 @@ TEST(TuneReport, no_line_ends_in_blanks_and_no_number_in_an_exponent) {
   const std::string text = render_tuning(tuning, {});
   EXPECT_EQ(text.find(" \n"), std::string::npos);
   for (const char* exponent : {"e+", "e-0"}) EXPECT_EQ(text.find(exponent), std::string::npos) << exponent;
-  EXPECT_NE(text.find("state size × 2             no setting would keep its limits"), std::string::npos);
-  EXPECT_EQ(text.find("lose 0 %"), std::string::npos);
+  EXPECT_NE(text.find("state size × 2             no candidate meets the limits"), std::string::npos);
+  EXPECT_EQ(text.find("worse by 0 %"), std::string::npos);
 }
 
 TEST(TuneReport, a_candidate_that_may_be_better_but_for_an_undecided_limit_is_marked_so) {
@@ -143,28 +171,27 @@ std::string words_of(const std::string& page) {
 TEST(TuneReport, terminal_and_page_have_the_same_figures) {
   Tuning tuning = example_tuning();
   tuning.candidates[2].metrics[4].estimate = estimated(248.5, 1);
-  const std::string terminal = render_tuning(tuning, {});
+  const std::string terminal = render_tuning(tuning, {.verbose = true});
   const std::string page = words_of(html_page(tuning, "build"));
-  for (const char* figure :
-       {"1.77 % (1.57–1.97)", "249 s / 179 s", "128 s", "1.18 s", "93.4 s",
-        "Measured again on 16 fresh failures in 22 worlds", "in the search it was 1.77 % (1.57–1.97).",
-        "? undecided: recovery_time.p99 &lt; 200s (166 s; inconclusive: have 32, need 299)"}) {
+  for (const char* figure : {"1.77 % (1.57–1.97)", "249 s / 179 s", "128 s", "1.18 s", "93.4 s", "260 s",
+                             "Confirmed with new seeds on 16 failures",
+                             "? undecided: recovery_time.p99 &lt; 200s (166 s; inconclusive: have 32, need 299)"}) {
     EXPECT_NE(page.find(figure), std::string::npos) << figure;
     std::string plain = figure;
     if (const size_t sign = plain.find("&lt;"); sign != std::string::npos) plain.replace(sign, 4, "<");
     EXPECT_NE(terminal.find(plain), std::string::npos) << plain;
   }
-  EXPECT_NE(page.find("measured again with others, which is what the answer above quotes"), std::string::npos);
+  EXPECT_NE(page.find("quotes a second measurement with new seeds"), std::string::npos);
 }
 
 TEST(TuneReport, without_a_recommendation_it_says_why_first_and_there_is_nothing_to_paste) {
   Tuning tuning = example_tuning();
   tuning.recommendation = {};
-  tuning.recommendation.words = {"No setting keeps recovery_time.p99 < 200s."};
+  tuning.recommendation.words = {"No candidate meets recovery_time.p99 < 200s."};
   const std::string text = render_tuning(tuning, {});
   EXPECT_EQ(text.find("interval: 128s"), std::string::npos);
-  EXPECT_LT(text.find("No setting keeps"), text.find("capacity lost"));
-  for (const char* still : {"Closed forms", "32s would be best", "measured 12.0 s, simulated 3.15 s"})
+  EXPECT_LT(text.find("No candidate meets"), text.find("capacity lost"));
+  for (const char* still : {"32s is best", "measured 12.0 s, simulated 3.15 s"})
     EXPECT_NE(text.find(still), std::string::npos) << still;
 }
 
@@ -177,7 +204,7 @@ TEST(TuneReport, what_was_not_measured_is_no_figure_anywhere) {
   candidate.objective = unmeasured();
   std::erase_if(candidate.metrics, [](const Metric& metric) { return metric.name != "overhead"; });
   const std::string text = render_tuning(tuning, {});
-  EXPECT_NE(text.find("   512s      –                   0.20 %    –         –       – / –"), std::string::npos) << text;
+  EXPECT_NE(text.find("   512s      –                   0.20 %    –         – / –"), std::string::npos) << text;
   const std::string json = to_json(tuning);
   EXPECT_NE(json.find("\"fate\": \"unmeasured\""), std::string::npos);
   EXPECT_NE(json.find("\"value\": null"), std::string::npos);

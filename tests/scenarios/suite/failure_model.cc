@@ -20,7 +20,7 @@ Scenario scenario_with(Duration mtbf, const std::string& distribution = "exponen
 
 TEST(FailureModel, nothing_fails_unless_the_scenario_says_how_often) {
   EXPECT_TRUE(FailureModel(Scenario{}).never());
-  EXPECT_EQ(FailureModel(Scenario{}).words(), "nothing fails");
+  EXPECT_EQ(FailureModel(Scenario{}).words(), "no failures");
   EXPECT_FALSE(FailureModel(scenario_with(3600_s)).never());
 }
 
@@ -102,7 +102,7 @@ TEST(FailureModel, it_says_in_words_what_it_is) {
   Scenario scenario = scenario_with(21'600_s, "weibull(shape: 0.7)", "node");
   scenario.failures.kinds.kill = Probability::always();
   EXPECT_EQ(FailureModel(scenario).words(),
-            "one failure every 6h on each of 4 nodes, weibull(shape: 0.7): 100 % kill; back after 30s");
+            "one failure every 6h on each of 4 nodes, weibull(shape: 0.7); 100 % kill; node back after 30s");
 }
 
 }  // namespace

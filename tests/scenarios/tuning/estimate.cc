@@ -111,9 +111,10 @@ Estimate estimated_loss(const PaperJob& job, size_t cycles, bool further, uint64
   BaselineObservation baseline;
   baseline.step_ns = 1;
   baseline.rate_milli = std::llround(kRate * 1000);
-  const Reference reference{std::vector(kSteadySeeds, baseline), std::vector(kSteadySeeds, kRate), 1};
+  contender.reference =
+      std::make_shared<Reference>(Reference{std::vector(kSteadySeeds, baseline), std::vector(kSteadySeeds, kRate), 1});
   const size_t place = metric_place("capacity_lost");
-  return Assessment(contender, reference, design).estimate([place](const Values& values) { return values[place]; });
+  return Assessment(contender, design).estimate([place](const Values& values) { return values[place]; });
 }
 
 TEST(TuneEstimate, the_exact_expectation_is_what_brute_force_finds) {

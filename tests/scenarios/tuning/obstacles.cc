@@ -33,9 +33,10 @@ TEST(TuneObstacles, no_interval_is_recommended_for_a_job_that_can_never_keep_up)
   EXPECT_FALSE(tuning.recommendation.given);
   EXPECT_TRUE(tuning.recommendation.engine_lines.empty());
   ASSERT_FALSE(tuning.recommendation.words.empty());
-  EXPECT_EQ(tuning.recommendation.words.front().find("The job can never keep up: 160,000 records/s come in, and it can "
-                                                     "process 7"),
-            0u)
+  EXPECT_EQ(
+      tuning.recommendation.words.front().find("The job cannot keep up at any checkpoint interval: the input rate is "
+                                               "160,000 records/s, and the capacity without checkpoints is 7"),
+      0u)
       << tuning.recommendation.words.front();
   for (const Candidate& candidate : tuning.candidates) EXPECT_TRUE(candidate.metrics.empty());
   EXPECT_LT(tuning.runs, 20u) << "nothing else is worth a world";
@@ -53,12 +54,12 @@ TEST(TuneObstacles, what_was_not_measured_has_no_figure) {
   EXPECT_EQ(find_metric(first, "downtime"), nullptr);
   EXPECT_EQ(find_metric(first, "recovery_time.p50"), nullptr);
   EXPECT_FALSE(first.objective.measured());
-  EXPECT_EQ(first.trouble, "not measured: the budget ended before its failures were simulated");
+  EXPECT_EQ(first.trouble, "not measured: the budget ran out before its failures were simulated");
   EXPECT_TRUE(second.metrics.empty());
-  EXPECT_EQ(second.trouble, "not measured: the budget ended before its checkpoints were simulated");
+  EXPECT_EQ(second.trouble, "not measured: the budget ran out before its checkpoints were simulated");
   // Those for the capacity, and 16 for each candidate and for the winner again.
   EXPECT_EQ(tuning.recommendation.words.front().find(
-                "To compare all candidates takes 54 worlds at least, and the budget ended after 17"),
+                "The budget ran out after 17 simulations, and comparing all candidates takes at least 54."),
             0u)
       << tuning.recommendation.words.front();
   EXPECT_TRUE(says(tuning.recommendation.words, "3s: not measured"));
@@ -71,7 +72,7 @@ TEST(TuneObstacles, a_budget_too_small_for_all_answers_about_some) {
   EXPECT_TRUE(tuning.recommendation.given);
   for (const size_t left_out : {0, 2}) EXPECT_EQ(tuning.candidates[left_out].runs, 0u);
   for (const size_t kept : {1, 3}) EXPECT_GE(tuning.candidates[kept].runs, 16u);
-  EXPECT_TRUE(says(tuning.recommendation.words, "3s, 12s: left out, so that the budget lasts for the others"));
+  EXPECT_TRUE(says(tuning.recommendation.words, "3s, 12s: skipped to stay within the budget"));
 }
 
 TEST(TuneObstacles, a_limit_that_nothing_keeps_is_told_with_what_would_meet_it) {
@@ -81,45 +82,32 @@ TEST(TuneObstacles, a_limit_that_nothing_keeps_is_told_with_what_would_meet_it) 
   EXPECT_FALSE(tuning.recommendation.given);
   const std::vector<std::string>& words = tuning.recommendation.words;
   const std::string told = fmt::format("{}", fmt::join(words, "\n"));
-  EXPECT_TRUE(says(words, "No setting keeps recovery_time.p90 < 9s: the nearest is")) << told;
-  EXPECT_TRUE(says(words, "with 3s, which misses it by")) << told;
-  EXPECT_TRUE(says(words, "running again within")) << told;
+  EXPECT_TRUE(says(words, "No candidate meets recovery_time.p90 < 9s.")) << told;
+  EXPECT_TRUE(says(words, "The closest is 3s, with")) << told;
+  EXPECT_TRUE(says(words, "a downtime of")) << told;
   EXPECT_TRUE(tuning.closed_forms.applicable);
   EXPECT_EQ(tuning.sensitivity.size(), 8u) << "three costs, and the load, at two factors each";
 }
 
-TEST(TunePaste, holds_what_was_tried_and_nothing_that_the_scenario_said_itself) {
-  const Scenario scenario = *read_scenario_text("paper-job", kPaperJob).scenario;
-  Values measured(metric_kinds().size());
-  EXPECT_EQ(flink_lines({"engine.heartbeat.timeout=20s"}, scenario, measured),
-            std::vector<std::string>{"heartbeat.timeout: 20000"});
-  EXPECT_EQ(flink_lines({"engine.channel.buffer_timeout=1m30s"}, scenario, measured),
-            std::vector<std::string>{"execution.buffer-timeout.interval: 90s"})
-      << "Flink reads one unit";
-  EXPECT_TRUE(flink_lines({"engine.channel.credits=4"}, scenario, measured).empty());
-  measured[metric_place("checkpoint_duration.max")] = 700;
-  EXPECT_EQ(flink_lines({"engine.checkpoint.interval=2min"}, scenario, measured),
-            (std::vector<std::string>{"execution.checkpointing.interval: 2min",
-                                      "execution.checkpointing.timeout: 24min  # checkpoints took up to 700 s",
-                                      "# a transactional Kafka sink needs transaction.timeout.ms of at least 1560000",
-                                      "# and its brokers a transaction.max.timeout.ms that allows it (15min unless "
-                                      "set)"}));
+TEST(TunePaste, scenario_settings_are_nested_yaml) {
+  EXPECT_EQ(engine_lines({"failures.distribution=weibull(shape: 0.7)"}).back(),
+            "  distribution: \"weibull(shape: 0.7)\"");
   EXPECT_EQ(
       engine_lines({"engine.transaction_timeout=41min", "engine.checkpoint.interval=25min"}),
       (std::vector<std::string>{"engine:", "  checkpoint:", "    interval: 25min", "  transaction_timeout: 41min"}));
 }
 
-TEST(TunePaste, tells_the_autoscaler_what_a_restart_takes_where_nothing_has_failed) {
-  Values measured(metric_kinds().size());
-  EXPECT_TRUE(autoscaler_lines(measured).empty()) << "nothing has failed";
-  measured[metric_place("recovery.restart")] = 23.2;
-  measured[metric_place("recovery.restore")] = 8.4;
-  measured[metric_place("downtime")] = 32.2;
-  measured[metric_place("recovery_time.p90")] = 130;
-  const std::vector<std::string> lines = autoscaler_lines(measured);
-  ASSERT_EQ(lines.size(), 3u);
-  EXPECT_EQ(lines[1], "job.autoscaler.restart.time: 9s");
-  EXPECT_EQ(lines[2], "job.autoscaler.catch-up.duration: 2min");
+TEST(TuneQuicker, keeps_the_heartbeat_timeout_above_the_pauses) {
+  const auto suggested = [](const std::string& p99) {
+    const TunePlan plan = paper_plan(kIntervalKey, {{"3s", 3}}, {}, {"failures.mtbf=7d", "failures.pauses.p99=" + p99});
+    engine::EngineConfig engine = plan.base.engine;
+    engine.heartbeat = {10_s, 50_s};
+    quicker_settings(plan, engine);
+    return engine.heartbeat.timeout;
+  };
+  EXPECT_EQ(suggested("1s"), 10_s);
+  EXPECT_EQ(suggested("5s"), 15_s);
+  EXPECT_EQ(suggested("1min"), 50_s);
 }
 
 TEST(TuneQuicker, shortens_what_is_long_and_what_the_tuning_did_not_try) {
@@ -128,6 +116,7 @@ TEST(TuneQuicker, shortens_what_is_long_and_what_the_tuning_did_not_try) {
   engine.heartbeat = {10_s, 50_s};
   engine.restart.initial = 1_s;
   engine.restart.max = 60_s;
+  engine.restart.multiplier_percent = 150;
   engine::EngineConfig quick = engine;
   EXPECT_EQ(quicker_settings(plan, quick),
             (std::vector<std::string>{"engine.heartbeat.interval=2s", "engine.heartbeat.timeout=10s",

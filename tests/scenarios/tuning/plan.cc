@@ -30,7 +30,8 @@ TEST(TunePlan, an_interval_cannot_be_longer_than_the_transactions_that_the_scena
   EXPECT_EQ(found[0].fate, Candidate::Fate::kMeasured);
   EXPECT_EQ(found[1].fate, Candidate::Fate::kBroken);
   EXPECT_EQ(found[1].trouble,
-            "cannot work: brokers abort transactions after 15min (engine.transaction_timeout); it needs 28min");
+            "can lose output: engine.transaction_timeout is 15min, but the checkpoint interval, the checkpoint timeout "
+            "and a restart require 28min");
 }
 
 std::string usual(const std::string& scenario, const std::vector<std::string>& settings,

@@ -91,11 +91,11 @@ TEST(TuneSearch, what_is_undecided_when_the_budget_ends_is_said_with_what_would_
   EXPECT_EQ(limit.needed, kEpisodesOfP90);
   const auto& words = tuning.recommendation.words;
   EXPECT_TRUE(std::any_of(words.begin(), words.end(), [&](const std::string& sentence) {
-    return sentence.find("Whether recovery_time.p90 < 10min holds is not decided") == 0 &&
-           sentence.find("it needs 29 episodes") != std::string::npos;
+    return sentence.find("recovery_time.p90 < 10min is undecided") == 0 &&
+           sentence.find("it needs at least 29 failures") != std::string::npos;
   })) << fmt::format("{}", fmt::join(words, "\n"));
   EXPECT_TRUE(std::ranges::any_of(words, [](const std::string& sentence) {
-    return sentence.starts_with("With 3s, as the scenario has it: ");
+    return sentence.starts_with("Current interval (3s): ");
   })) << fmt::format("{}", fmt::join(words, "\n"));
 }
 
@@ -149,9 +149,8 @@ TEST(TuneSearch, of_settings_that_lose_as_little_the_one_that_recovers_first_is_
   EXPECT_EQ(tuning.recommendation.candidate, 1u);
   EXPECT_TRUE(tuning.recommendation.separated);
   EXPECT_TRUE(tuning.candidates[0].indistinguishable);
-  EXPECT_TRUE(std::ranges::count(
-      tuning.recommendation.words,
-      "8s would save less capacity than is of note (0.3 %), as far as can be told, and recover later."))
+  EXPECT_TRUE(
+      std::ranges::count(tuning.recommendation.words, "About the same lost capacity, but more time in recovery: 8s."))
       << fmt::format("{}", fmt::join(tuning.recommendation.words, "\n"));
 }
 
@@ -166,8 +165,8 @@ TEST(TuneLoad, what_is_foretold_of_a_higher_load_is_what_is_simulated_at_it) {
     Search search(plan, options, laboratory);
     search.run();
     const Contender& only = search.contenders().front();
-    const Values values = only.figures(search.reference(), {.capacity = 1 / factor}).values();
-    return std::pair(values, load_words(plan, only, search.reference()));
+    const Values values = only.figures({.capacity = 1 / factor}).values();
+    return std::pair(values, load_words(plan, only));
   };
   const auto [foretold, words] = searched("40k/s", 1.25);
   const auto [simulated, later] = searched("50k/s", 1);
@@ -175,11 +174,11 @@ TEST(TuneLoad, what_is_foretold_of_a_higher_load_is_what_is_simulated_at_it) {
     const double then = simulated[metric_place(name)];
     EXPECT_NEAR(foretold[metric_place(name)], then, 0.05 * then) << name;
   }
-  ASSERT_EQ(words.size(), 3u);
-  EXPECT_TRUE(words[0].starts_with("With 25 % more load (50,000 records/s) a recovery would take ")) << words[0];
-  EXPECT_TRUE(words[1].starts_with("With 50 % more load (60,000 records/s) a recovery would take ")) << words[1];
-  EXPECT_TRUE(words[2].starts_with("From ")) << words[2];
-  EXPECT_TRUE(later.back().starts_with("From ")) << later.back();
+  ASSERT_EQ(words.size(), 1u);
+  const std::string median = in_words(Unit::kSeconds, foretold[metric_place("recovery_time.p50")]);
+  EXPECT_NE(words[0].find("the median recovery takes " + median + " at 25 % more load and "), std::string::npos)
+      << words[0];
+  EXPECT_TRUE(later.back().starts_with("Estimated headroom: the job keeps up with at most ")) << later.back();
 }
 
 }  // namespace

@@ -30,9 +30,9 @@ class TuneSelfTest : public testing::Test {
 
   static CheckpointCosts costs() {
     const Contender& best = search_->contenders()[*search_->best()];
-    const Figures figures = best.figures(search_->reference());
+    const Figures figures = best.figures();
     // What one restart takes, seen where failures do not meet.
-    return {figures.checkpoint_cost(), 150, search_->contenders()[0].figures(search_->reference()).downtime()};
+    return {figures.checkpoint_cost(), 150, search_->contenders()[0].figures().downtime()};
   }
 
   static const Search* search_;
@@ -42,7 +42,7 @@ const Search* TuneSelfTest::search_ = nullptr;
 std::vector<Candidate> TuneSelfTest::results_;
 
 TEST_F(TuneSelfTest, the_simulated_loss_is_the_exact_expectation_within_its_interval) {
-  ASSERT_EQ(search_->trouble(), "");
+  ASSERT_EQ(results_.front().trouble, "");
   ASSERT_TRUE(search_->best());
   for (const Candidate& candidate : results_) {
     const double exact = exact_capacity_lost(costs(), candidate.positions.front());
@@ -94,7 +94,7 @@ TEST_F(TuneSelfTest, long_runs_with_failures_by_chance_lose_as_much_as_the_cycle
     }
     Trial trial(world, seed);
     trial.run([] { return false; }, end);
-    const double capacity = search_->reference().capacity[0];
+    const double capacity = contender.reference->capacity[0];
     lost += (end - Time{} - 20_s).ns / 1e9 -
             static_cast<double>(trial.progress().at(end) - trial.progress().at(Time{} + 20_s)) / capacity;
     time += 2980;

@@ -1,0 +1,188 @@
+#!/usr/bin/env python3
+"""Tunes small jobs as a user does. Usage: tune_test.py BINARY CATALOGUE."""
+
+import json
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+BINARY = os.path.abspath(sys.argv[1])
+
+COPYING_JOB = """version: 1
+name: copying
+cluster: {workers: {count: 1, slots: 1, cores: 2}}
+job:
+  sources: {events: {partitions: 1}}
+  sinks: {copies: {from: events, partitions: 1}}
+workload: {rate: 8k/s, duration: 10s}
+engine: {costs: {per_record: 50us, per_snapshot_byte: 12ms}, weight: {record: 500}}
+failures: {mtbf: 10min, restart_after: 3s}
+"""
+FLINK_JOB = """version: 1
+name: flink-job
+cluster: {workers: {count: 2, slots: 1}}
+job:
+  sources: {events: {partitions: 2}}
+  sinks: {copies: {from: events}}
+workload: {rate: 4/s, linger: 500ms}
+engine: {profile: flink-2, checkpoint: {interval: 10s}, costs: {per_record: 200ms}}
+failures: {mtbf: 7d, restart_after: 10s}
+"""
+WINDOWED_JOB = """version: 1
+name: windowed
+job:
+  sources: {readings: {partitions: 2}}
+  operators: {sums: {from: readings, window: 5s}}
+  sinks: {out: {from: sums}}
+workload: {rate: 8/s, keys: {count: 20}, linger: 200ms}
+engine: {costs: {per_record: 50ms}, heartbeat: {timeout: 30s}}
+failures: {mtbf: 1d, restart_after: 5s}
+"""
+INTERVAL = "engine.checkpoint.interval"
+
+
+def metric(candidate, name):
+    return next(one["estimate"]["value"] for one in candidate["metrics"] if one["name"] == name)
+
+
+class Tune(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+
+    def wavetank(self, *arguments):
+        environment = {**os.environ, "SOURCE_DATE_EPOCH": "1772373900"}
+        return subprocess.run([BINARY, *arguments], cwd=self.folder, env=environment, capture_output=True, text=True)
+
+    def tune(self, job, *parameters, runs=60, settings=(), options=(), jobs="1"):
+        """The finished process and the JSON that it wrote."""
+        (self.folder / "job.yaml").write_text(job)
+        arguments = [f"--param={one}" for one in parameters] + [f"--set={one}" for one in settings] + list(options)
+        done = self.wavetank("tune", "job.yaml", "--runs", str(runs), "-j", jobs, "--json", "t.json", *arguments)
+        self.assertIn(done.returncode, (0, 1, 6), done.stderr)
+        return done, json.loads((self.folder / "t.json").read_text())
+
+    def chosen(self, tuning):
+        self.assertTrue(tuning["recommendation"]["given"], tuning["recommendation"]["words"])
+        return tuning["candidates"][tuning["recommendation"]["candidate"]]
+
+    def test_a_tuning_repeats_exactly_and_reads_back(self):
+        _, first = self.tune(COPYING_JOB, f"{INTERVAL}=4s,20s,100s", runs=150)
+        done, tuning = self.tune(COPYING_JOB, f"{INTERVAL}=4s,20s,100s", runs=150, jobs="2")
+        self.assertEqual(first, tuning)
+        self.assertEqual((tuning["date"], tuning["wall_time_ns"]), ("2026-03-01 14:05 UTC", 0))
+        self.assertIn(f"execution.checkpointing.interval: {self.chosen(tuning)['values'][0]}", done.stdout)
+        self.assertLessEqual(max(map(len, done.stdout.splitlines())), 100)
+        again = self.wavetank("report", "t.json", "-o", "t.html")
+        self.assertEqual((again.returncode, again.stdout), (0, done.stdout), again.stderr)
+        self.assertIn(tuning["recommendation"]["words"][0].split(":")[0], (self.folder / "t.html").read_text())
+        self.assertEqual(self.wavetank("report", "t.json", "--csv", "t.csv").returncode, 2)
+
+    def test_mistakes_are_reported_before_anything_is_simulated(self):
+        (self.folder / "job.yaml").write_text(COPYING_JOB)
+        for arguments, complaint in [
+            (["--objective", "capacity_last"], "did you mean 'capacity_lost'?"),
+            (["--subject-to", "recovery_time.p99"], "is not a comparison"),
+            (["--param", "engine.checkpoint.intervall=1s..8s"], "did you mean 'interval'?"),
+            (["--param", f"{INTERVAL}=1s..4MB"], "incompatible units"),
+            (["--param", f"{INTERVAL}=1s,soon"], "soon"),
+            (["--measured", "speed=3s"], "unknown measurement 'speed'"),
+            (["--set", "failures.mtbf=0s"], "--set failures.mtbf=6h"),
+            (["--set", "failures.pauses.p99=1ms"], "at most p99"),
+            (["--budget", "long"], "--budget: 'long'"),
+        ]:
+            done = self.wavetank("tune", "job.yaml", *arguments)
+            self.assertEqual((done.returncode, done.stdout), (2, ""), arguments)
+            self.assertIn(complaint, done.stderr)
+
+    def test_the_transaction_timeout_outlasts_the_longest_downtime(self):
+        done, tuning = self.tune(FLINK_JOB, f"{INTERVAL}=30s", runs=24, settings=["failures.restart_after=20min"])
+        self.assertGreater(metric(self.chosen(tuning), "downtime"), 1200)
+        timeout = int(re.search(r"transaction\.timeout\.ms to at least (\d+)", done.stdout).group(1))
+        self.assertGreater(timeout / 1000, 30 + 600 + 1200)
+        self.assertIn(f"raise transaction.max.timeout.ms to {timeout}", done.stdout)
+
+    def test_a_setting_that_can_lose_output_is_not_recommended(self):
+        settings = ["failures.restart_after=20min"]
+        _, tuning = self.tune(FLINK_JOB, "engine.transaction_timeout=15min,40min", runs=46, settings=settings)
+        self.assertEqual(self.chosen(tuning)["values"], ["40min"])
+        self.assertIn("can lose output", tuning["candidates"][0]["trouble"])
+
+    def test_a_setting_that_ends_the_job_is_not_recommended(self):
+        settings = ["engine.restart.strategy=fixed", "engine.restart.initial=5s"]
+        _, tuning = self.tune(FLINK_JOB, "engine.restart.attempts=0,1,30", runs=72, settings=settings)
+        self.assertEqual(self.chosen(tuning)["values"], ["0"])
+        self.assertIn("fails permanently after a failure", tuning["candidates"][1]["trouble"])
+        self.assertIn("never resets", tuning["candidates"][2]["trouble"])
+
+    def test_pauses_make_a_short_heartbeat_timeout_lose(self):
+        settings = ["engine.heartbeat.interval=1s", "failures.kinds.power_off=100%", "failures.restart_after=1min",
+                    "cluster.workers.count=3"]
+        options = ["--objective", "recovery_time.mean"]
+        parameter = "engine.heartbeat.timeout=2s,20s"
+        _, tuning = self.tune(FLINK_JOB, parameter, settings=settings, options=options)
+        short, long = tuning["candidates"]
+        self.assertEqual(self.chosen(tuning), long)
+        self.assertGreater(metric(short, "pause_failovers_per_year"), 1000)
+        self.assertGreater(metric(short, "capacity_lost"), metric(long, "capacity_lost"))
+        done, tuning = self.tune(FLINK_JOB, parameter, settings=[*settings, "failures.pauses.every=0s"], options=options)
+        self.assertEqual(self.chosen(tuning)["values"], ["2s"])
+        self.assertNotIn("To search further", done.stdout)
+
+    def test_the_output_gap_is_a_column_an_objective_and_a_limit(self):
+        options = ["--objective", "output_gap.mean", "--subject-to", "output_gap < 50s"]
+        done, tuning = self.tune(WINDOWED_JOB, f"{INTERVAL}=2s,40s", runs=46, options=options)
+        short, long = tuning["candidates"]
+        self.assertEqual(self.chosen(tuning), short)
+        self.assertEqual(long["limits"][0]["kind"], "broken")
+        self.assertAlmostEqual(metric(long, "output_gap.fault_free"), 40, delta=2)
+        self.assertAlmostEqual(metric(short, "output_gap.fault_free"), 6, delta=1.5)
+        self.assertIn("output gap", done.stdout)
+
+    def test_latency_includes_the_wait_for_the_watermark(self):
+        settings = ["job.sources.readings.out_of_order=20s"]
+        _, tuning = self.tune(WINDOWED_JOB, f"{INTERVAL}=1s", runs=24, settings=settings)
+        self.assertGreater(metric(self.chosen(tuning), "latency.p50"), 19)
+
+    def test_nothing_is_recommended_when_a_silent_partition_stops_the_output(self):
+        for after in ("0s", "1h"):
+            settings = ["workload.silent.partitions=1", f"workload.silent.after={after}"]
+            options = ["--subject-to", "latency.p99 < 2s"]
+            done, tuning = self.tune(WINDOWED_JOB, f"{INTERVAL}=1s", runs=24, settings=settings, options=options)
+            self.assertEqual(done.returncode, 1)
+            self.assertEqual(tuning["candidates"][0]["limits"][0]["kind"], "broken")
+            self.assertIn("partition readings/1 is silent", tuning["candidates"][0]["trouble"])
+
+    def test_the_capacity_follows_the_cost_when_a_partition_is_silent(self):
+        settings = ["workload.silent.partitions=1", "engine.costs.per_record=100ms"]
+        _, tuning = self.tune(FLINK_JOB, f"{INTERVAL}=30s", runs=24, settings=settings)
+        self.assertAlmostEqual(metric(self.chosen(tuning), "capacity"), 10, delta=1)
+        self.assertAlmostEqual(metric(self.chosen(tuning), "utilisation"), 0.2, delta=0.03)
+
+    def test_sizing_has_no_negative_loss_and_no_empty_recoveries(self):
+        settings = ["job.sources.events.partitions=4", "job.sources.events.parallelism=1", "engine.costs.per_record=100ms",
+                    "cluster.workers.count=4"]
+        done, tuning = self.tune(FLINK_JOB, "job.sources.events.parallelism=1,4", runs=54, settings=settings)
+        narrow, wide = tuning["candidates"]
+        for candidate in (narrow, wide):
+            self.assertGreaterEqual(metric(candidate, "capacity_lost"), 0)
+            self.assertGreater(metric(candidate, "recovery_time.p50"), 5)
+        self.assertAlmostEqual(metric(wide, "capacity") / metric(narrow, "capacity"), 4, delta=0.4)
+        # Three of four failures hit an idle worker.
+        failures = metric(narrow, "recovery_per_year") * 60 / metric(narrow, "recovery_time.mean")
+        self.assertAlmostEqual(failures, metric(narrow, "failures_per_year") / 4, delta=1)
+        self.assertIn(f"parallelism.default: {self.chosen(tuning)['values'][0]}", done.stdout)
+
+    def test_a_combination_without_enough_slots_is_left_out_and_named(self):
+        done, tuning = self.tune(FLINK_JOB, "cluster.workers.count=1,2", runs=24)
+        self.assertEqual(self.chosen(tuning)["values"], ["2"])
+        self.assertRegex(done.stdout, r"1: left out: .*slots")
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1] + sys.argv[3:])
