@@ -51,6 +51,8 @@ constexpr Word kWords[] = {
      "A phase of a recovery without a restart: the job cannot catch up while the fault is still active."},
     {"fault free run", "The same scenario and seed without faults. Recovery time is measured against it."},
     {"finished", "The job has ended."},
+    {"gc failovers",
+     "In tuning: the restarts per year caused by garbage collection pauses that exceed the heartbeat timeout."},
     {"held|holds", "The run exercised the check and did not violate it."},
     {"inconclusive",
      "Nothing failed, but the runs prove less than the scenario requires: a fault had no effect, an expectation was "

@@ -13,7 +13,7 @@ namespace wavetank::scenarios::search {
 namespace {
 
 /// The settings without which an event does not come.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 25> kSettings{{
+constexpr std::array<std::pair<std::string_view, std::string_view>, 26> kSettings{{
     {"journal.damaged", "cluster.coordinators: 3"},
     {"store.refilled", "cluster.stores: 3"},
     {"log.damaged", "corrupt_disk on an unreplicated broker, with wavetank run"},
