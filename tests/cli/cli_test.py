@@ -88,7 +88,7 @@ class CommandLine(unittest.TestCase):
         digests = set()
         for arguments in ([], ["--no-fork"], ["-j", "1"]):
             done = self.wavetank("run", "smoke", *arguments)
-            digests.add([line for line in done.stdout.splitlines() if line.startswith("  digest")][0])
+            digests.add([line for line in done.stdout.splitlines() if line.startswith("Digest")][0])
         self.assertEqual(len(digests), 1, digests)
 
     def test_a_misspelt_key_is_told_with_its_place_and_what_was_meant(self):
@@ -233,7 +233,7 @@ class CommandLine(unittest.TestCase):
     def test_a_failing_run_is_kept_as_a_scenario_that_fails_alike(self):
         done, results = self.results(*self.FAILING, "--seed", "7", "--failures", "kept")
         self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
-        self.assertIn("Reproducer:   kept/smoke-seed-7.yaml", done.stdout)
+        self.assertIn("Reproducer: kept/smoke-seed-7.yaml", done.stdout)
         self.assertEqual(results["runs"][0]["reproducer"], "kept/smoke-seed-7.yaml")
         with open(self.path("kept/smoke-seed-7.yaml"), encoding="utf-8") as file:
             remarks = [line for line in file if line.startswith("#")]
@@ -256,15 +256,15 @@ class CommandLine(unittest.TestCase):
 
     def test_the_one_line_command_of_a_failure_fails_alike(self):
         done = self.wavetank(*self.FAILING)
-        line = re.search(r"See it again: wavetank (.*)", done.stdout).group(1)
+        line = re.search(r"Reproduce:  wavetank (.*)", done.stdout).group(1)
         again = self.wavetank(*shlex.split(line))
         self.assertEqual(again.returncode, 1)
-        self.assertEqual(re.search("digest.*", again.stdout).group(), re.search("digest.*", done.stdout).group())
+        self.assertEqual(re.search("Digest.*", again.stdout).group(), re.search("Digest.*", done.stdout).group())
 
     def test_what_decides_about_a_run_is_in_the_command_that_shows_it_again(self):
         done, results = self.results(*self.FAILING, "--probe", "restore")
         self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
-        line = re.search(r"See it again: wavetank (.*)", done.stdout).group(1)
+        line = re.search(r"Reproduce:  wavetank (.*)", done.stdout).group(1)
         self.assertIn("--probe restore", line)
         _, repeated = self.results(*shlex.split(line))
         self.assertEqual(repeated["runs"][0]["digest"], results["runs"][0]["digest"])
@@ -302,7 +302,7 @@ class CommandLine(unittest.TestCase):
         self.assertIn("violated: recovery-time", done.stdout)
         done, _ = self.results("run", self.kept_with(**other, **{"max: 10ms": "max: 60s"}))
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
-        self.assertIn("held: with 5 seeds", done.stdout)
+        self.assertIn("held: no failure with 5 seeds", done.stdout)
         never = {"max: 10ms": "max: 60s", r"event: \S+(\n +phase: \S+)?": "event: job.failed"}
         done, _ = self.results("run", self.kept_with(**other, **never))
         self.assertEqual(done.returncode, 6, done.stdout + done.stderr)
@@ -335,28 +335,30 @@ class CommandLine(unittest.TestCase):
 
     def test_failures_are_named_at_once_and_told_in_full_once(self):
         done = self.wavetank(*self.FAILING, "--seeds", "2", "-j", "0")
-        at_once, _, at_the_end = done.stdout.partition("Failures")
+        at_once, _, at_the_end = done.stdout.partition("latency p99")
         for seed in (1, 2):
             self.assertIn(f"✗ smoke, seed {seed}: recovery-time: ", at_once)
-            self.assertIn(f"smoke, seed {seed}: FAILED", at_the_end)
-        self.assertEqual(done.stdout.count(": FAILED"), 2, done.stdout)
+        self.assertIn("smoke, seed 1: FAILED", at_the_end)
+        self.assertEqual(done.stdout.count(": FAILED"), 1, done.stdout)
         self.assertTrue(done.stdout.endswith("FAILED\n"))
 
-    def test_of_failures_that_are_alike_three_are_told_in_full_and_the_others_by_seed(self):
-        done = self.wavetank(*self.FAILING, "--seeds", "5", "-j", "1")
-        at_the_end = done.stdout.partition("Failures")[2]
+    def test_of_failures_that_are_alike_verbose_tells_three_in_full_and_the_others_by_seed(self):
+        done = self.wavetank(*self.FAILING, "--seeds", "5", "-j", "1", "--verbose")
+        at_the_end = done.stdout.partition("latency p99")[2]
         self.assertEqual(done.stdout.count(": FAILED"), 3, done.stdout)
         self.assertEqual(done.stdout.count("Timeline"), 3, "what is told in full has its timeline")
-        self.assertIn("recovery-time: 5 failing runs of 1 scenario, of which 3 are above", at_the_end)
+        self.assertIn("recovery-time: 5 failing runs in 1 scenario", at_the_end)
         self.assertIn("smoke  seeds 1, 2, 3, 4, 5\n", at_the_end)
 
     def test_kept_failures_do_not_overwrite_each_other(self):
-        self.assertIn("\n1 failing run kept in kept\n", self.wavetank(*self.FAILING, "--failures", "kept").stdout)
+        self.wavetank(*self.FAILING, "--failures", "kept")
         again = self.wavetank(*self.FAILING, "--failures", "kept")
-        self.assertIn("\n1 failing run kept in kept\n", again.stdout, "the same failure replaces its file")
+        self.assertIn("Reproducer: kept/smoke-seed-1.yaml\n", again.stdout, "the same failure replaces its file")
         other = self.wavetank(*self.FAILING, "--set", "workload.rate=300/s", "--failures", "kept")
-        self.assertIn("\n1 failing run kept in kept, beside 1 file of earlier runs\n", other.stdout)
+        self.assertIn("Reproducer: kept/smoke-seed-1-2.yaml\n", other.stdout)
         self.assertEqual(sorted(os.listdir(self.path("kept"))), ["smoke-seed-1-2.yaml", "smoke-seed-1.yaml"])
+        suite = self.wavetank(*self.FAILING, "--seeds", "2", "--failures", "kept")
+        self.assertIn("\n2 reproducers written to kept, which also holds 1 file from earlier runs\n", suite.stdout)
 
     def test_one_seed_and_many_have_one_word_and_its_exit_code(self):
         never = "expect.violated=[exactly-once]"
@@ -370,7 +372,7 @@ class CommandLine(unittest.TestCase):
 
     def test_the_only_run_of_a_kept_failure_is_told_once(self):
         done = self.wavetank("run", self.kept_with(), "--failures", "")
-        self.assertEqual(done.stdout.count("See it again"), 1, done.stdout)
+        self.assertEqual(done.stdout.count("Reproduce:"), 1, done.stdout)
 
     def test_a_broker_that_stands_still_is_asked_far_less_with_a_circuit_breaker(self):
         def requests(*settings):
@@ -461,10 +463,10 @@ class CommandLine(unittest.TestCase):
         for name, seed in (("a", "1"), ("b", "1"), ("c", "2")):
             self.wavetank("run", "smoke", *self.SHORT, "--seed", seed, "--trace", self.path(name))
         done = self.wavetank("diff", "a", "b")
-        self.assertEqual((done.returncode, done.stdout[:9]), (0, "the same:"))
+        self.assertEqual((done.returncode, done.stdout[:25]), (0, "the traces are identical:"))
         done = self.wavetank("diff", "a", "c")
         self.assertEqual(done.returncode, 1)
-        self.assertRegex(done.stdout, r"they part at step \d+")
+        self.assertRegex(done.stdout, r"the traces diverge at step \d+")
         self.assertEqual(self.wavetank("diff", "a", SMOKE).returncode, 2)
         with open(self.path("a"), encoding="utf-8") as file:
             head, *steps = file
@@ -496,7 +498,7 @@ class CommandLine(unittest.TestCase):
         plain = re.sub("\x1b\\[[0-9;]*[mK]", "", seen).replace("\r", "\n")
         wide = [line for line in plain.split("\n") if len(line) > 60]
         self.assertEqual([line for line in wide if "wavetank run" not in line], [])
-        self.assertRegex(plain, r"See it again: wavetank run \S+ --seed 1 --set workload.duration=4s .*10ms\n")
+        self.assertRegex(plain, r"Reproduce:  wavetank run \S+ --seed 1 --set workload.duration=4s .*10ms\n")
 
     def test_an_exploration_of_the_healthy_engine_holds_and_says_how_far_it_came(self):
         done = self.wavetank("explore", "smoke", "--runs", "6", "--set", "workload.duration=4s", "--json", "r.json")
