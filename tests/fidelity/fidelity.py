@@ -3,7 +3,7 @@
 usage: fidelity.py PROGRAM [SEEDS]
 
 measured.csv holds medians in seconds; each of its scenarios is a file beside it. Exits with 1 if a total is more than
-20 % from what was measured.
+20 % from what was measured, or if a job ends differently than endings.csv records.
 """
 import csv
 import pathlib
@@ -11,6 +11,8 @@ import statistics
 import subprocess
 import sys
 import tempfile
+
+import endings
 
 HERE = pathlib.Path(__file__).parent
 PHASES = {"detect": "detect_s", "restart": "restart_s", "restore": "restore_s", "replay": "replay_s",
@@ -48,7 +50,8 @@ def main(program, seeds="20"):
         for measured in csv.DictReader(table):
             simulated = predicted(program, HERE / f"{measured['scenario']}.yaml", seeds)
             far |= abs(compare(measured["scenario"], simulated, measured, measured["runs"])) > MOST_ERROR
-    return 1 if far else 0
+    agree = endings.compare_recorded(program)
+    return 1 if far or not agree else 0
 
 
 if __name__ == "__main__":

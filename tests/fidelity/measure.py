@@ -1,8 +1,9 @@
-"""Does on a real Flink what a scenario says, and prints its recovery beside the predicted one, phase by phase.
+"""Runs a scenario on a real Flink and prints its recovery next to the predicted one, phase by phase.
 
 usage: measure.py PROGRAM CLASSES [--runs N] [SCENARIO…]
 
-SCENARIO is a file, or the name of one beside this; all of these if none is given. CLASSES is what Maven made of real/.
+SCENARIO is a file, or the name of one in this folder or in endings/ (default: all of them). CLASSES is Maven's output
+for real/. For a scenario in endings/, how the job ends is compared instead, and a difference gives exit code 1.
 Phases are cut as the simulator cuts them: from the JobManager's log, and from what the job's sources write of their
 progress.
 """
@@ -17,7 +18,10 @@ import time
 
 import yaml
 
+import endings
 import fidelity
+import real_ending
+from flink_settings import flink_settings, number
 from real_engine import Engine, EngineError, until
 
 HERE = pathlib.Path(__file__).parent
@@ -26,44 +30,6 @@ HOLD_S = 2
 STEADY_S = 5
 GIVE_UP_S = 300
 STATE_OF_A_KEY = 40  # bytes of a key's state in the simulator, of which engine.weight.state makes more
-
-# What a scenario sets, as Flink calls it. All else stays as Flink has it.
-OPTIONS = {
-    "checkpoint.interval": "execution.checkpointing.interval",
-    "checkpoint.timeout": "execution.checkpointing.timeout",
-    "checkpoint.min_pause": "execution.checkpointing.min-pause",
-    "checkpoint.tolerable_failures": "execution.checkpointing.tolerable-failed-checkpoints",
-    "heartbeat.interval": "heartbeat.interval",
-    "heartbeat.timeout": "heartbeat.timeout",
-    "heartbeat.rpc_failures": "heartbeat.rpc-failure-threshold",
-    "restart.initial": "restart-strategy.exponential-delay.initial-backoff",
-    "restart.multiplier_percent": "restart-strategy.exponential-delay.backoff-multiplier",
-    "restart.max": "restart-strategy.exponential-delay.max-backoff",
-    "restart.jitter": "restart-strategy.exponential-delay.jitter-factor",
-    "restart.reset_after": "restart-strategy.exponential-delay.reset-backoff-threshold",
-}
-SIMULATION_ONLY = {"profile", "startup", "weight", "costs"}
-
-
-def number(text):
-    """400us, 10s, 2min in seconds; 4k/s a second; 10% as a share."""
-    value, unit = re.fullmatch(r"([\d.]+)(\D*)", str(text)).groups()
-    return float(value) * {"": 1, "k": 1e3, "k/s": 1e3, "/s": 1, "%": 0.01, "ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1,
-                           "min": 60, "h": 3600}[unit]
-
-
-def flink_settings(engine):
-    settings = {}
-    for part, values in engine.items():
-        if part in SIMULATION_ONLY:
-            continue
-        for key, value in values.items():
-            if f"{part}.{key}" not in OPTIONS:
-                raise EngineError(f"engine.{part}.{key} cannot be set in a real Flink")
-            if key in ("jitter", "multiplier_percent"):
-                value = number(value) / (100 if key == "multiplier_percent" else 1)
-            settings[OPTIONS[f"{part}.{key}"]] = value
-    return settings
 
 
 class Progress:
@@ -210,7 +176,7 @@ class Run:
             phases = recovery(self.log, self.progress(), struck, healed, time.time())
             if phases and (over or kind == "kill"):
                 return phases, (core_wanted_s() - wanted) / (time.time() - struck)
-        raise EngineError(f"the job is not level again after {GIVE_UP_S} s; its log: {self.log}")
+        raise EngineError(f"the job has not caught up after {GIVE_UP_S} s; its log: {self.log}")
 
 
 def check(scenario):
@@ -236,21 +202,32 @@ def main():
     parser.add_argument("--runs", type=int, default=1)
     parser.add_argument("scenarios", nargs="*")
     options = parser.parse_intermixed_args()
-    files = [pathlib.Path(name) if name.endswith(".yaml") else HERE / f"{name}.yaml" for name in options.scenarios]
-    for file in files or sorted(HERE.glob("*.yaml")):
+    known = {file.stem: file for folder in (HERE, endings.FOLDER) for file in sorted(folder.glob("*.yaml"))
+             if not file.stem.startswith("published-")}
+    files = [known.get(name, pathlib.Path(name)) for name in options.scenarios or known]
+    for file in files:
+        if not file.is_file():
+            raise EngineError(f"{file} is neither a file nor one of: {', '.join(known)}")
+    differs = False
+    for file in files:
         # All values are texts with their units; and `on` is no yes.
         scenario = yaml.load(file.read_text(), yaml.BaseLoader)
+        if file.resolve().parent == endings.FOLDER.resolve():
+            for number_of_run in range(options.runs):
+                real = real_ending.measure(scenario, options.classes, f"build/fidelity/{file.stem}-{number_of_run + 1}")
+                differs |= not endings.compare(file.stem, endings.simulate(options.program, file), real)
+            continue
         check(scenario)
         runs = []
         for number_of_run in range(options.runs):
             phases, wanted = measured(scenario, options.classes, f"build/fidelity/{file.stem}-{number_of_run + 1}")
             runs.append(phases)
             told = ", ".join(f"{phase} {value:.3g}" for phase, value in phases.items())
-            print(f"  {file.stem}, run {number_of_run + 1}: {told}; cores were short for {wanted:.0%} of the time",
+            print(f"  {file.stem}, run {number_of_run + 1}: {told}; processes waited for a core {wanted:.0%} of the time",
                   file=sys.stderr, flush=True)
         medians = {phase: statistics.median(run[phase] for run in runs) for phase in fidelity.PHASES}
         fidelity.compare(file.stem, fidelity.predicted(options.program, file, "20"), medians, options.runs)
-    return 0
+    return int(differs)
 
 
 if __name__ == "__main__":

@@ -129,6 +129,7 @@ transaction.state.log.min.isr=1
         self.rest = rest
         everywhere = {"jobmanager.rpc.address": "localhost", "jobmanager.rpc.port": rpc, "rest.address": "localhost",
                       "rest.port": rest, "rest.bind-address": "localhost", "taskmanager.host": "localhost",
+                      "jobmanager.bind-host": "localhost", "taskmanager.bind-host": "localhost",
                       "taskmanager.numberOfTaskSlots": self.slots, "io.tmp.dirs": self.folder / "tmp",
                       "execution.checkpointing.dir": f"file://{self.folder}/checkpoints",
                       "web.refresh-interval": "200ms", **MEMORY, **self.settings}

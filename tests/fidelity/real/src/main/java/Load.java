@@ -14,6 +14,7 @@ public final class Load {
     String brokers = System.getProperty("brokers");
     int partitions = Integer.getInteger("partitions");
     int keys = Integer.getInteger("keys");
+    long records = Long.getLong("records", Long.MAX_VALUE);
     double rate = Double.parseDouble(System.getProperty("rate"));
 
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", brokers))) {
@@ -29,8 +30,8 @@ public final class Load {
     try (var producer =
         new KafkaProducer<>(Map.of("bootstrap.servers", brokers, "linger.ms", "5"), serializer, serializer)) {
       long began = System.currentTimeMillis();
-      for (long sent = 0; ; Thread.sleep(5)) {
-        long due = (long) ((System.currentTimeMillis() - began) * rate / 1000);
+      for (long sent = 0; sent < records; Thread.sleep(5)) {
+        long due = Math.min(records, (long) ((System.currentTimeMillis() - began) * rate / 1000));
         for (; sent < due; ++sent) {
           byte[] key = ByteBuffer.allocate(4).putInt(random.nextInt(keys)).array();
           long time = began + (long) (sent * 1000 / rate);
