@@ -56,7 +56,8 @@ Checkpoints::Actions Checkpoints::decline(uint64_t checkpoint, uint32_t task, Ti
 
 Checkpoints::Actions Checkpoints::store_failed(uint64_t checkpoint, Time now) {
   if (!pending_ || pending_->checkpoint != checkpoint || pending_->state != State::kStoring) return {};
-  return give_up(AbortReason::kStoreFailed, {}, now);
+  const bool timed_out = !grows_ && now >= expires_at();
+  return give_up(timed_out ? AbortReason::kExpired : AbortReason::kStoreFailed, {}, now);
 }
 
 Checkpoints::Actions Checkpoints::stored(uint64_t checkpoint, Time now) {

@@ -176,6 +176,12 @@ uint64_t LogSink::committed() const {
 }
 
 void LogSink::poll(Time now, Random& random, std::vector<BrokerMessage>& out) {
+  // Without renewal it matters when a transaction's records reach the broker. Like a Kafka producer, the sink sends
+  // them as soon as no batch is in flight, and does not hold them until the barrier.
+  if (!expiry_.renews && writer_.unacknowledged() == 0) {
+    append(Lane::kResults);
+    buffers_.for_each_late([&](Lane lane) { append(lane); });
+  }
   for (Message& message : writer_.poll(now, random)) out.push_back({writer_.partition(), std::move(message)});
   if (writer_.opened() && !writer_.failure() && std::exchange(renewal_due_, false)) renew(now, out);
 }

@@ -96,6 +96,16 @@ TEST(FlinkProfile, a_broker_restart_does_not_extend_a_transaction) {
   EXPECT_EQ(Events(scenario).count(EventKind::kCommitSkipped), 1);
 }
 
+TEST(FlinkProfile, commits_nothing_if_the_checkpoint_interval_exceeds_the_transaction_timeout) {
+  Scenario scenario = flink_scenario(kCopyJob, "workload: {rate: 5/s, duration: 2min}\n");
+  scenario.engine.checkpoint.interval = 20_s;
+  scenario.engine.checkpoint.random_start = false;
+  scenario.engine.transaction_timeout = 10_s;
+  const Events events(scenario);
+  EXPECT_GT(events.failures(FailureReason::kSink), 0);
+  EXPECT_EQ(events.count(EventKind::kSinkCommitted), 0);
+}
+
 TEST(FlinkProfile, a_refused_commit_that_is_not_skipped_stops_the_job) {
   Scenario scenario = outage(40_s);
   scenario.engine.refused_commit = "fail";
