@@ -76,7 +76,7 @@ constexpr Word kWords[] = {
     {"not deterministic|nondeterministic", "The same build, scenario and seed gave a different digest."},
     {"not exercised", "Nothing happened in the run that the check applies to, so its result is unknown."},
     {"not run|nothing ran", "No run took place, so the result is unknown."},
-    {"not simulated|caveat|caveats",
+    {"caveat|caveats|not simulated",
      "Behaviour of the real system or job that the run depended on and that the simulation leaves out."},
     {"output gap", "The longest time in which a consumer saw no newly committed output."},
     {"p50|median|recovery p50", "The median recovery time."},

@@ -60,6 +60,19 @@ void write_check_row(Html& html, const CheckRow& row) {
   });
 }
 
+/// The summary has room for only a few.
+void write_all_caveats(Html& html, const scenarios::SuiteResult& suite) {
+  std::vector<std::string> caveats;
+  for (const scenarios::ScenarioResult& scenario : suite.scenarios)
+    for (const std::string& caveat : scenario.caveats)
+      if (std::ranges::find(caveats, caveat) == caveats.end()) caveats.push_back(caveat);
+  if (caveats.empty()) return;
+  html.element("h3", explained("caveats"), "Caveats");
+  html.in("ul", {{"class", "reasons"}}, [&] {
+    for (const std::string& caveat : caveats) html.element("li", caveat);
+  });
+}
+
 }  // namespace
 
 void write_checks(Html& html, const Contents& page) {
@@ -85,6 +98,7 @@ void write_checks(Html& html, const Contents& page) {
             for (const CheckRow& row : rows) write_check_row(html, row);
           });
     });
+    write_all_caveats(html, page.suite);
   });
 }
 

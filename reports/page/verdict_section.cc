@@ -172,21 +172,6 @@ void write_summary(Html& html, const Contents& page, const SuiteVerdict& verdict
   });
 }
 
-/// Where the simulation differs from the real system in a way that these runs depended on.
-void write_caveats(Html& html, const SuiteResult& suite) {
-  std::vector<std::string> caveats;
-  for (const ScenarioResult& scenario : suite.scenarios)
-    for (const std::string& caveat : scenario.caveats)
-      if (std::ranges::find(caveats, caveat) == caveats.end()) caveats.push_back(caveat);
-  if (caveats.empty()) return;
-  html.in("div", {{"class", "caveats"}}, [&] {
-    html.element("p", explained("not simulated", {{"class", "axis-name"}}), "Not simulated");
-    html.in("ul", {{"class", "reasons"}}, [&] {
-      for (const std::string& caveat : caveats) html.element("li", caveat);
-    });
-  });
-}
-
 }  // namespace
 
 void write_verdict(Html& html, const Contents& page) {
@@ -211,7 +196,6 @@ void write_verdict(Html& html, const Contents& page) {
           html.element("span", {{"class", "note"}}, tile.note);
         });
     });
-    write_caveats(html, page.suite);
     write_recovery_share(html, page.suite);
     write_facts(html, page);
   });

@@ -33,8 +33,8 @@ const std::vector<std::string_view> kFloors[] = {
      "engine/operators", "engine/job", "engine/channel", "engine/control", "engine/roles"},
     {"faults", "faults/kinds", "faults/invariants"},
     {"scenarios", "scenarios/events", "scenarios/text", "scenarios/workload", "scenarios/run/world",
-     "scenarios/run/checks/evaluators", "scenarios/run/checks", "scenarios/run/trace", "scenarios/run",
-     "scenarios/suite", "scenarios/search", "scenarios/tuning"},
+     "scenarios/run/checks/evaluators", "scenarios/run/checks", "scenarios/run/checks/causes", "scenarios/run/trace",
+     "scenarios/run", "scenarios/suite", "scenarios/search", "scenarios/tuning"},
     {"reports", "reports/page", "reports/formats"},
 };
 

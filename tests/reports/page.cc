@@ -122,16 +122,16 @@ TEST(Page, the_verdict_is_a_word_and_a_sentence_of_the_document) {
     const std::string page = html_page({suite});
     return between(page, "</span>", "</h1>", page.find("<h1")) + ": " + between(page, "<p class=\"sentence\">", "</p>");
   };
-  EXPECT_EQ(verdict(suite_of_one_good_run()), "Passed: Everything held, in 1 run of 1 scenario.");
+  EXPECT_EQ(verdict(suite_of_one_good_run()), "Passed: 1 run of 1 scenario passed.");
   EXPECT_EQ(verdict(suite_of_one_bad_run()), "Failed: 1 of 1 run failed, in 1 of 1 scenario.");
-  EXPECT_EQ(verdict(SuiteResult{}), "Nothing ran: No run was made, so nothing is known.");
+  EXPECT_EQ(verdict(SuiteResult{}), "Nothing ran: Nothing was run.");
   SuiteResult interrupted = suite_of_one_good_run();
   interrupted.interrupted = true;
   interrupted.planned = 7;
   EXPECT_EQ(verdict(interrupted).substr(0, 43), "Interrupted: Interrupted after 1 of 7 runs.");
   SuiteResult open = suite_of_one_good_run();
   open.scenarios.front().conclusion = ScenarioResult::Conclusion::kInconclusive;
-  EXPECT_EQ(verdict(open), "Inconclusive: Nothing failed, but 1 of 1 scenario cannot be decided from these runs.");
+  EXPECT_EQ(verdict(open), "Inconclusive: No run failed, but 1 of 1 scenario is inconclusive.");
   EXPECT_EQ(verdict(suite_of_many()).substr(0, 7), "Crashed");
 }
 
@@ -155,7 +155,28 @@ TEST(Page, losses_duplicates_and_the_worst_recovery_are_tiles) {
   EXPECT_EQ(tile("Duplicates"), "2");
   EXPECT_EQ(tile("Failing"), "1");
   EXPECT_EQ(tile("Worst recovery"), "12.0 s");
-  EXPECT_NE(page.find("of 10.0 s allowed, worker-dies"), std::string::npos);
+  EXPECT_NE(page.find("limit 10.0 s, worker-dies"), std::string::npos);
+}
+
+TEST(Page, the_consumers_view_shows_lower_bounds_and_the_cause_of_a_gap) {
+  SuiteResult suite = suite_of_one_good_run();
+  ConsumerView view;
+  view.longest_gap = {Time{} + 5_s, 100_s, true, "partition clicks/3 held back the watermark"};
+  view.latency = {.results = 10, .p50 = 2_s, .p99 = 90_s, .max = 95_s, .censored = 1, .p99_censored = true};
+  suite.scenarios.front().consumer = view;
+  const std::string section = between(html_page({suite}), "id=\"consumer\"", "</section>");
+  for (const char* text : {"&gt; 100 s", "clicks/3 held back", ">2.00 s", "&gt; 90.0 s", "&gt; 95.0 s"})
+    EXPECT_NE(section.find(text), std::string::npos) << text;
+}
+
+TEST(Page, a_waived_check_is_listed_with_its_reason_and_every_caveat_is_shown) {
+  SuiteResult suite = suite_of_one_good_run();
+  suite.runs.front().findings = {
+      {.invariant = "undisturbed", .verdict = faults::Verdict::kWaived, .waivers = {"lossy network"}}};
+  suite.scenarios.front().caveats = {"one", "two", "three", "the fourth caveat"};
+  const std::string section = between(html_page({suite}), "id=\"checks\"", "</section>");
+  for (const char* text : {"0 violated and 1 waived", "Waived: lossy network", "the fourth caveat"})
+    EXPECT_NE(section.find(text), std::string::npos) << text;
 }
 
 TEST(Page, a_baseline_and_a_history_are_sections_of_their_own) {
@@ -175,7 +196,7 @@ TEST(Page, a_baseline_and_a_history_are_sections_of_their_own) {
   expect_well_formed(page);
   EXPECT_EQ(page.find("<script>alert"), std::string::npos);
   const std::string baseline = between(page, "id=\"baseline\"", "</section>");
-  EXPECT_NE(baseline.find("1 scenario became worse."), std::string::npos);
+  EXPECT_NE(baseline.find("1 scenario regressed."), std::string::npos);
   EXPECT_NE(baseline.find("+1.00 s (+900 ms to …)"), std::string::npos);
   EXPECT_NE(baseline.find("(140 of 299)"), std::string::npos);
   const std::string history = between(page, "id=\"history\"", "</section>");
@@ -233,7 +254,7 @@ TEST(Page, two_hundred_runs_in_depth_stay_below_a_megabyte) {
   }
   const std::string page = html_page({suite});
   EXPECT_LT(page.size(), 1'000'000u);
-  EXPECT_NE(page.find("further runs left out"), std::string::npos);
+  EXPECT_NE(page.find("more runs omitted"), std::string::npos);
 }
 
 tuning::Tuning example_tuning(const std::string& word) {
@@ -283,7 +304,7 @@ TEST(TuningPage, the_answer_stands_above_and_every_candidate_below) {
   EXPECT_NE(page.find("engine.checkpoint.interval 16s</h1>"), std::string::npos);
   EXPECT_NE(page.find("engine:\n  checkpoint: {interval: 16s}</code>"), std::string::npos);
   EXPECT_NE(page.find("<td>★ recommended</td>"), std::string::npos);
-  EXPECT_NE(page.find("≈ as good"), std::string::npos);
+  EXPECT_NE(page.find("≈ about as good"), std::string::npos);
   EXPECT_NE(page.find("0.92 % (0.83–1.02)"), std::string::npos) << "16 s: value and interval, in percent";
   EXPECT_NE(page.find("max of 40"), std::string::npos) << "40 recoveries have no p99";
   EXPECT_NE(page.find("shop: 69.0 s"), std::string::npos) << "the limit that is broken";
