@@ -126,10 +126,12 @@ Result<Wide> read_scaled(std::string_view text, std::span<const Unit> units, con
   const auto unit = std::find_if(units.begin(), units.end(), [&](const Unit& u) { return u.name == number->unit; });
   if (unit == units.end()) {
     if (!number->unit.empty()) return refused(text, expected);
-    return bad_value(text, fmt::format("has no unit; expected {}, such as {}", expected.what, expected.examples));
+    return bad_value(text, fmt::format("needs a unit, as in {}", expected.examples));
   }
   const std::optional<Wide> value = scaled(number->value, unit->scale);
-  if (!value) return bad_value(text, fmt::format("is not a multiple of {}", expected.finest));
+  if (!value)
+    return expected.finest.empty() ? refused(text, expected)
+                                   : bad_value(text, fmt::format("is not a multiple of {}", expected.finest));
   if (*value < low) return bad_value(text, low == 0 ? "must not be negative" : "is too small");
   if (*value > high) return bad_value(text, "is too large");
   return *value;
@@ -176,7 +178,7 @@ std::string shortest(Wide value, std::span<const Unit> units, int most_decimals)
   return best;
 }
 
-constexpr Expected kCount{"a whole number", "3, 500 or 10k", "1"};
+constexpr Expected kCount{"a whole number", "3, 500 or 10k", ""};
 constexpr Expected kDecimal{"a number", "30, 4.50 or 10k", ""};
 constexpr Expected kDuration{"a duration with a unit", "5s or 200ms", "1ns"};
 constexpr Expected kCpuTime{"a CPU time with a unit", "3.5ns or 2us", "1ps"};

@@ -18,7 +18,8 @@ struct Number {
   bool ambiguous = false;  ///< like 1,234: `mark` might separate thousands instead
   int implied_zeros = 0;   ///< 7 for 1.71472E+12
 };
-/// Reads 12.5, 12,5, 1,234.5, 1 234,5, 1'234.5, -1.5e3 and the like. Nothing if it is no number or above 10^38.
+/// Reads 12.5, 12,5, 1,234.5, 1 234,5, 1'234.5, -1.5e3, negatives as (12.5) or 12.5-, and the like. Nothing if it is no
+/// number or above 10^38.
 std::optional<Number> parse_number(std::string_view text);
 
 /// `value` with at most `decimals` places, rounded half away from zero.
@@ -75,7 +76,7 @@ class TimeColumn {
   Result<int64_t> parse(std::string_view text);
   /// As NumberColumn::resolved_late, for the decimal mark and the order of day and month.
   bool resolved_late() const { return (refused_ && order_ != DateOrder::kUnknown) || numbers_.resolved_late(); }
-  /// "milliseconds since 1970 (guessed)".
+  /// What was guessed, such as "guessed time unit: milliseconds"; "" if nothing was.
   std::string description() const;
   /// A reason to doubt the times read so far; its message is empty if there is none.
   const Error& doubt() const { return doubt_; }

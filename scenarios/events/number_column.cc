@@ -11,7 +11,6 @@
 namespace wavetank::event_files {
 namespace {
 
-constexpr int kSignificantDigits = 30;
 constexpr int kLargestExponent = 400;
 
 /// The length of the thousands separator that `text` starts with; 0 if there is none.
@@ -31,10 +30,11 @@ size_t leading_digits(std::string_view text) {
 class Mantissa {
  public:
   void take(std::string_view& text, size_t count, bool fraction) {
+    if (value.digits < kShort && count <= kShortDigits) return take_short(text, count, fraction);
     for (const char c : text.substr(0, count)) {
-      const bool kept = significant_ < kSignificantDigits;
+      const bool kept = value.digits < kFull;
       if (kept) value.digits = value.digits * 10 + (c - '0');
-      if (kept && value.digits != 0) ++significant_;
+
       if (kept && fraction) ++value.decimals;
       if (!kept && !fraction) --value.decimals;
     }
@@ -43,7 +43,20 @@ class Mantissa {
   Decimal value;
 
  private:
-  int significant_ = 0;
+  static constexpr size_t kShortDigits = 18;
+  static constexpr __int128 kShort = 100'000'000'000;
+  /// The smallest number of 30 digits.
+  static constexpr __int128 kFull = kShort * 1'000'000'000'000'000'000;
+
+  /// The usual case: no digit is dropped, and the loop needs only 64 bits.
+  void take_short(std::string_view& text, size_t count, bool fraction) {
+    uint64_t digits = 0;
+    uint64_t scale = 1;
+    for (size_t i = 0; i < count; ++i, scale *= 10) digits = digits * 10 + static_cast<uint64_t>(text[i] - '0');
+    value.digits = value.digits * scale + digits;
+    if (fraction) value.decimals += static_cast<int>(count);
+    text.remove_prefix(count);
+  }
 };
 
 /// Takes the groups after the first of 1,234,567 or 1 234, unless the only "group" may be a fraction. Returns the
@@ -70,20 +83,35 @@ std::optional<int> parse_exponent(std::string_view text) {
   text.remove_prefix(1);
   const bool negative = text.starts_with('-');
   if (negative || text.starts_with('+')) text.remove_prefix(1);
-  const std::optional<uint64_t> size = text.size() <= 3 && !text.empty() && leading_digits(text) == text.size()
-                                           ? std::optional<uint64_t>(std::stoul(std::string(text)))
-                                           : std::nullopt;
-  if (!size || *size > kLargestExponent) return std::nullopt;
-  return negative ? -static_cast<int>(*size) : static_cast<int>(*size);
+  uint16_t size = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), size);
+  if (error != std::errc{} || end != text.data() + text.size() || size > kLargestExponent) return std::nullopt;
+  return negative ? -size : size;
 }
 
 /// Brings `value` into Decimal's form: no negative number of places, and no zeros at the end of a fraction.
 bool normalise(Decimal& value) {
   if (value.digits == 0) value.decimals = 0;
-  for (; value.decimals > 0 && value.digits % 10 == 0; --value.decimals) value.digits /= 10;
+  for (; value.decimals > 0 && value.digits % 2 == 0 && value.digits % 10 == 0; --value.decimals) value.digits /= 10;
   for (; value.decimals < 0; ++value.decimals)
     if (__builtin_mul_overflow(value.digits, 10, &value.digits)) return false;
   return true;
+}
+
+/// Removes the sign, and returns whether it was negative.
+bool take_sign(std::string_view& text) {
+  constexpr std::string_view kMinusSign = "\xE2\x88\x92";
+  const size_t before = text.size();
+  const bool plus = text.starts_with('+');
+  if (plus || text.starts_with('-'))
+    text.remove_prefix(1);
+  else if (text.starts_with(kMinusSign))
+    text.remove_prefix(kMinusSign.size());
+  else if (text.starts_with('(') && text.ends_with(')'))
+    text = text.substr(1, text.size() - 2);
+  else if (text.ends_with('-'))
+    text.remove_suffix(1);
+  return !plus && text.size() < before;
 }
 
 std::string_view name_of_mark(char mark) { return mark == ',' ? "comma" : "point"; }
@@ -92,9 +120,7 @@ std::string_view name_of_mark(char mark) { return mark == ',' ? "comma" : "point
 
 std::optional<Number> parse_number(std::string_view text) {
   text = strip(text);
-  constexpr std::string_view kMinusSign = "\xE2\x88\x92";
-  const bool negative = text.starts_with('-') || text.starts_with(kMinusSign);
-  if (negative || text.starts_with('+')) text.remove_prefix(text.starts_with(kMinusSign) ? kMinusSign.size() : 1);
+  const bool negative = take_sign(text);
   Number number;
   Mantissa mantissa;
   const size_t whole = leading_digits(text);

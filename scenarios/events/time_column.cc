@@ -132,11 +132,11 @@ Result<int64_t> TimeColumn::from_number(std::string_view text, const std::option
 }
 
 std::string TimeColumn::description() const {
-  if (unit_ != nullptr) return fmt::format("{}{}", unit_->description, guessed_ ? " (guessed)" : "");
-  if (!dates_) return "0 in any unit";
-  return order_ == DateOrder::kDayFirst     ? "dates, day first"
-         : order_ == DateOrder::kMonthFirst ? "dates, month first"
-                                            : "dates";
+  if (!guessed_) return {};
+  if (unit_ != nullptr)
+    return fmt::format("guessed time unit: {}", unit_->description.substr(0, unit_->description.find(' ')));
+  if (order_ == DateOrder::kUnknown) return {};
+  return order_ == DateOrder::kDayFirst ? "dates have the day first" : "dates have the month first";
 }
 
 }  // namespace wavetank::event_files

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 
 #include "engine/operators/filter.h"
@@ -185,7 +186,12 @@ InputReview review_inputs(const Scenario& scenario, const Inputs& inputs) {
   InputReview review{OverflowAnalysis(scenario, inputs).run(), {}};
   for (const SourceInput& source : inputs.sources)
     if (std::string description = source.workload.description(); !description.empty())
-      review.notes.push_back({workload_of(scenario, source.source).file, 0, 0, std::move(description), {}, {}});
+      review.notes.push_back({std::filesystem::path(workload_of(scenario, source.source).file).filename().string(),
+                              0,
+                              0,
+                              std::move(description),
+                              {},
+                              {}});
   return review;
 }
 

@@ -38,11 +38,12 @@ std::string rough_distance(int64_t from_ns, int64_t to_ns) {
 std::string describe_span(const std::vector<Event>& events) {
   const auto [first, last] = std::ranges::minmax(events, {}, &Event::time_ns);
   if (first.time_ns == last.time_ns) return "at " + to_iso8601(first.time_ns);
-  return fmt::format("from {} to {} ({})", to_iso8601(first.time_ns), to_iso8601(last.time_ns),
-                     rough_distance(first.time_ns, last.time_ns));
+  return fmt::format("over {} from {}", rough_distance(first.time_ns, last.time_ns), to_iso8601(first.time_ns));
 }
 
 std::vector<Problem> find_outliers(const std::string& file, const std::vector<Event>& events) {
+  const auto [first, last] = std::ranges::minmax(events, {}, &Event::time_ns);
+  if (distance_ns(first.time_ns, last.time_ns) <= kDayNs) return {};
   std::vector<int64_t> times(events.size());
   std::ranges::transform(events, times.begin(), &Event::time_ns);
   const int64_t median = nth_smallest(std::move(times), events.size() / 2);

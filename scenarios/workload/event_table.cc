@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <climits>
+#include <deque>
 
 #include "env/escape.h"
 #include "env/hash.h"
@@ -86,8 +87,11 @@ class TableBuilder {
   }
   void bad_line(uint64_t line, const Error& error) {
     if (++bad_lines_ > kListedBadLines) return;
-    const bool repeated = std::ranges::find(table_.problems, error.hint, &Problem::hint) != table_.problems.end();
-    report(line, error.message + (spec_.bad_lines == "skip" ? " (line skipped)" : ""), repeated ? "" : error.hint);
+    const bool skip = spec_.bad_lines == "skip";
+    const std::string hint =
+        skip || !error.hint.empty() ? error.hint : "correct the line, or set workload.bad_lines to skip";
+    const bool repeated = std::ranges::find(table_.problems, hint, &Problem::hint) != table_.problems.end();
+    report(line, error.message + (skip ? " (line skipped)" : ""), repeated ? "" : hint);
   }
   bool gave_up() const { return bad_lines_ >= kHopelessBadLines && spec_.bad_lines == "fail"; }
 
@@ -221,8 +225,8 @@ class TableBuilder {
 
   void describe(const event_files::FileInfo& info) {
     std::vector<std::string> parts{
-        fmt::format("{} {}", counted(table_.events.size(), "event"), describe_span(table_.events)),
-        "times read as " + columns_->times.description()};
+        fmt::format("{} {}", counted(table_.events.size(), "event"), describe_span(table_.events))};
+    if (std::string times = columns_->times.description(); !times.empty()) parts.push_back(std::move(times));
     parts.insert(parts.end(), info.detected.begin(), info.detected.end());
     if (columns_->values.has_decimal_comma()) parts.emplace_back("decimal comma");
     if (rounded_ > 0)
@@ -240,7 +244,7 @@ class TableBuilder {
   std::optional<Columns>& columns_;
   event_files::ReaderOptions options_;
   EventTable table_;
-  std::vector<Decimal> values_;  // of each event, until the column's scale is known
+  std::deque<Decimal> values_;  // of each event, until the column's scale is known
   bool saw_object_ = false;
   uint64_t bad_lines_ = 0;
   uint64_t keyless_ = 0;

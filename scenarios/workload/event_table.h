@@ -1,11 +1,11 @@
 // EventTable: the events of a workload's file, read whole and checked once per process.
 #pragma once
 
+#include <boost/unordered/unordered_flat_map.hpp>
 #include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
-#include <unordered_map>
 #include <vector>
 
 #include "env/decimal.h"
@@ -23,8 +23,8 @@ struct Event {
 };
 
 struct EventTable {
-  std::vector<Event> events;                       ///< in the order of the file; empty if the file cannot be used
-  std::unordered_map<uint64_t, std::string> keys;  ///< for look-ups only: the order of iteration is unspecified
+  std::vector<Event> events;  ///< in the order of the file; empty if the file cannot be used
+  boost::unordered_flat_map<uint64_t, std::string> keys;  ///< for look-ups only: the order of iteration is unspecified
   int decimals = 0;
   std::vector<Problem> problems;  ///< errors if there are no events, else warnings
   std::vector<MissingColumn> missing;
@@ -41,7 +41,7 @@ EventTable read_event_table(const WorkloadSpec& spec, const OpenEvents& open);
 /// a pipe or of standard input are kept. Not thread-safe.
 std::shared_ptr<const EventTable> event_table_of(const WorkloadSpec& spec);
 
-/// "from 2024-05-03T08:00:01Z to 2024-05-03T08:00:11Z (10 s)". `events` must not be empty.
+/// "over 10.0 s from 2024-05-03T08:00:01Z". `events` must not be empty.
 std::string describe_span(const std::vector<Event>& events);
 /// Warnings about events whose times are far from those of the others.
 std::vector<Problem> find_outliers(const std::string& file, const std::vector<Event>& events);

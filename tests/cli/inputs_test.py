@@ -61,8 +61,8 @@ class Inputs(unittest.TestCase):
         self.write(b"time,key,value\n1714723201000,a,1\n1714723211000,a,2\n")
         for command in ["validate"], ["run", "--failures", ""]:
             output = re.sub(r"\s+", " ", self.wavetank(*command, "job.yaml"))
-            self.assertIn("2 events from 2024-05-03T08:00:01Z to 2024-05-03T08:00:11Z (10.0 s)", output)
-            self.assertIn("milliseconds since 1970 (guessed)", output)
+            self.assertIn("2 events over 10.0 s from 2024-05-03T08:00:01Z", output)
+            self.assertIn("guessed time unit: milliseconds", output)
 
     def test_a_sum_of_floats_is_right_or_refused(self):
         self.write(b"time,key,value\n1,a,0.30000000000000004\n1,a,60\n1,a,60\n")

@@ -79,12 +79,12 @@ TEST(Distribution, a_mistake_is_explained) {
     const Result<Distribution> d = Distribution::parse(text);
     return d ? "parsed" : d.error().message;
   };
-  EXPECT_NE(message("normal(1ms, 2ms)").find("no distribution is called 'normal'"), std::string::npos);
+  EXPECT_NE(message("normal(1ms, 2ms)").find("unknown distribution 'normal'"), std::string::npos);
   EXPECT_NE(message("lognormal(p50: 1ms)").find("p99 is missing"), std::string::npos);
   EXPECT_NE(message("lognormal(p50: 1ms, p95: 2ms)").find("no argument 'p95'"), std::string::npos);
   EXPECT_NE(message("lognormal(p50: 8ms, p99: 1ms)").find("must not exceed"), std::string::npos);
   EXPECT_NE(message("uniform(1ms, 2ms, 3ms)").find("too many"), std::string::npos);
-  EXPECT_NE(message("uniform(low: 1ms, low: 3ms)").find("given twice"), std::string::npos);
+  EXPECT_NE(message("uniform(low: 1ms, low: 3ms)").find("specified twice"), std::string::npos);
   EXPECT_NE(message("exponential(mean: 2ms").find("closing"), std::string::npos);
   EXPECT_NE(message("exponential(mean: 2)").find("mean: "), std::string::npos);
   EXPECT_NE(message("soon").find("expected a duration"), std::string::npos);

@@ -88,17 +88,16 @@ TEST(Option, a_duration_may_have_several_units_the_largest_first) {
   EXPECT_EQ(parsed<Duration>("1w2d3h4min5s6ms7us8ns").ns, 788'645'006'007'008);
   EXPECT_EQ(parsed<Duration>("1.5h 30m"), 120_min);
   EXPECT_EQ(parsed<Duration>("-4m30s"), -(270_s));
-  EXPECT_EQ(refusal<Duration>("4m30"), "'30' has no unit: write a duration with its unit, such as 5s or 200ms");
-  EXPECT_EQ(refusal<Duration>("30s4m"),
-            "'30s4m' has m behind s: write the largest unit first, and each once, such as 4m30s");
-  EXPECT_NE(refusal<Duration>("4m2min").find("each once"), std::string::npos);
+  EXPECT_EQ(refusal<Duration>("4m30"), "'30' needs a unit, as in 5s or 200ms");
+  EXPECT_EQ(refusal<Duration>("30s4m"), "'30s4m' has m after s; write each unit once, largest first, such as 4m30s");
+  EXPECT_NE(refusal<Duration>("4m2min").find("each unit once"), std::string::npos);
   EXPECT_EQ(refusal<Duration>("106751d24h"), "'106751d24h' is too large");
   for (const char* text : {"4m-30s", "4m30x", "4m,30s", "m30s", "4mm30s"})
     EXPECT_NE(refusal<Duration>(text), "accepted") << text;
 }
 
 TEST(Option, a_number_without_its_unit_is_refused_with_what_would_be_right) {
-  EXPECT_EQ(refusal<Duration>("5"), "'5' has no unit: write a duration with its unit, such as 5s or 200ms");
+  EXPECT_EQ(refusal<Duration>("5"), "'5' needs a unit, as in 5s or 200ms");
   EXPECT_NE(refusal<ByteSize>("32").find("has no unit"), std::string::npos);
   EXPECT_NE(refusal<Bandwidth>("1000").find("has no unit"), std::string::npos);
   EXPECT_NE(refusal<Rate>("50").find("has no unit"), std::string::npos);
@@ -107,11 +106,13 @@ TEST(Option, a_number_without_its_unit_is_refused_with_what_would_be_right) {
 TEST(Option, what_does_not_fit_or_is_too_fine_is_refused) {
   EXPECT_EQ(refusal<uint32_t>("5G"), "'5G' is too large");
   EXPECT_NE(refusal<uint32_t>("-1").find("negative"), std::string::npos);
-  EXPECT_EQ(refusal<Duration>("0.5ns"), "'0.5ns' is finer than 1ns");
+  EXPECT_EQ(refusal<Duration>("0.5ns"), "'0.5ns' is not a multiple of 1ns");
   EXPECT_EQ(refusal<Duration>("300000d"), "'300000d' is too large");
-  EXPECT_EQ(refusal<uint64_t>("1.5"), "'1.5' is finer than 1");
+  EXPECT_EQ(refusal<uint64_t>("1.5"), "'1.5' is not a whole number, such as 3, 500 or 10k");
   EXPECT_EQ(refusal<Probability>("101%"), "'101%' is more than 100%");
-  EXPECT_EQ(refusal<bool>("yes"), "'yes' is neither true nor false");
+  EXPECT_EQ(refusal<bool>("yes"), "'yes' is not a boolean; write true or false");
+  bool flag = true;
+  EXPECT_TRUE(parse_option("FALSE", flag).has_value() && !flag);
   for (const char* text : {"", ".5s", "5.s", "five", "1e3s", "--5s", "5 s x"})
     EXPECT_NE(refusal<Duration>(text), "accepted") << text;
 }
@@ -156,8 +157,8 @@ TEST(Option, a_setting_that_does_not_fit_its_table_is_refused) {
   };
   EXPECT_EQ(refused({"cuont", {"1"}}), "outer has no setting 'cuont'");
   EXPECT_EQ(refused({"inner", {"1"}}), "outer has no setting 'inner'");
-  EXPECT_EQ(refused({"mode", {"c"}}), "mode: 'c' is none of a, b");
-  EXPECT_EQ(refused({"count", {"1", "2"}}), "count: one value is wanted, not a list");
+  EXPECT_EQ(refused({"mode", {"c"}}), "mode: 'c' is not one of a, b");
+  EXPECT_EQ(refused({"count", {"1", "2"}}), "count: expected one value, not a list");
   EXPECT_EQ(refused({"count", {"x"}}), "count: 'x' is not a whole number, such as 3, 500 or 10k");
 }
 

@@ -65,7 +65,7 @@ TEST(TimeColumn, zero_does_not_decide_the_unit) {
   TimeColumn column({});
   EXPECT_EQ(column.parse("0"), 0);
   EXPECT_EQ(column.parse("1714723200000"), kMayThird);
-  EXPECT_EQ(column.description(), "milliseconds since 1970 (guessed)");
+  EXPECT_EQ(column.description(), "guessed time unit: milliseconds");
 }
 
 TEST(TimeColumn, the_order_of_day_and_month_holds_for_the_whole_column) {
@@ -93,6 +93,8 @@ TEST(NumberColumn, decimal_marks_and_thousands_separators_are_read) {
                            "123450E-002", " 1234.5 "})
     EXPECT_TRUE(NumberColumn({}).parse(text) == Decimal(12345, 1)) << text;
   EXPECT_TRUE(NumberColumn({}).parse("−1,234,567") == Decimal(-1234567));
+  for (const char* text : {"(7.75)", "7.75-", "-7.750000000000000000000000000000000000000001"})
+    EXPECT_TRUE(NumberColumn({}).parse(text) == Decimal(-775, 2)) << text;
   for (const char* text :
        {"", "-", ".", "1,", "1,2,3", "1,234,5", "12 34", "1.234.5", "$5", "5%", "NaN", "1e", "1e999", "0x10", "1,234"})
     EXPECT_FALSE(NumberColumn({}).parse(text).has_value()) << text;

@@ -125,6 +125,7 @@ TEST(EventFile, bad_lines_are_told_with_their_numbers_and_reasons) {
   file.spec.value = "value";
   EXPECT_EQ(file.problems(),
             ":3: time: 'soon' is not a number, but this column holds seconds since 1970\n"
+            "  correct the line, or set workload.bad_lines to skip\n"
             ":4: the row has 2 fields, but the header has 3\n"
             ":5: key: the key is empty\n"
             ":6: a quoted field has no closing quote\n"
@@ -220,8 +221,7 @@ TEST(EventFile, a_later_row_resolves_ambiguous_earlier_ones) {
 TEST(EventFile, the_guessed_unit_and_the_span_are_described) {
   const EventFile file("key,time\na,20240503\na,20240504\n", ".csv");
   EXPECT_EQ(file.read().workload->description(),
-            "2 events from 1970-08-23T06:21:43Z to 1970-08-23T06:21:44Z (1.00 s); times read as seconds since 1970 "
-            "(guessed)");
+            "2 events over 1.00 s from 1970-08-23T06:21:43Z; guessed time unit: seconds");
   EXPECT_NE(file.problems().find("set workload.time_format to yyyymmdd"), std::string::npos);
 }
 
@@ -248,7 +248,8 @@ TEST(EventFile, null_keys_are_spread_over_partitions_and_null_values_are_refused
   const EventFile file("{\"key\":null,\"time\":1}\n{\"key\":null,\"time\":2}\n", ".jsonl");
   EXPECT_EQ(file.read(2).workload->count(0), 1u);
   EXPECT_EQ(file.read(2).workload->count(1), 1u);
-  EXPECT_EQ(records_of(R"({"key":"a","time":1,"value":null})", ".jsonl"), ":1: value: the field is null\n");
+  EXPECT_EQ(records_of(R"({"key":"a","time":1,"value":null})", ".jsonl"),
+            ":1: value: the field is null\n  correct the line, or set workload.bad_lines to skip\n");
 }
 
 TEST(EventFile, debezium_deletes_are_events_and_tombstones_are_not) {
