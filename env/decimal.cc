@@ -84,11 +84,11 @@ Result<Decimal> parse_decimal(std::string_view text) {
 }
 
 std::optional<int64_t> scaled_to(const Decimal& value, int decimals) {
-  __int128 scaled = value.digits;
+  auto scaled = static_cast<int64_t>(value.digits);
+  if (scaled != value.digits) return std::nullopt;
   for (int i = value.decimals; i < decimals; ++i)
     if (__builtin_mul_overflow(scaled, 10, &scaled)) return std::nullopt;
-  if (scaled > std::numeric_limits<int64_t>::max() || scaled < std::numeric_limits<int64_t>::min()) return std::nullopt;
-  return static_cast<int64_t>(scaled);
+  return scaled;
 }
 
 int64_t saturated_to(const Decimal& value, int decimals) {

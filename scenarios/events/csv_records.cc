@@ -4,6 +4,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <bit>
+#include <cstring>
 
 #include "env/limits.h"
 
@@ -28,6 +30,24 @@ size_t closing_quote(std::string_view text, size_t begin, bool& escaped) {
     escaped = true;
   }
   return kNone;
+}
+
+/// The first separator or line end from `at`, or the size of `text`. Tests eight bytes at a time.
+size_t end_of_cell(std::string_view text, size_t at, char separator) {
+  constexpr uint64_t kOnes = 0x0101'0101'0101'0101;
+  for (uint64_t word = 0; std::endian::native == std::endian::little && at + sizeof word <= text.size();
+       at += sizeof word) {
+    std::memcpy(&word, text.data() + at, sizeof word);
+    // The lowest byte that equals `c` is the lowest whose top bit is set in the result.
+    const auto matches = [word](char c) {
+      const uint64_t difference = word ^ (kOnes * static_cast<unsigned char>(c));
+      return (difference - kOnes) & ~difference & (kOnes << 7);
+    };
+    if (const uint64_t found = matches(separator) | matches('\n') | matches('\r'))
+      return at + std::countr_zero(found) / 8;
+  }
+  while (at < text.size() && text[at] != separator && !ends_line(text[at])) ++at;
+  return at;
 }
 
 size_t skip_spaces(std::string_view text, size_t at) {
@@ -82,7 +102,7 @@ bool split_row(std::string_view text, bool complete, char separator, CsvRow& row
       row.cells.push_back({text.substr(begin + 1, quote - begin - 1), escaped});
       row.lines += count_line_breaks(row.cells.back().text);
     } else {
-      while (at < text.size() && text[at] != separator && !ends_line(text[at])) ++at;
+      at = end_of_cell(text, at, separator);
       row.cells.push_back({strip(text.substr(begin, at - begin)), false});
     }
     if (at == text.size() || text[at] != separator) return end_row(text, complete, at, row);
@@ -130,7 +150,7 @@ Result<bool> CsvRecords::next_row() {
 
 /// Files that were concatenated have a header each.
 bool CsvRecords::repeats_header() const {
-  return std::ranges::equal(row_.cells, layout_.header, {}, &CsvCell::text) && !layout_.header.empty();
+  return !layout_.header.empty() && std::ranges::equal(row_.cells, layout_.header, {}, &CsvCell::text);
 }
 
 void CsvRecords::check_width() {

@@ -1,12 +1,10 @@
-// Texts by nlohmann's writer.
+// JSON strings.
 #include "scenarios/text/json_text.h"
 
-#include <nlohmann/json.hpp>
+#include "env/escape.h"
 
 namespace wavetank::scenarios {
 
-std::string json_text(std::string_view text) {
-  return nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-}
+std::string json_text(std::string_view text) { return escape::json(text); }
 
 }  // namespace wavetank::scenarios

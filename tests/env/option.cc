@@ -98,9 +98,9 @@ TEST(Option, a_duration_may_have_several_units_the_largest_first) {
 
 TEST(Option, a_number_without_its_unit_is_refused_with_what_would_be_right) {
   EXPECT_EQ(refusal<Duration>("5"), "'5' needs a unit, as in 5s or 200ms");
-  EXPECT_NE(refusal<ByteSize>("32").find("has no unit"), std::string::npos);
-  EXPECT_NE(refusal<Bandwidth>("1000").find("has no unit"), std::string::npos);
-  EXPECT_NE(refusal<Rate>("50").find("has no unit"), std::string::npos);
+  EXPECT_NE(refusal<ByteSize>("32").find("needs a unit"), std::string::npos);
+  EXPECT_NE(refusal<Bandwidth>("1000").find("needs a unit"), std::string::npos);
+  EXPECT_NE(refusal<Rate>("50").find("needs a unit"), std::string::npos);
 }
 
 TEST(Option, what_does_not_fit_or_is_too_fine_is_refused) {

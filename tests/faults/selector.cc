@@ -86,16 +86,16 @@ TEST(Selector, a_bound_name_means_what_an_earlier_fault_chose) {
 TEST(Selector, a_misspelt_name_is_answered_with_the_nearest) {
   EXPECT_EQ(complaint("worker-11"), "`worker-11` matches no node; did you mean `worker-1`?");
   EXPECT_EQ(complaint("leader-of(cordinators)"), "`cordinators` matches no node; did you mean `coordinators`?");
-  EXPECT_EQ(complaint("zone: c"), "`c` matches no zone; there are a, b");
+  EXPECT_EQ(complaint("zone: c"), "`c` matches no zone; known zones: a, b");
   EXPECT_EQ(complaint("owner-of(windw[0])"), "`windw[0]` matches no task; did you mean `window[0]`?");
-  EXPECT_EQ(complaint("worker-0, rack: r9"), "`r9` matches no zone; there are a, b");
+  EXPECT_EQ(complaint("worker-0, rack: r9"), "`r9` matches no zone; known zones: a, b");
 }
 
 TEST(Selector, text_that_is_no_selector_says_what_would_be) {
   EXPECT_NE(complaint("any worker").find("any 2 of worker-*"), std::string::npos);
   EXPECT_NE(complaint("any 0 of worker-*").find("any 2 of worker-*"), std::string::npos);
-  EXPECT_NE(complaint("worker-1,").find("a name is missing"), std::string::npos);
-  EXPECT_NE(complaint("leader-of(coordinators").find("without"), std::string::npos);
+  EXPECT_NE(complaint("worker-1,").find("a node name is missing"), std::string::npos);
+  EXPECT_NE(complaint("leader-of(coordinators").find("unmatched `(`"), std::string::npos);
   EXPECT_NE(complaint("worker 1").find("not a node selector"), std::string::npos);
   EXPECT_NE(complaint("worker-1, rest").find("partition"), std::string::npos);
 }

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "env/limits.h"
+#include "scenarios/events/json_records.h"
 
 namespace wavetank::event_files {
 namespace {
@@ -94,6 +95,15 @@ TEST(EventReader, json_fields_are_found_by_path_also_inside_strings) {
             "1:a\n|12.30|1e400|<nested>|<missing>;");
   EXPECT_EQ(read_all("{\"K\":1,\"k\":null,\"T\":18446744073709551616,\"n\":NaN}\r\r{\"k\":true}"),
             "1:<null>|18446744073709551616;3:true|<missing>;");
+}
+
+TEST(EventReader, json_paths_are_listed_so_that_a_missing_one_can_be_explained) {
+  Text text(memory_stream(R"({"a":{"b":1,"c":[{"d":2}]},"p":"{\"v\":3}","n":null})"), {{"a.b", "p.w", "n.x"}});
+  text.info.found.resize(3);
+  Record record;
+  ASSERT_TRUE(JsonRecords(text).next(record).value());
+  EXPECT_EQ(text.info.columns, (std::vector<std::string>{"a.b", "p.v", "n"}));
+  EXPECT_EQ(text.info.found, (std::vector<bool>{true, false, false}));
 }
 
 TEST(EventReader, a_debezium_delete_is_read_from_before) {

@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "scenarios/text/json_text.h"
+
 namespace wavetank::scenarios {
 namespace {
 
@@ -125,6 +127,11 @@ TEST(Document, other_encodings_and_line_ends_give_the_same_tree) {
     ASSERT_EQ(render(document.problems), "");
     EXPECT_EQ(document.root.find("b")->text, "ü");
   }
+}
+
+TEST(Document, a_json_string_reads_back_as_its_text) {
+  const std::string text = "a \"b\"\n\\ü";
+  EXPECT_EQ(parse_document("a.yaml", json_text(text)).root.text, text);
 }
 
 TEST(Document, an_unknown_alias_is_a_problem) {
