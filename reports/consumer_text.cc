@@ -43,7 +43,7 @@ std::vector<std::string> consumer_sentences(const scenarios::SuiteResult& suite)
   }
   if (longest == nullptr || slowest == nullptr) return {};
   const auto in = [&](const scenarios::ScenarioResult& scenario) {
-    return suite.scenarios.size() > 1 ? fmt::format(" (in {})", scenario.name) : "";
+    return suite.scenarios.size() > 1 ? fmt::format(" (scenario `{}`)", scenario.name) : "";
   };
   return {fmt::format("The longest output gap{} is {}.", in(*longest), gap_text(longest->consumer->longest_gap)),
           fmt::format("The worst end-to-end latency{} is {}.", in(*slowest), latency_text(slowest->consumer->latency))};

@@ -41,7 +41,8 @@ std::string late_share(const scenarios::RunResult& run) {
 std::string late_advice(const scenarios::RunResult& run) {
   const Duration late_by = run.counts.late_by;
   return fmt::format(
-      "In {}, seed {}, {} of {} arrived after their windows had closed and are missing from the results. Raise "
+      "In scenario `{}`, seed {}, {} of {} arrived after their windows had closed and are missing from the results. "
+      "Raise "
       "`job.sources.NAME.out_of_order`{} to include them, or accept them with `expect: {{late: ..{}}}`.",
       run.scenario, run.seed, grouped(run.counts.late_inputs), counted(run.counts.input_records, "record"),
       late_by > Duration{} ? " by " + for_people(late_by) : "", run.counts.late_records);

@@ -29,7 +29,7 @@ std::string recovery_sentence(const SuiteResult& suite) {
   const ScenarioResult* worst = worst_recovery(suite);
   if (!worst) return {};
   const std::string length = longest_of(worst->recovery);
-  const std::string where = suite.scenarios.size() > 1 ? fmt::format(" (in {})", worst->name) : "";
+  const std::string where = suite.scenarios.size() > 1 ? fmt::format(" (scenario `{}`)", worst->name) : "";
   if (!worst->recovery_limit) return fmt::format("The longest recovery{} took {}.", where, length);
   const Duration limit = *worst->recovery_limit;
   if (worst->recovery.censored > 0)
@@ -113,13 +113,24 @@ void add_year(const Contents& contents, std::vector<std::string>& sentences) {
   const std::string phase = main_phase(suite, *most.scenario);
   if (!several && !phase.empty()) sentences.push_back(fmt::format("Most of that time is spent {}.", phase));
   if (several && share >= kMainShare)
-    sentences.push_back(fmt::format("The main cause is {}, with {:.0f} % of the recovery time{}.", most.scenario->name,
-                                    100 * share, phase.empty() ? "" : ", mostly spent " + phase));
+    sentences.push_back(fmt::format("The main cause is scenario `{}`, with {:.0f} % of the recovery time{}.",
+                                    most.scenario->name, 100 * share, phase.empty() ? "" : ", mostly spent " + phase));
   if (!several || year.over <= 0) return;
   const OverLimit& late =
       *std::ranges::max_element(year.scenarios, {}, [&](const OverLimit& one) { return year.over_of(one); });
-  sentences.push_back(fmt::format("Of the time beyond the limits, {:.0f} % comes from {}.",
+  sentences.push_back(fmt::format("Of the time beyond the limits, {:.0f} % comes from scenario `{}`.",
                                   100 * year.over_of(late) / year.over, late.scenario->name));
+}
+
+/// What went wrong in the first failing run; "" if none failed.
+std::string first_failure_sentence(const SuiteResult& suite) {
+  const auto run =
+      std::ranges::find_if(suite.runs, [&](const scenarios::RunResult& one) { return failing(suite, one); });
+  if (run == suite.runs.end()) return {};
+  const std::string which = suite.runs.size() > 1
+                                ? fmt::format("First failure (scenario `{}`, seed {})", run->scenario, run->seed)
+                                : "Failure";
+  return fmt::format("{}: {}.", which, printable(headline(*run)));
 }
 
 /// Each caveat once, and the number of those that there is no room for.
@@ -163,7 +174,8 @@ std::string after_input_sentence(const SuiteResult& suite) {
     for (const faults::LedgerEntry& entry : run.ledger) {
       if (!entry.started) continue;
       if (done == samples.end() || entry.start <= done->at + kLongAfter) return false;
-      if (!any && example.empty()) example = fmt::format("{} in {}, seed {}", entry.id, run.scenario, run.seed);
+      if (!any && example.empty())
+        example = fmt::format("fault `{}` in `{}`, seed {}", entry.id, run.scenario, run.seed);
       any = true;
     }
     return any;
@@ -179,7 +191,7 @@ std::string idle_sentence(const SuiteResult& suite) {
   const auto idle = std::ranges::count_if(suite.runs, [&](const scenarios::RunResult& run) {
     const faults::LedgerEntry* const struck = struck_in_vain(run);
     if (struck == nullptr) return false;
-    if (example.empty()) example = fmt::format("{} in {}, seed {}", struck->id, run.scenario, run.seed);
+    if (example.empty()) example = fmt::format("fault `{}` in `{}`, seed {}", struck->id, run.scenario, run.seed);
     return true;
   });
   if (idle == 0) return {};
@@ -253,6 +265,7 @@ std::vector<std::string> summary_of(const Contents& contents) {
       suite.scenarios, [](const ScenarioResult& one) { return one.conclusion == ScenarioResult::Conclusion::kFailed; });
   const bool worse = !failing && contents.comparison && contents.comparison->regressed > 0;
   if (!worse) add(failures_sentence(suite));
+  add(first_failure_sentence(suite));
   for (std::string& change : changes_of(contents)) add(std::move(change));
   if (worse) add(failures_sentence(suite));
   if (const scenarios::RunResult* late = most_late(suite)) add(late_advice(*late));

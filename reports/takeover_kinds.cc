@@ -35,7 +35,7 @@ std::string elections_sentence(const TakeoverKind& kind) {
 std::string sentence_of(const TakeoverKind& kind, bool name_scenario) {
   const Takeover& typical = kind.typical();
   const auto never = static_cast<uint64_t>(std::ranges::count(kind.all, true, &Takeover::censored));
-  const std::string where = name_scenario ? fmt::format(" (in {})", kind.scenario) : "";
+  const std::string where = name_scenario ? fmt::format(" (scenario `{}`)", kind.scenario) : "";
   if (typical.censored)
     return fmt::format("{} of {} did not finish{}.", grouped(never),
                        counted(kind.all.size(), fmt::format("{} failover", kind.role())), where);

@@ -23,8 +23,8 @@ namespace {
 using scenarios::Outcome;
 using scenarios::RunResult;
 
-/// A passing run takes 25 lines, of which the command may have used one to print the seed.
-constexpr size_t kPassingLines = 24;
+/// A passing run takes 25 lines, of which the command may have used two, for the seed and an event file.
+constexpr size_t kPassingLines = 23;
 /// A passing run gets the first of these that fits.
 constexpr auto kDetails = std::to_array<RunDetail>({{},
                                                     {.bars = false},

@@ -150,10 +150,11 @@ std::string recoveries_section(const RunResult& run, const RunDetail& detail, co
   std::string text = ink.strong("Recoveries") + "\n";
   for (const faults::Episode* episode : longest_ones(run.episodes, detail.items)) {
     const std::string length = for_people(episode->total());
-    const std::string fate = episode->outlasted_input
-                                 ? ink.bad("not recovered; caught up only because the input ended, after " + length)
-                             : episode->censored ? ink.bad("not recovered after " + length)
-                                                 : ink.strong(length);
+    const std::string fate =
+        episode->outlasted_input
+            ? ink.bad(fmt::format("not recovered after {} (caught up only because the input ended)", length))
+        : episode->censored ? ink.bad("not recovered after " + length)
+                            : ink.strong(length);
     text += fmt::format("  {} at {}: {}, {}\n", blamed_faults(*episode), moment(episode->began), fate,
                         episode->attempts == 0 ? "no restart" : counted(episode->attempts, "restart"));
     const std::vector<RecoveryPart> parts = parts_of(run, *episode);

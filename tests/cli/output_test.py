@@ -180,7 +180,7 @@ class Outages(Runs):
         self.assertEqual(len(self.run_text(WINDOWED + faults, "job.operators.sums.window=40s")["episodes"]), 2)
 
     def test_a_job_without_spare_capacity_has_not_recovered(self):
-        (episode,) = self.run_text(BUSY, "engine.costs.per_record=5ms", code=1)["episodes"]
+        (episode,) = self.run_text(BUSY, "engine.costs.per_record=10ms", code=1)["episodes"]
         self.assertTrue(episode["censored"] and episode["outlasted_input"])
         self.assertIn("caught up only because the input ended", self.done.stdout)
 

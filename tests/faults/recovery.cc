@@ -5,6 +5,7 @@
 #include <rapidcheck.h>
 
 #include "engine/events/events.h"
+#include "faults/recovery_outage.h"
 #include "faults/recovery_span.h"
 #include "faults/slot_waits.h"
 
@@ -56,6 +57,44 @@ std::vector<Episode> episodes_of(const Script& script, Duration observed = 60_s,
 Duration sum(const RecoveryPhases& phases) {
   return phases.detect + phases.elect + phases.restart + phases.wait_for_slots + phases.restore + phases.replay +
          phases.catch_up;
+}
+
+/// Restarts from 1 s to 2 s and from 10 s to 11 s, joined by what `script` commits.
+std::vector<Episode> outages_of(const Script& script) {
+  const auto restart = [](Duration at) {
+    return Episode{
+        .faults = {"F1"}, .began = Time{} + at, .ended = Time{} + at + 1_s, .attempts = 1, .phases = {.restart = 1_s}};
+  };
+  return join_outages(script.history, {.observed_until = Time{} + 60_s}, {restart(1_s), restart(10_s)});
+}
+
+/// A sink has output for a checkpoint that is triggered at `ms` and completes at once.
+Script& checkpoint_with_output(Script& script, int64_t ms, int64_t checkpoint) {
+  return script.event(ms, EventKind::kCheckpointTriggered, 1, {checkpoint})
+      .event(ms, EventKind::kSinkPreCommitted, 1, {checkpoint, 1, 1, 0, checkpoint})
+      .event(ms, EventKind::kCheckpointCompleted, 1, {checkpoint});
+}
+
+TEST(Outages, a_commit_separates_two_recoveries_and_a_checkpoint_alone_does_not) {
+  Script script;
+  checkpoint_with_output(script, 5'000, 1);
+  const std::vector<Episode> never = outages_of(script);
+  ASSERT_EQ(never.size(), 1u);
+  EXPECT_TRUE(never[0].censored);
+  EXPECT_EQ(outages_of(script.event(5'010, EventKind::kSinkCommitted, 1, {1, 1})).size(), 2u);
+}
+
+TEST(Outages, last_until_the_first_commit_if_that_is_late) {
+  for (const auto& [commit_ms, total] : {std::pair{15'010, 10_s}, {40'000, 39_s}}) {
+    Script script;
+    checkpoint_with_output(script, 15'000, 1).event(commit_ms, EventKind::kSinkCommitted, 1, {1, 1});
+    const std::vector<Episode> outages = outages_of(script);
+    ASSERT_EQ(outages.size(), 1u);
+    EXPECT_EQ(outages[0].total(), total);
+    EXPECT_EQ(sum(outages[0].phases), total);
+    EXPECT_EQ(outages[0].without_commit, total - 2_s);
+    EXPECT_EQ(outages[0].attempts, 2u);
+  }
 }
 
 TEST(Progress, is_the_sum_over_partitions_of_what_the_newest_attempt_has_read) {

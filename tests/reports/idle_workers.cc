@@ -20,7 +20,8 @@ TEST(Summary, counts_runs_whose_fault_met_a_worker_without_a_task) {
   suite.scenarios.emplace_back().name = "worker-dies";
   suite.runs = {struck(1, false, true), struck(2, true, false), struck(3, false, false), struck(4, true, true)};
   EXPECT_EQ(summary_of({suite}).back(),
-            "In 1 of 4 runs, the faults hit only workers without a task (for example crash in worker-dies, seed 2).");
+            "In 1 of 4 runs, the faults hit only workers without a task (for example fault `crash` in `worker-dies`, "
+            "seed 2).");
   suite.runs = {struck(1, false, true), struck(3, false, false)};
   for (const std::string& sentence : summary_of({suite})) EXPECT_EQ(sentence.find("without a task"), sentence.npos);
 }

@@ -31,9 +31,10 @@ TEST(TakeoverKinds, tell_the_phases_of_the_median_one) {
 TEST(TakeoverKinds, a_suite_of_several_scenarios_names_the_one_with_the_longest) {
   auto suite = suite_with({{"a", {}, 1_s, 1_s, 1_s, ""}, {"a", {}, 2_s, 1_s, 1_s, ""}});
   suite.scenarios.emplace_back().name = suite.runs.back().scenario = "slow";
-  EXPECT_EQ(takeover_sentences(suite),
-            std::vector<std::string>{
-                "The coordinator failover (in slow) took 4.00 s (detect 2.00 s, elect 1.00 s, take over 1.00 s)."});
+  EXPECT_EQ(
+      takeover_sentences(suite),
+      std::vector<std::string>{
+          "The coordinator failover (scenario `slow`) took 4.00 s (detect 2.00 s, elect 1.00 s, take over 1.00 s)."});
 }
 
 TEST(TakeoverKinds, one_that_never_ended_is_the_longest) {

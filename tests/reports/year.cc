@@ -54,8 +54,8 @@ TEST(Year, a_stated_rate_is_used_and_no_other) {
   // 5.1 s a recovery on average, 1 s of it beyond the limit, 1461 times a year; the deviation of 0, 0 and 3 s from it
   // is 1.41, over the root of two.
   EXPECT_NE(year.find("worker-dies4.10 s|5.10 s|1,461|124|24.4 (0–72.1)|"), std::string::npos) << year;
-  EXPECT_NE(year.find("what the scenarios state: one failure every 1d on each of 4 nodes."), std::string::npos) << year;
-  EXPECT_EQ(year.find("example"), std::string::npos) << year;
+  EXPECT_NE(year.find("as set in the scenarios: one failure every 1d on each of 4 nodes."), std::string::npos) << year;
+  EXPECT_EQ(year.find("assumed"), std::string::npos) << year;
 }
 
 TEST(Year, failures_that_left_nothing_to_recover_from_count_in_the_mean) {
@@ -70,9 +70,9 @@ TEST(Year, failures_that_left_nothing_to_recover_from_count_in_the_mean) {
 
 TEST(Year, without_a_stated_rate_it_says_that_rates_are_examples) {
   const std::string year = year_of(three_recoveries());
-  EXPECT_NE(year.find("once a month is only an example"), std::string::npos) << year;
+  EXPECT_NE(year.find("one failure a month is assumed"), std::string::npos) << year;
   EXPECT_NE(year.find("4.10 s|5.10 s|12|1.02|0.2 (0–0.592)|"), std::string::npos) << year;
-  EXPECT_EQ(year.find("scenarios state"), std::string::npos) << year;
+  EXPECT_EQ(year.find("as set in the scenarios"), std::string::npos) << year;
 }
 
 TEST(Year, all_scenarios_together_are_a_sentence_with_their_main_cause) {
@@ -87,12 +87,12 @@ TEST(Year, all_scenarios_together_are_a_sentence_with_their_main_cause) {
   EXPECT_EQ(summary_of({suite}),
             (std::vector<std::string>{
                 "All 4 runs of 2 scenarios passed.",
-                "The worst recovery (in worker-dies) took 7.10 s and exceeded its limit of 4.10 s by 3.00 s.",
+                "The worst recovery (scenario `worker-dies`) took 7.10 s and exceeded its limit of 4.10 s by 3.00 s.",
                 "If each scenario's failure occurs every 14d, the job spends about 4 minutes a year recovering, about "
                 "26 seconds of that beyond the limits.",
-                "Of the time beyond the limits, 100 % comes from worker-dies."}));
+                "Of the time beyond the limits, 100 % comes from scenario `worker-dies`."}));
   suite.scenarios.back().stated_failures->every = 60_min;
-  EXPECT_EQ(summary_of({suite}).at(3), "The main cause is calm, with 100 % of the recovery time.")
+  EXPECT_EQ(summary_of({suite}).at(3), "The main cause is scenario `calm`, with 100 % of the recovery time.")
       << "not the scenario that is over its limit";
 }
 
@@ -115,9 +115,9 @@ TEST(Year, kept_failures_that_were_run_again_are_counted_apart) {
   suite.runs.back().scenario = "once";
   std::vector<std::string> both = summary_of({suite});
   ASSERT_EQ(both.size(), own.size());
-  EXPECT_EQ(std::vector(both.begin() + 1, both.end()), std::vector(own.begin() + 1, own.end()));
+  EXPECT_EQ(std::vector(both.begin() + 2, both.end()), std::vector(own.begin() + 2, own.end()));
   const std::string year = year_of(suite);
-  EXPECT_NE(year.find("Nor 1 kept failure that was run again"), std::string::npos) << year;
+  EXPECT_NE(year.find("Excluded: 1 reproducer"), std::string::npos) << year;
   EXPECT_EQ(year.find("once4.10 s"), std::string::npos) << year;
   suite.scenarios.erase(suite.scenarios.begin());
   for (const std::string& sentence : summary_of({suite})) EXPECT_EQ(sentence.find("a year"), std::string::npos);

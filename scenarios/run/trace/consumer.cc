@@ -177,9 +177,11 @@ class ConsumerMeter {
     const Time from = std::clamp(oldest.due, gap.began, end);
     gap.cause = cause_of(clock, oldest.oldest, from, end);
     const Duration idle = from - gap.began;
+    const std::string stall = gap.cause.empty() ? "" : "; " + gap.cause;
     if (idle > clock.longest_window() + normal_commit_wait(*deployment_.scenario))
-      gap.cause = fmt::format("the input produced no result for {}{}{}", for_people(idle),
-                              gap.cause.empty() ? "" : "; ", gap.cause);
+      gap.cause = fmt::format("the input produced no result for {}{}", for_people(idle), stall);
+    else if (!stall.empty() && clock.longest_window() > 0_s && idle * 5 > gap.length)
+      gap.cause = fmt::format("the next window ended after {}{}", for_people(idle), stall);
     return gap;
   }
 

@@ -21,15 +21,8 @@ constexpr Duration kRoutineDelay = 1_s;
 constexpr int64_t kNotableFraction = 5;
 
 struct StallPart {
-  Time began = Time::never();
   Duration length;
   std::string text;
-
-  void add(Time from, Time until) {
-    if (until <= from) return;
-    began = std::min(began, from);
-    length += until - from;
-  }
 };
 
 /// Sums up, within one interval, the times in which the job was down and those in which a checkpoint was in progress.
@@ -63,7 +56,7 @@ class JobStates {
   void pass(Time at) {
     const Time from = std::max(std::exchange(now_, at), from_);
     if (at <= from) return;
-    (!running_ ? down_ : pending_ != 0 ? checkpoints_ : between_).add(from, at);
+    (!running_ ? down_ : pending_ != 0 ? checkpoints_ : between_).length += at - from;
     if (!running_ || pending_ == 0) return;
     Progress& progress = by_checkpoint_[pending_];
     progress.length += at - from;
@@ -134,7 +127,7 @@ class JobStates {
 };
 
 /// The job ran and no checkpoint was slow, and yet the result did not come: the source, the coordinator or the commit.
-StallPart other_stall(const faults::History& history, const ResultWait& wait, StallPart part) {
+std::string other_stall(const faults::History& history, const ResultWait& wait, Duration length) {
   const InputPlace& input = wait.input.place;
   bool passed_over = false;
   for (const CoveredInput& covered : covered_inputs(history)) {
@@ -147,14 +140,12 @@ StallPart other_stall(const faults::History& history, const ResultWait& wait, St
       continue;
     }
     const Duration late = wait.until - std::max(covered.completed, wait.from);
-    if (late * 2 <= part.length) break;
-    part.text = fmt::format("the output of completed checkpoint {} did not reach the consumer for {}",
-                            covered.checkpoint, for_people(late));
-    return part;
+    if (late * 2 <= length || late <= kRoutineDelay) break;
+    return fmt::format("the output of completed checkpoint {} did not reach the consumer for {}", covered.checkpoint,
+                       for_people(late));
   }
-  part.text = passed_over ? fmt::format("the job fell behind in reading partition {}", input.partition_name())
-                          : fmt::format("no checkpoint was triggered for {}", for_people(part.length));
-  return part;
+  return passed_over ? fmt::format("the job fell behind in reading partition {}", input.partition_name())
+                     : fmt::format("the wait for the next checkpoint took {}", for_people(length));
 }
 
 }  // namespace
@@ -168,25 +159,20 @@ std::string stall_cause(const Deployment& deployment, const faults::History& his
   const Duration notable = (wait.until - wait.from) / kNotableFraction;
   const Time released = std::clamp(wait.input.arrival, wait.from, std::max(wait.until, wait.from));
   const JobStates job(deployment, history, released, wait.until);
-  std::vector<StallPart> parts;
+  std::vector<std::string> causes;
   const std::string partition = wait.input.place.partition_name();
   if (wait.input.arrival == Time::never())
-    parts.push_back({wait.from, {}, fmt::format("idle partition {} held back the watermark", partition)});
+    causes.push_back(fmt::format("idle partition {} held back the watermark", partition));
   else if (released - wait.from > std::max(notable, wait.out_of_order + kRoutineDelay))
-    parts.push_back(
-        {wait.from,
-         {},
-         fmt::format("partition {} held back the watermark for {}", partition, for_people(released - wait.from))});
-  if (job.checkpoints().length > std::max(notable, kRoutineDelay)) parts.push_back(job.checkpoints());
-  // A restart also starts the checkpoint interval again, so it explains more than its own length.
-  const bool restarted = job.down().length > 0_s;
-  const Duration normal = normal_commit_wait(*deployment.scenario) * (restarted ? 2 : 1);
-  if (job.between().length > std::max(notable, normal)) parts.push_back(other_stall(history, wait, job.between()));
-  if (restarted) parts.push_back(job.down());
-  std::ranges::stable_sort(parts, {}, &StallPart::began);
-  std::string text;
-  for (const StallPart& part : parts) text += (text.empty() ? "" : "; ") + part.text;
-  return text;
+    causes.push_back(
+        fmt::format("partition {} held back the watermark for {}", partition, for_people(released - wait.from)));
+  if (job.checkpoints().length > std::max(notable, kRoutineDelay)) causes.push_back(job.checkpoints().text);
+  if (job.down().length > 0_s) causes.push_back(job.down().text);
+  // Beside another cause even a wait of less than an interval is named, so that the parts account for the whole.
+  const Duration normal = causes.empty() ? normal_commit_wait(*deployment.scenario) : kRoutineDelay;
+  if (job.between().length > std::max(notable, normal))
+    causes.push_back(other_stall(history, wait, job.between().length));
+  return fmt::format("{}", fmt::join(causes, "; "));
 }
 
 }  // namespace wavetank::scenarios

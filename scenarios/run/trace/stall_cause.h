@@ -15,7 +15,7 @@ struct ResultWait {
   Duration out_of_order;  ///< the part of the wait for the watermark that is by design
 };
 
-/// The causes that took a notable share of `wait`, in the order in which they began: "checkpoint 3 did not complete for
+/// The causes that took a notable share of `wait`: "checkpoint 3 did not complete for
 /// 4.90 s (waiting for task totals/1); the job was not running for 1.10 s". "" for the normal wait for the next commit.
 std::string stall_cause(const Deployment& deployment, const faults::History& history, const ResultWait& wait);
 

@@ -4,7 +4,9 @@
 #include <gtest/gtest.h>
 
 #include "scenarios/run/checks/gathering.h"
+#include "scenarios/run/trace/consumer.h"
 #include "scenarios/run/trace/record_story.h"
+#include "scenarios/run/trace/stall_cause.h"
 #include "scenarios/text/reader.h"
 
 namespace wavetank::scenarios {
@@ -40,6 +42,24 @@ const faults::Finding& finding(const RunResult& result, std::string_view name) {
     if (f.invariant == name) return f;
   ADD_FAILURE() << "no finding " << name;
   return result.findings.front();
+}
+
+TEST(Run, a_world_that_is_stopped_during_an_outage_owes_its_overdue_results) {
+  const ReadResult read = read_scenario_text(
+      "small.yaml", kSmallJob, {"workload.duration=1h", "faults=[{at: 3s, kill: worker-*, permanent: true}]"});
+  ASSERT_TRUE(read.scenario) << render(read.problems);
+  RunContext context(*read.scenario, 1, {}, true);
+  context.driver->begin(true);
+  const Time until = Time{} + 20_s;
+  context.world->cluster().run_until(until);
+  const ConsumerView view = measure_consumer(context.deployment, context.history, until).view;
+  EXPECT_TRUE(view.longest_gap.censored);
+  EXPECT_EQ(view.longest_gap.began + view.longest_gap.length, until);
+  EXPECT_GT(view.latency.censored, 0u);
+  EXPECT_LT(view.latency.censored, view.latency.results);
+  const ResultClock::LastInput input{{&context.deployment.inputs.sources.front(), 0, 0}, Time{}};
+  EXPECT_EQ(stall_cause(context.deployment, context.history, {Time{} + 10_s, until, input, {}}),
+            "the job was not running for 10.0 s");
 }
 
 TEST(Run, an_attempt_of_a_coordinator_that_came_back_is_a_restart) {
@@ -155,7 +175,7 @@ TEST(Run, an_output_that_lost_a_result_gets_the_story_of_that_result) {
                        [&](const std::string& line) { return line.find(words) != std::string::npos; });
   };
   EXPECT_TRUE(told("is missing")) << story.front();
-  EXPECT_TRUE(told("makes the result"));
+  EXPECT_TRUE(told("emits the result"));
   EXPECT_TRUE(told("in transaction"));
   EXPECT_TRUE(told("is committed"));
 }
