@@ -188,7 +188,6 @@ std::vector<Episode> find_episodes(const History& faulty, const ProgressCurve& b
     inside = false;
     episodes.push_back(walk.end(spans[span++]));
   }
-  censor_after_input(faulty, baseline, options, episodes);
   if (options.join_outages) return join_outages(faulty, options, std::move(episodes));
   return episodes;
 }

@@ -136,19 +136,27 @@ Duration time_to_read(const ProgressCurve& progress, Time from, Time until, int6
 
 }  // namespace
 
-void censor_after_input(const History& faulty, const ProgressCurve& fault_free, const RecoveryOptions& options,
+bool censor_after_input(const ProgressCurve& progress, const RecoveryOptions& options, std::optional<Duration> limit,
                         std::vector<Episode>& episodes) {
-  const auto episode = std::ranges::find_if(episodes, [&](const Episode& one) {
-    return one.began < options.input_ended && one.ended - options.slack > options.input_ended;
-  });
-  if (episode == episodes.end() || episode->censored) return;
+  constexpr int64_t kMostSlowdown = 9;  // the job needs 90 % of its capacity for the input alone
+  const auto episode = std::ranges::find_if(
+      episodes, [&](const Episode& one) { return one.began < options.input_ended && one.ended > options.input_ended; });
+  if (episode == episodes.end() || episode->censored) return false;
+  // An outage may go on after the sources have read everything.
+  const auto read = std::ranges::upper_bound(progress.points(), episode->ended, {}, &ProgressCurve::Point::at);
+  const Duration missing = read == progress.points().begin() ? 0_s : std::prev(read)->at - options.input_ended;
+  if (missing <= options.slack) return false;
   const Duration input = options.input_ended - Time{};
-  const Duration work = time_to_read(progress_of(faulty), options.input_ended, episode->ended, fault_free.total());
-  // Input that had gone on would have left a backlog, which shrinks by the share of spare capacity.
-  const Duration tolerated = std::max(options.hold, episode->total() / 2);
-  const Duration missing = episode->ended - options.input_ended;
-  episode->outlasted_input = __int128{missing.ns} * work.ns > __int128{tolerated.ns} * (input - work).ns;
+  const Duration work = time_to_read(progress, options.input_ended, episode->ended, progress.total());
+  // The input of the `missing` time would have been a further backlog, which only spare capacity works off.
+  const auto adds_more_than = [&](Duration time) {
+    return __int128{missing.ns} * work.ns > __int128{time.ns} * (input - work).ns;
+  };
+  const Duration total = episode->total();
+  episode->outlasted_input = adds_more_than(std::max(options.hold, missing * kMostSlowdown)) ||
+                             (limit && total <= *limit && adds_more_than(std::max(options.hold, *limit - total)));
   episode->censored = episode->outlasted_input;
+  return !episode->censored && adds_more_than(std::max(options.hold, total / 2));
 }
 
 std::vector<Episode> join_outages(const History& faulty, const RecoveryOptions& options,

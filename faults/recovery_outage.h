@@ -1,15 +1,17 @@
 // Corrections to recoveries that source progress alone would report too kindly.
 #pragma once
 
+#include <optional>
 #include <vector>
 
 #include "faults/recovery.h"
 
 namespace wavetank::faults {
 
-/// Censors each episode that caught up only because the input ended: at the rate at which the job worked off its
-/// backlog, it would not have caught up with continuing input, or only much later.
-void censor_after_input(const History& faulty, const ProgressCurve& fault_free, const RecoveryOptions& options,
+/// Projects, from the rate at which the job worked off its backlog, how long the episode in which the input ended would
+/// have taken with continuing input. Censors it if the job has next to no spare capacity, or if only the end of the
+/// input kept it within `limit`. Returns true if it stays uncensored although it would have taken much longer.
+bool censor_after_input(const ProgressCurve& progress, const RecoveryOptions& options, std::optional<Duration> limit,
                         std::vector<Episode>& episodes);
 
 /// Joins consecutive episodes into one outage unless output was committed in between. A checkpoint that has nothing to

@@ -15,6 +15,7 @@
 #include "engine/events/events.h"
 #include "faults/invariant.h"
 #include "faults/recovery.h"
+#include "faults/recovery_outage.h"
 #include "faults/slot_waits.h"
 #include "scenarios/run/checks/causes/causes.h"
 #include "scenarios/run/checks/circumstances.h"
@@ -242,12 +243,15 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   evidence.observed_until = end;
   evidence.convergence = convergence_of(context);
   evidence.recovery_limits = scenario.expect.recovery_time;
+  bool recovery_shortened = false;
   if (!scenario.faults.faults.empty()) {
-    evidence.episodes = faults::find_episodes(context.history, baseline,
-                                              {.observed_until = end,
-                                               .slots = context.deployment.plan.slots,
-                                               .input_ended = context.deployment.inputs.end(),
-                                               .join_outages = true});
+    const faults::RecoveryOptions recovery{.observed_until = end,
+                                           .slots = context.deployment.plan.slots,
+                                           .input_ended = context.deployment.inputs.end(),
+                                           .join_outages = true};
+    evidence.episodes = faults::find_episodes(context.history, baseline, recovery);
+    recovery_shortened =
+        faults::censor_after_input(progress, recovery, evidence.recovery_limits.max, *evidence.episodes);
   }
   Gathered gathered;
   InputFingerprints inputs(context.deployment.whole);
@@ -313,6 +317,10 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   result.ledger = context.injector->ledger();
   result.caveats =
       find_caveats(scenario, {context.deployment.plan, context.deployment.node_names, context.history, result.ledger});
+  if (recovery_shortened)
+    result.caveats.emplace_back(
+        "The input ended during a recovery, which made it much shorter than it would be with continuing input. Use a "
+        "longer input to measure it.");
   if (scenario.engine.replication.unclean_election)
     name_unclean_losses(context.history, evidence.topology->topic_names, result.ledger);
   if (result.outcome != Outcome::kHeld) result.anchors = find_anchors(context.history, result.ledger);

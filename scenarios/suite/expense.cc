@@ -53,7 +53,17 @@ std::vector<std::string> cheaper_ways(const Scenario& scenario) {
                     each, workers.count, parallelism, format_option(cost)));
   }
   const double rate = offered_rate(scenario);
-  if (rate > kManyRecords * parallelism) {
+  bool files = false;
+  bool real_time = false;
+  for (const engine::VertexSpec& vertex : scenario.job.vertices) {
+    if (vertex.kind != engine::VertexKind::kSource) continue;
+    const WorkloadSpec& workload = workload_of(scenario, vertex.name);
+    files |= !workload.file.empty();
+    real_time |= !workload.file.empty() && workload.pace == "time";
+  }
+  if (real_time)
+    ways.emplace_back("set workload.pace to rate: the run simulates the whole time span of the event file");
+  if (!files && rate > kManyRecords * parallelism) {
     const double heavier = scenario.engine.weight.record * rate / (kEnoughRecords * parallelism);
     ways.push_back(
         fmt::format("set engine.weight.record to {}: {:.0f} records per second are simulated, and {:.0f} are enough",

@@ -184,6 +184,16 @@ class Outages(Runs):
         self.assertTrue(episode["censored"] and episode["outlasted_input"])
         self.assertIn("caught up only because the input ended", self.done.stdout)
 
+    def test_a_recovery_that_the_end_of_input_shortened_is_checked_by_its_projected_length(self):
+        half_busy = "engine.costs.per_record=5ms"
+        (whole,) = self.run_text(BUSY, half_busy, "workload.duration=1min")["episodes"]
+        (short,) = self.run_text(BUSY, half_busy, "workload.duration=13s")["episodes"]
+        self.assertLess(short["ended_ns"], whole["ended_ns"] - 5 * SECOND)
+        self.assertIn("The input ended during a recovery", self.done.stdout)
+        seconds = round((whole["ended_ns"] - whole["began_ns"]) / SECOND)
+        for limit, code in ((seconds + 2, 0), (seconds - 2, 1)):
+            self.run_text(BUSY, half_busy, "workload.duration=13s", f"expect.recovery_time.max={limit}s", code=code)
+
     def test_a_job_with_spare_capacity_may_recover_after_the_input_has_ended(self):
         (episode,) = self.run_text(BUSY, "engine.costs.per_record=200us", "workload.duration=15s")["episodes"]
         self.assertGreater(episode["ended_ns"], 20 * SECOND)

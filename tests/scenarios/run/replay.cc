@@ -233,7 +233,7 @@ TEST_F(Traces, the_first_step_that_differs_is_told_with_its_context) {
 TEST_F(Traces, what_is_no_trace_is_refused_by_name) {
   const std::string a = write("a", kHead + std::string("\n"));
   const std::string no = write("no", "hello\n");
-  EXPECT_NE(compare_traces(a, no).error().message.find(no + " is no trace"), std::string::npos);
+  EXPECT_NE(compare_traces(a, no).error().message.find(no + " is not a trace"), std::string::npos);
   EXPECT_FALSE(compare_traces(write("empty", ""), a));
   const std::string missing = (folder_ / "missing").string();
   EXPECT_NE(compare_traces(missing, a).error().message.find("cannot read " + missing), std::string::npos);

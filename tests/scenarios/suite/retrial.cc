@@ -73,7 +73,7 @@ TEST(Retrial, another_run_that_fails_is_violated) {
   const SuiteResult anchored = retry("new", [](const Scenario& scenario, uint64_t seed) {
     return a_run(seed, {3, seed}, is_anchored(scenario) && seed == 8, seed != 9);
   });
-  EXPECT_EQ(anchored.scenarios.at(0).standing, "violated: exactly-once with seed 8, of 3 tried");
+  EXPECT_EQ(anchored.scenarios.at(0).standing, "violated: exactly-once with seed 8 (3 tried)");
   EXPECT_EQ(anchored.runs.size(), 3u);
   EXPECT_EQ(anchored.planned, 3u);
   EXPECT_EQ(anchored.runs.at(1).options, "--anchored");

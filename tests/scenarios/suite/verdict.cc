@@ -104,12 +104,12 @@ TEST(Verdict, a_recovery_limit_without_a_recovery_says_whom_the_fault_struck) {
   RunResult run = run_with({{"exactly-once", Verdict::kHolds}, {"recovery-time", Verdict::kNotExercised}});
   run.ledger = with_entry("F1", 1).ledger;
   EXPECT_EQ(judge_all(scenario, {run}).reasons,
-            std::vector<std::string>{"recovery-time was never exercised: there was nothing to recover from; without "
-                                     "`expect.recovery_time` that is no question"});
+            std::vector<std::string>{"recovery-time was never exercised: there was nothing to recover from; add a "
+                                     "fault that affects the job, or remove `expect.recovery_time`"});
   run.ledger[0].idle = true;
   EXPECT_EQ(judge_all(scenario, {run}).reasons,
-            std::vector<std::string>{"recovery-time was never exercised: F1 struck a worker that ran no task; "
-                                     "`any 1 of owner-of(*)` always strikes one that does"});
+            std::vector<std::string>{"recovery-time was never exercised: fault F1 hit a worker without a task; the "
+                                     "target `any 1 of owner-of(*)` always picks a busy one"});
 }
 
 TEST(Verdict, crashed_runs_do_not_make_a_fault_vacuous) {
