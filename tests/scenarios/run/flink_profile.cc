@@ -6,6 +6,7 @@
 
 #include "engine/events/events.h"
 #include "scenarios/run/run.h"
+#include "scenarios/run/trace/caveats.h"
 #include "scenarios/run/world/run_context.h"
 #include "scenarios/text/reader.h"
 
@@ -226,7 +227,7 @@ TEST(FlinkProfile, spends_its_attempts_on_a_corrupt_checkpoint_and_never_tries_a
   Scenario scenario = flink_scenario(kCopyJob, R"(cluster: {workers: {count: 1, slots: 1}}
 workload: {rate: 5/s, duration: 1min}
 faults:
-  - {id: rot, on: {event: checkpoint.completed, nth: 3, phase: before-notify}, corrupt_disk: {nodes: store-1, file: object/checkpoint-3/}}
+  - {id: rot, on: {event: checkpoint.completed, nth: 3, phase: before-notify}, corrupt_disk: {nodes: store-1, file: object/checkpoint-3/, block: torn}}
   - {on: {event: checkpoint.completed, nth: 3, phase: before-notify}, kill: worker-1, restart_after: 1s}
 expect: {converge_within: 5min}
 )");
@@ -250,6 +251,27 @@ faults: [{at: 20s, kill: worker-1, restart_after: 80s}]
   EXPECT_TRUE(has_caveat(result, "retention has deleted"));
   scenario.engine.retention.waits_for_job = true;
   EXPECT_EQ(run(scenario, 1, {}).outcome, Outcome::kHeld);
+}
+
+/// The caveats of a run whose only transaction begins at time zero and ends with `end` after `age`.
+template <class End>
+std::string caveats_of_transaction(const End& end, Duration age) {
+  const Scenario scenario = flink_scenario(kCopyJob, "workload: {rate: 1/s, duration: 1s}\n");
+  faults::History history;
+  history.append(engine::make_event(engine::events::CheckpointTriggered{1}));
+  Event event = engine::make_event(end);
+  event.at = Time{} + age;
+  history.append(event);
+  return fmt::format("{}", fmt::join(find_caveats(scenario, {engine::make_plan(scenario.job), {}, history, {}}), "\n"));
+}
+
+TEST(Caveats, name_kafkas_limits_only_for_a_transaction_that_reaches_them) {
+  const engine::events::SinkCommitted committed{.checkpoint = 1, .task = 1};
+  EXPECT_EQ(caveats_of_transaction(committed, 899_s), "");
+  EXPECT_NE(caveats_of_transaction(committed, 901_s).find("transaction.max.timeout.ms"), std::string::npos);
+  const engine::events::CommitSkipped skipped{.checkpoint = 1, .task = 1};
+  EXPECT_NE(caveats_of_transaction(skipped, 3605_s).find("might have accepted"), std::string::npos);
+  EXPECT_EQ(caveats_of_transaction(skipped, 3611_s), "");
 }
 
 TEST(Caveats, name_what_the_scenario_leaves_out_under_any_profile_and_differences_from_flink_only_under_flink) {
