@@ -56,7 +56,8 @@ int report_tuning(const Request& request, const reports::JsonValue& document) {
   if (request.format == OutputFormat::kJson)
     say(reports::to_json(*tuning));
   else
-    say(reports::render_tuning(*tuning, {.color = colors(request)}), columns(request));
+    say(reports::render_tuning(*tuning,
+                               {.color = colors(request), .verbose = request.verbose, .columns = columns(request)}));
   if (!wants_document(request, "html")) return kHeld;
   const std::string page = reports::html_page(*tuning, version_line());
   return write_or_complain(request.documents.at("html"), page) ? kHeld : kOwnFailure;

@@ -56,7 +56,7 @@ std::string builds_and_settings(const Comparison& comparison, const std::vector<
 
 std::string mark(const ScenarioComparison& scenario, const Ink& ink) {
   if (!scenario.regressions.empty()) return ink.bad("✗");
-  return scenario.presence == Presence::kBoth ? ink.good("✓") : ink.doubt("–");
+  return scenario.presence == Presence::kBoth && scenario.failing == 0 ? ink.good("✓") : ink.doubt("–");
 }
 
 }  // namespace

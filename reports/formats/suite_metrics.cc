@@ -82,21 +82,24 @@ class SuiteMetrics {
           [&](Scenario one) { text_.add(one.key, uint64_t{one.result.caveats.size()}); });
   }
 
-  /// Without a run whose output was read back, zero would claim more than is known.
-  void add_records(Scenario one, uint64_t faults::Finding::*count) {
+  /// Zero is reported only if a check that can find such records ran: exactly-once, upsert, or `weaker_check`.
+  void add_records(Scenario one, uint64_t faults::Finding::*count, std::string_view weaker_check) {
     uint64_t sum = 0;
-    bool compared = false;
-    for (const RunResult* run : one.runs) {
-      compared |= !scenarios::has_no_result(run->outcome) && !run->counts.unread;
-      for (const faults::Finding& finding : run->findings) sum += finding.*count;
-    }
-    if (compared || sum > 0) text_.add(one.key, sum);
+    bool checked = false;
+    for (const RunResult* run : one.runs)
+      for (const faults::Finding& finding : run->findings) {
+        sum += finding.*count;
+        checked |=
+            (finding.verdict == faults::Verdict::kHolds || finding.verdict == faults::Verdict::kViolated) &&
+            (finding.invariant == "exactly-once" || finding.invariant == "upsert" || finding.invariant == weaker_check);
+      }
+    if (checked || sum > 0) text_.add(one.key, sum);
   }
   void records() {
     gauge("wavetank_lost_records", "Records lost in violation of the guarantee, summed over all runs.",
-          [&](Scenario one) { add_records(one, &faults::Finding::lost); });
+          [&](Scenario one) { add_records(one, &faults::Finding::lost, "at-least-once"); });
     gauge("wavetank_duplicated_records", "Records duplicated in violation of the guarantee, summed over all runs.",
-          [&](Scenario one) { add_records(one, &faults::Finding::doubled); });
+          [&](Scenario one) { add_records(one, &faults::Finding::doubled, "at-most-once"); });
   }
 
   void recoveries() {

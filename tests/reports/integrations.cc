@@ -104,6 +104,9 @@ TEST(Integrations, lost_records_are_summed_and_absent_where_nothing_was_compared
   expect_parts(text, {"wavetank_lost_records{scenario=\"worker-dies\",path=\"worker-dies.yaml\"} 40\n"});
   EXPECT_EQ(text.find("wavetank_lost_records{scenario=\"crash\""), std::string::npos);
   EXPECT_EQ(text.find("wavetank_output_gap_seconds{"), std::string::npos);
+  suite = suite_of_one_good_run();
+  suite.runs[0].findings[0].verdict = faults::Verdict::kWaived;
+  EXPECT_EQ(to_prometheus({suite}).find("wavetank_lost_records{"), std::string::npos);
 }
 
 TEST(Integrations, open_metrics_samples_are_dated_from_the_start) {
