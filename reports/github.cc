@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "reports/annotation.h"
-#include "reports/formats/remarks.h"
+#include "reports/format_remarks.h"
 #include "reports/ink.h"
 #include "reports/late_records.h"
 #include "reports/words.h"

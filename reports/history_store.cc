@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "reports/formats/remarks.h"
+#include "reports/format_remarks.h"
 #include "reports/history_schema.h"
 #include "reports/words.h"
 

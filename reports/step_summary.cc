@@ -5,7 +5,7 @@
 #include "env/escape.h"
 #include "reports/comparison_table.h"
 #include "reports/consumer_text.h"
-#include "reports/formats/remarks.h"
+#include "reports/format_remarks.h"
 #include "reports/github.h"
 #include "reports/ink.h"
 #include "reports/summary.h"

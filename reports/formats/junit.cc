@@ -10,7 +10,7 @@
 
 #include "env/escape.h"
 #include "reports/consumer_text.h"
-#include "reports/formats/remarks.h"
+#include "reports/format_remarks.h"
 #include "reports/late_records.h"
 #include "reports/shrunk_text.h"
 #include "reports/summary.h"

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "reports/formats/remarks.h"
+#include "reports/format_remarks.h"
 #include "reports/verdict.h"
 #include "reports/words.h"
 

@@ -10,6 +10,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "reports/history_schema.h"
 #include "tests/reports/example_suite.h"
 
 namespace wavetank::reports {
@@ -105,6 +106,14 @@ TEST_F(Store, reading_an_older_history_shows_its_recoveries_and_writes_nothing) 
   EXPECT_TRUE(build.sampled);
   EXPECT_EQ(content(path_), before);
   EXPECT_EQ(std::distance(fs::directory_iterator(folder_), fs::directory_iterator()), 1);
+}
+
+TEST_F(Store, a_database_that_is_prepared_for_reading_cannot_be_written) {
+  ASSERT_TRUE(open().add(suite_of_one_good_run(), "one"));
+  sql::Database database(path_);
+  ASSERT_TRUE(database.open_read_only());
+  ASSERT_TRUE(prepare_for_reading(database));
+  EXPECT_FALSE(database.execute("DELETE FROM recoveries"));
 }
 
 TEST_F(Store, a_migration_keeps_every_recovery_and_leaves_a_backup) {

@@ -9,6 +9,7 @@
 #include "reports/formats/csv.h"
 #include "reports/formats/json.h"
 #include "reports/formats/junit.h"
+#include "reports/formats/metric_text.h"
 #include "reports/formats/open_metrics.h"
 #include "reports/formats/suite_metrics.h"
 #include "reports/github.h"
@@ -113,6 +114,18 @@ TEST(Integrations, open_metrics_samples_are_dated_from_the_start) {
   const scenarios::SuiteResult suite = qualified_suite();
   expect_parts(to_open_metrics(Contents{.suite = suite, .metrics_start = 1'790'000'000}),
                {"wavetank_exit_code 0 1790000030\n", "fault=\"F1\",kind=\"kill\"} 1 1790000012\n"});
+}
+
+TEST(MetricText, a_series_is_written_once_and_units_only_in_open_metrics) {
+  const auto written = [](std::optional<int64_t> start) {
+    MetricText text(start);
+    text.begin("gap_seconds", "A gap.");
+    for (const Duration length : {1500_ms, 2_s}) text.add(SampleKey{.at = 3}.with("sink", "a"), length);
+    return std::move(text).finish();
+  };
+  const std::string head = "# HELP gap_seconds A gap.\n# TYPE gap_seconds gauge\n";
+  EXPECT_EQ(written(std::nullopt), head + "gap_seconds{sink=\"a\"} 1.5\n");
+  EXPECT_EQ(written(10), head + "# UNIT gap_seconds seconds\ngap_seconds{sink=\"a\"} 1.5 13\n# EOF\n");
 }
 
 TEST(Integrations, a_users_text_stays_text) {

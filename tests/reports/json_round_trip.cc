@@ -7,6 +7,7 @@
 #include "env/codec.h"
 #include "reports/described_json.h"
 #include "reports/formats/json.h"
+#include "reports/required_members.h"
 #include "tests/reports/example_suite.h"
 
 namespace wavetank::reports {
@@ -78,6 +79,14 @@ TEST(JsonRoundTrip, results_of_before_a_member_came_are_still_read) {
   const size_t build = json.find("\"build\"");
   json.replace(build, 7, "\"dwelling\"");
   EXPECT_EQ(read_results(json)->build, scenarios::Build{});
+}
+
+TEST(RequiredMembers, they_are_whole_names_of_one_struct) {
+  for (const char* member : {"faults", "censored", "phases"})
+    EXPECT_TRUE(described::is_required<faults::Episode>(member));
+  for (const char* member : {"phase", "outlasted_input", ""})
+    EXPECT_FALSE(described::is_required<faults::Episode>(member));
+  EXPECT_FALSE(described::is_required<scenarios::Takeover>("censored"));
 }
 
 struct GrownLater {

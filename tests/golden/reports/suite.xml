@@ -15,9 +15,9 @@
   - partition 0, offset 105 is lost
   - partition 0, offset 106 is lost
 reproduce: wavetank run worker-dies.yaml --seed 1
-Shrunk: 1 of 4 faults is left, after 213 runs in 8.10 s
+Shrunk: Reduced 4 faults to 1 in 213 runs (8.10 s)
   {id: F1, at: 1s, kill: worker-1}
-See it small: wavetank run wavetank-failures/worker-dies-seed-1-shrunk.yaml
+Reproduce (shrunk): wavetank run wavetank-failures/worker-dies-seed-1-shrunk.yaml
 </failure>
     </testcase>
     <testcase classname="worker-dies" name="seed 2" time="0.812">
@@ -76,7 +76,7 @@ reproduce: wavetank run worker-dies.yaml --seed 5
   <testsuite name="crash" file="crash.yaml" tests="2" failures="0" errors="2" time="0.020">
     <testcase classname="crash" name="seed 1" time="0.010">
       <error type="crashed" message="the process died of SIGABRT (Aborted)">the process died of SIGABRT (Aborted)
-queue.cc:7: CHECK failed: &lt;odd&gt; �[31m&amp; � �
+queue.cc:7: CHECK failed: &lt;odd&gt; \x1b[31m&amp; \x01 �
 reproduce: wavetank run crash.yaml --seed 1
 </error>
     </testcase>

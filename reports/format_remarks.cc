@@ -1,5 +1,5 @@
 // Collecting remarks over the runs of a scenario.
-#include "reports/formats/remarks.h"
+#include "reports/format_remarks.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
