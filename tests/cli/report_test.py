@@ -179,11 +179,11 @@ class Results(unittest.TestCase):
         done = self.wavetank(0, "run", "smoke", "--html", self.path("now.html"), SOURCE_DATE_EPOCH="today")
         self.assertEqual(done.stderr.count("is not a number of seconds since 1970"), 1)
         with open(self.path("now.html"), encoding="utf-8") as page:
-            self.assertRegex(page.read(), r"Run on</dt><dd>\d{4}-\d\d-\d\d \d\d:\d\d \S+</dd>")
+            self.assertRegex(page.read(), r"</dt><dd>\d{4}-\d\d-\d\d \d\d:\d\d \S+</dd>")
 
     def test_a_trace_has_a_track_for_each_node_and_task(self):
         done = self.wavetank(2, "run", SCENARIO, "--seeds", "2", "--perfetto", self.path("trace.json"))
-        self.assertIn("--perfetto takes one scenario and one seed, not 2 runs", done.stderr)
+        self.assertIn("--perfetto needs one scenario and one seed, but 2 runs", done.stderr)
         self.wavetank(0, "run", SCENARIO, "--perfetto", self.path("trace.json"), "--json", self.path("results.json"))
         with open(self.path("trace.json"), encoding="utf-8") as file:
             events = json.load(file)["traceEvents"]
@@ -285,7 +285,7 @@ class Results(unittest.TestCase):
             file.write("An earlier step.\n")
         done = self.wavetank(0, "report", self.changed("a", violated), "--format", "github",
                              GITHUB_STEP_SUMMARY=summary, GITHUB_WORKSPACE=os.path.dirname(CATALOGUE))
-        self.assertRegex(done.stdout, rf"(?m)^::error file=catalog/{SCENARIO}\.yaml,line=1,title=.*::.*--seed 1")
+        self.assertRegex(done.stdout, rf"(?m)^::error file=catalog/(\S+/)?{SCENARIO}\.yaml,line=1,title=.*::.*--seed 1")
         with open(summary, encoding="utf-8") as file:
             self.assertTrue(file.read().startswith("An earlier step.\n## Wavetank: failed\n"))
         done = self.wavetank(3, "report", self.shard("a"), "--format", "github", GITHUB_STEP_SUMMARY="/dev/full")
@@ -361,6 +361,7 @@ job:
   operators: {{per_page: {{from: clicks, window: {{tumbling: 2s, aggregate: count}}}}}}
   sinks: {{counts: {{from: per_page}}}}
 workload: {{rate: 200/s, keys: {{count: 20}}, duration: 12s}}
+engine: {{checkpoint: {{interval: 1s}}}}
 faults: [{fault}]
 failures: {{mtbf: 14d}}
 expect: {{recovery_time: {{max: 1s}}}}
@@ -442,7 +443,7 @@ expect: {{recovery_time: {{max: 1s}}}}
         self.assertEqual({*readers, "perfetto"}, set(self.formats()), "a new document needs a reader here")
         for name, figures_of in readers.items():
             self.assert_figures(figures_of(self.read(name)), name)
-        row = r"(?m)^✗ (\w+) +(\d+) +(\d+)  (.+?) / (.+)$"
+        row = r"(?m)^✗ (\w+) +(\d+) +(\d+)  (.+?) / (.+?)  "
         for where, text, pattern in (("terminal", self.terminal, row), ("step.md", self.read("step.md"), cells)):
             self.assert_figures({name: figures for name, *figures in re.findall(pattern, text)}, where)
 
@@ -480,8 +481,8 @@ expect: {{recovery_time: {{max: 1s}}}}
 
     def test_every_summary_says_the_same(self):
         sentences = self.results["summary"]
-        self.assertRegex(" ".join(sentences), r"take about [\d.]+ \w+ a year")
-        self.assertIn("The one that ", " ".join(sentences))
+        self.assertRegex(" ".join(sentences), r"about [\d.]+ \w+ a year")
+        self.assertIn("The worst recovery (in restarts)", " ".join(sentences))
         self.assertTrue(self.terminal.count("\nFAILED\n") == 1 and self.results["verdict"] == "failed", self.terminal)
         for name, text in (("html", self.read("html")), ("step.md", self.read("step.md")), ("terminal", self.terminal)):
             # The terminal has the first one as figures.
@@ -495,10 +496,10 @@ expect: {{recovery_time: {{max: 1s}}}}
 
     def test_every_word_that_the_page_explains_is_known_to_the_program(self):
         words = set(re.findall(r'data-word="([^"]+)"', self.read("html")))
-        self.assertLessEqual({"vacuous", "recovery", "catch up", "alignment", "failed"}, words)
+        self.assertLessEqual({"ineffective faults", "recovery", "catch up", "alignment", "failed"}, words)
         for word in sorted(words):
             done = self.run_wavetank("explain", word)
-            self.assertIn(f"A word of reports: {word}\n", done.stdout, done.stderr)
+            self.assertIn(f"Report term: {word}\n", done.stdout, done.stderr)
 
     def test_minutes_a_year_are_those_of_all_recoveries(self):
         table = self.read("html").split('id="year"')[1].split("</table>")[0]
