@@ -150,6 +150,7 @@ class TuningReport {
   }
 
   void table() {
+    if (std::ranges::all_of(tuning_.candidates, [](const Candidate& one) { return one.metrics.empty(); })) return;
     CandidateTable table(tuning_);
     if (!verbose_) {
       for (const std::string_view name : kVerboseColumns) table.remove(name);
@@ -163,10 +164,9 @@ class TuningReport {
     for (const auto& [mark, meaning] : kMarks) {
       bool used = false;
       for (size_t i = 0; i < tuning_.candidates.size(); ++i) used |= candidate_mark(tuning_, i) == mark;
-      if (used) legend += fmt::format("{} {}, ", mark, meaning);
+      if (used) legend += fmt::format("{} {}; ", mark, meaning);
     }
-    if (std::ranges::any_of(tuning_.candidates, [](const Candidate& one) { return !one.metrics.empty(); }))
-      line(ink_.faint("   " + legend + "(95 % confidence interval)"));
+    line(ink_.faint("   " + legend + "in brackets: 95 % confidence interval"));
   }
 
   void answer() {

@@ -135,9 +135,8 @@ std::string separation(const Tuning& tuning) {
   const bool scaled = std::all_of(tuning.parameters.begin(), tuning.parameters.end(),
                                   [](const auto& parameter) { return parameter.logarithmic; });
   const std::string others = fmt::format("{} {}", all ? "candidates" : "measured candidates",
-                                         scaled ? "that differ by a factor of 4 or more" : "other than this one");
-  if (!tuning.recommendation.separated)
-    return fmt::format("Some {} may be equally good: the difference is not significant.", others);
+                                         scaled ? "that differ by a factor of 4 or more" : "besides this one");
+  if (!tuning.recommendation.separated) return "The lead of this candidate is not statistically significant.";
   return fmt::format("With 95 % confidence, all {} are worse, recover more slowly or were rejected.", others);
 }
 

@@ -56,7 +56,10 @@ class FlinkLines {
     const std::string key = setting.substr(0, setting.find('='));
     if (add_checkpointing(key) || add_restart(key) || add_heartbeat(key) || add_network(key) || add_cluster(key))
       return;
-    if (key != "engine.transaction_timeout") comment(escape::terminal(setting) + " has no Flink configuration key.");
+    if (key == "engine.transaction_timeout")
+      transaction_timeout_ = engine_.transaction_timeout;
+    else
+      comment(escape::terminal(setting) + " has no Flink configuration key.");
   }
 
   std::vector<std::string> finish() && {
@@ -275,7 +278,8 @@ class FlinkLines {
   void add_transaction_timeout(Duration checkpoint_timeout) {
     engine::EngineConfig real = engine_;
     real.checkpoint.timeout = checkpoint_timeout;
-    const Duration required = required_transaction_timeout(real, observed_.longest_downtime);
+    const Duration required =
+        std::max(required_transaction_timeout(real, observed_.longest_downtime), transaction_timeout_);
     comment(fmt::format("Exactly-once Kafka sink: set transaction.timeout.ms to at least {} ({}).", required / 1_ms,
                         format_option(required)));
     if (observed_.longest_downtime > 0_s)
@@ -290,6 +294,7 @@ class FlinkLines {
   ObservedTimes observed_;
   FlinkVersion version_;
   bool timeout_chosen_ = false;
+  Duration transaction_timeout_;  // the chosen one, if any
   std::vector<std::string> lines_;
   std::vector<std::string> comments_;
 };

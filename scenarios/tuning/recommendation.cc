@@ -116,7 +116,8 @@ std::string pause_text(const TunePlan& plan, const Candidate& told) {
   const bool many = pauses->value > kWorthAWarning * figure(told, "failures_per_year")->value;
   if (!many && !plan.tunes("engine.heartbeat.")) return {};
   return fmt::format(
-      "GC pauses that exceed the heartbeat timeout add {:.1f} failovers per year.{}", pauses->value,
+      "GC pauses that exceed the heartbeat timeout cause additional failovers: {}.{}",
+      in_words(Unit::kPerYear, pauses->value),
       many ? " Consider a longer engine.heartbeat.timeout, or set failures.pauses from your GC logs." : "");
 }
 

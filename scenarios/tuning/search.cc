@@ -13,6 +13,7 @@
 
 #include "scenarios/suite/expense.h"
 #include "scenarios/tuning/probe.h"
+#include "scenarios/tuning/recommendation.h"
 #include "scenarios/tuning/safety.h"
 
 namespace wavetank::scenarios::tuning {
@@ -199,7 +200,7 @@ void Search::fit_into_budget(uint64_t each, double as_long) {
   size_t next = 0;
   for (size_t i = 0; i < all.size(); ++i) {
     if (i == (2 * next + 1) * all.size() / (2 * kept)) {
-      names.push_back(fmt::format("{}", fmt::join(plan_.candidates[all[i]->place].values, " ")));
+      names.push_back(label_of(plan_, plan_.candidates[all[i]->place]));
       ++next;
     } else {
       all[i]->fate = Candidate::Fate::kUnmeasured;

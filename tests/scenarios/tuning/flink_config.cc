@@ -110,6 +110,8 @@ TEST(TuneFlinkConfig, the_transaction_timeout_covers_interval_checkpoint_timeout
   EXPECT_TRUE(mentions(lengthy, "raise transaction.max.timeout.ms to 1920000"));
   EXPECT_TRUE(mentions(lengthy, "job.autoscaler.restart.time: 1230s"));
   EXPECT_FALSE(mentions(lengthy, "catch-up"));
+  const Lines tuned{"engine.transaction_timeout=40min"};
+  EXPECT_TRUE(mentions(flink_lines(tuned, flink_job("", tuned), {}), "raise transaction.max.timeout.ms to 2400000"));
   const Lines slow = flink_lines(choice, flink_job("", choice), {700_s, 3_min, 3_min});
   EXPECT_TRUE(mentions(slow, "execution.checkpointing.timeout: 24min"));
   EXPECT_TRUE(mentions(slow, "transaction.timeout.ms to at least 1680000"));
