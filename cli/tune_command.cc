@@ -1,6 +1,5 @@
 // `wavetank tune`: which setting of a scenario loses least, found by simulation.
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -86,7 +85,9 @@ std::vector<std::string> advice(const std::string& file, const Tuning& tuning) {
     for (const scenarios::Problem& problem : scenarios::job_lints(*read.scenario, durations))
       sentences.push_back(fmt::format("{}; {}.", problem.message, problem.hint));
   if (read.scenario && !read.scenario->not_simulated.empty())
-    sentences.push_back(fmt::format("Not simulated: {}.", fmt::join(read.scenario->not_simulated, "; ")));
+    sentences.push_back(
+        fmt::format("The simulation leaves out parts of the real job ({} listed under not_simulated in the scenario).",
+                    read.scenario->not_simulated.size()));
   return sentences;
 }
 

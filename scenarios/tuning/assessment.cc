@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <boost/math/distributions/students_t.hpp>
 #include <cmath>
+#include <limits>
 
 #include "scenarios/suite/order_statistics.h"
 
@@ -159,6 +160,33 @@ LimitCheck Assessment::check(const Limit& limit) const {
   check.reason = fmt::format("{}, 95 % interval {} to {}", in_words(side.unit(), value.value),
                              in_words(side.unit(), value.low), in_words(side.unit(), value.high));
   return check;
+}
+
+Standing standing(const Assessment& assessment, const std::vector<Limit>& limits) {
+  Standing standing;
+  for (const Limit& limit : limits) {
+    const LimitCheck check = assessment.check(limit);
+    standing.broken |= check.kind == LimitCheck::Kind::kBroken;
+    if (check.kind != LimitCheck::Kind::kUndecided) continue;
+    standing.met = false;
+    const SampleSize needed = assessment.decides(limit).value_or(SampleSize{});
+    standing.needed = {std::max(standing.needed.seeds, needed.seeds), std::max(standing.needed.cycles, needed.cycles)};
+  }
+  return standing;
+}
+
+SampleSize next_size(SampleSize have, SampleSize wanted) {
+  return {std::clamp(wanted.seeds, have.seeds, 2 * have.seeds),
+          std::clamp(wanted.cycles, have.cycles, 2 * have.cycles)};
+}
+
+LimitCheck check_when_stalled(const Limit& limit) {
+  Values values(metric_kinds().size(), unmeasured().value);
+  for (size_t i = 0; i < values.size(); ++i)
+    if (metric_kinds()[i].name.starts_with("latency") || metric_kinds()[i].name.starts_with("output_gap"))
+      values[i] = std::numeric_limits<double>::infinity();
+  if (limit.margin(values) < 0) return {limit.text(), LimitCheck::Kind::kBroken, "results wait indefinitely"};
+  return {limit.text(), LimitCheck::Kind::kUndecided, "not measured"};
 }
 
 }  // namespace wavetank::scenarios::tuning

@@ -71,4 +71,20 @@ class Assessment {
   double student_ = 1;  ///< how much wider Student's interval is for the number of pairs behind it
 };
 
+/// How a contender stands with all limits.
+struct Standing {
+  bool broken = false;
+  bool met = true;
+  SampleSize needed;  ///< decides those that are undecided; nothing if no sample that is worth it would
+};
+
+Standing standing(const Assessment& assessment, const std::vector<Limit>& limits);
+
+/// What is to be simulated next of a sample that should have `wanted`: no more than twice as much at once, for by then
+/// it may be decided.
+SampleSize next_size(SampleSize have, SampleSize wanted);
+
+/// A limit for a job whose output has stalled, so that latency and output gap grow without bound.
+LimitCheck check_when_stalled(const Limit& limit);
+
 }  // namespace wavetank::scenarios::tuning

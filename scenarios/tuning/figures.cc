@@ -328,7 +328,7 @@ void Figures::add_failures(const Draw& draw, Values& values) const {
   values[kRecoveryPerYear] = std::min(per_second(&Cycle::recovery, draw), 1.0) * kYearMinutes;
   values[kOutputGap] = values[kOutputGapFaultFree];
   for (const size_t i : draw.cycles) values[kOutputGap] = std::max(values[kOutputGap], cycles_[i].gap);
-  for (const Cycle& pause : pauses_) values[kOutputGap] = std::max(values[kOutputGap], pause.gap);
+
   // All cycles together saw so many failures; without failures it would take them this long to come.
   const double cycle = mtbf() * (several_failures_ ? mean(&Cycle::failures, draw) : 1);
   const double weight = steady_seconds_ / (cycle * static_cast<double>(cycles_.size()));

@@ -52,4 +52,7 @@ std::vector<std::string> troubles(const TunePlan& plan, const Tuning& tuning);
 /// Why nothing is recommended: what is missing or which limit fails by how much, and what would change it.
 std::vector<std::string> obstacles(const TunePlan& plan, const Search& search, const Tuning& tuning);
 
+/// Marks the candidates that no other beats both in the objective and in recovery time.
+void mark_pareto_front(std::vector<Candidate>& candidates);
+
 }  // namespace wavetank::scenarios::tuning

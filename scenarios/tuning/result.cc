@@ -13,6 +13,8 @@ namespace {
 /// From here on people count in hours.
 constexpr double kManySeconds = 7200;
 constexpr double kManyMinutes = 600;
+/// And from here on in days.
+constexpr double kManyHoursInSeconds = 100 * 3600;
 
 /// About three significant digits, and never an exponent.
 std::string three_digits(double value) {
@@ -39,6 +41,7 @@ std::string in_words(Unit unit, double value) {
       return three_digits(value * 100) + " %";
     case Unit::kSeconds:
       if (value == 0) return "0 s";
+      if (value >= kManyHoursInSeconds) return three_digits(value / 86400) + " d";
       if (value >= kManySeconds) return three_digits(value / 3600) + " h";
       return for_people(Duration{std::llround(std::min(value, 9e9) * 1e9)});
     case Unit::kBytes:

@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <limits>
 #include <memory>
 #include <span>
 #include <utility>
@@ -57,35 +56,8 @@ std::vector<std::string> values_except(const TunePlan& plan, size_t place, std::
   return values;
 }
 
-/// What is to be simulated next of a sample that should have `wanted`: no more than twice as much at once, for by then
-/// it may be decided.
-SampleSize next_size(SampleSize have, SampleSize wanted) {
-  return {std::clamp(wanted.seeds, have.seeds, 2 * have.seeds),
-          std::clamp(wanted.cycles, have.cycles, 2 * have.cycles)};
-}
-
 SampleSize common_size(const Contender& one, const Contender& other) {
   return {std::min(one.size().seeds, other.size().seeds), std::min(one.size().cycles, other.size().cycles)};
-}
-
-/// How a contender stands with all limits.
-struct Standing {
-  bool broken = false;
-  bool met = true;
-  SampleSize needed;  ///< decides those that are undecided; nothing if no sample that is worth it would
-};
-
-Standing standing(const Assessment& assessment, const std::vector<Limit>& limits) {
-  Standing standing;
-  for (const Limit& limit : limits) {
-    const LimitCheck check = assessment.check(limit);
-    standing.broken |= check.kind == LimitCheck::Kind::kBroken;
-    if (check.kind != LimitCheck::Kind::kUndecided) continue;
-    standing.met = false;
-    const SampleSize needed = assessment.decides(limit).value_or(SampleSize{});
-    standing.needed = {std::max(standing.needed.seeds, needed.seeds), std::max(standing.needed.cycles, needed.cycles)};
-  }
-  return standing;
 }
 
 }  // namespace
@@ -429,38 +401,6 @@ void Search::exclude(size_t place, std::vector<LimitCheck> limits) {
   run();
 }
 
-namespace {
-
-/// A limit for a job whose output has stalled, so that latency and output gap grow without bound.
-LimitCheck check_when_stalled(const Limit& limit) {
-  Values values(metric_kinds().size(), unmeasured().value);
-  for (size_t i = 0; i < values.size(); ++i)
-    if (metric_kinds()[i].name.starts_with("latency") || metric_kinds()[i].name.starts_with("output_gap"))
-      values[i] = std::numeric_limits<double>::infinity();
-  if (limit.margin(values) < 0) return {limit.text(), LimitCheck::Kind::kBroken, "results wait indefinitely"};
-  return {limit.text(), LimitCheck::Kind::kUndecided, "not measured"};
-}
-
-/// Nothing else is better both in the objective and in recovery time.
-void mark_pareto_front(std::vector<Candidate>& candidates) {
-  const auto recovery = [](const Candidate& candidate) {
-    const Metric* found = find_metric(candidate, "recovery_time.mean");
-    return found ? found->estimate.value : 0;
-  };
-  for (Candidate& candidate : candidates) {
-    if (!candidate.objective.measured()) continue;
-    candidate.pareto = std::none_of(candidates.begin(), candidates.end(), [&](const Candidate& other) {
-      if (!other.objective.measured() || &other == &candidate) return false;
-      const double mine = recovery(candidate);
-      const double its = recovery(other);
-      const bool as_good = other.objective.value <= candidate.objective.value && its <= mine;
-      return as_good && (other.objective.value < candidate.objective.value || its < mine);
-    });
-  }
-}
-
-}  // namespace
-
 std::vector<Candidate> Search::results() const {
   std::vector<Candidate> results = plan_.candidates;
   const Contender* least = best_ ? &contenders_[*best_] : nullptr;
@@ -498,7 +438,7 @@ std::vector<Candidate> Search::results() const {
                       objective(all.values()) <= objective(assessment(*least).values()) + of_note(*least);
     candidate.indistinguishable = in_the_race && (not_told_apart || near);
   }
-  mark_pareto_front(results);
+
   return results;
 }
 

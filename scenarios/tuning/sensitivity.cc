@@ -121,4 +121,21 @@ std::optional<SensitivityRow> with_measured(const TunePlan& plan, const Search& 
   return row;
 }
 
+void mark_pareto_front(std::vector<Candidate>& candidates) {
+  const auto recovery = [](const Candidate& candidate) {
+    const Metric* found = find_metric(candidate, "recovery_time.mean");
+    return found ? found->estimate.value : 0;
+  };
+  for (Candidate& candidate : candidates) {
+    if (!candidate.objective.measured()) continue;
+    candidate.pareto = std::none_of(candidates.begin(), candidates.end(), [&](const Candidate& other) {
+      if (!other.objective.measured() || &other == &candidate) return false;
+      const double mine = recovery(candidate);
+      const double its = recovery(other);
+      const bool as_good = other.objective.value <= candidate.objective.value && its <= mine;
+      return as_good && (other.objective.value < candidate.objective.value || its < mine);
+    });
+  }
+}
+
 }  // namespace wavetank::scenarios::tuning

@@ -20,6 +20,8 @@ namespace {
 constexpr size_t kFreshCycles = 32;
 /// Of these so many show what shorter heartbeats would do: a difference that matters is a large one.
 constexpr size_t kQuickerCycles = 8;
+/// Seconds; no job runs longer without being redeployed.
+constexpr double kLongestJobLife = 10 * 365.25 * 86400;
 /// Apart from every seed a search uses.
 constexpr uint64_t kFreshSeeds = 0x5EED'0F1B'D6A3'77C1ull;
 
@@ -165,7 +167,7 @@ void recommend(const TunePlan& plan, const Design& fresh, Search& search, const 
   recommendation.choice = choice_of(plan, tuning.candidates[place]);
   cover_downtime(plan, scenario, times.longest_downtime, recommendation.choice);
   recommendation.words = words(plan, tuning);
-  if (const std::optional<double> life = time_until_attempts_run_out(confirmed))
+  if (const std::optional<double> life = time_until_attempts_run_out(confirmed); life && *life < kLongestJobLife)
     recommendation.words.push_back(
         fmt::format("The job fails permanently after about {}, because fixed-delay never resets its {} restart "
                     "attempts. Use another restart strategy.",
@@ -234,6 +236,7 @@ Tuning tune(const TunePlan& plan, const TuneOptions& options, TuneObserver& obse
   const Design fresh(options.seed ^ kFreshSeeds);
   const std::optional<Again> again = search_and_confirm(plan, fresh, laboratory, search, tuning);
   tuning.candidates = search.results();
+  mark_pareto_front(tuning.candidates);
   if (search.best()) {
     Recommendation& recommendation = tuning.recommendation;
     recommendation.given = true;

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 #include <gtest/gtest.h>
 
+#include "scenarios/tuning/flink_version.h"
 #include "tests/scenarios/tuning/paper_job.h"
 
 namespace wavetank::scenarios::tuning {
