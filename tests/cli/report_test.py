@@ -485,7 +485,8 @@ expect: {{recovery_time: {{max: 1s}}}}
         self.assertIn("The worst recovery (in restarts)", " ".join(sentences))
         self.assertTrue(self.terminal.count("\nFAILED\n") == 1 and self.results["verdict"] == "failed", self.terminal)
         for name, text in (("html", self.read("html")), ("step.md", self.read("step.md")), ("terminal", self.terminal)):
-            # The terminal has the first one as figures.
+            text = " ".join(text.split())
+            # The terminal has the first one as figures, and wraps the others.
             for sentence in sentences[name == "terminal":]:
                 self.assertIn(sentence, re.sub(r"\\(\W|_)", r"\1", html.unescape(text)), name)
 

@@ -44,9 +44,11 @@ class Monitoring(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="wavetank-monitoring-")))
-        cls.wavetank(0, "run", HERE / "healthy.yaml", "--seeds", "5", "--json", "good.json", "--prometheus", "good.prom")
+        cls.wavetank(0, "run", HERE / "healthy.yaml", "--seeds", "5", "--json", "good.json",
+                     "--prometheus", "good.prom")
         cls.wavetank(1, "run", HERE, "--seeds", "2", "--set", "engine.restart.initial=5s", "--set",
-                     "engine.restart.max=5s", "--baseline", "good.json", "--json", "bad.json", "--prometheus", "bad.prom")
+                     "engine.restart.max=5s", "--baseline", "good.json", "--json", "bad.json",
+                     "--prometheus", "bad.prom")
         gateway = cls.start("prometheus-pushgateway", "--persistence.file=")
         (cls.folder / "prometheus.yaml").write_text(json.dumps({
             "global": {"scrape_interval": "1s", "evaluation_interval": "1s"},
@@ -95,7 +97,8 @@ class Monitoring(unittest.TestCase):
 
     @classmethod
     def api(cls, path, **parameters):
-        return json.loads(request(f"http://{cls.prometheus}/api/v1/{path}?{urllib.parse.urlencode(parameters)}"))["data"]
+        query = urllib.parse.urlencode(parameters)
+        return json.loads(request(f"http://{cls.prometheus}/api/v1/{path}?{query}"))["data"]
 
     @classmethod
     def query(cls, expression, **parameters):
