@@ -16,6 +16,7 @@
 #include "cli/seeds.h"
 #include "env/escape.h"
 #include "env/option.h"
+#include "reports/wrapped.h"
 #include "scenarios/text/problem.h"
 
 namespace wavetank::cli {
@@ -31,6 +32,15 @@ struct Texts {
   std::string shard;
   std::string format;
   ResultTexts results;
+};
+
+/// Keeps option descriptions, which start in column 30, within 100 columns.
+class WrappingFormatter final : public CLI::Formatter {
+ public:
+  WrappingFormatter() { label("SUBCOMMAND", "COMMAND"); }
+  std::string make_option_desc(const CLI::Option* option) const override {
+    return reports::wrapped(option->get_description(), 70);
+  }
 };
 
 constexpr const char* kPaths = "Scenario files, directories, or names from `wavetank list`";
@@ -469,7 +479,7 @@ ParsedCommandLine parse_command_line(const std::vector<std::string>& given) {
   Texts texts;
   CLI::App app("Wavetank simulates a stream processing job under faults and checks that its output is exactly-once.",
                "wavetank");
-  app.get_formatter()->label("SUBCOMMAND", "COMMAND");
+  app.formatter(std::make_shared<WrappingFormatter>());
   describe(app, request, texts);
   ParsedCommandLine parsed;
   // For shells, and therefore in no help.

@@ -1,6 +1,7 @@
 # What `cmake --install` puts where: the program, its catalogue with the schema, completion for three shells, a manual.
 install(TARGETS wavetank)
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/scenarios/catalog DESTINATION ${CMAKE_INSTALL_DATADIR}/wavetank)
+install(DIRECTORY monitoring DESTINATION ${CMAKE_INSTALL_DATADIR}/wavetank)
 install(FILES README.md LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} FILES_MATCHING PATTERN "*.md" PATTERN "*.svg" PATTERN "*.png")
 

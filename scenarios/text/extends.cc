@@ -10,6 +10,7 @@
 #include "env/limits.h"
 #include "scenarios/text/catalogue.h"
 #include "scenarios/text/fields.h"
+#include "scenarios/text/section_reader.h"
 #include "scenarios/text/tree_writer.h"
 
 namespace wavetank::scenarios {
@@ -185,13 +186,17 @@ Node merged_tree(const Sources& sources) {
   return merged;
 }
 
-/// The node of `source` that has the same place in the tree as the node of `copy` at the problem's position.
-const Node* twin_node(const Node& copy, const Node& source, const Problem& problem) {
+/// The position in `source` of the key or value that `copy`, a tree of the same shape, has at the problem's position.
+std::optional<Place> twin_place(const Node& copy, const Node& source, const Problem& problem) {
+  const auto matches = [&](const auto& part) { return part.line == problem.line && part.column == problem.column; };
   for (size_t i = 0; i < std::min(copy.items.size(), source.items.size()); ++i)
-    if (const Node* found = twin_node(copy.items[i], source.items[i], problem)) return found;
-  for (size_t i = 0; i < std::min(copy.entries.size(), source.entries.size()); ++i)
-    if (const Node* found = twin_node(copy.entries[i].value, source.entries[i].value, problem)) return found;
-  return copy.line == problem.line && copy.column == problem.column ? &source : nullptr;
+    if (const std::optional<Place> found = twin_place(copy.items[i], source.items[i], problem)) return found;
+  for (size_t i = 0; i < std::min(copy.entries.size(), source.entries.size()); ++i) {
+    if (matches(copy.entries[i])) return place_of(source.entries[i]);
+    if (const std::optional<Place> found = twin_place(copy.entries[i].value, source.entries[i].value, problem))
+      return found;
+  }
+  return matches(copy) ? std::optional(place_of(source)) : std::nullopt;
 }
 
 /// Empty if `path` is not a readable regular file; a pipe cannot be read twice.
@@ -222,9 +227,8 @@ void point_to_source(Problem& problem, const std::string& path) {
   std::vector<Problem> ignored;
   const std::optional<Node> merged = merge_with_bases(sources, ignored);
   if (!merged || sources.files.size() == 1) return;
-  const Node* const node = twin_node(parse_document(path, yaml_of(*merged)).root, *merged, problem);
-  problem = sources.problem(node != nullptr ? node->line : 0, node != nullptr ? node->column : 0,
-                            std::move(problem.message), std::move(problem.hint));
+  const Place place = twin_place(parse_document(path, yaml_of(*merged)).root, *merged, problem).value_or(Place{});
+  problem = sources.problem(place.line, place.column, std::move(problem.message), std::move(problem.hint));
 }
 
 std::vector<std::string> without_base_files(std::vector<std::string> files) {
