@@ -156,7 +156,8 @@ const OptionTable& expect_options() {
                   "Limits on end-to-end latency, including the waits for watermarks and commits."),
           option("output_gap", &Expectations::output_gap, "The longest allowed time without newly committed output."),
           option("converge_within", &Expectations::converge_within,
-                 "Time after the last fault has ended within which the job must be healthy and caught up."),
+                 "Time after the last fault has ended within which the job must be healthy and caught up. If "
+                 "checkpoints are 30s or more apart, the default grows by three intervals."),
           option("violated", &Expectations::violated,
                  "Invariants that are expected to be violated. The scenario fails if they hold."),
       });
@@ -302,6 +303,12 @@ const OptionTable& scenario_options() {
                   "whether the failure still occurs."),
       });
   return table;
+}
+
+Duration default_converge_within(const engine::CheckpointConfig& checkpoint) {
+  const Duration usual = Expectations().converge_within;
+  const Duration between = std::min(std::max(checkpoint.interval, checkpoint.min_pause), Duration{INT64_MAX / 8});
+  return 2 * between < usual ? usual : usual + 3 * between;
 }
 
 std::string_view describe(OptionType type) {

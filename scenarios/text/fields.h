@@ -18,6 +18,9 @@ const OptionTable& failures_options();
 const OptionTable& expect_options();
 const OptionTable& sink_expectation_options();
 
+/// The default of `expect.converge_within`. Convergence needs two checkpoints, so it grows with long intervals.
+Duration default_converge_within(const engine::CheckpointConfig& checkpoint);
+
 /// Workload keys that apply only to generated records.
 inline constexpr std::string_view kGeneratedWorkloadKeys[] = {"keys",   "duration",  "out_of_order",
                                                               "silent", "value_min", "value_max"};

@@ -63,6 +63,8 @@ class ScenarioReader {
       if (entry.key == "extends") reader_.report(place_of(entry), "extends can only be given in a scenario file");
       return entry.key == "job" || entry.key == "faults" || entry.key == "extends";
     });
+    if (find("expect.converge_within") == nullptr)
+      scenario_.expect.converge_within = default_converge_within(scenario_.engine.checkpoint);
     check_header();
     check_cluster();
     if (job != nullptr) read_job_section(*job, job_place);

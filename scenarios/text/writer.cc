@@ -61,11 +61,12 @@ class Writer {
     }
   }
 
-  void expect(const Expectations& expect) {
+  void expect(const Expectations& expect, const engine::CheckpointConfig& checkpoint) {
     const size_t before = out_.size();
     line(0, "expect:");
     const size_t empty = out_.size();
-    const Expectations normal;
+    Expectations normal;
+    normal.converge_within = default_converge_within(checkpoint);
     options(1, expect_options(), &expect, &normal);
     if (!expect.sinks.empty()) line(1, "sinks:");
     for (const SinkExpectation& sink : expect.sinks) {
@@ -192,7 +193,7 @@ std::string write_scenario(const Scenario& scenario, const std::string& folder) 
     else if (option.name == "workload")
       writer.workload(scenario);
     else if (option.name == "expect")
-      writer.expect(scenario.expect);
+      writer.expect(scenario.expect, scenario.engine.checkpoint);
     else if (option.name == "faults")
       writer.faults(scenario.faults);
     else

@@ -53,7 +53,7 @@ TEST(Lints, advice_on_a_recovery_limit_fits_the_faults_and_stands_at_the_limit) 
 TEST(Lints, a_job_is_not_advised_on_what_a_run_must_show) {
   const ReadResult read =
       read_scenario_text("small.yaml", scenario_with("engine: {checkpoint: {interval: 5min, min_pause: 6min}}\n"
-                                                     "expect: {recovery_time: {max: 4s}}\n"));
+                                                     "expect: {recovery_time: {max: 4s}, converge_within: 1min}\n"));
   ASSERT_TRUE(read.scenario);
   EXPECT_NE(render(lints(*read.scenario)).find("no run can converge"), std::string::npos);
   const std::string advice = render(job_lints(*read.scenario));
@@ -196,7 +196,9 @@ TEST(Lints, a_broker_that_is_away_as_long_as_a_recovery_may_take_is_advised_agai
 
 TEST(Lints, two_checkpoints_must_fit_into_the_time_to_converge) {
   const std::string slow = "engine: {checkpoint: {interval: 5min}, transaction_timeout: 1h}\n";
-  EXPECT_NE(advice_on(slow).find("raise expect.converge_within above 10min"), std::string::npos) << advice_on(slow);
+  EXPECT_NE(advice_on(slow + "expect: {converge_within: 1min}\n").find("raise expect.converge_within above 10min"),
+            std::string::npos);
+  EXPECT_EQ(advice_on(slow), "") << "the default grows with the interval";
   EXPECT_EQ(advice_on(slow + "expect: {converge_within: 15min}\n"), "");
 }
 

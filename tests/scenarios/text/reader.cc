@@ -60,6 +60,15 @@ TEST(Reader, every_scenario_of_the_catalogue_is_valid_and_reads_back_as_it_is_wr
   }
 }
 
+TEST(Reader, the_default_time_to_converge_holds_two_checkpoints_and_a_given_one_is_kept) {
+  const auto limit = [](const std::vector<std::string>& overrides) {
+    return read_valid(write_scenario(read_valid(kSmall, overrides))).expect.converge_within;
+  };
+  EXPECT_EQ(limit({"engine.checkpoint.interval=29s"}), 60_s);
+  EXPECT_EQ(limit({"engine.checkpoint.interval=1min"}), 240_s);
+  EXPECT_EQ(limit({"engine.checkpoint.interval=1min", "expect.converge_within=60s"}), 60_s);
+}
+
 TEST(Reader, a_job_is_read_as_it_is_drawn) {
   const Scenario scenario = read_valid(kSmall);
   ASSERT_EQ(scenario.job.vertices.size(), 3u);
