@@ -16,6 +16,7 @@
 #include "cli/seeds.h"
 #include "env/escape.h"
 #include "env/option.h"
+#include "import/secrets.h"
 #include "reports/wrapped.h"
 #include "scenarios/text/problem.h"
 
@@ -303,8 +304,9 @@ std::string suggestion(const std::string& word, const std::vector<std::string>& 
 ParsedCommandLine usage_error(const std::string& complaint, const std::string& command = {}) {
   ParsedCommandLine parsed;
   parsed.exit_code = kUsageError;
-  parsed.complaint = fmt::format("wavetank: {}\nSee `wavetank {}--help`.\n", escape::terminal(complaint),
-                                 command.empty() ? "" : command + " ");
+  parsed.complaint =
+      fmt::format("wavetank: {}\nSee `wavetank {}--help`.\n",
+                  escape::terminal(flink::redact(std::string_view(complaint))), command.empty() ? "" : command + " ");
   return parsed;
 }
 

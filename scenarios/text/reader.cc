@@ -287,8 +287,8 @@ class ScenarioReader {
     if (slots != 0 && needed > slots)
       reader_.report(
           place,
-          fmt::format("the job needs {} slots, but {} workers with {} slots each provide only {}", needed,
-                      scenario_.cluster.workers.count, scenario_.cluster.workers.slots, slots),
+          fmt::format("the job needs {} slots, but the cluster has only {} (workers.count: {}, workers.slots: {})",
+                      needed, slots, scenario_.cluster.workers.count, scenario_.cluster.workers.slots),
           fmt::format("for example cluster: {{workers: {{count: {}, slots: {}}}}}", scenario_.cluster.workers.count,
                       (needed + scenario_.cluster.workers.count - 1) / scenario_.cluster.workers.count));
   }

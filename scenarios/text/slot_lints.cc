@@ -74,10 +74,10 @@ std::optional<Advice> waits_for_machines(const Scenario& scenario, const faults:
                            : fault.lasting ? fmt::format("for {}", to_string(*fault.lasting))
                                            : "until all faults are healed";
   return Advice{
-      fmt::format(
-          "fault {} takes down {} of {} workers {}; the rest have {} slots and the job needs {}, so the job is down {}",
-          fault.id, taken, workers.count, away, left, needed,
-          fault.permanent ? "from then on" : "until enough workers return"),
+      fmt::format("fault {} takes down {} of {} workers {}, which leaves {} of the {} slots that the job needs, so the "
+                  "job is down {}",
+                  fault.id, taken, workers.count, away, left, needed,
+                  fault.permanent ? "from then on" : "until enough workers return"),
       fmt::format("to fail over without them, raise cluster.workers.count to {} or cluster.workers.slots to {}",
                   workers_enough(scenario, fault, needed), (needed + others - 1) / others)};
 }

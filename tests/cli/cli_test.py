@@ -329,7 +329,7 @@ class CommandLine(unittest.TestCase):
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         done = self.wavetank("run", "--failed", self.path("results.json"))
         self.assertEqual(done.returncode, 5)
-        self.assertIn("nothing failed", done.stderr)
+        self.assertIn("no run failed", done.stderr)
         self.assertEqual(self.wavetank("run", "--failed", self.path("no.json")).returncode, 2)
         self.assertEqual(self.wavetank("run", "--failed", SMOKE).returncode, 2)
 
@@ -444,7 +444,7 @@ class CommandLine(unittest.TestCase):
     def test_replay_says_when_a_place_never_comes_or_is_misspelt(self):
         done = self.wavetank("replay", "smoke", *self.SHORT, "--until", "checkpoint.completed:999")
         self.assertEqual(done.returncode, 6)
-        self.assertIn("never came to checkpoint.completed:999", done.stderr)
+        self.assertIn("without reaching checkpoint.completed:999", done.stderr)
         done = self.wavetank("replay", "smoke", "--until", "checkpoint.complete")
         self.assertEqual(done.returncode, 2)
         self.assertIn("did you mean 'checkpoint.completed'?", done.stderr)
@@ -453,7 +453,7 @@ class CommandLine(unittest.TestCase):
         orders = "\n3\nnodes\ncheckpoint.completed:1\nbogus\n1s\njob.finished:1\n100000000\n"
         done = self.wavetank("replay", "smoke", *self.SHORT, "--step", input=orders)
         self.assertEqual(done.returncode, 0, done.stderr)
-        for expected in ("store.recovered", "worker-1  up", "'bogus' is neither", "that has passed", "The run is over"):
+        for expected in ("store.recovered", "worker-1  up", "'bogus' is neither", "already passed", "The run ended"):
             self.assertIn(expected, done.stdout)
         digest = re.search(r"digest ([0-9a-f]{32})", done.stdout).group(1)
         _, results = self.results("run", "smoke", *self.SHORT)
@@ -497,13 +497,14 @@ class CommandLine(unittest.TestCase):
         self.assertEqual(code, 1, seen)
         plain = re.sub("\x1b\\[[0-9;]*[mK]", "", seen).replace("\r", "\n")
         wide = [line for line in plain.split("\n") if len(line) > 60]
-        self.assertEqual([line for line in wide if "wavetank run" not in line], [])
+        # Diagnostics keep FILE:LINE: MESSAGE on one line, as a compiler's do.
+        self.assertEqual([line for line in wide if "wavetank run" not in line and ": advice: " not in line], [])
         self.assertRegex(plain, r"Reproduce:  wavetank run \S+ --seed 1 --set workload.duration=4s .*10ms\n")
 
     def test_an_exploration_of_the_healthy_engine_holds_and_says_how_far_it_came(self):
         done = self.wavetank("explore", "smoke", "--runs", "6", "--set", "workload.duration=4s", "--json", "r.json")
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
-        self.assertIn("6 plans were run, from seed 1 on", done.stdout)
+        self.assertIn("Ran 6 plans from seed 1", done.stdout)
         with open(self.path("r.json"), encoding="utf-8") as file:
             self.assertEqual(json.load(file)["exploration"]["plans"], 6)
         self.assertEqual(self.wavetank("explore", "--failures", "").returncode, 2)
@@ -524,8 +525,8 @@ class CommandLine(unittest.TestCase):
         self.assertEqual(len(results["runs"]), 2 * sum(row["places"] for row in sweep["rows"]))
         # Each run had its fault, and it struck.
         self.assertEqual({run["ledger"][0]["started"] for run in results["runs"]}, {True})
-        for wrong, said in ((["--fault", "kil"], "there is no fault 'kil'"), (["--fault", "kill=soon"], "kill=soon"),
-                            (["--at", "checkpoint.done"], "nothing like that happens")):
+        for wrong, said in ((["--fault", "kil"], "unknown fault 'kil'"), (["--fault", "kill=soon"], "kill=soon"),
+                            (["--at", "checkpoint.done"], "no crash point matches")):
             refused = self.wavetank("sweep", "smoke", *wrong)
             self.assertEqual(refused.returncode, 2, refused.stdout + refused.stderr)
             self.assertIn(said, refused.stderr)

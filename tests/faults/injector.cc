@@ -218,7 +218,7 @@ TEST_F(InjectorTest, a_fault_that_never_started_says_for_what_it_waited) {
   injector->heal();
   Words what;
   for (const LedgerEntry& entry : injector->ledger()) what.push_back(entry.what);
-  EXPECT_EQ(what, (Words{"checkpoint.completed came once, not 3 times", "checkpoint.aborted never occurred",
+  EXPECT_EQ(what, (Words{"checkpoint.completed occurred once, not 3 times", "checkpoint.aborted never occurred",
                          "all faults were healed before its start time", "F2 never started",
                          "F6 did not end before all faults were healed", "all faults were healed before its start time",
                          "worker-2"}));

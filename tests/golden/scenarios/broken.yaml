@@ -1,4 +1,4 @@
-version: 2
+version: 0
 name: Broken Scenario
 sumary: a misspelt key
 cluster:

@@ -82,12 +82,14 @@ TEST(Lints, a_pause_as_long_as_the_interval_replaces_it) {
 
 TEST(Lints, load_is_held_against_the_cost_table) {
   // 8 tasks of 20 µs and 2 × 32 bytes a record each do 50 k/s at most, and 1,000 keys fall unevenly upon them.
-  const auto load = [](const char* rate) {
-    return advice_on(std::string("workload: {rate: ") + rate + "}\nengine: {costs: {per_record: 20us}}\n");
+  const auto load = [](const char* rate, const char* cores = "4") {
+    return advice_on(std::string("workload: {rate: ") + rate +
+                     "}\nengine: {costs: {per_record: 20us}}\ncluster: {workers: {cores: " + cores + "}}\n");
   };
   EXPECT_EQ(load("30k/s").find("advice") != std::string::npos, false);
   const std::string much = load("160k/s");
-  EXPECT_NE(much.find("after a one-minute outage takes about 315 s"), std::string::npos) << much;
+  EXPECT_NE(much.find("after a one-minute outage takes about 340 s"), std::string::npos) << much;
+  EXPECT_NE(load("160k/s", "2").find("raise cluster.workers.cores"), std::string::npos);
   EXPECT_NE(load("300k/s").find("never catches up"), std::string::npos);
 }
 
@@ -151,8 +153,8 @@ TEST(Lints, a_job_without_spare_slots_waits_for_the_machine_that_it_lost) {
   const std::string two = "{count: 2, slots: 2}";
   const std::string waits = advice(two, "power_off: worker-1, restart_after: 20s");
   EXPECT_TRUE(
-      waits.starts_with("small.yaml:9:5: advice: fault F1 takes down 1 of 2 workers for 20s; the rest have 2 slots and "
-                        "the job needs 4, so the job is down until enough workers return\n"))
+      waits.starts_with("small.yaml:9:5: advice: fault F1 takes down 1 of 2 workers for 20s, which leaves 2 of the 4 "
+                        "slots that the job needs, so the job is down until enough workers return\n"))
       << waits;
   EXPECT_TRUE(waits.ends_with("raise cluster.workers.count to 3 or cluster.workers.slots to 4\n")) << waits;
   EXPECT_NE(advice("{count: 4, slots: 1}, zones: [a, b, c]", "kill: 'zone: a', permanent: true").find("count to 6 or"),

@@ -137,8 +137,8 @@ TEST(Reader, mistakes_in_overrides_read_like_those_in_a_file) {
             "                    ^\n"
             "  did you mean 'interval'?\n");
   EXPECT_EQ(problems_of(kSmall, {"engine.checkpoint.interval=2"}),
-            "--set: interval: '2' has no unit; expected a duration with a unit, such as 5s or 200ms\n  "
-            "engine.checkpoint.interval=2\n                             ^\n");
+            "--set: interval: '2' needs a unit, as in 5s or 200ms\n  engine.checkpoint.interval=2\n                    "
+            "         ^\n");
   EXPECT_NE(problems_of(kSmall, {"engine"}).find("KEY=VALUE"), std::string::npos);
   EXPECT_NE(problems_of(kSmall, {"faults=[{at: 1s"}).find("invalid YAML"), std::string::npos);
 }
@@ -194,8 +194,8 @@ TEST(Reader, each_mistake_is_told_once_and_with_what_would_be_right) {
   EXPECT_EQ(
       answers("{sources: {c: {parallelism: 4, partitions: 9}}, operators: {w: {from: c, window: 1s, parallelism: 9}}, "
               "sinks: {o: {from: w}}}"),
-      Words{"3:1 the job needs 9 slots, but 2 workers with 2 slots each provide only 4 (for example cluster: {workers: "
-            "{count: 2, slots: 5}})"});
+      Words{"3:1 the job needs 9 slots, but the cluster has only 4 (workers.count: 2, workers.slots: 2) (for example "
+            "cluster: {workers: {count: 2, slots: 5}})"});
 }
 
 TEST(Reader, files_that_are_no_scenario_are_called_what_they_are) {
