@@ -223,7 +223,7 @@ def main():
             phases, wanted = measured(scenario, options.classes, f"build/fidelity/{file.stem}-{number_of_run + 1}")
             runs.append(phases)
             told = ", ".join(f"{phase} {value:.3g}" for phase, value in phases.items())
-            print(f"  {file.stem}, run {number_of_run + 1}: {told}; processes waited for a core {wanted:.0%} of the time",
+            print(f"  {file.stem}, run {number_of_run + 1}: {told}; CPU contention for {wanted:.0%} of the time",
                   file=sys.stderr, flush=True)
         medians = {phase: statistics.median(run[phase] for run in runs) for phase in fidelity.PHASES}
         fidelity.compare(file.stem, fidelity.predicted(options.program, file, "20"), medians, options.runs)

@@ -12,4 +12,4 @@ engine:
   profile: flink-2
   checkpoint: {timeout: 1s}  # a checkpoint takes about 2 s
   request: {timeout: 1min}
-expect: {violated: [convergence, undisturbed]}
+expect: {guarantee: none, violated: [convergence, undisturbed]}  # there is no output to check
