@@ -1,6 +1,7 @@
 // Untrusted text stays text in every destination.
 #include "env/escape.h"
 
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
@@ -49,7 +50,7 @@ TEST(Escape, text_does_not_become_a_github_command) {
 TEST(Escape, yaml_is_quoted_unless_it_is_a_plain_word) {
   for (const char* plain : {"per_page", "10/s", "worker-1", "0.5%"}) EXPECT_EQ(yaml(plain), plain);
   for (const std::string text : {"", "null", "~", "-", "---", "a: b", "a #b", "*a", "&a", "[a]", "a,b", " a", "%a"})
-    EXPECT_EQ(yaml(text), '"' + text + '"');
+    EXPECT_EQ(yaml(text), fmt::format("\"{}\"", text));
   EXPECT_EQ(yaml("a\ntags: [\"x\\\"]"), R"("a\ntags: [\"x\\\"]")");
 }
 
