@@ -346,7 +346,7 @@ std::string format_option(Probability value) { return shortest(value.ppb, std::s
 std::string format_option(const Distribution& value) { return value.text(); }
 std::string format_option(CountRange value) {
   if (value.least == value.most) return format_option(value.least);
-  return fmt::format("{}..{}", value.least == 0 ? "" : format_option(value.least),
+  return fmt::format("{}..{}", value.least == 0 && value.most != UINT64_MAX ? "" : format_option(value.least),
                      value.most == UINT64_MAX ? "" : format_option(value.most));
 }
 

@@ -180,18 +180,18 @@ class OverflowAnalysis {
   std::vector<Problem> problems_;
 };
 
+std::string short_name(const std::string& file) {
+  return file.starts_with("/dev/") ? file : std::filesystem::path(file).filename().string();
+}
+
 }  // namespace
 
 InputReview review_inputs(const Scenario& scenario, const Inputs& inputs) {
   InputReview review{OverflowAnalysis(scenario, inputs).run(), {}};
   for (const SourceInput& source : inputs.sources)
     if (std::string description = source.workload.description(); !description.empty())
-      review.notes.push_back({std::filesystem::path(workload_of(scenario, source.source).file).filename().string(),
-                              0,
-                              0,
-                              std::move(description),
-                              {},
-                              {}});
+      review.notes.push_back(
+          {short_name(workload_of(scenario, source.source).file), 0, 0, std::move(description), {}, {}});
   return review;
 }
 

@@ -13,6 +13,7 @@ constexpr uint64_t kMinuteNs = 60'000'000'000;
 constexpr uint64_t kDayNs = kMinuteNs * 60 * 24;
 constexpr uint64_t kYearNs = kDayNs / 4 * 1461;
 constexpr size_t kListedOutliers = 5;
+constexpr size_t kFewEvents = 10;
 
 uint64_t distance_ns(int64_t a, int64_t b) {
   return static_cast<uint64_t>(std::max(a, b)) - static_cast<uint64_t>(std::min(a, b));
@@ -41,6 +42,27 @@ std::string describe_span(const std::vector<Event>& events) {
   return fmt::format("over {} from {}", rough_distance(first.time_ns, last.time_ns), to_iso8601(first.time_ns));
 }
 
+std::optional<Problem> find_disorder(const std::string& file, const std::vector<Event>& events) {
+  if (events.size() < kFewEvents) return std::nullopt;
+  const auto [first, last] = std::ranges::minmax(events, {}, &Event::time_ns);
+  const uint64_t quarter = distance_ns(first.time_ns, last.time_ns) / 4;
+  int64_t latest = first.time_ns;
+  size_t behind = 0;
+  for (const Event& event : events) {
+    latest = std::max(latest, event.time_ns);
+    behind += distance_ns(event.time_ns, latest) > quarter ? 1 : 0;
+  }
+  if (behind <= events.size() / 4) return std::nullopt;
+  return Problem{
+      file,
+      0,
+      0,
+      fmt::format("the file is not in time order: {} of {} events are more than {} older than an earlier line", behind,
+                  events.size(), rough_distance(0, static_cast<int64_t>(quarter))),
+      "events are replayed in the order of the file, so windows may drop them as late; sort the file by time",
+      {}};
+}
+
 std::vector<Problem> find_outliers(const std::string& file, const std::vector<Event>& events) {
   const auto [first, last] = std::ranges::minmax(events, {}, &Event::time_ns);
   if (distance_ns(first.time_ns, last.time_ns) <= kDayNs) return {};
@@ -53,7 +75,7 @@ std::vector<Problem> find_outliers(const std::string& file, const std::vector<Ev
   // Three quarters of the events lie within `usual` of the median. A handful of events shows little, so the floor is
   // higher.
   const uint64_t usual = nth_smallest(std::move(distances), (events.size() - 1) * 3 / 4);
-  const uint64_t floor = events.size() < 10 ? kYearNs : kDayNs;
+  const uint64_t floor = events.size() < kFewEvents ? kYearNs : kDayNs;
   const int median_line = std::ranges::find(events, median, &Event::time_ns)->line;
 
   std::vector<Problem> outliers;

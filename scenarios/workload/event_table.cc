@@ -221,6 +221,8 @@ class TableBuilder {
     if (const Error& doubt = columns_->times.doubt(); !doubt.message.empty())
       report(0, in_field(1, doubt).value().message, doubt.hint);
     std::ranges::move(find_outliers(spec_.file, table_.events), std::back_inserter(table_.problems));
+    if (std::optional<Problem> disorder = find_disorder(spec_.file, table_.events))
+      table_.problems.push_back(std::move(*disorder));
   }
 
   void describe(const event_files::FileInfo& info) {

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -45,6 +46,8 @@ std::shared_ptr<const EventTable> event_table_of(const WorkloadSpec& spec);
 std::string describe_span(const std::vector<Event>& events);
 /// Warnings about events whose times are far from those of the others.
 std::vector<Problem> find_outliers(const std::string& file, const std::vector<Event>& events);
+/// A warning if the file is far from sorted by time, as a dump written partition by partition is.
+std::optional<Problem> find_disorder(const std::string& file, const std::vector<Event>& events);
 /// The distance between two times, roughly: "340 ms", "12 min", "30 days", "54 years".
 std::string rough_distance(int64_t from_ns, int64_t to_ns);
 

@@ -149,6 +149,8 @@ TEST(Option, settings_fill_a_struct_also_in_its_sections) {
   EXPECT_EQ(outer.inner.pause, 2_s);
 }
 
+TEST(Option, a_range_without_bounds_is_written_so_that_it_reads_back) { EXPECT_EQ(format_option(CountRange{}), "0.."); }
+
 TEST(Option, a_setting_that_does_not_fit_its_table_is_refused) {
   const auto refused = [](Setting setting) {
     Outer outer;

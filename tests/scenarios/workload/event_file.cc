@@ -232,6 +232,12 @@ TEST(EventFile, a_time_far_from_the_others_is_reported_with_its_line) {
       << file.problems();
 }
 
+TEST(EventFile, a_dump_written_partition_by_partition_is_reported_as_unsorted) {
+  std::string text = "key,time\n";
+  for (int i = 0; i < 30; ++i) text += fmt::format("{},{}\n", i / 10, i % 10);
+  EXPECT_TRUE(EventFile(text, ".csv").problems().starts_with(": the file is not in time order: 14 of 30 events"));
+}
+
 TEST(EventFile, a_long_replay_is_announced_and_one_over_the_limit_is_refused) {
   EventFile month("key,time\na,2024-01-01\na,2024-01-31\n", ".csv");
   EXPECT_TRUE(month.read().workload.has_value());
