@@ -26,7 +26,7 @@ using scenarios::tuning::Unit;
 
 constexpr size_t kTuningColumns = 100;
 /// Columns that give way until the table fits, the first ones first.
-constexpr std::string_view kOptionalColumns[] = {"overhead", "downtime", "latency p99"};
+constexpr std::string_view kOptionalColumns[] = {"overhead", "downtime", "latency p99", "recovery p50 / max"};
 /// Columns that only the verbose table has.
 constexpr std::string_view kVerboseColumns[] = {"rework", "checkpoint", "simulations"};
 

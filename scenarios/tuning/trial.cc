@@ -8,6 +8,7 @@
 #include "engine/job/plan.h"
 #include "engine/operators/registry.h"
 #include "scenarios/run/trace/result_clock.h"
+#include "scenarios/suite/expense.h"
 #include "scenarios/text/roster.h"
 
 namespace wavetank::scenarios::tuning {
@@ -41,14 +42,16 @@ Scenario endless(Scenario scenario, double load, double window_phase) {
 }
 
 double sustained_rate(const Scenario& scenario) {
-  double rate = 0;
-  for (const engine::TopicPlan& topic : engine::make_plan(scenario.job).topics) {
-    if (!topic.input) continue;
-    const WorkloadSpec& workload = workload_of(scenario, topic.vertex);
-    const uint32_t active = topic.partitions - std::min(workload.silent.partitions, topic.partitions);
-    rate += static_cast<double>(workload.rate.per_hour) / 3600 * (static_cast<double>(active) / topic.partitions);
+  double silent_rate = 0;
+  for (const engine::VertexSpec& vertex : scenario.job.vertices) {
+    const WorkloadSpec& workload = workload_of(scenario, vertex.name);
+    if (vertex.kind != engine::VertexKind::kSource || workload.silent.partitions == 0) continue;
+    const engine::Plan plan = engine::make_plan(scenario.job);
+    const uint32_t partitions = std::ranges::find(plan.topics, vertex.name, &engine::TopicPlan::vertex)->partitions;
+    silent_rate += static_cast<double>(workload.rate.per_hour) / 3600 *
+                   std::min(workload.silent.partitions, partitions) / partitions;
   }
-  return std::max(rate / std::max<double>(scenario.engine.weight.record, 1), 1e-9);
+  return std::max(offered_rate(scenario) - silent_rate / std::max<double>(scenario.engine.weight.record, 1), 1e-9);
 }
 
 Duration longest_window(const Scenario& scenario) {

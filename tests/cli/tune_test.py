@@ -57,7 +57,9 @@ class Tune(unittest.TestCase):
 
     def wavetank(self, *arguments):
         environment = {**os.environ, "SOURCE_DATE_EPOCH": "1772373900"}
-        return subprocess.run([BINARY, *arguments], cwd=self.folder, env=environment, capture_output=True, text=True)
+        return subprocess.run(
+            [BINARY, *arguments], cwd=self.folder, env=environment, capture_output=True, text=True, check=False
+        )
 
     def tune(self, job, *parameters, runs=60, settings=(), options=(), jobs="1"):
         """The finished process and the JSON that it wrote."""
@@ -121,8 +123,12 @@ class Tune(unittest.TestCase):
         self.assertIn("never resets", tuning["candidates"][2]["trouble"])
 
     def test_pauses_make_a_short_heartbeat_timeout_lose(self):
-        settings = ["engine.heartbeat.interval=1s", "failures.kinds.power_off=100%", "failures.restart_after=1min",
-                    "cluster.workers.count=3"]
+        settings = [
+            "engine.heartbeat.interval=1s",
+            "failures.kinds.power_off=100%",
+            "failures.restart_after=1min",
+            "cluster.workers.count=3",
+        ]
         options = ["--objective", "recovery_time.mean"]
         parameter = "engine.heartbeat.timeout=2s,20s"
         _, tuning = self.tune(FLINK_JOB, parameter, settings=settings, options=options)
@@ -130,7 +136,9 @@ class Tune(unittest.TestCase):
         self.assertEqual(self.chosen(tuning), long)
         self.assertGreater(metric(short, "pause_failovers_per_year"), 1000)
         self.assertGreater(metric(short, "capacity_lost"), metric(long, "capacity_lost"))
-        done, tuning = self.tune(FLINK_JOB, parameter, settings=[*settings, "failures.pauses.every=0s"], options=options)
+        done, tuning = self.tune(
+            FLINK_JOB, parameter, settings=[*settings, "failures.pauses.every=0s"], options=options
+        )
         self.assertEqual(self.chosen(tuning)["values"], ["2s"])
         self.assertNotIn("To search further", done.stdout)
 
@@ -165,8 +173,12 @@ class Tune(unittest.TestCase):
         self.assertAlmostEqual(metric(self.chosen(tuning), "utilisation"), 0.2, delta=0.03)
 
     def test_sizing_has_no_negative_loss_and_no_empty_recoveries(self):
-        settings = ["job.sources.events.partitions=4", "job.sources.events.parallelism=1", "engine.costs.per_record=100ms",
-                    "cluster.workers.count=4"]
+        settings = [
+            "job.sources.events.partitions=4",
+            "job.sources.events.parallelism=1",
+            "engine.costs.per_record=100ms",
+            "cluster.workers.count=4",
+        ]
         done, tuning = self.tune(FLINK_JOB, "job.sources.events.parallelism=1,4", runs=54, settings=settings)
         narrow, wide = tuning["candidates"]
         for candidate in (narrow, wide):

@@ -99,7 +99,12 @@ def cases(version: Version) -> list[Case]:
                 "engine.restart.attempts": "50",
                 "engine.restart.within": "5min",
             },
-            {"strategy": "FailureRate", "backoffTimeMS": 8000, "maxFailuresPerInterval": 50, "failuresIntervalMS": 300_000},
+            {
+                "strategy": "FailureRate",
+                "backoffTimeMS": 8000,
+                "maxFailuresPerInterval": 50,
+                "failuresIntervalMS": 300_000,
+            },
         ),
     ]
     if version >= (1, 13):
@@ -178,7 +183,11 @@ def effective(path: str, version: Version, lines: list[str]) -> dict[str, str]:
 def differences(expected: dict[str, object], values: dict[str, str]) -> list[str]:
     if "refused" in values:
         return ["Flink did not run the job:\n" + values["refused"]]
-    return [f"{key}: expected {want}, got {values.get(key)}" for key, want in expected.items() if values.get(key) != str(want)]
+    return [
+        f"{key}: expected {want}, got {values.get(key)}"
+        for key, want in expected.items()
+        if values.get(key) != str(want)
+    ]
 
 
 def check_version(wavetank: str, work: Path, flink: str) -> bool:

@@ -148,7 +148,7 @@ TEST(TuneFigures, are_written_as_people_write_them) {
   EXPECT_EQ(in_words(Unit::kBytes, 40), "40 B");
   EXPECT_EQ(in_words(Unit::kSeconds, 86'400), "24.0 h");
   EXPECT_EQ(in_words(Unit::kSeconds, 0), "0 s");
-  EXPECT_EQ(in_words(Unit::kMinutesPerYear, 2073), "34.5 h a year");
+  EXPECT_EQ(in_words(Unit::kMinutesPerYear, 2073), "34.5 h per year");
   EXPECT_EQ(in_words(Unit::kShare, Estimate{0.021, 0.0192, 0.0231, true, 32}, "–"), "2.10 % (1.92–2.31)");
   EXPECT_EQ(in_words(Unit::kShare, Estimate{0.021, 0.0192, 0.0231, true, 32}, " to "), "2.10 % (1.92 to 2.31 %)");
   EXPECT_EQ(in_words(Unit::kSeconds, Estimate{1.2, 0.95, 1.4, true, 32}, " to "), "1.20 s (950 ms to 1.40 s)");
