@@ -34,28 +34,23 @@ constexpr CheckpointMode kCheckpointModes[] = {
     {"checkpoints_after_tasks_finish", "true", "checkpoints that stop when a task finishes"},
 };
 
-/// Fields that are imported, or that only refine a mode of the table above.
-const std::set<std::string> kAccountedCheckpointFields = {"interval",
-                                                          "timeout",
-                                                          "min_pause",
-                                                          "tolerable_failed_checkpoints",
-                                                          "aligned_checkpoint_timeout",
-                                                          "changelog_storage",
-                                                          "changelog_periodic_materialization_interval"};
+/// Fields that are handled separately, or that only refine a mode of the table above.
+const std::set<std::string> kAccountedCheckpointFields = {
+    "interval",          "timeout",
+    "min_pause",         "tolerable_failed_checkpoints",
+    "externalization",   "aligned_checkpoint_timeout",
+    "changelog_storage", "changelog_periodic_materialization_interval"};
 
 void name_checkpoint_modes(const Json& config, Choices& choices) {
-  for (const std::string& field : config.fields()) {
-    const auto* mode = std::ranges::find(kCheckpointModes, field, &CheckpointMode::field);
-    const std::string value = config[field].literal();
-    if (mode != std::end(kCheckpointModes)) {
-      if (lower_case(value) != lower_case(mode->simulated) && !config[field].is_null())
-        choices.not_simulated(replaced(std::string(mode->phrase), "{}", escape::excerpt(value)));
-    } else if (field == "externalization") {
-      if (config[field]["enabled"].literal() == "true") choices.not_simulated("externalized checkpoints");
-    } else if (!kAccountedCheckpointFields.contains(field)) {
+  for (const CheckpointMode& mode : kCheckpointModes)
+    if (const Json value = config[mode.field];
+        !value.is_null() && lower_case(value.literal()) != lower_case(mode.simulated))
+      choices.not_simulated(replaced(std::string(mode.phrase), "{}", escape::excerpt(value.literal())));
+  if (config["externalization"]["enabled"].literal() == "true") choices.not_simulated("externalized checkpoints");
+  for (const std::string& field : config.fields())
+    if (std::ranges::count(kCheckpointModes, field, &CheckpointMode::field) == 0 &&
+        !kAccountedCheckpointFields.contains(field))
       choices.not_simulated("the checkpoint setting " + escape::excerpt(field));
-    }
-  }
   // The response has the values that are in effect for this job.
   const std::pair<const char*, const char*> kReported[] = {
       {"mode", "execution.checkpointing.mode"},

@@ -88,7 +88,9 @@ bool state_size_is_partial(const FlinkJob& job);
 void choose_restart(const FlinkJob& job, Choices& choices);
 /// The profile, heartbeats, slots and high availability.
 void choose_runtime(const FlinkJob& job, Choices& choices);
-/// Names every option and mode that no other step has accounted for. Called last.
+/// Names the modes of the cluster that are not simulated, such as the adaptive scheduler.
+void name_modes(Choices& choices);
+/// Names every option that no other step has accounted for. Called last.
 void name_remaining_settings(const FlinkJob& job, Choices& choices);
 
 }  // namespace wavetank::flink

@@ -21,6 +21,15 @@ constexpr Duration kLongestAttempt = 600_s;
 /// A shorter time in SCHEDULED is ordinary scheduling, not a wait for a TaskManager.
 constexpr Duration kWaitForWorker = 2_s;
 
+/// A whole number of the largest unit of which there are at least ten.
+Duration coarse(Duration time) {
+  for (const Duration unit : {1440_min, 60_min, 1_min, 1_s})
+    if (time >= unit * 10) return (time + unit / 2) / unit * unit;
+  return rounded(time);
+}
+
+std::string coarse_text(Duration time) { return time < 600_s ? for_people(time) : format_option(coarse(time)); }
+
 /// The longest restart delay after so many earlier restarts.
 Duration restart_delay(const Choices& choices, int earlier) {
   const Duration initial = choices.value_of("engine.restart.initial", 1_s);
@@ -58,26 +67,24 @@ void choose_mtbf(const FlinkJob& job, const std::vector<int64_t>& times, Choices
   if (times.empty()) {
     const bool reported = std::ranges::find(job.missing, "/jobs/ID/exceptions") == job.missing.end();
     return choices.choose(key, "7d", Basis::kGuessed,
-                          reported ? "/exceptions: no failure in " + for_people(job.age) : "/exceptions is missing");
+                          reported ? "/exceptions: no failure in " + coarse_text(job.age) : "/exceptions is missing");
   }
   const auto failures = static_cast<int64_t>(times.size());
   const auto choose = [&](Duration mtbf, Basis basis, const std::string& from) {
-    // Three digits of the largest unit that fits.
-    const Duration unit = mtbf >= 1440_min ? 1440_min : mtbf >= 60_min ? 60_min : 1_s;
-    const double count = rounded(in_seconds(std::max(mtbf, 1_s)) / in_seconds(unit));
-    choices.choose(key, format_option(std::llround(count * in_seconds(unit) * 10) * 100_ms), basis, from);
+    choices.choose(key, format_option(coarse(std::max(mtbf, 1_s))), basis, from);
   };
   const std::string apart =
-      failures > 1 ? fmt::format(", {} apart", for_people((times.back() - times.front()) / (failures - 1) * 1_ms)) : "";
+      failures > 1 ? fmt::format(", {} apart", coarse_text((times.back() - times.front()) / (failures - 1) * 1_ms))
+                   : "";
   // Flink drops the oldest entries of a full history without setting `truncated`.
   if (!job.exceptions_truncated && static_cast<double>(job.exceptions.size()) < kept)
     return choose(job.age / failures, Basis::kDerived,
                   fmt::format("/exceptions: {} failure{} in {}{}", failures, failures == 1 ? "" : "s",
-                              for_people(job.age), apart));
+                              coarse_text(job.age), apart));
   const Duration span = (std::max(job.now_ms, job.exceptions.back().at_ms) - times.front()) * 1_ms;
   if (failures == 1)
     return choices.choose(key, "7d", Basis::kGuessed,
-                          fmt::format("/exceptions keeps only the last failure, {} ago", for_people(span)));
+                          fmt::format("/exceptions keeps only the last failure, {} ago", coarse_text(span)));
   choose(span / (failures - 1), Basis::kDerived,
          fmt::format("/exceptions is full: the last {} failures{}", failures, apart));
 }

@@ -115,7 +115,7 @@ void read_vertices(const Json& response, const Json& plan, const Json& earlier, 
   for (const Json& entry : response["vertices"].items()) {
     FlinkVertex vertex{.id = entry["id"].text()};
     if (std::ranges::find(job.vertices, vertex.id, &FlinkVertex::id) != job.vertices.end()) continue;
-    const std::string name = without_entities(entry["name"].text());
+    const std::string name = entry["name"].text().empty() ? vertex.id : without_entities(entry["name"].text());
     vertex.name = escape::excerpt(name, kLongestName);
     vertex.operators = operators_of(escape::terminal(name), nodes[vertex.id]["description"].text());
     vertex.parallelism = std::max(1u, small_count(entry["parallelism"]));

@@ -88,9 +88,13 @@ Loads from_totals(const FlinkJob& job) {
   for (const FlinkVertex& vertex : job.vertices) {
     const double seconds = counted_seconds(job, vertex);
     if (!vertex.counters.complete || seconds <= 0) return {};
-    loads.push_back(load_in(vertex.counters, seconds, vertex.parallelism));
+    // A task that took longer to start has processed the same records in less time. Its steady load is lower.
+    const double of_source = counted_seconds(job, job.vertices.front());
+    const double span = of_source > seconds && of_source < seconds + kMeterSeconds ? of_source : seconds;
+    loads.push_back(load_in(vertex.counters, span, vertex.parallelism));
     if (meters_are_full(job)) continue;
-    if (const std::optional<double> busy = busy_without_start(vertex, seconds)) loads.back().busy = busy;
+    if (const std::optional<double> busy = busy_without_start(vertex, seconds))
+      loads.back().busy = *busy * seconds / span;
   }
   return loads;
 }

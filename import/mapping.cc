@@ -48,6 +48,8 @@ class Mapper {
     sources_ = std::move(*sources);
     rate_ = total_rate(sources_, &SourceRate::rate);
     rate_factor_ = rate_ / total_rate(sources_, &SourceRate::measured);
+    // A run prints only the first omissions, so those that matter most come first.
+    name_modes(choices_);
     choose_checkpoints(job_, size_.tasks_as_one, choices_);
     graph_ = map_graph(job_, load_, sources_, size_.tasks_as_one, choices_);
     choose_workers();

@@ -50,18 +50,6 @@ bool in_family(std::string_view key, std::string_view pattern) {
   return key.ends_with("." + last) || key.ends_with("-" + last);
 }
 
-void name_modes(Choices& choices) {
-  for (const ModeOption& mode : kModeOptions) {
-    const auto set = choices.options().take(mode.name);
-    if (!set) continue;
-    const std::string value = escape::excerpt(lower_case(set->value));
-    // "ng" is the earlier name of the default scheduler.
-    if (value == mode.simulated || value == "ng") continue;
-    const std::string feature = mode.simulated == "default" ? fmt::format("the {} scheduler", value) : mode.feature;
-    choices.not_simulated(fmt::format("{} ({}: {})", feature, set->key, value));
-  }
-}
-
 /// One all-to-all exchange makes a connected job a single failover region.
 void name_region_failover(const FlinkJob& job, Choices& choices) {
   const auto strategy = choices.options().take("jobmanager.execution.failover-strategy");
@@ -107,13 +95,24 @@ void name_other_options(Choices& choices) {
 
 }  // namespace
 
+void name_modes(Choices& choices) {
+  for (const ModeOption& mode : kModeOptions) {
+    const auto set = choices.options().take(mode.name);
+    if (!set) continue;
+    const std::string value = escape::excerpt(lower_case(set->value));
+    // "ng" is the earlier name of the default scheduler.
+    if (value == mode.simulated || value == "ng") continue;
+    const std::string feature = mode.simulated == "default" ? fmt::format("the {} scheduler", value) : mode.feature;
+    choices.not_simulated(fmt::format("{} ({}: {})", feature, set->key, value));
+  }
+}
+
 void name_remaining_settings(const FlinkJob& job, Choices& choices) {
-  name_modes(choices);
   name_region_failover(job, choices);
   name_execution_config(job, choices);
   choices.not_simulated(
-      "settings that Flink does not report: the sinks' delivery guarantee and transaction timeout, watermark "
-      "strategies, and other options set in the job");
+      "settings that Flink does not report: the connectors' guarantees and transaction timeout, watermark strategies, "
+      "and other options set in the job");
   // /taskmanagers and the job graph have the values that are in effect.
   for (const char* name : {"taskmanager.numberOfTaskSlots", "parallelism.default"}) choices.options().take(name);
   name_other_options(choices);

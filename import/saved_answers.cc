@@ -47,7 +47,7 @@ std::string recognised_request(const Json& response, const std::string& file_nam
   if (has("counts") && has("latest")) return some_job + "/checkpoints";
   if (has("tasks") && has("trigger_timestamp"))
     return fmt::format("{}/checkpoints/details/{}", some_job, response["id"].count());
-  if (has("subtasks") && has("summary")) return vertex_request(response, file_name);
+  if (has("summary") && has("num_subtasks")) return vertex_request(response, file_name);
   if (has("execution-config")) return some_job + "/config";
   if (has("exceptionHistory") || has("all-exceptions")) return some_job + "/exceptions";
   if (has("subtasks") && has("now") && has("id")) return some_job + "/vertices/" + response["id"].text();

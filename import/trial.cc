@@ -1,4 +1,4 @@
-// What runs of the scenario say, before anybody believes them.
+// Trial runs of an imported scenario, compared with the real job.
 #include "import/trial.h"
 
 #include <fmt/format.h>
@@ -39,18 +39,14 @@ Comparison compared(std::string what, std::optional<Duration> simulated, std::op
 }
 
 Comparison compared_restart(const FlinkJob& job, const Mapping& mapping, const Trial& trial) {
-  if (mapping.restart) {
-    const std::optional<Duration> restart =
-        trial.restart ? std::optional(*trial.restart + trial.waiting.value_or(0_s)) : std::nullopt;
-    return compared("restart after a failure", restart, mapping.restart,
+  if (mapping.restart)
+    return compared("restart after a failure", trial.restart, mapping.restart,
                     "see engine.startup and failures.restart_after", "restart");
-  }
-  // A job that has never failed has started once. That is no measurement of a restart, so `tune` does not get it.
-  std::optional<Duration> starting;
-  for (const FlinkVertex& vertex : job.vertices) starting = std::max(starting, vertex.starting);
-  if (starting) *starting += mapping.scenario.engine.restart.initial;
-  Comparison row = compared("restart after a failure", trial.restart, starting,
-                            "an estimate: the job's first start plus the restart delay; see engine.startup", "");
+  // A job that has never failed has only started once. That is no restart, so `tune` does not get it.
+  std::optional<Duration> real;
+  for (const FlinkVertex& vertex : job.vertices) real = std::max(real, vertex.starting);
+  const Duration simulated = mapping.scenario.engine.startup.first_tasks + trial.restore.value_or(0_s);
+  Comparison row = compared("task start-up", simulated, real, "see engine.startup.first_tasks", "");
   row.measured.clear();
   return row;
 }
@@ -113,7 +109,7 @@ Trial try_out(const scenarios::Scenario& scenario, uint64_t seeds, uint32_t jobs
   std::vector<Duration> durations;
   std::vector<uint64_t> sizes;
   std::vector<Duration> restarts;
-  std::vector<Duration> waits;
+  std::vector<Duration> restores;
   std::vector<Duration> recoveries;
   bool caught_up = true;
   for (const scenarios::RunResult& run : suite.runs) {
@@ -129,10 +125,11 @@ Trial try_out(const scenarios::Scenario& scenario, uint64_t seeds, uint32_t jobs
       }
     for (const faults::Episode& episode : run.episodes) {
       const faults::RecoveryPhases& phases = episode.phases;
-      restarts.push_back(phases.detect + phases.restart + phases.restore);
-      waits.push_back(phases.wait_for_slots);
-      recoveries.push_back(episode.total());
       caught_up = caught_up && !episode.censored;
+      if (episode.censored) continue;
+      restarts.push_back(phases.detect + phases.restart + phases.wait_for_slots + phases.restore);
+      restores.push_back(phases.restore);
+      recoveries.push_back(episode.total());
     }
     if (run.outcome != scenarios::Outcome::kHeld && trial.trouble.empty()) {
       const std::vector<std::string> violated = scenarios::violated_by(run);
@@ -144,7 +141,7 @@ Trial try_out(const scenarios::Scenario& scenario, uint64_t seeds, uint32_t jobs
   // How full a window is when a barrier comes is chance.
   if (!sizes.empty()) trial.state_bytes = std::accumulate(sizes.begin(), sizes.end(), uint64_t{0}) / sizes.size();
   trial.restart = median(restarts);
-  trial.waiting = median(waits);
+  trial.restore = median(restores);
   if (caught_up) trial.recovery = median(recoveries);
   if (!caught_up && trial.trouble.empty()) trial.trouble = "the job did not catch up before its input ended";
   return trial;

@@ -13,8 +13,8 @@ namespace wavetank::flink {
 struct Trial {
   std::optional<Duration> checkpoint;  ///< how long one takes while nothing is to recover from
   uint64_t state_bytes = 0;            ///< that it holds, as weighted
-  std::optional<Duration> restart;     ///< from the failure until the job ran again, without waiting for a machine
-  std::optional<Duration> waiting;     ///< for slots, in addition to that
+  std::optional<Duration> restart;     ///< from the failure until the job was running again
+  std::optional<Duration> restore;     ///< the part of that in which tasks read their state
   std::optional<Duration> recovery;    ///< until it had caught up; empty if a run did not
   std::string trouble;                 ///< why a run did not hold; "" : all did
 };

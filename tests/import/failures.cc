@@ -1,4 +1,6 @@
 // Failures and restart times from the exception history.
+#include "import/failures.h"
+
 #include "tests/import/fixture.h"
 
 namespace wavetank::flink {
@@ -33,7 +35,16 @@ TEST(Failures, of_a_full_history_follow_from_the_span_of_its_entries) {
   TestJob job = job_with_exceptions(90 * kDay + 60, seconds);
   EXPECT_EQ(job.imported({"workload.rate=1/s"}).scenario.failures.mtbf, kDay * 1_s);
   job.options["web.exception-history-size"] = "100";
-  EXPECT_EQ(job.imported({"workload.rate=1/s"}).scenario.failures.mtbf, 45 * kDay / 2 * 1_s);
+  EXPECT_EQ(job.imported({"workload.rate=1/s"}).scenario.failures.mtbf, 23 * kDay * 1_s);
+}
+
+TEST(Failures, include_the_attempts_that_waited_for_slots_in_vain) {
+  const FlinkJob job{.age = 3600_s,
+                     .exceptions = {{100'000, "RemoteTransportException"}, {401'000, "NoResourceAvailableException"}},
+                     .all_running_ms = 420'000};
+  Choices choices(job, {});
+  EXPECT_EQ(choose_failures(job, choices), 320_s);
+  EXPECT_EQ(choices.value_of("failures.mtbf", 0_s), 3600_s);
 }
 
 }  // namespace

@@ -1,4 +1,7 @@
 // Rates and busy times: measured where Flink has them, and asked for where it does not.
+#include "import/load.h"
+
+#include "import/source_rates.h"
 #include "scenarios/text/utilisation.h"
 #include "tests/import/fixture.h"
 
@@ -88,6 +91,25 @@ TEST(Load, of_a_job_that_is_catching_up_gives_the_cost_but_not_the_rate) {
   job.meters(1, {{"numRecordsInPerSecond", 600}, {"idleTimeMsPerSecond", 100}});
   EXPECT_TRUE(contains(job.refusal(), "numRecordsInPerSecond includes the backlog"));
   EXPECT_EQ(scenarios::utilisation_of(job.imported({"workload.rate=1k/s"}).scenario).percent(), 50u);
+}
+
+TEST(Load, of_a_task_that_started_late_is_spread_over_the_time_of_the_source) {
+  FlinkJob job{.state = "RUNNING", .age = 40_s};
+  job.vertices = {{.operators = {{}}, .counters = {.records_out = 4000, .busy = 4_s, .waiting = 36_s}, .running = 40_s},
+                  {.inputs = {{}}, .counters = {.records_in = 4000, .busy = 20_s, .waiting = 10_s}, .running = 30_s}};
+  const VertexLoad late = measure_load(job).vertices.at(1);
+  EXPECT_EQ(late.in, 100);
+  EXPECT_EQ(late.busy, 0.5);
+}
+
+TEST(SourceRates, keep_an_idle_source_from_stalling_the_watermark_and_say_so) {
+  const FlinkJob job{.vertices = {{.operators = {{"Source: orders"}}}, {.operators = {{"Source: rules"}}}}};
+  Choices choices(job, {});
+  const auto rates = choose_source_rates(job, {.vertices = {{.in = 2000}, {.in = 0}}}, choices);
+  ASSERT_TRUE(rates);
+  EXPECT_EQ(rates->at(0).rate, 2000);
+  EXPECT_EQ(rates->at(1).rate, 10);
+  EXPECT_TRUE(contains(choices.omissions().at(0), "the nearly idle source 'rules'"));
 }
 
 }  // namespace

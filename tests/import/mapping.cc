@@ -1,4 +1,7 @@
 // From responses to a scenario: a recorded job of Flink 2.0.2, and small jobs with one feature each.
+#include "import/cluster.h"
+#include "import/graph_omissions.h"
+#include "import/job_graph.h"
 #include "scenarios/text/state_size.h"
 #include "scenarios/text/utilisation.h"
 #include "tests/import/fixture.h"
@@ -134,6 +137,37 @@ TEST(Mapping, folds_a_large_job_and_keeps_its_selectivity) {
 TEST(Mapping, refuses_a_batch_job) {
   const TestJob job{.fields = R"("duration": 1000, "job-type": "BATCH")"};
   EXPECT_TRUE(contains(job.refusal(), "is a batch job"));
+}
+
+TEST(Cluster, of_a_large_job_is_folded_into_a_few_workers) {
+  FlinkJob job{.vertices = {{.parallelism = 64}}};
+  job.workers.assign(16, {.slots = 4, .runs_this_job = true});
+  job.workers.insert(job.workers.end(), 3, {.slots = 4, .free_slots = 4});
+  const ClusterSize size = size_of_cluster(job);
+  EXPECT_EQ(size.workers, 8u);
+  EXPECT_EQ(size.spare, 1u);
+  EXPECT_EQ(size.tasks_as_one, 8);
+}
+
+TEST(JobGraph, gives_a_task_that_costs_three_times_as_much_three_operators) {
+  const FlinkJob job = read_job(job_with_window("Window(TumblingEventTimeWindows(1000))").answers(), "ab").value();
+  Choices choices(job, {});
+  const JobLoad load{.vertices = {{100, 100, 0.2}, {100, 0, 0.6}}};
+  const JobGraph graph = map_graph(job, load, {{0, "in", 100, 100}}, 1, choices);
+  ASSERT_EQ(graph.tasks.size(), 2u);
+  EXPECT_EQ(graph.tasks[0].operators, 1u);
+  EXPECT_EQ(graph.tasks[1].operators, 3u);
+}
+
+TEST(GraphOmissions, name_a_broadcast_and_a_repeated_edge) {
+  const FlinkJob job{
+      .vertices = {{.id = "a", .operators = {{"a"}}},
+                   {.operators = {{"b"}}, .parallelism = 2, .inputs = {{"a", "BROADCAST"}}, .edges = 2}}};
+  Choices choices(job, {});
+  name_edges(job, job.vertices[1], {}, choices);
+  EXPECT_EQ(choices.omissions(),
+            (std::vector<std::string>{"a repeated or cyclic input of 'b'",
+                                      "the BROADCAST exchange from 'a' to 'b' (simulated as REBALANCE)"}));
 }
 
 }  // namespace

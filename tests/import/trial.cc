@@ -28,13 +28,15 @@ TEST(Trial, marks_what_differs_by_more_than_a_quarter) {
   EXPECT_EQ(row_named(rows, "restart after a failure").measured, "restart=20000ms");
 }
 
-TEST(Trial, takes_the_start_of_a_job_that_never_failed_for_a_restart) {
+TEST(Trial, compares_only_the_start_of_a_job_that_never_failed) {
   FlinkJob job;
   job.vertices.push_back({.starting = 4_s});
   Mapping mapping;
-  mapping.scenario.engine.restart.initial = 1_s;
-  EXPECT_EQ(row_named(compare(job, mapping, {}), "restart after a failure").reported, "5.00 s");
-  EXPECT_EQ(row_named(compare(job, mapping, {}), "restart after a failure").measured, "");
+  mapping.scenario.engine.startup.first_tasks = 3_s;
+  const Comparison row = row_named(compare(job, mapping, {.restart = 50_s, .restore = 500_ms}), "task start-up");
+  EXPECT_EQ(row.simulated, "3.50 s");
+  EXPECT_EQ(row.reported, "4.00 s");
+  EXPECT_EQ(row.measured, "");
 }
 
 TEST(Trial, with_another_weight_stands_for_the_same_job) {
