@@ -15,7 +15,9 @@ namespace {
 constexpr uint32_t kMostTasks = 8;     ///< of an operator
 constexpr double kMostChannels = 160;  ///< they grow with the square of the parallelism
 constexpr uint32_t kMostSpare = 8;
-constexpr double kBusyCores = 0.8;  ///< tasks that are busy for a larger share of the cores may also be blocked
+/// Tasks that are busy for a larger share of the cores are taken to be partly blocked: with and without a CPU load.
+constexpr double kBusyCores = 0.8;
+constexpr double kBusyCoresUnconfirmed = 0.7;
 
 void choose_cores(const FlinkJob& job, const ClusterSize& size, const WorkerDemand& demand, Choices& choices) {
   const std::string key = "cluster.workers.cores";
@@ -25,12 +27,13 @@ void choose_cores(const FlinkJob& job, const ClusterSize& size, const WorkerDema
     return choices.choose(key, one_each, Basis::kDerived,
                           fmt::format("one per task: they are busy for {:.1f} s per second but use {:.1f} s of CPU",
                                       demand.busy_cores, *job.cpu_load * size.cores));
-  if (demand.busy_cores > kBusyCores * size.cores && !choices.given(key)) {
+  if (demand.busy_cores > (job.cpu_load ? kBusyCores : kBusyCoresUnconfirmed) * size.cores && !choices.given(key)) {
     choices.not_simulated(
         fmt::format("contention for the {} cores of a TaskManager (each task has its own)", size.cores));
-    return choices.choose(key, one_each, Basis::kGuessed,
-                          fmt::format("one per task: busy for {:.1f} s per second on {} cores, so partly blocked",
-                                      demand.busy_cores, size.cores));
+    return choices.choose(
+        key, one_each, Basis::kGuessed,
+        fmt::format("one per task: busy for {:.1f} s per second on {} cores, so probably partly blocked",
+                    demand.busy_cores, size.cores));
   }
   const double cores = static_cast<double>(size.cores) * size.real_workers / (size.tasks_as_one * size.workers);
   choices.choose(key, std::to_string(std::max(1l, std::lround(cores))),

@@ -67,9 +67,10 @@ class Mapper {
     name_remaining_settings(job_, choices_);
     Result<scenarios::Scenario> scenario = build();
     if (!scenario) return tl::unexpected(scenario.error());
-    Mapping mapping{std::move(*scenario), graph_.vertices, choices_.all(), choices_.remarks(), {}, restart};
+    Mapping mapping{std::move(*scenario), graph_.vertices, choices_.all(), choices_.remarks(), {}, {}, restart};
     if (graph_.utilisation > 0 && load_.doubt.empty() && std::abs(rate_factor_ - 1) < 0.1)
       mapping.utilisation = graph_.utilisation;
+    if (mapping.utilisation && size_.cores > 0) mapping.core_utilisation = busy_cores_ / size_.cores;
     return mapping;
   }
 
@@ -81,6 +82,7 @@ class Mapper {
       demand.busy_cores += load_.vertices[i].busy.value_or(0) * job_.vertices[i].parallelism / size_.real_workers;
       key_groups = std::max(key_groups, job_.vertices[i].max_parallelism);
     }
+    busy_cores_ = demand.busy_cores;
     choose_cluster(job_, size_, demand, choices_);
     if (key_groups >= size_.tasks && size_.tasks_as_one == 1 && key_groups != engine::key_groups(graph_.job))
       choices_.choose("job.max_parallelism", std::to_string(key_groups), Basis::kRead, "/jobs/ID: maxParallelism");
@@ -243,6 +245,7 @@ class Mapper {
   Choices choices_;
   std::vector<SourceRate> sources_;
   JobGraph graph_;
+  double busy_cores_ = 0;   ///< of a real worker
   double rate_ = 0;         ///< records per second of all sources together
   double rate_factor_ = 1;  ///< that rate as a multiple of the one at which the load was measured
 };

@@ -12,12 +12,13 @@
 namespace wavetank::flink {
 
 struct Mapping {
-  scenarios::Scenario scenario;          ///< its `not_simulated` lists everything that it leaves out
-  std::vector<ImportedVertex> vertices;  ///< one for each vertex of the real job
-  std::vector<Choice> choices;           ///< one for each setting, including those of the command line
-  std::vector<std::string> remarks;      ///< sentences for the user
-  std::optional<double> utilisation;     ///< of the busiest real tasks, if it was measured at the scenario's rate
-  std::optional<Duration> restart;       ///< from the real job's last failure until all its tasks were running
+  scenarios::Scenario scenario;            ///< its `not_simulated` lists everything that it leaves out
+  std::vector<ImportedVertex> vertices;    ///< one for each vertex of the real job
+  std::vector<Choice> choices;             ///< one for each setting, including those of the command line
+  std::vector<std::string> remarks;        ///< sentences for the user
+  std::optional<double> utilisation;       ///< of the busiest real tasks, if it was measured at the scenario's rate
+  std::optional<double> core_utilisation;  ///< the same of a real worker's cores, if their number is known
+  std::optional<Duration> restart;         ///< from the real job's last failure until all its tasks were running
 };
 
 /// The scenario for `job`. `settings` ("KEY=VALUE", as for --set) override what the responses say. Fails if the rate of

@@ -31,7 +31,9 @@ std::string without_user_info(std::string_view text) {
       const size_t from = out.size() - std::min(out.size(), kLongestWord);
       const size_t word = from + (std::string_view(out).substr(from).find_last_of(" \t\n") + 1);
       const size_t scheme = out.find("://", word);
-      if (scheme != std::string::npos || out.find(':', word) != std::string::npos)
+      // A password may itself contain an `@`.
+      const bool continued = out.compare(word, kRedacted.size(), kRedacted) == 0;
+      if (continued || out.find(':', word) != std::string::npos)
         out.replace(scheme != std::string::npos ? scheme + 3 : word, std::string::npos, kRedacted);
     }
     out += c;

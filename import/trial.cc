@@ -63,15 +63,14 @@ Comparison compared_state(const FlinkJob& job, const Mapping& mapping, const Tri
   return row;
 }
 
-Comparison compared_load(const Mapping& mapping) {
-  const scenarios::Utilisation load = scenarios::utilisation_of(mapping.scenario);
-  Comparison row{.what = "utilisation", .simulated = fmt::format("{} % busy", load.percent())};
-  if (!mapping.utilisation) return row;
-  const long percent = std::lround(100 * *mapping.utilisation);
+Comparison compared_load(std::string what, double simulated, std::optional<double> real, std::string reason) {
+  Comparison row{.what = std::move(what), .simulated = fmt::format("{} % busy", std::lround(100 * simulated))};
+  if (!real) return row;
+  const long percent = std::lround(100 * *real);
   row.reported = fmt::format("{} % busy", percent);
-  row.differs = far_apart(load.share(), *mapping.utilisation);
-  row.reason = load.limited_by_cores() ? "see cluster.workers.cores" : "see engine.costs.per_record";
-  if (percent > 0) row.measured = fmt::format("utilisation={}%", percent);
+  row.differs = far_apart(simulated, *real);
+  row.reason = std::move(reason);
+  if (percent > 0 && percent <= 100) row.measured = fmt::format("utilisation={}%", percent);
   return row;
 }
 
@@ -158,7 +157,14 @@ std::vector<Comparison> compare(const FlinkJob& job, const Mapping& mapping, con
                mapping.scenario.cluster.store_disk.write ? "see cluster.store_disk.write" : "see cluster.disk.latency",
                "checkpoint_duration"));
   rows.push_back(compared_state(job, mapping, trial));
-  rows.push_back(compared_load(mapping));
+  const scenarios::Utilisation load = scenarios::utilisation_of(mapping.scenario);
+  rows.push_back(compared_load("busiest tasks", load.task, mapping.utilisation, "see engine.costs.per_record"));
+  if (load.limited_by_cores()) {
+    // `validate` and `tune` report whichever of the two limits the job.
+    rows.back().measured.clear();
+    rows.push_back(
+        compared_load("cores of a worker", load.worker, mapping.core_utilisation, "see cluster.workers.cores"));
+  }
   rows.push_back(compared_restart(job, mapping, trial));
   return rows;
 }

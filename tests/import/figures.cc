@@ -34,6 +34,18 @@ TEST(Utilisation, counts_the_tasks_that_share_the_cores_of_a_worker) {
               0.02);
 }
 
+TEST(Utilisation, that_the_import_passes_to_tune_is_the_one_that_limits_the_job) {
+  Mapping mapping{.scenario = windowed_scenario({}), .utilisation = 0.5, .core_utilisation = 0.95};
+  const auto measured = [&] {
+    std::string text;
+    for (const Comparison& row : compare({}, mapping, {})) text += row.measured;
+    return text;
+  };
+  EXPECT_EQ(measured(), "utilisation=50%");
+  mapping.scenario.cluster.workers.cores = 2;
+  EXPECT_EQ(measured(), "utilisation=95%");
+}
+
 TEST(StateSize, is_the_mean_size_of_the_checkpoints_of_a_run) {
   for (const char* keys : {"workload.keys.count=50", "workload.keys.count=800", "workload.keys.count=20k"}) {
     const scenarios::Scenario scenario = windowed_scenario({keys, "engine.costs.per_record=1us"});

@@ -75,6 +75,7 @@ TEST(Load, of_a_legacy_source_is_unknown) {
   for (const char* busy : {R"(, "accumulated-busy-time": "NaN")", ""}) {
     TestJob job;
     job.vertices[0].metrics += busy;
+    job.vertices[0].parallelism = 2;
     job.meters(0, {{"numRecordsOutPerSecond", 100}, {"idleTimeMsPerSecond", 0}});
     job.meters(1, {{"numRecordsInPerSecond", 100}, {"idleTimeMsPerSecond", 980}});
     const Mapping mapping = job.imported();

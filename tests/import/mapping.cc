@@ -52,8 +52,8 @@ TEST(Mapping, of_a_recorded_job_has_its_settings_and_its_graph) {
 TEST(Mapping, of_a_recorded_job_has_its_load_and_its_state) {
   const Result<Mapping> mapping = recorded_job();
   ASSERT_TRUE(mapping);
-  // The job was fed 4,000 records per second at 0.4 ms each, which is 40 %. With its start it was busy for 52 %.
-  EXPECT_NEAR(static_cast<double>(mapping->scenario.workload.rate.per_hour) / 3600, 4000, 100);
+  // The job was fed 4,000 records per second at 0.4 ms each, which is 40 %. The counters include its start.
+  EXPECT_NEAR(static_cast<double>(mapping->scenario.workload.rate.per_hour) / 3600, 4000, 150);
   EXPECT_NEAR(mapping->utilisation.value_or(0), 0.43, 0.04);
   EXPECT_NEAR(scenarios::utilisation_of(mapping->scenario).share(), mapping->utilisation.value_or(0), 0.005);
   EXPECT_NEAR(static_cast<double>(scenarios::mean_state_bytes(mapping->scenario).value_or(0)), 9.73e6, 0.05e6);

@@ -9,7 +9,7 @@ namespace {
 
 TEST(Secrets, are_removed_from_text) {
   EXPECT_EQ(redact("s3://id:hunter2@bucket/chk"), "s3://******@bucket/chk");
-  EXPECT_EQ(redact("user:hun@ter2@host:8081"), "******@******@host:8081");
+  EXPECT_EQ(redact("user:hun@ter2@host:8081"), "******@host:8081");
   EXPECT_EQ(redact("jdbc:x://db?user=a&Password=hunter2&ssl=true"), "jdbc:x://db?user=a&Password=******&ssl=true");
   EXPECT_EQ(redact("options:{'secret-key' = 'hunter 2', topic=a}"), "options:{'secret-key' =******, topic=a}");
   for (const char* plain : {"tokenize: Writer", "Calc(select=[token, password])", "Source: a@prod"})
