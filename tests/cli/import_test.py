@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Imports Flink jobs as a user does, from files and from a server of our own. Usage: import_test.py BINARY CATALOGUE."""
+"""Imports Flink jobs from files and from a mock JobManager. Usage: import_test.py BINARY CATALOGUE."""
 
 import contextlib
 import json
@@ -136,14 +136,15 @@ class Import(unittest.TestCase):
         manager = self.serve(running_job())
         done = self.flink(manager.url + "/", "--watch", "4s", "--no-trial", "--save", "answers")
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
-        rate = float(next(line for line in done.stdout.splitlines() if "workload.rate" in line).split()[1].rstrip("k/s"))
-        self.assertAlmostEqual(rate, 2, delta=0.5)
+        number, thousands = re.search(r"workload\.rate +(\d+)(k?)/s", done.stdout).groups()
+        self.assertAlmostEqual(int(number) * (1000 if thousands else 1), 2000, delta=500)
         self.assertEqual({command for command, _ in manager.asked}, {"GET"})
         again = self.flink("answers", "--no-trial")
         self.assertEqual(again.stdout, done.stdout)
 
     def test_an_address_from_the_browser_names_its_job(self):
-        jobs = [{"jid": JOB, "name": "spare", "state": "RUNNING"}, {"jid": "f" * 32, "name": "other", "state": "RUNNING"}]
+        jobs = [{"jid": JOB, "name": "spare", "state": "RUNNING"},
+                {"jid": "f" * 32, "name": "other", "state": "RUNNING"}]
         manager = self.serve({**saved_answers(), "/jobs/overview": {"jobs": jobs}})
         several = self.flink(manager.url, "--watch", "0s")
         self.assertEqual(several.returncode, 2)
@@ -163,8 +164,8 @@ class Import(unittest.TestCase):
     def test_a_certificate_must_be_trusted(self):
         if not shutil.which("openssl"):
             self.skipTest("no openssl to make a certificate with")
-        subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-keyout", "key.pem", "-out", "own.pem",
-                        "-subj", "/CN=127.0.0.1", "-addext", "subjectAltName=IP:127.0.0.1"],
+        subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-keyout", "key.pem",
+                        "-out", "own.pem", "-subj", "/CN=127.0.0.1", "-addext", "subjectAltName=IP:127.0.0.1"],
                        cwd=self.folder, check=True, capture_output=True)
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         context.load_cert_chain(self.folder / "own.pem", self.folder / "key.pem")
@@ -237,8 +238,9 @@ class Import(unittest.TestCase):
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertEqual(set(headers), {"Basic dXNlcjpodW50ZXIy"})
         failed = [self.flink(f"user:hunter2@{address}"), self.flink(f"http://user:hunter2@{address}/wrong?k=hunter2"),
-                  self.flink("saved", f"http://user:hunter2@{address}")]
-        self.assertEqual([run.returncode for run in failed], [2, 2, 2])
+                  self.flink("saved", f"http://user:hunter2@{address}"),
+                  self.wavetank("import", f"http://user:hunter2@{address}")]
+        self.assertEqual([run.returncode for run in failed], [2, 2, 2, 2])
         texts = [run.stdout + run.stderr for run in (done, *failed)]
         for text in texts + [file.read_text() for file in self.folder.rglob("*") if file.is_file()]:
             self.assertNotIn("hunter2", text)
