@@ -86,7 +86,8 @@ int explore_faults(const Request& asked) {
   if (plan.exit_code != kHeld) return plan.exit_code;
   say(fmt::format("seed {}\n", options.seed));
 
-  reports::TerminalOptions terminal_options{.color = colors(request), .all_timeline = false};
+  reports::TerminalOptions terminal_options{
+      .color = colors(request), .all_timeline = false, .verbose = request.verbose, .columns = columns(request)};
   RunWatcher watcher(request, terminal_options);
   FailureFolder failures(request, plan.settings);
   options.keep_failure = [&](const scenarios::Scenario& scenario, const RunResult& result) {

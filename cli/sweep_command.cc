@@ -90,7 +90,8 @@ int sweep_places(const Request& asked) {
   }
   say(fmt::format("seed {}\n", options.seed));
 
-  reports::TerminalOptions terminal_options{.color = colors(request), .all_timeline = false};
+  reports::TerminalOptions terminal_options{
+      .color = colors(request), .all_timeline = false, .verbose = request.verbose, .columns = columns(request)};
   RunWatcher watcher(request, terminal_options);
   FailureFolder failures(request, plan.settings);
   options.keep_failure = [&](const scenarios::Scenario& scenario, const scenarios::RunResult& result) {

@@ -4,6 +4,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <map>
+#include <set>
 #include <utility>
 
 #include "reports/ink.h"
@@ -19,16 +21,19 @@ std::vector<std::string> exploration_sentences(const scenarios::Exploration& exp
                   grouped(exploration.meetings_of)),
       fmt::format("Reached {} of {} engine event types.", grouped(exploration.events), grouped(exploration.events_of))};
   std::vector<std::string> by_chance;
-  std::vector<std::string> by_setting;
+  std::map<std::string, std::set<std::string>> by_setting;  // event names without their phases
   for (const scenarios::UnmetEvent& unmet : exploration.unmet)
     if (unmet.setting.empty())
       by_chance.push_back(unmet.event);
     else
-      by_setting.push_back(fmt::format("{} ({})", unmet.event, unmet.setting));
+      by_setting[unmet.setting].insert(unmet.event.substr(0, unmet.event.find(' ')));
   if (!by_chance.empty())
-    sentences.push_back(fmt::format("Events not reached yet (try more runs): {}.", fmt::join(by_chance, ", ")));
-  if (!by_setting.empty())
-    sentences.push_back(fmt::format("Events that need other settings: {}.", fmt::join(by_setting, "; ")));
+    sentences.push_back(
+        printable(fmt::format("Events not reached yet (try more runs): {}.", fmt::join(by_chance, ", "))));
+  for (const auto& [setting, events] : by_setting) {
+    const std::string others = events.size() == 1 ? "" : fmt::format(" and {} more", events.size() - 1);
+    sentences.push_back(printable(fmt::format("To reach {}{}, use {}.", *events.begin(), others, setting)));
+  }
   for (std::string& sentence : cause_sentences(exploration.causes)) sentences.push_back(std::move(sentence));
   return sentences;
 }

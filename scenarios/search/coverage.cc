@@ -13,7 +13,7 @@ namespace wavetank::scenarios::search {
 namespace {
 
 /// The settings without which an event does not come.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 26> kSettings{{
+constexpr std::array<std::pair<std::string_view, std::string_view>, 25> kSettings{{
     {"journal.damaged", "cluster.coordinators: 3"},
     {"store.refilled", "cluster.stores: 3"},
     {"log.damaged", "corrupt_disk on an unreplicated broker, with wavetank run"},
@@ -35,8 +35,8 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 26> kSetting
     {"late.records", "workload.out_of_order above the source's out_of_order"},
     {"transaction.aborted", "engine.transaction_timeout: 20s"},
     {"sink.commit-skipped", "engine.profile: flink-2 and engine.transaction_timeout: 20s"},
-    {"checkpoint.rolled-back", "engine.transaction_timeout: 20s"},
-    {"sink.commit-skipped", "engine: {profile: flink-2, transaction_timeout: 20s}"},
+    {"checkpoint.rolled-back", "engine.checkpoint.rollback: true and engine.transaction_timeout: 20s"},
+
     {"task.backpressured", "engine.channel.credits: 2"},
     {"task.drained", "workload.bounded: true"},
     {"checkpoint.unreadable", "misread_disk: {nodes: store-*} for a minute"},

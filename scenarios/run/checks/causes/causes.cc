@@ -8,6 +8,7 @@
 
 #include "faults/invariant.h"
 #include "scenarios/run/checks/causes/blame.h"
+#include "scenarios/text/lints.h"
 
 namespace wavetank::scenarios {
 
@@ -45,12 +46,14 @@ Duration with_margin(Duration needed) {
 
 SettingCause transaction_timeout_cause(const Scenario& scenario, Duration needed, std::string reason) {
   constexpr Duration kBrokerDefault = 15_min;
-  const Duration safe = with_margin(std::max(needed, scenario.engine.transaction_timeout));
+  // Also enough for a checkpoint that times out and a failover, as `validate` demands.
+  const Duration usual = 1_min * (longest_transaction(scenario.engine) / 1_min + 1);
+  const Duration safe = std::max(with_margin(std::max(needed, scenario.engine.transaction_timeout)), usual);
   return {.setting = "engine.transaction_timeout",
           .value = "at least " + format_option(safe),
           .reason = std::move(reason),
-          .note = fmt::format("It must exceed the checkpoint interval plus the longest downtime. In Flink, this is "
-                              "the Kafka sink's transaction.timeout.ms{}.",
+          .note = fmt::format("It must exceed the checkpoint interval, the checkpoint timeout and the longest downtime "
+                              "together. In Flink, this is the Kafka sink's transaction.timeout.ms{}.",
                               safe > kBrokerDefault ? "; also raise the brokers' transaction.max.timeout.ms" : "")};
 }
 

@@ -205,10 +205,11 @@ void blame_expired_transactions(const JudgedRun& run, Blame& blame) {
   const ExpirySearch search(run);
   const ExpiredOutput expired = search.up_to(0);
   if (expired.transactions == 0) return;
-  const SettingCause cause = transaction_timeout_cause(
-      run.scenario, expired.longest_wait,
-      fmt::format("{} of completed checkpoints expired after {}, before the job could commit. The records are lost.",
-                  faults::quantity(expired.transactions, "transaction"), format_option(config.transaction_timeout)));
+  const SettingCause cause =
+      transaction_timeout_cause(run.scenario, expired.longest_wait,
+                                fmt::format("Output was lost because {} expired after {}, before the job could commit.",
+                                            faults::quantity(expired.transactions, "pre-committed transaction"),
+                                            format_option(config.transaction_timeout)));
   if (explains_deliveries(run, expired)) blame.assign("delivery", cause);
   if (!explains_output(run, search.up_to(run.settled))) return;
   blame.assign(invariant_of(run.scenario.expect.guarantee), cause);

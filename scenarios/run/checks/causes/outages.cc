@@ -43,6 +43,12 @@ struct OutageSymptoms {
   }
 
  private:
+  /// The timeout can also strike while the manifest is being stored.
+  static bool timed_out(const engine::events::CheckpointAborted& aborted) {
+    const auto reason = static_cast<engine::AbortReason>(aborted.reason);
+    return reason == engine::AbortReason::kExpired || reason == engine::AbortReason::kStoreFailed;
+  }
+
   void observe(const Event& event) {
     switch (engine::kind_of(event)) {
       case engine::EventKind::kCheckpointCompleted:
@@ -53,9 +59,7 @@ struct OutageSymptoms {
         last_failure = FailureReason::kNone;
         break;
       case engine::EventKind::kCheckpointAborted:
-        if (engine::read<engine::events::CheckpointAborted>(event).reason !=
-            static_cast<int64_t>(engine::AbortReason::kExpired))
-          break;
+        if (!timed_out(engine::read<engine::events::CheckpointAborted>(event))) break;
         ++expired_checkpoints;
         last_checkpoint_expired = true;
         break;
