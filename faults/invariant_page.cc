@@ -37,7 +37,7 @@ Some violations are the correct behaviour of the configured system. The report t
 
 | Setting | Failure | Evidence required |
 |---|---|---|
-| `engine.transaction_timeout` | Output is lost, or the job restarts forever. | Transactions are not renewed, and a broker aborted one that had reached the timeout before the job could commit it. For lost output, the fingerprints of the missing records add up to exactly those of the aborted transactions. |
+| `engine.transaction_timeout` | Output is lost, or the job restarts forever. | Transactions are not renewed, and a broker aborted one that had reached the timeout before the job could commit it. For lost output, the fingerprints of the missing records add up to exactly those of the aborted transactions. If late records were lost too, everything else that the sinks wrote is committed, and the same seed passes with a longer timeout. |
 | `engine.checkpoint.timeout` | Checkpoints always time out. | The timeout is fixed. The same seed recovers with a longer timeout, and there a checkpoint needs more healthy time than the configured timeout. |
 | `engine.restart.attempts`, `engine.restart.strategy` | The job fails permanently. | The job failed more often than the strategy allows, and the same seed recovers with unlimited restarts. |
 | `engine.retention.time`, `engine.retention.size` | Every restart fails on deleted input. | Retention does not wait for the job, a source failed after a trim, and the same seed recovers when the input is kept. |

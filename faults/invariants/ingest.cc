@@ -31,8 +31,7 @@ class Ingest final : public Invariant {
     if (unread == evidence.ingest.size()) return violations_.finding(unread > 0, "no input log could be read");
     std::string summary = violations_.count() == 0
                               ? fmt::format("{} of {} records acknowledged, all in the log", acknowledged, attempted)
-                              : fmt::format("{} lost, {} duplicated, {} out of order, {} never sent, {} altered", lost_,
-                                            doubled_, reordered_, unsent_, altered_);
+                              : violation_counts();
     if (unread > 0) summary += fmt::format("; {} of {} partitions could not be read", unread, evidence.ingest.size());
     Finding finding = violations_.finding(attempted > 0, std::move(summary));
     finding.lost = lost_;
@@ -41,6 +40,18 @@ class Ingest final : public Invariant {
   }
 
  private:
+  /// "3 records lost, 1 record duplicated".
+  std::string violation_counts() const {
+    std::string text;
+    for (const auto& [count, what] : {std::pair{lost_, "lost"},
+                                      {doubled_, "duplicated"},
+                                      {reordered_, "out of order"},
+                                      {unsent_, "never sent"},
+                                      {altered_, "altered"}})
+      if (count > 0) text += fmt::format("{}{} {}", text.empty() ? "" : ", ", quantity(count, "record"), what);
+    return text;
+  }
+
   void judge_partition(const IngestEvidence& partition) {
     std::vector<uint8_t> seen(partition.attempted);
     uint64_t highest = 0;  // one past the highest index so far

@@ -65,7 +65,7 @@ class Undisturbed final : public Invariant {
       if (evidence.heard_within <= 0_s)
         waive(evidence.lossy ? WaiverReason::kLossyNetwork : WaiverReason::kShortHeartbeatTimeout);
     }
-    return violations.finding(true, quantity(violations.count(), "job or checkpoint failure") + " without a fault");
+    return violations.finding(true, quantity(violations.count(), "failure") + " without a fault");
   }
 
  private:

@@ -54,8 +54,9 @@ void keep_freed_memory() {
 #endif
 }
 
-void count_events(const faults::History& history, RunCounts& counts) {
+void count_events(const faults::History& history, const engine::EngineConfig& config, RunCounts& counts) {
   uint64_t deployments = 0;
+  uint64_t announced = 0;
   for (size_t i = 0; i < history.size(); ++i) {
     const Event& event = history[i];
     switch (engine::kind_of(event)) {
@@ -68,6 +69,9 @@ void count_events(const faults::History& history, RunCounts& counts) {
       case EventKind::kJobDeploying:  // also by a coordinator that has come back, which announces no restart
         ++deployments;
         break;
+      case EventKind::kJobRestarting:
+        ++announced;
+        break;
       case EventKind::kFrameResent:
         ++counts.frames_resent;
         break;
@@ -79,6 +83,8 @@ void count_events(const faults::History& history, RunCounts& counts) {
     }
   }
   counts.restarts = std::max<uint64_t>(deployments, 1) - 1;
+  // Flink also counts a restart that fails before its deployment, for example for lack of slots.
+  if (config.models_flink()) counts.restarts = std::max(counts.restarts, announced);
 }
 
 uint64_t late_inputs(const std::vector<faults::LateEvidence>& late) {
@@ -225,6 +231,7 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   if (!evidence.lossy)
     evidence.heard_within = scenario.engine.heartbeat.timeout - 2 * scenario.engine.heartbeat.interval;
   evidence.reader_away = console_away(context.deployment, context.history);
+  std::ranges::copy(delayed_requests(scenario, *context.injector), std::back_inserter(evidence.reader_away));
   evidence.delivery_limit = delivery_limit(scenario);
   evidence.pace = pace_of(scenario.engine);
   evidence.stores = scenario.cluster.stores;
@@ -344,7 +351,7 @@ RunResult run(const Scenario& scenario, uint64_t seed, const RunOptions& options
   result.counts.wakeups = statistics.wakeups;
   result.counts.messages = statistics.messages;
   result.counts.message_bytes = statistics.message_bytes;
-  count_events(context.history.outline(), result.counts);
+  count_events(context.history.outline(), scenario.engine, result.counts);
   if (const std::string trouble = context.world->finish_trace(); !trouble.empty())
     result.trouble = fmt::format("{}: {}", options.trace_file, trouble);
   if (!options.rows_file.empty())

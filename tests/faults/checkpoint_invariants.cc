@@ -121,7 +121,7 @@ TEST(CheckpointLiveness, is_not_exercised_where_a_fault_excuses_everything) {
 
 // The checkpoint that an attempt starts from.
 
-Finding restored(const Steps& steps) { return judged("newest-checkpoint", steps); }
+Finding restored(const Steps& steps) { return judged("newest-checkpoint", steps, {.stores_sound = true}); }
 
 TEST(NewestCheckpoint, is_restored) {
   EXPECT_EQ(restored({{kDeploying, 1, {0}}, {kTriggered, 1, {1}}, {kCompleted, 1, {1}}, {kDeploying, 2, {1}}}).verdict,
@@ -141,7 +141,8 @@ TEST(NewestCheckpoint, is_passed_over_only_when_it_cannot_be_read) {
   EXPECT_EQ(restored(older).witnesses,
             Words{"5 s: attempt 2 started from checkpoint 1, although checkpoint 2 had completed"});
   older.insert(older.end() - 1, {EventKind::kCheckpointUnreadable, 1, {2}});
-  EXPECT_EQ(restored(older).verdict, Verdict::kWaived) << "a disk may have failed";
+  EXPECT_EQ(restored(older).verdict, Verdict::kViolated) << "no disk has failed";
+  EXPECT_EQ(judged("newest-checkpoint", older).verdict, Verdict::kWaived) << "a disk may have failed";
   Evidence without_rollback;
   without_rollback.pace.emplace().rollback = false;
   EXPECT_EQ(judged("newest-checkpoint", older, without_rollback).verdict, Verdict::kViolated);

@@ -1,6 +1,7 @@
 // Invariants over events: each holds on a right history, fires on a wrong one, and says when it had nothing to judge.
 #include <gtest/gtest.h>
 
+#include "faults/invariant_page.h"
 #include "tests/faults/judging.h"
 
 namespace wavetank::faults {
@@ -16,6 +17,17 @@ TEST(Invariants, have_distinct_names_and_sentences_and_are_not_exercised_by_noth
     EXPECT_EQ(finding.verdict, Verdict::kNotExercised) << finding.invariant;
     EXPECT_TRUE(finding.sentence.ends_with('.')) << finding.invariant;
     EXPECT_EQ(find_invariant(finding.invariant)->name, finding.invariant);
+  }
+}
+
+TEST(Invariants, each_has_a_section_with_its_waivers_in_the_manual) {
+  const std::string page = checks_page();
+  for (const InvariantKind& kind : invariant_kinds()) {
+    const size_t begin = page.find(fmt::format("### {}\n", kind.name));
+    ASSERT_NE(begin, std::string::npos) << kind.name;
+    const std::string section = page.substr(begin, page.find("\n### ", begin) - begin);
+    for (const Waiver& waiver : kind.waivers)
+      EXPECT_NE(section.find(to_string(waiver.reason)), std::string::npos) << kind.name;
   }
 }
 

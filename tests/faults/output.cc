@@ -150,7 +150,7 @@ TEST(Ingest, tells_lost_doubled_reordered_unsent_and_altered_records) {
   EXPECT_EQ(ingest(sent(3, 3, {99, 100, 101, 102})).violations, 1u);
   IngestEvidence altered = sent(3, 3, {100, 101, 102});
   altered.altered = {101};
-  EXPECT_EQ(ingest(altered).summary, "0 lost, 0 duplicated, 0 out of order, 0 never sent, 1 altered");
+  EXPECT_EQ(ingest(altered).summary, "1 record altered");
 }
 
 }  // namespace

@@ -337,6 +337,18 @@ std::vector<faults::TroubleSpan> console_away(const Deployment& deployment, cons
   return away;
 }
 
+std::vector<faults::TroubleSpan> delayed_requests(const Scenario& scenario, const faults::Injector& injector) {
+  // Slow replies raise a client's request timeout up to this.
+  const Duration patience = scenario.engine.request.delivery_timeout / 4;
+  std::vector<faults::TroubleSpan> spans;
+  for (size_t i = 0; i < injector.ledger().size(); ++i) {
+    const Time end = injector.ledger()[i].end;
+    const Time arrival = injector.harms()[i].last_missed;
+    if (arrival > end && arrival != Time::never()) spans.push_back({end, std::min(arrival, end + patience)});
+  }
+  return spans;
+}
+
 Duration passing_time(const Scenario& scenario, uint64_t records) {
   const engine::EngineConfig& engine = scenario.engine;
   const uint64_t in_buffer =

@@ -34,6 +34,8 @@ std::vector<faults::TroubleSpan> writers_away(const Deployment& deployment, cons
                                               const std::vector<faults::NodeAway>& away);
 /// When faults kept the console away, which reads the output as it comes.
 std::vector<faults::TroubleSpan> console_away(const Deployment& deployment, const faults::History& history);
+/// After a fault has ended: while a message that it delayed is still in flight, and its sender may still wait for it.
+std::vector<faults::TroubleSpan> delayed_requests(const Scenario& scenario, const faults::Injector& injector);
 /// For `records` to pass one channel, which carries its credit in each round trip.
 Duration passing_time(const Scenario& scenario, uint64_t records);
 /// How long an answer may take while nothing is wrong: for a request that has to be repeated after the longest pause,

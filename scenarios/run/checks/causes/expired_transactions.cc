@@ -95,6 +95,7 @@ class TransactionContents {
 /// The transactions that a completed checkpoint covers and that brokers aborted because of their age.
 struct ExpiredOutput {
   std::map<std::string, uint64_t> fingerprints;  ///< their sum, by sink
+  std::map<std::string, uint64_t> covered;       ///< the same sum over all covered transactions, expired or not
   uint64_t transactions = 0;
   int64_t last_checkpoint = 0;
   Duration longest_wait;  ///< from the start of one until the job tried to commit it
@@ -113,9 +114,10 @@ class ExpirySearch {
     const std::map<int64_t, uint64_t> producers = sink_producers(run_.scenario.job, run_.context.deployment.plan);
     for (const auto& [key, transaction] : contents_.written) {
       const auto producer = producers.find(key.first);
-      if (producer == producers.end()) continue;
+      if (producer == producers.end() || !covers(checkpoint, key)) continue;
+      expired.covered[sink_of(key.first)] += transaction.fingerprint;
       const Time aborted = contents_.outcomes.aborted(producer->second, key.second);
-      if (aborted == Time::never() || !covers(checkpoint, key) || !timed_out(transaction, aborted)) continue;
+      if (aborted == Time::never() || !timed_out(transaction, aborted)) continue;
       expired.fingerprints[sink_of(key.first)] += transaction.fingerprint;
       ++expired.transactions;
       expired.last_checkpoint = std::max(expired.last_checkpoint, transaction.checkpoint);
@@ -173,10 +175,38 @@ bool lacks_exactly(const faults::OutputEvidence& output, uint64_t lost) {
   return missing == lost;
 }
 
-bool explains_output(const JudgedRun& run, ExpiredOutput expired) {
-  return std::ranges::all_of(run.gathered.outputs, [&](const auto& sink) {
-    return lacks_exactly(sink.second, expired.fingerprints[sink.first]);
+bool has_late_records(const faults::History& history) {
+  for (size_t i = 0; i < history.size(); ++i)
+    if (engine::kind_of(history[i]) == engine::EventKind::kLateRecords) return true;
+  return false;
+}
+
+/// True if the same seed keeps its guarantee when no transaction expires.
+bool holds_without_expiry(const JudgedRun& run) {
+  Scenario changed = run.scenario;
+  changed.engine.transaction_timeout += 2 * (run.evidence.observed_until - Time{});
+  const RunContext context(changed, run.seed, {}, true);
+  context.driver->run(true);
+  if (context.driver->gave_up()) return false;
+  return std::ranges::none_of(gather(context.deployment).outputs, [&](const auto& sink) {
+    return is_violated(invariant_of(changed.expect.guarantee), faults::History(), {.output = &sink.second});
   });
+}
+
+bool explains_output(const JudgedRun& run, ExpiredOutput expired) {
+  const auto only_lacks_expired = [&](const auto& sink) {
+    return lacks_exactly(sink.second, expired.fingerprints[sink.first]);
+  };
+  if (std::ranges::all_of(run.gathered.outputs, only_lacks_expired)) return true;
+  // The reference learns from the committed output which records were late. If some of those were lost too, it is
+  // wrong about their windows and about everything downstream, so compare with what the sinks wrote.
+  const auto has_all_the_rest = [&](const auto& sink) {
+    uint64_t sum = expired.fingerprints[sink.first];
+    for (const faults::OutputRow& row : sink.second.committed) sum += row.fingerprint;
+    return sum == expired.covered[sink.first];
+  };
+  return has_late_records(run.context.history) && std::ranges::all_of(run.gathered.outputs, has_all_the_rest) &&
+         holds_without_expiry(run);
 }
 
 /// True if each count that is out of range would be in range with the lost records.

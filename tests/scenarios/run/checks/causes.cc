@@ -49,8 +49,26 @@ TEST(Causes, output_lost_with_an_expired_transaction_names_the_transaction_timeo
                "engine.transaction_timeout");
 }
 
+TEST(Causes, a_loss_that_includes_late_records_is_attributed_behind_a_filter) {
+  const ReadResult read = read_scenario_text("late.yaml", R"(version: 1
+name: late
+cluster: {workers: {count: 1, slots: 2}}
+job:
+  sources: {in: {partitions: 2, out_of_order: 200ms}}
+  operators: {sums: {from: in, window: {tumbling: 1s}}, large: {from: sums, filter: {at_least: 200}}}
+  sinks: {out: {from: large, partitions: 1}}
+workload: {rate: 20/s, keys: {count: 5}, duration: 20s, out_of_order: 1500ms}
+engine: {profile: flink-2, checkpoint: {interval: 5s}, transaction_timeout: 20s}
+)" + std::string(kOutageBeforeCommit));
+  ASSERT_TRUE(read.scenario.has_value()) << render(read.problems);
+  const RunResult result = run(read.scenario.value(), 1, {});
+  EXPECT_GT(result.counts.late_records, 0U);
+  EXPECT_EQ(std::ranges::find(result.findings, "exactly-once", &faults::Finding::invariant)->setting,
+            "engine.transaction_timeout");
+}
+
 TEST(Causes, a_transaction_timeout_below_the_checkpoint_interval_is_named) {
-  expect_cause("", {"engine.transaction_timeout=2s", "engine.checkpoint.interval=10s"}, "convergence",
+  expect_cause("", {"engine.transaction_timeout=2s", "engine.checkpoint.interval=10s"}, "undisturbed",
                "engine.transaction_timeout");
 }
 
@@ -67,12 +85,29 @@ TEST(Causes, a_job_that_runs_out_of_restarts_names_the_attempts_or_the_strategy)
   expect_cause(kLongOutage, {"engine.restart.strategy=none"}, "convergence", "engine.restart.strategy");
 }
 
+TEST(Causes, input_that_was_deleted_during_an_outage_names_the_retention_time) {
+  expect_cause("faults: [{at: 10s, kill: worker-1, restart_after: 60s}]\n",
+               {"engine.retention.time=10s", "workload.rate=200/s", "workload.duration=90s"}, "convergence",
+               "engine.retention.time");
+}
+
+TEST(Causes, an_unclean_election_or_a_missing_fsync_is_named) {
+  constexpr std::string_view kPowerFailure = "faults: [{at: 12s, power_off: broker-*, restart_after: 1s}]\n";
+  std::vector<std::string> settings{"cluster.brokers=3", "cluster.replicas=3", "engine.replication.fsync=never"};
+  expect_cause(kPowerFailure, settings, "convergence", "engine.replication.fsync");
+  settings.emplace_back("engine.replication.unclean_election=true");
+  const RunResult result = run(copy_job(kPowerFailure, settings), 1, {});
+  EXPECT_EQ(std::ranges::find(result.findings, "ingest", &faults::Finding::invariant)->setting,
+            "engine.replication.unclean_election");
+}
+
 TEST(Causes, more_restarts_are_not_advised_if_they_would_not_help) {
   const RunResult result =
       run(copy_job("faults: [{at: 20s, kill: worker-1, permanent: true}]\n",
                    {"engine.slots.startup_time=0s", "engine.restart.strategy=fixed", "engine.restart.attempts=5"}),
           1, {});
   EXPECT_EQ(violated_by(result), std::vector<std::string>{"convergence"});
+  EXPECT_EQ(result.counts.restarts, 5U);
   for (const faults::Finding& finding : result.findings) EXPECT_EQ(finding.setting, "") << finding.invariant;
 }
 

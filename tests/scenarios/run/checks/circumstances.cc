@@ -154,5 +154,21 @@ TEST(Trouble, ends_with_the_last_message_that_a_fault_could_hit) {
   EXPECT_LT(spans[0].second, 4000);
 }
 
+TEST(DelayedRequests, last_until_the_message_arrives_or_its_sender_retries) {
+  const auto after_fault = [](const std::string& delay) {
+    const ReadResult read =
+        read_scenario_text("small.yaml", std::string(kTroubledJob) +
+                                             "for: 1s, delay: {link: console-1 -> broker-*, add: " + delay + "}}\n");
+    const RunContext context(*read.scenario, 1, {}, true);
+    context.driver->run(false);
+    const std::vector<faults::TroubleSpan> spans = delayed_requests(*read.scenario, *context.injector);
+    return spans.empty() ? 0_s : spans.front().ended - spans.front().began;
+  };
+  EXPECT_EQ(after_fault("1ms"), 0_s);
+  EXPECT_GE(after_fault("10s"), 9_s);
+  EXPECT_LE(after_fault("10s"), 10_s);
+  EXPECT_EQ(after_fault("60s"), 30_s) << "a quarter of request.delivery_timeout";
+}
+
 }  // namespace
 }  // namespace wavetank::scenarios
