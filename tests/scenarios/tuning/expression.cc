@@ -43,10 +43,10 @@ TEST(TuneExpression, metrics_add_up_with_numbers_that_carry_units) {
 
 TEST(TuneExpression, an_unknown_metric_is_told_with_the_one_that_was_meant) {
   const std::string text = complaint<Expression>("capacity_last + 1");
-  EXPECT_NE(text.find("there is no metric 'capacity_last'"), std::string::npos) << text;
+  EXPECT_NE(text.find("unknown metric 'capacity_last'"), std::string::npos) << text;
   EXPECT_NE(text.find("did you mean 'capacity_lost'?"), std::string::npos) << text;
-  EXPECT_NE(complaint<Expression>("capacity_lost +").find("cannot be read"), std::string::npos);
-  EXPECT_EQ(complaint<Expression>("  "), "an empty formula");
+  EXPECT_NE(complaint<Expression>("capacity_lost +").find("cannot parse"), std::string::npos);
+  EXPECT_EQ(complaint<Expression>("  "), "the expression is empty");
 }
 
 TEST(TuneExpression, a_limit_has_a_margin) {
@@ -63,8 +63,8 @@ TEST(TuneExpression, a_limit_has_a_margin) {
 }
 
 TEST(TuneExpression, a_limit_that_compares_nothing_or_twice_is_refused) {
-  EXPECT_NE(complaint<Limit>("recovery_time.p99").find("compares nothing"), std::string::npos);
-  EXPECT_NE(complaint<Limit>("1s < recovery_time.p99 < 2s").find("compares twice"), std::string::npos);
+  EXPECT_NE(complaint<Limit>("recovery_time.p99").find("is not a comparison"), std::string::npos);
+  EXPECT_NE(complaint<Limit>("1s < recovery_time.p99 < 2s").find("has two comparisons"), std::string::npos);
   EXPECT_NE(complaint<Limit>("recovery_time.p98 < 2s").find("did you mean"), std::string::npos);
 }
 

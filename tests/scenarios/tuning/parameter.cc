@@ -68,11 +68,11 @@ TEST(TuneParameter, a_single_value_is_measured_alone) {
 
 TEST(TuneParameter, mistakes_are_told_with_what_would_be_right) {
   EXPECT_EQ(parameter_complaint("interval"),
-            "'interval' is not KEY=A..B or KEY=a,b,c, such as engine.checkpoint.interval=1s..5m");
-  EXPECT_EQ(parameter_complaint("k=5s..1s"), "k: '5s' is not less than '1s'");
-  EXPECT_EQ(parameter_complaint("k=1s..4MB"), "k: '1s' and '4MB' are of different kinds");
-  EXPECT_EQ(parameter_complaint("k=often..never"), "k: 'often' is no amount, such as 5s, 10 or 1MB");
-  EXPECT_EQ(parameter_complaint("k=3s,,4s"), "k: there is an empty value in the list");
+            "expected KEY=A..B or KEY=a,b,c, such as engine.checkpoint.interval=1s..5min, but got 'interval'");
+  EXPECT_EQ(parameter_complaint("k=5s..1s"), "k: the lower bound '5s' must be less than the upper bound '1s'");
+  EXPECT_EQ(parameter_complaint("k=1s..4MB"), "k: '1s' and '4MB' have incompatible units");
+  EXPECT_EQ(parameter_complaint("k=often..never"), "k: 'often' is not a number or a quantity, such as 10, 5s or 1MB");
+  EXPECT_EQ(parameter_complaint("k=3s,,4s"), "k: the list contains an empty value");
 }
 
 TEST(TuneParameter, few_combinations_are_all_tried_and_many_are_thinned_out_evenly) {
