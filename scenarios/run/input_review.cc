@@ -11,6 +11,7 @@
 #include "engine/operators/map.h"
 #include "engine/operators/window.h"
 #include "scenarios/text/document.h"
+#include "scenarios/workload/event_table.h"
 
 namespace wavetank::scenarios {
 namespace {
@@ -188,10 +189,14 @@ std::string short_name(const std::string& file) {
 
 InputReview review_inputs(const Scenario& scenario, const Inputs& inputs) {
   InputReview review{OverflowAnalysis(scenario, inputs).run(), {}};
-  for (const SourceInput& source : inputs.sources)
-    if (std::string description = source.workload.description(); !description.empty())
-      review.notes.push_back(
-          {short_name(workload_of(scenario, source.source).file), 0, 0, std::move(description), {}, {}});
+  for (const SourceInput& source : inputs.sources) {
+    const WorkloadSpec& spec = workload_of(scenario, source.source);
+    if (spec.file.empty()) continue;
+    const std::string name = short_name(spec.file);
+    review.notes.push_back({name, 0, 0, source.workload.description(), {}, {}});
+    if (std::optional<Problem> disorder = find_disorder(name, event_table_of(spec)->events, source.out_of_order))
+      review.notes.push_back(std::move(*disorder));
+  }
   return review;
 }
 

@@ -36,21 +36,22 @@ std::string rough_distance(int64_t from_ns, int64_t to_ns) {
   return ns == 0 ? "0 s" : for_people(Duration{static_cast<int64_t>(ns)});
 }
 
-std::string describe_span(const std::vector<Event>& events) {
-  const auto [first, last] = std::ranges::minmax(events, {}, &Event::time_ns);
+std::string describe_span(const std::vector<FileEvent>& events) {
+  const auto [first, last] = std::ranges::minmax(events, {}, &FileEvent::time_ns);
   if (first.time_ns == last.time_ns) return "at " + to_iso8601(first.time_ns);
   return fmt::format("over {} from {}", rough_distance(first.time_ns, last.time_ns), to_iso8601(first.time_ns));
 }
 
-std::optional<Problem> find_disorder(const std::string& file, const std::vector<Event>& events) {
+std::optional<Problem> find_disorder(const std::string& file, const std::vector<FileEvent>& events,
+                                     Duration tolerated) {
   if (events.size() < kFewEvents) return std::nullopt;
-  const auto [first, last] = std::ranges::minmax(events, {}, &Event::time_ns);
-  const uint64_t quarter = distance_ns(first.time_ns, last.time_ns) / 4;
+  const auto [first, last] = std::ranges::minmax(events, {}, &FileEvent::time_ns);
+  const uint64_t lag = std::max<uint64_t>(distance_ns(first.time_ns, last.time_ns) / 4, tolerated.ns);
   int64_t latest = first.time_ns;
   size_t behind = 0;
-  for (const Event& event : events) {
+  for (const FileEvent& event : events) {
     latest = std::max(latest, event.time_ns);
-    behind += distance_ns(event.time_ns, latest) > quarter ? 1 : 0;
+    behind += distance_ns(event.time_ns, latest) > lag ? 1 : 0;
   }
   if (behind <= events.size() / 4) return std::nullopt;
   return Problem{
@@ -58,29 +59,29 @@ std::optional<Problem> find_disorder(const std::string& file, const std::vector<
       0,
       0,
       fmt::format("the file is not in time order: {} of {} events are more than {} older than an earlier line", behind,
-                  events.size(), rough_distance(0, static_cast<int64_t>(quarter))),
+                  events.size(), rough_distance(0, static_cast<int64_t>(lag))),
       "events are replayed in the order of the file, so windows may drop them as late; sort the file by time",
       {}};
 }
 
-std::vector<Problem> find_outliers(const std::string& file, const std::vector<Event>& events) {
-  const auto [first, last] = std::ranges::minmax(events, {}, &Event::time_ns);
+std::vector<Problem> find_outliers(const std::string& file, const std::vector<FileEvent>& events) {
+  const auto [first, last] = std::ranges::minmax(events, {}, &FileEvent::time_ns);
   if (distance_ns(first.time_ns, last.time_ns) <= kDayNs) return {};
   std::vector<int64_t> times(events.size());
-  std::ranges::transform(events, times.begin(), &Event::time_ns);
+  std::ranges::transform(events, times.begin(), &FileEvent::time_ns);
   const int64_t median = nth_smallest(std::move(times), events.size() / 2);
   std::vector<uint64_t> distances(events.size());
   std::ranges::transform(events, distances.begin(),
-                         [&](const Event& event) { return distance_ns(event.time_ns, median); });
+                         [&](const FileEvent& event) { return distance_ns(event.time_ns, median); });
   // Three quarters of the events lie within `usual` of the median. A handful of events shows little, so the floor is
   // higher.
   const uint64_t usual = nth_smallest(std::move(distances), (events.size() - 1) * 3 / 4);
   const uint64_t floor = events.size() < kFewEvents ? kYearNs : kDayNs;
-  const int median_line = std::ranges::find(events, median, &Event::time_ns)->line;
+  const int median_line = std::ranges::find(events, median, &FileEvent::time_ns)->line;
 
   std::vector<Problem> outliers;
   uint64_t count = 0;
-  for (const Event& event : events) {
+  for (const FileEvent& event : events) {
     const uint64_t distance = distance_ns(event.time_ns, median);
     const bool far =
         (distance > floor && distance / 100 > usual) || (distance > 20 * kYearNs && event.time_ns < int64_t{kYearNs});

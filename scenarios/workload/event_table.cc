@@ -139,7 +139,7 @@ class TableBuilder {
   Result<void> add(const event_files::Record& record) {
     saw_object_ = true;
     const std::span<const Field> fields = record.fields;
-    Event event{.line = line_number(record.line), .keyless = fields[0].kind == Field::Kind::kNull};
+    FileEvent event{.line = line_number(record.line), .keyless = fields[0].kind == Field::Kind::kNull};
     // By default a database logs only the primary key of a deleted row.
     const bool valueless = fields.size() > 2 && record.deleted &&
                            (fields[2].kind == Field::Kind::kNull || fields[2].kind == Field::Kind::kMissing);
@@ -200,7 +200,7 @@ class TableBuilder {
     }
     size_t kept = 0;
     for (size_t i = 0; i < values_.size(); ++i) {
-      Event event = table_.events[i];
+      FileEvent event = table_.events[i];
       if (const std::optional<int64_t> value = scaled_to(values_[i], table_.decimals)) {
         event.value = *value;
         table_.events[kept++] = event;
@@ -221,8 +221,6 @@ class TableBuilder {
     if (const Error& doubt = columns_->times.doubt(); !doubt.message.empty())
       report(0, in_field(1, doubt).value().message, doubt.hint);
     std::ranges::move(find_outliers(spec_.file, table_.events), std::back_inserter(table_.problems));
-    if (std::optional<Problem> disorder = find_disorder(spec_.file, table_.events))
-      table_.problems.push_back(std::move(*disorder));
   }
 
   void describe(const event_files::FileInfo& info) {

@@ -25,12 +25,12 @@ class FileSource final : public Workload::Source {
   /// A late event arrives together with the latest one before it.
   FileSource(const WorkloadSpec& spec, WorkloadTarget target, std::shared_ptr<const EventTable> table)
       : Source(target), table_(std::move(table)), partitions_(target.partitions) {
-    const std::vector<Event>& events = table_->events;
+    const std::vector<FileEvent>& events = table_->events;
     const bool by_rate = spec.pace == "rate";
     int64_t latest = events.front().time_ns;
     uint64_t keyless = 0;
     for (size_t i = 0; i < events.size(); ++i) {
-      const Event& event = events[i];
+      const FileEvent& event = events[i];
       latest = std::max(latest, event.time_ns);
       const auto partition = static_cast<uint32_t>(event.keyless ? keyless++ % target.partitions
                                                                  : Random::scale(mix64(event.key), target.partitions));
@@ -63,16 +63,16 @@ class FileSource final : public Workload::Source {
   std::string description() const override { return table_->description; }
 
   Extent extent() const override {
-    const auto [least, most] = std::ranges::minmax(table_->events, {}, &Event::value);
-    const auto [earliest, latest] = std::ranges::minmax(table_->events, {}, &Event::time_ns);
+    const auto [least, most] = std::ranges::minmax(table_->events, {}, &FileEvent::value);
+    const auto [earliest, latest] = std::ranges::minmax(table_->events, {}, &FileEvent::time_ns);
     Extent extent{least.value, most.value, 0, earliest.time_ns, latest.time_ns};
-    for (const Event& event : table_->events) extent.total += magnitude(event.value);
+    for (const FileEvent& event : table_->events) extent.total += magnitude(event.value);
     return extent;
   }
   uint64_t most_in_window(Duration size) const override {
     std::map<std::pair<uint64_t, int64_t>, uint64_t> counts;
     uint64_t most = 0;
-    for (const Event& event : table_->events)
+    for (const FileEvent& event : table_->events)
       most = std::max(most, ++counts[{event.key, event.time_ns / size.ns - (event.time_ns % size.ns < 0 ? 1 : 0)}]);
     return most;
   }
@@ -84,9 +84,9 @@ class FileSource final : public Workload::Source {
 };
 
 /// Reports a replay that takes long. False if it is over the limit.
-bool check_replay(const WorkloadSpec& spec, const std::vector<Event>& events, std::vector<Problem>& problems) {
-  const Event& first = events.front();
-  const Event& last = *std::ranges::max_element(events, {}, &Event::time_ns);
+bool check_replay(const WorkloadSpec& spec, const std::vector<FileEvent>& events, std::vector<Problem>& problems) {
+  const FileEvent& first = events.front();
+  const FileEvent& last = *std::ranges::max_element(events, {}, &FileEvent::time_ns);
   const bool by_rate = spec.pace == "rate";
   const __int128 length = by_rate ? time_by_rate(spec, events.size() - 1) : __int128{last.time_ns} - first.time_ns;
   if (length <= kLongReplay.ns) return true;

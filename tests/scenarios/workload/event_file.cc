@@ -6,6 +6,7 @@
 #include <fstream>
 
 #include "env/hash.h"
+#include "scenarios/workload/event_table.h"
 #include "scenarios/workload/json_line.h"
 #include "scenarios/workload/workload.h"
 #include "tests/scenarios/golden.h"
@@ -235,7 +236,12 @@ TEST(EventFile, a_time_far_from_the_others_is_reported_with_its_line) {
 TEST(EventFile, a_dump_written_partition_by_partition_is_reported_as_unsorted) {
   std::string text = "key,time\n";
   for (int i = 0; i < 30; ++i) text += fmt::format("{},{}\n", i / 10, i % 10);
-  EXPECT_TRUE(EventFile(text, ".csv").problems().starts_with(": the file is not in time order: 14 of 30 events"));
+  const EventFile file(text, ".csv");
+  const std::shared_ptr<const EventTable> table = event_table_of(file.spec);
+  EXPECT_TRUE(find_disorder("a.csv", table->events, 0_s)
+                  .value()
+                  .message.starts_with("the file is not in time order: 14 of 30 events"));
+  EXPECT_FALSE(find_disorder("a.csv", table->events, 9_s).has_value());
 }
 
 TEST(EventFile, a_long_replay_is_announced_and_one_over_the_limit_is_refused) {
