@@ -146,6 +146,11 @@ class Consumer(Runs):
             run = self.run_text(PLAIN + f"faults: [{fault}]\n", "expect.output_gap=5s", code=1)
             self.assertIn(cause, self.finding(run, "output-gap")["witnesses"][0])
 
+    def test_checkpoints_that_time_out_are_named_although_the_restarts_take_longer(self):
+        text = PLAIN + "cluster: {store_disk: {write: 1kbit/s}}\n"
+        run = self.run_text(text, "engine.profile=flink-2", "engine.checkpoint.timeout=200ms", code=1)
+        self.assertRegex(run["consumer"]["longest_gap"]["cause"], r"^checkpoints 1 to \d+ did not complete")
+
     def test_a_limit_below_the_checkpoint_interval_gets_advice_at_its_line(self):
         run = self.run_text(PLAIN + "expect: {latency: {p50: 1500ms, p99: 1500ms}}\n", code=1)
         self.assertRegex(self.finding(run, "latency")["summary"], r"^p99 \S+ s \(limit 1.50 s\)$")

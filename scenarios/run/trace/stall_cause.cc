@@ -43,6 +43,8 @@ class JobStates {
 
   const StallPart& down() const { return down_; }
   const StallPart& checkpoints() const { return checkpoints_; }
+  /// One of them timed out or was declined, which explains a wait however short that checkpoint was.
+  bool checkpoint_failed() const { return checkpoint_failed_ && checkpoints_.length > 0_s; }
   /// The job ran and no checkpoint was in progress.
   const StallPart& between() const { return between_; }
 
@@ -88,8 +90,11 @@ class JobStates {
         acknowledged_.at(static_cast<size_t>(engine::task_of(event))) = true;
         while (first_missing_ < acknowledged_.size() && acknowledged_[first_missing_]) ++first_missing_;
         break;
-      case engine::EventKind::kCheckpointCompleted:
       case engine::EventKind::kCheckpointAborted:
+        checkpoint_failed_ |= now_ > from_ && engine::read<engine::events::CheckpointAborted>(event).reason !=
+                                                  static_cast<int64_t>(engine::AbortReason::kJobRestarted);
+        [[fallthrough]];
+      case engine::EventKind::kCheckpointCompleted:
         if (engine::checkpoint_of(event) == pending_) pending_ = 0;
         break;
       default:
@@ -117,6 +122,7 @@ class JobStates {
   Time now_;
   bool running_ = false;
   bool failed_ = false;
+  bool checkpoint_failed_ = false;
   int64_t pending_ = 0;             // the checkpoint in progress
   std::vector<bool> acknowledged_;  // by task, from 1
   size_t first_missing_ = 1;
@@ -166,7 +172,8 @@ std::string stall_cause(const Deployment& deployment, const faults::History& his
   else if (released - wait.from > std::max(notable, wait.out_of_order + kRoutineDelay))
     causes.push_back(
         fmt::format("partition {} held back the watermark for {}", partition, for_people(released - wait.from)));
-  if (job.checkpoints().length > std::max(notable, kRoutineDelay)) causes.push_back(job.checkpoints().text);
+  if (job.checkpoint_failed() || job.checkpoints().length > std::max(notable, kRoutineDelay))
+    causes.push_back(job.checkpoints().text);
   if (job.down().length > 0_s) causes.push_back(job.down().text);
   // Beside another cause even a wait of less than an interval is named, so that the parts account for the whole.
   const Duration normal = causes.empty() ? normal_commit_wait(*deployment.scenario) : kRoutineDelay;
