@@ -496,7 +496,8 @@ class CommandLine(unittest.TestCase):
         seen, code = self.on_a_terminal(*self.FAILING, columns=60)
         self.assertEqual(code, 1, seen)
         plain = re.sub("\x1b\\[[0-9;]*[mK]", "", seen).replace("\r", "\n")
-        wide = [line for line in plain.split("\n") if len(line) > 60]
+        report = plain[plain.index("smoke, seed 1") :]  # warnings quote the file, and are not wrapped
+        wide = [line for line in report.split("\n") if len(line) > 60]
         # Diagnostics keep FILE:LINE: MESSAGE on one line, as a compiler's do.
         self.assertEqual([line for line in wide if "wavetank run" not in line and ": advice: " not in line], [])
         self.assertRegex(plain, r"Reproduce:  wavetank run \S+ --seed 1 --set workload.duration=4s .*10ms\n")

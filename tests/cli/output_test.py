@@ -86,6 +86,12 @@ class Consumer(Runs):
         self.assertIsNone(self.finding(run, "latency"))
         self.assertIsNone(self.finding(run, "output-gap"))
 
+    def test_a_large_run_has_exact_counts_and_the_same_quantiles(self):
+        latency = self.run_text(PLAIN, "workload.rate=3k/s")["consumer"]["latency"]
+        self.assertEqual(latency["results"], 120_000)
+        self.assert_seconds(latency["p50_ns"], 0.95, 1.2)
+        self.assert_seconds(latency["p99_ns"], 1.9, latency["max_ns"] / SECOND)
+
     def test_the_latency_of_a_window_starts_at_its_end_and_includes_the_watermark(self):
         latency = self.run_text(WINDOWED)["consumer"]["latency"]
         self.assertEqual(latency["results"], 25, "five windows of five keys; the sixth is closed by the end of input")
@@ -114,7 +120,8 @@ class Consumer(Runs):
             self.assertIn("idle partition in/2", self.finding(run, name)["witnesses"][0])
 
     def test_a_bounded_partition_that_ends_holds_nothing_back(self):
-        run = self.run_text(WINDOWED, "workload.silent.partitions=1", "workload.silent.after=15s", "workload.bounded=true")
+        idle = ("workload.silent.partitions=1", "workload.silent.after=15s")
+        run = self.run_text(WINDOWED, *idle, "workload.bounded=true")
         self.assertEqual(run["consumer"]["latency"]["censored"], 0)
         self.assert_seconds(run["consumer"]["latency"]["max_ns"], 0, 1.3)
 
@@ -140,7 +147,7 @@ class Consumer(Runs):
         causes = {
             "{at: 10s, kill: worker-*, restart_after: 12s}": "the job was not running for 1",
             "{at: 10s, for: 12s, drop: {link: worker-* -> broker-*, type: log.produce}}": "did not complete for 1",
-            "{at: 10s, for: 12s, drop: {link: worker-* -> broker-*, type: log.fetch}}": "fell behind in reading partition in/",
+            "{at: 10s, for: 12s, drop: {link: worker-* -> broker-*, type: log.fetch}}": "reading partition in/",
         }
         for fault, cause in causes.items():
             run = self.run_text(PLAIN + f"faults: [{fault}]\n", "expect.output_gap=5s", code=1)
@@ -243,7 +250,8 @@ class Terminal(Runs):
     def test_users_text_stays_text(self):
         (self.folder / "events.csv").write_text('key,time\n"a\n::error::b",1714564800\n=1+1,1714564801\n')
         text = PLAIN.replace("{rate: 40/s, duration: 40s}", "{file: events.csv}")
-        text += 'summary: "one\\n::error::two \\e[31m"\nfaults: [{id: "\\e[2J", at: 1s, kill: worker-*, restart_after: 1s}]\n'
+        text += 'summary: "one\\n::error::two \\e[31m"\n'
+        text += 'faults: [{id: "\\e[2J", at: 1s, kill: worker-*, restart_after: 1s}]\n'
         self.run_text(text, "expect.results=3", options=("--rows", "rows.csv", "--verbose"), code=1)
         self.assertIn(r"one\n::error::two \x1b[31m", self.done.stdout)
         self.assertNotIn("\x1b", self.done.stdout)

@@ -16,6 +16,9 @@ namespace {
 
 using engine::Record;
 
+/// The quantiles of a larger run come from every nth result, at least this many. Counts and the maximum are exact.
+constexpr uint64_t kLatencySample = 20'000;
+
 /// Results that became readable together, or that never did.
 struct ResultBatch {
   Time readable;
@@ -68,17 +71,18 @@ class ConsumerMeter {
     });
     if (running != Time::never() && !delayed) started_ = running;
     if (!finished || !deployment.whole.complete()) expected_ = expected_by(deployment, until);
+    const std::vector<ReadGrowth>& growth = deployment.tail.growth;
+    stride_ = std::max<uint64_t>(growth.empty() ? 0 : growth.back().records / kLatencySample, 1);
   }
 
   faults::ConsumerEvidence measure() {
     for (const engine::TopicPlan& topic : deployment_.plan.topics)
       if (!topic.input) add_sink(topic);
     faults::OutputLatency& latency = evidence_.view.latency;
-    latency.results = latencies_.size();
     if (latency.results == 0) return evidence_;
     const auto rank = [&](uint64_t percent) { return (latency.results * percent + 99) / 100; };
     const auto at = [&](uint64_t percent) {
-      return latencies_.begin() + static_cast<std::ptrdiff_t>(rank(percent) - 1);
+      return latencies_.begin() + static_cast<std::ptrdiff_t>((latencies_.size() * percent + 99) / 100 - 1);
     };
     std::nth_element(latencies_.begin(), at(50), latencies_.end());
     latency.p50 = *at(50);
@@ -99,7 +103,17 @@ class ConsumerMeter {
     ResultBatch held{.readable = clock.input_end(), .censored = true};
     for (const ReadRun* run : runs) {
       ResultBatch batch{.readable = run->readable};
+      uint64_t previous = UINT64_MAX;
       for (const Record& result : run->span()) {
+        // A record that follows another one of its partition cannot be the oldest of the batch.
+        const uint64_t id = engine::id_of(result.fingerprint);
+        const bool follows = id > previous && (id ^ previous) < engine::record_id(0, 1, 0);
+        previous = id;
+        if (follows && to_skip_ > 0 && clock.longest_window() == 0_s) {
+          --to_skip_;
+          ++evidence_.view.latency.results;
+          continue;
+        }
         const ResultClock::Due due = clock.due(result);
         if (due.release == ResultClock::Release::kInput || run->readable <= clock.input_end())
           count(result, due.at, batch);
@@ -120,7 +134,9 @@ class ConsumerMeter {
   void count(const Record& result, Time due, ResultBatch& batch) {
     // The job's first start is no latency: a real job reads from the moment it runs.
     due = std::min(std::max(due, started_), batch.readable);
-    latencies_.push_back(batch.readable - due);
+    if (to_skip_ == 0) latencies_.push_back(batch.readable - due);
+    to_skip_ = (to_skip_ == 0 ? stride_ : to_skip_) - 1;
+    ++evidence_.view.latency.results;
     evidence_.view.latency.censored += batch.censored;
     if (due >= batch.due) return;
     batch.due = due;
@@ -204,7 +220,9 @@ class ConsumerMeter {
   Time until_;
   Time started_;                             // when the job first ran, unless a fault came before that
   std::optional<ReferenceOutput> expected_;  // only if results may be missing
-  std::vector<Duration> latencies_;
+  std::vector<Duration> latencies_;          // of every `stride_`th result
+  uint64_t stride_ = 1;
+  uint64_t to_skip_ = 0;
   std::pair<bool, Duration> slowest_;  // whether censored, and how long
   faults::ConsumerEvidence evidence_;
 };
