@@ -112,7 +112,8 @@ std::string table(const SuiteResult& suite, const TerminalOptions& options) {
 }
 
 /// In place of the scenarios, of which a sweep has one for each cell.
-std::string matrix(const scenarios::Sweep& sweep, const Ink& ink) {
+std::string matrix(const scenarios::Sweep& sweep, const TerminalOptions& options) {
+  const Ink ink(options.color);
   const std::vector<SweepLine> lines = sweep_table(sweep);
   size_t first = std::string_view("event").size();
   std::vector<size_t> widths;
@@ -136,7 +137,8 @@ std::string matrix(const scenarios::Sweep& sweep, const Ink& ink) {
     text += "\n";
   }
   text += "\n";
-  for (const std::string& sentence : sweep_sentences(sweep)) text += "  " + sentence + "\n";
+  for (const std::string& sentence : sweep_sentences(sweep))
+    text += wrapped("  " + escape::terminal(sentence) + "\n", options.width());
   return text;
 }
 
@@ -194,10 +196,11 @@ std::string render_suite(const Contents& contents, const TerminalOptions& option
   const SuiteResult& suite = contents.suite;
   std::string told;
   for (const FailureGroup& group : failure_groups(suite)) told += failure_group(group, suite, options);
-  std::string text = (suite.sweep ? matrix(*suite.sweep, ink) : table(suite, options)) + told;
+  std::string text = (suite.sweep ? matrix(*suite.sweep, options) : table(suite, options)) + told;
   if (suite.exploration) {
     text += "\n" + ink.strong("Exploration") + "\n";
-    for (const std::string& sentence : exploration_sentences(*suite.exploration)) text += "  " + sentence + "\n";
+    for (const std::string& sentence : exploration_sentences(*suite.exploration))
+      text += wrapped("  " + escape::terminal(sentence) + "\n", options.width());
   }
   return text + changes_text(contents, options) + "\n" + options.remark + last_words(contents, options);
 }
