@@ -162,10 +162,10 @@ std::string failure_group(const FailureGroup& group, const SuiteResult& suite, c
 std::string last_words(const Contents& contents, const TerminalOptions& options) {
   const SuiteResult& suite = contents.suite;
   std::string text;
-  // The totals below say how many runs failed, and the failures stand above.
+  // The totals below say how many runs failed.
   const std::string in_figures = failures_sentence(suite);
   for (const std::string& sentence : summary_of(contents))
-    if (sentence != in_figures && !sentence.starts_with("First failure")) text += escape::terminal(sentence) + "\n";
+    if (sentence != in_figures) text += escape::terminal(sentence) + "\n";
   CheckCounts checks;
   for (const RunResult& run : suite.runs) checks.add(run);
   if (!suite.runs.empty()) text += fmt::format("Checks over all runs: {}.\n", checks.text());
