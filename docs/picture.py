@@ -106,7 +106,7 @@ class Picture:
         bars_top = behind_bottom + 64
         title = f"{self.run['scenario']}, seed {self.run['seed']}"
         self.drawing.text(LEFT, 26, title, "title")
-        self.drawing.text(LEFT, 44, "What went wrong", "quiet")
+        self.drawing.text(LEFT, 44, "Faults", "quiet")
         self.shade(progress_top, behind_bottom)
         self.lanes(lanes_top)
         self.progress(progress_top, progress_bottom)
@@ -157,7 +157,7 @@ class Picture:
             steps.append((self.x(s["at_ns"]), y(s["committed"])))
         self.drawing.curve(steps, "committed")
         for row, (style, words) in enumerate((("run", "records read by the sources"),
-                                              ("twin", "the same, in the twin without faults"),
+                                              ("twin", "records read in the fault-free run"),
                                               ("committed", "output records committed"))):
             self.drawing.line(LEFT + 12, top + 16 + row * 19, LEFT + 40, top + 16 + row * 19, style)
             self.drawing.text(LEFT + 48, top + 20 + row * 19, words)
@@ -165,7 +165,7 @@ class Picture:
     def behind(self, top, bottom):
         samples = self.run["progress"]
         gaps = [(self.x(s["at_ns"]), max(s["read_without_faults"] - s["read"], 0)) for s in samples]
-        y = self.axis(top, bottom, max(max(gap for _, gap in gaps), 1), 4, "Records behind the twin")
+        y = self.axis(top, bottom, max(max(gap for _, gap in gaps), 1), 4, "Records behind the fault-free run")
         outline = [(gaps[0][0], y(0))] + [(x, y(gap)) for x, gap in gaps] + [(gaps[-1][0], y(0))]
         self.drawing.curve(outline, "behind")
         self.drawing.curve(outline, "run")
@@ -188,11 +188,11 @@ class Picture:
         if not self.episodes:
             return top
         longest = max(max(e["total_ns"] for e in self.episodes), 1)
-        self.drawing.text(LEFT, top - 10, "Recovery, phase by phase", "quiet")
+        self.drawing.text(LEFT, top - 10, "Recovery phases", "quiet")
         y = top
         for episode in self.episodes:
             blamed = ", ".join(episode["faults"]) or "no fault"
-            end = "not over at the end" if episode["censored"] else spoken(episode["total_ns"])
+            end = "unfinished" if episode["censored"] else spoken(episode["total_ns"])
             self.drawing.text(LEFT, y + 14, f"{blamed}: {end}")
             self.bar(episode, y + 22, longest)
             y += 72

@@ -209,7 +209,7 @@ class GraphMapper {
 
   /// Adds an operator to the end of the chain and returns its name.
   std::string append(Chain& chain, const std::string& type, std::vector<Setting> settings) {
-    const std::string name = unique(chain.names.empty() ? vertex_name(*chain.planned.vertex) : chain.names.front());
+    std::string name = unique(chain.names.empty() ? vertex_name(*chain.planned.vertex) : chain.names.front());
     if (!chain.names.empty()) chain.names.erase(chain.names.begin());
     graph_.job.vertices.push_back(
         {name, VertexKind::kOperator, type, std::move(settings), chain.from, chain.planned.parallelism});

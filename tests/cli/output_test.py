@@ -146,7 +146,9 @@ class Consumer(Runs):
     def test_a_stall_names_its_cause(self):
         causes = {
             "{at: 10s, kill: worker-*, restart_after: 12s}": "the job was not running for 1",
-            "{at: 10s, for: 12s, drop: {link: worker-* -> broker-*, type: log.produce}}": "did not complete for 1",
+            "{at: 10s, for: 12s, drop: {link: worker-* -> broker-*, type: log.produce}}": (
+                "did not complete for 1"
+            ),
             "{at: 10s, for: 12s, drop: {link: worker-* -> broker-*, type: log.fetch}}": "reading partition in/",
         }
         for fault, cause in causes.items():

@@ -482,13 +482,14 @@ expect: {{recovery_time: {{max: 1s}}}}
     def test_every_summary_says_the_same(self):
         sentences = self.results["summary"]
         self.assertRegex(" ".join(sentences), r"about [\d.]+ \w+ a year")
-        self.assertIn("The worst recovery (in restarts)", " ".join(sentences))
+        self.assertIn("The worst recovery (scenario `restarts`)", " ".join(sentences))
         self.assertTrue(self.terminal.count("\nFAILED\n") == 1 and self.results["verdict"] == "failed", self.terminal)
         for name, text in (("html", self.read("html")), ("step.md", self.read("step.md")), ("terminal", self.terminal)):
             text = " ".join(text.split())
             # The terminal has the first one as figures, and wraps the others.
             for sentence in sentences[name == "terminal":]:
-                self.assertIn(sentence, re.sub(r"\\(\W|_)", r"\1", html.unescape(text)), name)
+                plain = re.sub(r"\\(\W|_)", r"\1", html.unescape(re.sub("</?code>", "`", text)))
+                self.assertIn(sentence, plain, name)
 
     def test_what_so_few_recoveries_cannot_tell_is_called_their_maximum(self):
         for name in ("html", "step.md"):
