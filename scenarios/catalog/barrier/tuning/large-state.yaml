@@ -29,6 +29,5 @@ failures: {mtbf: 1d, kinds: {kill: 60%, power_off: 30%, partition: 10%}, restart
 faults:
   - {id: crash, on: {event: checkpoint.completed, nth: 1, after: 20s}, kill: worker-3, restart_after: 20s}
 expect:
-  # The input ends before the job has caught up, so this run cannot meet a recovery limit. To measure
-  # the whole recovery, add --set workload.duration=10min --set expect.recovery_time.max=5min.
+  recovery_time: {max: 5min}
   converge_within: 10min
