@@ -31,6 +31,16 @@
 namespace wavetank::cli {
 namespace {
 
+std::vector<std::string> event_files_of(const Plan& plan) {
+  std::vector<std::string> files;
+  for (const auto* group : {&plan.scenarios, &plan.kept_failures})
+    for (const scenarios::Scenario& scenario : *group) {
+      files.push_back(scenario.workload.file);
+      for (const scenarios::SourceWorkload& source : scenario.source_workloads) files.push_back(source.workload.file);
+    }
+  return files;
+}
+
 void print_seeds(const std::vector<uint64_t>& seeds) {
   say(seeds.size() == 1 ? fmt::format("seed {}\n", seeds.front())
                         : fmt::format("seeds {}..{}\n", seeds.front(), seeds.back()));
@@ -100,6 +110,7 @@ int run_scenarios(const Request& request) {
   }
   Plan plan = make_plan(request);
   if (plan.exit_code != kHeld) return plan.exit_code;
+  if (!outputs_spare_inputs(request, event_files_of(plan))) return kUsageError;
   keep_own_part(request.shard, plan.kept_failures);
   if (!takes_one_run(request, plan)) return kUsageError;
   print_warnings(request, plan);
