@@ -29,7 +29,8 @@ std::array<TimedPhase, 8> timed_phases(const Episode& episode) {
       {"elect", p.elect, "lower engine.consensus.election_timeout"},
       {"restart", p.restart, "shorten the restart delay (engine.restart.initial and engine.restart.max)"},
       {"wait for slots", p.wait_for_slots, "add spare workers or slots (cluster.workers)"},
-      {"restore", p.restore, "reduce the state or speed up the checkpoint store"},
+      {"restore", p.restore,
+       "reduce the state, speed up the checkpoint store, or shorten task start-up (engine.startup)"},
       {"replay", p.replay, "lower engine.checkpoint.interval"},
       episode.disturbance
           ? TimedPhase{"wait and catch up", catch_up, "make the job fail over sooner, shorten the fault"}

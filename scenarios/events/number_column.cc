@@ -172,7 +172,7 @@ NumberColumn::NumberColumn(const ColumnOptions& options)
     : mark_(options.decimal_mark == "point"   ? '.'
             : options.decimal_mark == "comma" ? ','
                                               : '\0'),
-      assume_point_(options.separator != ';'),
+      assume_point_(options.separator != ';' && options.separator != '\t'),
       setting_(options.setting_prefix + "decimal_mark") {}
 
 Result<Decimal> NumberColumn::parse(std::string_view text) {

@@ -126,7 +126,7 @@ Exposure exposure_of(const engine::EngineConfig& config, const FinishedRun& run)
   exposure.broker_failed = std::ranges::any_of(run.history.node_marks(), [&](const faults::NodeMark& mark) {
     return run.node_names.at(mark.node).starts_with("broker") && mark.state != NodeState::kUp;
   });
-  static constexpr std::array<std::string_view, 6> kDatagramFaults{"partition", "drop",    "duplicate",
+  static constexpr std::array<std::string_view, 7> kDatagramFaults{"partition", "clog",    "drop", "duplicate",
                                                                    "reorder",   "corrupt", "echo"};
   exposure.messages_disturbed = std::ranges::any_of(run.ledger, [](const faults::LedgerEntry& fault) {
     return fault.touched > 0 && std::ranges::count(kDatagramFaults, fault.kind) != 0;
