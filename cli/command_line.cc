@@ -146,21 +146,6 @@ void describe_run(CLI::App& run, Request& request, Texts& texts) {
       "  0    passed");
 }
 
-/// What is wrong with the text, if anything.
-std::string understand_probe(const std::string& text, Request& request) {
-  constexpr std::string_view kShare = "restore=";
-  request.probe.given = text;
-  request.probe.every = text == "restore=all";
-  request.probe.restore = request.probe.every || text == "restore";
-  if (text == "none") request.probe.share = Probability::never();
-  if (text.empty() || text == "none" || request.probe.restore) return {};
-  if (!text.starts_with(kShare))
-    return fmt::format("unknown probe '{}'; expected restore, restore=all, a fraction such as restore=20%, or none",
-                       text);
-  const Result<void> share = parse_option(text.substr(kShare.size()), request.probe.share);
-  return share ? std::string() : share.error().message;
-}
-
 void describe_replay(CLI::App& replay, Request& request, Texts& texts) {
   replay.add_option("PATH", request.paths, "A scenario file or a name from `wavetank list`")->required()->type_name("");
   replay.add_option("--seed", texts.seed, "Replay the run with this seed (default: 1)")->type_name("S");

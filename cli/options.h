@@ -34,5 +34,7 @@ void describe_import(CLI::App& outer, Request& request);
 
 /// Fills in what the texts say; what is wrong with them, or "".
 std::string understand(const ResultTexts& texts, Request& request);
+/// What is wrong with the text, if anything.
+std::string understand_probe(const std::string& text, Request& request);
 
 }  // namespace wavetank::cli

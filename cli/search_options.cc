@@ -1,7 +1,10 @@
 // What CLI11 is told of `wavetank explore`, `wavetank sweep` and `wavetank shrink`.
+#include <fmt/format.h>
+
 #include <CLI/CLI.hpp>
 
 #include "cli/options.h"
+#include "env/option.h"
 
 namespace wavetank::cli {
 
@@ -95,6 +98,20 @@ void describe_shrink(CLI::App& shrink, Request& request, std::string& seed, std:
       "my-job.yaml --seed 42 --set engine.checkpoint.interval=2s -o small.yaml\n\nExit codes:\n  0 shrunk   2 usage "
       "error or invalid scenario   3 internal error   4 not deterministic\n  6 the run does not fail   130 interrupted "
       "(the smallest result so far is saved)");
+}
+
+std::string understand_probe(const std::string& text, Request& request) {
+  constexpr std::string_view kShare = "restore=";
+  request.probe.given = text;
+  request.probe.every = text == "restore=all";
+  request.probe.restore = request.probe.every || text == "restore";
+  if (text == "none") request.probe.share = Probability::never();
+  if (text.empty() || text == "none" || request.probe.restore) return {};
+  if (!text.starts_with(kShare))
+    return fmt::format("unknown probe '{}'; expected restore, restore=all, a fraction such as restore=20%, or none",
+                       text);
+  const Result<void> share = parse_option(text.substr(kShare.size()), request.probe.share);
+  return share ? std::string() : share.error().message;
 }
 
 }  // namespace wavetank::cli

@@ -115,7 +115,7 @@ TEST(Reproducer, read_back_it_is_the_same_run) {
   ASSERT_TRUE(read.scenario) << render(read.problems);
   const Scenario& scenario = *read.scenario;
   const std::string text = reproducer_text(concrete_scenario(scenario, 5), {"first remark", "second\nremark"}, "");
-  EXPECT_TRUE(text.starts_with("# first remark\n# second remark\n")) << text;
+  EXPECT_TRUE(text.starts_with("# first remark\n# second\\nremark\n")) << text;
   const ReadResult again = read_scenario_text("reproducer.yaml", text);
   ASSERT_TRUE(again.scenario) << render(again.problems) << text;
   EXPECT_GT(again.scenario->faults.faults.size(), 2u);

@@ -42,7 +42,7 @@ Scenario base() {
 }
 
 /// Of the first twenty plans.
-constexpr uint64_t kDrawn = 8734515430884532613u;
+constexpr uint64_t kDrawn = 3659297683420034688u;
 
 std::string text_of(const faults::FaultPlan& plan) {
   std::string text;

@@ -80,12 +80,12 @@ TEST_F(Fares, what_expect_says_of_sinks_is_checked_and_written_again) {
   const ReadResult wrong =
       read("all: {from: trips, map: {}}", "out: {from: all}", "results: many, sinks: {oot: {late: 5..4}}");
   const std::string problems = render(wrong.problems);
-  EXPECT_NE(problems.find("results: 'many' is no count and no range, such as 1200, 1000..1500 or 1000.."),
+  EXPECT_NE(problems.find("results: 'many' is not a count or a range, such as 1200, 1000..1500 or 1000.."),
             std::string::npos)
       << problems;
   EXPECT_NE(problems.find("the job has no sink 'oot'"), std::string::npos) << problems;
   EXPECT_NE(problems.find("did you mean 'out'?"), std::string::npos) << problems;
-  EXPECT_NE(problems.find("late: '5..4' ends before it begins"), std::string::npos) << problems;
+  EXPECT_NE(problems.find("late: '5..4' has a lower bound above its upper bound"), std::string::npos) << problems;
   const ReadResult good =
       read("all: {from: trips, map: {}}", "out: {from: all}", "late: ..7, sinks: {out: {results: 2k..}}");
   ASSERT_TRUE(good.scenario.has_value());
