@@ -23,7 +23,7 @@ void write_kind(Html& html, const FailureKind& kind, bool name_scenario, bool to
       html.element("td", {{"class", fmt::format("number {}", tone)}}, text);
     };
     if (kind.recoveries == 0) {
-      html.element("td", {{"class", "number"}, {"colspan", "4"}}, "no recovery needed");
+      for (const char* text : {"no recovery needed", "–", "–", "–"}) cell(text);
       return;
     }
     cell((2 * kind.unfinished > kind.recoveries ? "> " : "") + for_people(kind.typical));

@@ -58,12 +58,17 @@ class Page(Pages):
             expected = {
                 "Passed": str(sum(s["conclusion"] == "passed" for s in results["scenarios"])),
                 "Failing": str(sum(run["failing"] for run in results["runs"])),
-                "Vacuous": str(sum(f["vacuous"] for s in results["scenarios"] for f in s["faults"])),
+                "Ineffective faults": str(sum(f["vacuous"] for s in results["scenarios"] for f in s["faults"])),
                 "Duplicates": str(sum(f["doubled"] for f in findings)),
                 "Losses": str(sum(f["lost"] for f in findings)),
             }
             tiles = self.tab(page).evaluate(TILES)
             worst = tiles.pop("Worst recovery")
+            views = [s["consumer"] for s in results["scenarios"] if s["consumer"]]
+            for name, longest in (("Output gap", max(view["longest_gap"]["length_ns"] for view in views)),
+                                  ("Latency p99", max(view["latency"]["p99_ns"] for view in views))):
+                figure, unit = tiles.pop(name).split()[-2:]
+                self.assertAlmostEqual(float(figure) * {"ms": 1e6, "s": 1e9}[unit] / longest, 1, delta=0.01, msg=name)
             self.assertEqual(tiles, expected)
             limits = [s for s in results["scenarios"] if s["recovery"]["episodes"]]
             hardest = max(limits, key=lambda s: s["recovery"]["max_ns"] / (s["recovery_limit_ns"] or 1e30))
