@@ -3,10 +3,13 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 #include <bit>
+#include <map>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "env/check.h"
 #include "env/escape.h"
@@ -189,11 +192,13 @@ Distribution Distribution::constant(Duration value) {
 Distribution Distribution::uniform(Duration low, Duration high) {
   CHECK(low <= high, "uniform from {} to {}", low.ns, high.ns);
   Distribution d;
+  const auto tables = std::make_shared<Tables>();
   const auto width = static_cast<unsigned __int128>(high.ns - low.ns);
   for (size_t i = 0; i <= kCells; ++i) {
-    d.quantiles_.push_back(low.ns + static_cast<int64_t>(width * i / kCells));
-    d.tail_.push_back(low.ns + static_cast<int64_t>(width * (kCells * (kCells - 1) + i) / (kCells * kCells)));
+    tables->body[i] = low.ns + static_cast<int64_t>(width * i / kCells);
+    tables->tail[i] = low.ns + static_cast<int64_t>(width * (kCells * (kCells - 1) + i) / (kCells * kCells));
   }
+  d.tables_ = tables;
   d.text_ = fmt::format("uniform({}, {})", to_string(low), to_string(high));
   return d;
 }
@@ -201,19 +206,30 @@ Distribution Distribution::uniform(Duration low, Duration high) {
 Distribution Distribution::exponential(Duration mean) {
   CHECK(mean >= Duration{}, "a negative mean");
   Distribution d;
+  const auto tables = std::make_shared<Tables>();
   const auto scale = static_cast<double>(mean.ns);
   for (size_t i = 0; i <= kCells; ++i) {
     const double left = i == kCells ? 1.0 / kCells : static_cast<double>(kCells - i) / kCells;
-    d.quantiles_.push_back(i == 0 ? 0 : rounded(-scale * logarithm_of(left)));
-    d.tail_.push_back(rounded(-scale * logarithm_of(tail_complement(i))));
+    tables->body[i] = i == 0 ? 0 : rounded(-scale * logarithm_of(left));
+    tables->tail[i] = rounded(-scale * logarithm_of(tail_complement(i)));
   }
-  d.quantiles_[kCells] = d.tail_[0];
+  tables->body[kCells] = tables->tail[0];
+  d.tables_ = tables;
   d.text_ = fmt::format("exponential(mean: {})", to_string(mean));
   return d;
 }
 
 Distribution Distribution::lognormal(Duration p50, Duration p99) {
   CHECK(p50 <= p99 && p50 >= Duration{}, "lognormal with p50 {} and p99 {}", p50.ns, p99.ns);
+  // Every Scenario has two of these as defaults, and a search constructs dozens of scenarios for each run.
+  constexpr size_t kMostCached = 64;
+  thread_local std::map<std::pair<Duration, Duration>, Distribution> cache;
+  if (const auto cached = cache.find({p50, p99}); cached != cache.end()) return cached->second;
+  if (cache.size() == kMostCached) cache.clear();
+  return cache[{p50, p99}] = compute_lognormal(p50, p99);
+}
+
+Distribution Distribution::compute_lognormal(Duration p50, Duration p99) {
   Distribution d;
   const auto median = static_cast<double>(p50.ns);
   // 2.3263… is the standard normal's own 99th percentile.
@@ -221,13 +237,11 @@ Distribution Distribution::lognormal(Duration p50, Duration p99) {
   const Table& z = normal_table();
   const auto stretched = [&](std::array<double, kCells + 1> normal) {
     for (double& each : normal) each = sigma * each;
-    std::vector<int64_t> quantiles;
-    quantiles.reserve(normal.size());
-    for (const double each : exponentials_of(normal)) quantiles.push_back(rounded(median * each));
+    std::array<int64_t, kCells + 1> quantiles{};
+    std::ranges::transform(exponentials_of(normal), quantiles.begin(), [&](double x) { return rounded(median * x); });
     return quantiles;
   };
-  d.quantiles_ = stretched(z.body);
-  d.tail_ = stretched(z.tail);
+  d.tables_ = std::make_shared<Tables>(Tables{stretched(z.body), stretched(z.tail)});
   d.text_ = fmt::format("lognormal(p50: {}, p99: {})", to_string(p50), to_string(p99));
   return d;
 }
@@ -262,6 +276,6 @@ Result<Distribution> Distribution::parse(std::string_view text) {
       fmt::format("unknown distribution '{}'; use constant, uniform, exponential or lognormal", escape::excerpt(name)));
 }
 
-Duration Distribution::smallest() const { return is_constant() ? constant_ : Duration{quantiles_[0]}; }
+Duration Distribution::smallest() const { return is_constant() ? constant_ : Duration{tables_->body[0]}; }
 
 }  // namespace wavetank

@@ -1,7 +1,9 @@
 // Distribution: a deterministic distribution of durations, written as in `lognormal(p50: 1ms, p99: 8ms)`.
 #pragma once
 
+#include <array>
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,7 +15,8 @@
 namespace wavetank {
 
 /// A distribution of durations, reduced to a table of quantiles with linear interpolation between them.
-/// Tables are computed with basic IEEE arithmetic only (no libm), so they are the same on every machine.
+/// Tables are computed with basic IEEE arithmetic only (no libm), so they are the same on every machine. Copies
+/// share their table.
 class Distribution {
  public:
   /// Always zero.
@@ -33,12 +36,12 @@ class Distribution {
     if (is_constant()) return constant_;
     const size_t cell = draw >> 54;
     const bool in_tail = cell == kLastCell;
-    const int64_t* values = in_tail ? &tail_[(draw >> 44) & kLastCell] : &quantiles_[cell];
+    const int64_t* values = in_tail ? &tables_->tail[(draw >> 44) & kLastCell] : &tables_->body[cell];
     const uint64_t fraction = (in_tail ? draw >> 12 : draw >> 22) & 0xFFFFFFFFull;
     const auto step = static_cast<unsigned __int128>(values[1] - values[0]);
     return {values[0] + static_cast<int64_t>((step * fraction) >> 32)};
   }
-  bool is_constant() const { return quantiles_.empty(); }
+  bool is_constant() const { return tables_ == nullptr; }
   Duration smallest() const;
 
   /// The text it was parsed from, or an equivalent one.
@@ -48,9 +51,16 @@ class Distribution {
  private:
   static constexpr size_t kLastCell = 1023;
 
+  /// Quantiles in ns.
+  struct Tables {
+    std::array<int64_t, kLastCell + 2> body;
+    std::array<int64_t, kLastCell + 2> tail;  ///< a finer table for the last 1/1024 of probability
+  };
+
+  static Distribution compute_lognormal(Duration p50, Duration p99);
+
   Duration constant_;
-  std::vector<int64_t> quantiles_;  // 1025 values in ns: the tail gets a finer table of its own
-  std::vector<int64_t> tail_;       // the last 1/1024 of probability, in 1025 values
+  std::shared_ptr<const Tables> tables_;
   std::string text_ = "0s";
 };
 
