@@ -71,7 +71,7 @@ std::vector<Message> OffsetLog::poll(Time now, Random& random) {
     if (reader_) reader_->seek(first);
   }
   if (writer_.failure() || (reader_ && reader_->failure())) restart(random);
-  std::vector<Message> out = writer_.poll(now, random);
+  std::vector<Message> out = std::move(writer_.poll(now, random));
   if (reader_)
     if (std::optional<Message> fetch = reader_->poll(now, random)) out.push_back(std::move(*fetch));
   return out;

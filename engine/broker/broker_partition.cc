@@ -267,9 +267,11 @@ void BrokerPartition::refuse_fetch(Address from, const FetchRequest& request, Lo
 
 void BrokerPartition::send_fetched(const Waiting& waiting) {
   FetchReply reply{.request = waiting.request.request, .partition = id_, .offset = waiting.request.offset};
+  reply.runs = std::move(spare_runs_);
   Bytes body = log_.fetch(waiting.request, reply);
   env_->spend(costs_.per_byte_serialised * static_cast<int64_t>(body.weighted_size()));
   env_->send(waiting.from, make_message(reply, std::move(body)));
+  spare_runs_ = std::move(reply.runs);
 }
 
 void BrokerPartition::read_control(Address from, const ControlRequest& request) {

@@ -123,6 +123,7 @@ class BrokerPartition {
   std::deque<Pending> pending_;  ///< by `end`
   uint64_t writes_waiting_ = 0;  ///< clients' part of them
   std::vector<Waiting> waiting_;
+  std::vector<FetchedRun> spare_runs_;                 ///< memory for the next reply
   std::vector<std::pair<Address, Message>> promises_;  ///< that wait until it is sure that this broker serves
   Retention retention_;
   QueueGauge writes_;

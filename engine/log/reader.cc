@@ -46,6 +46,15 @@ void PartitionReader::revalidate(const FetchReply& reply) {
   attempts_.restart(true);
 }
 
+std::optional<FetchReply> PartitionReader::decode_reply(const Bytes& head) {
+  FetchReply reply;
+  reply.runs = std::move(spare_runs_);
+  codec::Reader reader(head);
+  codec::get(reader, reply);
+  if (!reader.ok() || reader.left() != 0) return std::nullopt;
+  return reply;
+}
+
 std::optional<Fetched> PartitionReader::receive(const Message& message) {
   if (!active() || !answers(message, options_.partition, base_, requests_)) return std::nullopt;
   if (message.type == type_of<NotLeading>) {
@@ -54,7 +63,7 @@ std::optional<Fetched> PartitionReader::receive(const Message& message) {
     return std::nullopt;
   }
   if (message.type != type_of<FetchReply>) return std::nullopt;
-  auto reply = decode<FetchReply>(message.head);
+  auto reply = decode_reply(message.head);
   if (!reply || reply->request - base_ <= stale_requests_) return std::nullopt;
   if (reply->status == kNewLeaderEpoch || reply->status == kTruncated) {
     revalidate(*reply);

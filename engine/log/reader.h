@@ -3,6 +3,8 @@
 #pragma once
 
 #include <optional>
+#include <utility>
+#include <vector>
 
 #include "engine/log/loss.h"
 #include "engine/retry/retry.h"
@@ -45,6 +47,8 @@ class PartitionReader {
   /// Only a Kafka partition may be truncated: the position then moves back to where the logs diverge.
   /// Also to be told who serves the partition now.
   std::optional<Fetched> receive(const Message& message);
+  /// Offers the memory of an earlier reply for the next one, so that receive() need not allocate.
+  void recycle(std::vector<FetchedRun> runs) { spare_runs_ = std::move(runs); }
 
   const PartitionId& partition() const { return options_.partition; }
   uint64_t position() const { return position_; }  ///< the next offset to fetch
@@ -58,6 +62,7 @@ class PartitionReader {
   bool active() const { return !sealed_ && !failure_; }
   void refused(LogStatus why);
   void revalidate(const FetchReply& reply);
+  std::optional<FetchReply> decode_reply(const Bytes& head);
 
   ReaderOptions options_;
   Attempts attempts_;
@@ -68,6 +73,7 @@ class PartitionReader {
   uint64_t requests_ = 0;
   uint64_t outstanding_ = 0;  ///< request number of the fetch sent, 0: none
   FetchEpochs epochs_;
+  std::vector<FetchedRun> spare_runs_;
   uint64_t stale_requests_ = 0;  ///< the first so many were sent before the latest leader epoch or truncation was known
   bool paused_ = false;
   bool sealed_ = false;

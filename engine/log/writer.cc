@@ -74,8 +74,9 @@ void PartitionWriter::end(uint64_t transaction, bool commit, bool skippable) {
       {transaction, commit, popped_ + queue_.size(), 0, Attempts(options_.request, options_.budget), skippable});
 }
 
-std::vector<Message> PartitionWriter::poll(Time now, Random& random) {
-  std::vector<Message> out;
+std::vector<Message>& PartitionWriter::poll(Time now, Random& random) {
+  std::vector<Message>& out = outbox_;
+  out.clear();
   if (failure_ || !open_called_) return out;
   if (requests_ == 0 && base_ == 0) base_ = mix64(random.next() + static_cast<uint64_t>(now.ns));
   if (!opened_) {

@@ -46,7 +46,8 @@ class PartitionWriter {
   void end(uint64_t transaction, bool commit, bool skippable = false);
 
   /// The messages to send now: first sends and retries.
-  std::vector<Message> poll(Time now, Random& random);
+  /// The messages are the caller's to move from, until the next call.
+  std::vector<Message>& poll(Time now, Random& random);
   /// When to call poll() again at the latest; Time{} is at once, Time::never() if only an answer can make work.
   Time next_wake() const;
   /// True if the message was an answer to this writer (also a stale or doubled one, which changes nothing), or tells
@@ -144,7 +145,8 @@ class PartitionWriter {
 
   WriterOptions options_;
   Attempts opening_;
-  Attempts sending_;  ///< of the oldest batch in flight
+  Attempts sending_;             ///< of the oldest batch in flight
+  std::vector<Message> outbox_;  ///< of the latest poll()
   std::vector<uint64_t> keep_;
   std::vector<uint64_t> kept_committed_;
   std::vector<uint64_t> kept_lost_;

@@ -133,7 +133,7 @@ bool LogSource::receive(const Message& message) {
       partition.waiting = SourceBatch{partition.position.partition, fetched->reply.next_offset, fetched->reply.sealed,
                                       std::move(fetched->records),
                                       fetched->reply.runs.empty() ? 0U : fetched->reply.runs.front().width};
-    partition.runs = std::move(fetched->reply.runs);
+    partition.reader.recycle(std::exchange(partition.runs, std::move(fetched->reply.runs)));
     return true;
   }
   return false;

@@ -92,6 +92,7 @@ class IngestClient final : public Producer {
     Time flush_at;      ///< when the records that have arrived since are sent
     uint64_t acknowledged = 0;
     bool finished = false;
+    IngestProgress* progress = nullptr;  ///< in log_, once it is there
 
     PartitionId id() const { return writer.partition(); }
     bool ends_at(uint64_t records) const {
@@ -122,14 +123,19 @@ class IngestClient final : public Producer {
   /// A writer that had no answer for too long leaves an unknown outcome behind: the broker tells the next one where it
   /// stands. An earlier process that still runs gives up so, too, and fences this one. Other failures are the log's,
   /// and stay.
-  std::vector<Message> poll(Partition& partition, Time now) {
-    std::vector<Message> messages = partition.writer.poll(now, env_->random());
+  std::vector<Message>& poll(Partition& partition, Time now) {
+    std::vector<Message>& messages = partition.writer.poll(now, env_->random());
     const bool fenced = partition.writer.failure() == engine::LogStatus::kFenced && env_->incarnation() > 1;
     if (!fenced && partition.writer.failure() != engine::LogStatus::kTimedOut) return messages;
     partition.writer = new_writer(partition.writer.partition());
     partition.opened = false;
     partition.sealed = false;
     return partition.writer.poll(now, env_->random());
+  }
+
+  IngestProgress& progress_of(Partition& partition) {
+    if (partition.progress == nullptr) partition.progress = &log_[partition.id()];
+    return *partition.progress;
   }
 
   void work_on_all() {
@@ -180,7 +186,7 @@ class IngestClient final : public Producer {
       writer.append(engine::Lane::kResults, 0, static_cast<uint32_t>(count), std::move(body));
       partition.next += count;
     }
-    uint64_t& sent = log_[writer.partition()].sent;
+    uint64_t& sent = progress_of(partition).sent;
     sent = std::max(sent, partition.next);
     if (now >= partition.flush_at && partition.next < partition.workload->count(number))
       partition.flush_at = std::max(partition.workload->arrival(number, partition.next), now) + partition.linger;
@@ -206,7 +212,7 @@ class IngestClient final : public Producer {
     const uint64_t acknowledged = std::min(partition.writer.acknowledged_sequence(), partition.next);
     if (acknowledged > partition.acknowledged) {
       partition.acknowledged = acknowledged;
-      uint64_t& told = log_[partition.writer.partition()].acknowledged;
+      uint64_t& told = progress_of(partition).acknowledged;
       told = std::max(told, acknowledged);
       env_->report(
           engine::make_event(engine::events::IngestAcknowledged{topic, number, static_cast<int64_t>(acknowledged)}));
