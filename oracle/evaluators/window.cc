@@ -120,8 +120,17 @@ class WindowEvaluator final : public Evaluator {
         decimals_(decimals),
         late_(std::move(late)) {}
   void take(engine::Batch batch) override {
-    for (const Record& record : batch)
-      if (!late_.take(record)) groups_.add(record, window_end_ns(record.time_ns, settings_.size));
+    // Consecutive records are mostly in one window, which saves the division.
+    int64_t begin_ns = 0;
+    int64_t end_ns = 0;
+    for (const Record& record : batch) {
+      if (late_.take(record)) continue;
+      if (record.time_ns < begin_ns || record.time_ns >= end_ns) {
+        end_ns = window_end_ns(record.time_ns, settings_.size);
+        begin_ns = end_ns - settings_.size.ns;
+      }
+      groups_.add(record, end_ns);
+    }
   }
   engine::Rows results() override {
     engine::Rows results;

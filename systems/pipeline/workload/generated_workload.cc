@@ -29,6 +29,7 @@ class GeneratedSource final : public Workload::Source {
         draws_(stream),
         slot_((Wide{kHourNs} << kFractionBits) / std::max<uint64_t>(spec.rate.per_hour, 1) * target.partitions),
         total_(static_cast<uint64_t>(Wide{spec.rate.per_hour} * static_cast<uint64_t>(spec.duration.ns) / kHourNs)),
+        per_partition_(total_ / target.partitions),
         silent_partitions_(spec.silent.partitions),
         before_silence_(static_cast<uint64_t>(
                             Wide{spec.rate.per_hour} *
@@ -47,7 +48,7 @@ class GeneratedSource final : public Workload::Source {
   }
 
   uint64_t count(uint32_t partition) const override {
-    const uint64_t all = total_ / target().partitions + (partition < total_ % target().partitions ? 1 : 0);
+    const uint64_t all = per_partition_ + (partition < total_ - per_partition_ * target().partitions ? 1 : 0);
     return target().partitions - partition > silent_partitions_ ? all : std::min(all, before_silence_);
   }
 
@@ -118,6 +119,7 @@ class GeneratedSource final : public Workload::Source {
   KeyedRandom draws_;
   Wide slot_;  // length of a partition's slots, in 2^-20 ns
   uint64_t total_;
+  uint64_t per_partition_;  // rounded down
   uint32_t silent_partitions_;
   uint64_t before_silence_;  // records of each of them
   uint64_t keys_;
