@@ -24,6 +24,8 @@ struct CheckpointConfig {
   CpuTime async_cost = {};            ///< per byte of a snapshot, on a core of the worker but outside the task
   Duration alignment_timeout = 0_s;   ///< unaligned protocol: barriers overtake this long after the trigger
   uint32_t max_concurrent = 1;
+  /// No scenario key sets this. If the job runs before this time, its first checkpoint is triggered then.
+  Time first_trigger = {};
 
   /// Whether a channel is blocked from its barrier until the barriers of all other channels have arrived.
   bool aligns() const { return mode == "exactly_once"; }

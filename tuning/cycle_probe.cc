@@ -317,6 +317,7 @@ CycleObservation observe_cycle(const Scenario& scenario, uint64_t seed, const Cy
   Scenario world = endless(scenario, 1, asked.window_phase);
   // The timeout that is needed is derived from the downtimes afterwards, for the worst phase of a failure.
   if (!engine_of(world).transaction_renewal) engine_of(world).transaction_timeout = kNever;
+  engine_of(world).checkpoint.first_trigger = asked.first_trigger;
   CycleQuestion question = asked;
   const std::vector<std::string> idle = idle_at_start(world, seed);
   avoid_idle_workers(idle, question, seen);

@@ -47,11 +47,11 @@ constexpr const char* kNotSimulated = "not simulated";
 
 std::string text_of(const CycleQuestion& question, uint64_t seed) {
   // By all its members, whose number the compiler checks.
-  const auto& [failures, window_phase, phase, cycle, first_warm, checkpoint, usual_lag, mean_lag, saturated, patience,
-               lasting, eligible, victim] = question;
+  const auto& [failures, window_phase, phase, cycle, first_warm, first_trigger, checkpoint, usual_lag, mean_lag,
+               saturated, patience, lasting, eligible, victim] = question;
   std::string text = fmt::format("cycle {} {} {} {} {} {} {} {} {} {}", seed, window_phase, phase, cycle.ns, first_warm,
                                  checkpoint.ns, usual_lag, mean_lag, saturated, patience.ns);
-  text += fmt::format(" {} {} {}", lasting.ns, fmt::join(eligible, ","), victim);
+  text += fmt::format(" {} {} {} {}", lasting.ns, fmt::join(eligible, ","), victim, first_trigger.ns);
   for (const PlannedFailure& failure : failures)
     text += fmt::format(" {} {} {}", failure.after.ns, failure.kind, failure.node);
   return text;
@@ -262,6 +262,7 @@ CycleQuestion Measurement::question_for(const Contender& contender, size_t numbe
     question.mean_lag += seen.lag_mean / static_cast<int64_t>(kSteadySeeds);
     question.first_warm = std::max(question.first_warm, seen.first_warm);
   }
+  question.first_trigger = early_checkpoint(scenario);
   question.saturated = contender.saturated;
   const double utilisation = contender.figures().values()[metric_place("utilisation")];
   const double headroom = std::max(1 - utilisation, 0.03);

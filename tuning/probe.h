@@ -30,6 +30,7 @@ struct CycleQuestion {
   double phase = 0;         ///< share of the checkpoint cycle that is over when the first one strikes
   Duration cycle;           ///< between two triggers
   uint64_t first_warm = 1;  ///< the number, from 1, of the first trigger that finds the state filled
+  Time first_trigger;       ///< as early_checkpoint()
   Duration checkpoint;      ///< how long one takes
   int64_t usual_lag = 0;    ///< records; a job that is no further behind is level
   int64_t mean_lag = 0;

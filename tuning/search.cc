@@ -455,6 +455,7 @@ Contender Search::measure_again(size_t place, const Design& fresh, size_t cycles
   again.transactions_bounded = plan_.transactions_bounded;
   again.reference = std::make_shared<Reference>();
   again.reference->scenario = contenders_[place].reference->scenario;
+  again.reference->overload = contenders_[place].reference->overload;
   again.reference->ends = capacity_ends(plan_.scenarios[place]);
   Measurement measurement(fresh, laboratory_);
   std::string trouble;

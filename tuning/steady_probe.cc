@@ -159,9 +159,13 @@ void measure_latency(const Trial& trial, const Scenario& scenario, const Cycles&
 
 SteadyObservation observe_steady(const Scenario& scenario, uint64_t seed, double window_phase) {
   SteadyObservation seen;
-  const Scenario world = endless(scenario, 1, window_phase);
+  Scenario world = endless(scenario, 1, window_phase);
+  const Time early = early_checkpoint(scenario);
+  engine_of(world).checkpoint.first_trigger = early;
   Trial trial(world, seed);
-  const std::optional<Cycles> cycles = watch(trial, scenario, Time{} + warm_up(scenario), kSteadySpan);
+  // An early checkpoint commits less than an interval of output, so the observed cycles begin after it.
+  const Time from = std::max(Time{} + warm_up(scenario), early + (early - Time{}) / 2);
+  const std::optional<Cycles> cycles = watch(trial, scenario, from, kSteadySpan);
   if (!cycles) {
     seen.trouble = no_cycles(trial, scenario);
     return seen;
@@ -177,6 +181,8 @@ SteadyObservation observe_steady(const Scenario& scenario, uint64_t seed, double
   seen.cycle_ns = cycles->cycle().ns;
   measure_checkpoints(trial, cycles->from, seen);
   measure_lag(trial, cycles->from, cycles->until, seen);
+  // Failures follow the early checkpoint only if the job had caught up by then.
+  if (early != Time{} && trial.lag(early) > seen.lag_max) seen.first_warm = std::max<uint64_t>(seen.first_warm, 2);
   measure_latency(trial, scenario, *cycles, seen);
   if (seen.durations_ns.empty()) seen.trouble = no_cycles(trial, scenario);
   return seen;

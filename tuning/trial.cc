@@ -20,6 +20,8 @@ constexpr Duration kLook = 200_ms;
 /// A job has started after this.
 constexpr Duration kStart = 5_s;
 constexpr Duration kShortWindow = 65_s;
+/// By then most jobs have worked off the backlog of their start.
+constexpr Time kEarliestCheckpoint = Time{} + 30_s;
 /// Of the median size, in percent: a state that large is filled.
 constexpr int64_t kFilled = 95;
 /// Longer than any trial, and short enough for every count of records.
@@ -67,6 +69,13 @@ Duration warm_up(const Scenario& scenario) { return longest_window(scenario) + k
 bool has_long_window(const Scenario& scenario) { return warm_up(scenario) > kShortWindow; }
 
 Time busy_from(const Scenario& scenario) { return Time{} + (has_long_window(scenario) ? kStart : warm_up(scenario)); }
+
+Time early_checkpoint(const Scenario& scenario) {
+  const engine::CheckpointConfig& config = engine_of(scenario).checkpoint;
+  const Time early = std::max(busy_from(scenario), kEarliestCheckpoint);
+  // The sizes of incremental checkpoints do not show whether the first one found the state filled.
+  return !config.incremental && config.interval >= 2 * (early - Time{}) ? early : Time{};
+}
 
 std::optional<size_t> first_filled(const std::vector<CheckpointSeen>& checkpoints, Time from, size_t most) {
   const auto begin = std::find_if(checkpoints.begin(), checkpoints.end(),

@@ -35,6 +35,10 @@ bool has_long_window(const Scenario& scenario);
 /// Measurements of work alone begin here: as warm_up(), but nobody waits for the end of a long window.
 Time busy_from(const Scenario& scenario);
 
+/// When a trial triggers its first checkpoint, so that it need not wait a whole interval for one. Time{}, which means
+/// the usual time, if that would save little.
+Time early_checkpoint(const Scenario& scenario);
+
 /// A checkpoint as a trial saw it.
 struct CheckpointSeen {
   Time triggered;

@@ -7,6 +7,7 @@
 
 #include "scenarios/text/reader.h"
 #include "systems/built_in.h"
+#include "tuning/probe.h"
 
 namespace wavetank::scenarios::tuning {
 namespace {
@@ -36,6 +37,51 @@ engine: {checkpoint: {interval: 10s}}
   }
   const auto [least, most] = std::ranges::minmax(shares);
   EXPECT_GT(most - least, 0.2);
+}
+
+Scenario with_checkpoints(const std::string& checkpoint) {
+  return *read_scenario_text("early", R"(version: 1
+name: early
+job:
+  sources: {events: {partitions: 1}}
+  operators: {counts: {from: events, window: {tumbling: 5s, aggregate: count}}}
+  sinks: {out: {from: counts, partitions: 1}}
+cluster: {workers: {count: 1, slots: 4}}
+workload: {rate: 200/s, keys: {count: 50}, duration: 10s}
+engine: {checkpoint: )" + checkpoint + "}\n")
+              .scenario;
+}
+
+TEST(Trial, only_a_long_interval_of_full_checkpoints_starts_early) {
+  EXPECT_EQ(early_checkpoint(with_checkpoints("{interval: 2min}")), Time{} + 30_s);
+  EXPECT_EQ(early_checkpoint(with_checkpoints("{interval: 50s}")), Time{});
+  EXPECT_EQ(early_checkpoint(with_checkpoints("{interval: 2min, incremental: true}")), Time{});
+}
+
+TEST(Trial, the_early_checkpoint_is_not_counted_as_a_short_cycle) {
+  const SteadyObservation seen = observe_steady(with_checkpoints("{interval: 2min}"), 1, 0);
+  ASSERT_EQ(seen.trouble, "");
+  EXPECT_NEAR(static_cast<double>(seen.cycle_ns), 120e9, 1e9);
+}
+
+TEST(Trial, a_failure_after_the_early_checkpoint_costs_as_much_as_after_a_usual_one) {
+  const Scenario scenario = with_checkpoints("{interval: 2min}");
+  CycleQuestion question;
+  question.failures = {{.after = 0_s, .kind = "kill", .node = "worker-1"}};
+  question.phase = 0.75;
+  question.cycle = 120_s;
+  question.checkpoint = 1_s;
+  question.usual_lag = 200;
+  question.patience = 600_s;
+  question.lasting = 5_s;
+  const CycleObservation usual = observe_cycle(scenario, 1, question);
+  question.first_trigger = early_checkpoint(scenario);
+  const CycleObservation early = observe_cycle(scenario, 1, question);
+  for (const CycleObservation* seen : {&usual, &early}) {
+    ASSERT_EQ(seen->trouble, "");
+    EXPECT_NEAR(static_cast<double>(seen->rework), 90 * 200, 400);  // 90 s of input
+  }
+  EXPECT_NEAR(static_cast<double>(early.down_ns), static_cast<double>(usual.down_ns), 2e9);
 }
 
 }  // namespace

@@ -15,6 +15,7 @@ constexpr size_t kMostPairsJournalled = 16'384;
 /// As Flink has it, a random start is at least min_pause away.
 Duration Coordinator::until_first_checkpoint() {
   const CheckpointConfig& checkpoint = config_.checkpoint;
+  if (env_->now() < checkpoint.first_trigger) return checkpoint.first_trigger - env_->now();
   if (!checkpoint.random_start || checkpoint.min_pause >= checkpoint.interval) return checkpoint.interval;
   const Duration room = checkpoint.interval - checkpoint.min_pause;
   return checkpoint.min_pause +
