@@ -14,6 +14,39 @@ debian() {
   mmdebstrap "$@" "$release" "$target" "${sources[@]}"
 }
 
+# --- Comparing builds --------------------------------------------------------------------------------------------
+
+# digests_of RESULTS COMMAND…: SCENARIO SEED DIGEST PAYLOAD_DIGEST of each run, a line each, and the exit code.
+digests_of() {
+  local results=$1 status=0
+  shift
+  rm -f "$results"
+  "$@" --digest-payloads --failures '' --json "$results" >&2 || status=$?
+  python3 -c 'import json, sys
+for run in json.load(open(sys.argv[1]))["runs"]:
+    print(run["scenario"], run["seed"], run["digest"], run["payload_digest"])' "$results" || return 1
+  echo "exit code $status"
+}
+
+# same_digests FOLDER SCENARIO… -- PROGRAM…: the program gives the digests of the release build. FOLDER gets both lists.
+same_digests() {
+  local folder=$1 scenarios=()
+  shift
+  while [[ $1 != -- ]]; do scenarios+=("$1") && shift; done
+  shift
+  digests_of "$folder/release.json" build/release/wavetank run "${scenarios[@]}" >"$folder/release.digests" || return 1
+  digests_of "$folder/other.json" "$@" run "${scenarios[@]}" >"$folder/other.digests" || return 1
+  diff "$folder/release.digests" "$folder/other.digests"
+}
+
+# So many scenarios of the catalogue, others for each commit.
+some_scenarios() {
+  local commit scenario
+  commit=$(git rev-parse HEAD 2>/dev/null)
+  for scenario in scenarios/catalog/*/*/*.yaml; do echo "$(md5sum <<<"$commit $scenario") $scenario"; done |
+    sort | head -n "$1" | awk '{print $3}'
+}
+
 # --- Debian packages ---------------------------------------------------------------------------------------------
 
 # Installs a package on a temporary bare system, runs the program, and builds the Paxos example against the library.
@@ -38,20 +71,27 @@ try_arm_package() {
   rm -rf "$root"
 }
 
-# shellcheck disable=SC2120  # ./dev passes the options
 package() {
-  local try='' arm='' option made needs
+  local try='' arm='' quick='' config=CPackConfig option made needs scenarios
   for option in "$@"; do
     case $option in
       --try) try=yes ;;
       --arm) arm=yes ;;
+      --quick) quick=yes ;;
       *) usage; return 2 ;;
     esac
   done
   need "${packages[@]}" dpkg-dev || return
   compile release "wavetank" wavetank || return 1
+  if [[ -z $quick && -f build/release/CPackOptimized.cmake ]]; then
+    config=CPackOptimized
+    compile release "wavetank with profile-guided optimisation" wavetank-optimized || return 1
+    mapfile -t scenarios < <(some_scenarios 60)
+    step "comparing its digests with the ordinary build's" same_digests build/release/profile "${scenarios[@]}" -- \
+      build/release/wavetank-optimized || return 1
+  fi
   rm -rf build/package
-  step "packing wavetank" cpack --config build/release/CPackConfig.cmake -B build/package || return 1
+  step "packing wavetank" cpack --config "build/release/$config.cmake" -B build/package || return 1
   made=$(echo build/package/*.deb)
   if [[ -n $try ]]; then
     need mmdebstrap || return
@@ -81,7 +121,7 @@ examples() {
     return
   fi
   need git || return
-  package || return 1
+  package --quick || return 1
   local status=0
   step "examples and tutorial, against the Debian package" "${projects[@]}" deb build/package/*.deb || status=1
   # This builds the latest commit, without uncommitted changes.
@@ -110,33 +150,8 @@ compile_arm() {
   step "building wavetank, arm64" cmake --build build/arm64 -j "$cores" --target wavetank
 }
 
-# digests_of NAME SCENARIO… -- PROGRAM…: SCENARIO SEED DIGEST PAYLOAD_DIGEST of each run, a line each, and the exit code.
-digests_of() {
-  local name=$1 scenarios=() status=0
-  shift
-  while [[ $1 != -- ]]; do scenarios+=("$1") && shift; done
-  shift
-  rm -f "build/arm64/$name.json"
-  "$@" run "${scenarios[@]}" --digest-payloads --failures '' --json "build/arm64/$name.json" >&2 || status=$?
-  python3 -c 'import json, sys
-for run in json.load(open(sys.argv[1]))["runs"]:
-    print(run["scenario"], run["seed"], run["digest"], run["payload_digest"])' "build/arm64/$name.json" || return 1
-  echo "exit code $status"
-}
-
 same_on_arm() {
-  digests_of here "$@" -- build/release/wavetank >build/arm64/here.digests || return 1
-  digests_of arm64 "$@" -- qemu-aarch64-static -L build/arm64-system build/arm64/wavetank >build/arm64/arm64.digests ||
-    return 1
-  diff build/arm64/here.digests build/arm64/arm64.digests
-}
-
-# So many scenarios of the catalogue, others for each commit.
-some_scenarios() {
-  local commit scenario
-  commit=$(git rev-parse HEAD 2>/dev/null)
-  for scenario in scenarios/catalog/*/*/*.yaml; do echo "$(md5sum <<<"$commit $scenario") $scenario"; done |
-    sort | head -n "$1" | awk '{print $3}'
+  same_digests build/arm64 "$@" -- qemu-aarch64-static -L build/arm64-system build/arm64/wavetank
 }
 
 arm() {
