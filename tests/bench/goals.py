@@ -37,7 +37,7 @@ class Figure:
     name: str
     value: float
     unit: str
-    goal: float  # the largest ratio that meets it
+    goal: float | None = None  # the largest ratio that meets it
 
 
 @dataclass(frozen=True)
@@ -122,9 +122,18 @@ def explore(trial: Trial) -> list[Figure]:
     if not trial.defects:
         raise NotMeasured("the two checkouts have no planted defect in common")
     seconds = [seconds_to_find(trial, defect) for defect in trial.defects]
-    if 2 * seconds.count(trial.explore_cap) >= len(seconds):
-        raise NotMeasured(f"{trial.build} missed half of the defects or more, so it has no median; raise --explore-cap")
-    return [Figure(f"explore, median of {len(seconds)} planted defects", statistics.median(seconds), "s", 0.5)]
+    found = [each for each in seconds if each < trial.explore_cap]
+    if not found:
+        raise NotMeasured(f"{trial.build} found no defect; raise --explore-cap")
+    figures = [
+        Figure("explore, planted defects found", 100 * len(found) / len(seconds), "%"),
+        Figure("explore, median of those found", statistics.median(found), "s"),
+    ]
+    if 2 * len(found) <= len(seconds):
+        log("    the goal cannot be judged: half of the defects or more were missed; raise --explore-cap")
+        return figures
+    median = statistics.median(seconds)
+    return [*figures, Figure(f"explore, median of {len(seconds)} planted defects", median, "s", 0.5)]
 
 
 def demo(trial: Trial) -> list[Figure]:
@@ -168,18 +177,21 @@ def in_turns(name: str, options: argparse.Namespace) -> list[list[list[Figure]]]
 
 
 def table_lines(before: list[list[Figure]], now: list[list[Figure]], judged: bool) -> list[list[str]]:
-    """One line for each figure that both builds have: medians over the rounds, and the range of the ratio."""
+    """One line for each figure that both builds have in every round: the medians, and the range of the ratio."""
     lines = []
     for figure in now[0]:
         old, new = ([each.value for one in side for each in one if each.name == figure.name] for side in (before, now))
-        if not old:
+        if len(old) < len(before) or len(new) < len(now):
             continue
         ratios = [b / a for a, b in zip(old, new, strict=True)]
         ratio = statistics.median(ratios)
         values = [f"{statistics.median(side):.{0 if min(side) >= 100 else 2}f} {figure.unit}" for side in (old, new)]
         spread = f"{min(ratios):.2f} to {max(ratios):.2f}" if len(ratios) > 1 else ""
-        verdict = ("met" if ratio <= figure.goal else "missed") if judged else ""
-        lines.append([figure.name, *values, f"{ratio:.2f}", spread, f"{figure.goal:.2f}", verdict])
+        goal, verdict = "", ""
+        if figure.goal is not None:
+            goal = f"{figure.goal:.2f}"
+            verdict = ("met" if ratio <= figure.goal else "missed") if judged else ""
+        lines.append([figure.name, *values, f"{ratio:.2f}", spread, goal, verdict])
     return lines
 
 
