@@ -15,7 +15,7 @@ namespace {
 
 /// The place of a key in the reference of all keys; of one with a name of the job's own, that of its section.
 size_t place_of(const Choice& choice) {
-  static const std::vector<scenarios::Field> kFields = scenarios::all_fields(scenarios::built_in_systems());
+  static const std::vector<scenarios::Field> kFields = scenarios::all_fields(systems::built_in_systems());
   for (std::string path = choice.key; !path.empty(); path.erase(std::min(path.rfind('.'), path.size())))
     if (const auto field = std::ranges::find(kFields, path, &scenarios::Field::path); field != kFields.end())
       return static_cast<size_t>(field - kFields.begin());

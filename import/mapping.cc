@@ -157,15 +157,15 @@ class Mapper {
     const std::string key = "engine.costs.per_record";
     if (choices_.given(key)) return;
     const bool measured = graph_.utilisation > 0;
-    scenarios::pipeline_of(scenario).source_workloads.clear();
+    pipeline::pipeline_of(scenario).source_workloads.clear();
     for (const SourceRate& source : sources_) {
-      scenarios::pipeline_of(scenario).source_workloads.push_back({source.name, scenarios::workload_of(scenario)});
+      pipeline::pipeline_of(scenario).source_workloads.push_back({source.name, pipeline::workload_of(scenario)});
       const double rate = measured ? source.measured : source.rate;
-      scenarios::pipeline_of(scenario).source_workloads.back().workload.rate = {
+      pipeline::pipeline_of(scenario).source_workloads.back().workload.rate = {
           static_cast<uint64_t>(std::clamp(rate * 3600, 1.0, 1e18))};
     }
-    scenarios::engine_of(scenario).costs.per_record = CpuTime::of(1_ms);
-    const scenarios::Utilisation unit = scenarios::utilisation_of(scenario);
+    pipeline::engine_of(scenario).costs.per_record = CpuTime::of(1_ms);
+    const barrier::Utilisation unit = barrier::utilisation_of(scenario);
     const double seconds =
         std::min(1e-3 * (measured ? graph_.utilisation / unit.task : kGuessedLoad / unit.share()), 1e4);
     choices_.choose(key, format_option(CpuTime{std::max(1ll, std::llround(rounded(seconds) * 1e12))}),
@@ -181,8 +181,8 @@ class Mapper {
   }
 
   void name_load_differences(const scenarios::Scenario& scenario, double cost) {
-    const std::vector<double> rates = scenarios::input_rates(scenario);
-    const auto& vertices = scenarios::job_of(scenario).vertices;
+    const std::vector<double> rates = barrier::input_rates(scenario);
+    const auto& vertices = pipeline::job_of(scenario).vertices;
     for (const SimulatedTask& task : graph_.tasks) {
       const auto head = std::ranges::find(vertices, task.head, &engine::VertexSpec::name);
       if (head == vertices.end()) continue;
@@ -199,8 +199,8 @@ class Mapper {
   /// Sets the weight of the state so that a checkpoint has the real job's size.
   void fit_state(scenarios::Scenario scenario) {
     const std::string key = "engine.weight.state";
-    scenarios::engine_of(scenario).weight.state = 1;
-    const std::optional<uint64_t> unit = scenarios::mean_state_bytes(scenario);
+    pipeline::engine_of(scenario).weight.state = 1;
+    const std::optional<uint64_t> unit = barrier::mean_state_bytes(scenario);
     if (choices_.given(key) || !job_.checkpoints || job_.checkpoints->state_bytes == 0) return;
     const auto real = static_cast<double>(job_.checkpoints->state_bytes);
     if (!unit) {
@@ -229,22 +229,22 @@ class Mapper {
   }
 
   Result<scenarios::Scenario> build() const {
-    scenarios::Scenario bare = scenarios::barrier_scenario();
+    scenarios::Scenario bare = barrier::barrier_scenario();
     bare.name = scenarios::as_scenario_name(job_.name);
     if (bare.name.empty()) bare.name = "imported";
     bare.summary = fmt::format("The Flink job '{}' loses a worker.", job_.name);
-    scenarios::job_of(bare) = graph_.job;
+    pipeline::job_of(bare) = graph_.job;
     std::vector<std::string> settings;
     for (const Choice& choice : choices_.all()) settings.push_back(choice.key + "=" + choice.value);
     scenarios::ReadResult read =
-        scenarios::read_scenario_text("the imported job", scenarios::write_scenario(bare) + faults(), settings);
+        systems::read_scenario_text("the imported job", scenarios::write_scenario(bare) + faults(), settings);
     if (!read.scenario)
       return make_error(ErrorCode::kInvalid,
                         "the imported settings are not a valid scenario; correct them with --set:\n" +
                             scenarios::render(read.problems));
     std::ranges::copy(choices_.omissions(), std::back_inserter(read.scenario->not_simulated));
     if (!choices_.given("flink_set_in_job"))
-      scenarios::pipeline_of(*read.scenario).flink_set_in_job = choices_.options_set_in_job();
+      pipeline::pipeline_of(*read.scenario).flink_set_in_job = choices_.options_set_in_job();
     return std::move(*read.scenario);
   }
 

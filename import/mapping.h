@@ -14,7 +14,7 @@ namespace wavetank::flink {
 
 struct Mapping {
   scenarios::Scenario scenario =
-      scenarios::barrier_scenario();       ///< its `not_simulated` lists everything that it leaves out
+      barrier::barrier_scenario();         ///< its `not_simulated` lists everything that it leaves out
   std::vector<ImportedVertex> vertices;    ///< one for each vertex of the real job
   std::vector<Choice> choices;             ///< one for each setting, including those of the command line
   std::vector<std::string> remarks;        ///< sentences for the user

@@ -22,11 +22,11 @@ Setting entry_size_setting(double bytes) {
 }
 
 std::map<std::string, double> sizes_with(scenarios::Scenario scenario, const JobGraph& graph, double entry_bytes) {
-  scenarios::engine_of(scenario).weight.state = 1;
-  std::vector<engine::VertexSpec>& vertices = scenarios::job_of(scenario).vertices;
+  pipeline::engine_of(scenario).weight.state = 1;
+  std::vector<engine::VertexSpec>& vertices = pipeline::job_of(scenario).vertices;
   for (engine::VertexSpec& vertex : vertices)
     if (graph.state_bytes.contains(vertex.name)) vertex.settings.push_back(entry_size_setting(entry_bytes));
-  const std::vector<double> bytes = scenarios::operator_state_bytes(scenario);
+  const std::vector<double> bytes = barrier::operator_state_bytes(scenario);
   std::map<std::string, double> sizes;
   for (size_t i = 0; i < bytes.size(); ++i)
     if (bytes[i] > 0) sizes[vertices[i].name] = bytes[i];

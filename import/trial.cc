@@ -46,14 +46,14 @@ Comparison compared_restart(const FlinkJob& job, const Mapping& mapping, const T
   // A job that has never failed has only started once. That is no restart, so `tune` does not get it.
   std::optional<Duration> real;
   for (const FlinkVertex& vertex : job.vertices) real = std::max(real, vertex.starting);
-  const Duration simulated = scenarios::engine_of(mapping.scenario).startup.first_tasks + trial.restore.value_or(0_s);
+  const Duration simulated = pipeline::engine_of(mapping.scenario).startup.first_tasks + trial.restore.value_or(0_s);
   Comparison row = compared("task start-up", simulated, real, "see engine.startup.first_tasks", "");
   row.measured.clear();
   return row;
 }
 
 Comparison compared_state(const FlinkJob& job, const Mapping& mapping, const Trial& trial) {
-  const uint64_t simulated = scenarios::mean_state_bytes(mapping.scenario).value_or(trial.state_bytes);
+  const uint64_t simulated = barrier::mean_state_bytes(mapping.scenario).value_or(trial.state_bytes);
   Comparison row{.what = "state size", .simulated = size_text(simulated)};
   if (!job.checkpoints || job.checkpoints->state_bytes == 0 || state_size_is_partial(job)) return row;
   const uint64_t real = job.checkpoints->state_bytes;
@@ -82,15 +82,15 @@ bool far_apart(Duration one, Duration other) {
 }
 
 scenarios::Scenario with_another_weight(scenarios::Scenario scenario) {
-  engine::WeightConfig& weight = scenarios::engine_of(scenario).weight;
+  engine::WeightConfig& weight = pipeline::engine_of(scenario).weight;
   const bool heavier = weight.record < 2;
   weight.record = heavier ? weight.record * 2 : weight.record / 2;
   weight.state = heavier ? weight.state * 2 : std::max(1u, weight.state / 2);
-  const auto change = [&](scenarios::WorkloadSpec& workload) {
+  const auto change = [&](pipeline::WorkloadSpec& workload) {
     workload.keys.count = heavier ? std::max<uint64_t>(1, workload.keys.count / 2) : workload.keys.count * 2;
   };
-  change(scenarios::workload_of(scenario));
-  for (scenarios::SourceWorkload& source : scenarios::pipeline_of(scenario).source_workloads) change(source.workload);
+  change(pipeline::workload_of(scenario));
+  for (pipeline::SourceWorkload& source : pipeline::pipeline_of(scenario).source_workloads) change(source.workload);
   return scenario;
 }
 
@@ -154,11 +154,11 @@ std::vector<Comparison> compare(const FlinkJob& job, const Mapping& mapping, con
   newest.resize((newest.size() + 1) / 2);
   const std::optional<Duration> checkpoint = median(newest);
   rows.push_back(compared("checkpoint duration", trial.checkpoint, checkpoint,
-                          scenarios::machines_of(mapping.scenario).store_disk.write ? "see cluster.store_disk.write"
-                                                                                    : "see cluster.disk.latency",
+                          pipeline::machines_of(mapping.scenario).store_disk.write ? "see cluster.store_disk.write"
+                                                                                   : "see cluster.disk.latency",
                           "checkpoint_duration"));
   rows.push_back(compared_state(job, mapping, trial));
-  const scenarios::Utilisation load = scenarios::utilisation_of(mapping.scenario);
+  const barrier::Utilisation load = barrier::utilisation_of(mapping.scenario);
   rows.push_back(compared_load("busiest tasks", load.task, mapping.utilisation, "see engine.costs.per_record"));
   if (load.limited_by_cores()) {
     // `validate` and `tune` report whichever of the two limits the job.

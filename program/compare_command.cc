@@ -62,7 +62,7 @@ Result<std::vector<std::vector<std::string>>> varied_settings(const std::vector<
   std::vector<std::vector<std::string>> combinations{{}};
   std::vector<std::string> keys;
   for (const std::string& text : vary) {
-    const Result<scenarios::tuning::ParameterRange> range = scenarios::tuning::parse_parameter(text);
+    const Result<tuning::ParameterRange> range = tuning::parse_parameter(text);
     if (!range) return make_error(ErrorCode::kInvalid, "--vary: " + range.error().message);
     const std::string& key = range->parameter.key;
     if (std::ranges::count(keys, key) != 0)

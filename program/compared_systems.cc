@@ -45,7 +45,7 @@ constexpr std::pair<std::string_view, std::string_view> kPortableMilestones[] = 
 };
 
 const SystemKind& kind_named(std::string_view name) {
-  return *std::ranges::find(scenarios::built_in_systems(), name, &SystemKind::name);
+  return *std::ranges::find(systems::built_in_systems(), name, &SystemKind::name);
 }
 
 /// Whether the file or an override sets the dotted `key`, or a key below it.
@@ -60,20 +60,20 @@ ComparedSystem set_up(const SystemChoice& choice, const scenarios::Scenario& sce
   ComparedSystem system{
       std::string(choice.name), std::string(choice.kind), {fmt::format("system={}", choice.kind)}, {}};
   std::vector<std::string> chosen;
-  const engine::EngineConfig& engine = scenarios::engine_of(scenario);
-  if (!scenarios::machines_of(scenario).replicates_as_kafka() || !is_given(scenario, given, "cluster.replication"))
+  const engine::EngineConfig& engine = pipeline::engine_of(scenario);
+  if (!pipeline::machines_of(scenario).replicates_as_kafka() || !is_given(scenario, given, "cluster.replication"))
     system.settings.emplace_back("cluster.replication=kafka");
   if (choice.name == "flink" && !engine.models_flink()) chosen.emplace_back("engine.profile=flink-2");
   if (choice.kind == "barrier" && choice.name != "flink") system.settings.emplace_back("engine.profile=wavetank");
   if (choice.name == "active-passive" && engine.standby_workers == 0) {
-    const uint32_t workers = scenarios::machines_of(scenario).workers.count;
+    const uint32_t workers = pipeline::machines_of(scenario).workers.count;
     chosen = {fmt::format("cluster.workers.count={}", 2 * workers), fmt::format("engine.standby_workers={}", workers)};
   } else if (choice.kind == "barrier" && choice.name != "active-passive" && engine.standby_workers != 0) {
     chosen.emplace_back("engine.standby_workers=0");
   }
   // The job's sinks are transactional, which in Kafka Streams is a setting of the application.
   if (choice.name == "kafka-streams" && !is_given(scenario, given, "streams.processing_guarantee") &&
-      scenarios::claimed_guarantee(scenarios::job_of(scenario), true) == "exactly_once")
+      pipeline::claimed_guarantee(pipeline::job_of(scenario), true) == "exactly_once")
     chosen.emplace_back("streams.processing_guarantee=exactly_once_v2");
   // Otherwise the job starts with a backlog, of which its windows drop a part as late.
   if (choice.name == "kafka-streams" && !is_given(scenario, given, "kafka.initial_rebalance_delay"))
@@ -108,7 +108,7 @@ bool understands(const ComparedSystem& system, const faults::Trigger& trigger) {
 
 Result<std::vector<ComparedSystem>> compared_systems(const std::string& list, const scenarios::Scenario& scenario,
                                                      const std::vector<std::string>& given) {
-  if (dynamic_cast<const scenarios::PipelineSystem*>(scenario.system.get()) == nullptr)
+  if (dynamic_cast<const pipeline::PipelineSystem*>(scenario.system.get()) == nullptr)
     return make_error(
         ErrorCode::kInvalid,
         fmt::format("the system {} runs no stream job; compare its settings with --vary", scenario.system.kind().name));

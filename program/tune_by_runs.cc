@@ -13,15 +13,13 @@
 #include "cli/output.h"
 #include "env/escape.h"
 #include "program/variant_runs.h"
-#include "systems/stream/system.h"
-#include "systems/stream/tunable.h"
+#include "systems/pipeline/stream_system.h"
+#include "systems/pipeline/tunable.h"
 #include "tuning/parameter.h"
 #include "tuning/plain_runs.h"
 
 namespace wavetank::cli {
 namespace {
-
-namespace tuning = scenarios::tuning;
 
 constexpr uint64_t kCandidateSeeds = 5;
 /// With 29 runs, their maximum bounds the 90th percentile with 95 % confidence.
@@ -92,13 +90,13 @@ std::vector<std::string> experiment_settings(const scenarios::Scenario& scenario
                                              const std::vector<PlannedVariant>& candidates) {
   Duration slowest;
   for (const PlannedVariant& candidate : candidates) {
-    const auto& system = dynamic_cast<const scenarios::StreamSystem&>(*candidate.scenario.system.get());
-    const auto* const tunable = dynamic_cast<const scenarios::TunableSystem*>(&system);
+    const auto& system = dynamic_cast<const pipeline::StreamSystem&>(*candidate.scenario.system.get());
+    const auto* const tunable = dynamic_cast<const pipeline::TunableSystem*>(&system);
     slowest = std::max(slowest, system.commit_interval() + (tunable != nullptr ? tunable->failure_detection().timeout
                                                                                : system.hints().timeout));
   }
   std::vector<std::string> settings{"expect={}"};
-  const scenarios::WorkloadSpec& workload = scenarios::workload_of(scenario);
+  const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario);
   Time last = Time{} + 20_s;
   for (const faults::Fault& fault : scenario.faults.faults)
     last = std::max(last, Time{} + fault.trigger.at + fault.lasting.value_or(0_s));
@@ -193,7 +191,7 @@ class RunTuner {
     advice.sentences.push_back(
         obstacle.empty() ? fmt::format("It passes and meets the limits with {} other seeds.", kConfirmationSeeds)
                          : fmt::format("Not confirmed with {} other seeds: {}.", kConfirmationSeeds, obstacle));
-    if (const auto* const tunable = dynamic_cast<const scenarios::TunableSystem*>(chosen.scenario.system.get()))
+    if (const auto* const tunable = dynamic_cast<const pipeline::TunableSystem*>(chosen.scenario.system.get()))
       advice.configuration = tunable->real_configuration();
     return obstacle.empty() ? kHeld : kInconclusive;
   }
@@ -207,7 +205,7 @@ class RunTuner {
 
 Result<std::vector<tuning::ParameterRange>> read_ranges(const scenarios::Scenario& scenario,
                                                         std::vector<std::string> texts) {
-  const auto* const tunable = dynamic_cast<const scenarios::TunableSystem*>(scenario.system.get());
+  const auto* const tunable = dynamic_cast<const pipeline::TunableSystem*>(scenario.system.get());
   if (texts.empty() && tunable != nullptr) texts = tunable->tuning_parameters();
   if (texts.empty())
     return make_error(ErrorCode::kInvalid,
@@ -226,12 +224,12 @@ Result<std::vector<tuning::ParameterRange>> read_ranges(const scenarios::Scenari
 
 int tune_by_runs(const Request& request, const scenarios::Scenario& scenario, const tuning::TuneOptions& options,
                  const std::string& json, const std::string& html) {
-  if (dynamic_cast<const scenarios::StreamSystem*>(scenario.system.get()) == nullptr) {
+  if (dynamic_cast<const pipeline::StreamSystem*>(scenario.system.get()) == nullptr) {
     print_error("tune needs a stream job; compare the settings of {} with `wavetank compare --vary`",
                 scenario.system.kind().name);
     return kUsageError;
   }
-  const auto goal = read_goal(options, dynamic_cast<const scenarios::TunableSystem*>(scenario.system.get()) != nullptr);
+  const auto goal = read_goal(options, dynamic_cast<const pipeline::TunableSystem*>(scenario.system.get()) != nullptr);
   const auto ranges = read_ranges(scenario, options.parameters);
   if (!goal || !ranges) {
     print_error("{}", escape::terminal((goal ? ranges.error() : goal.error()).message));

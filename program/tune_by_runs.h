@@ -11,7 +11,7 @@ namespace wavetank::cli {
 
 /// Runs every candidate, recommends one, and confirms it with other seeds. `scenario` was read from the request's one
 /// path with its settings. An empty `options.objective` means the default. Returns the exit code of `tune`.
-int tune_by_runs(const Request& request, const scenarios::Scenario& scenario,
-                 const scenarios::tuning::TuneOptions& options, const std::string& json, const std::string& html);
+int tune_by_runs(const Request& request, const scenarios::Scenario& scenario, const tuning::TuneOptions& options,
+                 const std::string& json, const std::string& html);
 
 }  // namespace wavetank::cli

@@ -23,8 +23,8 @@
 #include "reports/tune_terminal.h"
 #include "scenarios/text/find.h"
 #include "systems/barrier/text/lints.h"
-#include "systems/barrier/world/plan_variants.h"
 #include "systems/built_in.h"
+#include "systems/pipeline/plan_variants.h"
 #include "tuning/kept_worlds.h"
 #include "tuning/sizing/setup_settings.h"
 #include "tuning/sizing/sizing.h"
@@ -33,10 +33,10 @@
 namespace wavetank::cli {
 namespace {
 
-using scenarios::tuning::PlannedTune;
-using scenarios::tuning::Sizing;
-using scenarios::tuning::TuneOptions;
-using scenarios::tuning::Tuning;
+using tuning::PlannedTune;
+using tuning::Sizing;
+using tuning::TuneOptions;
+using tuning::Tuning;
 
 /// What `tune` has besides what others have; texts as they were given.
 struct TuneRequest {
@@ -129,7 +129,7 @@ std::string scenario_file(const Request& request) {
 /// Where worlds are to be kept that must be possible; complains if it is not.
 bool can_keep_worlds(const std::string& folder) {
   if (folder.empty()) return true;
-  const auto kept = scenarios::tuning::KeptWorlds::open(folder, {}, {});
+  const auto kept = tuning::KeptWorlds::open(folder, {}, {});
   if (!kept) fmt::print(stderr, "wavetank: --worlds: {}\n", kept.error().message);
   return kept.has_value();
 }
@@ -137,7 +137,7 @@ bool can_keep_worlds(const std::string& folder) {
 /// Fills in the options that are texts; false if one says nothing sensible, which is said.
 bool understand_tune(const TuneRequest& own, TuneOptions& options) {
   if (!own.measured.empty()) {
-    const auto measured = scenarios::tuning::parse_measured(own.measured);
+    const auto measured = tuning::parse_measured(own.measured);
     if (!measured) {
       fmt::print(stderr, "wavetank: --measured: {}\n", measured.error().message);
       return false;
@@ -152,11 +152,11 @@ bool understand_tune(const TuneRequest& own, TuneOptions& options) {
 
 /// What the lints say of a job with these settings. Faults, and what a run must show, are no part of a tuning.
 std::vector<std::string> advice(const std::string& file, const std::vector<std::string>& settings,
-                                const std::optional<scenarios::CheckpointDurations>& durations) {
-  const scenarios::ReadResult read = scenarios::read_scenario(file, settings);
+                                const std::optional<barrier::CheckpointDurations>& durations) {
+  const scenarios::ReadResult read = systems::read_scenario(file, settings);
   std::vector<std::string> sentences;
   if (read.scenario)
-    for (const scenarios::Problem& problem : scenarios::job_lints(*read.scenario, durations))
+    for (const scenarios::Problem& problem : barrier::job_lints(*read.scenario, durations))
       sentences.push_back(fmt::format("{}; {}.", problem.message, problem.hint));
   if (read.scenario && !read.scenario->not_simulated.empty())
     sentences.push_back(
@@ -168,12 +168,12 @@ std::vector<std::string> advice(const std::string& file, const std::vector<std::
 /// For the recommended setting, whose checkpoint durations are known; or for the job as it is.
 std::vector<std::string> advice(const std::string& file, const Tuning& tuning) {
   std::vector<std::string> settings = tuning.settings;
-  std::optional<scenarios::CheckpointDurations> durations;
+  std::optional<barrier::CheckpointDurations> durations;
   if (tuning.recommendation.given) {
-    const scenarios::tuning::Candidate& best = tuning.candidates[tuning.recommendation.candidate];
+    const tuning::Candidate& best = tuning.candidates[tuning.recommendation.candidate];
     settings.insert(settings.end(), tuning.recommendation.choice.begin(), tuning.recommendation.choice.end());
     const auto seconds = [&](const char* name) {
-      const auto* metric = scenarios::tuning::find_metric(best, name);
+      const auto* metric = tuning::find_metric(best, name);
       return Duration{metric != nullptr ? static_cast<int64_t>(metric->estimate.value * 1e9) : 0};
     };
     durations = {seconds("checkpoint_duration.p50"), seconds("checkpoint_duration.max")};
@@ -193,15 +193,14 @@ int exit_code(const Tuning& tuning) {
   if (!tuning.recommendation.given) return kDifferent;
   const bool undecided =
       std::any_of(tuning.recommendation.fresh.limits.begin(), tuning.recommendation.fresh.limits.end(),
-                  [](const auto& limit) { return limit.kind != scenarios::tuning::LimitCheck::Kind::kMet; });
+                  [](const auto& limit) { return limit.kind != tuning::LimitCheck::Kind::kMet; });
   return undecided || !tuning.recommendation.separated ? kInconclusive : kHeld;
 }
 
 int exit_code(const Sizing& sizing) {
   if (sizing.interrupted) return kInterrupted;
   if (!sizing.recommended) return kDifferent;
-  const bool confirmed =
-      sizing.setups[*sizing.recommended].verdict == scenarios::tuning::SizedSetup::Verdict::kConfirmed;
+  const bool confirmed = sizing.setups[*sizing.recommended].verdict == tuning::SizedSetup::Verdict::kConfirmed;
   return confirmed && sizing.search_complete ? kHeld : kInconclusive;
 }
 
@@ -221,11 +220,11 @@ int publish_tuning(const Request& request, const TuneRequest& own, Found& found)
 }
 
 int size_scenario(const Request& request, const TuneRequest& own, const std::string& file, const TuneOptions& options) {
-  const PlannedTune planned = scenarios::tuning::plan_sizing(file, options);
+  const PlannedTune planned = tuning::plan_sizing(file, options);
   if (refused(planned)) return kUsageError;
   Sizing sizing = [&] {
     TuneProgress progress(stderr, terminal(STDERR_FILENO, request));
-    return scenarios::tuning::find_size(*planned.plan, options, progress);
+    return tuning::find_size(*planned.plan, options, progress);
   }();
   std::vector<std::string> settings = sizing.settings;
   if (sizing.recommended) {
@@ -272,23 +271,23 @@ int tune_scenario(const Request& request, const TuneRequest& own) {
   options.machines = request.shard.count;
   if (!options.worlds.empty()) options.program = build_identity();
   options.stop = stop;
-  if (const scenarios::ReadResult read = scenarios::read_scenario(file, request.settings); read.scenario) {
+  if (const scenarios::ReadResult read = systems::read_scenario(file, request.settings); read.scenario) {
     if (!spares_inputs(request, own.json, own.html, *read.scenario)) return kUsageError;
-    if (!scenarios::is_barrier(*read.scenario)) return tune_other_system(request, own, *read.scenario, options);
-    if (!own.size && scenarios::tuning::setup_of(*read.scenario).size.copies > 1) {
+    if (!barrier::is_barrier(*read.scenario)) return tune_other_system(request, own, *read.scenario, options);
+    if (!own.size && tuning::setup_of(*read.scenario).size.copies > 1) {
       print_error(
           "without --size, tune simulates a single copy of a pipeline; add --size, use `wavetank compare --vary`, or "
           "tune one copy with --set copies.count=1 and its share of workload.rate");
       return kUsageError;
     }
     if (!own.size &&
-        scenarios::can_rescale(scenarios::pipeline_of(*read.scenario), scenarios::engine_of(*read.scenario))) {
+        pipeline::can_rescale(pipeline::pipeline_of(*read.scenario), pipeline::engine_of(*read.scenario))) {
       print_error(
           "without --size, tune assumes a fixed parallelism; add --size, use `wavetank compare --vary`, or add --set "
           "'rescale=[]' --set engine.scheduler.mode=default");
       return kUsageError;
     }
-  } else if (read.draft && !scenarios::is_barrier(*read.draft)) {
+  } else if (read.draft && !barrier::is_barrier(*read.draft)) {
     fmt::print(stderr, "{}", scenarios::render(read.problems));
     return kUsageError;
   }
@@ -297,7 +296,7 @@ int tune_scenario(const Request& request, const TuneRequest& own) {
   if (refused(planned)) return kUsageError;
   Tuning tuning = [&] {
     TuneProgress progress(stderr, terminal(STDERR_FILENO, request));
-    return scenarios::tuning::tune(*planned.plan, options, progress);
+    return tuning::tune(*planned.plan, options, progress);
   }();
   std::ranges::move(advice(file, tuning), std::back_inserter(tuning.notes));
   return publish_tuning(request, own, tuning);

@@ -11,7 +11,7 @@
 namespace wavetank::cli {
 namespace {
 
-using scenarios::tuning::TuneStep;
+using tuning::TuneStep;
 
 constexpr Duration kLineInterval = 30_s;
 

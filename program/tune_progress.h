@@ -10,17 +10,17 @@
 namespace wavetank::cli {
 
 /// "simulating 8 failures for 5 candidates: 12 of 40 simulations; about 90 s left, at most 200 s".
-std::string progress_text(const scenarios::tuning::TuneStep& step);
+std::string progress_text(const tuning::TuneStep& step);
 
 /// Writes to `out`, which it does not own.
-class TuneProgress final : public scenarios::tuning::TuneObserver {
+class TuneProgress final : public tuning::TuneObserver {
  public:
   /// `live`: `out` is a terminal; one line is then redrawn in place. Else a line tells of each step, and of how far it
   /// is every half minute.
   TuneProgress(std::FILE* out, bool live) : out_(out), live_(live) {}
   ~TuneProgress() override { clear(); }
 
-  void progress(const scenarios::tuning::TuneStep& step) override;
+  void progress(const tuning::TuneStep& step) override;
   void advise(const std::string& sentence) override;
 
  private:

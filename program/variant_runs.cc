@@ -12,8 +12,8 @@
 #include "env/escape.h"
 #include "reports/page/page.h"
 #include "scenarios/text/review.h"
+#include "systems/pipeline/ignored_keys.h"
 #include "systems/pipeline/system.h"
-#include "systems/stream/ignored_keys.h"
 
 namespace wavetank::cli {
 
@@ -35,7 +35,7 @@ bool spares_inputs(Request request, const std::string& json, const std::string& 
 bool varies_something(const std::vector<PlannedVariant>& variants) {
   for (const std::string& setting : variants.front().varied) {
     const std::string key = setting.substr(0, setting.find('='));
-    const auto ignores = [&](const PlannedVariant& variant) { return scenarios::ignores_key(variant.scenario, key); };
+    const auto ignores = [&](const PlannedVariant& variant) { return pipeline::ignores_key(variant.scenario, key); };
     if (key == setting || !std::ranges::all_of(variants, ignores)) continue;
     print_error("{} has no effect under the system {}{}", escape::terminal(key),
                 variants.front().scenario.system.kind().name,
@@ -50,7 +50,7 @@ reports::VariantRuns run_variant(PlannedVariant variant, scenarios::SuiteOptions
   options.settings = variant.settings;
   scenarios::SuiteObserver silent;
   reports::VariantRuns runs{.varied = variant.varied, .notes = variant.notes};
-  if (const auto* const pipeline = dynamic_cast<const scenarios::PipelineSystem*>(variant.scenario.system.get()))
+  if (const auto* const pipeline = dynamic_cast<const pipeline::PipelineSystem*>(variant.scenario.system.get()))
     runs.guarantee = pipeline->guarantee();
   runs.with_faults = scenarios::run_suite({variant.scenario}, options, run_one_with({.fault_free = extent}), silent);
   variant.scenario.faults.faults.clear();

@@ -41,10 +41,10 @@ int verify_failure(const Error& error) {
 
 /// --input replaces the workload's files, so a job may name fields without a file, or a file that is not there.
 scenarios::ReadResult read_verified_job(const VerifyRequest& own, std::vector<std::string> settings) {
-  scenarios::ReadResult best = scenarios::read_scenario(own.job, settings);
+  scenarios::ReadResult best = systems::read_scenario(own.job, settings);
   const auto retry = [&] {
     if (best.scenario) return;
-    scenarios::ReadResult read = scenarios::read_scenario(own.job, settings);
+    scenarios::ReadResult read = systems::read_scenario(own.job, settings);
     if (read.problems.size() < best.problems.size()) best = std::move(read);
   };
   settings.emplace_back("workload.file=/dev/null");
@@ -57,14 +57,14 @@ scenarios::ReadResult read_verified_job(const VerifyRequest& own, std::vector<st
 
 /// Also takes the guarantee and the limits from the scenario's `expect`.
 verify::Job job_in(const scenarios::Scenario& scenario, VerifyRequest& own, verify::Limits& limits) {
-  verify::Job job{scenarios::job_of(scenario)};
+  verify::Job job{pipeline::job_of(scenario)};
   for (const engine::VertexSpec& vertex : job.spec.vertices)
     if (vertex.kind == engine::VertexKind::kSource)
-      job.workloads[vertex.name] = scenarios::workload_of(scenario, vertex.name);
-  const scenarios::ExpectedOutput& expected = scenarios::expected_output(scenario);
+      job.workloads[vertex.name] = pipeline::workload_of(scenario, vertex.name);
+  const pipeline::ExpectedOutput& expected = pipeline::expected_output(scenario);
   using verify::Guarantee;
   for (const Guarantee guarantee : {Guarantee::kAtLeastOnce, Guarantee::kAtMostOnce, Guarantee::kUpsert})
-    if (!own.options.guarantee && scenarios::invariant_of(expected.guarantee) == reports::guarantee_name(guarantee))
+    if (!own.options.guarantee && pipeline::invariant_of(expected.guarantee) == reports::guarantee_name(guarantee))
       own.options.guarantee = guarantee;
   limits = {own.faults.empty() ? std::nullopt : scenario.expect.recovery_time.max, expected.output_gap,
             expected.latency.p50, expected.latency.p99, expected.latency.max};

@@ -93,30 +93,30 @@ template <>
 inline constexpr std::string_view kRequired<scenarios::SuiteResult> =
     "interrupted stopped_at_max_fail planned repeated wall_time settings scenarios runs";
 template <>
-inline constexpr std::string_view kRequired<scenarios::tuning::Estimate> = "value low high bounded samples";
+inline constexpr std::string_view kRequired<tuning::Estimate> = "value low high bounded samples";
 template <>
-inline constexpr std::string_view kRequired<scenarios::tuning::Metric> = "name sentence unit estimate";
+inline constexpr std::string_view kRequired<tuning::Metric> = "name sentence unit estimate";
 template <>
-inline constexpr std::string_view kRequired<scenarios::tuning::LimitCheck> = "text kind reason";
+inline constexpr std::string_view kRequired<tuning::LimitCheck> = "text kind reason";
 template <>
-inline constexpr std::string_view kRequired<scenarios::tuning::Candidate> =
+inline constexpr std::string_view kRequired<tuning::Candidate> =
     "values positions fate trouble metrics objective behind indistinguishable pareto limits runs failures";
 template <>
-inline constexpr std::string_view kRequired<scenarios::tuning::Parameter> = "key unit logarithmic named";
+inline constexpr std::string_view kRequired<tuning::Parameter> = "key unit logarithmic named";
 template <>
-inline constexpr std::string_view kRequired<scenarios::tuning::CurvePoint> = "position value";
+inline constexpr std::string_view kRequired<tuning::CurvePoint> = "position value";
 template <>
-inline constexpr std::string_view kRequired<scenarios::tuning::ClosedForms> =
+inline constexpr std::string_view kRequired<tuning::ClosedForms> =
     "applicable checkpoint_cost mtbf restart young daly exact curve partings";
 template <>
-inline constexpr std::string_view kRequired<scenarios::tuning::SensitivityRow> = "cost factor values regret";
+inline constexpr std::string_view kRequired<tuning::SensitivityRow> = "cost factor values regret";
 template <>
-inline constexpr std::string_view kRequired<scenarios::tuning::Calibration> = "figure unit measured simulated far";
+inline constexpr std::string_view kRequired<tuning::Calibration> = "figure unit measured simulated far";
 template <>
-inline constexpr std::string_view kRequired<scenarios::tuning::Recommendation> =
+inline constexpr std::string_view kRequired<tuning::Recommendation> =
     "given candidate fresh separated words engine_lines flink_lines";
 template <>
-inline constexpr std::string_view kRequired<scenarios::tuning::Tuning> =
+inline constexpr std::string_view kRequired<tuning::Tuning> =
     "scenario path summary seed settings parameters objective objective_unit limits failure_model candidates "
     "recommendation closed_forms sensitivity sensitivity_method calibration notes runs wall_time interrupted "
     "budget_spent";

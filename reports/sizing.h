@@ -14,13 +14,13 @@ namespace wavetank::reports {
 inline constexpr JsonSchema kSizingSchema{"wavetank.sizing", 1, "wavetank tune --size --json FILE"};
 
 /// The answer, the table of setups, the chart, the headroom and the lines to paste. Only sentences are wrapped.
-std::string render_tuning(const scenarios::tuning::Sizing& sizing, const TerminalOptions& options);
+std::string render_tuning(const tuning::Sizing& sizing, const TerminalOptions& options);
 /// `build` names the program.
-std::string html_page(const scenarios::tuning::Sizing& sizing, const std::string& build);
+std::string html_page(const tuning::Sizing& sizing, const std::string& build);
 /// Members are those of tuning/result/sizing.h, written as reports/described_json.h says.
-std::string to_json(const scenarios::tuning::Sizing& sizing);
+std::string to_json(const tuning::Sizing& sizing);
 /// Reads what to_json() wrote; otherwise fails with what is wrong and where.
-Result<scenarios::tuning::Sizing> read_sizing(const JsonValue& document);
+Result<tuning::Sizing> read_sizing(const JsonValue& document);
 
 // What the terminal and the page have in common. A table's first row is its header.
 using SizingTable = std::vector<std::vector<std::string>>;
@@ -28,17 +28,17 @@ inline constexpr std::string_view kSetupLegend =
     "Cost is the cores of all workers. 2+1 is two workers and a spare; 2 × 3 is two copies of three.";
 
 /// "3 workers (1 spare), parallelism 4, aligned checkpoints every 4s, heartbeat every 1s with a timeout of 15s".
-std::string setup_words(const scenarios::tuning::SizedSetup& setup);
+std::string setup_words(const tuning::SizedSetup& setup);
 /// "✓ latency.p99 < 5s: 4.31 s".
-std::string limit_words(const scenarios::tuning::SizedLimit& limit);
+std::string limit_words(const tuning::SizedLimit& limit);
 /// The letter of a setup in the table and the charts.
 std::string setup_label(size_t place);
 /// One row for each setup; the first column has its label, the last one its verdict.
-SizingTable setup_table(const scenarios::tuning::Sizing& sizing);
-SizingTable resource_table(const scenarios::tuning::Bottleneck& bottleneck);
+SizingTable setup_table(const tuning::Sizing& sizing);
+SizingTable resource_table(const tuning::Bottleneck& bottleneck);
 /// The largest recovery time on a chart's axis; 0 if no setup has one.
-double charted_recovery(const scenarios::tuning::Sizing& sizing);
+double charted_recovery(const tuning::Sizing& sizing);
 /// The command that runs the recommended setup with other seeds.
-std::string sizing_check_command(const scenarios::tuning::Sizing& sizing);
+std::string sizing_check_command(const tuning::Sizing& sizing);
 
 }  // namespace wavetank::reports

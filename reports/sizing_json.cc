@@ -4,16 +4,16 @@
 
 namespace wavetank::reports {
 
-std::string to_json(const scenarios::tuning::Sizing& sizing) {
+std::string to_json(const tuning::Sizing& sizing) {
   JsonValue document = as_json(sizing);
   auto& members = std::get<JsonValue::Object>(document.value);
   members.insert(members.begin(), {"schema", {kSizingSchema.name()}});
   return to_text(document);
 }
 
-Result<scenarios::tuning::Sizing> read_sizing(const JsonValue& document) {
+Result<tuning::Sizing> read_sizing(const JsonValue& document) {
   if (const Result<void> known = kSizingSchema.check(document); !known) return tl::unexpected(known.error());
-  scenarios::tuning::Sizing sizing;
+  tuning::Sizing sizing;
   JsonReading reading;
   reading.read(document, sizing);
   if (!reading.ok()) return make_error(ErrorCode::kInvalid, reading.trouble());

@@ -16,11 +16,11 @@
 namespace wavetank::reports {
 namespace {
 
-using scenarios::tuning::in_words;
-using scenarios::tuning::SizedLimit;
-using scenarios::tuning::SizedSetup;
-using scenarios::tuning::Sizing;
-using scenarios::tuning::Unit;
+using tuning::in_words;
+using tuning::SizedLimit;
+using tuning::SizedSetup;
+using tuning::Sizing;
+using tuning::Unit;
 
 constexpr size_t kSizingColumns = 100;
 constexpr size_t kSizingChartCells = 60;
@@ -33,12 +33,12 @@ class SizingReport {
         columns_(options.columns == 0 ? kSizingColumns : std::min(options.columns, kSizingColumns)) {}
 
   std::string render() && {
-    text_ += wrapped(ink_.strong(escape::terminal(sizing_.scenario)) +
-                         escape::terminal(fmt::format(": the cheapest setup for {}, subject to {}",
-                                                      scenarios::tuning::rate_in_words(sizing_.rate),
-                                                      fmt::join(sizing_.limits, ", "))) +
-                         "\n",
-                     columns_);
+    text_ += wrapped(
+        ink_.strong(escape::terminal(sizing_.scenario)) +
+            escape::terminal(fmt::format(": the cheapest setup for {}, subject to {}",
+                                         tuning::rate_in_words(sizing_.rate), fmt::join(sizing_.limits, ", "))) +
+            "\n",
+        columns_);
     line("Failures: " + sizing_.failure_model);
     if (!sizing_.pause_model.empty()) line("GC pauses: " + sizing_.pause_model);
     answer();

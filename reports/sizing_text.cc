@@ -14,11 +14,11 @@
 namespace wavetank::reports {
 namespace {
 
-using scenarios::tuning::in_words;
-using scenarios::tuning::SizedLimit;
-using scenarios::tuning::SizedSetup;
-using scenarios::tuning::Sizing;
-using scenarios::tuning::Unit;
+using tuning::in_words;
+using tuning::SizedLimit;
+using tuning::SizedSetup;
+using tuning::Sizing;
+using tuning::Unit;
 
 /// "latency" of "latency.p99 < 5s".
 std::string limit_subject(const SizedLimit& limit) {
@@ -87,10 +87,9 @@ SizingTable setup_table(const Sizing& sizing) {
   return rows;
 }
 
-SizingTable resource_table(const scenarios::tuning::Bottleneck& bottleneck) {
-  SizingTable rows{
-      {"at " + scenarios::tuning::rate_in_words(bottleneck.rate), "mean recovery", "latency p99", "input processed"}};
-  for (const scenarios::tuning::ResourceEffect& effect : bottleneck.effects)
+SizingTable resource_table(const tuning::Bottleneck& bottleneck) {
+  SizingTable rows{{"at " + tuning::rate_in_words(bottleneck.rate), "mean recovery", "latency p99", "input processed"}};
+  for (const tuning::ResourceEffect& effect : bottleneck.effects)
     rows.push_back({effect.change, in_words(Unit::kSeconds, effect.recovery_time_mean),
                     in_words(Unit::kSeconds, effect.latency_p99), fmt::format("{:.0f} %", 100 * effect.throughput)});
   return rows;

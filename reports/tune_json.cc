@@ -6,7 +6,7 @@
 
 namespace wavetank::reports {
 
-using scenarios::tuning::Tuning;
+using tuning::Tuning;
 
 std::string to_json(const Tuning& tuning) {
   JsonValue document = as_json(tuning);

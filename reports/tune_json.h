@@ -11,10 +11,10 @@
 namespace wavetank::reports {
 
 /// Members are those of tuning/result/result.h, written as reports/described_json.h says. Ends in a newline.
-std::string to_json(const scenarios::tuning::Tuning& tuning);
+std::string to_json(const tuning::Tuning& tuning);
 
 /// Reads what to_json() wrote. Fails when `json` is something else; the message says what and where.
-Result<scenarios::tuning::Tuning> read_tuning(const JsonValue& document);
-Result<scenarios::tuning::Tuning> read_tuning(std::string_view json);
+Result<tuning::Tuning> read_tuning(const JsonValue& document);
+Result<tuning::Tuning> read_tuning(std::string_view json);
 
 }  // namespace wavetank::reports

@@ -16,13 +16,13 @@
 namespace wavetank::reports {
 namespace {
 
-using scenarios::tuning::Candidate;
-using scenarios::tuning::find_metric;
-using scenarios::tuning::in_words;
-using scenarios::tuning::LimitCheck;
-using scenarios::tuning::SensitivityRow;
-using scenarios::tuning::Tuning;
-using scenarios::tuning::Unit;
+using tuning::Candidate;
+using tuning::find_metric;
+using tuning::in_words;
+using tuning::LimitCheck;
+using tuning::SensitivityRow;
+using tuning::Tuning;
+using tuning::Unit;
 
 constexpr size_t kTuningColumns = 100;
 /// Columns that give way until the table fits, the first ones first.
@@ -239,7 +239,7 @@ class TuningReport {
   }
 
   const Tuning& tuning_;
-  const scenarios::tuning::Recommendation& recommendation_;
+  const tuning::Recommendation& recommendation_;
   Ink ink_;
   bool verbose_;
   size_t columns_;

@@ -11,15 +11,15 @@
 namespace wavetank::reports {
 namespace {
 
-using scenarios::tuning::Candidate;
-using scenarios::tuning::Estimate;
-using scenarios::tuning::find_metric;
-using scenarios::tuning::in_words;
-using scenarios::tuning::LimitCheck;
-using scenarios::tuning::Metric;
-using scenarios::tuning::SensitivityRow;
-using scenarios::tuning::Tuning;
-using scenarios::tuning::Unit;
+using tuning::Candidate;
+using tuning::Estimate;
+using tuning::find_metric;
+using tuning::in_words;
+using tuning::LimitCheck;
+using tuning::Metric;
+using tuning::SensitivityRow;
+using tuning::Tuning;
+using tuning::Unit;
 
 /// Of "recovery_time.p99", 99; 0 if it is no quantile of recoveries.
 uint32_t percent_of(const Metric& metric) {
@@ -95,7 +95,7 @@ std::vector<std::string> candidate_cells(const Tuning& tuning, const Candidate& 
   return cells;
 }
 
-std::string short_name(const Tuning& tuning, const scenarios::tuning::Parameter& parameter) {
+std::string short_name(const Tuning& tuning, const tuning::Parameter& parameter) {
   const std::string& key = parameter.key;
   const size_t dot = key.rfind('.');
   if (dot == std::string::npos || dot == 0) return key;

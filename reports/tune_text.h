@@ -10,42 +10,41 @@
 namespace wavetank::reports {
 
 /// "2.10 % (1.92–2.31)"; "≥" before an upper end that the sample does not bound.
-std::string with_interval(scenarios::tuning::Unit unit, const scenarios::tuning::Estimate& estimate);
+std::string with_interval(tuning::Unit unit, const tuning::Estimate& estimate);
 /// The same of a metric; "max of 32" for a quantile of so few recoveries that it is their maximum.
-std::string with_interval(const scenarios::tuning::Metric& metric);
+std::string with_interval(const tuning::Metric& metric);
 /// Whether a metric is such a quantile, and says nothing that recovery_time.max does not.
-bool is_maximum(const scenarios::tuning::Metric& metric);
+bool is_maximum(const tuning::Metric& metric);
 
 /// What stands before a candidate: "→" recommended, "✗" out, "?" it may be as good or better, but it is undecided
 /// whether it keeps the limits, "≈" as good as far as can be told, or nothing.
-std::string_view candidate_mark(const scenarios::tuning::Tuning& tuning, size_t place);
+std::string_view candidate_mark(const tuning::Tuning& tuning, size_t place);
 
 /// The columns of the table of candidates, after the parameters' own, and a candidate's cells in them.
-std::vector<std::string> candidate_columns(const scenarios::tuning::Tuning& tuning);
-std::vector<std::string> candidate_cells(const scenarios::tuning::Tuning& tuning,
-                                         const scenarios::tuning::Candidate& candidate);
+std::vector<std::string> candidate_columns(const tuning::Tuning& tuning);
+std::vector<std::string> candidate_cells(const tuning::Tuning& tuning, const tuning::Candidate& candidate);
 /// "interval" of "engine.checkpoint.interval"; "checkpoint.interval" if another parameter ends alike.
-std::string short_name(const scenarios::tuning::Tuning& tuning, const scenarios::tuning::Parameter& parameter);
+std::string short_name(const tuning::Tuning& tuning, const tuning::Parameter& parameter);
 /// The heading above the lines for Flink, with the version that they are for.
 std::string flink_title(const std::string& version);
 /// "state size × 2".
-std::string sensitivity_case(const scenarios::tuning::SensitivityRow& row);
+std::string sensitivity_case(const tuning::SensitivityRow& row);
 
 /// Whether the recommended candidate was measured again after the search: there are two sets of figures of it then.
-bool was_measured_again(const scenarios::tuning::Tuning& tuning);
+bool was_measured_again(const tuning::Tuning& tuning);
 /// "Confirmed with new seeds on 32 failures. …"
-std::string measured_again(const scenarios::tuning::Tuning& tuning);
+std::string measured_again(const tuning::Tuning& tuning);
 /// Whether what lies far from the choice is shown to be worse.
-std::string separation(const scenarios::tuning::Tuning& tuning);
+std::string separation(const tuning::Tuning& tuning);
 
 /// "; the job would be 93 % busy", where that leaves little to catch up with.
-std::string near_capacity(const scenarios::tuning::SensitivityRow& row);
+std::string near_capacity(const tuning::SensitivityRow& row);
 
 /// How a limit fared: "✓ met" and its tone.
 struct LimitWord {
   std::string_view word;
   std::string_view tone;  ///< "good", "bad" or "doubt"
 };
-LimitWord limit_word(const scenarios::tuning::LimitCheck& limit);
+LimitWord limit_word(const tuning::LimitCheck& limit);
 
 }  // namespace wavetank::reports

@@ -11,15 +11,20 @@
 #include "systems/storm/system.h"
 #include "systems/zookeeper/system.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::systems {
 
 std::span<const SystemKind> built_in_systems() {
   static const std::vector<SystemKind> kSystems{
-      barrier_kind(),        streams::kafka_streams_kind(),  spark::spark_kind(),
-      storm::storm_kind(),   active::active_replicas_kind(), zookeeper::zookeeper_kind(),
-      pulsar::pulsar_kind(), celery::celery_kind(),
+      barrier::barrier_kind(),
+      kafka_streams::kafka_streams_kind(),
+      spark::spark_kind(),
+      storm::storm_kind(),
+      active_replicas::active_replicas_kind(),
+      zookeeper::zookeeper_kind(),
+      pulsar::pulsar_kind(),
+      celery::celery_kind(),
   };
   return kSystems;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::systems

@@ -9,17 +9,17 @@
 #include "scenarios/text/reader.h"
 #include "systems/barrier/spec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::systems {
 
 std::span<const SystemKind> built_in_systems();
 
-inline ReadResult read_scenario(const std::string& path, const std::vector<std::string>& overrides = {}) {
-  return read_scenario(built_in_systems(), path, overrides);
+inline scenarios::ReadResult read_scenario(const std::string& path, const std::vector<std::string>& overrides = {}) {
+  return scenarios::read_scenario(built_in_systems(), path, overrides);
 }
 
-inline ReadResult read_scenario_text(const std::string& path, std::string_view text,
-                                     const std::vector<std::string>& overrides = {}) {
-  return read_scenario_text(built_in_systems(), path, text, overrides);
+inline scenarios::ReadResult read_scenario_text(const std::string& path, std::string_view text,
+                                                const std::vector<std::string>& overrides = {}) {
+  return scenarios::read_scenario_text(built_in_systems(), path, text, overrides);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::systems

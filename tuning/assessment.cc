@@ -10,7 +10,7 @@
 
 #include "scenarios/suite/order_statistics.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr double kTail = 0.025;
@@ -95,13 +95,13 @@ Estimate Assessment::interval(double value, std::vector<double> drawn) const {
 Estimate Assessment::quantile_estimate(uint32_t percent) const {
   const size_t sample = recoveries_.size();
   if (sample == 0) return unmeasured();
-  Estimate estimate{recoveries_[nearest_rank(percent, sample) - 1], recoveries_.front(), recoveries_.back(), false,
-                    sample};
-  if (const std::optional<uint64_t> rank = upper_bound_rank(percent, sample)) {
+  Estimate estimate{recoveries_[scenarios::nearest_rank(percent, sample) - 1], recoveries_.front(), recoveries_.back(),
+                    false, sample};
+  if (const std::optional<uint64_t> rank = scenarios::upper_bound_rank(percent, sample)) {
     estimate.high = recoveries_[*rank - 1];
     estimate.bounded = true;
   }
-  if (const std::optional<uint64_t> rank = upper_bound_rank(100 - percent, sample))
+  if (const std::optional<uint64_t> rank = scenarios::upper_bound_rank(100 - percent, sample))
     estimate.low = recoveries_[sample - *rank];
   return estimate;
 }
@@ -123,10 +123,11 @@ Estimate Assessment::objective(const Expression& formula) const {
   return formula.metric() ? not_below_zero(found) : found;
 }
 
-LimitVerdict Assessment::judge(const Limit::QuantileBound& bound) const {
+scenarios::LimitVerdict Assessment::judge(const Limit::QuantileBound& bound) const {
   uint64_t over = 0;
   for (const double recovery : recoveries_) over += recovery >= bound.seconds;
-  return judge_limit(metric_kinds()[bound.metric].percent, duration(bound.seconds), recoveries_.size(), over);
+  return scenarios::judge_limit(metric_kinds()[bound.metric].percent, duration(bound.seconds), recoveries_.size(),
+                                over);
 }
 
 std::optional<SampleSize> Assessment::decides(const Limit& limit) const {
@@ -140,11 +141,11 @@ LimitCheck Assessment::check(const Limit& limit) const {
   LimitCheck check{limit.text(), LimitCheck::Kind::kUndecided, "not measured", recoveries_.size(), 0};
   if (!std::isfinite(limit.margin(values_))) return check;
   if (const auto bound = limit.quantile_bound()) {
-    const LimitVerdict verdict = judge(*bound);
-    if (verdict.verdict == LimitVerdict::Kind::kHolds) check.kind = LimitCheck::Kind::kMet;
-    if (verdict.verdict == LimitVerdict::Kind::kViolated) check.kind = LimitCheck::Kind::kBroken;
+    const scenarios::LimitVerdict verdict = judge(*bound);
+    if (verdict.verdict == scenarios::LimitVerdict::Kind::kHolds) check.kind = LimitCheck::Kind::kMet;
+    if (verdict.verdict == scenarios::LimitVerdict::Kind::kViolated) check.kind = LimitCheck::Kind::kBroken;
     if (check.kind == LimitCheck::Kind::kUndecided) check.needed = verdict.needed;
-    const bool maximum = is_maximum(metric_kinds()[bound->metric].percent, recoveries_.size());
+    const bool maximum = scenarios::is_maximum(metric_kinds()[bound->metric].percent, recoveries_.size());
     check.reason = fmt::format("{}{}; {}", maximum ? fmt::format("max of {}: ", recoveries_.size()) : "",
                                in_words(Unit::kSeconds, values_[bound->metric]), verdict.summary);
     return check;
@@ -189,4 +190,4 @@ LimitCheck check_when_stalled(const Limit& limit) {
   return {limit.text(), LimitCheck::Kind::kUndecided, "not measured"};
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

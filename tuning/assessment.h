@@ -8,7 +8,7 @@
 #include "tuning/contender.h"
 #include "tuning/expression.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// Draws behind every interval.
 constexpr size_t kDraws = 400;
@@ -59,7 +59,7 @@ class Assessment {
  private:
   const std::vector<Values>& draws(Chance chance) const { return chance == Chance::kAll ? draws_ : other_failures_; }
   Estimate interval(double value, std::vector<double> drawn) const;
-  LimitVerdict judge(const Limit::QuantileBound& bound) const;
+  scenarios::LimitVerdict judge(const Limit::QuantileBound& bound) const;
   Estimate quantile_estimate(uint32_t percent) const;
 
   SampleSize size_;
@@ -87,4 +87,4 @@ SampleSize next_size(SampleSize have, SampleSize wanted);
 /// A limit for a job whose output has stalled, so that latency and output gap grow without bound.
 LimitCheck check_when_stalled(const Limit& limit);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

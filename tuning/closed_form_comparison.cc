@@ -8,7 +8,7 @@
 #include "tuning/closed_forms.h"
 #include "tuning/recommendation.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 /// An interval that is shorter than the forms' optimum by this factor needs a reason.
@@ -86,7 +86,7 @@ ClosedForms closed_forms(const TunePlan& plan, const Search& search, const Conte
     forms.partings.emplace_back(
         "The formulas minimise lost capacity only. The recommended interval is shorter because recovery time and "
         "limits count too.");
-  partings_of_costs(values, costs, engine_of(plan.base).heartbeat, forms.partings);
+  partings_of_costs(values, costs, pipeline::engine_of(plan.base).heartbeat, forms.partings);
   for (auto contender = search.contenders().rbegin(); contender != search.contenders().rend(); ++contender) {
     if (contender->sample.steady.empty() || contender->fate == Candidate::Fate::kBroken) continue;
     const double interval = plan.candidates[contender->place].positions.front();
@@ -107,4 +107,4 @@ ClosedForms closed_forms(const TunePlan& plan, const Search& search, const Conte
   return forms;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -4,7 +4,7 @@
 #include <boost/math/special_functions/lambert_w.hpp>
 #include <cmath>
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 double young_interval(const CheckpointCosts& costs) { return std::sqrt(2 * costs.cost * costs.mtbf) + costs.cost; }
 
@@ -28,4 +28,4 @@ double exact_capacity_lost(const CheckpointCosts& costs, double interval) {
   return 1 - work / (costs.mtbf * std::exp(costs.restart / costs.mtbf) * std::expm1(interval / costs.mtbf));
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

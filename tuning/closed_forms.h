@@ -1,7 +1,7 @@
 // Closed forms: Young's, Daly's and the exact optimum of the checkpoint interval, for failures that come by Poisson.
 #pragma once
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// Seconds. One checkpoint takes `cost` of the job's capacity, a failure comes every `mtbf`, and it takes `restart`
 /// until the job runs again from its last complete checkpoint. Intervals are from trigger to trigger: work and cost.
@@ -20,4 +20,4 @@ double exact_interval(const CheckpointCosts& costs);
 /// 1 − w / (M·e^(R/M)·(e^((w+δ)/M) − 1)) for the work w = interval − δ; 1 when the interval leaves no work.
 double exact_capacity_lost(const CheckpointCosts& costs, double interval);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -9,16 +9,17 @@
 #include "tuning/pauses.h"
 #include "tuning/trial.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
-Load load_of(const Scenario& scenario) {
-  return {sustained_rate(scenario), std::max<double>(engine_of(scenario).weight.record, 1),
-          static_cast<double>(engine_of(scenario).checkpoint.interval.ns) / 1e9,
-          pause_timeout_rate(scenario.failures.pauses, engine_of(scenario).heartbeat),
-          engine_of(scenario).checkpoint.max_concurrent};
+Load load_of(const scenarios::Scenario& scenario) {
+  return {sustained_rate(scenario), std::max<double>(pipeline::engine_of(scenario).weight.record, 1),
+          static_cast<double>(pipeline::engine_of(scenario).checkpoint.interval.ns) / 1e9,
+          pause_timeout_rate(scenario.failures.pauses, pipeline::engine_of(scenario).heartbeat),
+          pipeline::engine_of(scenario).checkpoint.max_concurrent};
 }
 
-Contender::Contender(const Scenario& of, size_t number) : place(number), scenario(&of), model(of), load(load_of(of)) {}
+Contender::Contender(const scenarios::Scenario& of, size_t number)
+    : place(number), scenario(&of), model(of), load(load_of(of)) {}
 
 bool Contender::overloads() const {
   return !backfill && load.offered * load.weight > kMostUtilisation * reference->records_a_second();
@@ -34,4 +35,4 @@ bool Contender::pauses_matter() const {
   return known.pause_rate() * known.mtbf() >= kNotablePauseShare;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -7,20 +7,20 @@
 
 #include "tuning/figures.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// A job that uses more of its capacity than this does not catch up in any useful time.
 constexpr double kMostUtilisation = 0.97;
 
 /// What comes to the job of a scenario.
-Load load_of(const Scenario& scenario);
+Load load_of(const scenarios::Scenario& scenario);
 
 struct Contender {
-  Contender(const Scenario& of, size_t number);
+  Contender(const scenarios::Scenario& of, size_t number);
 
   size_t place;  ///< among the candidates
-  const Scenario* scenario;
-  FailureModel model;
+  const scenarios::Scenario* scenario;
+  scenarios::FailureModel model;
   Load load;
   std::shared_ptr<Reference> reference;  ///< shared by candidates with the same capacity
   Sample sample;
@@ -53,4 +53,4 @@ struct Contender {
   Figures figures(const CostFactors& factors = {}) const { return {sample, *reference, model, load, factors}; }
 };
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

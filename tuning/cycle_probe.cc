@@ -13,7 +13,7 @@
 #include "tuning/probe.h"
 #include "tuning/trial.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 using engine::EventKind;
@@ -64,7 +64,7 @@ class Account {
 
   void take(const Event& event) {
     tasks_.observe(event);
-    if (engine::kTaskRestarting.matches(event)) restarted_.insert(event.values[0]);
+    if (engine::barrier::kTaskRestarting.matches(event)) restarted_.insert(event.values[0]);
     switch (engine::kind_of(event)) {
       case EventKind::kSourceProgress: {
         if (!tasks_.has(engine::task_of(event), event.attempt)) break;
@@ -94,7 +94,7 @@ class Account {
         break;
       case EventKind::kJobRunning:
         // The other regions have kept their progress.
-        if (engine::is_regional(event))
+        if (engine::barrier::is_regional(event))
           std::erase_if(lost_, [&](const auto& each) { return !restarted_.contains(reader_[each.first]); });
         resume(event.at);
         break;
@@ -130,7 +130,7 @@ class Account {
   std::map<Partition, int64_t> reader_;
   std::map<int64_t, Offsets> snapshots_;
   int64_t restored_ = 0;
-  faults::CurrentTasks tasks_;
+  barrier::CurrentTasks tasks_;
   std::set<int64_t> restarted_;  ///< tasks of the regions that have failed since the fault
   bool down_ = false;
   Time down_since_;
@@ -142,12 +142,12 @@ class Account {
 /// Decides while a world runs whether its cycle is over.
 class CycleWatch {
  public:
-  CycleWatch(const Trial& trial, const Scenario& scenario, const CycleQuestion& question)
+  CycleWatch(const Trial& trial, const scenarios::Scenario& scenario, const CycleQuestion& question)
       : trial_(trial),
         question_(question),
         slack_(static_cast<int64_t>(sustained_rate(scenario) * static_cast<double>(kLevel.slack.ns) / 1e9)),
         // A failure that nobody has noticed by then is not going to be noticed.
-        notice_(2 * engine_of(scenario).heartbeat.timeout + question.lasting + 5_s) {}
+        notice_(2 * pipeline::engine_of(scenario).heartbeat.timeout + question.lasting + 5_s) {}
 
   bool over() {
     look_for_failure();
@@ -233,7 +233,7 @@ Duration recovery_time(const Trial& trial, const Account& account, int64_t level
   return recovery;
 }
 
-void add_up_lag(const Trial& trial, const Scenario& scenario, const CycleQuestion& question, Time failed,
+void add_up_lag(const Trial& trial, const scenarios::Scenario& scenario, const CycleQuestion& question, Time failed,
                 CycleObservation& seen) {
   const double rate = sustained_rate(scenario);
   const Time end = failed + Duration{seen.recovery_ns};
@@ -250,8 +250,8 @@ void add_up_lag(const Trial& trial, const Scenario& scenario, const CycleQuestio
 }
 
 /// Workers that get no task when the job starts. Placement depends on the seed alone, so a short trial tells.
-std::vector<std::string> idle_at_start(const Scenario& scenario, uint64_t seed) {
-  if (machines_of(scenario).workers.count == 1) return {};
+std::vector<std::string> idle_at_start(const scenarios::Scenario& scenario, uint64_t seed) {
+  if (pipeline::machines_of(scenario).workers.count == 1) return {};
   Trial start(scenario, seed);
   start.run([&] { return start.running(); }, Time{} + 10_min);
   return start.running() ? start.idle_workers() : std::vector<std::string>{};
@@ -290,7 +290,7 @@ std::vector<faults::Fault> faults_of(const CycleQuestion& question) {
   const int64_t incomplete = std::max<int64_t>((question.checkpoint - offset - 1_ns) / question.cycle, 0) + 1;
   const uint64_t nth = question.first_warm + static_cast<uint64_t>(offset <= 2 * question.checkpoint ? incomplete : 0);
   std::vector<faults::Fault> plan;
-  for (const PlannedFailure& failure : question.failures) {
+  for (const scenarios::PlannedFailure& failure : question.failures) {
     faults::Fault& fault = plan.emplace_back();
     fault.id = fmt::format("F{}", plan.size());
     fault.kind = failure.kind;
@@ -312,12 +312,12 @@ std::vector<faults::Fault> faults_of(const CycleQuestion& question) {
   return plan;
 }
 
-CycleObservation observe_cycle(const Scenario& scenario, uint64_t seed, const CycleQuestion& asked) {
+CycleObservation observe_cycle(const scenarios::Scenario& scenario, uint64_t seed, const CycleQuestion& asked) {
   CycleObservation seen;
-  Scenario world = endless(scenario, 1, asked.window_phase);
+  scenarios::Scenario world = endless(scenario, 1, asked.window_phase);
   // The timeout that is needed is derived from the downtimes afterwards, for the worst phase of a failure.
-  if (!engine_of(world).transaction_renewal) engine_of(world).transaction_timeout = kNever;
-  engine_of(world).checkpoint.first_trigger = asked.first_trigger;
+  if (!pipeline::engine_of(world).transaction_renewal) pipeline::engine_of(world).transaction_timeout = kNever;
+  pipeline::engine_of(world).checkpoint.first_trigger = asked.first_trigger;
   CycleQuestion question = asked;
   const std::vector<std::string> idle = idle_at_start(world, seed);
   avoid_idle_workers(idle, question, seen);
@@ -329,7 +329,7 @@ CycleObservation observe_cycle(const Scenario& scenario, uint64_t seed, const Cy
   trial.run([&] { return watch.over(); }, limit);
   const Time until = watch.ended().value_or(trial.now());
   const Account account(trial.history(), until, seen);
-  const auto is_idle = [&](const PlannedFailure& failure) {
+  const auto is_idle = [&](const scenarios::PlannedFailure& failure) {
     const bool too_late = account.failed() && *account.failed() + failure.after > until;
     return too_late || std::ranges::count(idle, failure.node) != 0;
   };
@@ -364,4 +364,4 @@ CycleObservation observe_cycle(const Scenario& scenario, uint64_t seed, const Cy
   return seen;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -11,7 +11,7 @@
 #include "scenarios/text/problem.h"
 #include "wavetank/option.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 /// A duration where a number may stand, read as everywhere else: of "4m30s + latency.p50" takes 270. muparser asks this
@@ -72,7 +72,7 @@ namespace {
 std::string known_metrics(const std::string& word) {
   std::vector<std::string> names;
   for (const MetricKind& kind : metric_kinds()) names.emplace_back(kind.name);
-  const std::string meant = did_you_mean(word, names);
+  const std::string meant = scenarios::did_you_mean(word, names);
   return meant.empty() ? fmt::format("the metrics are {}", fmt::join(names, ", ")) : meant;
 }
 
@@ -135,4 +135,4 @@ std::optional<Limit::QuantileBound> Limit::quantile_bound() const {
   return QuantileBound{*metric, *larger_->constant()};
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

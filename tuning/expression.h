@@ -9,7 +9,7 @@
 #include "tuning/figures.h"
 #include "wavetank/result.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// Numbers may carry units: 5s, 200ms, 2min, 1h, 10%, 5MB. Times are in seconds, shares of 1, sizes in bytes.
 class Expression {
@@ -58,4 +58,4 @@ class Limit {
   std::optional<Expression> larger_;
 };
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

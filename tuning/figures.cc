@@ -11,7 +11,7 @@
 
 #include "tuning/probe.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr double kYearMinutes = 365.25 * 1440;
@@ -180,8 +180,8 @@ double quantile(std::vector<double> values, double share) {
   return values[place];
 }
 
-Figures::Figures(const Sample& sample, const Reference& reference, const FailureModel& model, const Load& load,
-                 const CostFactors& factors)
+Figures::Figures(const Sample& sample, const Reference& reference, const scenarios::FailureModel& model,
+                 const Load& load, const CostFactors& factors)
     : model_(model), load_(load), several_failures_(sample.several_failures) {
   // In records as this candidate's job knows them.
   const double weight = load.weight / reference.weight;
@@ -384,4 +384,4 @@ double Figures::checkpoint_cycle() const { return average(cycle_seconds_); }
 double Figures::downtime() const { return mean(&Cycle::down, recovering({})); }
 double Figures::state_bytes() const { return average(state_); }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -11,7 +11,7 @@
 #include "tuning/result/result.h"
 #include "tuning/sample.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 struct MetricKind {
   std::string_view name;
@@ -32,12 +32,12 @@ using Values = std::vector<double>;
 
 /// The capacity without checkpoints. Candidates share it unless their parameters change it.
 struct Reference {
-  std::vector<BaselineObservation> worlds;  ///< without checkpoints, by number of the seed
-  std::vector<double> capacity;             ///< simulated records a second in them
-  double weight = 1;                        ///< records that each simulated one stands for
-  const Scenario* scenario = nullptr;       ///< the one that is measured; not owned
-  double overload = 0;                      ///< records per second that saturate the job; 0: not known yet
-  Time ends{};                              ///< of each of `worlds`
+  std::vector<BaselineObservation> worlds;        ///< without checkpoints, by number of the seed
+  std::vector<double> capacity;                   ///< simulated records a second in them
+  double weight = 1;                              ///< records that each simulated one stands for
+  const scenarios::Scenario* scenario = nullptr;  ///< the one that is measured; not owned
+  double overload = 0;                            ///< records per second that saturate the job; 0: not known yet
+  Time ends{};                                    ///< of each of `worlds`
 
   /// What the job can process, in records as the scenario's author counts them.
   double records_a_second() const;
@@ -64,7 +64,7 @@ struct CostFactors {
 /// One candidate's observations in the units of metrics. See docs/tuning.md for the derivations.
 class Figures {
  public:
-  Figures(const Sample& sample, const Reference& reference, const FailureModel& model, const Load& load,
+  Figures(const Sample& sample, const Reference& reference, const scenarios::FailureModel& model, const Load& load,
           const CostFactors& factors = {});
 
   Values values(const Draw& draw) const;
@@ -106,7 +106,7 @@ class Figures {
   void add_latencies(const Draw& draw, Values& values) const;
   double mean(double Cycle::*member, const Draw& draw) const;
 
-  const FailureModel& model_;
+  const scenarios::FailureModel& model_;
   Load load_;
   std::vector<double> reference_;
   std::vector<double> overhead_;  // by seed
@@ -130,4 +130,4 @@ double quantile(const LatencyCounts& counts, double share);
 /// The nearest rank.
 double quantile(std::vector<double> values, double share);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

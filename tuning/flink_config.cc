@@ -12,7 +12,7 @@
 #include "tuning/safety.h"
 #include "wavetank/option.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr Duration kFlinkCheckpointTimeout = 10_min;
@@ -50,8 +50,11 @@ std::string unavailable_strategy(const engine::RestartConfig& restart, FlinkVers
 
 class FlinkLines {
  public:
-  FlinkLines(const Scenario& scenario, const ObservedTimes& observed)
-      : scenario_(scenario), engine_(engine_of(scenario)), observed_(observed), version_(flink_version_of(scenario)) {}
+  FlinkLines(const scenarios::Scenario& scenario, const ObservedTimes& observed)
+      : scenario_(scenario),
+        engine_(pipeline::engine_of(scenario)),
+        observed_(observed),
+        version_(flink_version_of(scenario)) {}
 
   void add(const std::string& setting) {
     const std::string key = setting.substr(0, setting.find('='));
@@ -86,7 +89,7 @@ class FlinkLines {
   }
   /// Says that `call` in the job's code wins over `key`, and whether this job is known to set it.
   void overridden_by(std::string_view key, std::string_view call) {
-    if (std::ranges::count(pipeline_of(scenario_).flink_set_in_job, key) != 0)
+    if (std::ranges::count(pipeline::pipeline_of(scenario_).flink_set_in_job, key) != 0)
       comment(fmt::format("This job sets its own value: change {} or the submit options too.", call));
     else
       comment(fmt::format("{} in the job's code overrides the configuration.", call));
@@ -229,14 +232,14 @@ class FlinkLines {
     if (key.starts_with("job.") && key.ends_with(".parallelism")) {
       add_parallelism();
     } else if (key == "job.max_parallelism") {
-      set("pipeline.max-parallelism", flink_int(engine::key_groups(job_of(scenario_))));
+      set("pipeline.max-parallelism", flink_int(engine::key_groups(pipeline::job_of(scenario_))));
       comment("Existing keyed state cannot be restored with a different max-parallelism.");
     } else if (key == "cluster.workers.slots") {
-      set("taskmanager.numberOfTaskSlots", flink_int(machines_of(scenario_).workers.slots));
+      set("taskmanager.numberOfTaskSlots", flink_int(pipeline::machines_of(scenario_).workers.slots));
       needs_cluster_restart("numberOfTaskSlots");
     } else if (key == "cluster.workers.count") {
       comment(fmt::format("Run {} TaskManagers; cluster.workers.count has no Flink configuration key.",
-                          machines_of(scenario_).workers.count));
+                          pipeline::machines_of(scenario_).workers.count));
     } else if (key == "engine.load_balance") {
       if (since(1, 19))
         set("taskmanager.load-balance.mode", spread ? "SLOTS" : "NONE");
@@ -261,13 +264,13 @@ class FlinkLines {
   }
 
   void add_parallelism() {
-    const engine::Plan plan = engine::make_plan(job_of(scenario_));
+    const engine::Plan plan = engine::make_plan(pipeline::job_of(scenario_));
     set("parallelism.default", flink_int(plan.slots));
     for (const engine::ChainPlan& chain : plan.chains) {
       if (chain.parallelism == plan.slots) continue;
       for (const uint32_t vertex : chain.vertices)
         comment(fmt::format("Call setParallelism({}) on {}.", chain.parallelism,
-                            escape::terminal(job_of(scenario_).vertices[vertex].name)));
+                            escape::terminal(pipeline::job_of(scenario_).vertices[vertex].name)));
     }
     overridden_by("parallelism.default", "setParallelism()");
   }
@@ -305,7 +308,7 @@ class FlinkLines {
       comment(fmt::format("Kafka brokers: raise transaction.max.timeout.ms to {} (default: 15min).", required / 1_ms));
   }
 
-  const Scenario& scenario_;
+  const scenarios::Scenario& scenario_;
   const engine::EngineConfig& engine_;
   ObservedTimes observed_;
   FlinkVersion version_;
@@ -317,25 +320,25 @@ class FlinkLines {
 
 }  // namespace
 
-std::string refused_by_flink(const TunePlan& plan, const Scenario& scenario) {
-  const engine::CheckpointConfig& checkpoint = engine_of(scenario).checkpoint;
+std::string refused_by_flink(const TunePlan& plan, const scenarios::Scenario& scenario) {
+  const engine::CheckpointConfig& checkpoint = pipeline::engine_of(scenario).checkpoint;
   if (plan.tunes("engine.checkpoint.") && std::min(checkpoint.interval, checkpoint.timeout) < kFlinkShortestCheckpoint)
     return "Flink refuses a checkpoint interval or timeout below 10ms";
   const FlinkVersion version = flink_version_of(scenario);
   if (plan.tunes("engine.heartbeat.rpc_failures")) {
-    const uint32_t failures = engine_of(scenario).heartbeat.rpc_failures;
+    const uint32_t failures = pipeline::engine_of(scenario).heartbeat.rpc_failures;
     if (failures == 0) return "Flink refuses a heartbeat.rpc-failure-threshold of 0";
     if (version < FlinkVersion{1, 14} && failures < engine::kHeartbeatTimeoutOnly)
       return "heartbeat.rpc-failure-threshold requires Flink 1.14";
   }
-  return plan.tunes("engine.restart.") ? unavailable_strategy(engine_of(scenario).restart, version) : "";
+  return plan.tunes("engine.restart.") ? unavailable_strategy(pipeline::engine_of(scenario).restart, version) : "";
 }
 
-std::vector<std::string> flink_lines(const std::vector<std::string>& choice, const Scenario& scenario,
+std::vector<std::string> flink_lines(const std::vector<std::string>& choice, const scenarios::Scenario& scenario,
                                      const ObservedTimes& observed) {
   FlinkLines lines(scenario, observed);
   for (const std::string& setting : choice) lines.add(setting);
   return std::move(lines).finish();
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -7,10 +7,10 @@
 #include "tuning/flink_version.h"
 #include "tuning/tune.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// Why the job's Flink version would refuse or ignore the tuned values, as a phrase; "" if it would not.
-std::string refused_by_flink(const TunePlan& plan, const Scenario& scenario);
+std::string refused_by_flink(const TunePlan& plan, const scenarios::Scenario& scenario);
 
 /// What the simulations showed of the recommended setting.
 struct ObservedTimes {
@@ -21,7 +21,7 @@ struct ObservedTimes {
 
 /// YAML lines for Flink's configuration file that apply `choice` ("KEY=VALUE" each), which `scenario` already
 /// contains. Whatever is not a Flink key is a comment: settings without a key, Kafka properties, and cautions.
-std::vector<std::string> flink_lines(const std::vector<std::string>& choice, const Scenario& scenario,
+std::vector<std::string> flink_lines(const std::vector<std::string>& choice, const scenarios::Scenario& scenario,
                                      const ObservedTimes& observed);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -7,7 +7,7 @@
 
 #include "systems/barrier/spec.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 std::optional<FlinkVersion> parse_flink_version(std::string_view text) {
   FlinkVersion version;
@@ -19,16 +19,16 @@ std::optional<FlinkVersion> parse_flink_version(std::string_view text) {
   return version;
 }
 
-FlinkVersion flink_version_of(const Scenario& scenario) {
+FlinkVersion flink_version_of(const scenarios::Scenario& scenario) {
   const FlinkVersion of_profile =
-      engine_of(scenario).profile == "flink-1.12" ? FlinkVersion{1, 12} : FlinkVersion{2, 0};
-  return parse_flink_version(pipeline_of(scenario).flink_version).value_or(of_profile);
+      pipeline::engine_of(scenario).profile == "flink-1.12" ? FlinkVersion{1, 12} : FlinkVersion{2, 0};
+  return parse_flink_version(pipeline::pipeline_of(scenario).flink_version).value_or(of_profile);
 }
 
-std::string flink_version_text(const Scenario& scenario) {
+std::string flink_version_text(const scenarios::Scenario& scenario) {
   const FlinkVersion version = flink_version_of(scenario);
   return fmt::format("{}.{}{}", version.major_number, version.minor_number,
-                     pipeline_of(scenario).flink_version.empty() ? ", assumed" : "");
+                     pipeline::pipeline_of(scenario).flink_version.empty() ? ", assumed" : "");
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

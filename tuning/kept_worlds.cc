@@ -21,7 +21,7 @@
 #include "systems/pipeline/spec.h"
 #include "wavetank/codec.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 BOOST_DESCRIBE_STRUCT(KeptWorld, (), (answer, wall_time))
 
@@ -89,18 +89,18 @@ std::string KeptWorlds::path_of(const Digest& world, const char* ending) const {
   return fmt::format("{}/{}.{}", folder_, to_string(world), ending);
 }
 
-Digest KeptWorlds::name_of(const Scenario& scenario, const std::string& question) {
+Digest KeptWorlds::name_of(const scenarios::Scenario& scenario, const std::string& question) {
   const auto [place, fresh] = scenarios_.try_emplace(&scenario);
   if (fresh) {
-    std::string text = write_scenario(scenario, std::filesystem::path(scenario.path).parent_path());
-    const auto add_file = [&](const WorkloadSpec& workload) {
+    std::string text = scenarios::write_scenario(scenario, std::filesystem::path(scenario.path).parent_path());
+    const auto add_file = [&](const pipeline::WorkloadSpec& workload) {
       if (workload.file.empty()) return;
       const auto [file, unread] = files_.try_emplace(workload.file);
       if (unread) file->second = digest_text(content_of(workload.file));
       text += to_string(file->second);
     };
-    add_file(workload_of(scenario));
-    for (const SourceWorkload& own : pipeline_of(scenario).source_workloads) add_file(own.workload);
+    add_file(pipeline::workload_of(scenario));
+    for (const pipeline::SourceWorkload& own : pipeline::pipeline_of(scenario).source_workloads) add_file(own.workload);
     place->second = digest_text(text);
   }
   return digest_text(fmt::format("{} {} {}", program_, to_string(place->second), question));
@@ -114,7 +114,7 @@ std::optional<KeptWorld> KeptWorlds::find(const Digest& world) const {
 }
 
 bool KeptWorlds::given_up(const Digest& world) {
-  const Time now = wall_clock();
+  const Time now = scenarios::wall_clock();
   const Time first = asked_for_.try_emplace(world, now).first->second;
   return now - first > patience_ || has_died(content_of(path_of(world, "claim")));
 }
@@ -147,4 +147,4 @@ void KeptWorlds::give_up(const Digest& world) {
   if (claimed_.erase(world) != 0) ::unlink(path_of(world, "claim").c_str());
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -7,7 +7,7 @@
 
 #include "wavetank/option.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr Duration kTick = 200_ms;
@@ -22,12 +22,12 @@ struct Laboratory::Batch {
   std::vector<Experiment> experiments;
   std::vector<Digest> names;  ///< empty unless worlds are kept
   std::vector<size_t> elsewhere;
-  ProcessPool pool;
+  scenarios::ProcessPool pool;
   uint64_t finished = 0;
 };
 
 Laboratory::Laboratory(const TuneOptions& options, TuneObserver& observer)
-    : options_(options), observer_(observer), began_(wall_clock()) {
+    : options_(options), observer_(observer), began_(scenarios::wall_clock()) {
   if (options.worlds.empty()) return;
   Result<KeptWorlds> kept = KeptWorlds::open(options.worlds, options.program, kWatchdog + kGrace);
   if (kept) kept_.emplace(std::move(*kept));
@@ -86,7 +86,7 @@ bool Laboratory::take(Batch& batch, size_t number) {
   return true;
 }
 
-void Laboratory::finish(Batch& batch, size_t number, const ChildEnding& ending) {
+void Laboratory::finish(Batch& batch, size_t number, const scenarios::ChildEnding& ending) {
   batch.experiments[number].observe(ending);
   ++batch.finished;
   ++finished_;
@@ -94,19 +94,19 @@ void Laboratory::finish(Batch& batch, size_t number, const ChildEnding& ending) 
 }
 
 bool Laboratory::run(std::string_view what, std::vector<Experiment> experiments, double within) {
-  Batch batch{std::move(experiments), {}, {}, ProcessPool({std::max(options_.jobs, 1u), kWatchdog})};
+  Batch batch{std::move(experiments), {}, {}, scenarios::ProcessPool({std::max(options_.jobs, 1u), kWatchdog})};
   if (kept_)
     for (const Experiment& one : batch.experiments) batch.names.push_back(kept_->name_of(*one.scenario, one.question));
   const size_t planned = batch.experiments.size();
   size_t next = 0;
-  const Time began = wall_clock();
+  const Time began = scenarios::wall_clock();
   const uint64_t runs_then = runs_ + planned;
   const auto tell = [&] {
     std::optional<Duration> then;
     std::optional<Duration> most;
     if (expected_ > 0) then = time_for(expected_ - std::min(expected_, runs_then));
     if (options_.most_runs == 0) most = std::max(options_.budget - elapsed(), 0_s);
-    observer_.progress({what, batch.finished, planned, wall_clock() - began, then, most});
+    observer_.progress({what, batch.finished, planned, scenarios::wall_clock() - began, then, most});
   };
   tell();
   while (true) {
@@ -117,7 +117,7 @@ bool Laboratory::run(std::string_view what, std::vector<Experiment> experiments,
     }
     std::erase_if(batch.elsewhere, [&](size_t number) { return !batch.pool.full() && take(batch, number); });
     if ((batch.pool.idle() && batch.elsewhere.empty()) || interrupted() || over()) break;
-    for (const ChildEnding& ending : batch.pool.wait(kTick)) {
+    for (const scenarios::ChildEnding& ending : batch.pool.wait(kTick)) {
       if (kept_ && ending.answered) kept_->keep(batch.names[ending.token], {ending.answer, ending.wall_time});
       if (kept_ && !ending.answered) kept_->give_up(batch.names[ending.token]);
       finish(batch, ending.token, ending);
@@ -129,4 +129,4 @@ bool Laboratory::run(std::string_view what, std::vector<Experiment> experiments,
   return batch.finished == planned;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -11,14 +11,14 @@
 #include "tuning/kept_worlds.h"
 #include "tuning/tune.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// One world to be, and who wants to know what came of it.
 struct Experiment {
-  const Scenario* scenario = nullptr;
-  std::string question;                             ///< with the scenario it says everything that the world depends on
-  std::function<Bytes()> world;                     ///< runs in a child; answers an encoded observation
-  std::function<void(const ChildEnding&)> observe;  ///< runs here, in whatever order children end
+  const scenarios::Scenario* scenario = nullptr;
+  std::string question;          ///< with the scenario it says everything that the world depends on
+  std::function<Bytes()> world;  ///< runs in a child; answers an encoded observation
+  std::function<void(const scenarios::ChildEnding&)> observe;  ///< runs here, in whatever order children end
 };
 
 class Laboratory {
@@ -45,7 +45,7 @@ class Laboratory {
   bool interrupted() const { return options_.stop && *options_.stop; }
   /// Something was left undone for want of time or runs.
   bool spent() const { return spent_; }
-  Duration elapsed() const { return wall_clock() - began_; }
+  Duration elapsed() const { return scenarios::wall_clock() - began_; }
 
  private:
   /// The worlds of one run().
@@ -55,7 +55,7 @@ class Laboratory {
   bool over();
   /// Takes what is known of a world, or simulates it, unless another machine does: then false.
   bool take(Batch& batch, size_t number);
-  void finish(Batch& batch, size_t number, const ChildEnding& ending);
+  void finish(Batch& batch, size_t number, const scenarios::ChildEnding& ending);
   /// How long `worlds` more would take, if they are like those so far.
   Duration time_for(uint64_t worlds) const;
 
@@ -71,4 +71,4 @@ class Laboratory {
   Duration advised_;
 };
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

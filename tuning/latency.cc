@@ -7,7 +7,7 @@
 
 #include "engine/events/events.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 /// What each result counts, so that it can be spread over as many phases.
@@ -101,4 +101,4 @@ LatencyCounts latencies_over_phases(const Trial& trial, Duration window, Duratio
   return counts;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

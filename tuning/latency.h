@@ -3,7 +3,7 @@
 
 #include "tuning/trial.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// Of the results that were read in [from, until), as they came.
 LatencyCounts latencies(const Trial& trial, Time from, Time until);
@@ -14,4 +14,4 @@ LatencyCounts latencies(const Trial& trial, Time from, Time until);
 /// quantile.
 LatencyCounts latencies_over_phases(const Trial& trial, Duration window, Duration cycle);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -5,7 +5,7 @@
 
 #include "tuning/recommendation.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr double kMoreLoads[] = {1.25, 1.5};
@@ -68,4 +68,4 @@ std::vector<std::string> load_words(const TunePlan& plan, const Contender& recom
   return words;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

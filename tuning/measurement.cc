@@ -15,7 +15,7 @@
 #include "tuning/safety.h"
 #include "tuning/trial.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 /// Input beyond capacity when capacity is measured.
@@ -31,7 +31,7 @@ constexpr const char* kCapacityUnknown = "the budget ran out before the job's ca
 
 /// What a child answered; where it died, an observation that says so.
 template <class T>
-T observation(const ChildEnding& ending) {
+T observation(const scenarios::ChildEnding& ending) {
   T seen;
   if (ending.answered) {
     if (Result<T> decoded = decode<T>(ending.answer)) return std::move(*decoded);
@@ -52,18 +52,18 @@ std::string text_of(const CycleQuestion& question, uint64_t seed) {
   std::string text = fmt::format("cycle {} {} {} {} {} {} {} {} {} {}", seed, window_phase, phase, cycle.ns, first_warm,
                                  checkpoint.ns, usual_lag, mean_lag, saturated, patience.ns);
   text += fmt::format(" {} {} {} {}", lasting.ns, fmt::join(eligible, ","), victim, first_trigger.ns);
-  for (const PlannedFailure& failure : failures)
+  for (const scenarios::PlannedFailure& failure : failures)
     text += fmt::format(" {} {} {}", failure.after.ns, failure.kind, failure.node);
   return text;
 }
 
 /// Fills `into`, and counts a run of whoever it is for.
 template <class T>
-Experiment experiment(const Scenario& scenario, std::string question, std::function<T()> world, T& into,
+Experiment experiment(const scenarios::Scenario& scenario, std::string question, std::function<T()> world, T& into,
                       uint64_t* runs = nullptr) {
   into.trouble = kNotSimulated;
   return {&scenario, std::move(question), [world = std::move(world)] { return encode(world()); },
-          [&into, runs](const ChildEnding& ending) {
+          [&into, runs](const scenarios::ChildEnding& ending) {
             into = observation<T>(ending);
             if (runs != nullptr) ++*runs;
           }};
@@ -123,8 +123,8 @@ double overload_of(const Reference& reference, const Load& load) {
   return reference.overload / (load.offered * load.weight);
 }
 
-Experiment without_checkpoints(const Scenario& scenario, uint64_t seed, std::pair<double, double> load_and_phase,
-                               Time until, BaselineObservation& into) {
+Experiment without_checkpoints(const scenarios::Scenario& scenario, uint64_t seed,
+                               std::pair<double, double> load_and_phase, Time until, BaselineObservation& into) {
   const double load = load_and_phase.first;
   const double phase = load_and_phase.second;
   return experiment<BaselineObservation>(
@@ -133,7 +133,7 @@ Experiment without_checkpoints(const Scenario& scenario, uint64_t seed, std::pai
 }
 
 Experiment failing(Contender& contender, uint64_t seed, const CycleQuestion& question, CycleObservation& into) {
-  const Scenario& scenario = *contender.scenario;
+  const scenarios::Scenario& scenario = *contender.scenario;
   return experiment<CycleObservation>(
       scenario, text_of(question, seed),
       [&scenario, seed, question] { return observe_cycle(scenario, seed, question); }, into, &contender.sample.runs);
@@ -169,14 +169,14 @@ bool Measurement::find_load(Reference& reference, std::string& trouble) {
 }
 
 Experiment Measurement::baseline(Reference& reference, size_t number) {
-  const Scenario& scenario = *reference.scenario;
+  const scenarios::Scenario& scenario = *reference.scenario;
   return without_checkpoints(scenario, design_.steady_seed(number),
                              {overload_of(reference, load_of(scenario)), design_.window_phase(number)}, reference.ends,
                              reference.worlds[number]);
 }
 
 Experiment Measurement::saturated(Contender& contender, size_t number) {
-  const Scenario& scenario = *contender.scenario;
+  const scenarios::Scenario& scenario = *contender.scenario;
   const uint64_t seed = design_.steady_seed(number);
   const double load = overload_of(*contender.reference, contender.load);
   const double phase = design_.window_phase(number);
@@ -193,7 +193,8 @@ bool Measurement::reference(Reference& reference, std::string& trouble) {
   const double records = reference.overload / own.weight * (static_cast<double>(reference.ends.ns) / 1e9);
   if (records > kMostRecords) {
     const double times = overload_of(reference, own) / kOverload;
-    const double per_record = static_cast<double>(engine_of(*reference.scenario).costs.per_record.ps) / 1000;  // ns
+    const double per_record =
+        static_cast<double>(pipeline::engine_of(*reference.scenario).costs.per_record.ps) / 1000;  // ns
     trouble = fmt::format(
         "the job's capacity is {:.0f} times its input rate, which is too much to simulate; engine.costs.per_record: {} "
         "would make the job 40 % busy",
@@ -215,7 +216,7 @@ bool Measurement::steady(const std::vector<Contender*>& contenders) {
     Sample& sample = contender->sample;
     sample.steady.resize(kSteadySeeds);
     sample.capacity.resize(kSteadySeeds);
-    const Scenario& scenario = *contender->scenario;
+    const scenarios::Scenario& scenario = *contender->scenario;
     for (size_t i = 0; i < kSteadySeeds; ++i) {
       const uint64_t seed = design_.steady_seed(i);
       const double phase = design_.window_phase(i);
@@ -252,7 +253,7 @@ bool Measurement::steady(const std::vector<Contender*>& contenders) {
 }
 
 CycleQuestion Measurement::question_for(const Contender& contender, size_t number) const {
-  const Scenario& scenario = *contender.scenario;
+  const scenarios::Scenario& scenario = *contender.scenario;
   CycleQuestion question;
   question.cycle = Duration{mean_cycle(contender.sample)};
   for (const SteadyObservation& seen : contender.sample.steady) {
@@ -266,14 +267,14 @@ CycleQuestion Measurement::question_for(const Contender& contender, size_t numbe
   question.saturated = contender.saturated;
   const double utilisation = contender.figures().values()[metric_place("utilisation")];
   const double headroom = std::max(1 - utilisation, 0.03);
-  const engine::EngineConfig& engine = engine_of(scenario);
+  const engine::EngineConfig& engine = pipeline::engine_of(scenario);
   const Duration starting = engine.startup.process + engine.startup.first_tasks + engine.failover.lease +
                             std::max(engine.restart.initial, engine.restart.max);
   const Duration alone = scenario.failures.restart_after + 3 * engine.heartbeat.timeout + starting + question.cycle +
                          2 * question.checkpoint + 60_s;
   question.patience = std::min(Duration{std::llround(3 * static_cast<double>(alone.ns) / headroom)},
                                std::max(kMostPatience, 3 * alone));
-  const FailurePoint point = design_.failure(number);
+  const scenarios::FailurePoint point = design_.failure(number);
   question.window_phase = point.window;
   question.phase = contender.model.phase(point.phase, static_cast<double>(question.cycle.ns) / 1e9);
   question.victim = point.victim;
@@ -292,12 +293,13 @@ Experiment Measurement::cycle(Contender& contender, size_t number) {
 }
 
 Experiment Measurement::pause(Contender& contender, size_t number) {
-  const Scenario& scenario = *contender.scenario;
+  const scenarios::Scenario& scenario = *contender.scenario;
   CycleQuestion question = question_for(contender, number);
   const double share = (static_cast<double>(number) + 0.5) / kPauseCycles;
-  question.lasting = pause_longer_than(scenario.failures.pauses, engine_of(scenario).heartbeat.timeout, share);
+  question.lasting =
+      pause_longer_than(scenario.failures.pauses, pipeline::engine_of(scenario).heartbeat.timeout, share);
   question.patience += question.lasting;
-  for (const faults::NodePlace& node : roster_of(scenario).nodes)
+  for (const faults::NodePlace& node : scenarios::roster_of(scenario).nodes)
     if (node.role == "worker") question.eligible.push_back(node.name);
   question.failures = {{{}, "pause", question.eligible.front()}};
   return failing(contender, design_.cycle_seed(number), question, contender.sample.pauses[number]);
@@ -397,4 +399,4 @@ bool Measurement::cycles(std::vector<Contender*> contenders, size_t count, doubl
   return finished;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -8,7 +8,7 @@
 #include "tuning/laboratory.h"
 #include "tuning/probe.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// Makes the worlds from which contenders are judged. Each call adds to their samples; false if it could not finish.
 class Measurement {
@@ -42,4 +42,4 @@ class Measurement {
   Laboratory& laboratory_;
 };
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -10,7 +10,7 @@
 #include "wavetank/codec.h"
 #include "wavetank/time.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// Counts of durations in cells that are about 9 % wide, from 1 ms up.
 struct LatencyCounts {
@@ -107,4 +107,4 @@ BOOST_DESCRIBE_STRUCT(CycleObservation, (),
                        replay_ns, catch_up_ns, recovery_ns, censored, lag_area_ms, lag_max_ns, over_limit_ns, latency,
                        output_gap_ns, outage_ns, restarts, idle, exposure_ppm))
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

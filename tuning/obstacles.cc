@@ -8,7 +8,7 @@
 #include "tuning/recommendation.h"
 #include "tuning/sizing/setup_settings.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 /// A job that uses so much of its capacity can catch up in useful time; the default of Flink's autoscaler.
@@ -17,9 +17,9 @@ constexpr double kTargetLoad = 0.7;
 constexpr double kMostImprovement = 10;
 
 /// What it would take for a job whose load is `load` times its capacity to be able to catch up.
-std::string relief(double load, const Scenario& scenario) {
-  const CpuTime cost = engine_of(scenario).costs.per_record;
-  const WorkersSpec& workers = machines_of(scenario).workers;
+std::string relief(double load, const scenarios::Scenario& scenario) {
+  const CpuTime cost = pipeline::engine_of(scenario).costs.per_record;
+  const pipeline::WorkersSpec& workers = pipeline::machines_of(scenario).workers;
   std::string text = fmt::format(
       "To run at {:.0f} % utilisation, the job needs {:.1f} times its capacity. Raise the parallelism and the number "
       "of cores, or lower engine.costs.per_record if a record takes less than {}.",
@@ -182,4 +182,4 @@ std::vector<std::string> obstacles(const TunePlan& plan, const Search& search, c
   return sentences;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -9,14 +9,14 @@
 
 #include "systems/pipeline/spec.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 /// When results became readable, by output topic; each ascending.
 std::map<uint32_t, std::vector<Time>> commit_times(const Trial& trial) {
   std::map<uint32_t, std::vector<Time>> times;
   for (const auto& [id, partition] : trial.deployment().tail.partitions)
-    for (const ReadRun& read : partition.runs)
+    for (const pipeline::ReadRun& read : partition.runs)
       if (read.run.lane == engine::Lane::kResults && read.run.count > 0) times[id.topic].push_back(read.readable);
   for (auto& [topic, commits] : times) std::ranges::sort(commits);
   return times;
@@ -30,10 +30,10 @@ Duration longest_between(const std::vector<Time>& times, Time from) {
 }
 
 /// "readings/3": the first partition that receives no records; "" if there is none.
-std::string silent_partition(const Deployment& deployment) {
-  for (const SourceInput& input : deployment.inputs.sources) {
+std::string silent_partition(const pipeline::Deployment& deployment) {
+  for (const pipeline::SourceInput& input : deployment.inputs.sources) {
     const uint32_t partitions = input.workload.partitions();
-    const uint32_t silent = workload_of(*deployment.scenario, input.source).silent.partitions;
+    const uint32_t silent = pipeline::workload_of(*deployment.scenario, input.source).silent.partitions;
     if (silent > 0) return fmt::format("{}/{}", input.source, partitions - std::min(silent, partitions));
   }
   return {};
@@ -47,14 +47,14 @@ Duration longest_output_gap(const Trial& trial, Time from) {
     if (checkpoint.completed != Time::never()) completions.push_back(checkpoint.completed);
   // Output is committed by checkpoints, also where the trial began too late to see the previous results.
   Duration longest = longest_between(completions, from);
-  const Scenario& scenario = *trial.deployment().scenario;
+  const scenarios::Scenario& scenario = *trial.deployment().scenario;
   if (has_long_window(scenario)) longest += longest_window(scenario);
   for (const auto& [topic, commits] : commit_times(trial)) longest = std::max(longest, longest_between(commits, from));
   return longest;
 }
 
 std::string stall_reason(const Trial& trial) {
-  const Deployment& deployment = trial.deployment();
+  const pipeline::Deployment& deployment = trial.deployment();
   const std::map<uint32_t, std::vector<Time>> commits = commit_times(trial);
   const auto without_results = std::ranges::find_if(deployment.plan.topics, [&](const engine::TopicPlan& topic) {
     return !topic.input && !commits.contains(topic.topic);
@@ -71,4 +71,4 @@ std::string stall_reason(const Trial& trial) {
                      for_people(trial.now() - Time{}));
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -5,7 +5,7 @@
 
 #include "tuning/trial.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// The longest time between two commits of one sink's output, among the gaps that end after `from`. With a long window
 /// a trial sees too few results, and the figure is derived: the window's length plus the longest time between two
@@ -16,4 +16,4 @@ Duration longest_output_gap(const Trial& trial, Time from);
 /// sink has any, or if a silent partition holds back the watermark.
 std::string stall_reason(const Trial& trial);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

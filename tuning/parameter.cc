@@ -12,7 +12,7 @@
 #include "scenarios/suite/low_discrepancy.h"
 #include "wavetank/option.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 /// A value as a number, in the unit its axis has, and the unit's scale to whole steps.
@@ -177,7 +177,7 @@ std::vector<std::vector<size_t>> combinations(const std::vector<ParameterRange>&
     for (uint64_t i = 1; chosen.size() < most && i < 100 * most; ++i) {
       std::vector<size_t> next;
       for (size_t p = 0; p < parameters.size(); ++p)
-        next.push_back(static_cast<size_t>(radical_inverse(kBases[p % std::size(kBases)], i) *
+        next.push_back(static_cast<size_t>(scenarios::radical_inverse(kBases[p % std::size(kBases)], i) *
                                            static_cast<double>(parameters[p].values.size())));
       chosen.insert(std::move(next));
     }
@@ -185,4 +185,4 @@ std::vector<std::vector<size_t>> combinations(const std::vector<ParameterRange>&
   return {chosen.begin(), chosen.end()};
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

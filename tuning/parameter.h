@@ -7,7 +7,7 @@
 #include "tuning/result/result.h"
 #include "wavetank/result.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// A parameter and its values: as a scenario writes them, and as numbers for an axis.
 struct ParameterRange {
@@ -28,4 +28,4 @@ std::string widened(const ParameterRange& range, bool below);
 /// index into each parameter's values; ascending.
 std::vector<std::vector<size_t>> combinations(const std::vector<ParameterRange>& parameters, size_t most);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -9,7 +9,7 @@
 #include "tuning/recommendation.h"
 #include "tuning/safety.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 /// Numbers and quantities stay as they were typed.
@@ -33,10 +33,10 @@ std::vector<std::string> choice_of(const TunePlan& plan, const Candidate& chosen
   return choice;
 }
 
-void cover_downtime(const TunePlan& plan, const Scenario& scenario, Duration downtime,
+void cover_downtime(const TunePlan& plan, const scenarios::Scenario& scenario, Duration downtime,
                     std::vector<std::string>& choice) {
-  const Duration required = required_transaction_timeout(engine_of(scenario), downtime);
-  if (plan.transactions_bounded || required <= engine_of(scenario).transaction_timeout) return;
+  const Duration required = required_transaction_timeout(pipeline::engine_of(scenario), downtime);
+  if (plan.transactions_bounded || required <= pipeline::engine_of(scenario).transaction_timeout) return;
   const std::string key = "engine.transaction_timeout=";
   std::erase_if(choice, [&](const std::string& setting) { return setting.starts_with(key); });
   choice.push_back(key + format_option(required));
@@ -63,4 +63,4 @@ std::vector<std::string> engine_lines(const std::vector<std::string>& choice) {
   return lines;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -7,7 +7,7 @@
 #include <cmath>
 #include <numbers>
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 /// The 99th percentile of the standard normal distribution.
@@ -17,7 +17,7 @@ constexpr int kPauseStarts = 64;
 constexpr Duration kLongestPause = 3600_s;
 
 /// The probability that a pause is longer than `length`.
-double pause_survival(const PauseSpec& pauses, Duration length) {
+double pause_survival(const scenarios::PauseSpec& pauses, Duration length) {
   if (length <= 0_s) return 1;
   if (pauses.p99 <= pauses.median) return length < pauses.median ? 1 : 0;
   const auto log_of = [](Duration time) { return std::log(static_cast<double>(time.ns)); };
@@ -27,7 +27,7 @@ double pause_survival(const PauseSpec& pauses, Duration length) {
 
 }  // namespace
 
-double pause_timeout_rate(const PauseSpec& pauses, const engine::HeartbeatConfig& heartbeat) {
+double pause_timeout_rate(const scenarios::PauseSpec& pauses, const engine::HeartbeatConfig& heartbeat) {
   if (pauses.every <= 0_s || pauses.median <= 0_s) return 0;
   double sum = 0;
   for (int64_t i = 0; i < kPauseStarts; ++i)
@@ -35,7 +35,7 @@ double pause_timeout_rate(const PauseSpec& pauses, const engine::HeartbeatConfig
   return sum / kPauseStarts / (static_cast<double>(pauses.every.ns) / 1e9);
 }
 
-Duration pause_longer_than(const PauseSpec& pauses, Duration timeout, double share) {
+Duration pause_longer_than(const scenarios::PauseSpec& pauses, Duration timeout, double share) {
   const double wanted = pause_survival(pauses, timeout) * (1 - share);
   Duration low = timeout;
   Duration high = timeout + kLongestPause;
@@ -46,11 +46,11 @@ Duration pause_longer_than(const PauseSpec& pauses, Duration timeout, double sha
   return high;
 }
 
-std::string pause_words(const PauseSpec& pauses) {
+std::string pause_words(const scenarios::PauseSpec& pauses) {
   if (pauses.every == 0_s) return {};
   return fmt::format("one every {} per worker, median {}, p99 {}{}", format_option(pauses.every),
                      format_option(pauses.median), format_option(pauses.p99),
-                     pauses == PauseSpec{} ? " (assumed; see failures.pauses)" : "");
+                     pauses == scenarios::PauseSpec{} ? " (assumed; see failures.pauses)" : "");
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

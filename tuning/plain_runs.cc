@@ -7,11 +7,11 @@
 #include <numeric>
 
 #include "scenarios/text/roster.h"
-#include "systems/stream/tunable.h"
+#include "systems/pipeline/tunable.h"
 #include "tuning/pauses.h"
 #include "wavetank/system.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr double kSecondsInYear = 365.25 * 86'400;
@@ -42,14 +42,14 @@ double plain_quantile(const std::vector<double>& values, double share) {
 struct RunSamples {
   std::vector<double> recoveries, gaps, median_latencies, high_latencies;
 
-  explicit RunSamples(const SuiteResult& suite) {
-    for (const RunResult& run : suite.runs) {
+  explicit RunSamples(const scenarios::SuiteResult& suite) {
+    for (const scenarios::RunResult& run : suite.runs) {
       if (!run.consumer) continue;
       double longest = 0;
       for (const faults::Episode& episode : run.episodes)
         longest = std::max(longest, plain_seconds(episode.total(), episode.censored));
       recoveries.push_back(longest);
-      const OutputLatency& latency = run.consumer->latency;
+      const scenarios::OutputLatency& latency = run.consumer->latency;
       if (latency.results == 0) continue;
       gaps.push_back(plain_seconds(run.consumer->longest_gap.length, run.consumer->longest_gap.censored));
       median_latencies.push_back(plain_seconds(latency.p50, latency.p50_censored));
@@ -62,7 +62,8 @@ struct RunSamples {
 
 std::span<const std::string_view> plain_metric_names() { return kPlainMetrics; }
 
-Values plain_metrics(const Scenario& scenario, const SuiteResult& with_faults, const SuiteResult& fault_free) {
+Values plain_metrics(const scenarios::Scenario& scenario, const scenarios::SuiteResult& with_faults,
+                     const scenarios::SuiteResult& fault_free) {
   const RunSamples failing(with_faults);
   const RunSamples calm(fault_free);
   Values values(metric_kinds().size(), kNotMeasured);
@@ -77,8 +78,8 @@ Values plain_metrics(const Scenario& scenario, const SuiteResult& with_faults, c
   set("output_gap", plain_quantile(failing.gaps, 1));
   set("output_gap.mean", plain_mean(failing.gaps));
   set("output_gap.fault_free", plain_quantile(calm.gaps, 1));
-  if (const auto* const tunable = dynamic_cast<const TunableSystem*>(scenario.system.get())) {
-    const auto workers = static_cast<double>(roster_of(scenario).nodes_of("worker").size());
+  if (const auto* const tunable = dynamic_cast<const pipeline::TunableSystem*>(scenario.system.get())) {
+    const auto workers = static_cast<double>(scenarios::roster_of(scenario).nodes_of("worker").size());
     set("pause_failovers_per_year",
         pause_timeout_rate(scenario.failures.pauses, tunable->failure_detection()) * workers * kSecondsInYear);
   }
@@ -105,4 +106,4 @@ std::optional<size_t> choose_candidate(const std::vector<PlainCandidate>& candid
   return chosen;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

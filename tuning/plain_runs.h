@@ -10,7 +10,7 @@
 #include "scenarios/scenario.h"
 #include "tuning/expression.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// The objective without `--objective`: what a consumer waits for after a failure, and all the time. The output gap
 /// would not do, because surviving tasks hide it.
@@ -23,7 +23,8 @@ std::span<const std::string_view> plain_metric_names();
 
 /// The metrics of `scenario`, from its runs with faults and without. A recovery or an output gap that never ended
 /// counts as infinite. What was not measured is NaN.
-Values plain_metrics(const Scenario& scenario, const SuiteResult& with_faults, const SuiteResult& fault_free);
+Values plain_metrics(const scenarios::Scenario& scenario, const scenarios::SuiteResult& with_faults,
+                     const scenarios::SuiteResult& fault_free);
 
 /// Whether `formula` uses only plain_metric_names().
 bool is_plain(const Expression& formula);
@@ -37,4 +38,4 @@ struct PlainCandidate {
 /// Of the eligible candidates within 5 % of the best objective, the one with the least traffic.
 std::optional<size_t> choose_candidate(const std::vector<PlainCandidate>& candidates);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -15,26 +15,26 @@
 #include "tuning/usual_intervals.h"
 #include "wavetank/option.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 /// More combinations than this are thinned out.
 constexpr size_t kMostCandidates = 48;
 
 /// What is wrong with a key is the same for each of its values, and told once.
-void add_new(std::vector<Problem>& problems, const std::vector<Problem>& found) {
-  const auto same = [](const Problem& a, const Problem& b) {
+void add_new(std::vector<scenarios::Problem>& problems, const std::vector<scenarios::Problem>& found) {
+  const auto same = [](const scenarios::Problem& a, const scenarios::Problem& b) {
     return a.file == b.file && a.line == b.line && a.column == b.column && a.message == b.message;
   };
-  for (const Problem& problem : found)
-    if (std::none_of(problems.begin(), problems.end(), [&](const Problem& p) { return same(p, problem); }))
+  for (const scenarios::Problem& problem : found)
+    if (std::none_of(problems.begin(), problems.end(), [&](const scenarios::Problem& p) { return same(p, problem); }))
       problems.push_back(problem);
 }
 
 /// What a tuning cannot do with this scenario.
-void refuse(const Scenario& scenario, const TuneOptions& options, std::vector<std::string>& complaints) {
-  for (const engine::VertexSpec& vertex : job_of(scenario).vertices)
-    if (vertex.kind == engine::VertexKind::kSource && !workload_of(scenario, vertex.name).file.empty())
+void refuse(const scenarios::Scenario& scenario, const TuneOptions& options, std::vector<std::string>& complaints) {
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
+    if (vertex.kind == engine::VertexKind::kSource && !pipeline::workload_of(scenario, vertex.name).file.empty())
       complaints.push_back(fmt::format(
           "source {} reads a file, but tune needs unbounded generated input; replace workload.file with workload.rate",
           vertex.name));
@@ -45,7 +45,7 @@ void refuse(const Scenario& scenario, const TuneOptions& options, std::vector<st
 }
 
 /// Why the pause model is invalid; "" if it is valid.
-std::string pause_mistake(const PauseSpec& pauses) {
+std::string pause_mistake(const scenarios::PauseSpec& pauses) {
   if (pauses.every == 0_s || (pauses.median > 0_s && pauses.p99 >= pauses.median)) return {};
   return fmt::format(
       "failures.pauses: median ({}) must be above 0s and at most p99 ({}); to disable pauses, set every to 0s",
@@ -53,19 +53,19 @@ std::string pause_mistake(const PauseSpec& pauses) {
 }
 
 /// Whether the scenario's author has said how long transactions may stay open.
-bool transactions_are_bounded(const Scenario& scenario, const std::vector<std::string>& settings) {
+bool transactions_are_bounded(const scenarios::Scenario& scenario, const std::vector<std::string>& settings) {
   const auto sets = [](const std::string& setting) { return setting.starts_with("engine.transaction_timeout="); };
   if (std::any_of(settings.begin(), settings.end(), sets)) return true;
-  const Document document = parse_document(scenario.path, scenario.text);
-  const Node* const engine = document.root.find("engine");
+  const scenarios::Document document = scenarios::parse_document(scenario.path, scenario.text);
+  const scenarios::Node* const engine = document.root.find("engine");
   return engine != nullptr && engine->find("transaction_timeout") != nullptr;
 }
 
 /// Brokers abort transactions after a time that fits the usual intervals. Where the scenario says nothing of it, a long
 /// interval brings the longer time that it needs; where it does, an interval that needs longer cannot work.
-void let_transactions_last(bool bounded, Scenario& scenario, Candidate& candidate) {
-  engine::EngineConfig& engine = engine_of(scenario);
-  const Duration needed = longest_transaction(engine);
+void let_transactions_last(bool bounded, scenarios::Scenario& scenario, Candidate& candidate) {
+  engine::EngineConfig& engine = pipeline::engine_of(scenario);
+  const Duration needed = barrier::longest_transaction(engine);
   if (engine.transaction_timeout >= needed) return;
   if (!bounded) {
     engine.transaction_timeout = whole_minutes(needed);
@@ -82,7 +82,7 @@ void let_transactions_last(bool bounded, Scenario& scenario, Candidate& candidat
 /// One combination of values, and what the reader makes of it.
 struct Combination {
   Candidate candidate;
-  ReadResult read;
+  scenarios::ReadResult read;
 };
 
 Combination read_combination(const std::string& path, const TuneOptions& options, const TunePlan& plan,
@@ -95,8 +95,8 @@ Combination read_combination(const std::string& path, const TuneOptions& options
     made.candidate.positions.push_back(range.positions[choice[p]]);
     settings.push_back(range.parameter.key + "=" + made.candidate.values.back());
   }
-  made.read = read_scenario(path, settings);
-  for (Problem& problem : made.read.problems)
+  made.read = systems::read_scenario(path, settings);
+  for (scenarios::Problem& problem : made.read.problems)
     if (std::ranges::count(options.settings, problem.excerpt) == 0 && problem.file == "--set") problem.file = "--param";
   return made;
 }
@@ -127,12 +127,12 @@ void add_candidates(const std::string& path, const TuneOptions& options, Planned
       continue;
     }
     Candidate& candidate = plan.candidates.emplace_back(one.candidate);
-    Scenario& scenario = plan.scenarios.emplace_back(one.read.scenario.value_or(plan.base));
+    scenarios::Scenario& scenario = plan.scenarios.emplace_back(one.read.scenario.value_or(plan.base));
     std::string obstacle =
         one.read.scenario ? pause_mistake(scenario.failures.pauses) : one.read.problems.front().message;
     if (obstacle.empty() && plan.tunes("copies.count") && setup_of(scenario).size.copies > 1)
       obstacle = "only --size compares copies";
-    if (obstacle.empty() && engine_of(scenario).models_flink()) obstacle = refused_by_flink(plan, scenario);
+    if (obstacle.empty() && pipeline::engine_of(scenario).models_flink()) obstacle = refused_by_flink(plan, scenario);
     if (obstacle.empty()) {
       let_transactions_last(plan.transactions_bounded, scenario, candidate);
       continue;
@@ -173,7 +173,7 @@ Result<Measured> parse_measured(const std::string& text) {
       measured.utilisation = static_cast<double>(share.ppb) / 1e9;
     } else {
       const std::vector<std::string> known = {"checkpoint_duration", "state", "restart", "utilisation"};
-      const std::string meant = did_you_mean(name, known);
+      const std::string meant = scenarios::did_you_mean(name, known);
       return make_error(ErrorCode::kInvalid,
                         fmt::format("unknown measurement '{}'; {}", escape::excerpt(name),
                                     meant.empty() ? fmt::format("use one of {}", fmt::join(known, ", ")) : meant));
@@ -188,7 +188,7 @@ PlannedTune plan_tune(const std::string& path, const TuneOptions& options) {
   planned.plan.emplace();
   TunePlan& plan = *planned.plan;
   plan.backfill = options.backfill;
-  ReadResult base = read_scenario(path, options.settings);
+  scenarios::ReadResult base = systems::read_scenario(path, options.settings);
   planned.problems = base.problems;
   std::vector<std::string> parameters = options.parameters;
   if (parameters.empty() && base.scenario) parameters.push_back(usual_intervals(*base.scenario, options.measured));
@@ -215,10 +215,10 @@ PlannedTune plan_tune(const std::string& path, const TuneOptions& options) {
     refuse(*base.scenario, options, planned.complaints);
     if (std::string mistake = pause_mistake(base.scenario->failures.pauses); !mistake.empty())
       planned.complaints.push_back(std::move(mistake));
-    if (!pipeline_of(*base.scenario).flink_version.empty() &&
-        !parse_flink_version(pipeline_of(*base.scenario).flink_version))
+    if (!pipeline::pipeline_of(*base.scenario).flink_version.empty() &&
+        !parse_flink_version(pipeline::pipeline_of(*base.scenario).flink_version))
       planned.complaints.push_back(fmt::format("flink_version: '{}' is not a version, such as 1.20 or 2.0.1",
-                                               escape::excerpt(pipeline_of(*base.scenario).flink_version)));
+                                               escape::excerpt(pipeline::pipeline_of(*base.scenario).flink_version)));
     plan.base = std::move(*base.scenario);
     if (understood) add_candidates(path, options, planned);
   }
@@ -226,4 +226,4 @@ PlannedTune plan_tune(const std::string& path, const TuneOptions& options) {
   return planned;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

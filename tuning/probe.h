@@ -8,24 +8,25 @@
 #include "systems/barrier/spec.h"
 #include "tuning/observation.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// Nothing fails; the job has the scenario's own load, for some checkpoint cycles. `window_phase` is as in endless().
-SteadyObservation observe_steady(const Scenario& scenario, uint64_t seed, double window_phase);
+SteadyObservation observe_steady(const scenarios::Scenario& scenario, uint64_t seed, double window_phase);
 
 /// Nothing fails; `load` times the scenario's rate comes in, for whole checkpoint cycles.
-CapacityObservation observe_capacity(const Scenario& scenario, uint64_t seed, double load, double window_phase);
+CapacityObservation observe_capacity(const scenarios::Scenario& scenario, uint64_t seed, double load,
+                                     double window_phase);
 /// The same without checkpoints, until `until`.
-BaselineObservation observe_baseline(const Scenario& scenario, uint64_t seed, double load, double window_phase,
-                                     Time until);
+BaselineObservation observe_baseline(const scenarios::Scenario& scenario, uint64_t seed, double load,
+                                     double window_phase, Time until);
 /// When observe_capacity() will be over, if checkpoints keep to their interval.
-Time capacity_ends(const Scenario& scenario);
+Time capacity_ends(const scenarios::Scenario& scenario);
 /// The share of its time that a job with checkpoints needed for them: how much sooner the same job without them had
 /// handed on the very same records. `weight` is how many of the baseline's records each of its own stands for.
 double overhead(const BaselineObservation& baseline, const CapacityObservation& with, double weight);
 
 struct CycleQuestion {
-  std::vector<PlannedFailure> failures;
+  std::vector<scenarios::PlannedFailure> failures;
   double window_phase = 0;  ///< as in endless()
   double phase = 0;         ///< share of the checkpoint cycle that is over when the first one strikes
   Duration cycle;           ///< between two triggers
@@ -44,6 +45,6 @@ struct CycleQuestion {
 };
 /// The failures as faults. The first one is anchored at a trigger, so that its phase is right for any interval.
 std::vector<faults::Fault> faults_of(const CycleQuestion& question);
-CycleObservation observe_cycle(const Scenario& scenario, uint64_t seed, const CycleQuestion& question);
+CycleObservation observe_cycle(const scenarios::Scenario& scenario, uint64_t seed, const CycleQuestion& question);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

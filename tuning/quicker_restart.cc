@@ -9,7 +9,7 @@
 #include "tuning/pauses.h"
 #include "tuning/recommendation.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr Duration kHeartbeat = 2_s;
@@ -22,12 +22,13 @@ constexpr double kMuch = 0.25;
 constexpr double kAcceptedPauseShare = 0.1;
 
 /// The shortest of the usual timeouts that pauses rarely exceed; the present one if there is none.
-Duration shortest_safe_timeout(const Scenario& scenario, engine::HeartbeatConfig heartbeat) {
+Duration shortest_safe_timeout(const scenarios::Scenario& scenario, engine::HeartbeatConfig heartbeat) {
   const Duration present = heartbeat.timeout;
-  const double mtbf = FailureModel(scenario).mtbf();
+  const double mtbf = scenarios::FailureModel(scenario).mtbf();
   for (const Duration timeout : kHeartbeatTimeouts) {
     heartbeat.timeout = timeout;
-    const double rate = pause_timeout_rate(scenario.failures.pauses, heartbeat) * machines_of(scenario).workers.count;
+    const double rate =
+        pause_timeout_rate(scenario.failures.pauses, heartbeat) * pipeline::machines_of(scenario).workers.count;
     if (rate * mtbf <= kAcceptedPauseShare) return timeout;
   }
   return present;
@@ -71,4 +72,4 @@ std::optional<std::string> quicker_words(const Contender& recommended, const Con
       quicker.sample.cycles.size(), after[metric_place("pause_failovers_per_year")]);
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

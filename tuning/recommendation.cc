@@ -8,7 +8,7 @@
 
 #include "systems/barrier/spec.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 const Estimate* figure(const Candidate& candidate, const std::string& name) {
@@ -126,7 +126,7 @@ std::string pause_text(const TunePlan& plan, const Candidate& told) {
 /// "Current interval (10min): 0.25 % of capacity lost, median recovery 590 s."
 std::string beside_today(const TunePlan& plan, const Tuning& tuning, const Candidate& best) {
   if (!is_about_interval(plan)) return {};
-  const std::string today = format_option(engine_of(plan.base).checkpoint.interval);
+  const std::string today = format_option(pipeline::engine_of(plan.base).checkpoint.interval);
   const auto own = std::ranges::find_if(tuning.candidates, [&](const Candidate& candidate) {
     const bool known = candidate.fate != Candidate::Fate::kBroken && candidate.fate != Candidate::Fate::kUnmeasured;
     return known && candidate.values.front() == today;
@@ -194,4 +194,4 @@ std::vector<std::string> words(const TunePlan& plan, const Tuning& tuning) {
   return words;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -3,7 +3,7 @@
 
 #include "tuning/search.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// What closed forms say with the costs that were measured, and where the simulation departs from them. Not applicable
 /// unless the checkpoint interval is the only parameter.
@@ -42,7 +42,7 @@ std::optional<std::string> quicker_words(const Contender& recommended, const Con
 /// The chosen values, and what they need beside them, as `--set` takes them.
 std::vector<std::string> choice_of(const TunePlan& plan, const Candidate& chosen);
 /// Raises a transaction timeout that the user has not set until it covers the longest downtime.
-void cover_downtime(const TunePlan& plan, const Scenario& scenario, Duration downtime,
+void cover_downtime(const TunePlan& plan, const scenarios::Scenario& scenario, Duration downtime,
                     std::vector<std::string>& choice);
 /// Settings as YAML of a scenario.
 std::vector<std::string> engine_lines(const std::vector<std::string>& choice);
@@ -58,4 +58,4 @@ std::vector<std::string> obstacles(const TunePlan& plan, const Search& search, c
 /// Marks the candidates that no other beats both in the objective and in recovery time.
 void mark_pareto_front(std::vector<Candidate>& candidates);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

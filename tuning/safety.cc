@@ -8,7 +8,7 @@
 #include "systems/barrier/spec.h"
 #include "systems/barrier/text/lints.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 Duration longest_downtime(const Sample& sample) {
   Duration longest;
@@ -22,7 +22,7 @@ namespace {
 Duration longest_open_transaction(const engine::EngineConfig& engine, Duration downtime) {
   const engine::CheckpointConfig& checkpoint = engine.checkpoint;
   const Duration open = std::max(checkpoint.interval, checkpoint.min_pause) + checkpoint.timeout + downtime;
-  return std::max(open, longest_transaction(engine));
+  return std::max(open, barrier::longest_transaction(engine));
 }
 
 }  // namespace
@@ -41,11 +41,11 @@ std::string data_loss_risk(const engine::EngineConfig& engine, Duration downtime
 
 std::string data_loss_risk(const Contender& contender) {
   if (!contender.transactions_bounded) return {};
-  return data_loss_risk(engine_of(*contender.scenario), longest_downtime(contender.sample));
+  return data_loss_risk(pipeline::engine_of(*contender.scenario), longest_downtime(contender.sample));
 }
 
 std::optional<double> time_until_attempts_run_out(const Contender& contender) {
-  const engine::RestartConfig& restart = engine_of(*contender.scenario).restart;
+  const engine::RestartConfig& restart = pipeline::engine_of(*contender.scenario).restart;
   const std::vector<CycleObservation>& cycles = contender.sample.cycles;
   if (restart.strategy != "fixed" || restart.attempts == 0 || cycles.empty()) return std::nullopt;
   double restarts = 0;
@@ -60,4 +60,4 @@ std::optional<double> time_until_attempts_run_out(const Contender& contender) {
   return (restart.attempts + 1.0) / per_second;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -7,7 +7,7 @@
 #include "engine/config.h"
 #include "tuning/contender.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// Rounds up to a whole minute.
 constexpr Duration whole_minutes(Duration time) { return (time + 1_min - 1_ns) / 1_min * 1_min; }
@@ -29,4 +29,4 @@ std::string data_loss_risk(const Contender& contender);
 /// Seconds until a fixed-delay strategy has used up its attempts, which it never resets. None for other strategies.
 std::optional<double> time_until_attempts_run_out(const Contender& contender);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -8,13 +8,13 @@
 
 #include "scenarios/suite/low_discrepancy.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 /// Box and Muller's method.
 double normal(Random& random) {
-  const double radius = std::sqrt(-2 * std::log(unit_share(random.next())));
-  return radius * std::cos(2 * std::numbers::pi * unit_share(random.next()));
+  const double radius = std::sqrt(-2 * std::log(scenarios::unit_share(random.next())));
+  return radius * std::cos(2 * std::numbers::pi * scenarios::unit_share(random.next()));
 }
 
 }  // namespace
@@ -22,12 +22,14 @@ double normal(Random& random) {
 uint64_t Design::seed_of(const char* what, size_t number) const { return random_.child(what).child(number).seed(); }
 
 double Design::window_phase(size_t number) const {
-  return shifted(radical_inverse(2, number), unit_share(random_.child("window").seed()));
+  return scenarios::shifted(scenarios::radical_inverse(2, number),
+                            scenarios::unit_share(random_.child("window").seed()));
 }
 
-FailurePoint Design::failure(size_t number) const {
+scenarios::FailurePoint Design::failure(size_t number) const {
   const auto coordinate = [&](uint32_t base, const char* name) {
-    return shifted(radical_inverse(base, number), unit_share(random_.child(name).seed()));
+    return scenarios::shifted(scenarios::radical_inverse(base, number),
+                              scenarios::unit_share(random_.child(name).seed()));
   };
   return {coordinate(2, "phase"), coordinate(3, "kind"), coordinate(5, "victim"), coordinate(7, "company"),
           coordinate(11, "window")};
@@ -74,4 +76,4 @@ std::vector<Draw> make_draws(const Design& design, SampleSize size, size_t count
   return draws;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

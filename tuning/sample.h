@@ -8,7 +8,7 @@
 #include "tuning/observation.h"
 #include "wavetank/random.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// Worlds without failures are made for so many seeds at first; each candidate has the same ones.
 constexpr size_t kSteadySeeds = 4;
@@ -23,7 +23,7 @@ class Design {
   /// first 2^k of them are spread over 2^k equal strata.
   double window_phase(size_t number) const;
   /// The failure of cycle `number`. The first 2^k of them have their phases spread over 2^k equal strata.
-  FailurePoint failure(size_t number) const;
+  scenarios::FailurePoint failure(size_t number) const;
 
  private:
   uint64_t seed_of(const char* what, size_t number) const;
@@ -64,4 +64,4 @@ Draw everything(size_t cycles);
 /// for every candidate with as large a sample, so that differences are paired.
 std::vector<Draw> make_draws(const Design& design, SampleSize size, size_t count);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

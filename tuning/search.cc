@@ -16,7 +16,7 @@
 #include "tuning/recommendation.h"
 #include "tuning/safety.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr size_t kFirstRound = 8;
@@ -80,7 +80,7 @@ Search::Search(const TunePlan& plan, const TuneOptions& options, Laboratory& lab
     contender.transactions_bounded = plan.transactions_bounded;
     if (!contender.measured()) continue;
     // State beyond a worker's memory costs disk time for each record.
-    const bool spills = machines_of(plan.base).workers.memory.bytes != 0 && plan.tunes("engine.weight.state");
+    const bool spills = pipeline::machines_of(plan.base).workers.memory.bytes != 0 && plan.tunes("engine.weight.state");
     const std::vector<std::string> values =
         spills ? plan.candidates[i].values : values_except(plan, i, kCapacityNeutral);
     std::shared_ptr<Reference>& reference = references[values];
@@ -184,7 +184,7 @@ void Search::fit_into_budget(uint64_t each, double as_long) {
       all[i]->trouble = fmt::format("skipped to stay within the budget ({} covers all candidates)", option);
     }
   }
-  const std::vector<std::string> cheaper = cheaper_ways(plan_.base);
+  const std::vector<std::string> cheaper = barrier::cheaper_ways(plan_.base);
   laboratory_.advise(fmt::format(
       "the budget is too small for {} candidates; comparing only {}. {} covers all of them{}{}", all.size(),
       fmt::join(names, ", "), option, cheaper.empty() ? "" : ". To simulate faster, use ", fmt::join(cheaper, "; ")));
@@ -309,7 +309,8 @@ void Search::remove_pause_prone(std::vector<Rival>& rivals) {
     Contender& contender = *rival.contender;
     const auto is_better = [&](const Rival& other) {
       const Contender& longer = *other.contender;
-      return engine_of(*longer.scenario).heartbeat.timeout > engine_of(*contender.scenario).heartbeat.timeout &&
+      return pipeline::engine_of(*longer.scenario).heartbeat.timeout >
+                 pipeline::engine_of(*contender.scenario).heartbeat.timeout &&
              values_except(plan_, longer.place, kHeartbeat) == values_except(plan_, contender.place, kHeartbeat) &&
              later(contender, longer).value > 0;
     };
@@ -475,7 +476,8 @@ Contender Search::measure_again(size_t place, const Design& fresh, size_t cycles
   return again;
 }
 
-Contender Search::measure_beside(const Contender& again, const Scenario& with, const Design& fresh, size_t cycles) {
+Contender Search::measure_beside(const Contender& again, const scenarios::Scenario& with, const Design& fresh,
+                                 size_t cycles) {
   Contender beside(with, again.place);
   beside.sample = again.sample;
   beside.sample.cycles.clear();
@@ -489,4 +491,4 @@ Contender Search::measure_beside(const Contender& again, const Scenario& with, c
   return beside;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -11,7 +11,7 @@
 #include "tuning/assessment.h"
 #include "tuning/measurement.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// How much more than `objective` would be noticed. Of settings that differ by less, the one that recovers first is
 /// best.
@@ -35,7 +35,7 @@ class Search {
   /// is met or broken.
   Contender measure_again(size_t place, const Design& fresh, size_t cycles);
   /// The same with settings that matter only when something fails: the first `cycles` of the failures that `again` met.
-  Contender measure_beside(const Contender& again, const Scenario& with, const Design& fresh, size_t cycles);
+  Contender measure_beside(const Contender& again, const scenarios::Scenario& with, const Design& fresh, size_t cycles);
   /// Measured again it broke limits: it is out, and the search goes on without it.
   void exclude(size_t place, std::vector<LimitCheck> limits);
 
@@ -125,4 +125,4 @@ class Search {
   bool overloaded_ = false;
 };
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

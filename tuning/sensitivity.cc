@@ -8,7 +8,7 @@
 #include "systems/barrier/text/utilisation.h"
 #include "tuning/recommendation.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 /// Beyond this factor nothing is said: another regime begins.
@@ -92,10 +92,10 @@ std::vector<Calibration> calibrate(const Measured& measured, const Contender& re
   };
   compare("checkpoint_duration", Unit::kSeconds, measured.checkpoint_duration, figures.checkpoint_duration());
   // State size and utilisation are the figures that `import` and `validate` print, so that the commands agree.
-  const std::optional<uint64_t> state = mean_state_bytes(*recommended.scenario);
+  const std::optional<uint64_t> state = barrier::mean_state_bytes(*recommended.scenario);
   compare("state", Unit::kBytes, measured.state_bytes, state ? static_cast<double>(*state) : figures.state_bytes());
   if (!recommended.sample.cycles.empty()) compare("restart", Unit::kSeconds, measured.restart, figures.downtime());
-  compare("utilisation", Unit::kShare, measured.utilisation, utilisation_of(*recommended.scenario).share());
+  compare("utilisation", Unit::kShare, measured.utilisation, barrier::utilisation_of(*recommended.scenario).share());
   return rows;
 }
 
@@ -138,4 +138,4 @@ void mark_pareto_front(std::vector<Candidate>& candidates) {
   }
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -11,7 +11,7 @@
 #include "tuning/sample.h"
 #include "tuning/trial.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 /// Checkpoint cycles are observed for at least so long, and the fewest of them at any rate.
@@ -48,8 +48,8 @@ std::optional<Cycles> cycles_seen(const Trial& trial, Time from, Duration span) 
 }
 
 /// Runs a world until its cycles have been seen.
-std::optional<Cycles> watch(Trial& trial, const Scenario& scenario, Time from, Duration span) {
-  const engine::CheckpointConfig& config = engine_of(scenario).checkpoint;
+std::optional<Cycles> watch(Trial& trial, const scenarios::Scenario& scenario, Time from, Duration span) {
+  const engine::CheckpointConfig& config = pipeline::engine_of(scenario).checkpoint;
   const auto most = static_cast<int64_t>(kFewestSteadyCycles + kMostFilling + 2);
   const Time patience = from + 60_s + span + most * (config.interval + config.min_pause + config.timeout);
   std::optional<Cycles> cycles;
@@ -57,12 +57,12 @@ std::optional<Cycles> watch(Trial& trial, const Scenario& scenario, Time from, D
   return cycles;
 }
 
-std::string no_cycles(const Trial& trial, const Scenario& scenario) {
+std::string no_cycles(const Trial& trial, const scenarios::Scenario& scenario) {
   if (trial.failed()) return "the job fails permanently even without injected failures";
   if (!trial.first_running()) return "the job does not start";
   if (trial.completed() == 0)
     return fmt::format("no checkpoint completes ({} triggered, engine.checkpoint.timeout is {})",
-                       trial.checkpoints().size(), format_option(engine_of(scenario).checkpoint.timeout));
+                       trial.checkpoints().size(), format_option(pipeline::engine_of(scenario).checkpoint.timeout));
   return "checkpoints fail repeatedly";
 }
 
@@ -143,7 +143,8 @@ void measure_lag(const Trial& trial, Time from, Time until, SteadyObservation& s
   seen.lag_mean = sum / std::max<int64_t>(count, 1);
 }
 
-void measure_latency(const Trial& trial, const Scenario& scenario, const Cycles& cycles, SteadyObservation& seen) {
+void measure_latency(const Trial& trial, const scenarios::Scenario& scenario, const Cycles& cycles,
+                     SteadyObservation& seen) {
   const Duration window = longest_window(scenario);
   if (window == 0_s) {
     seen.latency = latencies(trial, cycles.from, cycles.until);
@@ -157,11 +158,11 @@ void measure_latency(const Trial& trial, const Scenario& scenario, const Cycles&
 
 }  // namespace
 
-SteadyObservation observe_steady(const Scenario& scenario, uint64_t seed, double window_phase) {
+SteadyObservation observe_steady(const scenarios::Scenario& scenario, uint64_t seed, double window_phase) {
   SteadyObservation seen;
-  Scenario world = endless(scenario, 1, window_phase);
+  scenarios::Scenario world = endless(scenario, 1, window_phase);
   const Time early = early_checkpoint(scenario);
-  engine_of(world).checkpoint.first_trigger = early;
+  pipeline::engine_of(world).checkpoint.first_trigger = early;
   Trial trial(world, seed);
   // An early checkpoint commits less than an interval of output, so the observed cycles begin after it.
   const Time from = std::max(Time{} + warm_up(scenario), early + (early - Time{}) / 2);
@@ -176,7 +177,7 @@ SteadyObservation observe_steady(const Scenario& scenario, uint64_t seed, double
   seen.stalled = !seen.trouble.empty();
   if (seen.stalled) return seen;
   seen.output_gap_ns = longest_output_gap(trial, cycles->from).ns;
-  seen.busy_workers = machines_of(scenario).workers.count - trial.idle_workers().size();
+  seen.busy_workers = pipeline::machines_of(scenario).workers.count - trial.idle_workers().size();
   seen.first_warm = first_filled(trial.checkpoints(), busy_from(scenario), kMostFilling).value_or(cycles->first) + 1;
   seen.cycle_ns = cycles->cycle().ns;
   measure_checkpoints(trial, cycles->from, seen);
@@ -188,14 +189,15 @@ SteadyObservation observe_steady(const Scenario& scenario, uint64_t seed, double
   return seen;
 }
 
-CapacityObservation observe_capacity(const Scenario& scenario, uint64_t seed, double load, double window_phase) {
+CapacityObservation observe_capacity(const scenarios::Scenario& scenario, uint64_t seed, double load,
+                                     double window_phase) {
   CapacityObservation seen;
-  Scenario world = endless(scenario, load, window_phase);
-  engine::CheckpointConfig& config = engine_of(world).checkpoint;
+  scenarios::Scenario world = endless(scenario, load, window_phase);
+  engine::CheckpointConfig& config = pipeline::engine_of(world).checkpoint;
   // More input than it can take makes barriers slow, and a checkpoint that expires would cost more than it does in the
   // load that the scenario states.
   config.timeout = std::max(config.timeout, config.interval + 600_s);
-  engine_of(world).transaction_timeout = kNever;
+  pipeline::engine_of(world).transaction_timeout = kNever;
   // Half a cycle before the first one is looked at, too.
   config.random_start = false;
   Trial trial(world, seed);
@@ -215,18 +217,18 @@ CapacityObservation observe_capacity(const Scenario& scenario, uint64_t seed, do
   return seen;
 }
 
-Time capacity_ends(const Scenario& scenario) {
-  const Duration interval = engine_of(scenario).checkpoint.interval;
+Time capacity_ends(const scenarios::Scenario& scenario) {
+  const Duration interval = pipeline::engine_of(scenario).checkpoint.interval;
   const Duration cycles = std::max(kCapacitySpan, static_cast<int64_t>(kFewestSteadyCycles) * interval);
   // A checkpoint that finds the state about to be filled may be one too early.
   return busy_from(scenario) + cycles + interval + std::min(interval, kCapacitySpan) + 20_s;
 }
 
-BaselineObservation observe_baseline(const Scenario& scenario, uint64_t seed, double load, double window_phase,
-                                     Time until) {
+BaselineObservation observe_baseline(const scenarios::Scenario& scenario, uint64_t seed, double load,
+                                     double window_phase, Time until) {
   BaselineObservation seen;
-  Scenario world = endless(scenario, load, window_phase);
-  engine::EngineConfig& engine = engine_of(world);
+  scenarios::Scenario world = endless(scenario, load, window_phase);
+  engine::EngineConfig& engine = pipeline::engine_of(world);
   engine.checkpoint.interval = engine.checkpoint.timeout = engine.transaction_timeout = kNever;
   const Time from = busy_from(scenario);
   until = std::max(until, from + 2 * kBaselineHalf);
@@ -270,4 +272,4 @@ double overhead(const BaselineObservation& baseline, const CapacityObservation& 
   return 1 - needed / std::max(static_cast<double>(with.span_ns) / 1e9, 1e-9);
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

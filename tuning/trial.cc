@@ -10,9 +10,9 @@
 #include "scenarios/text/roster.h"
 #include "systems/barrier/spec.h"
 #include "systems/barrier/text/expense.h"
-#include "systems/barrier/trace/result_clock.h"
+#include "systems/pipeline/checks/result_clock.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 /// How often a trial looks whether it has seen enough.
@@ -29,49 +29,53 @@ constexpr Duration kEndless = 86'400_s * 400;
 
 }  // namespace
 
-Scenario endless(Scenario scenario, double load, double window_phase) {
+scenarios::Scenario endless(scenarios::Scenario scenario, double load, double window_phase) {
   const Duration ahead{std::llround(window_phase * static_cast<double>(longest_window(scenario).ns))};
-  const auto extend = [&](WorkloadSpec& workload) {
+  const auto extend = [&](pipeline::WorkloadSpec& workload) {
     workload.ahead = ahead;
     workload.duration = kEndless;
     workload.silent.after = 0_s;
     workload.rate.per_hour =
         std::max<uint64_t>(static_cast<uint64_t>(std::llround(static_cast<double>(workload.rate.per_hour) * load)), 1);
   };
-  extend(workload_of(scenario));
-  for (SourceWorkload& own : pipeline_of(scenario).source_workloads) extend(own.workload);
+  extend(pipeline::workload_of(scenario));
+  for (pipeline::SourceWorkload& own : pipeline::pipeline_of(scenario).source_workloads) extend(own.workload);
   scenario.faults.faults.clear();
   return scenario;
 }
 
-double sustained_rate(const Scenario& scenario) {
+double sustained_rate(const scenarios::Scenario& scenario) {
   double silent_rate = 0;
-  for (const engine::VertexSpec& vertex : job_of(scenario).vertices) {
-    const WorkloadSpec& workload = workload_of(scenario, vertex.name);
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices) {
+    const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario, vertex.name);
     if (vertex.kind != engine::VertexKind::kSource || workload.silent.partitions == 0) continue;
-    const engine::Plan plan = engine::make_plan(job_of(scenario));
+    const engine::Plan plan = engine::make_plan(pipeline::job_of(scenario));
     const uint32_t partitions = std::ranges::find(plan.topics, vertex.name, &engine::TopicPlan::vertex)->partitions;
     silent_rate += static_cast<double>(workload.rate.per_hour) / 3600 *
                    std::min(workload.silent.partitions, partitions) / partitions;
   }
-  return std::max(offered_rate(scenario) - silent_rate / std::max<double>(engine_of(scenario).weight.record, 1), 1e-9);
+  return std::max(
+      barrier::offered_rate(scenario) - silent_rate / std::max<double>(pipeline::engine_of(scenario).weight.record, 1),
+      1e-9);
 }
 
-Duration longest_window(const Scenario& scenario) {
+Duration longest_window(const scenarios::Scenario& scenario) {
   Duration longest;
-  for (const engine::VertexSpec& vertex : job_of(scenario).vertices)
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
     longest = std::max(longest, engine::window_length(vertex));
   return longest;
 }
 
-Duration warm_up(const Scenario& scenario) { return longest_window(scenario) + kStart; }
+Duration warm_up(const scenarios::Scenario& scenario) { return longest_window(scenario) + kStart; }
 
-bool has_long_window(const Scenario& scenario) { return warm_up(scenario) > kShortWindow; }
+bool has_long_window(const scenarios::Scenario& scenario) { return warm_up(scenario) > kShortWindow; }
 
-Time busy_from(const Scenario& scenario) { return Time{} + (has_long_window(scenario) ? kStart : warm_up(scenario)); }
+Time busy_from(const scenarios::Scenario& scenario) {
+  return Time{} + (has_long_window(scenario) ? kStart : warm_up(scenario));
+}
 
-Time early_checkpoint(const Scenario& scenario) {
-  const engine::CheckpointConfig& config = engine_of(scenario).checkpoint;
+Time early_checkpoint(const scenarios::Scenario& scenario) {
+  const engine::CheckpointConfig& config = pipeline::engine_of(scenario).checkpoint;
   const Time early = std::max(busy_from(scenario), kEarliestCheckpoint);
   // The sizes of incremental checkpoints do not show whether the first one found the state filled.
   return !config.incremental && config.interval >= 2 * (early - Time{}) ? early : Time{};
@@ -94,7 +98,7 @@ std::optional<size_t> first_filled(const std::vector<CheckpointSeen>& checkpoint
   return first && *first > start + most ? std::optional(start + most) : first;
 }
 
-Trial::Trial(const Scenario& scenario, uint64_t seed) : context_(scenario, seed, {}, true) {
+Trial::Trial(const scenarios::Scenario& scenario, uint64_t seed) : context_(scenario, seed, {}, true) {
   Cluster& cluster = context_.world->cluster();
   cluster.watch(this);
   cluster.call_at(cluster.now() + kLook, this, 0);
@@ -165,7 +169,7 @@ void Trial::observe(const Event& event) {
 
 std::vector<std::string> Trial::idle_workers() const {
   std::vector<std::string> idle;
-  const std::vector<faults::NodePlace> nodes = roster_of(*context_.deployment.scenario).nodes;
+  const std::vector<faults::NodePlace> nodes = scenarios::roster_of(*context_.deployment.scenario).nodes;
   for (NodeId node = 0; node < nodes.size(); ++node)
     if (nodes[node].role == "worker" && !busy_workers_.contains(node)) idle.push_back(nodes[node].name);
   return idle;
@@ -173,16 +177,16 @@ std::vector<std::string> Trial::idle_workers() const {
 
 int64_t Trial::arrived(Time at) const {
   uint64_t sum = 0;
-  for (const SourceInput& source : context_.deployment.inputs.sources)
+  for (const pipeline::SourceInput& source : context_.deployment.inputs.sources)
     for (uint32_t p = 0; p < source.workload.partitions(); ++p) sum += source.workload.arrived_by(p, at);
   return static_cast<int64_t>(sum);
 }
 
 void Trial::each_result(Time from, Time until, const std::function<void(const ResultTimes&)>& tell) const {
-  const Deployment& deployment = context_.deployment;
+  const pipeline::Deployment& deployment = context_.deployment;
   for (const auto& [id, partition] : deployment.tail.partitions) {
-    const ResultClock clock(deployment, deployment.plan.topics[id.topic].vertex, now());
-    for (const ReadRun& run : partition.runs) {
+    const pipeline::ResultClock clock(deployment, deployment.plan.topics[id.topic].vertex, now());
+    for (const pipeline::ReadRun& run : partition.runs) {
       if (run.at < from || run.at >= until || run.run.lane != engine::Lane::kResults) continue;
       for (const engine::Record& record : run.span())
         tell({run.readable, std::min(clock.due(record).at, run.readable), Time{record.time_ns - epoch_ns()}});
@@ -190,4 +194,4 @@ void Trial::each_result(Time from, Time until, const std::function<void(const Re
   }
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -13,7 +13,7 @@
 #include "systems/pipeline/spec.h"
 #include "tuning/observation.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// A timeout or an interval that no trial reaches.
 constexpr Duration kNever = 86'400_s * 399;
@@ -21,23 +21,23 @@ constexpr Duration kNever = 86'400_s * 399;
 /// The scenario as a trial runs it: generated input without end, at `load` times its rate. The longest window is
 /// `window_phase` of its length old when the run begins: where the checkpoint interval divides that length, checkpoints
 /// would else meet its state always as small, or always as large. Partitions that fall silent do so at the start.
-Scenario endless(Scenario scenario, double load, double window_phase = 0);
+scenarios::Scenario endless(scenarios::Scenario scenario, double load, double window_phase = 0);
 /// Simulated records per second in the long run: partitions that fall silent contribute none.
-double sustained_rate(const Scenario& scenario);
+double sustained_rate(const scenarios::Scenario& scenario);
 /// 0 if it has none.
-Duration longest_window(const Scenario& scenario);
+Duration longest_window(const scenarios::Scenario& scenario);
 /// Measurements whose results matter begin after this: the longest window has ended once, and the job has started.
-Duration warm_up(const Scenario& scenario);
+Duration warm_up(const scenarios::Scenario& scenario);
 
 /// Whether the window is so long that a trial does not wait for two of its ends.
-bool has_long_window(const Scenario& scenario);
+bool has_long_window(const scenarios::Scenario& scenario);
 
 /// Measurements of work alone begin here: as warm_up(), but nobody waits for the end of a long window.
-Time busy_from(const Scenario& scenario);
+Time busy_from(const scenarios::Scenario& scenario);
 
 /// When a trial triggers its first checkpoint, so that it need not wait a whole interval for one. Time{}, which means
 /// the usual time, if that would save little.
-Time early_checkpoint(const Scenario& scenario);
+Time early_checkpoint(const scenarios::Scenario& scenario);
 
 /// A checkpoint as a trial saw it.
 struct CheckpointSeen {
@@ -55,17 +55,19 @@ std::optional<size_t> first_filled(const std::vector<CheckpointSeen>& checkpoint
 class Trial final : public Observer {
  public:
   /// `scenario` has endless input and must outlive the trial; its faults are those of the world.
-  Trial(const Scenario& scenario, uint64_t seed);
+  Trial(const scenarios::Scenario& scenario, uint64_t seed);
 
   /// Goes on until `enough`, which is asked several times a second, or until `limit`; false if it came to the limit.
   bool run(const std::function<bool()>& enough, Time limit);
 
   /// The event time of what comes at the beginning.
-  int64_t epoch_ns() const { return kEventEpochNs + workload_of(*context_.deployment.scenario).ahead.ns; }
+  int64_t epoch_ns() const {
+    return pipeline::kEventEpochNs + pipeline::workload_of(*context_.deployment.scenario).ahead.ns;
+  }
   /// When the longest window first ends.
   Time first_window_end() const {
-    const Scenario& scenario = *context_.deployment.scenario;
-    return Time{} + longest_window(scenario) - workload_of(scenario).ahead;
+    const scenarios::Scenario& scenario = *context_.deployment.scenario;
+    return Time{} + longest_window(scenario) - pipeline::workload_of(scenario).ahead;
   }
   Time now() const { return context_.world->cluster().now(); }
   const faults::History& history() const { return context_.history; }
@@ -78,7 +80,7 @@ class Trial final : public Observer {
   std::optional<Time> first_running() const { return first_running_; }
   /// The job has failed permanently.
   bool failed() const { return failed_; }
-  const Deployment& deployment() const { return context_.deployment; }
+  const pipeline::Deployment& deployment() const { return context_.deployment; }
   /// The names of the workers on which no task has been deployed so far.
   std::vector<std::string> idle_workers() const;
   uint64_t completed() const { return completed_; }
@@ -100,7 +102,7 @@ class Trial final : public Observer {
  private:
   CheckpointSeen* checkpoint(int64_t number);
 
-  RunContext context_;
+  barrier::RunContext context_;
   faults::ProgressCurve progress_;
   bool running_ = false;
   bool failed_ = false;
@@ -113,4 +115,4 @@ class Trial final : public Observer {
   bool stopped_ = false;
 };
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

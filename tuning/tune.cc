@@ -15,7 +15,7 @@
 #include "tuning/safety.h"
 #include "tuning/search.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 /// Failures on which the winner is measured again.
@@ -118,10 +118,10 @@ void compare(const TunePlan& plan, const TuneOptions& options, const Search& sea
 /// Looks whether heartbeats and restart delays matter more than what was tuned. If so, `scenario` gets the shorter
 /// ones.
 void try_quicker(const TunePlan& plan, const Design& fresh, Search& search, const Contender& confirmed,
-                 Scenario& scenario, Recommendation& recommendation) {
+                 scenarios::Scenario& scenario, Recommendation& recommendation) {
   if (confirmed.sample.cycles.size() < kQuickerCycles) return;
-  Scenario changed = scenario;
-  const std::vector<std::string> settings = quicker_settings(plan, engine_of(changed));
+  scenarios::Scenario changed = scenario;
+  const std::vector<std::string> settings = quicker_settings(plan, pipeline::engine_of(changed));
   if (settings.empty()) return;
   const Contender quicker = search.measure_beside(confirmed, changed, fresh, kQuickerCycles);
   const auto words = quicker_words(confirmed, quicker, settings);
@@ -154,7 +154,7 @@ void recommend(const TunePlan& plan, const Design& fresh, Search& search, const 
   const Contender& searched = search.contenders()[place];
   const bool was_confirmed = again && again->contender.measured();
   const Contender& confirmed = was_confirmed ? again->contender : searched;
-  Scenario scenario = plan.scenarios[place];
+  scenarios::Scenario scenario = plan.scenarios[place];
   const ObservedTimes times = observed_times(searched, confirmed);
   recommendation.choice = choice_of(plan, tuning.candidates[place]);
   cover_downtime(plan, scenario, times.longest_downtime, recommendation.choice);
@@ -163,7 +163,7 @@ void recommend(const TunePlan& plan, const Design& fresh, Search& search, const 
     recommendation.words.push_back(
         fmt::format("The job fails permanently after about {}, because fixed-delay never resets its {} restart "
                     "attempts. Use another restart strategy.",
-                    in_words(Unit::kSeconds, *life), engine_of(scenario).restart.attempts));
+                    in_words(Unit::kSeconds, *life), pipeline::engine_of(scenario).restart.attempts));
   if (was_confirmed) try_quicker(plan, fresh, search, confirmed, scenario, recommendation);
   std::ranges::move(load_words(plan, confirmed), std::back_inserter(recommendation.words));
   std::vector<std::string> all = recommendation.choice;
@@ -179,7 +179,7 @@ std::string more_budget(const TunePlan& plan, const Search& search, Laboratory& 
                                      [](const Contender& one) { return one.fate == Candidate::Fate::kUnmeasured; });
   if (!some_left || laboratory.interrupted()) return {};
   const uint64_t needed = std::max(search.fewest_worlds(), laboratory.runs() + 1);
-  const std::vector<std::string> cheaper = cheaper_ways(plan.base);
+  const std::vector<std::string> cheaper = barrier::cheaper_ways(plan.base);
   return fmt::format(
       "The budget ran out after {1} simulations, and comparing all candidates takes at least {0}. Use {2}, or try "
       "fewer values.{3}{4}{5}",
@@ -214,7 +214,7 @@ Tuning tune(const TunePlan& plan, const TuneOptions& options, TuneObserver& obse
   tuning.objective = plan.objective->text();
   tuning.objective_unit = plan.objective->unit();
   tuning.limits = options.limits;
-  tuning.failure_model = FailureModel(plan.base).words();
+  tuning.failure_model = scenarios::FailureModel(plan.base).words();
   if (plan.base.failures.mtbf > 0_s) tuning.pause_model = pause_words(plan.base.failures.pauses);
   Laboratory laboratory(options, observer);
   Search search(plan, options, laboratory);
@@ -244,4 +244,4 @@ Tuning tune(const TunePlan& plan, const TuneOptions& options, TuneObserver& obse
   return tuning;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

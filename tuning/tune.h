@@ -14,7 +14,7 @@
 #include "tuning/parameter.h"
 #include "tuning/result/result.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// Figures of the real system, as `--measured` gives them:
 /// "checkpoint_duration=12s,state=200GB,restart=40s,utilisation=60%".
@@ -45,10 +45,10 @@ struct TuneOptions {
 
 /// What is tried and by which measure. `scenarios` belong to `candidates`, one each.
 struct TunePlan {
-  Scenario base = barrier_scenario();
+  scenarios::Scenario base = barrier::barrier_scenario();
   std::vector<ParameterRange> parameters;
   std::vector<Candidate> candidates;
-  std::vector<Scenario> scenarios;
+  std::vector<scenarios::Scenario> scenarios;
   std::optional<Expression> objective;
   std::vector<Limit> limits;
   bool backfill = false;
@@ -61,7 +61,7 @@ struct TunePlan {
 /// A plan, or why there is none: mistakes in the options, or in the scenario with some candidate's values.
 struct PlannedTune {
   std::optional<TunePlan> plan;
-  std::vector<Problem> problems;
+  std::vector<scenarios::Problem> problems;
   std::vector<std::string> complaints;  ///< about options, without a place
 };
 PlannedTune plan_tune(const std::string& path, const TuneOptions& options);
@@ -90,4 +90,4 @@ class TuneObserver {
 /// Simulates and judges. Never fails: what cannot be measured is said of its candidate.
 Tuning tune(const TunePlan& plan, const TuneOptions& options, TuneObserver& observer);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

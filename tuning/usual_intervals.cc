@@ -18,7 +18,7 @@
 #include "tuning/trial.h"
 #include "wavetank/option.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 /// As people write them, each about twice the one before.
@@ -35,36 +35,37 @@ constexpr double kBytesOfKey = 40;
 constexpr double kLeastCost = 0.01;
 
 /// Keys that a window of the job can hold at once.
-double keys_in_a_window(const Scenario& scenario) {
+double keys_in_a_window(const scenarios::Scenario& scenario) {
   uint64_t keys = 1;
-  for (const engine::VertexSpec& vertex : job_of(scenario).vertices)
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
     if (vertex.kind == engine::VertexKind::kSource)
-      keys = std::max(keys, workload_of(scenario, vertex.name).keys.count);
-  const double records = offered_rate(scenario) * static_cast<double>(longest_window(scenario).ns) / 1e9;
+      keys = std::max(keys, pipeline::workload_of(scenario, vertex.name).keys.count);
+  const double records = barrier::offered_rate(scenario) * static_cast<double>(longest_window(scenario).ns) / 1e9;
   return std::min(static_cast<double>(keys), std::max(records, 1.0));
 }
 
 }  // namespace
 
-double estimated_checkpoint_cost(const Scenario& scenario, const Measured& measured) {
+double estimated_checkpoint_cost(const scenarios::Scenario& scenario, const Measured& measured) {
   double tasks = 0;  // that hold windows
   double windows = 0;
-  for (const engine::ChainPlan& chain : engine::make_plan(job_of(scenario)).chains) {
+  for (const engine::ChainPlan& chain : engine::make_plan(pipeline::job_of(scenario)).chains) {
     const auto held = std::count_if(chain.vertices.begin(), chain.vertices.end(), [&](uint32_t vertex) {
-      return engine::window_length(job_of(scenario).vertices[vertex]) > 0_s;
+      return engine::window_length(pipeline::job_of(scenario).vertices[vertex]) > 0_s;
     });
     windows += static_cast<double>(held);
     if (held > 0) tasks += chain.parallelism;
   }
-  const double weight = std::max<double>(engine_of(scenario).weight.state, 1);
+  const double weight = std::max<double>(pipeline::engine_of(scenario).weight.state, 1);
   const double state = measured.state_bytes.value_or(windows * keys_in_a_window(scenario) * kBytesOfKey * weight);
   const double of_task = kBytesOfTask * weight + state / std::max(tasks, 1.0);
-  return std::max(of_task * static_cast<double>(engine_of(scenario).costs.per_snapshot_byte.ps) / 1e12, kLeastCost);
+  return std::max(of_task * static_cast<double>(pipeline::engine_of(scenario).costs.per_snapshot_byte.ps) / 1e12,
+                  kLeastCost);
 }
 
-std::string usual_intervals(const Scenario& scenario, const Measured& measured) {
-  const FailureModel model(scenario);
-  const double own = static_cast<double>(engine_of(scenario).checkpoint.interval.ns) / 1e9;
+std::string usual_intervals(const scenarios::Scenario& scenario, const Measured& measured) {
+  const scenarios::FailureModel model(scenario);
+  const double own = static_cast<double>(pipeline::engine_of(scenario).checkpoint.interval.ns) / 1e9;
   const double optimum =
       model.never() ? own : young_interval({estimated_checkpoint_cost(scenario, measured), model.mtbf(), 0});
   const auto distance = [optimum](Duration interval) {
@@ -76,7 +77,8 @@ std::string usual_intervals(const Scenario& scenario, const Measured& measured) 
   std::vector<Duration> intervals(kUsual + place - std::min(place, kShorter),
                                   kUsual + std::min(place + kLonger + 1, std::size(kUsual)));
   // What is set today is tried, too, in place of what is nearly the same: people ask what a change would bring.
-  if (const Duration today = engine_of(scenario).checkpoint.interval; today != engine::CheckpointConfig{}.interval) {
+  if (const Duration today = pipeline::engine_of(scenario).checkpoint.interval;
+      today != engine::CheckpointConfig{}.interval) {
     std::erase_if(intervals, [&](Duration usual) { return usual * 3 < today * 4 && today * 3 < usual * 4; });
     intervals.insert(std::ranges::upper_bound(intervals, today), today);
   }
@@ -85,4 +87,4 @@ std::string usual_intervals(const Scenario& scenario, const Measured& measured) 
   return fmt::format("engine.checkpoint.interval={}", fmt::join(texts, ","));
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -6,14 +6,14 @@
 #include "systems/barrier/spec.h"
 #include "tuning/tune.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// Seconds for which a checkpoint keeps the busiest task from its records, by the scenario's table of costs; the size
 /// of the state as it was measured, where that is known. What tuning measures is within a factor of two or three.
-double estimated_checkpoint_cost(const Scenario& scenario, const Measured& measured);
+double estimated_checkpoint_cost(const scenarios::Scenario& scenario, const Measured& measured);
 
 /// "engine.checkpoint.interval=8s,15s,30s,1min,2min,4min": from a sixteenth of Young's optimum for that cost to
 /// twice as long; around the scenario's own interval if nothing fails.
-std::string usual_intervals(const Scenario& scenario, const Measured& measured);
+std::string usual_intervals(const scenarios::Scenario& scenario, const Measured& measured);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

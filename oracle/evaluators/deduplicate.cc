@@ -2,7 +2,7 @@
 #include "engine/operators/keyed_types.h"
 #include "oracle/evaluators/evaluator.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 EvaluatorKind deduplicate_evaluator();
 
@@ -36,4 +36,4 @@ EvaluatorKind deduplicate_evaluator() {
   return {.type = "deduplicate", .make_keyed = &make_key_evaluator<DeduplicateEvaluator>};
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -11,7 +11,7 @@
 #include "oracle/evaluators/key_evaluator.h"
 #include "wavetank/time.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 using Records = std::vector<engine::Record>;
 
@@ -45,4 +45,4 @@ bool by_content(const engine::Record& a, const engine::Record& b);
 /// The end of the tumbling window of `size` that holds the event time.
 int64_t window_end_ns(int64_t time_ns, Duration size);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

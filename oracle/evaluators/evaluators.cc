@@ -6,7 +6,7 @@
 #include "env/check.h"
 #include "oracle/evaluators/evaluator.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 EvaluatorKind compute_evaluator();
 EvaluatorKind filter_evaluator();
@@ -59,4 +59,4 @@ bool by_content(const engine::Record& a, const engine::Record& b) {
   return std::tie(a.key, a.time_ns, a.value, a.fingerprint) < std::tie(b.key, b.time_ns, b.value, b.fingerprint);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -9,7 +9,7 @@
 #include "engine/record/dictionary.h"
 #include "engine/record/schema.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 namespace {
 
 using engine::Operation;
@@ -121,4 +121,4 @@ int64_t evaluate_term(const Term& term, const engine::Record& row) {
   return value_of_term(term, row).value_or(engine::kNull);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

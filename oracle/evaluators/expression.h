@@ -6,9 +6,9 @@
 #include "engine/expression/syntax.h"
 #include "engine/record/record.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 /// The value of `term` for a row of a Batch or Rows; engine::kNull for null. A condition holds if it is 1.
 int64_t evaluate_term(const engine::Term& term, const engine::Record& row);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

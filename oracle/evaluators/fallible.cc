@@ -10,7 +10,7 @@
 #include "oracle/evaluators/evaluator.h"
 #include "oracle/evaluators/expression.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 EvaluatorKind function_evaluator();
 EvaluatorKind lookup_evaluator();
@@ -92,4 +92,4 @@ EvaluatorKind function_evaluator() { return {.type = "function", .make = &make_f
 
 EvaluatorKind lookup_evaluator() { return {.type = "lookup", .make = &make_lookup_evaluator}; }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -4,7 +4,7 @@
 #include "oracle/evaluators/evaluator.h"
 #include "oracle/evaluators/expression.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 EvaluatorKind filter_evaluator();
 
@@ -72,4 +72,4 @@ EvaluatorKind filter_evaluator() {
           }};
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -4,7 +4,7 @@
 #include "oracle/evaluators/evaluator.h"
 #include "oracle/evaluators/expression.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 EvaluatorKind flat_map_evaluator();
 
@@ -43,4 +43,4 @@ EvaluatorKind flat_map_evaluator() {
           }};
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -2,7 +2,7 @@
 #include "oracle/evaluators/evaluator.h"
 #include "oracle/evaluators/pairs.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 EvaluatorKind interval_join_evaluator();
 
@@ -35,4 +35,4 @@ EvaluatorKind interval_join_evaluator() {
   return {.type = "interval_join", .make_keyed = &make_key_evaluator<IntervalJoinEvaluator>};
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

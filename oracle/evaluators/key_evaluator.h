@@ -9,7 +9,7 @@
 #include "engine/operators/vertex.h"
 #include "engine/record/batch.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 /// One input row of a stateful operator.
 struct RowArrival {
@@ -77,4 +77,4 @@ std::unique_ptr<KeyEvaluator> make_key_evaluator(const engine::VertexSpec& verte
   return std::make_unique<Made>(vertex, decimals);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

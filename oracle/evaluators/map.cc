@@ -3,7 +3,7 @@
 
 #include "oracle/evaluators/evaluator.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 EvaluatorKind map_evaluator();
 
@@ -48,4 +48,4 @@ EvaluatorKind map_evaluator() {
           }};
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

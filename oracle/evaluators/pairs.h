@@ -7,7 +7,7 @@
 #include "engine/operators/keyed_types.h"
 #include "oracle/evaluators/key_evaluator.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 class PairEvaluator : public KeyEvaluator {
  public:
@@ -84,4 +84,4 @@ class PairEvaluator : public KeyEvaluator {
   engine::JoinLayout layout_;
 };
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

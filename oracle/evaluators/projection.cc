@@ -4,7 +4,7 @@
 #include "oracle/evaluators/evaluator.h"
 #include "oracle/evaluators/expression.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 EvaluatorKind compute_evaluator();
 EvaluatorKind select_evaluator();
@@ -43,4 +43,4 @@ EvaluatorKind compute_evaluator() { return {.type = "compute", .make = &make_pro
 EvaluatorKind select_evaluator() { return {.type = "select", .make = &make_projection}; }
 EvaluatorKind key_by_evaluator() { return {.type = "key_by", .make = &make_projection, .by_key = false}; }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

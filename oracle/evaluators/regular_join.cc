@@ -4,7 +4,7 @@
 #include "oracle/evaluators/evaluator.h"
 #include "oracle/evaluators/pairs.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 EvaluatorKind regular_join_evaluator();
 
@@ -37,4 +37,4 @@ EvaluatorKind regular_join_evaluator() {
   return {.type = "join", .make_keyed = &make_key_evaluator<RegularJoinEvaluator>};
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

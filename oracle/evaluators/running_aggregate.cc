@@ -3,7 +3,7 @@
 #include "oracle/evaluators/evaluator.h"
 #include "oracle/evaluators/totals.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 EvaluatorKind running_aggregate_evaluator();
 
@@ -34,4 +34,4 @@ EvaluatorKind running_aggregate_evaluator() {
   return {.type = "running_aggregate", .make_keyed = &make_key_evaluator<RunningAggregateEvaluator>};
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -5,7 +5,7 @@
 #include "oracle/evaluators/evaluator.h"
 #include "oracle/evaluators/totals.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 EvaluatorKind session_window_evaluator();
 
@@ -78,4 +78,4 @@ EvaluatorKind session_window_evaluator() {
   return {.type = "session_window", .make_keyed = &make_key_evaluator<SessionEvaluator>};
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -5,7 +5,7 @@
 #include "oracle/evaluators/evaluator.h"
 #include "oracle/evaluators/totals.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 EvaluatorKind sliding_window_evaluator();
 
@@ -68,4 +68,4 @@ EvaluatorKind sliding_window_evaluator() {
   return {.type = "sliding_window", .make_keyed = &make_key_evaluator<FixedWindowEvaluator>};
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -3,7 +3,7 @@
 #include "oracle/evaluators/evaluator.h"
 #include "oracle/evaluators/pairs.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 EvaluatorKind temporal_join_evaluator();
 
@@ -57,4 +57,4 @@ EvaluatorKind temporal_join_evaluator() {
   return {.type = "temporal_join", .make_keyed = &make_key_evaluator<TemporalJoinEvaluator>};
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -5,7 +5,7 @@
 #include "engine/operators/keyed_types.h"
 #include "oracle/evaluators/evaluator.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 EvaluatorKind timeout_evaluator();
 
@@ -66,4 +66,4 @@ class TimeoutEvaluator final : public KeyEvaluator {
 
 EvaluatorKind timeout_evaluator() { return {.type = "timeout", .make_keyed = &make_key_evaluator<TimeoutEvaluator>}; }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

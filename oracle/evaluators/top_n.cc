@@ -6,7 +6,7 @@
 #include "engine/operators/keyed_types.h"
 #include "oracle/evaluators/evaluator.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 EvaluatorKind top_n_evaluator();
 
@@ -99,4 +99,4 @@ class TopNEvaluator final : public KeyEvaluator {
 
 EvaluatorKind top_n_evaluator() { return {.type = "top_n", .make_keyed = &make_key_evaluator<TopNEvaluator>}; }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -7,7 +7,7 @@
 #include "engine/operators/keyed_types.h"
 #include "engine/record/batch.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 class Totals {
  public:
@@ -76,4 +76,4 @@ class Totals {
   uint64_t fingerprint_ = 0;
 };
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -1,7 +1,7 @@
 // A union must emit all of its input.
 #include "oracle/evaluators/evaluator.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 EvaluatorKind union_evaluator();
 
@@ -27,4 +27,4 @@ EvaluatorKind union_evaluator() {
           }};
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

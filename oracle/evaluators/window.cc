@@ -9,7 +9,7 @@
 #include "oracle/evaluators/evaluator.h"
 #include "wavetank/hash.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 EvaluatorKind window_evaluator();
 EvaluatorKind sliding_window_evaluator();
@@ -163,4 +163,4 @@ EvaluatorKind window_evaluator() {
           .make_keyed = sliding_window_evaluator().make_keyed};
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -4,7 +4,7 @@
 #include "oracle/evaluators/evaluator.h"
 #include "oracle/evaluators/pairs.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 EvaluatorKind window_join_evaluator();
 
@@ -41,4 +41,4 @@ EvaluatorKind window_join_evaluator() {
   return {.type = "window_join", .make_keyed = &make_key_evaluator<WindowJoinEvaluator>};
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -6,7 +6,7 @@
 
 #include "engine/operators/keyed_types.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 namespace {
 
 void add_producers(const engine::JobSpec& job, const engine::VertexSpec& reader, std::set<uint32_t>& seen,
@@ -74,4 +74,4 @@ void ResultCauses::trace(uint32_t reader, int64_t time_ns, uint64_t fingerprint,
   }
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -9,7 +9,7 @@
 #include "oracle/evaluators/key_evaluator.h"
 #include "oracle/reference/hash_index.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 struct RowOrigin {
   uint32_t vertex = 0;  ///< a source or a stateful operator, by its number in the job
@@ -46,4 +46,4 @@ class ResultCauses {
   std::vector<Vertex> vertices_;
 };
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -11,7 +11,7 @@
 #include "oracle/reference/reference.h"
 #include "oracle/reference/ways.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 namespace {
 
 using engine::JobSpec;
@@ -214,4 +214,4 @@ Result<std::map<std::string, ExpectedSink>> expected_output(const JobSpec& job, 
   return sinks;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -11,7 +11,7 @@
 #include "engine/record/batch.h"
 #include "wavetank/result.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 /// The rows of one source partition in offset order, with the source's schema. Their fingerprints are ignored.
 struct SourceRows {
@@ -54,4 +54,4 @@ struct ExpectedSink {
 Result<std::map<std::string, ExpectedSink>> expected_output(const engine::JobSpec& job,
                                                             std::span<const SourceRows> input);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

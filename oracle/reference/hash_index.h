@@ -7,7 +7,7 @@
 
 #include "wavetank/hash.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 /// Separate chaining in two flat arrays, 8 to 12 bytes an element. The caller compares the elements.
 class HashIndex {
@@ -33,4 +33,4 @@ class HashIndex {
   std::vector<uint32_t> next_;
 };
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -10,7 +10,7 @@
 #include "oracle/reference/ways.h"
 #include "wavetank/hash.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 namespace {
 
 using engine::Batch;
@@ -262,4 +262,4 @@ bool LateJudge::may_be_late(uint64_t offset, int64_t window_end_ns) const {
   return watermark != std::numeric_limits<int64_t>::min() && window_end_ns <= watermark;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -15,7 +15,7 @@
 #include "oracle/reference/schedule.h"
 #include "wavetank/time.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 /// The final input log of one partition of a source, or the next part of it; the memory is the caller's.
 struct InputPartition {
@@ -86,4 +86,4 @@ class LateJudge {
   Duration out_of_order_;
 };
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -8,7 +8,7 @@
 #include <numeric>
 #include <tuple>
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 namespace {
 
 using engine::ArrivalTrace;
@@ -123,4 +123,4 @@ KeyResults evaluate_by_key(const KeyEvaluator& evaluator, std::vector<RowArrival
   return out;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

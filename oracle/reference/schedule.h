@@ -9,7 +9,7 @@
 #include "oracle/evaluators/key_evaluator.h"
 #include "oracle/reference/causes.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 /// All input of one stateful operator. Each arrival starts on time, in the order of the array.
 struct OperatorInput {
@@ -40,4 +40,4 @@ class RecordedSchedule final : public Schedule {
 /// Evaluates one key after the other. Every row at or behind its watermark adds a claim.
 KeyResults evaluate_by_key(const KeyEvaluator& evaluator, std::vector<RowArrival> arrivals, uint32_t result_width);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

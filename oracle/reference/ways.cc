@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 namespace {
 
 class WayCount {
@@ -36,4 +36,4 @@ std::map<std::string, uint64_t> ways_to(const engine::JobSpec& job, const std::s
   return ways;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -7,10 +7,10 @@
 
 #include "engine/job/graph.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 
 /// By name, every vertex before `to` in a valid job, and how many ways lead from it to `to`. What 64 bits cannot count
 /// is their largest number.
 std::map<std::string, uint64_t> ways_to(const engine::JobSpec& job, const std::string& to);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

@@ -11,7 +11,7 @@
 #include "env/calendar.h"
 #include "wavetank/hash.h"
 
-namespace wavetank::faults {
+namespace wavetank::oracle {
 namespace {
 
 auto order_of(const OutputRow& row) { return std::tuple(row.late, row.key, row.time_ns, row.value, row.fingerprint); }
@@ -209,4 +209,4 @@ std::vector<RowMismatch> compare_rows(const OutputEvidence& output) {
   return std::move(comparison).mismatches();
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::oracle

@@ -8,9 +8,10 @@
 #include <tuple>
 #include <vector>
 
-#include "systems/barrier/evidence/evidence.h"
+#include "oracle/rows/output.h"
+#include "wavetank/finding.h"
 
-namespace wavetank::faults {
+namespace wavetank::oracle {
 
 /// Rows of one cell can stand for each other: results of one key and window, or late records of one key and time.
 inline auto cell_of(const OutputRow& row) { return std::tuple(row.late, row.key, row.time_ns); }
@@ -55,4 +56,4 @@ void count_losses(const std::vector<RowMismatch>& mismatches, Finding& finding);
 /// only otherwise are both sorted, O(n log n).
 std::vector<RowMismatch> compare_rows(const OutputEvidence& output);
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::oracle

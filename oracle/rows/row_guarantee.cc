@@ -7,7 +7,7 @@
 #include <span>
 #include <tuple>
 
-namespace wavetank::faults {
+namespace wavetank::oracle {
 namespace {
 
 using Rows = std::span<const OutputRow>;
@@ -197,4 +197,4 @@ GuaranteeBreach compare_at_most_once(const OutputEvidence& output) {
   return std::move(oracle.breach);
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::oracle

@@ -6,7 +6,7 @@
 
 #include "oracle/rows/row_difference.h"
 
-namespace wavetank::faults {
+namespace wavetank::oracle {
 
 /// What breaks the promise. A result that differs by input records which cannot be identified is neither a clear loss
 /// nor a clear duplicate: it is counted as undecided.
@@ -26,4 +26,4 @@ GuaranteeBreach compare_at_least_once(const OutputEvidence& output);
 /// At most once: each committed row is an expected one, or one that lacks records, and none is there twice.
 GuaranteeBreach compare_at_most_once(const OutputEvidence& output);
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::oracle

@@ -193,7 +193,7 @@ std::string html_page(const Contents& page) {
   });
 }
 
-std::string html_page(const scenarios::tuning::Tuning& tuning, const std::string& build) {
+std::string html_page(const tuning::Tuning& tuning, const std::string& build) {
   return document(fmt::format("tuning {}", tuning.scenario), "{}", [&](Html& html) {
     write_answer(html, tuning, build);
     write_tuning_curve(html, tuning);
@@ -202,7 +202,7 @@ std::string html_page(const scenarios::tuning::Tuning& tuning, const std::string
   });
 }
 
-std::string html_page(const scenarios::tuning::Sizing& sizing, const std::string& build) {
+std::string html_page(const tuning::Sizing& sizing, const std::string& build) {
   return document("sizing " + sizing.scenario, "{}", [&](Html& html) { write_sizing(html, sizing, build); });
 }
 

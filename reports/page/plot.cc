@@ -10,7 +10,7 @@
 namespace wavetank::reports::plot {
 namespace {
 
-using scenarios::tuning::Unit;
+using tuning::Unit;
 
 /// A round number at an axis: "2 %", "5 s".
 std::string tick_text(double value, Unit unit) {

@@ -44,8 +44,7 @@ class Scale {
 std::string across(double share);
 std::string up(double share);
 
-void write_axes(Html& html, const Scale& x, scenarios::tuning::Unit x_unit, const Scale& y,
-                scenarios::tuning::Unit y_unit);
+void write_axes(Html& html, const Scale& x, tuning::Unit x_unit, const Scale& y, tuning::Unit y_unit);
 /// Coordinates are shares of the axes; `style` is a CSS class.
 void write_line(Html& html, const char* style, double x1, double y1, double x2, double y2);
 

@@ -26,10 +26,10 @@ void write_coverage(Html& html, const Contents& page);
 void write_appendix(Html& html, const Contents& page);
 
 /// Of a tuning: the answer above, then what it rests on.
-void write_answer(Html& html, const scenarios::tuning::Tuning& tuning, const std::string& build);
-void write_tuning_curve(Html& html, const scenarios::tuning::Tuning& tuning);
-void write_candidates(Html& html, const scenarios::tuning::Tuning& tuning);
-void write_tuning_costs(Html& html, const scenarios::tuning::Tuning& tuning);
+void write_answer(Html& html, const tuning::Tuning& tuning, const std::string& build);
+void write_tuning_curve(Html& html, const tuning::Tuning& tuning);
+void write_candidates(Html& html, const tuning::Tuning& tuning);
+void write_tuning_costs(Html& html, const tuning::Tuning& tuning);
 
 /// The whole page of `compare`.
 void write_variants(Html& html, const VariantTable& table, const std::string& build);

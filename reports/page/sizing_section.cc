@@ -15,11 +15,11 @@
 namespace wavetank::reports {
 namespace {
 
-using scenarios::tuning::in_words;
-using scenarios::tuning::SizedLimit;
-using scenarios::tuning::SizedSetup;
-using scenarios::tuning::Sizing;
-using scenarios::tuning::Unit;
+using tuning::in_words;
+using tuning::SizedLimit;
+using tuning::SizedSetup;
+using tuning::Sizing;
+using tuning::Unit;
 
 void write_sizing_section(Html& html, const std::string& id, std::string_view title, std::string_view lead,
                           const std::function<void()>& body) {
@@ -46,7 +46,7 @@ void write_sizing_facts(Html& html, const Sizing& sizing, const std::string& bui
   const std::pair<const char*, std::string> facts[] = {
       {"Run on", sizing.date},
       {"Build", build},
-      {"Input", scenarios::tuning::rate_in_words(sizing.rate)},
+      {"Input", tuning::rate_in_words(sizing.rate)},
       {"Failures", sizing.failure_model},
       {"GC pauses", sizing.pause_model},
       {"Simulations", fmt::format("{}, for {}", grouped(sizing.runs), counted(sizing.setups_tried, "setup"))},

@@ -8,6 +8,6 @@
 
 namespace wavetank::reports {
 
-void write_sizing(Html& html, const scenarios::tuning::Sizing& sizing, const std::string& build);
+void write_sizing(Html& html, const tuning::Sizing& sizing, const std::string& build);
 
 }  // namespace wavetank::reports

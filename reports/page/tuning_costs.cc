@@ -7,12 +7,12 @@
 namespace wavetank::reports {
 namespace {
 
-using scenarios::tuning::Calibration;
-using scenarios::tuning::ClosedForms;
-using scenarios::tuning::in_words;
-using scenarios::tuning::SensitivityRow;
-using scenarios::tuning::Tuning;
-using scenarios::tuning::Unit;
+using tuning::Calibration;
+using tuning::ClosedForms;
+using tuning::in_words;
+using tuning::SensitivityRow;
+using tuning::Tuning;
+using tuning::Unit;
 
 /// A remark as a sentence of its own.
 std::string sentence(std::string remark) {

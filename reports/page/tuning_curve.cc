@@ -14,13 +14,13 @@ using plot::Scale;
 using plot::up;
 using plot::write_axes;
 using plot::write_line;
-using scenarios::tuning::Candidate;
-using scenarios::tuning::ClosedForms;
-using scenarios::tuning::CurvePoint;
-using scenarios::tuning::in_words;
-using scenarios::tuning::Metric;
-using scenarios::tuning::Tuning;
-using scenarios::tuning::Unit;
+using tuning::Candidate;
+using tuning::ClosedForms;
+using tuning::CurvePoint;
+using tuning::in_words;
+using tuning::Metric;
+using tuning::Tuning;
+using tuning::Unit;
 
 bool drawn(const Candidate& candidate) {
   return candidate.fate != Candidate::Fate::kBroken && !candidate.positions.empty() &&
@@ -126,7 +126,7 @@ void write_curve(Html& html, const Tuning& tuning) {
 /// The second thing that people trade the objective for.
 const Metric* recovery_of(const Candidate& candidate) {
   for (const char* name : {"recovery_time.p99", "recovery_time.max", "recovery_time.p50"})
-    if (const Metric* metric = scenarios::tuning::find_metric(candidate, name);
+    if (const Metric* metric = tuning::find_metric(candidate, name);
         metric && std::isfinite(metric->estimate.value) && !is_maximum(*metric))
       return metric;
   return nullptr;

@@ -6,11 +6,11 @@
 namespace wavetank::reports {
 namespace {
 
-using scenarios::tuning::Candidate;
-using scenarios::tuning::find_metric;
-using scenarios::tuning::LimitCheck;
-using scenarios::tuning::Metric;
-using scenarios::tuning::Tuning;
+using tuning::Candidate;
+using tuning::find_metric;
+using tuning::LimitCheck;
+using tuning::Metric;
+using tuning::Tuning;
 
 std::string setting_text(const Tuning& tuning, const Candidate& candidate) {
   std::string text;

@@ -12,7 +12,7 @@
 #include "scenarios/suite/low_discrepancy.h"
 #include "scenarios/text/roster.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::scenarios {
 namespace {
 
 constexpr double kYear = 365.25 * 86400;
@@ -169,4 +169,4 @@ std::string FailureModel::words() const {
   return text;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::scenarios

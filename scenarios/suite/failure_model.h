@@ -9,7 +9,7 @@
 #include "scenarios/failure_spec.h"
 #include "scenarios/scenario.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::scenarios {
 
 /// Where one cycle's failure stands in the unit cube: its phase in the checkpoint cycle, its kind, its victim, and
 /// whether it takes another node along; and the phase of the longest window when the run begins. Points of one design
@@ -73,4 +73,4 @@ class FailureModel {
   std::vector<std::string> nodes_;
 };
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::scenarios

@@ -244,7 +244,7 @@ bool give_reasons(ScenarioResult& result, const Runs& runs, bool complete) {
 }
 
 std::optional<StatedFailures> stated_failures(const Scenario& scenario) {
-  const tuning::FailureModel model(scenario);
+  const FailureModel model(scenario);
   if (model.never()) return std::nullopt;
   return StatedFailures{.every = {std::llround(model.mtbf() * 1e9)}, .words = model.rate_in_words()};
 }

@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <set>
 
-#include "engine/active/events.h"
+#include "engine/active_replicas/events.h"
 
-namespace wavetank::active {
+namespace wavetank::active_replicas {
 
 void CopyTable::observe(const Event& event) {
   const std::pair place(event.node, static_cast<uint32_t>(event.values[0]));
@@ -67,4 +67,4 @@ std::string CopyTable::restoring(const Usable& usable) const {
   return {};
 }
 
-}  // namespace wavetank::active
+}  // namespace wavetank::active_replicas

@@ -7,10 +7,10 @@
 #include <utility>
 #include <vector>
 
-#include "engine/active/config.h"
+#include "engine/active_replicas/config.h"
 #include "wavetank/event.h"
 
-namespace wavetank::active {
+namespace wavetank::active_replicas {
 
 /// What the invariants know of a run. It outlives them.
 struct JobFacts {
@@ -42,4 +42,4 @@ class CopyTable {
   std::map<std::pair<NodeId, uint32_t>, bool> copies_;  ///< by worker and slot: whether it has its state
 };
 
-}  // namespace wavetank::active
+}  // namespace wavetank::active_replicas

@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <map>
 
-#include "engine/active/events.h"
+#include "engine/active_replicas/events.h"
 #include "systems/active_replicas/invariants.h"
 
-namespace wavetank::active {
+namespace wavetank::active_replicas {
 namespace {
 
 /// For the ordinary variation of message delays and disk writes.
@@ -180,4 +180,4 @@ NamedInvariant failure_masked(const JobFacts& facts) {
   return {std::string(kFailureMasked), std::string(kFailureMaskedSentence), std::make_unique<FailureMasked>(facts)};
 }
 
-}  // namespace wavetank::active
+}  // namespace wavetank::active_replicas

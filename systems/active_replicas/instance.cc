@@ -5,21 +5,21 @@
 #include <map>
 #include <set>
 
-#include "engine/active/arrival_merger.h"
-#include "engine/active/events.h"
-#include "engine/active/roles.h"
+#include "engine/active_replicas/arrival_merger.h"
+#include "engine/active_replicas/events.h"
+#include "engine/active_replicas/roles.h"
 #include "engine/checksums.h"
 #include "scenarios/result.h"
 #include "systems/active_replicas/invariants.h"
 #include "systems/active_replicas/job_tracker.h"
-#include "systems/barrier/checks/gathering.h"
 #include "systems/barrier/evidence/invariant.h"
-#include "systems/stream/instance.h"
+#include "systems/pipeline/checks/gathering.h"
+#include "systems/pipeline/run/instance.h"
 
-namespace wavetank::active {
+namespace wavetank::active_replicas {
 namespace {
 
-class ReplicasInstance final : public scenarios::StreamInstance {
+class ReplicasInstance final : public pipeline::StreamInstance {
  public:
   ReplicasInstance(Run& run, const ReplicasConfig& config)
       : StreamInstance(run),
@@ -27,7 +27,7 @@ class ReplicasInstance final : public scenarios::StreamInstance {
         arrivals_(deployment().arrivals),
         job_(make_job(config)),
         facts_(make_facts()),
-        tracker_(facts_, &scenarios::partition_unit),
+        tracker_(facts_, &pipeline::partition_unit),
         copies_(facts_) {}
 
   void describe(Details& details) const override { tracker_.describe(cluster_run_.cluster().now(), details); }
@@ -38,7 +38,7 @@ class ReplicasInstance final : public scenarios::StreamInstance {
     engine::Layout& layout = deployment().layout;
     const auto order_topic = static_cast<uint32_t>(deployment().plan.topics.size());
     layout.internal_topics.push_back({order_topic, "order-log"});
-    const engine::EngineConfig& shared = scenarios::engine_of(scenario());
+    const engine::EngineConfig& shared = pipeline::engine_of(scenario());
     Job job{.spec = deployment().job,
             .plan = deployment().plan,
             .replicas = config,
@@ -52,7 +52,7 @@ class ReplicasInstance final : public scenarios::StreamInstance {
     std::map<std::string, uint32_t> zones;
     for (const NodeId node : roster().nodes_of("worker")) {
       const uint32_t zone = zones.try_emplace(roster().nodes[node].zone, zones.size()).first->second;
-      job.workers.push_back({node, zone, scenarios::machines_of(scenario()).workers.slots});
+      job.workers.push_back({node, zone, pipeline::machines_of(scenario()).workers.slots});
     }
     return job;
   }
@@ -93,13 +93,13 @@ class ReplicasInstance final : public scenarios::StreamInstance {
   }
 
   /// Late records and arrival orders are recorded as in a barrier job that never restarts.
-  scenarios::Gathered gather_output(scenarios::RunCounts& counts) override {
-    scenarios::Gathered gathered = scenarios::gather(deployment());
+  pipeline::Gathered gather_output(scenarios::RunCounts& counts) override {
+    pipeline::Gathered gathered = pipeline::gather(deployment());
     for (auto& [sink, output] : gathered.outputs) output.rewrites = false;
     counts.output_records = gathered.output_records;
     counts.late_records = gathered.late_records;
     std::set<uint64_t> refused;
-    for (const faults::LateEvidence& late : gathered.late) {
+    for (const pipeline::LateEvidence& late : gathered.late) {
       if (late.of_input) refused.insert(late.fingerprint);
       counts.late_by = std::max(counts.late_by, Duration{late.watermark_ns - late.window_end_ns + 1});
     }
@@ -107,14 +107,14 @@ class ReplicasInstance final : public scenarios::StreamInstance {
     return gathered;
   }
 
-  void annotate(const scenarios::Gathered* gathered, scenarios::RunResult& result) override {
+  void annotate(const pipeline::Gathered* gathered, scenarios::RunResult& result) override {
     result.counts.reread_records = tracker_.replayed_records();
-    faults::Evidence evidence;
+    barrier::Evidence evidence;
     if (gathered != nullptr) {
       evidence.late = gathered->late;
       evidence.name_record = gathered->name_record;
     }
-    result.findings.push_back(faults::judge(*faults::find_invariant("late-verdicts"), faults::History(), evidence));
+    result.findings.push_back(barrier::judge(*barrier::find_invariant("late-verdicts"), faults::History(), evidence));
   }
 
   Run& cluster_run_;
@@ -132,4 +132,4 @@ std::unique_ptr<Instance> make_instance(Run& run, const ReplicasConfig& config) 
   return std::make_unique<ReplicasInstance>(run, config);
 }
 
-}  // namespace wavetank::active
+}  // namespace wavetank::active_replicas

@@ -3,11 +3,11 @@
 
 #include <memory>
 
-#include "engine/active/config.h"
+#include "engine/active_replicas/config.h"
 #include "wavetank/instance.h"
 
-namespace wavetank::active {
+namespace wavetank::active_replicas {
 
 std::unique_ptr<Instance> make_instance(Run& run, const ReplicasConfig& config);
 
-}  // namespace wavetank::active
+}  // namespace wavetank::active_replicas

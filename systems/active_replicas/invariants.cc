@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
-#include "engine/active/events.h"
+#include "engine/active_replicas/events.h"
 
-namespace wavetank::active {
+namespace wavetank::active_replicas {
 namespace {
 
 class CopiesAgree final : public Invariant {
@@ -93,4 +93,4 @@ NamedInvariant redundancy_restored(const JobFacts& facts) {
   return {std::string(kRedundancy), std::string(kRedundancySentence), std::make_unique<RedundancyRestored>(facts)};
 }
 
-}  // namespace wavetank::active
+}  // namespace wavetank::active_replicas

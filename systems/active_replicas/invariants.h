@@ -6,7 +6,7 @@
 #include "systems/active_replicas/copy_table.h"
 #include "wavetank/invariant.h"
 
-namespace wavetank::active {
+namespace wavetank::active_replicas {
 
 inline constexpr std::string_view kCopiesAgree = "copies-agree";
 inline constexpr std::string_view kCopiesAgreeSentence =
@@ -27,4 +27,4 @@ inline Duration repair_time(const ReplicasConfig& config) {
   return 3 * config.heartbeat_timeout + 6 * config.heartbeat_interval;
 }
 
-}  // namespace wavetank::active
+}  // namespace wavetank::active_replicas

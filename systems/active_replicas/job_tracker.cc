@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/active/events.h"
+#include "engine/active_replicas/events.h"
 
-namespace wavetank::active {
+namespace wavetank::active_replicas {
 namespace {
 
 /// Larger jobs get no lanes.
@@ -164,4 +164,4 @@ std::string JobTracker::text_of(const Event& event) const {
   return {};
 }
 
-}  // namespace wavetank::active
+}  // namespace wavetank::active_replicas

@@ -10,7 +10,7 @@
 #include "wavetank/details.h"
 #include "wavetank/vocabulary.h"
 
-namespace wavetank::active {
+namespace wavetank::active_replicas {
 
 /// The job has come as far as the fastest copy of each task. A replay is no step back: it is the restore phase of a
 /// recovery, and ends when it reaches the earlier copies.
@@ -67,4 +67,4 @@ class JobTracker {
   Duration longest_rebuild_;
 };
 
-}  // namespace wavetank::active
+}  // namespace wavetank::active_replicas

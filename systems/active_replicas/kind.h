@@ -3,8 +3,8 @@
 
 #include "wavetank/system.h"
 
-namespace wavetank::active {
+namespace wavetank::active_replicas {
 
 const SystemKind& active_replicas_kind();
 
-}  // namespace wavetank::active
+}  // namespace wavetank::active_replicas

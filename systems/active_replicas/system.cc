@@ -1,19 +1,18 @@
 // The settings, the nodes and the registration of `system: active-replicas`.
-#include "systems/stream/system.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "engine/active/events.h"
+#include "engine/active_replicas/events.h"
 #include "engine/operators/log_sink.h"
 #include "engine/operators/log_source.h"
 #include "systems/active_replicas/instance.h"
 #include "systems/active_replicas/invariants.h"
 #include "systems/active_replicas/kind.h"
+#include "systems/pipeline/stream_system.h"
 #include "systems/pipeline/task_names.h"
 
-namespace wavetank::active {
+namespace wavetank::active_replicas {
 namespace {
 
 constexpr uint32_t kMaxCopies = 3;
@@ -38,7 +37,7 @@ expect:
   output_gap: 2s
 )";
 
-class ReplicasSystem final : public scenarios::StreamSystem {
+class ReplicasSystem final : public pipeline::StreamSystem {
  public:
   std::vector<Section> sections() override {
     std::vector<Section> all = StreamSystem::sections();
@@ -50,7 +49,7 @@ class ReplicasSystem final : public scenarios::StreamSystem {
     Role workers = worker_role();
     workers.count *= std::clamp(config_.copies, 1U, kMaxCopies);
     roster.add({.name = "coordinator", .count = machines.coordinators}).add(std::move(workers));
-    if (!pipeline.job.vertices.empty()) roster.tasks = scenarios::names_of_tasks(pipeline.job);
+    if (!pipeline.job.vertices.empty()) roster.tasks = pipeline::names_of_tasks(pipeline.job);
   }
 
   std::string refusal(const engine::VertexSpec& vertex) const override {
@@ -136,10 +135,10 @@ const SystemKind& active_replicas_kind() {
          "At the end of the run, no free slot could give a task a missing copy or move one out of a shared zone. The "
          "check is not exercised if a coordinator had too little undisturbed time for that."},
         {"late-verdicts", "No record that arrived on time is treated as late."}};
-    scenarios::add_shared_vocabulary(kind);
+    pipeline::add_shared_vocabulary(kind);
     return kind;
   }();
   return kKind;
 }
 
-}  // namespace wavetank::active
+}  // namespace wavetank::active_replicas

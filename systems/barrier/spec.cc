@@ -5,11 +5,11 @@
 
 #include "systems/barrier/system.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
-bool is_barrier(const Scenario& scenario) {
+bool is_barrier(const scenarios::Scenario& scenario) {
   const System* const system = scenario.system.get();
   return system != nullptr && typeid(*system) == typeid(BarrierSystem);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -3,12 +3,12 @@
 
 #include "systems/pipeline/machines.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// The kind of `system: barrier`.
 const SystemKind& barrier_kind();
 /// A scenario of the barrier engine with default settings and an empty job.
-inline Scenario barrier_scenario() { return Scenario(barrier_kind()); }
-bool is_barrier(const Scenario& scenario);
+inline scenarios::Scenario barrier_scenario() { return scenarios::Scenario(barrier_kind()); }
+bool is_barrier(const scenarios::Scenario& scenario);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

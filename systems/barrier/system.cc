@@ -19,13 +19,13 @@
 #include "systems/barrier/evidence/invariant.h"
 #include "systems/barrier/text/fields.h"
 #include "systems/barrier/world/instance.h"
-#include "systems/barrier/world/plan_variants.h"
 #include "systems/barrier/world/vocabulary.h"
 #include "systems/kafka/replication/log.h"
 #include "systems/pipeline/guarantee.h"
+#include "systems/pipeline/plan_variants.h"
 #include "systems/pipeline/worker_speed.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// What `init` writes. Follows the `version` and `name` lines.
@@ -66,12 +66,12 @@ expect:
 std::vector<InvariantName> barrier_invariant_names() {
   static std::deque<std::string> explanations;  // the names refer to them
   std::vector<InvariantName> names;
-  for (const faults::InvariantKind& kind : faults::invariant_kinds()) {
+  for (const InvariantKind& kind : invariant_kinds()) {
     std::string& text = explanations.emplace_back(
         fmt::format("What is checked\n{}\n\nWhat a violation reports\n{}\n\nCommon causes\n{}", kind.checks,
                     kind.witness, kind.causes));
     if (!kind.waivers.empty()) text += "\n\nWaivers";
-    for (const faults::Waiver& waiver : kind.waivers) text += "\n" + faults::to_string(waiver);
+    for (const pipeline::Waiver& waiver : kind.waivers) text += "\n" + pipeline::to_string(waiver);
     names.push_back({kind.name, kind.sentence, text});
   }
   for (const InvariantName& name : kafka::log_invariant_names()) names.push_back(name);
@@ -82,7 +82,7 @@ std::vector<InvariantName> barrier_invariant_names() {
 }  // namespace
 
 std::vector<Section> BarrierSystem::sections() {
-  std::vector<Section> all = PipelineSystem::sections();
+  std::vector<Section> all = pipeline::PipelineSystem::sections();
   all.push_back({"copies", &copies_options(), &copies, "Runs the pipeline several times behind a load balancer."});
   return all;
 }
@@ -95,7 +95,7 @@ Roster BarrierSystem::roster() const {
             .cores = machines.workers.cores,
             .zones = machines.workers.zones,
             .redundancy = Redundancy::kInterchangeable,
-            .speeds_permille = speeds_permille(machines.workers)})
+            .speeds_permille = pipeline::speeds_permille(machines.workers)})
       .add({.name = "broker", .count = machines.brokers})
       .add({.name = "store",
             .count = machines.stores,
@@ -111,35 +111,37 @@ Roster BarrierSystem::roster() const {
   if (const auto lookups = std::ranges::count_if(vertices, engine::is_lookup); lookups > 0)
     roster.add({.name = "service", .count = static_cast<uint32_t>(lookups)});
   if (machines.replicates_as_kafka()) roster.add({.name = "controller", .count = machines.controllers});
-  if (!pipeline.job.vertices.empty()) roster.tasks = names_of_all_tasks(pipeline, machines.workers, engine);
-  roster.unreachable_events = barrier_unreachable_events(has_bounded_input(pipeline));
-  if (pipeline.job.vertices.empty() || !engine::restarts_by_region(engine) ||
+  if (!pipeline.job.vertices.empty()) roster.tasks = pipeline::names_of_all_tasks(pipeline, machines.workers, engine);
+  roster.unreachable_events = barrier_unreachable_events(pipeline::has_bounded_input(pipeline));
+  if (pipeline.job.vertices.empty() || !engine::barrier::restarts_by_region(engine) ||
       (pipeline.rescale.empty() && engine::make_plan(pipeline.job).regions < 2))
-    for (const EventType& event : engine::region_events())
+    for (const EventType& event : engine::barrier::region_events())
       roster.unreachable_events.emplace(
           event.name, "occurs only with `engine.restart.scope: region`, in a job whose tasks are not all connected");
   return with_copies(std::move(roster), copies.count);
 }
 
 std::unique_ptr<Instance> BarrierSystem::deploy(Run& run) const {
-  auto& simulation = dynamic_cast<Simulation&>(run);
+  auto& simulation = dynamic_cast<scenarios::Simulation&>(run);
   if (copies.count > 1) return deploy_copies(simulation);
   return deploy_barrier_job(simulation, simulation.roster(), simulation.history());
 }
 
-std::string BarrierSystem::guarantee() const { return claimed_guarantee(pipeline.job, engine.checkpoint.aligns()); }
+std::string BarrierSystem::guarantee() const {
+  return pipeline::claimed_guarantee(pipeline.job, engine.checkpoint.aligns());
+}
 
 SearchHints BarrierSystem::hints() const { return {.timeout = engine.heartbeat.timeout, .excluded_faults = {}}; }
 
-void BarrierSystem::adjust_defaults(Scenario& defaults) const {
-  engine_of(defaults) = engine::settings_of_profile(engine.profile, engine.restart.strategy);
-  engine_of(defaults).profile = engine::EngineConfig().profile;
+void BarrierSystem::adjust_defaults(scenarios::Scenario& defaults) const {
+  pipeline::engine_of(defaults) = engine::settings_of_profile(engine.profile, engine.restart.strategy);
+  pipeline::engine_of(defaults).profile = engine::EngineConfig().profile;
   defaults.expect.converge_within = default_converge_within(engine.checkpoint);
 }
 
 const SystemKind& barrier_kind() {
   static const SystemKind kKind = [] {
-    SystemKind kind = system_kind<BarrierSystem>(kDefaultSystem, {});
+    SystemKind kind = system_kind<BarrierSystem>(scenarios::kDefaultSystem, {});
     kind.vocabulary = barrier_vocabulary();
     kind.vocabulary_version = engine::kEventVocabularyVersion;
     kind.summary = "A stream engine that checkpoints by barriers, as Flink does.";
@@ -150,4 +152,4 @@ const SystemKind& barrier_kind() {
   return kKind;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

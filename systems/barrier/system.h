@@ -6,12 +6,12 @@
 #include "systems/barrier/spec.h"
 #include "systems/pipeline/system.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// Reads the workload's files, and checks the job against their columns.
-InputCheck check_job_inputs(const Scenario& scenario);
+scenarios::InputCheck check_job_inputs(const scenarios::Scenario& scenario);
 
-class BarrierSystem final : public PipelineSystem, public search::SearchExtension {
+class BarrierSystem final : public pipeline::PipelineSystem, public scenarios::search::SearchExtension {
  public:
   std::vector<Section> sections() override;
   Roster roster() const override;
@@ -19,24 +19,26 @@ class BarrierSystem final : public PipelineSystem, public search::SearchExtensio
   SearchHints hints() const override;
   std::string guarantee() const override;
 
-  std::span<const RetiredKey> retired_keys() const override;
-  bool read(Reading& reading) const override;
-  void adjust_defaults(Scenario& defaults) const override;
+  std::span<const scenarios::RetiredKey> retired_keys() const override;
+  bool read(scenarios::Reading& reading) const override;
+  void adjust_defaults(scenarios::Scenario& defaults) const override;
 
-  InputCheck check_inputs(const Scenario& scenario) const override { return check_job_inputs(scenario); }
-  std::vector<Problem> all_advice(const Scenario& scenario) const override;
-  std::vector<Problem> fault_advice(const Scenario& scenario) const override;
-  std::string describe_load(const Scenario& scenario) const override;
-  std::vector<std::string> speedups(const Scenario& scenario) const override;
+  scenarios::InputCheck check_inputs(const scenarios::Scenario& scenario) const override {
+    return check_job_inputs(scenario);
+  }
+  std::vector<scenarios::Problem> all_advice(const scenarios::Scenario& scenario) const override;
+  std::vector<scenarios::Problem> fault_advice(const scenarios::Scenario& scenario) const override;
+  std::string describe_load(const scenarios::Scenario& scenario) const override;
+  std::vector<std::string> speedups(const scenarios::Scenario& scenario) const override;
 
-  search::Reach reach(const Scenario& scenario) const override;
-  void relax(Scenario& scenario) const override;
-  void waive_relaxed(const Scenario& planned, RunResult& run) const override;
-  std::vector<search::Reduction> reductions(const Scenario& scenario) const override;
+  scenarios::search::Reach reach(const scenarios::Scenario& scenario) const override;
+  void relax(scenarios::Scenario& scenario) const override;
+  void waive_relaxed(const scenarios::Scenario& planned, scenarios::RunResult& run) const override;
+  std::vector<scenarios::search::Reduction> reductions(const scenarios::Scenario& scenario) const override;
   std::string setting_for_event(const std::string& event) const override;
   std::vector<std::string> input_file_prefixes() const override;
 
   CopiesSpec copies;
 };
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "engine/queue/events.h"
-#include "engine/queue/roles.h"
+#include "engine/celery/events.h"
+#include "engine/celery/roles.h"
 #include "systems/celery/causes.h"
 #include "wavetank/availability.h"
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "engine/queue/config.h"
+#include "engine/celery/config.h"
 
 namespace wavetank::celery {
 

@@ -8,7 +8,7 @@
 #include <optional>
 #include <utility>
 
-#include "engine/queue/protocol.h"
+#include "engine/celery/protocol.h"
 #include "systems/celery/verdict.h"
 
 namespace wavetank::celery {
@@ -197,9 +197,9 @@ class CeleryInstance final : public Instance {
     const Time since = std::max(healed_, audit_.last_progress());
     Explanation why;
     if (consumer_timeout_ > since)
-      why = explain(Cause::kConsumerTimeout, config_.celery);
+      why = celery::explain(Cause::kConsumerTimeout, config_.celery);
     else if (visibility_timeout_ > since + standstill_ / 2)
-      why = explain(Cause::kVisibilityTimeout, config_.celery);
+      why = celery::explain(Cause::kVisibilityTimeout, config_.celery);
     else if (blocked_ && config_.celery.confirm_publish)
       why = {"flow control blocks the workers' retries", "celery.broker.high_watermark",
              "Raise celery.broker.high_watermark: a task that waits to publish its retry cannot shorten the queue."};

@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "engine/queue/config.h"
+#include "engine/celery/config.h"
 #include "wavetank/system.h"
 
 namespace wavetank::celery {

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "engine/queue/config.h"
+#include "engine/celery/config.h"
 #include "wavetank/system.h"
 
 namespace wavetank::celery {

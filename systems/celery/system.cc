@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "engine/queue/events.h"
+#include "engine/celery/events.h"
 #include "systems/celery/instance.h"
 #include "systems/celery/options.h"
 

@@ -5,15 +5,15 @@
 
 #include "engine/operators/registry.h"
 
-namespace wavetank::streams {
+namespace wavetank::kafka_streams {
 namespace {
 
 using NotedRows = engine::TaskAttempt::NotedRows;
 
 /// The sorted ids of the rows that the reference feeds into one side of `vertex`.
 std::vector<uint64_t> expected_arrivals(engine::JobSpec job, uint32_t vertex, uint32_t side,
-                                        std::span<const scenarios::InputPartition> input,
-                                        const scenarios::EvaluationOptions& options) {
+                                        std::span<const oracle::InputPartition> input,
+                                        const oracle::EvaluationOptions& options) {
   const engine::VertexSpec& reader = job.vertices[vertex];
   const bool two_inputs = engine::type_of_vertex(reader).two_inputs;
   for (engine::VertexSpec& sink : job.vertices) {
@@ -21,7 +21,7 @@ std::vector<uint64_t> expected_arrivals(engine::JobSpec job, uint32_t vertex, ui
     sink.inputs = two_inputs ? std::vector{reader.inputs[side]} : reader.inputs;
     sink.schema = reader.input_schema(side, job.decimals);
   }
-  const scenarios::ReferenceOutput output = scenarios::evaluate(job, input, {}, options);
+  const oracle::ReferenceOutput output = oracle::evaluate(job, input, {}, options);
   const engine::Rows& rows = output.rows.begin()->second;
   std::vector<uint64_t> ids;
   for (const engine::Record& row : rows) ids.push_back(engine::arrival_id(row, rows.width(), 0));
@@ -48,9 +48,9 @@ engine::Rows surplus_of(const std::vector<engine::Batch>& arrived, const std::ve
 }  // namespace
 
 std::vector<NotedRows> find_duplicates(const engine::JobSpec& job, std::span<const uint32_t> order,
-                                       std::span<const scenarios::InputPartition> input,
+                                       std::span<const oracle::InputPartition> input,
                                        const engine::RunWitness::Surviving& surviving) {
-  const scenarios::RecordedSchedule schedule(surviving.arrivals);
+  const oracle::RecordedSchedule schedule(surviving.arrivals);
   std::vector<NotedRows> duplicates;
   for (const uint32_t vertex : order)
     for (uint32_t side = 0; side < 2; ++side) {
@@ -58,12 +58,12 @@ std::vector<NotedRows> find_duplicates(const engine::JobSpec& job, std::span<con
       for (const NotedRows* noted : surviving.reprocessed)
         if (noted->vertex == vertex && noted->input == side) arrived.push_back(noted->rows);
       if (arrived.empty()) continue;
-      std::vector<scenarios::ExtraInput> extra;
+      std::vector<oracle::ExtraInput> extra;
       for (const NotedRows& earlier : duplicates) extra.push_back({earlier.vertex, earlier.input, earlier.rows});
-      const scenarios::EvaluationOptions options{.schedule = &schedule, .by_schedule_only = true, .extra = extra};
+      const oracle::EvaluationOptions options{.schedule = &schedule, .by_schedule_only = true, .extra = extra};
       duplicates.push_back({vertex, side, surplus_of(arrived, expected_arrivals(job, vertex, side, input, options))});
     }
   return duplicates;
 }
 
-}  // namespace wavetank::streams
+}  // namespace wavetank::kafka_streams

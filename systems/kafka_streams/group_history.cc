@@ -5,10 +5,10 @@
 
 #include <algorithm>
 
-#include "engine/changelog/events.h"
 #include "engine/kafka/protocol/events.h"
+#include "engine/kafka_streams/events.h"
 
-namespace wavetank::streams {
+namespace wavetank::kafka_streams {
 namespace {
 
 constexpr size_t kMostLanes = 32;
@@ -152,4 +152,4 @@ void GroupHistory::describe(Details& details) const {
         "only the CPU time to write and restore them.");
 }
 
-}  // namespace wavetank::streams
+}  // namespace wavetank::kafka_streams

@@ -7,11 +7,11 @@
 #include <tuple>
 #include <vector>
 
-#include "engine/changelog/application.h"
+#include "engine/kafka_streams/application.h"
 #include "wavetank/details.h"
 #include "wavetank/vocabulary.h"
 
-namespace wavetank::streams {
+namespace wavetank::kafka_streams {
 
 class GroupHistory {
  public:
@@ -67,4 +67,4 @@ class GroupHistory {
   bool directory_failed_ = false;
 };
 
-}  // namespace wavetank::streams
+}  // namespace wavetank::kafka_streams

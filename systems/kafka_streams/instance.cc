@@ -1,26 +1,26 @@
 // One run of Kafka Streams on the shared log.
-#include "systems/stream/instance.h"
+#include "systems/pipeline/run/instance.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "engine/changelog/events.h"
-#include "engine/changelog/process.h"
 #include "engine/kafka/protocol/request.h"
-#include "systems/barrier/checks/gathering.h"
+#include "engine/kafka_streams/events.h"
+#include "engine/kafka_streams/process.h"
 #include "systems/kafka/coordinators/invariants.h"
 #include "systems/kafka_streams/duplicates.h"
 #include "systems/kafka_streams/group_history.h"
 #include "systems/kafka_streams/invariants.h"
 #include "systems/kafka_streams/partition_output.h"
 #include "systems/kafka_streams/system.h"
+#include "systems/pipeline/checks/gathering.h"
 
-namespace wavetank::streams {
+namespace wavetank::kafka_streams {
 namespace {
 
 /// Also adds the internal topics to the deployment's layout.
-Application deploy_application(scenarios::Deployment& deployment, const StreamsConfig& config,
+Application deploy_application(pipeline::Deployment& deployment, const StreamsConfig& config,
                                engine::RunWitness& witness) {
   const auto first_topic = static_cast<uint32_t>(deployment.plan.topics.size());
   Topology topology = make_topology(deployment.job, config, first_topic);
@@ -28,20 +28,20 @@ Application deploy_application(scenarios::Deployment& deployment, const StreamsC
   layout.internal_topics = topology.internal_topics;
   kafka::add_coordinator_topics(layout, first_topic + static_cast<uint32_t>(layout.internal_topics.size()),
                                 static_cast<uint32_t>(layout.brokers.size()));
-  const engine::EngineConfig& shared = scenarios::engine_of(*deployment.scenario);
+  const engine::EngineConfig& shared = pipeline::engine_of(*deployment.scenario);
   return {config, std::move(topology), layout, shared.costs, shared.weight, &witness};
 }
 
 /// For each input partition, the largest event time among its first records.
-std::function<int64_t(Time)> newest_event_times(const scenarios::Deployment& deployment) {
+std::function<int64_t(Time)> newest_event_times(const pipeline::Deployment& deployment) {
   return [&deployment, largest = std::vector<std::vector<int64_t>>()](Time at) mutable {
     int64_t newest_ns = INT64_MIN / 2;
     size_t log = 0;
-    for (const scenarios::SourceInput& source : deployment.inputs.sources)
+    for (const pipeline::SourceInput& source : deployment.inputs.sources)
       for (uint32_t p = 0; p < source.workload.partitions(); ++p, ++log) {
         if (log == largest.size()) {
           std::vector<int64_t>& times = largest.emplace_back(1, INT64_MIN / 2);
-          for (const scenarios::ReadRun& read : deployment.whole.partitions.at({source.topic, p}).runs)
+          for (const pipeline::ReadRun& read : deployment.whole.partitions.at({source.topic, p}).runs)
             for (const Record& record : read.span()) times.push_back(std::max(times.back(), record.time_ns));
         }
         const size_t arrived = std::min<size_t>(source.workload.arrived_by(p, at), largest[log].size() - 1);
@@ -51,13 +51,13 @@ std::function<int64_t(Time)> newest_event_times(const scenarios::Deployment& dep
   };
 }
 
-class KafkaStreamsRun final : public scenarios::StreamInstance {
+class KafkaStreamsRun final : public pipeline::StreamInstance {
  public:
   KafkaStreamsRun(Run& run, const StreamsConfig& config)
       : StreamInstance(run),
         cluster_(run.cluster()),
         application_(deploy_application(deployment(), config, config.exactly_once() ? witness() : all_arrivals_)),
-        history_(application_, &scenarios::partition_unit) {}
+        history_(application_, &pipeline::partition_unit) {}
 
   void advance(Stage stage) override {
     if (stage == Stage::kDrain) input_ended_ = std::min(input_ended_, cluster_.now());
@@ -114,13 +114,13 @@ class KafkaStreamsRun final : public scenarios::StreamInstance {
     if (!deployment().whole.complete()) return make_invariants(application_, std::nullopt);
     LogEvidence evidence{{}, newest_event_times(deployment()), input_ended_, history_.not_finished().empty()};
     for (const auto& [partition, read] : deployment().whole.partitions)
-      for (const scenarios::ReadRun& rows : read.runs)
+      for (const pipeline::ReadRun& rows : read.runs)
         if (!deployment().plan.topics.at(partition.topic).input)
           evidence.output_rows[{rows.run.producer, rows.run.transaction & UINT32_MAX}] += rows.run.count;
     return make_invariants(application_, std::move(evidence));
   }
 
-  scenarios::Gathered gather_output(scenarios::RunCounts& counts) override {
+  pipeline::Gathered gather_output(scenarios::RunCounts& counts) override {
     if (!application_.config.exactly_once()) keep_duplicates_only();
     return StreamInstance::gather_output(counts);
   }
@@ -148,16 +148,16 @@ class KafkaStreamsRun final : public scenarios::StreamInstance {
     return order;
   }
 
-  std::vector<scenarios::InputPartition> input_logs() const {
-    std::vector<scenarios::InputPartition> logs;
-    for (const scenarios::SourceInput& source : deployment().inputs.sources)
+  std::vector<oracle::InputPartition> input_logs() const {
+    std::vector<oracle::InputPartition> logs;
+    for (const pipeline::SourceInput& source : deployment().inputs.sources)
       for (uint32_t p = 0; p < source.workload.partitions(); ++p)
-        for (const scenarios::ReadRun& read : deployment().whole.partitions.at({source.topic, p}).runs)
+        for (const pipeline::ReadRun& read : deployment().whole.partitions.at({source.topic, p}).runs)
           logs.push_back({source.source, p, read.span()});
     return logs;
   }
 
-  void annotate(const scenarios::Gathered* /*gathered*/, scenarios::RunResult& result) override {
+  void annotate(const pipeline::Gathered* /*gathered*/, scenarios::RunResult& result) override {
     result.counts.restarts = history_.restarts();
     if (result.counts.late_records != 0)
       result.caveats.emplace_back(
@@ -221,4 +221,4 @@ std::unique_ptr<Instance> make_run(Run& run, const StreamsConfig& config) {
   return std::make_unique<KafkaStreamsRun>(run, config);
 }
 
-}  // namespace wavetank::streams
+}  // namespace wavetank::kafka_streams

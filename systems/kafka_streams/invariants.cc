@@ -8,10 +8,10 @@
 #include <set>
 #include <tuple>
 
-#include "engine/changelog/events.h"
+#include "engine/kafka_streams/events.h"
 #include "engine/record/watermarks.h"
 
-namespace wavetank::streams {
+namespace wavetank::kafka_streams {
 namespace {
 
 constexpr std::string_view kUnreadable = "the log could not be read back";
@@ -297,4 +297,4 @@ std::vector<NamedInvariant> make_invariants(const Application& application, std:
   return all;
 }
 
-}  // namespace wavetank::streams
+}  // namespace wavetank::kafka_streams

@@ -7,10 +7,10 @@
 #include <utility>
 #include <vector>
 
-#include "engine/changelog/application.h"
+#include "engine/kafka_streams/application.h"
 #include "wavetank/system.h"
 
-namespace wavetank::streams {
+namespace wavetank::kafka_streams {
 
 /// A producer id and the epoch of one of its transactions.
 using TransactionId = std::pair<int64_t, int64_t>;
@@ -29,4 +29,4 @@ std::vector<InvariantName> invariant_names();
 /// `evidence` is empty if the logs could not be read. `application` outlives the invariants.
 std::vector<NamedInvariant> make_invariants(const Application& application, std::optional<LogEvidence> evidence);
 
-}  // namespace wavetank::streams
+}  // namespace wavetank::kafka_streams

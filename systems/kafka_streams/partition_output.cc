@@ -8,33 +8,33 @@
 
 #include "engine/operators/keyed_types.h"
 #include "oracle/reference/ways.h"
-#include "systems/barrier/world/deployment.h"
+#include "systems/pipeline/run/deployment.h"
 
-namespace wavetank::streams {
+namespace wavetank::kafka_streams {
 namespace {
 
 constexpr size_t kMostPartitionRows = 64;
 constexpr int64_t kAgePoints = 600;
 
 bool passes_records(const engine::JobSpec& job, const std::string& sink) {
-  return std::ranges::none_of(scenarios::ways_to(job, sink), [&](const auto& upstream) {
+  return std::ranges::none_of(oracle::ways_to(job, sink), [&](const auto& upstream) {
     return engine::combines_records(*std::ranges::find(job.vertices, upstream.first, &engine::VertexSpec::name));
   });
 }
 
 /// Ascending in the time at which the consumer had them.
-std::vector<const scenarios::ReadRun*> traceable_runs(const scenarios::Deployment& deployment) {
-  std::vector<const scenarios::ReadRun*> runs;
+std::vector<const pipeline::ReadRun*> traceable_runs(const pipeline::Deployment& deployment) {
+  std::vector<const pipeline::ReadRun*> runs;
   for (const auto& [partition, read] : deployment.tail.partitions)
     if (passes_records(deployment.job, deployment.plan.topics.at(partition.topic).vertex))
-      for (const scenarios::ReadRun& run : read.runs) runs.push_back(&run);
-  std::ranges::stable_sort(runs, {}, &scenarios::ReadRun::at);
+      for (const pipeline::ReadRun& run : read.runs) runs.push_back(&run);
+  std::ranges::stable_sort(runs, {}, &pipeline::ReadRun::at);
   return runs;
 }
 
 struct PartitionOutput {
   std::string name;
-  const scenarios::Workload* workload = nullptr;
+  const pipeline::Workload* workload = nullptr;
   uint32_t partition = 0;
   Time last = Time::never();
   Time pause_from = {};
@@ -56,16 +56,16 @@ struct PartitionOutput {
 
 }  // namespace
 
-void describe_partition_output(const scenarios::Deployment& deployment, Details& details) {
-  const std::vector<const scenarios::ReadRun*> runs = traceable_runs(deployment);
+void describe_partition_output(const pipeline::Deployment& deployment, Details& details) {
+  const std::vector<const pipeline::ReadRun*> runs = traceable_runs(deployment);
   if (runs.empty()) return;
   std::map<uint64_t, PartitionOutput> partitions;  // by the id of their first record
-  for (const scenarios::SourceInput& source : deployment.inputs.sources)
+  for (const pipeline::SourceInput& source : deployment.inputs.sources)
     for (uint32_t p = 0; p < source.workload.partitions(); ++p)
       partitions[engine::record_id(source.topic, p, 0)] = {fmt::format("{}/{}", source.source, p), &source.workload, p};
   Details::Series ages{"age of committed output", "milliseconds"};
   const int64_t step_ns = runs.back()->at.ns / kAgePoints + 1;
-  for (const scenarios::ReadRun* run : runs) {
+  for (const pipeline::ReadRun* run : runs) {
     if (ages.points.empty() || ages.points.back().at.ns / step_ns != run->at.ns / step_ns)
       ages.points.push_back({run->at});
     for (const engine::Record& row : run->span()) {
@@ -86,4 +86,4 @@ void describe_partition_output(const scenarios::Deployment& deployment, Details&
   details.series.push_back(std::move(ages));
 }
 
-}  // namespace wavetank::streams
+}  // namespace wavetank::kafka_streams

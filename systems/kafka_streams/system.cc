@@ -5,17 +5,17 @@
 
 #include <algorithm>
 
-#include "engine/changelog/events.h"
-#include "engine/changelog/topology.h"
 #include "engine/kafka/protocol/events.h"
+#include "engine/kafka_streams/events.h"
+#include "engine/kafka_streams/topology.h"
 #include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "systems/kafka/coordinators/invariants.h"
 #include "systems/kafka_streams/invariants.h"
-#include "systems/stream/system.h"
-#include "systems/stream/tunable.h"
+#include "systems/pipeline/stream_system.h"
+#include "systems/pipeline/tunable.h"
 
-namespace wavetank::streams {
+namespace wavetank::kafka_streams {
 namespace {
 
 constexpr uint32_t kMaxThreads = 256;
@@ -43,7 +43,7 @@ faults:
   - {at: 12s, kill: worker-2}
 )";
 
-class KafkaStreamsSystem final : public scenarios::StreamSystem, public scenarios::TunableSystem {
+class KafkaStreamsSystem final : public pipeline::StreamSystem, public pipeline::TunableSystem {
  public:
   std::vector<Section> sections() override {
     std::vector<Section> all = StreamSystem::sections();
@@ -185,10 +185,10 @@ const SystemKind& kafka_streams_kind() {
     kind.fidelity =
         "Recovery from eleven kills of an instance was compared with Kafka Streams 4.0.2; other faults follow its "
         "source and were not measured.";
-    scenarios::add_shared_vocabulary(kind);
+    pipeline::add_shared_vocabulary(kind);
     return kind;
   }();
   return kKind;
 }
 
-}  // namespace wavetank::streams
+}  // namespace wavetank::kafka_streams

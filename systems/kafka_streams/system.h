@@ -3,13 +3,13 @@
 
 #include <memory>
 
-#include "engine/changelog/config.h"
+#include "engine/kafka_streams/config.h"
 #include "wavetank/system.h"
 
-namespace wavetank::streams {
+namespace wavetank::kafka_streams {
 
 const SystemKind& kafka_streams_kind();
 
 std::unique_ptr<Instance> make_run(Run& run, const StreamsConfig& config);
 
-}  // namespace wavetank::streams
+}  // namespace wavetank::kafka_streams

@@ -6,7 +6,7 @@
 #include "engine/operators/log_sink.h"
 #include "systems/pipeline/system.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 std::string claimed_guarantee(const engine::JobSpec& job, bool exact_state) {
   const auto has_sink = [&](std::string_view mode) {
@@ -22,13 +22,13 @@ std::string claimed_guarantee(const engine::JobSpec& job, bool exact_state) {
   return stateful || has_sink("transactional") ? "at_least_once" : "upsert";
 }
 
-std::string claimed_guarantee(const Scenario& scenario) {
+std::string claimed_guarantee(const scenarios::Scenario& scenario) {
   return dynamic_cast<const PipelineSystem&>(*scenario.system.get()).guarantee();
 }
 
-std::string judged_guarantee(const Scenario& scenario) {
+std::string judged_guarantee(const scenarios::Scenario& scenario) {
   const std::string& asked = expected_output(scenario).guarantee;
   return asked == "auto" || asked == "none" ? claimed_guarantee(scenario) : asked;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

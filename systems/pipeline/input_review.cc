@@ -14,7 +14,7 @@
 #include "systems/pipeline/spec.h"
 #include "systems/pipeline/workload/event_table.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 namespace {
 
 using Bound = __int128;
@@ -48,9 +48,9 @@ struct StreamBounds {
 
 class OverflowAnalysis {
  public:
-  OverflowAnalysis(const Scenario& scenario, const Inputs& inputs) : scenario_(scenario), inputs_(inputs) {}
+  OverflowAnalysis(const scenarios::Scenario& scenario, const Inputs& inputs) : scenario_(scenario), inputs_(inputs) {}
 
-  std::vector<Problem> run() {
+  std::vector<scenarios::Problem> run() {
     for (const engine::VertexSpec& vertex : job_of(scenario_).vertices) output_of(vertex.name);
     return std::move(problems_);
   }
@@ -167,19 +167,19 @@ class OverflowAnalysis {
   }
 
   void report(const engine::VertexSpec& vertex, const std::string& message, std::string hint) {
-    const Document document = parse_document(scenario_.path, scenario_.text);
-    const Node* node = document.root.find("job");
+    const scenarios::Document document = scenarios::parse_document(scenario_.path, scenario_.text);
+    const scenarios::Node* node = document.root.find("job");
     if (node != nullptr) node = node->find(vertex.kind == engine::VertexKind::kSource ? "sources" : "operators");
     if (node != nullptr) node = node->find(vertex.name);
     problems_.push_back(document.problem(node != nullptr ? node->line : 0, node != nullptr ? node->column : 0,
                                          fmt::format("{}: {}", vertex.name, message), std::move(hint)));
   }
 
-  const Scenario& scenario_;
+  const scenarios::Scenario& scenario_;
   const Inputs& inputs_;
   std::map<std::string, StreamBounds> outputs_;
   std::map<std::pair<std::string, Duration>, Bound> entering_;
-  std::vector<Problem> problems_;
+  std::vector<scenarios::Problem> problems_;
 };
 
 std::string short_name(const std::string& file) {
@@ -188,17 +188,18 @@ std::string short_name(const std::string& file) {
 
 }  // namespace
 
-InputReview review_inputs(const Scenario& scenario, const Inputs& inputs) {
+InputReview review_inputs(const scenarios::Scenario& scenario, const Inputs& inputs) {
   InputReview review{OverflowAnalysis(scenario, inputs).run(), {}};
   for (const SourceInput& source : inputs.sources) {
     const WorkloadSpec& spec = workload_of(scenario, source.source);
     if (spec.file.empty()) continue;
     const std::string name = short_name(spec.file);
     review.notes.push_back({name, 0, 0, source.workload.description(), {}, {}});
-    if (std::optional<Problem> disorder = find_disorder(name, event_table_of(spec)->events, source.out_of_order))
+    if (std::optional<scenarios::Problem> disorder =
+            find_disorder(name, event_table_of(spec)->events, source.out_of_order))
       review.notes.push_back(std::move(*disorder));
   }
   return review;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -3,18 +3,18 @@
 
 #include <vector>
 
-#include "systems/barrier/world/deployment.h"
+#include "systems/pipeline/run/deployment.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 struct InputReview {
   /// Operators whose values or times can exceed 64 bits. The engine and the reference would wrap alike, so no check
   /// could notice.
-  std::vector<Problem> problems;
-  std::vector<Problem> notes;  ///< how each event file was read
+  std::vector<scenarios::Problem> problems;
+  std::vector<scenarios::Problem> notes;  ///< how each event file was read
 };
 
 /// `inputs` must have no problems. The result is the same for every seed.
-InputReview review_inputs(const Scenario& scenario, const Inputs& inputs);
+InputReview review_inputs(const scenarios::Scenario& scenario, const Inputs& inputs);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

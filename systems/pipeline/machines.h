@@ -12,7 +12,7 @@ namespace wavetank::engine {
 struct KafkaConfig;
 }
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 struct WorkersSpec {
   uint32_t count = 2;
@@ -50,15 +50,15 @@ struct MachinesSpec {
 
 /// The scenario's system must be a stream engine, here and in the functions below. Other engines than the barrier
 /// engine use only the costs, the weights, and the settings of brokers and clients.
-engine::EngineConfig& engine_of(Scenario& scenario);
-const engine::EngineConfig& engine_of(const Scenario& scenario);
+engine::EngineConfig& engine_of(scenarios::Scenario& scenario);
+const engine::EngineConfig& engine_of(const scenarios::Scenario& scenario);
 
-MachinesSpec& machines_of(Scenario& scenario);
-const MachinesSpec& machines_of(const Scenario& scenario);
+MachinesSpec& machines_of(scenarios::Scenario& scenario);
+const MachinesSpec& machines_of(const scenarios::Scenario& scenario);
 
 /// `cluster.workers.zones`, or else `cluster.zones`.
-const std::vector<std::string>& worker_zones(const Scenario& scenario);
+const std::vector<std::string>& worker_zones(const scenarios::Scenario& scenario);
 
-const engine::KafkaConfig& kafka_of(const Scenario& scenario);
+const engine::KafkaConfig& kafka_of(const scenarios::Scenario& scenario);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

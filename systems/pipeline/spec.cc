@@ -4,7 +4,7 @@
 #include "env/check.h"
 #include "systems/pipeline/system.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 namespace {
 
 template <class Pipeline>
@@ -16,34 +16,34 @@ auto& pipeline_in(auto& scenario) {
 
 }  // namespace
 
-PipelineSpec& pipeline_of(Scenario& scenario) { return pipeline_in<PipelineSystem>(scenario).pipeline; }
+PipelineSpec& pipeline_of(scenarios::Scenario& scenario) { return pipeline_in<PipelineSystem>(scenario).pipeline; }
 
-const PipelineSpec& pipeline_of(const Scenario& scenario) {
+const PipelineSpec& pipeline_of(const scenarios::Scenario& scenario) {
   return pipeline_in<const PipelineSystem>(scenario).pipeline;
 }
 
-engine::EngineConfig& engine_of(Scenario& scenario) { return pipeline_in<PipelineSystem>(scenario).engine; }
+engine::EngineConfig& engine_of(scenarios::Scenario& scenario) { return pipeline_in<PipelineSystem>(scenario).engine; }
 
-const engine::EngineConfig& engine_of(const Scenario& scenario) {
+const engine::EngineConfig& engine_of(const scenarios::Scenario& scenario) {
   return pipeline_in<const PipelineSystem>(scenario).engine;
 }
 
-MachinesSpec& machines_of(Scenario& scenario) { return pipeline_in<PipelineSystem>(scenario).machines; }
+MachinesSpec& machines_of(scenarios::Scenario& scenario) { return pipeline_in<PipelineSystem>(scenario).machines; }
 
-const MachinesSpec& machines_of(const Scenario& scenario) {
+const MachinesSpec& machines_of(const scenarios::Scenario& scenario) {
   return pipeline_in<const PipelineSystem>(scenario).machines;
 }
 
-const engine::KafkaConfig& kafka_of(const Scenario& scenario) {
+const engine::KafkaConfig& kafka_of(const scenarios::Scenario& scenario) {
   return pipeline_in<const PipelineSystem>(scenario).kafka;
 }
 
-const std::vector<std::string>& worker_zones(const Scenario& scenario) {
+const std::vector<std::string>& worker_zones(const scenarios::Scenario& scenario) {
   const std::vector<std::string>& own = machines_of(scenario).workers.zones;
   return own.empty() ? scenario.cluster.zones : own;
 }
 
-const WorkloadSpec& workload_of(const Scenario& scenario, const std::string& source) {
+const WorkloadSpec& workload_of(const scenarios::Scenario& scenario, const std::string& source) {
   const PipelineSpec& pipeline = pipeline_of(scenario);
   for (const SourceWorkload& own : pipeline.source_workloads)
     if (own.source == source) return own.workload;
@@ -56,4 +56,4 @@ bool has_bounded_input(const PipelineSpec& pipeline) {
   return pipeline.workload.bounded;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -7,7 +7,7 @@
 #include "systems/pipeline/text/machine_fields.h"
 #include "systems/pipeline/text/rescale_steps.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 std::vector<Section> PipelineSystem::sections() {
   return {
@@ -30,9 +30,9 @@ std::vector<std::string> PipelineSystem::input_files() const {
   return files;
 }
 
-SystemExpectations PipelineSystem::expectations() const {
+scenarios::SystemExpectations PipelineSystem::expectations() const {
   const ExpectedOutput& output = pipeline.expect;
-  SystemExpectations asked;
+  scenarios::SystemExpectations asked;
   if (output.guarantee != "none")
     asked.required_invariants.push_back(invariant_of(output.guarantee == "auto" ? guarantee() : output.guarantee));
   if (!pipeline.rescale.empty()) asked.required_invariants.emplace_back("rescaling");
@@ -43,4 +43,4 @@ SystemExpectations PipelineSystem::expectations() const {
   return asked;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

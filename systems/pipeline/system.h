@@ -9,24 +9,24 @@
 #include "systems/pipeline/machines.h"
 #include "wavetank/system.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
-class PipelineSystem : public System, public SyntaxExtension, public ReviewExtension {
+class PipelineSystem : public System, public scenarios::SyntaxExtension, public scenarios::ReviewExtension {
  public:
   /// The top-level keys of a real job, `job`, `workload`, `engine`, `kafka`, and the keys of `cluster` and `expect`.
   std::vector<Section> sections() override;
 
-  void prepare_merge(Node& inherited, Node& own, const std::filesystem::path& from,
+  void prepare_merge(scenarios::Node& inherited, scenarios::Node& own, const std::filesystem::path& from,
                      const std::filesystem::path& to) const override;
-  void apply_overrides(Node& root, std::span<const std::string> overrides, SectionReader& reader,
-                       std::vector<Problem>& problems) const override;
-  bool write(const Option& option, const Scenario& scenario, const Scenario& defaults,
-             YamlWriter& writer) const override;
-  void add_fields(const std::string& path, FieldList& fields) const override;
-  void extend_schema(const std::string& path, MapSchema& map) const override;
+  void apply_overrides(scenarios::Node& root, std::span<const std::string> overrides, scenarios::SectionReader& reader,
+                       std::vector<scenarios::Problem>& problems) const override;
+  bool write(const Option& option, const scenarios::Scenario& scenario, const scenarios::Scenario& defaults,
+             scenarios::YamlWriter& writer) const override;
+  void add_fields(const std::string& path, scenarios::FieldList& fields) const override;
+  void extend_schema(const std::string& path, scenarios::MapSchema& map) const override;
 
   std::vector<std::string> input_files() const override;
-  SystemExpectations expectations() const override;
+  scenarios::SystemExpectations expectations() const override;
 
   /// What the engine promises with these settings: exactly_once, upsert, at_least_once or at_most_once.
   virtual std::string guarantee() const = 0;
@@ -37,8 +37,8 @@ class PipelineSystem : public System, public SyntaxExtension, public ReviewExten
   engine::KafkaConfig kafka;
 
  private:
-  static void normalise_brokers(Node& root);
-  static void extend_brokers_schema(MapSchema& map);
+  static void normalise_brokers(scenarios::Node& root);
+  static void extend_brokers_schema(scenarios::MapSchema& map);
 };
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

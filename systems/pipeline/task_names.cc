@@ -5,7 +5,7 @@
 
 #include "engine/job/plan.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 std::vector<faults::TaskNames> names_of_tasks(const engine::JobSpec& job) {
   const engine::Plan plan = engine::make_plan(job);
@@ -20,4 +20,4 @@ std::vector<faults::TaskNames> names_of_tasks(const engine::JobSpec& job) {
   return tasks;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -6,9 +6,9 @@
 #include "engine/job/graph.h"
 #include "faults/selector.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 /// The names of a valid job's tasks, by number: the first entry is empty.
 std::vector<faults::TaskNames> names_of_tasks(const engine::JobSpec& job);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -5,7 +5,7 @@
 
 #include "wavetank/decimal.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 std::optional<uint32_t> parse_speed_permille(std::string_view text) {
   const Result<Decimal> speed = parse_decimal(text);
@@ -28,4 +28,4 @@ double worker_speed(const WorkersSpec& workers, uint32_t index) {
 
 uint32_t slowest_speed_permille(const WorkersSpec& workers) { return std::ranges::min(speeds_permille(workers)); }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -8,7 +8,7 @@
 
 #include "systems/pipeline/machines.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 /// One entry in thousandths; nothing unless it is a number from 0.01 to 100 with at most three decimals.
 std::optional<uint32_t> parse_speed_permille(std::string_view text);
@@ -22,4 +22,4 @@ double worker_speed(const WorkersSpec& workers, uint32_t index);
 /// The lowest speed of any entry, in thousandths.
 uint32_t slowest_speed_permille(const WorkersSpec& workers);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

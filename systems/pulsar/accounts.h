@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/ledger/clients.h"
+#include "engine/pulsar/clients.h"
 #include "systems/pulsar/settings.h"
 
 namespace wavetank::pulsar {

@@ -4,12 +4,12 @@
 #include <algorithm>
 #include <set>
 
-#include "engine/coordination/events.h"
-#include "engine/coordination/server.h"
-#include "engine/ledger/bookie.h"
-#include "engine/ledger/broker.h"
-#include "engine/ledger/events.h"
-#include "engine/ledger/metadata.h"
+#include "engine/pulsar/bookie.h"
+#include "engine/pulsar/broker.h"
+#include "engine/pulsar/events.h"
+#include "engine/pulsar/metadata.h"
+#include "engine/zookeeper/events.h"
+#include "engine/zookeeper/server.h"
 #include "systems/pulsar/invariants.h"
 
 namespace wavetank::pulsar {

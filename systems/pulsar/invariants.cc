@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-#include "engine/ledger/events.h"
+#include "engine/pulsar/events.h"
 
 namespace wavetank::pulsar {
 namespace {

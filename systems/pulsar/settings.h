@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/ledger/broker_connection.h"
+#include "engine/pulsar/broker_connection.h"
 #include "systems/zookeeper/ensemble.h"
 
 namespace wavetank::pulsar {

@@ -1,7 +1,7 @@
 // The nodes and search hints of `system: pulsar`.
 #include "systems/pulsar/system.h"
 
-#include "engine/ledger/events.h"
+#include "engine/pulsar/events.h"
 #include "systems/pulsar/instance.h"
 #include "systems/pulsar/invariants.h"
 

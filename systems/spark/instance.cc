@@ -1,5 +1,5 @@
 // One run of Spark on the shared log.
-#include "systems/stream/instance.h"
+#include "systems/pipeline/run/instance.h"
 
 #include <fmt/format.h>
 
@@ -7,11 +7,11 @@
 #include <tuple>
 
 #include "engine/checksums.h"
-#include "engine/microbatch/events.h"
-#include "engine/microbatch/file_store.h"
 #include "engine/operators/keyed_types.h"
 #include "engine/operators/log_sink.h"
-#include "systems/barrier/checks/gathering.h"
+#include "engine/spark/events.h"
+#include "engine/spark/file_store.h"
+#include "systems/pipeline/checks/gathering.h"
 #include "systems/spark/invariants.h"
 #include "systems/spark/query_history.h"
 #include "systems/spark/system.h"
@@ -26,16 +26,16 @@ Config in_simulated_records(Config config, uint32_t weight) {
   return config;
 }
 
-Application application_of(const scenarios::Deployment& deployment, const Roster& roster, const Config& config,
+Application application_of(const pipeline::Deployment& deployment, const Roster& roster, const Config& config,
                            StateWitness* witness) {
-  const engine::EngineConfig& shared = scenarios::engine_of(*deployment.scenario);
+  const engine::EngineConfig& shared = pipeline::engine_of(*deployment.scenario);
   return {.config = in_simulated_records(config, shared.weight.record),
           .stages = make_stages(deployment.job, config.shuffle.partitions),
           .layout = deployment.layout,
           .coordinators = roster.nodes_of("coordinator"),
           .workers = roster.nodes_of("worker"),
           .stores = roster.nodes_of("store"),
-          .cores = scenarios::machines_of(*deployment.scenario).workers.cores,
+          .cores = pipeline::machines_of(*deployment.scenario).workers.cores,
           .costs = shared.costs,
           .weight = shared.weight,
           .request = shared.request,
@@ -45,15 +45,15 @@ Application application_of(const scenarios::Deployment& deployment, const Roster
 std::vector<uint32_t> partition_units(const Stages& stages) {
   std::vector<uint32_t> units;
   for (const Source& source : stages.sources)
-    for (uint32_t p = 0; p < source.partitions; ++p) units.push_back(scenarios::partition_unit({source.topic, p}));
+    for (uint32_t p = 0; p < source.partitions; ++p) units.push_back(pipeline::partition_unit({source.topic, p}));
   return units;
 }
 
 /// How many committed rows are not expected; unless `may_repeat`, further copies of an expected row count too.
-uint64_t surplus_rows(const faults::OutputEvidence& output, bool may_repeat) {
-  const auto sorted = [](const std::vector<faults::OutputRow>& rows) {
+uint64_t surplus_rows(const oracle::OutputEvidence& output, bool may_repeat) {
+  const auto sorted = [](const std::vector<oracle::OutputRow>& rows) {
     std::vector<std::tuple<uint64_t, int64_t, int64_t, uint64_t>> contents;
-    for (const faults::OutputRow& row : rows) contents.emplace_back(row.key, row.time_ns, row.value, row.fingerprint);
+    for (const oracle::OutputRow& row : rows) contents.emplace_back(row.key, row.time_ns, row.value, row.fingerprint);
     std::ranges::sort(contents);
     return contents;
   };
@@ -65,7 +65,7 @@ uint64_t surplus_rows(const faults::OutputEvidence& output, bool may_repeat) {
   return surplus.size();
 }
 
-class SparkInstance final : public scenarios::StreamInstance {
+class SparkInstance final : public pipeline::StreamInstance {
  public:
   SparkInstance(Run& run, const Config& config)
       : StreamInstance(run),
@@ -130,7 +130,7 @@ class SparkInstance final : public scenarios::StreamInstance {
     for (const Source& source : application_.stages.sources)
       for (uint32_t p = 0; p < source.partitions && evidence.complete; ++p) {
         std::vector<InputRun>& runs = evidence.input.emplace_back();
-        for (const scenarios::ReadRun& read : deployment().whole.partitions.at({source.topic, p}).runs)
+        for (const pipeline::ReadRun& read : deployment().whole.partitions.at({source.topic, p}).runs)
           runs.push_back({read.run.offset, read.span()});
       }
     for (const engine::TaskAttempt::NotedRows* late : witness().surviving().late)
@@ -138,7 +138,7 @@ class SparkInstance final : public scenarios::StreamInstance {
     return make_invariants(application_, std::move(evidence));
   }
 
-  void annotate(const scenarios::Gathered* gathered, scenarios::RunResult& result) override {
+  void annotate(const pipeline::Gathered* gathered, scenarios::RunResult& result) override {
     result.counts.reread_records = history_.reread_rows();
     result.counts.restarts = history_.restarts();
     if (result.counts.late_records != 0)
@@ -186,7 +186,7 @@ class SparkInstance final : public scenarios::StreamInstance {
   }
 
   /// Spark's state is exact, so a repeated batch writes the same rows again, and only to sinks that are not idempotent.
-  void reject_surplus(const scenarios::Gathered& gathered, Finding& finding) const {
+  void reject_surplus(const pipeline::Gathered& gathered, Finding& finding) const {
     if (finding.verdict == Verdict::kViolated) return;
     for (const auto& [sink, output] : gathered.outputs)
       if (const uint64_t rows = surplus_rows(output, !engine::is_transactional(vertex_named(sink))); rows != 0) {

@@ -6,8 +6,8 @@
 #include <map>
 #include <set>
 
-#include "engine/microbatch/events.h"
-#include "engine/microbatch/messages.h"
+#include "engine/spark/events.h"
+#include "engine/spark/messages.h"
 
 namespace wavetank::spark {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "engine/microbatch/application.h"
 #include "engine/record/batch.h"
+#include "engine/spark/application.h"
 #include "wavetank/system.h"
 
 namespace wavetank::spark {

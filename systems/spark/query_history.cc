@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <array>
 
-#include "engine/microbatch/events.h"
+#include "engine/spark/events.h"
 
 namespace wavetank::spark {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/microbatch/application.h"
+#include "engine/spark/application.h"
 #include "wavetank/details.h"
 #include "wavetank/vocabulary.h"
 

@@ -5,15 +5,15 @@
 
 #include <algorithm>
 
-#include "engine/microbatch/config.h"
-#include "engine/microbatch/events.h"
-#include "engine/microbatch/stages.h"
 #include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
+#include "engine/spark/config.h"
+#include "engine/spark/events.h"
+#include "engine/spark/stages.h"
 #include "systems/pipeline/guarantee.h"
+#include "systems/pipeline/stream_system.h"
+#include "systems/pipeline/tunable.h"
 #include "systems/spark/invariants.h"
-#include "systems/stream/system.h"
-#include "systems/stream/tunable.h"
 
 namespace wavetank::spark {
 namespace {
@@ -44,7 +44,7 @@ std::string spark_duration(Duration duration) {
                                      : fmt::format("{} milliseconds", duration / 1_ms);
 }
 
-class SparkSystem final : public scenarios::StreamSystem, public scenarios::TunableSystem {
+class SparkSystem final : public pipeline::StreamSystem, public pipeline::TunableSystem {
  public:
   std::vector<Section> sections() override {
     std::vector<Section> all = StreamSystem::sections();
@@ -142,7 +142,7 @@ class SparkSystem final : public scenarios::StreamSystem, public scenarios::Tuna
     dynamic_cast<SparkSystem&>(*scenario.system.get()).config_.supervise = true;
   }
 
-  std::string guarantee() const override { return scenarios::claimed_guarantee(pipeline.job, true); }
+  std::string guarantee() const override { return pipeline::claimed_guarantee(pipeline.job, true); }
   Duration commit_interval() const override { return std::max(config_.trigger, config_.batch_overhead); }
   std::string_view commit_interval_key() const override { return "spark.trigger"; }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_instance(run, config_); }
@@ -179,7 +179,7 @@ const SystemKind& spark_kind() {
     kind.fidelity =
         "Recovery from three driver kills was compared with Spark 4.0.0; executor loss follows Spark's source and "
         "documentation and was not measured.";
-    scenarios::add_shared_vocabulary(kind);
+    pipeline::add_shared_vocabulary(kind);
     return kind;
   }();
   return kKind;

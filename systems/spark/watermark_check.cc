@@ -5,9 +5,9 @@
 #include <map>
 #include <set>
 
-#include "engine/microbatch/events.h"
 #include "engine/operators/keyed_types.h"
 #include "engine/record/watermarks.h"
+#include "engine/spark/events.h"
 #include "systems/spark/invariants.h"
 
 namespace wavetank::spark {

@@ -10,7 +10,7 @@ namespace wavetank::storm {
 namespace {
 
 using engine::Record;
-using scenarios::RowArrival;
+using oracle::RowArrival;
 
 uint32_t add_row(RowStage& stage, const Record& row, uint32_t ways, bool behind) {
   const uint32_t number = stage.set.add(row);
@@ -27,7 +27,7 @@ void for_each_key(std::vector<RowArrival>& arrivals, Use use) {
   std::ranges::stable_sort(arrivals, {}, &RowArrival::key);
   for (size_t first = 0, last = 0; first < arrivals.size(); first = last) {
     while (last < arrivals.size() && arrivals[last].key == arrivals[first].key) ++last;
-    use(scenarios::RowArrivals(arrivals).subspan(first, last - first));
+    use(oracle::RowArrivals(arrivals).subspan(first, last - first));
   }
 }
 
@@ -50,7 +50,7 @@ class Deriver {
     for (const engine::VertexSpec& vertex : job.vertices) out_.stages.push_back({RowSet(vertex.schema.width())});
   }
 
-  Derivation run(std::span<const scenarios::InputPartition> input) {
+  Derivation run(std::span<const oracle::InputPartition> input) {
     for (const uint32_t vertex : topology_.order) {
       const ComponentKind kind = topology_.components[vertex].kind;
       if (kind == ComponentKind::kSpout)
@@ -68,14 +68,14 @@ class Deriver {
  private:
   const RowStage& input_of(uint32_t vertex) const { return out_.stages[out_.stages[vertex].inputs.front().stage]; }
 
-  void read(uint32_t vertex, std::span<const scenarios::InputPartition> input) {
+  void read(uint32_t vertex, std::span<const oracle::InputPartition> input) {
     const Component& spout = topology_.components[vertex];
     size_t records = 0;
-    for (const scenarios::InputPartition& part : input)
+    for (const oracle::InputPartition& part : input)
       if (part.source == spout.name) records += part.records.size();
     out_.stages[vertex].set.reserve(records);
     std::vector<int64_t> watermarks(spout.partitions, engine::kNoWatermark);
-    for (const scenarios::InputPartition& part : input) {
+    for (const oracle::InputPartition& part : input) {
       if (part.source != spout.name) continue;
       int64_t& watermark = watermarks[part.partition];
       for (const Record& row : part.records) {
@@ -110,7 +110,7 @@ class Deriver {
     engine::Rows numbered = from.set.rows();
     for (size_t row = 0; row < numbered.size(); ++row) numbered[row].fingerprint = row;
     const engine::VertexSpec& spec = job_.vertices[vertex];
-    const auto evaluator = scenarios::evaluator_of(spec).make(spec, job_.decimals, {});
+    const auto evaluator = oracle::evaluator_of(spec).make(spec, job_.decimals, {});
     evaluator->take(numbered);
     engine::Rows results = evaluator->results();
     stage.set.reserve(results.size());
@@ -142,7 +142,7 @@ class Deriver {
   }
 
   /// Equal results have the same inputs, so only the first of them is linked.
-  void link_windows(uint32_t vertex, scenarios::RowArrivals arrivals, const scenarios::KeyResults& results) {
+  void link_windows(uint32_t vertex, oracle::RowArrivals arrivals, const oracle::KeyResults& results) {
     RowStage& stage = out_.stages[vertex];
     const Component& window = topology_.components[vertex];
     const size_t known = stage.set.size();
@@ -161,21 +161,21 @@ class Deriver {
 
   void aggregate_windows(uint32_t vertex) {
     const engine::VertexSpec& spec = job_.vertices[vertex];
-    const auto evaluator = scenarios::evaluator_of(spec).make_keyed(spec, job_.decimals);
+    const auto evaluator = oracle::evaluator_of(spec).make_keyed(spec, job_.decimals);
     out_.stages[vertex].refused.resize(input_of(vertex).set.size());
     for (const BoltTrace& trace : log_.traces) {
       if (trace.vertex != vertex) continue;
       note_late(vertex, trace);
       std::vector<RowArrival> history = history_of(trace);
-      for_each_key(history, [&](scenarios::RowArrivals arrivals) {
-        scenarios::KeyResults results{.rows = engine::Rows(spec.schema.width())};
+      for_each_key(history, [&](oracle::RowArrivals arrivals) {
+        oracle::KeyResults results{.rows = engine::Rows(spec.schema.width())};
         evaluator->evaluate(arrivals, results);
         link_windows(vertex, arrivals, results);
       });
     }
   }
 
-  void link_steps(uint32_t vertex, scenarios::RowArrivals arrivals, const engine::Rows& results, bool surviving) {
+  void link_steps(uint32_t vertex, oracle::RowArrivals arrivals, const engine::Rows& results, bool surviving) {
     RowStage& stage = out_.stages[vertex];
     for (size_t i = 0; i < arrivals.size(); ++i) {
       const uint32_t row = find_arrival(vertex, *arrivals[i].row);
@@ -192,15 +192,15 @@ class Deriver {
   /// The last state of a key is that of the last trace that got a row with this key.
   void aggregate_running(uint32_t vertex) {
     const engine::VertexSpec& spec = job_.vertices[vertex];
-    const auto evaluator = scenarios::evaluator_of(spec).make_keyed(spec, job_.decimals);
+    const auto evaluator = oracle::evaluator_of(spec).make_keyed(spec, job_.decimals);
     std::set<uint64_t> seen;
     for (auto trace = log_.traces.rbegin(); trace != log_.traces.rend(); ++trace) {
       if (trace->vertex != vertex || trace->arrivals.empty()) continue;
       std::vector<RowArrival> history = history_of(*trace);
       const size_t restored = history.size() - trace->arrivals.size();
-      for_each_key(history, [&](scenarios::RowArrivals arrivals) {
+      for_each_key(history, [&](oracle::RowArrivals arrivals) {
         if (arrivals.back().position < restored) return;
-        scenarios::KeyResults results{.rows = engine::Rows(spec.schema.width())};
+        oracle::KeyResults results{.rows = engine::Rows(spec.schema.width())};
         evaluator->evaluate(arrivals, results);
         link_steps(vertex, arrivals, results.rows, seen.insert(arrivals.front().key).second);
       });
@@ -217,12 +217,12 @@ class Deriver {
 }  // namespace
 
 std::pair<int64_t, uint32_t> windows_of(const Component& window, int64_t time_ns) {
-  const int64_t last_end = scenarios::window_end_ns(time_ns, window.slide) - window.slide.ns + window.length.ns;
+  const int64_t last_end = oracle::window_end_ns(time_ns, window.slide) - window.slide.ns + window.length.ns;
   return {last_end, static_cast<uint32_t>((last_end - time_ns - 1) / window.slide.ns + 1)};
 }
 
-Derivation derive(const engine::JobSpec& job, const Topology& topology,
-                  std::span<const scenarios::InputPartition> input, const TupleLog& log) {
+Derivation derive(const engine::JobSpec& job, const Topology& topology, std::span<const oracle::InputPartition> input,
+                  const TupleLog& log) {
   return Deriver(job, topology, log).run(input);
 }
 

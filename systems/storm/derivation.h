@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "engine/acker/topology.h"
-#include "engine/acker/tuple_log.h"
+#include "engine/storm/topology.h"
+#include "engine/storm/tuple_log.h"
 #include "oracle/reference/reference.h"
 #include "systems/storm/row_set.h"
 
@@ -50,8 +50,8 @@ struct Derivation {
   std::vector<InvalidRow> invalid;
 };
 
-Derivation derive(const engine::JobSpec& job, const Topology& topology,
-                  std::span<const scenarios::InputPartition> input, const TupleLog& log);
+Derivation derive(const engine::JobSpec& job, const Topology& topology, std::span<const oracle::InputPartition> input,
+                  const TupleLog& log);
 
 /// The windows of `window` that hold `time_ns`: the end of the last one, and their number.
 std::pair<int64_t, uint32_t> windows_of(const Component& window, int64_t time_ns);

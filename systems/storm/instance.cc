@@ -1,18 +1,18 @@
 // One run of Storm: its processes, milestones and stages, and the judging of its output.
-#include "systems/stream/instance.h"
+#include "systems/pipeline/run/instance.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <set>
 
-#include "engine/acker/events.h"
-#include "engine/acker/scheduler.h"
 #include "engine/checksums.h"
+#include "engine/storm/events.h"
+#include "engine/storm/scheduler.h"
 #include "scenarios/run/simulation.h"
 #include "scenarios/run/standard_checks.h"
-#include "systems/barrier/checks/output_counts.h"
-#include "systems/barrier/checks/output_findings.h"
+#include "systems/pipeline/checks/output_counts.h"
+#include "systems/pipeline/checks/output_findings.h"
 #include "systems/pipeline/guarantee.h"
 #include "systems/storm/invariants.h"
 #include "systems/storm/system.h"
@@ -21,12 +21,12 @@
 namespace wavetank::storm {
 namespace {
 
-class StormInstance final : public scenarios::StreamInstance {
+class StormInstance final : public pipeline::StreamInstance {
  public:
   StormInstance(Run& run, const StormConfig& config)
       : StreamInstance(run), run_(dynamic_cast<scenarios::Simulation&>(run)), cluster_(run.cluster()) {
     setup_.config = config;
-    setup_.engine = scenarios::engine_of(scenario());
+    setup_.engine = pipeline::engine_of(scenario());
     setup_.job = deployment().job;
     setup_.nimbuses = roster().nodes_of("coordinator");
     setup_.supervisors = roster().nodes_of("worker");
@@ -76,7 +76,7 @@ class StormInstance final : public scenarios::StreamInstance {
     if (kSpoutProgress.matches(event)) {
       const engine::PartitionId id{setup_.topology.of(subject).topic, static_cast<uint32_t>(event.values[1])};
       if (is_newest(subject, event))
-        out.push_back({Milestone::kRead, scenarios::partition_unit(id), 0, event.values[2]});
+        out.push_back({Milestone::kRead, pipeline::partition_unit(id), 0, event.values[2]});
     }
     if (kBoltWritten.matches(event)) out.push_back({Milestone::kCommitted});
     if (kWorkerTimedOut.matches(event)) out.push_back({Milestone::kSuspected});
@@ -163,7 +163,7 @@ class StormInstance final : public scenarios::StreamInstance {
   template <class Use>
   void for_each_run(const Component& component, Use use) const {
     for (uint32_t partition = 0; partition < component.partitions; ++partition)
-      for (const scenarios::ReadRun& run : deployment().whole.partitions.at({component.topic, partition}).runs)
+      for (const pipeline::ReadRun& run : deployment().whole.partitions.at({component.topic, partition}).runs)
         use(partition, run);
   }
 
@@ -179,10 +179,10 @@ class StormInstance final : public scenarios::StreamInstance {
   }
 
   void tally_sink(const Derivation& derivation, uint32_t sink, scenarios::RunCounts& counts,
-                  std::vector<faults::SizeEvidence>& sizes) {
+                  std::vector<pipeline::SizeEvidence>& sizes) {
     const Component& component = setup_.topology.components[sink];
     std::vector<CommittedRows> committed;
-    for_each_run(component, [&](uint32_t /*partition*/, const scenarios::ReadRun& run) {
+    for_each_run(component, [&](uint32_t /*partition*/, const pipeline::ReadRun& run) {
       committed.push_back({run.run.lane, run.span()});
       (run.run.lane == engine::Lane::kResults ? counts.output_records : counts.late_records) += run.run.count;
       facts_.rows += run.run.count;
@@ -193,26 +193,26 @@ class StormInstance final : public scenarios::StreamInstance {
     const auto as_late = [](const auto& lost) { return lost.second == Loss::kLate; };
     const uint64_t dropped = sum.dropped + static_cast<uint64_t>(std::ranges::count_if(sum.lost, as_late));
     counts.late_records += dropped;
-    for (faults::SizeEvidence& size : sizes)
+    for (pipeline::SizeEvidence& size : sizes)
       if (size.what == "late records" && (size.where == component.name || size.where == "all sinks"))
         size.count += dropped;
     facts_.sinks.emplace_back(component.name, std::move(sum));
   }
 
   /// Leaves Gathered::outputs empty: partial and repeated results cannot be compared with one expected output.
-  scenarios::Gathered gather_output(scenarios::RunCounts& counts) override {
-    std::vector<scenarios::InputPartition> input;
+  pipeline::Gathered gather_output(scenarios::RunCounts& counts) override {
+    std::vector<oracle::InputPartition> input;
     for (const Component& spout : setup_.topology.components)
       if (spout.kind == ComponentKind::kSpout)
-        for_each_run(spout, [&](uint32_t partition, const scenarios::ReadRun& run) {
+        for_each_run(spout, [&](uint32_t partition, const pipeline::ReadRun& run) {
           input.push_back({spout.name, partition, run.span()});
           facts_.records += run.run.count;
         });
     const Derivation derivation = derive(setup_.job, setup_.topology, input, log_);
     facts_.invalid = derivation.invalid;
     counts.late_inputs = late_inputs(derivation);
-    scenarios::Gathered gathered;
-    gathered.sizes = scenarios::expected_sizes(deployment());
+    pipeline::Gathered gathered;
+    gathered.sizes = pipeline::expected_sizes(deployment());
     for (const uint32_t vertex : setup_.topology.order)
       if (setup_.topology.components[vertex].kind == ComponentKind::kSink)
         tally_sink(derivation, vertex, counts, gathered.sizes);
@@ -237,16 +237,16 @@ class StormInstance final : public scenarios::StreamInstance {
     result.findings.push_back(std::move(finding));
   }
 
-  void annotate(const scenarios::Gathered* gathered, scenarios::RunResult& result) override {
+  void annotate(const pipeline::Gathered* gathered, scenarios::RunResult& result) override {
     result.counts.reread_records = std::max<uint64_t>(emitted_, input_records()) - input_records();
     const auto restarted = [](const WorkerState& worker) { return worker.generation > 1 || worker.incarnation > 1; };
     if (setup_.config.worker.startup == 0_s && std::ranges::any_of(workers_, restarted))
       result.caveats.emplace_back("A worker's JVM starts in no time here. Set storm.worker.startup to your own.");
-    facts_.name_record = [this](uint64_t fingerprint) { return scenarios::name_record(deployment(), fingerprint); };
-    facts_.name_key = scenarios::key_names(deployment());
+    facts_.name_record = [this](uint64_t fingerprint) { return pipeline::name_record(deployment(), fingerprint); };
+    facts_.name_key = pipeline::key_names(deployment());
     result.findings.push_back(judge_validity(facts_));
     if (gathered == nullptr) return explain_standstill(result);
-    Finding& guarantee = scenarios::finding_of(scenarios::guarantee_invariant(scenario()), result.findings);
+    Finding& guarantee = pipeline::finding_of(pipeline::guarantee_invariant(scenario()), result.findings);
     judge_guarantee(facts_, setup_.config, guarantee);
     result.details.counters.push_back({"records lost", static_cast<int64_t>(guarantee.lost)});
     result.details.counters.push_back({"records duplicated", static_cast<int64_t>(guarantee.doubled)});

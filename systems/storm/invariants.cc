@@ -7,7 +7,7 @@
 #include <functional>
 #include <map>
 
-#include "engine/acker/events.h"
+#include "engine/storm/events.h"
 
 namespace wavetank::storm {
 namespace {

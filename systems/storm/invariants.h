@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "engine/acker/roles.h"
+#include "engine/storm/roles.h"
 #include "wavetank/system.h"
 
 namespace wavetank::storm {

@@ -5,11 +5,11 @@
 
 #include <algorithm>
 
-#include "engine/acker/events.h"
-#include "engine/acker/topology.h"
 #include "engine/operators/keyed_types.h"
+#include "engine/storm/events.h"
+#include "engine/storm/topology.h"
+#include "systems/pipeline/stream_system.h"
 #include "systems/storm/invariants.h"
-#include "systems/stream/system.h"
 
 namespace wavetank::storm {
 namespace {
@@ -39,7 +39,7 @@ bool has_setting(const engine::VertexSpec& vertex, std::string_view key, std::st
       vertex.settings, [&](const Setting& setting) { return setting.key == key && setting.values.front() == value; });
 }
 
-class StormSystem final : public scenarios::StreamSystem {
+class StormSystem final : public pipeline::StreamSystem {
  public:
   std::vector<Section> sections() override {
     std::vector<Section> all = StreamSystem::sections();
@@ -165,7 +165,7 @@ SystemKind storm_kind() {
   kind.fidelity =
       "Timeouts and replays were compared with one worker kill on Storm 2.8.0; the Kafka spout, windows and state "
       "follow its source.";
-  scenarios::add_shared_vocabulary(kind);
+  pipeline::add_shared_vocabulary(kind);
   return kind;
 }
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <map>
 
-#include "engine/coordination/events.h"
+#include "engine/zookeeper/events.h"
 
 namespace wavetank::zookeeper {
 namespace {

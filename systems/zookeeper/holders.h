@@ -6,7 +6,7 @@
 #include <set>
 #include <vector>
 
-#include "engine/coordination/counter_store.h"
+#include "engine/zookeeper/counter_store.h"
 #include "systems/zookeeper/settings.h"
 
 namespace wavetank::zookeeper {

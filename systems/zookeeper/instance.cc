@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "engine/coordination/events.h"
-#include "engine/coordination/server.h"
+#include "engine/zookeeper/events.h"
+#include "engine/zookeeper/server.h"
 #include "systems/zookeeper/invariants.h"
 
 namespace wavetank::zookeeper {

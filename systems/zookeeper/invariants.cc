@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "engine/coordination/events.h"
+#include "engine/zookeeper/events.h"
 #include "wavetank/linearizability.h"
 
 namespace wavetank::zookeeper {

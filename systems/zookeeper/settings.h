@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/coordination/application.h"
+#include "engine/zookeeper/application.h"
 #include "systems/zookeeper/ensemble.h"
 
 namespace wavetank::zookeeper {

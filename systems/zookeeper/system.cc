@@ -1,7 +1,7 @@
 // The YAML keys, validation, nodes and search hints of `system: zookeeper`.
 #include "systems/zookeeper/system.h"
 
-#include "engine/coordination/events.h"
+#include "engine/zookeeper/events.h"
 #include "systems/zookeeper/instance.h"
 #include "systems/zookeeper/invariants.h"
 

@@ -1,11 +1,11 @@
 // Transcripts of the cores that move records and state between copies.
-#include "engine/active/channel.h"
-#include "engine/active/sequencer.h"
-#include "engine/active/shared_sink.h"
-#include "engine/active/state_transfer.h"
+#include "engine/active_replicas/channel.h"
+#include "engine/active_replicas/sequencer.h"
+#include "engine/active_replicas/shared_sink.h"
+#include "engine/active_replicas/state_transfer.h"
 #include "tests/engine/transcript.h"
 
-namespace wavetank::active {
+namespace wavetank::active_replicas {
 namespace {
 
 using engine::Command;
@@ -175,4 +175,4 @@ TEST(ActiveTranscripts, a_download_never_mixes_the_chunks_of_two_snapshots) {
 }
 
 }  // namespace
-}  // namespace wavetank::active
+}  // namespace wavetank::active_replicas

@@ -1,8 +1,8 @@
 // Transcripts of the coordinator's core: two slots, and four workers of two slots in two zones.
-#include "engine/active/planner.h"
+#include "engine/active_replicas/planner.h"
 #include "tests/engine/transcript.h"
 
-namespace wavetank::active {
+namespace wavetank::active_replicas {
 namespace {
 
 /// Workers 1 and 3 are in one zone, 2 and 4 in the other. The planner runs on node 0; node 5 is another coordinator.
@@ -69,4 +69,4 @@ TEST(ActiveTranscripts, only_the_loss_of_all_copies_causes_a_replay) { play_plan
 TEST(ActiveTranscripts, a_new_leader_adopts_the_running_copies) { play_planner("active_takeover.txt"); }
 
 }  // namespace
-}  // namespace wavetank::active
+}  // namespace wavetank::active_replicas

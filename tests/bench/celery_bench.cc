@@ -25,7 +25,8 @@ celery:
 )";
 
 void celery_tasks(benchmark::State& state) {
-  const ReadResult read = read_scenario_text(built_in_systems(), "celery", std::string(kCeleryScenario));
+  const ReadResult read =
+      scenarios::read_scenario_text(systems::built_in_systems(), "celery", std::string(kCeleryScenario));
   CHECK(read.scenario.has_value(), "{}", read.problems.front().message);
   uint64_t seed = 0;
   for (auto _ : state) {

@@ -14,13 +14,14 @@ namespace {
 void nexmark(benchmark::State& state, const char* query) {
   constexpr uint64_t kRecordsPerHour = uint64_t{40'000} * 3600;
   ReadResult read =
-      read_scenario(fmt::format("{}/scenarios/catalog/barrier/nexmark/nexmark-{}.yaml", kSourceFolder, query));
+      systems::read_scenario(fmt::format("{}/scenarios/catalog/barrier/nexmark/nexmark-{}.yaml", kSourceFolder, query));
   CHECK(read.scenario.has_value(), "{}", read.problems.front().message);
   Scenario& scenario = *read.scenario;
   scenario.faults.faults.clear();
   uint64_t rate = 0;
-  for (const SourceWorkload& source : pipeline_of(scenario).source_workloads) rate += source.workload.rate.per_hour;
-  for (SourceWorkload& source : pipeline_of(scenario).source_workloads)
+  for (const pipeline::SourceWorkload& source : pipeline::pipeline_of(scenario).source_workloads)
+    rate += source.workload.rate.per_hour;
+  for (pipeline::SourceWorkload& source : pipeline::pipeline_of(scenario).source_workloads)
     source.workload.rate.per_hour *= kRecordsPerHour / rate;
 
   uint64_t seed = 0;

@@ -5,8 +5,8 @@
 #include "scenarios/run/run.h"
 #include "scenarios/run/simulation.h"
 #include "scenarios/text/reader.h"
-#include "systems/barrier/world/deployment.h"
 #include "systems/built_in.h"
+#include "systems/pipeline/run/deployment.h"
 #include "tests/where.h"
 
 namespace wavetank::scenarios {
@@ -37,7 +37,7 @@ Scenario scenario_of(ReadResult read) {
 
 /// One item is one record of input.
 void source_to_committed_sink(benchmark::State& state) {
-  const Scenario scenario = scenario_of(read_scenario_text("pipeline", kPipeline));
+  const Scenario scenario = scenario_of(systems::read_scenario_text("pipeline", kPipeline));
   uint64_t seed = 0;
   int64_t records = 0;
   for (auto _ : state) {
@@ -52,7 +52,8 @@ BENCHMARK(source_to_committed_sink)->Unit(benchmark::kMillisecond);
 
 /// One iteration is one run of the catalogue's smoke scenario, its baseline included; the goal is 2,000 a minute.
 void smoke_run(benchmark::State& state) {
-  const Scenario scenario = scenario_of(read_scenario(std::string(kSourceFolder) + "/scenarios/catalog/smoke.yaml"));
+  const Scenario scenario =
+      scenario_of(systems::read_scenario(std::string(kSourceFolder) + "/scenarios/catalog/smoke.yaml"));
   uint64_t seed = 0;
   for (auto _ : state) {
     const RunResult result = run(scenario, ++seed, {});
@@ -66,7 +67,8 @@ BENCHMARK(smoke_run)->Unit(benchmark::kMillisecond)->MinTime(2);
 void start_of_a_run(benchmark::State& state) {
   uint64_t seed = 0;
   for (auto _ : state) {
-    const Scenario scenario = scenario_of(read_scenario(std::string(kSourceFolder) + "/scenarios/catalog/smoke.yaml"));
+    const Scenario scenario =
+        scenario_of(systems::read_scenario(std::string(kSourceFolder) + "/scenarios/catalog/smoke.yaml"));
     Simulation simulation(scenario, ++seed, {.faults = false});
     simulation.cluster().run_until(Time{} + 1_ms);
     benchmark::DoNotOptimize(simulation.world().statistics());

@@ -13,7 +13,7 @@ namespace {
 
 Scenario smoke_scenario(const std::vector<std::string>& overrides) {
   ReadResult read =
-      read_scenario(std::string(kSourceFolder) + "/scenarios/catalog/barrier/basics/smoke.yaml", overrides);
+      systems::read_scenario(std::string(kSourceFolder) + "/scenarios/catalog/barrier/basics/smoke.yaml", overrides);
   CHECK(read.scenario.has_value(), "{}", read.problems.front().message);
   return std::move(*read.scenario);
 }

@@ -12,7 +12,7 @@ namespace wavetank::storm {
 namespace {
 
 scenarios::Scenario smoke_with(const std::vector<std::string>& overrides) {
-  auto read = scenarios::read_scenario(std::string(kSourceFolder) + "/scenarios/catalog/smoke.yaml", overrides);
+  auto read = systems::read_scenario(std::string(kSourceFolder) + "/scenarios/catalog/smoke.yaml", overrides);
   CHECK(read.scenario.has_value(), "{}", read.problems.front().message);
   return std::move(*read.scenario);
 }

@@ -12,7 +12,7 @@ namespace wavetank::scenarios {
 namespace {
 
 Scenario smoke_scenario(const std::vector<std::string>& overrides) {
-  ReadResult read = read_scenario(std::string(kSourceFolder) + "/scenarios/catalog/smoke.yaml", overrides);
+  ReadResult read = systems::read_scenario(std::string(kSourceFolder) + "/scenarios/catalog/smoke.yaml", overrides);
   CHECK(read.scenario.has_value(), "{}", read.problems.front().message);
   return std::move(*read.scenario);
 }

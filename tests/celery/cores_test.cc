@@ -5,8 +5,8 @@
 #include <array>
 #include <string>
 
-#include "engine/queue/pool.h"
-#include "engine/queue/queue.h"
+#include "engine/celery/pool.h"
+#include "engine/celery/queue.h"
 #include "tests/scenarios/golden.h"
 
 namespace wavetank::celery {

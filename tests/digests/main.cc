@@ -22,7 +22,8 @@ int print_digests(const std::vector<std::string>& arguments) {
     options.seeds.push_back(seed);
   options.jobs = static_cast<uint32_t>(std::stoul(arguments.at(2)));
   std::vector<Scenario> scenarios;
-  for (size_t i = 3; i < arguments.size(); ++i) scenarios.push_back(read_scenario(arguments[i]).scenario.value());
+  for (size_t i = 3; i < arguments.size(); ++i)
+    scenarios.push_back(systems::read_scenario(arguments[i]).scenario.value());
 
   const RunOptions run_options{.digest_payloads = true, .probe_share = kProbedShare};
   const auto run_one = [&](const Scenario& scenario, uint64_t seed) { return run(scenario, seed, run_options); };

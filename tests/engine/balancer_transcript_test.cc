@@ -3,11 +3,11 @@
 
 #include <optional>
 
-#include "engine/balancer/health_checks.h"
-#include "engine/balancer/router.h"
+#include "engine/barrier/balancer/health_checks.h"
+#include "engine/barrier/balancer/router.h"
 #include "tests/engine/transcript.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 std::string health_actions_text(const std::vector<balancer::HealthChecks::Action>& actions) {
@@ -56,4 +56,4 @@ TEST(Balancer, records_go_to_healthy_copies_unless_they_are_routed_by_key) {
 }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

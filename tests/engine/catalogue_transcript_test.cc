@@ -1,11 +1,11 @@
 // Transcripts of what is kept of checkpoints, and of how the rest is deleted.
 #include <gtest/gtest.h>
 
-#include "engine/store/catalogue.h"
-#include "engine/store/sweep.h"
+#include "engine/barrier/store/catalogue.h"
+#include "engine/barrier/store/sweep.h"
 #include "tests/engine/transcript.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 /// "4,5!,6+3" are checkpoints 4, 5 and 6, of which the second commits output of task 1, and the last needs what that
@@ -146,4 +146,4 @@ TEST(Sweep, deletes_what_is_doomed_page_by_page_as_its_transcript_says) {
 }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -5,11 +5,11 @@
 #include <deque>
 #include <map>
 
-#include "engine/channel/inputs.h"
-#include "engine/channel/outputs.h"
+#include "engine/barrier/channel/inputs.h"
+#include "engine/barrier/channel/outputs.h"
 #include "engine/record/key_groups.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 /// A network with chance: messages wait here until their time has come, in both directions.
@@ -218,4 +218,4 @@ TEST(Inputs, a_frame_of_a_channel_that_is_not_theirs_is_refused) {
 }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -1,5 +1,5 @@
 // A set of channels against std::set.
-#include "engine/channel/channel_set.h"
+#include "engine/barrier/channel/channel_set.h"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 
 #include "wavetank/random.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 TEST(ChannelSet, finds_the_members_that_an_ordered_set_finds) {
@@ -30,4 +30,4 @@ TEST(ChannelSet, finds_the_members_that_an_ordered_set_finds) {
 }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -1,11 +1,11 @@
 // A transcript of one channel: its sender, its receiver, and a network that does what the script says.
 #include <gtest/gtest.h>
 
-#include "engine/channel/receiver.h"
-#include "engine/channel/sender.h"
+#include "engine/barrier/channel/receiver.h"
+#include "engine/barrier/channel/sender.h"
 #include "tests/engine/transcript.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 class ChannelScript {
@@ -84,4 +84,4 @@ class ChannelScript {
 TEST(Channel, behaves_as_its_transcript_says) { play("channel.txt", ChannelScript()); }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -4,10 +4,10 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
-#include "engine/channel/messages.h"
+#include "engine/barrier/channel/messages.h"
 #include "tests/engine/fake_env.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 Bytes flipped(const Bytes& bytes, size_t bit) {
@@ -90,4 +90,4 @@ TEST(Checksums, an_actor_behind_them_gets_sound_messages_and_damaged_ones_are_re
 }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

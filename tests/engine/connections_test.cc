@@ -1,15 +1,15 @@
 // Shared connections: what is bundled arrives where it was sent, and a loose watermark overtakes nothing.
-#include "engine/channel/connections.h"
+#include "engine/barrier/channel/connections.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
 
 #include <map>
 
-#include "engine/channel/inputs.h"
-#include "engine/channel/outputs.h"
+#include "engine/barrier/channel/inputs.h"
+#include "engine/barrier/channel/outputs.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 constexpr NodeId kHere = 3;
@@ -160,4 +160,4 @@ TEST(LooseWatermark, overtakes_neither_a_frame_nor_a_barrier) {
 }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

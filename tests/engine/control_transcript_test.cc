@@ -7,7 +7,7 @@
 #include "engine/log/frames.h"
 #include "tests/engine/transcript.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 /// The numbers of "3,1,2".
@@ -150,4 +150,4 @@ TEST(RestartBackoff, waits_as_its_transcript_says) {
 }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -1,17 +1,17 @@
 // One object in three snapshot stores, of which some are gone, behind or damaged.
-#include "engine/store/copies.h"
+#include "engine/barrier/store/copies.h"
 
 #include <gtest/gtest.h>
 
 #include <array>
 
-#include "engine/store/catalogue.h"
-#include "engine/store/refill.h"
-#include "engine/store/snapshot_store.h"
-#include "engine/store/stored_objects.h"
+#include "engine/barrier/store/catalogue.h"
+#include "engine/barrier/store/refill.h"
+#include "engine/barrier/store/snapshot_store.h"
+#include "engine/barrier/store/stored_objects.h"
 #include "tests/engine/fake_env.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 struct ThreeStores {
@@ -205,4 +205,4 @@ TEST(Copies, one_that_a_disk_refuses_to_read_may_be_whole_where_others_are_damag
 }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -1,11 +1,11 @@
 // Objects that never become whole: they are dropped after a while, and leave no file behind.
-#include "engine/store/incoming_objects.h"
+#include "engine/barrier/store/incoming_objects.h"
 
 #include <gtest/gtest.h>
 
 #include "tests/engine/fake_env.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 struct Arrivals {
@@ -59,4 +59,4 @@ TEST(IncomingObjects, one_that_is_whole_is_stored_and_no_longer_on_its_way) {
 }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

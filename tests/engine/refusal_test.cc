@@ -1,15 +1,15 @@
 // Too much at once: what broker and store answer beyond their limits, and what their clients make of it.
 #include <gtest/gtest.h>
 
+#include "engine/barrier/store/snapshot_store.h"
+#include "engine/barrier/store/transfer.h"
 #include "engine/broker/broker.h"
 #include "engine/log/reader.h"
 #include "engine/log/writer.h"
 #include "engine/record/record.h"
-#include "engine/store/snapshot_store.h"
-#include "engine/store/transfer.h"
 #include "tests/engine/fake_env.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 constexpr PartitionId kRefusing{0, 1};
@@ -207,4 +207,4 @@ TEST(BusyStore, an_upload_and_a_download_come_again_after_a_while) {
 }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -8,7 +8,7 @@
 #include "engine/barrier/roles/vocabulary.h"
 #include "tests/engine/transcript.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 std::string_view region_failure_name(FailureReason reason) {
@@ -128,4 +128,4 @@ class RegionScript {
 TEST(RegionRestarts, restart_only_the_failed_regions) { play("regions.txt", RegionScript()); }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -12,7 +12,7 @@
 #include "engine/job/variants.h"
 #include "tests/engine/transcript.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 uint32_t small_number(const Command& command, const std::string& key) {
@@ -133,4 +133,4 @@ TEST(RescaleTranscript, tasks_inherit_partitions_key_groups_and_transactions) {
 }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -4,10 +4,10 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
-#include "engine/channel/sender.h"
+#include "engine/barrier/channel/sender.h"
 #include "engine/log/reader.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 constexpr RetryBudgetConfig kSmall{Probability{250'000'000}, 2, 3};
@@ -127,4 +127,4 @@ TEST(RetryBudget, a_fetch_that_is_answered_costs_nothing) {
 }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

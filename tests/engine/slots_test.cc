@@ -4,7 +4,7 @@
 #include "engine/barrier/control/placement.h"
 #include "engine/barrier/control/slot_request.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 constexpr Time kOrigin{};
@@ -64,4 +64,4 @@ TEST(HeldSlots, stay_in_use_until_their_worker_leaves_the_roster) {
 }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

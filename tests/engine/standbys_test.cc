@@ -4,9 +4,9 @@
 #include <gtest/gtest.h>
 
 #include "engine/barrier/control/snapshot_cache.h"
-#include "engine/store/catalogue.h"
+#include "engine/barrier/store/catalogue.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 Plan plan_of_four_slots() {
@@ -79,4 +79,4 @@ TEST(SnapshotCache, it_downloads_only_what_is_missing_and_a_repeated_order_chang
 }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -1,11 +1,11 @@
 // The snapshot store and its clients: objects are there whole and durable, or not at all.
 #include <gtest/gtest.h>
 
-#include "engine/store/snapshot_store.h"
-#include "engine/store/transfer.h"
+#include "engine/barrier/store/snapshot_store.h"
+#include "engine/barrier/store/transfer.h"
 #include "tests/engine/fake_env.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 Bytes object_of(size_t size, uint64_t seed = 1) {
@@ -320,4 +320,4 @@ TEST(Store, a_header_that_was_misread_once_is_no_damage_while_the_disk_refuses) 
 }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -4,12 +4,12 @@
 #include <map>
 #include <memory>
 
-#include "engine/channel/channel_state.h"
-#include "engine/channel/unaligned_inputs.h"
-#include "engine/channel/unaligned_outputs.h"
+#include "engine/barrier/channel/channel_state.h"
+#include "engine/barrier/channel/unaligned_inputs.h"
+#include "engine/barrier/channel/unaligned_outputs.h"
 #include "tests/engine/transcript.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 /// A sender and a receiver with the channels 0 and 1 between them, of which 1 belongs to a forward edge. Each frame
@@ -132,4 +132,4 @@ TEST(ChannelState, OfOlderIncrementalPartsIsNotRestored) {
 }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -11,7 +11,7 @@
 
 #include "tests/where.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 /// Folders of engine/ whose messages are in other vocabularies.
@@ -60,4 +60,4 @@ TEST(Vocabulary, reasons_have_names_where_they_are_reasons) {
 TEST(Vocabulary, a_stranger_has_no_name) { EXPECT_EQ(message_name(message_type("engine.no-such-message")), ""); }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

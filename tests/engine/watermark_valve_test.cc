@@ -1,9 +1,9 @@
 // The watermark of inputs that become idle, resume and finish.
-#include "engine/channel/watermark_valve.h"
+#include "engine/barrier/channel/watermark_valve.h"
 
 #include <gtest/gtest.h>
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 TEST(WatermarkValve, an_idle_input_is_left_out_until_it_has_caught_up) {
@@ -40,4 +40,4 @@ TEST(WatermarkValve, a_finished_input_does_not_end_event_time_for_idle_ones) {
 }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -5,7 +5,7 @@
 
 #include "tests/engine/fake_env.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 constexpr NodeId kCoordinator = 1;
@@ -139,4 +139,4 @@ TEST(Worker, uploads_for_its_tasks_until_they_end) {
 }
 
 }  // namespace
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

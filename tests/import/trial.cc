@@ -34,7 +34,7 @@ TEST(Trial, compares_only_the_start_of_a_job_that_never_failed) {
   FlinkJob job;
   job.vertices.push_back({.starting = 4_s});
   Mapping mapping;
-  scenarios::engine_of(mapping.scenario).startup.first_tasks = 3_s;
+  pipeline::engine_of(mapping.scenario).startup.first_tasks = 3_s;
   const Comparison row = row_named(compare(job, mapping, {.restart = 50_s, .restore = 500_ms}), "task start-up");
   EXPECT_EQ(row.simulated, "3.50 s");
   EXPECT_EQ(row.reported, "4.00 s");
@@ -42,16 +42,16 @@ TEST(Trial, compares_only_the_start_of_a_job_that_never_failed) {
 }
 
 TEST(Trial, with_another_weight_stands_for_the_same_job) {
-  scenarios::Scenario scenario = scenarios::barrier_scenario();
-  scenarios::engine_of(scenario).weight = {.record = 10, .state = 800};
-  scenarios::workload_of(scenario).keys.count = 200;
+  scenarios::Scenario scenario = barrier::barrier_scenario();
+  pipeline::engine_of(scenario).weight = {.record = 10, .state = 800};
+  pipeline::workload_of(scenario).keys.count = 200;
   const scenarios::Scenario lighter = with_another_weight(scenario);
-  EXPECT_EQ(scenarios::engine_of(lighter).weight.record, 5u);
-  EXPECT_EQ(scenarios::engine_of(lighter).weight.state * scenarios::workload_of(lighter).keys.count, 800u * 200u);
-  scenarios::pipeline_of(scenario).source_workloads = {{"orders", scenarios::workload_of(scenario)}};
-  EXPECT_EQ(scenarios::pipeline_of(with_another_weight(scenario)).source_workloads[0].workload.keys.count, 400u);
-  scenarios::engine_of(scenario).weight.record = 1;
-  EXPECT_EQ(scenarios::engine_of(with_another_weight(scenario)).weight.record, 2u);
+  EXPECT_EQ(pipeline::engine_of(lighter).weight.record, 5u);
+  EXPECT_EQ(pipeline::engine_of(lighter).weight.state * pipeline::workload_of(lighter).keys.count, 800u * 200u);
+  pipeline::pipeline_of(scenario).source_workloads = {{"orders", pipeline::workload_of(scenario)}};
+  EXPECT_EQ(pipeline::pipeline_of(with_another_weight(scenario)).source_workloads[0].workload.keys.count, 400u);
+  pipeline::engine_of(scenario).weight.record = 1;
+  EXPECT_EQ(pipeline::engine_of(with_another_weight(scenario)).weight.record, 2u);
 }
 
 }  // namespace

@@ -3,11 +3,11 @@
 
 #include <memory>
 
-#include "engine/changelog/assignor.h"
-#include "engine/changelog/processor.h"
+#include "engine/kafka_streams/assignor.h"
+#include "engine/kafka_streams/processor.h"
 #include "tests/engine/transcript.h"
 
-namespace wavetank::streams {
+namespace wavetank::kafka_streams {
 namespace {
 
 using engine::Command;
@@ -105,4 +105,4 @@ TEST(StreamsCores, only_a_changed_key_needs_another_repartition_topic) {
 }
 
 }  // namespace
-}  // namespace wavetank::streams
+}  // namespace wavetank::kafka_streams

@@ -25,7 +25,7 @@ std::string value_for_payment(const std::string& text) {
   int64_t* columns = columns_of(rows.push_back({3, 90'061'000'000'000, 4, 0}));
   std::ranges::copy(std::initializer_list<int64_t>{7, 12'050, text_code("DE"), kNull}, columns);
   const int64_t value = Expression(*term).evaluate(rows[0]);
-  EXPECT_EQ(value, scenarios::evaluate_term(*term, rows[0])) << text;
+  EXPECT_EQ(value, oracle::evaluate_term(*term, rows[0])) << text;
   return value == kNull ? "null" : format_cell(term->as_column("x"), value);
 }
 
@@ -96,7 +96,7 @@ TEST(Expression, engine_and_reference_agree_on_values_of_every_magnitude) {
     const Term term = parse_expression(text, payment_schema()).value();
     Expression expression(term);
     const std::span<const int64_t> values = expression.evaluate(rows);
-    for (size_t i = 0; i < rows.size(); ++i) ASSERT_EQ(values[i], scenarios::evaluate_term(term, rows[i])) << text;
+    for (size_t i = 0; i < rows.size(); ++i) ASSERT_EQ(values[i], oracle::evaluate_term(term, rows[i])) << text;
   }
 }
 

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 namespace {
 
 TEST(HashIndex, chains_equal_hashes_in_ascending_order_and_forgets_unlinked_places) {
@@ -22,4 +22,4 @@ TEST(HashIndex, chains_equal_hashes_in_ascending_order_and_forgets_unlinked_plac
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

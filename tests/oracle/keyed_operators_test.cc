@@ -13,7 +13,7 @@
 #include "oracle/reference/expected.h"
 #include "oracle/reference/reference.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::oracle {
 namespace {
 
 using engine::Batch;
@@ -292,4 +292,4 @@ TEST(ExpectedOutput, a_temporal_join_follows_updates_and_deletes) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::oracle

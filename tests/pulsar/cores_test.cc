@@ -1,9 +1,9 @@
 // Transcripts of the cores of BookKeeper and Pulsar: writer, recovery, bookie, deduplication and cursor.
-#include "engine/ledger/cursor.h"
-#include "engine/ledger/deduplication.h"
-#include "engine/ledger/ledger_recovery.h"
-#include "engine/ledger/ledger_storage.h"
-#include "engine/ledger/ledger_writer.h"
+#include "engine/pulsar/cursor.h"
+#include "engine/pulsar/deduplication.h"
+#include "engine/pulsar/ledger_recovery.h"
+#include "engine/pulsar/ledger_storage.h"
+#include "engine/pulsar/ledger_writer.h"
 #include "tests/engine/transcript.h"
 
 namespace wavetank::pulsar {

@@ -25,7 +25,7 @@ TEST(Glossary, every_state_and_verdict_of_the_results_is_in_it) {
   expect_words_of<scenarios::ScenarioResult::Conclusion>();
   expect_words_of<scenarios::CheckpointStatus>();
   expect_words_of<scenarios::NodeCondition>();
-  expect_words_of<scenarios::tuning::Candidate::Fate>();
+  expect_words_of<tuning::Candidate::Fate>();
   boost::mp11::mp_for_each<codec::MembersOf<faults::RecoveryPhases>>(
       [](auto phase) { EXPECT_NE(find_word(phase.name), nullptr) << phase.name; });
 }

@@ -13,55 +13,55 @@
 namespace wavetank::reports {
 namespace {
 
-using namespace scenarios::tuning;
+using namespace tuning;
 
-Estimate estimated(double value, double spread, uint64_t samples = 32) {
+tuning::Estimate estimated(double value, double spread, uint64_t samples = 32) {
   return {value, value - spread, value + spread, true, samples};
 }
 
-Candidate candidate(const std::string& interval, double seconds, double lost) {
-  Candidate candidate;
+tuning::Candidate candidate(const std::string& interval, double seconds, double lost) {
+  tuning::Candidate candidate;
   candidate.values = {interval};
   candidate.positions = {seconds};
   candidate.objective = estimated(lost, 0.002);
-  candidate.metrics = {{"capacity_lost", "", Unit::kShare, estimated(lost, 0.002)},
-                       {"overhead", "", Unit::kShare, estimated(1 / seconds, 0.0001)},
-                       {"downtime", "", Unit::kSeconds, estimated(3.8, 0.2)},
-                       {"rework", "", Unit::kSeconds, estimated(seconds / 4, 0.3)},
-                       {"recovery_time.p50", "", Unit::kSeconds, estimated(seconds / 2, 1)},
-                       {"recovery_time.max", "", Unit::kSeconds, estimated(seconds * 1.4, 1)},
-                       {"lag_seconds", "", Unit::kSecondsPerHour, estimated(310, 20)},
-                       {"latency.p50", "", Unit::kSeconds, estimated(seconds / 2, 0.2)},
-                       {"latency.p99", "", Unit::kSeconds, estimated(seconds, 0.2)},
-                       {"output_gap", "", Unit::kSeconds, estimated(2 * seconds + 4, 0.2)},
-                       {"checkpoint_duration.p50", "", Unit::kSeconds, estimated(3.15, 0.01)}};
+  candidate.metrics = {{"capacity_lost", "", tuning::Unit::kShare, estimated(lost, 0.002)},
+                       {"overhead", "", tuning::Unit::kShare, estimated(1 / seconds, 0.0001)},
+                       {"downtime", "", tuning::Unit::kSeconds, estimated(3.8, 0.2)},
+                       {"rework", "", tuning::Unit::kSeconds, estimated(seconds / 4, 0.3)},
+                       {"recovery_time.p50", "", tuning::Unit::kSeconds, estimated(seconds / 2, 1)},
+                       {"recovery_time.max", "", tuning::Unit::kSeconds, estimated(seconds * 1.4, 1)},
+                       {"lag_seconds", "", tuning::Unit::kSecondsPerHour, estimated(310, 20)},
+                       {"latency.p50", "", tuning::Unit::kSeconds, estimated(seconds / 2, 0.2)},
+                       {"latency.p99", "", tuning::Unit::kSeconds, estimated(seconds, 0.2)},
+                       {"output_gap", "", tuning::Unit::kSeconds, estimated(2 * seconds + 4, 0.2)},
+                       {"checkpoint_duration.p50", "", tuning::Unit::kSeconds, estimated(3.15, 0.01)}};
   candidate.runs = 22;
   candidate.failures = 16;
   return candidate;
 }
 
-Tuning example_tuning() {
-  Tuning tuning;
+tuning::Tuning example_tuning() {
+  tuning::Tuning tuning;
   tuning.scenario = "checkpoint-interval";
   tuning.seed = 18'446'744'073'709'551'615ull;
-  tuning.parameters = {{"engine.checkpoint.interval", Unit::kSeconds, true, false}};
+  tuning.parameters = {{"engine.checkpoint.interval", tuning::Unit::kSeconds, true, false}};
   tuning.objective = "capacity_lost";
-  tuning.objective_unit = Unit::kShare;
+  tuning.objective_unit = tuning::Unit::kShare;
   tuning.limits = {"recovery_time.p99 < 200s"};
   tuning.failure_model = "one failure every 1h in the cluster, exponential; 100 % kill; node back after 20s";
   tuning.pause_model = "one every 1h per worker, median 500ms, p99 5s";
   tuning.candidates = {candidate("2s", 2, 0), candidate("32s", 32, 0.0398), candidate("128s", 128, 0.0177),
                        candidate("512s", 512, 0.03)};
-  tuning.candidates[0].fate = Candidate::Fate::kBroken;
+  tuning.candidates[0].fate = tuning::Candidate::Fate::kBroken;
   tuning.candidates[0].trouble = "no checkpoint completes: 9 were triggered, with a timeout of 1s";
   tuning.candidates[0].metrics.clear();
   tuning.candidates[3].indistinguishable = true;
-  Recommendation& recommendation = tuning.recommendation;
+  tuning::Recommendation& recommendation = tuning.recommendation;
   recommendation.given = true;
   recommendation.candidate = 2;
   recommendation.fresh = candidate("128s", 128, 0.0188);
-  recommendation.fresh.limits = {
-      {"recovery_time.p99 < 200s", LimitCheck::Kind::kUndecided, "166 s; inconclusive: have 32, need 299", 32, 299}};
+  recommendation.fresh.limits = {{"recovery_time.p99 < 200s", tuning::LimitCheck::Kind::kUndecided,
+                                  "166 s; inconclusive: have 32, need 299", 32, 299}};
   recommendation.words = {"Checkpoint every 128s: 1.88 % (1.68 to 2.08 %) of capacity lost.",
                           "No significant difference: 512s."};
   recommendation.engine_lines = {"engine:", "  checkpoint:", "    interval: 128s"};
@@ -82,8 +82,8 @@ Tuning example_tuning() {
                         {"state size", 0.5, {"32s"}, 0, true},
                         {"state size", 2, {}, 0, true}};
   tuning.sensitivity_method = "estimated by scaling the costs in the same simulations";
-  tuning.calibration = {{"checkpoint_duration", Unit::kSeconds, 12, 3.15, true},
-                        {"restart", Unit::kSeconds, 5, 3.91, false}};
+  tuning.calibration = {{"checkpoint_duration", tuning::Unit::kSeconds, 12, 3.15, true},
+                        {"restart", tuning::Unit::kSeconds, 5, 3.91, false}};
   tuning.notes = {"The budget ran out."};
   tuning.runs = 246;
   tuning.wall_time = 96'600_ms;
@@ -97,9 +97,9 @@ TEST(TuneReport, a_person_reads_the_sensitivity_before_anything_that_can_be_past
 }
 
 TEST(TuneReport, fits_100_columns_and_never_wraps_a_line_to_paste) {
-  Tuning tuning = example_tuning();
-  tuning.parameters.push_back({"engine.heartbeat.interval", Unit::kSeconds, false, false});
-  for (Candidate& one : tuning.candidates) one.values.emplace_back("2s");
+  tuning::Tuning tuning = example_tuning();
+  tuning.parameters.push_back({"engine.heartbeat.interval", tuning::Unit::kSeconds, false, false});
+  for (tuning::Candidate& one : tuning.candidates) one.values.emplace_back("2s");
   tuning.recommendation.words.push_back(fmt::format("{}", fmt::join(std::vector<std::string>(40, "word"), " ")));
   tuning.recommendation.flink_lines.emplace_back(
       "# enableCheckpointing() in the job's code overrides the configuration.");
@@ -112,18 +112,18 @@ TEST(TuneReport, fits_100_columns_and_never_wraps_a_line_to_paste) {
 }
 
 TEST(TuneReport, control_characters_in_names_do_not_reach_the_terminal) {
-  Tuning tuning = example_tuning();
+  tuning::Tuning tuning = example_tuning();
   tuning.scenario = tuning.failure_model = tuning.notes[0] = tuning.candidates[1].values[0] = "a\x1b[2Jb";
   EXPECT_EQ(render_tuning(tuning, {}).find('\x1b'), std::string::npos);
 }
 
 TEST(TuneReport, no_line_ends_in_blanks_and_no_number_in_an_exponent) {
-  Tuning tuning = example_tuning();
+  tuning::Tuning tuning = example_tuning();
   tuning.candidates[1].objective = {0.0269, -0.00384, 0.0585, true, 32};
   tuning.candidates[2].objective = {0.0000031, 0, 0.000004, true, 32};
-  tuning.recommendation.words.push_back(in_words(Unit::kMinutesPerYear, 2073.4));
-  tuning.recommendation.words.push_back(in_words(Unit::kNumber, 158'500));
-  tuning.recommendation.words.push_back(in_words(Unit::kPerYear, 105'000));
+  tuning.recommendation.words.push_back(tuning::in_words(tuning::Unit::kMinutesPerYear, 2073.4));
+  tuning.recommendation.words.push_back(tuning::in_words(tuning::Unit::kNumber, 158'500));
+  tuning.recommendation.words.push_back(tuning::in_words(tuning::Unit::kPerYear, 105'000));
   const std::string text = render_tuning(tuning, {});
   EXPECT_EQ(text.find(" \n"), std::string::npos);
   for (const char* exponent : {"e+", "e-0"}) EXPECT_EQ(text.find(exponent), std::string::npos) << exponent;
@@ -132,26 +132,29 @@ TEST(TuneReport, no_line_ends_in_blanks_and_no_number_in_an_exponent) {
 }
 
 TEST(TuneReport, a_candidate_that_may_be_better_but_for_an_undecided_limit_is_marked_so) {
-  Tuning tuning = example_tuning();
+  tuning::Tuning tuning = example_tuning();
   tuning.candidates[3].limits = tuning.recommendation.fresh.limits;
   tuning.candidates[3].behind = {-0.002, -0.003, -0.001, true, 16};
   EXPECT_NE(render_tuning(tuning, {}).find("?  512s"), std::string::npos);
 }
 
 TEST(TuneFigures, are_written_as_people_write_them) {
-  EXPECT_EQ(in_words(Unit::kShare, 0.0300), "3.00 %");
-  EXPECT_EQ(in_words(Unit::kShare, 0.00843), "0.84 %");
-  EXPECT_EQ(in_words(Unit::kShare, 0.000084), "0.0084 %");
-  EXPECT_EQ(in_words(Unit::kShare, 0), "0 %");
-  EXPECT_EQ(in_words(Unit::kNumber, 158'500), "158500");
-  EXPECT_EQ(in_words(Unit::kBytes, 208.775e9), "209 GB");
-  EXPECT_EQ(in_words(Unit::kBytes, 40), "40 B");
-  EXPECT_EQ(in_words(Unit::kSeconds, 86'400), "24.0 h");
-  EXPECT_EQ(in_words(Unit::kSeconds, 0), "0 s");
-  EXPECT_EQ(in_words(Unit::kMinutesPerYear, 2073), "34.5 h per year");
-  EXPECT_EQ(in_words(Unit::kShare, Estimate{0.021, 0.0192, 0.0231, true, 32}, "–"), "2.10 % (1.92–2.31)");
-  EXPECT_EQ(in_words(Unit::kShare, Estimate{0.021, 0.0192, 0.0231, true, 32}, " to "), "2.10 % (1.92 to 2.31 %)");
-  EXPECT_EQ(in_words(Unit::kSeconds, Estimate{1.2, 0.95, 1.4, true, 32}, " to "), "1.20 s (950 ms to 1.40 s)");
+  EXPECT_EQ(tuning::in_words(tuning::Unit::kShare, 0.0300), "3.00 %");
+  EXPECT_EQ(tuning::in_words(tuning::Unit::kShare, 0.00843), "0.84 %");
+  EXPECT_EQ(tuning::in_words(tuning::Unit::kShare, 0.000084), "0.0084 %");
+  EXPECT_EQ(tuning::in_words(tuning::Unit::kShare, 0), "0 %");
+  EXPECT_EQ(tuning::in_words(tuning::Unit::kNumber, 158'500), "158500");
+  EXPECT_EQ(tuning::in_words(tuning::Unit::kBytes, 208.775e9), "209 GB");
+  EXPECT_EQ(tuning::in_words(tuning::Unit::kBytes, 40), "40 B");
+  EXPECT_EQ(tuning::in_words(tuning::Unit::kSeconds, 86'400), "24.0 h");
+  EXPECT_EQ(tuning::in_words(tuning::Unit::kSeconds, 0), "0 s");
+  EXPECT_EQ(tuning::in_words(tuning::Unit::kMinutesPerYear, 2073), "34.5 h per year");
+  EXPECT_EQ(tuning::in_words(tuning::Unit::kShare, tuning::Estimate{0.021, 0.0192, 0.0231, true, 32}, "–"),
+            "2.10 % (1.92–2.31)");
+  EXPECT_EQ(tuning::in_words(tuning::Unit::kShare, tuning::Estimate{0.021, 0.0192, 0.0231, true, 32}, " to "),
+            "2.10 % (1.92 to 2.31 %)");
+  EXPECT_EQ(tuning::in_words(tuning::Unit::kSeconds, tuning::Estimate{1.2, 0.95, 1.4, true, 32}, " to "),
+            "1.20 s (950 ms to 1.40 s)");
 }
 
 /// Texts between the tags of a page.
@@ -169,7 +172,7 @@ std::string words_of(const std::string& page) {
 }
 
 TEST(TuneReport, terminal_and_page_have_the_same_figures) {
-  Tuning tuning = example_tuning();
+  tuning::Tuning tuning = example_tuning();
   tuning.candidates[2].metrics[4].estimate = estimated(248.5, 1);
   const std::string terminal = render_tuning(tuning, {.verbose = true});
   const std::string page = words_of(html_page(tuning, "build"));
@@ -185,7 +188,7 @@ TEST(TuneReport, terminal_and_page_have_the_same_figures) {
 }
 
 TEST(TuneReport, without_a_recommendation_it_says_why_first_and_there_is_nothing_to_paste) {
-  Tuning tuning = example_tuning();
+  tuning::Tuning tuning = example_tuning();
   tuning.recommendation = {};
   tuning.recommendation.words = {"No candidate meets recovery_time.p99 < 200s."};
   const std::string text = render_tuning(tuning, {});
@@ -196,13 +199,13 @@ TEST(TuneReport, without_a_recommendation_it_says_why_first_and_there_is_nothing
 }
 
 TEST(TuneReport, what_was_not_measured_is_no_figure_anywhere) {
-  Tuning tuning = example_tuning();
-  Candidate& candidate = tuning.candidates[3];
-  candidate.fate = Candidate::Fate::kUnmeasured;
+  tuning::Tuning tuning = example_tuning();
+  tuning::Candidate& candidate = tuning.candidates[3];
+  candidate.fate = tuning::Candidate::Fate::kUnmeasured;
   candidate.trouble = "not measured: the budget ended before its failures were simulated";
   candidate.indistinguishable = false;
-  candidate.objective = unmeasured();
-  std::erase_if(candidate.metrics, [](const Metric& metric) { return metric.name != "overhead"; });
+  candidate.objective = tuning::unmeasured();
+  std::erase_if(candidate.metrics, [](const tuning::Metric& metric) { return metric.name != "overhead"; });
   const std::string text = render_tuning(tuning, {});
   EXPECT_NE(text.find("   512s      –                   0.20 %    –         – / –"), std::string::npos) << text;
   const std::string json = to_json(tuning);
@@ -217,17 +220,17 @@ TEST(TuneReport, what_was_not_measured_is_no_figure_anywhere) {
 
 TEST(TuneJson, what_is_written_reads_back_as_the_same) {
   const std::string text = to_json(example_tuning());
-  const Result<Tuning> read = read_tuning(text);
+  const Result<tuning::Tuning> read = read_tuning(text);
   ASSERT_TRUE(read) << read.error().message;
   EXPECT_EQ(to_json(*read), text);
   EXPECT_EQ(read->seed, example_tuning().seed);
-  EXPECT_EQ(read->candidates[0].fate, Candidate::Fate::kBroken);
+  EXPECT_EQ(read->candidates[0].fate, tuning::Candidate::Fate::kBroken);
   EXPECT_EQ(render_tuning(*read, {}), render_tuning(example_tuning(), {}));
 }
 
 TEST(TuneJson, something_else_is_refused) {
   EXPECT_FALSE(read_tuning("{"));
-  const Result<Tuning> other = read_tuning("{\"schema\": \"wavetank.results/1\"}");
+  const Result<tuning::Tuning> other = read_tuning("{\"schema\": \"wavetank.results/1\"}");
   ASSERT_FALSE(other);
   EXPECT_NE(other.error().message.find("wavetank tune"), std::string::npos);
 }

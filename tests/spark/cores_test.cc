@@ -3,11 +3,11 @@
 
 #include <memory>
 
-#include "engine/microbatch/batch_planner.h"
-#include "engine/microbatch/file_client.h"
-#include "engine/microbatch/scheduler.h"
-#include "engine/microbatch/transport.h"
-#include "engine/microbatch/versioned_state.h"
+#include "engine/spark/batch_planner.h"
+#include "engine/spark/file_client.h"
+#include "engine/spark/scheduler.h"
+#include "engine/spark/transport.h"
+#include "engine/spark/versioned_state.h"
 #include "tests/engine/transcript.h"
 
 namespace wavetank::spark {

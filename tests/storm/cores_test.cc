@@ -4,11 +4,11 @@
 
 #include <array>
 
-#include "engine/acker/checkpoint_steps.h"
-#include "engine/acker/scheduler.h"
-#include "engine/acker/spout_ledger.h"
-#include "engine/acker/tree_table.h"
-#include "engine/acker/window_ledger.h"
+#include "engine/storm/checkpoint_steps.h"
+#include "engine/storm/scheduler.h"
+#include "engine/storm/spout_ledger.h"
+#include "engine/storm/tree_table.h"
+#include "engine/storm/window_ledger.h"
 #include "tests/engine/transcript.h"
 
 namespace wavetank::storm {

@@ -5,7 +5,7 @@
 
 #include <cmath>
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr double kHour = 3600;
@@ -53,4 +53,4 @@ TEST(ClosedForms, the_restart_costs_what_it_costs_at_any_interval) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

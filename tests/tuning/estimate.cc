@@ -10,7 +10,7 @@
 #include "tuning/closed_forms.h"
 #include "tuning/contender.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr double kRate = 1000;  // records a second without checkpoints
@@ -53,7 +53,7 @@ struct PaperJob {
   }
 
   /// What a tuning would see of it: steady and saturated worlds, and one world for each point of a design.
-  Sample observe(const FailureModel& model, const Design& design, size_t cycles, bool further) const {
+  Sample observe(const scenarios::FailureModel& model, const Design& design, size_t cycles, bool further) const {
     Sample sample;
     sample.several_failures = further;
     for (size_t i = 0; i < kSteadySeeds; ++i) {
@@ -73,14 +73,16 @@ struct PaperJob {
 
   /// Progress stands still while a checkpoint is taken at the end of the cycle, so that it is complete on its trigger
   /// plus cost; the engine's cycles begin with the trigger, and so does the account of time since then.
-  CycleObservation cycle(const FailureModel& model, const Design& design, size_t number, bool further) const {
-    const FailurePoint point = design.failure(number);
+  CycleObservation cycle(const scenarios::FailureModel& model, const Design& design, size_t number,
+                         bool further) const {
+    const scenarios::FailurePoint point = design.failure(number);
     CycleObservation seen;
     seen.failures = 1;
     const double begun = model.phase(point.phase, interval) * interval;
     double down = costs.restart;
     if (further)
-      for (const PlannedFailure& failure : model.draw(point, design.cycle_seed(number), true, seconds(1e4))) {
+      for (const scenarios::PlannedFailure& failure :
+           model.draw(point, design.cycle_seed(number), true, seconds(1e4))) {
         const double after = static_cast<double>(failure.after.ns) / 1e9;
         if (after == 0 || after > down) continue;
         ++seen.failures;
@@ -96,15 +98,15 @@ struct PaperJob {
   }
 };
 
-Scenario failing_every(double mtbf) {
-  Scenario scenario = barrier_scenario();
+scenarios::Scenario failing_every(double mtbf) {
+  scenarios::Scenario scenario = barrier::barrier_scenario();
   scenario.failures.mtbf = seconds(mtbf);
   return scenario;
 }
 
 /// The same job, measured as a tuning measures it.
 Estimate estimated_loss(const PaperJob& job, size_t cycles, bool further, uint64_t seed = 1) {
-  const Scenario scenario = failing_every(job.costs.mtbf);
+  const scenarios::Scenario scenario = failing_every(job.costs.mtbf);
   const Design design(seed);
   Contender contender(scenario, 0);
   contender.load = {10, 1};
@@ -197,7 +199,7 @@ TEST(TuneEstimate, shorter_checkpoints_that_had_held_each_other_up_come_at_their
   sample.steady.emplace_back().cycle_ns = (95_s).ns;
   sample.steady.back().durations_ns = {(90_s).ns};
   const Reference reference{};
-  const FailureModel model((barrier_scenario()));
+  const scenarios::FailureModel model((barrier::barrier_scenario()));
   const Load load{.offered = 1, .interval = 60};
   const auto cycle = [&](double factor) {
     return Figures(sample, reference, model, load, {factor}).checkpoint_cycle();
@@ -209,4 +211,4 @@ TEST(TuneEstimate, shorter_checkpoints_that_had_held_each_other_up_come_at_their
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 Values some_values() {
@@ -69,4 +69,4 @@ TEST(TuneExpression, a_limit_that_compares_nothing_or_twice_is_refused) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

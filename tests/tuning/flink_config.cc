@@ -8,7 +8,7 @@
 #include "tests/tuning/paper_job.h"
 #include "tuning/flink_version.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr const char* kFlinkJob = R"(version: 1
@@ -23,11 +23,11 @@ engine: {profile: flink-2}
 
 using Lines = std::vector<std::string>;
 
-Scenario flink_job(const std::string& version, Lines settings) {
+scenarios::Scenario flink_job(const std::string& version, Lines settings) {
   if (!version.empty()) settings.push_back("flink_version=" + version);
-  const ReadResult read = read_scenario_text("flink-job", kFlinkJob, settings);
-  EXPECT_TRUE(read.scenario) << render(read.problems);
-  return read.scenario.value_or(barrier_scenario());
+  const scenarios::ReadResult read = systems::read_scenario_text("flink-job", kFlinkJob, settings);
+  EXPECT_TRUE(read.scenario) << scenarios::render(read.problems);
+  return read.scenario.value_or(barrier::barrier_scenario());
 }
 
 Lines keys_for(const std::string& version, const Lines& choice) {
@@ -100,10 +100,10 @@ TEST(TuneFlinkConfig, parallelism_is_a_key_and_exceptions_are_calls) {
 }
 
 TEST(TuneFlinkConfig, code_that_overrides_a_key_is_named) {
-  Scenario scenario = flink_job("", {});
+  scenarios::Scenario scenario = flink_job("", {});
   const Lines choice{"engine.checkpoint.interval=5s"};
   EXPECT_TRUE(mentions(flink_lines(choice, scenario, {}), "enableCheckpointing() in the job's code overrides"));
-  pipeline_of(scenario).flink_set_in_job = {"execution.checkpointing.interval"};
+  pipeline::pipeline_of(scenario).flink_set_in_job = {"execution.checkpointing.interval"};
   EXPECT_TRUE(mentions(flink_lines(choice, scenario, {}), "This job sets its own value: change enableCheckpointing()"));
 }
 
@@ -133,4 +133,4 @@ TEST(TuneFlinkConfig, values_that_flink_refuses_are_no_candidates) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

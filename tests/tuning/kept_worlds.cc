@@ -11,7 +11,7 @@
 #include "tuning/laboratory.h"
 #include "wavetank/codec.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 std::string fresh_folder(const std::string& name) {
@@ -30,17 +30,17 @@ TEST(KeptWorlds, a_name_is_of_all_that_a_world_depends_on) {
   const std::string folder = fresh_folder("names");
   const std::string input = folder + ".csv";
   std::ofstream(input) << "a\n1\n";
-  Scenario scenario = barrier_scenario();
-  workload_of(scenario).file = input;
-  const auto name = [&](const char* program, const Scenario& of, const char* question) {
+  scenarios::Scenario scenario = barrier::barrier_scenario();
+  pipeline::workload_of(scenario).file = input;
+  const auto name = [&](const char* program, const scenarios::Scenario& of, const char* question) {
     return opened(folder, program).name_of(of, question);
   };
   const Digest first = name("one", scenario, "steady 1");
   EXPECT_EQ(name("one", scenario, "steady 1"), first);
   EXPECT_NE(name("one", scenario, "steady 2"), first);
   EXPECT_NE(name("two", scenario, "steady 1"), first);
-  Scenario other = scenario;
-  engine_of(other).checkpoint.interval = 7_s;
+  scenarios::Scenario other = scenario;
+  pipeline::engine_of(other).checkpoint.interval = 7_s;
   EXPECT_NE(name("one", other, "steady 1"), first);
   std::ofstream(input) << "a\n2\n";
   EXPECT_NE(name("one", scenario, "steady 1"), first) << "its input has changed";
@@ -79,14 +79,14 @@ TEST(KeptWorlds, a_laboratory_asks_no_world_twice) {
   TuneOptions options;
   options.worlds = fresh_folder("laboratory");
   Silent silent;
-  const Scenario scenario = barrier_scenario();
+  const scenarios::Scenario scenario = barrier::barrier_scenario();
   const auto answers = [&](const std::string& now) {
     Laboratory laboratory(options, silent);
     std::vector<std::string> told(2);
     std::vector<Experiment> experiments;
     for (size_t i = 0; i < told.size(); ++i)
       experiments.push_back({&scenario, "world " + std::to_string(i), [&now] { return Bytes::copy_of(now); },
-                             [&told, i](const ChildEnding& ending) { told[i] = ending.answer.text(); }});
+                             [&told, i](const scenarios::ChildEnding& ending) { told[i] = ending.answer.text(); }});
     EXPECT_TRUE(laboratory.run("two worlds", std::move(experiments)));
     return told;
   };
@@ -96,4 +96,4 @@ TEST(KeptWorlds, a_laboratory_asks_no_world_twice) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

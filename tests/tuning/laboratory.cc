@@ -5,7 +5,7 @@
 
 #include "wavetank/codec.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 struct Listener final : TuneObserver {
@@ -28,7 +28,7 @@ std::vector<bool> simulate(Laboratory& laboratory, size_t count, bool& all) {
   for (size_t i = 0; i < count; ++i)
     experiments.push_back({.world = [i] { return Bytes::copy_of(std::to_string(i)); },
                            .observe =
-                               [i, &answered](const ChildEnding& ending) {
+                               [i, &answered](const scenarios::ChildEnding& ending) {
                                  answered[i] = ending.answered && ending.answer.text() == std::to_string(i);
                                }});
   all = laboratory.run("worlds", std::move(experiments));
@@ -60,11 +60,12 @@ TEST(Laboratory, knows_how_many_worlds_the_budget_has_room_for) {
   bench.options.budget = 10_s;
   bench.laboratory.run("a slow world", {{.world =
                                              [] {
-                                               for (const Time began = wall_clock(); wall_clock() < began + 50_ms;)
+                                               for (const Time began = scenarios::wall_clock();
+                                                    scenarios::wall_clock() < began + 50_ms;)
                                                  continue;
                                                return Bytes();
                                              },
-                                         .observe = [](const ChildEnding&) {}}});
+                                         .observe = [](const scenarios::ChildEnding&) {}}});
   const uint64_t room = bench.laboratory.room(1, 1);
   EXPECT_GT(room, 0u);
   EXPECT_LE(room, 200u) << "each takes 50 ms or more";
@@ -73,4 +74,4 @@ TEST(Laboratory, knows_how_many_worlds_the_budget_has_room_for) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

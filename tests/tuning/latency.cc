@@ -8,7 +8,7 @@
 #include "tuning/figures.h"
 #include "tuning/probe.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr const char* kWindowedJob = R"(version: 1
@@ -27,15 +27,17 @@ struct Quantiles {
 };
 
 Quantiles steady_latency(const std::string& interval) {
-  const ReadResult read = read_scenario_text("small.yaml", kWindowedJob, {"engine.checkpoint.interval=" + interval});
+  const scenarios::ReadResult read =
+      systems::read_scenario_text("small.yaml", kWindowedJob, {"engine.checkpoint.interval=" + interval});
   const LatencyCounts counts = observe_steady(*read.scenario, 1, 0).latency;
   return {quantile(counts, 0.5), quantile(counts, 0.99)};
 }
 
 /// 9.7 s and 10 s meet at another phase each time: what comes is what there is.
 TEST(TuneLatencyPhases, do_not_depend_on_how_checkpoints_and_windows_meet) {
-  const ReadResult read = read_scenario_text("small.yaml", kWindowedJob, {"engine.checkpoint.interval=9700ms"});
-  const Scenario world = endless(*read.scenario, 1);
+  const scenarios::ReadResult read =
+      systems::read_scenario_text("small.yaml", kWindowedJob, {"engine.checkpoint.interval=9700ms"});
+  const scenarios::Scenario world = endless(*read.scenario, 1);
   Trial trial(world, 1);
   trial.run([] { return false; }, Time{} + 700_s);
   const LatencyCounts raw = latencies(trial, Time{} + 30_s, trial.now());
@@ -50,11 +52,11 @@ TEST(TuneLatencyPhases, do_not_depend_on_how_checkpoints_and_windows_meet) {
 TEST(TuneLatencyPhases, of_a_window_of_an_hour_are_known_after_its_first_end) {
   std::string job = kWindowedJob;
   job.replace(job.find("window: 10s"), 11, "window: 1h");
-  const ReadResult read = read_scenario_text("small.yaml", job, {"workload.rate=1/s"});
-  ASSERT_TRUE(read.scenario) << render(read.problems);
+  const scenarios::ReadResult read = systems::read_scenario_text("small.yaml", job, {"workload.rate=1/s"});
+  ASSERT_TRUE(read.scenario) << scenarios::render(read.problems);
   const LatencyCounts counts = observe_steady(*read.scenario, 1, 0).latency;
   EXPECT_FALSE(counts.cells.empty());
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -8,7 +8,7 @@
 #include "tests/tuning/paper_job.h"
 #include "tuning/recommendation.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr const char* kIntervalKey = "engine.checkpoint.interval";
@@ -101,7 +101,7 @@ TEST(TunePaste, scenario_settings_are_nested_yaml) {
 TEST(TuneQuicker, keeps_the_heartbeat_timeout_above_the_pauses) {
   const auto suggested = [](const std::string& p99) {
     const TunePlan plan = paper_plan(kIntervalKey, {{"3s", 3}}, {}, {"failures.mtbf=7d", "failures.pauses.p99=" + p99});
-    engine::EngineConfig engine = engine_of(plan.base);
+    engine::EngineConfig engine = pipeline::engine_of(plan.base);
     engine.heartbeat = {10_s, 50_s};
     quicker_settings(plan, engine);
     return engine.heartbeat.timeout;
@@ -113,7 +113,7 @@ TEST(TuneQuicker, keeps_the_heartbeat_timeout_above_the_pauses) {
 
 TEST(TuneQuicker, shortens_what_is_long_and_what_the_tuning_did_not_try) {
   const TunePlan plan = paper_plan(kIntervalKey, {{"3s", 3}, {"12s", 12}});
-  engine::EngineConfig engine = engine_of(plan.base);
+  engine::EngineConfig engine = pipeline::engine_of(plan.base);
   engine.heartbeat = {10_s, 50_s};
   engine.restart.initial = 1_s;
   engine.restart.max = 60_s;
@@ -134,4 +134,4 @@ TEST(TuneQuicker, shortens_what_is_long_and_what_the_tuning_did_not_try) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

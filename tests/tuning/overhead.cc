@@ -8,7 +8,7 @@
 #include "tuning/search.h"
 #include "tuning/trial.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr int64_t kStepNs = 50'000'000;
@@ -134,4 +134,4 @@ TEST(TuneLoad, rates_below_the_scenario_s_are_saturated_as_well) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -9,7 +9,7 @@
 #include "systems/built_in.h"
 #include "tuning/tune.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// More comes in than the job can take; a checkpoint stops it for half a second; its one worker comes back after three.
 inline constexpr const char* kPaperJob = R"(version: 1
@@ -46,11 +46,11 @@ inline TunePlan paper_plan(const std::string& key, const std::vector<std::pair<s
   ParameterRange range;
   range.parameter.key = key;
   range.parameter.logarithmic = true;
-  plan.base = *read_scenario_text("paper-job", kPaperJob, settings).scenario;
+  plan.base = *systems::read_scenario_text("paper-job", kPaperJob, settings).scenario;
   for (const auto& [value, position] : values) {
     std::vector<std::string> own = settings;
     own.push_back(key + "=" + value);
-    plan.scenarios.push_back(*read_scenario_text("paper-job", kPaperJob, own).scenario);
+    plan.scenarios.push_back(*systems::read_scenario_text("paper-job", kPaperJob, own).scenario);
     Candidate& candidate = plan.candidates.emplace_back();
     candidate.values = {value};
     candidate.positions = {position};
@@ -61,4 +61,4 @@ inline TunePlan paper_plan(const std::string& key, const std::vector<std::pair<s
   return plan;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

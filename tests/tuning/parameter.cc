@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 using Texts = std::vector<std::string>;
@@ -87,4 +87,4 @@ TEST(TuneParameter, few_combinations_are_all_tried_and_many_are_thinned_out_even
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -6,10 +6,10 @@
 #include "tests/tuning/paper_job.h"
 #include "tuning/measurement.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
-constexpr PauseSpec kHourlyPauses{3600_s, 500_ms, 5_s};
+constexpr scenarios::PauseSpec kHourlyPauses{3600_s, 500_ms, 5_s};
 
 double timeouts_per_pause(Duration interval, Duration timeout) {
   return pause_timeout_rate(kHourlyPauses, {interval, timeout}) * 3600;
@@ -60,4 +60,4 @@ TEST(TunePauses, that_matter_are_simulated_as_failovers_and_cost_capacity) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

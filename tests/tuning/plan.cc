@@ -7,14 +7,14 @@
 #include "tuning/tune.h"
 #include "tuning/usual_intervals.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 std::vector<Candidate> planned_candidates(const std::vector<std::string>& settings) {
   TuneOptions options;
   options.parameters = {"engine.checkpoint.interval=1min,25min"};
   options.settings = settings;
-  const PlannedTune planned = plan_tune(source_path("scenarios/catalog/checkpoint-interval.yaml"), options);
+  const PlannedTune planned = plan_tune(scenarios::source_path("scenarios/catalog/checkpoint-interval.yaml"), options);
   EXPECT_TRUE(planned.plan);
   return planned.plan ? planned.plan->candidates : std::vector<Candidate>(2);
 }
@@ -37,8 +37,9 @@ TEST(TunePlan, an_interval_cannot_be_longer_than_the_transactions_that_the_scena
 
 std::string usual(const std::string& scenario, const std::vector<std::string>& settings,
                   const Measured& measured = {}) {
-  const ReadResult read = read_scenario(source_path("scenarios/catalog/" + scenario + ".yaml"), settings);
-  EXPECT_TRUE(read.scenario) << render(read.problems);
+  const scenarios::ReadResult read =
+      systems::read_scenario(scenarios::source_path("scenarios/catalog/" + scenario + ".yaml"), settings);
+  EXPECT_TRUE(read.scenario) << scenarios::render(read.problems);
   return read.scenario ? usual_intervals(*read.scenario, measured) : "";
 }
 
@@ -58,4 +59,4 @@ TEST(TunePlan, intervals_are_laid_around_the_optimum_of_the_job) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

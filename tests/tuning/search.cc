@@ -9,7 +9,7 @@
 #include "tests/tuning/paper_job.h"
 #include "tuning/recommendation.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr const char* kInterval = "engine.checkpoint.interval";
@@ -80,7 +80,7 @@ TEST(TuneSearch, a_winner_that_breaks_its_limit_when_it_is_measured_again_gives_
 
 TEST(TuneSearch, what_is_undecided_when_the_budget_ends_is_said_with_what_would_decide_it) {
   TunePlan plan = paper_plan(kInterval, {{"3s", 3}, {"12s", 12}}, {"recovery_time.p90 < 10min"});
-  engine_of(plan.base).checkpoint.interval = 3_s;
+  pipeline::engine_of(plan.base).checkpoint.interval = 3_s;
   TuneOptions options = options_with(70);  // 22 for worlds without failures, 16 for 8 failures of both, …
   options.limits = {"recovery_time.p90 < 10min"};
   NoObserver observer;
@@ -183,4 +183,4 @@ TEST(TuneLoad, what_is_foretold_of_a_higher_load_is_what_is_simulated_at_it) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

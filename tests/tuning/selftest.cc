@@ -9,7 +9,7 @@
 #include "tuning/search.h"
 #include "tuning/trial.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 class TuneSelfTest : public testing::Test {
@@ -77,7 +77,7 @@ TEST_F(TuneSelfTest, long_runs_with_failures_by_chance_lose_as_much_as_the_cycle
   double time = 0;
   double failures = 0;
   for (uint64_t seed = 1; seed <= 4; ++seed) {
-    Scenario world = endless(*contender.scenario, 1);
+    scenarios::Scenario world = endless(*contender.scenario, 1);
     Random random = Random(seed).child("poisson");
     const Time end = Time{} + 3000_s;
     Time at = Time{} + 20_s;
@@ -109,4 +109,4 @@ TEST_F(TuneSelfTest, long_runs_with_failures_by_chance_lose_as_much_as_the_cycle
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <set>
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 struct FormulaJob {
@@ -118,4 +118,4 @@ TEST(SetupSearch, keeps_the_best_so_far_when_the_judge_stops) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

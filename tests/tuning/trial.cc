@@ -9,11 +9,11 @@
 #include "systems/built_in.h"
 #include "tuning/probe.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 TEST(Trial, checkpoints_whose_interval_divides_a_window_meet_its_state_at_each_size) {
-  const Scenario scenario = *read_scenario_text("windows", R"(version: 1
+  const scenarios::Scenario scenario = *systems::read_scenario_text("windows", R"(version: 1
 name: windows
 job:
   sources: {events: {partitions: 1}}
@@ -22,10 +22,10 @@ job:
 workload: {rate: 400/s, keys: {count: 100k}, duration: 10s}
 engine: {checkpoint: {interval: 10s}}
 )")
-                                 .scenario;
+                                            .scenario;
   std::vector<double> shares;  // of the largest state that the smallest one is, by phase
   for (const double phase : {0.05, 0.3, 0.55, 0.8}) {
-    const Scenario world = endless(scenario, 1, phase);
+    const scenarios::Scenario world = endless(scenario, 1, phase);
     Trial trial(world, 1);
     trial.run([] { return false; }, Time{} + 100_s);
     std::vector<int64_t> bytes;
@@ -39,8 +39,8 @@ engine: {checkpoint: {interval: 10s}}
   EXPECT_GT(most - least, 0.2);
 }
 
-Scenario with_checkpoints(const std::string& checkpoint) {
-  return *read_scenario_text("early", R"(version: 1
+scenarios::Scenario with_checkpoints(const std::string& checkpoint) {
+  return *systems::read_scenario_text("early", R"(version: 1
 name: early
 job:
   sources: {events: {partitions: 1}}
@@ -65,7 +65,7 @@ TEST(Trial, the_early_checkpoint_is_not_counted_as_a_short_cycle) {
 }
 
 TEST(Trial, a_failure_after_the_early_checkpoint_costs_as_much_as_after_a_usual_one) {
-  const Scenario scenario = with_checkpoints("{interval: 2min}");
+  const scenarios::Scenario scenario = with_checkpoints("{interval: 2min}");
   CycleQuestion question;
   question.failures = {{.after = 0_s, .kind = "kill", .node = "worker-1"}};
   question.phase = 0.75;
@@ -85,4 +85,4 @@ TEST(Trial, a_failure_after_the_early_checkpoint_costs_as_much_as_after_a_usual_
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

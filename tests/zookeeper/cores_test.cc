@@ -1,8 +1,8 @@
 // Transcripts of ZooKeeper's cores: the data tree, connections, session expiry, the election and the lock recipe.
-#include "engine/coordination/connections.h"
-#include "engine/coordination/election.h"
-#include "engine/coordination/lock_recipe.h"
-#include "engine/coordination/session_tracker.h"
+#include "engine/zookeeper/connections.h"
+#include "engine/zookeeper/election.h"
+#include "engine/zookeeper/lock_recipe.h"
+#include "engine/zookeeper/session_tracker.h"
 #include "tests/engine/transcript.h"
 
 namespace wavetank::zookeeper {

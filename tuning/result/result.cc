@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 namespace {
 
@@ -87,4 +87,4 @@ const Metric* find_metric(const Candidate& candidate, const std::string& name) {
   return found == candidate.metrics.end() ? nullptr : &*found;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

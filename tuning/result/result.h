@@ -11,7 +11,7 @@
 
 #include "wavetank/time.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// What a figure counts. Shares are of 1: 0.021 is 2.1 %.
 enum class Unit : uint8_t { kShare, kSeconds, kBytes, kCount, kPerYear, kSecondsPerHour, kMinutesPerYear, kNumber };
@@ -196,4 +196,4 @@ BOOST_DESCRIBE_STRUCT(Tuning, (),
                        failure_model, candidates, recommendation, closed_forms, sensitivity, sensitivity_method,
                        calibration, notes, runs, wall_time, interrupted, budget_spent, pause_model))
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

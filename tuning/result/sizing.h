@@ -7,7 +7,7 @@
 
 #include "tuning/result/result.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// One limit, and a setup's figure for it.
 struct SizedLimit {
@@ -113,4 +113,4 @@ BOOST_DESCRIBE_STRUCT(Sizing, (),
                        recovery_limit, setups, recommended, closest, words, bottleneck, load, engine_lines, flink_lines,
                        flink_version, notes, setups_tried, runs, wall_time, search_complete, interrupted))
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

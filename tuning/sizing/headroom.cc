@@ -11,7 +11,7 @@
 #include "tuning/sizing/sizing_text.h"
 #include "tuning/trial.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr double kHigherLoads[] = {1.5, 2, 4, 16, 64, 256, 1024};
@@ -23,22 +23,22 @@ constexpr double kBottleneckGain = 0.1;
 
 Bandwidth doubled(Bandwidth bandwidth) { return {2 * bandwidth.bits_per_second}; }
 
-bool faster_cores(Scenario& scenario) {
-  for (std::string& speed : machines_of(scenario).workers.speed)
+bool faster_cores(scenarios::Scenario& scenario) {
+  for (std::string& speed : pipeline::machines_of(scenario).workers.speed)
     speed = fmt::format("{:g}", 2 * std::strtod(speed.c_str(), nullptr));
   return true;
 }
 
 /// Gives the store's disks a speed of their own.
-StoreDiskSpec& separate_store_disk(Scenario& scenario) {
-  StoreDiskSpec& store = machines_of(scenario).store_disk;
+pipeline::StoreDiskSpec& separate_store_disk(scenarios::Scenario& scenario) {
+  pipeline::StoreDiskSpec& store = pipeline::machines_of(scenario).store_disk;
   store = {store.read.value_or(scenario.cluster.disk.bandwidth), store.write.value_or(scenario.cluster.disk.bandwidth)};
   return store;
 }
 
-bool faster_disks(Scenario& scenario) {
+bool faster_disks(scenarios::Scenario& scenario) {
   separate_store_disk(scenario);
-  DiskSpec& disk = scenario.cluster.disk;
+  scenarios::DiskSpec& disk = scenario.cluster.disk;
   disk.bandwidth = doubled(disk.bandwidth);
   const Duration median = disk.latency.quantile(UINT64_MAX / 2) / 2;
   const Duration high = disk.latency.quantile(UINT64_MAX / 100 * 99) / 2;
@@ -46,30 +46,30 @@ bool faster_disks(Scenario& scenario) {
   return true;
 }
 
-bool faster_links(Scenario& scenario) {
+bool faster_links(scenarios::Scenario& scenario) {
   scenario.cluster.network.bandwidth = doubled(scenario.cluster.network.bandwidth);
   return true;
 }
 
-bool faster_store(Scenario& scenario) {
-  StoreDiskSpec& store = separate_store_disk(scenario);
+bool faster_store(scenarios::Scenario& scenario) {
+  pipeline::StoreDiskSpec& store = separate_store_disk(scenario);
   store = {doubled(*store.read), doubled(*store.write)};
-  engine_of(scenario).store.requests_per_second *= 2;
+  pipeline::engine_of(scenario).store.requests_per_second *= 2;
   return true;
 }
 
 /// False if the keys are spread evenly already.
-bool even_keys(Scenario& scenario) {
-  const uint64_t tasks = engine::make_plan(job_of(scenario)).slots;
+bool even_keys(scenarios::Scenario& scenario) {
+  const uint64_t tasks = engine::make_plan(pipeline::job_of(scenario)).slots;
   bool changed = false;
-  change_workloads(scenario, [&](WorkloadSpec& workload) {
-    const KeysSpec before = workload.keys;
+  change_workloads(scenario, [&](pipeline::WorkloadSpec& workload) {
+    const pipeline::KeysSpec before = workload.keys;
     workload.keys.skew = "uniform";
     if (tasks > 1 && before.count < 4 * tasks) workload.keys.count = 32 * tasks;
     if (tasks > 1 && before.active < 4 * tasks) workload.keys.active = 0;
     changed |= workload.keys != before;
     // More keys must not make the state larger.
-    uint32_t& weight = engine_of(scenario).weight.state;
+    uint32_t& weight = pipeline::engine_of(scenario).weight.state;
     weight = static_cast<uint32_t>(std::max<uint64_t>(weight * before.count / workload.keys.count, 1));
   });
   return changed;
@@ -79,7 +79,7 @@ struct Resource {
   const char* name;
   const char* noun;
   const char* change;
-  bool (*relieve)(Scenario&);
+  bool (*relieve)(scenarios::Scenario&);
 };
 
 constexpr Resource kResources[] = {
@@ -127,7 +127,7 @@ std::pair<double, std::string> improvement(const SetupSample& unchanged, const S
 
 /// Without effects if the budget ends.
 Bottleneck bottleneck_at(SetupBench& bench, const SetupSample& sample, double load) {
-  SetupSample& unchanged = bench.variant_of(sample, [&](Scenario& scenario) {
+  SetupSample& unchanged = bench.variant_of(sample, [&](scenarios::Scenario& scenario) {
     scale_load(scenario, load);
     // With overlapping failures, any small change can have a large effect.
     scenario.failures.mtbf = 0_s;
@@ -140,7 +140,7 @@ Bottleneck bottleneck_at(SetupBench& bench, const SetupSample& sample, double lo
   for (const Resource& resource : kResources) {
     bool applies = false;
     SetupSample& relieved =
-        bench.variant_of(unchanged, [&](Scenario& scenario) { applies = resource.relieve(scenario); });
+        bench.variant_of(unchanged, [&](scenarios::Scenario& scenario) { applies = resource.relieve(scenario); });
     if (!applies) continue;
     if (!bench.measure(relieved, unchanged.failures.size())) return {};
     ResourceEffect effect = effect_of(relieved);
@@ -174,8 +174,8 @@ std::string load_sentence(const LoadLimit& limit, double rate, const std::string
 
 }  // namespace
 
-double input_rate(const Scenario& scenario) {
-  return sustained_rate(scenario) * std::max<double>(engine_of(scenario).weight.record, 1);
+double input_rate(const scenarios::Scenario& scenario) {
+  return sustained_rate(scenario) * std::max<double>(pipeline::engine_of(scenario).weight.record, 1);
 }
 
 LoadLimit find_load_limit(SetupBench& bench, const SetupSample& sample, std::span<const Limit> limits, bool met) {
@@ -184,7 +184,7 @@ LoadLimit find_load_limit(SetupBench& bench, const SetupSample& sample, std::spa
   (met ? limit.met_at : limit.missed_at) = rate;
   std::string missed = shortfall_of(sample, limits);
   const auto try_load = [&](double load) {
-    SetupSample& loaded = bench.variant_of(sample, [&](Scenario& scenario) { scale_load(scenario, load); });
+    SetupSample& loaded = bench.variant_of(sample, [&](scenarios::Scenario& scenario) { scale_load(scenario, load); });
     if (!bench.screen(loaded)) return false;
     const bool meets = loaded.score(limits).met();
     (meets ? limit.met_at : limit.missed_at) = std::round(load * rate * 1000) / 1000;
@@ -217,4 +217,4 @@ Bottleneck find_bottleneck(SetupBench& bench, const SetupSample& sample, const L
   return higher;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -6,10 +6,10 @@
 #include "tuning/result/sizing.h"
 #include "tuning/sizing/setup_bench.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// The input rate of a scenario in real records per second.
-double input_rate(const Scenario& scenario);
+double input_rate(const scenarios::Scenario& scenario);
 
 /// Scales the input rate, down if `met` is false, and bisects until the two rates are within 10 %. If the budget ends
 /// they are further apart, or missing.
@@ -19,4 +19,4 @@ LoadLimit find_load_limit(SetupBench& bench, const SetupSample& sample, std::spa
 /// input rate, does the same at the rate at which the limits are first missed. Empty if the budget ends.
 Bottleneck find_bottleneck(SetupBench& bench, const SetupSample& sample, const LoadLimit& load);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

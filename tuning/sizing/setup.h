@@ -7,7 +7,7 @@
 
 #include "wavetank/time.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// All three give the same guarantee.
 enum class CheckpointMode : uint8_t { kAligned, kUnaligned, kConcurrent };
@@ -65,4 +65,4 @@ struct SetupScore {
   bool met() const { return tier == kMet; }
 };
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

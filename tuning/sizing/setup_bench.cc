@@ -13,7 +13,7 @@
 #include "tuning/safety.h"
 #include "tuning/sizing/setup_settings.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr size_t kConfirmationRuns = 32;
@@ -26,9 +26,10 @@ constexpr size_t kOwnFaultRuns = 4;
 
 /// The experiment that stores what `simulate` returns in `into`; if the child dies, how it died.
 template <class T>
-Experiment setup_experiment(const Scenario& scenario, std::string question, std::function<T()> simulate, T& into) {
+Experiment setup_experiment(const scenarios::Scenario& scenario, std::string question, std::function<T()> simulate,
+                            T& into) {
   return {&scenario, std::move(question), [simulate = std::move(simulate)] { return encode(simulate()); },
-          [&into](const ChildEnding& ending) {
+          [&into](const scenarios::ChildEnding& ending) {
             Result<T> seen = decode<T>(ending.answer);
             if (ending.answered && seen)
               into = std::move(*seen);
@@ -57,15 +58,15 @@ bool is_one_worker_failure(const std::vector<faults::Fault>& plan) {
 }
 
 /// Keeps only what judges the engine. The user's limits replace those of `expect`, and the setup replaces `rescale`.
-void keep_only_guarantee(const Scenario& base, Scenario& scenario) {
-  expected_output(scenario).guarantee = expected_output(base).guarantee;
+void keep_only_guarantee(const scenarios::Scenario& base, scenarios::Scenario& scenario) {
+  pipeline::expected_output(scenario).guarantee = pipeline::expected_output(base).guarantee;
   scenario.expect.converge_within = std::max(base.expect.converge_within, 10_min);
 }
 
 }  // namespace
 
-FailureSpec sized_failures(const Scenario& scenario) {
-  FailureSpec failures = scenario.failures;
+scenarios::FailureSpec sized_failures(const scenarios::Scenario& scenario) {
+  scenarios::FailureSpec failures = scenario.failures;
   if (failures.mtbf > 0_s || !is_one_worker_failure(scenario.faults.faults)) return failures;
   const faults::Fault& fault = scenario.faults.faults.front();
   failures.kinds = {};
@@ -74,7 +75,7 @@ FailureSpec sized_failures(const Scenario& scenario) {
   return failures;
 }
 
-bool uses_own_faults(const Scenario& scenario) {
+bool uses_own_faults(const scenarios::Scenario& scenario) {
   const std::vector<faults::Fault>& plan = scenario.faults.faults;
   return scenario.failures.mtbf == 0_s && !plan.empty() && !is_one_worker_failure(plan);
 }
@@ -84,11 +85,11 @@ SetupSample SetupBench::read(std::vector<std::string> settings, bool own_faults)
     std::vector<std::string> all = options_.settings;
     all.emplace_back("expect={}");
     if (!own_faults) all.emplace_back("faults=[]");
-    if (!pipeline_of(plan_.base).rescale.empty()) all.emplace_back("rescale=[]");
+    if (!pipeline::pipeline_of(plan_.base).rescale.empty()) all.emplace_back("rescale=[]");
     all.insert(all.end(), chosen.begin(), chosen.end());
-    return read_scenario(plan_.base.path, all);
+    return systems::read_scenario(plan_.base.path, all);
   };
-  ReadResult result = read_with(settings);
+  scenarios::ReadResult result = read_with(settings);
   // Keyed state must stay in one copy.
   if (!result.scenario && !settings.empty() && settings.front().starts_with("copies.count=")) {
     settings.insert(settings.begin() + 1, "copies.balance=by_key");
@@ -102,9 +103,9 @@ SetupSample SetupBench::read(std::vector<std::string> settings, bool own_faults)
   }
   keep_only_guarantee(plan_.base, *result.scenario);
   result.scenario->failures = sized_failures(plan_.base);
-  engine::EngineConfig& engine = engine_of(*result.scenario);
-  if (const Duration needed = whole_minutes(longest_transaction(engine));
-      engine.transaction_timeout < longest_transaction(engine) && !plan_.transactions_bounded) {
+  engine::EngineConfig& engine = pipeline::engine_of(*result.scenario);
+  if (const Duration needed = whole_minutes(barrier::longest_transaction(engine));
+      engine.transaction_timeout < barrier::longest_transaction(engine) && !plan_.transactions_bounded) {
     engine.transaction_timeout = needed;
     sample.settings.push_back("engine.transaction_timeout=" + format_option(needed));
   }
@@ -118,7 +119,8 @@ SetupSample& SetupBench::sample_for(const std::vector<std::string>& settings) {
   return samples_.emplace(settings, read(settings, uses_own_faults(plan_.base))).first->second;
 }
 
-SetupSample& SetupBench::variant_of(const SetupSample& sample, const std::function<void(Scenario&)>& change) {
+SetupSample& SetupBench::variant_of(const SetupSample& sample,
+                                    const std::function<void(scenarios::Scenario&)>& change) {
   SetupSample& variant = variants_.emplace_back();
   variant.settings = sample.settings;
   change(variant.scenario.emplace(*sample.scenario));
@@ -130,8 +132,8 @@ Design SetupBench::fresh_design() {
 }
 
 CycleQuestion SetupBench::question_for(const SetupSample& sample, const Design& design, size_t number) const {
-  const Scenario& scenario = *sample.scenario;
-  const engine::EngineConfig& engine = engine_of(scenario);
+  const scenarios::Scenario& scenario = *sample.scenario;
+  const engine::EngineConfig& engine = pipeline::engine_of(scenario);
   CycleQuestion question;
   Duration usual_checkpoint;
   for (const FaultFreeObservation& seen : sample.fault_free) {
@@ -150,8 +152,8 @@ CycleQuestion SetupBench::question_for(const SetupSample& sample, const Design& 
     if (limit.larger().constant() && limit.smaller().unit() == Unit::kSeconds)
       question.patience = std::max(question.patience, from_seconds(2 * std::min(*limit.larger().constant(), 7200.0)));
   if (!scenario.faults.faults.empty()) return question;
-  const FailureModel model(scenario);
-  const FailurePoint point = design.failure(number);
+  const scenarios::FailureModel model(scenario);
+  const scenarios::FailurePoint point = design.failure(number);
   question.window_phase = point.window;
   question.phase = model.never() ? point.phase : model.phase(point.phase, static_cast<double>(question.cycle.ns) / 1e9);
   question.victim = point.victim;
@@ -164,7 +166,7 @@ bool SetupBench::add_fault_free(SetupSample& sample, const Design& design, size_
   const size_t had = sample.fault_free.size();
   if (had >= count) return true;
   sample.fault_free.resize(count);
-  const Scenario& scenario = *sample.scenario;
+  const scenarios::Scenario& scenario = *sample.scenario;
   std::vector<Experiment> experiments;
   for (size_t number = had; number < count; ++number) {
     const uint64_t seed = design.steady_seed(number);
@@ -182,7 +184,7 @@ bool SetupBench::add_fault_free(SetupSample& sample, const Design& design, size_
 bool SetupBench::add_failures(SetupSample& sample, const Design& design, size_t count, Duration expected) {
   const size_t had = sample.failures.size();
   if (had >= count) return true;
-  const Scenario& scenario = *sample.scenario;
+  const scenarios::Scenario& scenario = *sample.scenario;
   // A probe follows one job through failures of the model.
   if (expected == 0_s && (!scenario.faults.faults.empty() || setup_of(scenario).size.copies > 1))
     expected = expected_recovery(sample);
@@ -209,7 +211,7 @@ bool SetupBench::add_failures(SetupSample& sample, const Design& design, size_t 
     sample.failures.resize(had);
     return false;
   }
-  const engine::EngineConfig& engine = engine_of(scenario);
+  const engine::EngineConfig& engine = pipeline::engine_of(scenario);
   const Duration downtime{std::ranges::max(sample.failures, {}, &CycleObservation::outage_ns).outage_ns};
   if (plan_.transactions_bounded) sample.trouble = data_loss_risk(engine, downtime);
   return true;
@@ -254,8 +256,9 @@ size_t SetupBench::failures_needed(const SetupSample& sample) const {
     const uint32_t percent = metric_kinds()[bound->metric].percent;
     const auto over = static_cast<uint64_t>(std::ranges::count_if(sample.failures, exceeds));
     if (over > 1 && 100 * over > (100 - percent) * sample.failures.size()) return 0;
-    needed = std::max(needed, sample_needed(percent, over));
-    if (needed > kMostConfirmationGrowth * std::max<uint64_t>(sample_needed(percent, 0), kConfirmationRuns)) return 0;
+    needed = std::max(needed, scenarios::sample_needed(percent, over));
+    if (needed > kMostConfirmationGrowth * std::max<uint64_t>(scenarios::sample_needed(percent, 0), kConfirmationRuns))
+      return 0;
   }
   return needed;
 }
@@ -280,7 +283,7 @@ bool SetupBench::confirm_fault_free(SetupSample& fresh, const Design& design) {
 bool SetupBench::confirm(SetupSample& sample) {
   const Design design = fresh_design();
   const Duration expected = expected_recovery(sample);
-  SetupSample& fresh = variant_of(sample, [](Scenario&) {});
+  SetupSample& fresh = variant_of(sample, [](scenarios::Scenario&) {});
   if (!confirm_fault_free(fresh, design)) return false;
   size_t needed = fresh.score(plan_.limits).met() ? kConfirmationRuns : 0;
   while (fresh.failures.size() < needed && fresh.obstacle().empty()) {
@@ -304,4 +307,4 @@ SetupSample SetupBench::with_own_faults(const SetupSample& sample) {
   return own;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

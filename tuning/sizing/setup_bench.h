@@ -10,13 +10,13 @@
 #include "tuning/laboratory.h"
 #include "tuning/sizing/setup_sample.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// The scenario's `failures`. Without a failure rate, a single fault that takes a worker down sets their kind and
 /// length, so that it hits a busy worker at every phase of a checkpoint cycle.
-FailureSpec sized_failures(const Scenario& scenario);
+scenarios::FailureSpec sized_failures(const scenarios::Scenario& scenario);
 /// Whether runs inject the scenario's `faults`, because it has other ones and states no failure rate.
-bool uses_own_faults(const Scenario& scenario);
+bool uses_own_faults(const scenarios::Scenario& scenario);
 
 /// All setups are screened with the same seeds and failures. A function that simulates returns false if the budget or
 /// an interruption left runs undone; the sample then has none of that batch. Samples live as long as the bench.
@@ -32,7 +32,7 @@ class SetupBench {
   /// The sample of the plan's scenario with these settings; the same one for the same settings.
   SetupSample& sample_for(const std::vector<std::string>& settings);
   /// A new sample, without runs, of a valid sample's scenario after `change`.
-  SetupSample& variant_of(const SetupSample& sample, const std::function<void(Scenario&)>& change);
+  SetupSample& variant_of(const SetupSample& sample, const std::function<void(scenarios::Scenario&)>& change);
 
   /// Simulates in growing batches until the sample clearly misses a limit or has all screening runs.
   bool screen(SetupSample& sample);
@@ -65,4 +65,4 @@ class SetupBench {
   std::list<SetupSample> variants_;
 };
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -10,7 +10,7 @@
 #include "tuning/sizing/setup_settings.h"
 #include "tuning/trial.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr Duration kJobStart = 5_s;
@@ -20,13 +20,13 @@ constexpr Duration kLongestFill = 10_min;
 /// A lag that grows by less, as a share of the input, may be noise.
 constexpr double kNotableGrowth = 0.02;
 
-void set_input_length(Scenario& scenario, Duration length) {
-  change_workloads(scenario, [&](WorkloadSpec& workload) { workload.duration = length; });
+void set_input_length(scenarios::Scenario& scenario, Duration length) {
+  change_workloads(scenario, [&](pipeline::WorkloadSpec& workload) { workload.duration = length; });
 }
 
 /// Why the run did not pass; "" if it did.
-std::string run_trouble(const RunResult& run) {
-  if (run.outcome == Outcome::kHeld) return {};
+std::string run_trouble(const scenarios::RunResult& run) {
+  if (run.outcome == scenarios::Outcome::kHeld) return {};
   for (const faults::Finding& finding : run.findings)
     if (finding.verdict == faults::Verdict::kViolated)
       return fmt::format("a run violates {}: {}", finding.invariant, finding.summary);
@@ -34,11 +34,11 @@ std::string run_trouble(const RunResult& run) {
 }
 
 /// Compares the smallest lag in the two halves of [from, until), which the phase of checkpoints does not affect.
-void observe_lag(const RunResult& run, Time from, Time until, double rate, FaultFreeObservation& seen) {
+void observe_lag(const scenarios::RunResult& run, Time from, Time until, double rate, FaultFreeObservation& seen) {
   const Duration half = (until - from) / 2;
   int64_t least[2] = {INT64_MAX, INT64_MAX};
   int64_t count = 0;
-  for (const ProgressSample& sample : run.progress) {
+  for (const scenarios::ProgressSample& sample : run.progress) {
     if (sample.at < from || sample.at >= until) continue;
     const int64_t lag = static_cast<int64_t>(sample.offered) - static_cast<int64_t>(sample.read);
     int64_t& of_half = least[sample.at < from + half ? 0 : 1];
@@ -57,10 +57,11 @@ void observe_lag(const RunResult& run, Time from, Time until, double rate, Fault
 }
 
 /// False if fewer than two checkpoints completed in [from, until).
-bool observe_checkpoints(const RunResult& run, Time from, Time until, FaultFreeObservation& seen) {
+bool observe_checkpoints(const scenarios::RunResult& run, Time from, Time until, FaultFreeObservation& seen) {
   std::vector<int64_t> durations;
-  for (const CheckpointRow& row : run.chronicle.checkpoints) {
-    if (row.status != CheckpointStatus::kCompleted || row.triggered < from || row.triggered >= until) continue;
+  for (const scenarios::CheckpointRow& row : run.chronicle.checkpoints) {
+    if (row.status != scenarios::CheckpointStatus::kCompleted || row.triggered < from || row.triggered >= until)
+      continue;
     durations.push_back(row.duration.ns);
     seen.snapshot_max_ns = std::max(seen.snapshot_max_ns, (row.sync.value_or(0_s) + row.async.value_or(0_s)).ns);
   }
@@ -72,7 +73,7 @@ bool observe_checkpoints(const RunResult& run, Time from, Time until, FaultFreeO
 }
 
 /// The recovery from the first failure; of a scenario's own faults, the longest one.
-CycleObservation recovery_in(const RunResult& run, bool longest) {
+CycleObservation recovery_in(const scenarios::RunResult& run, bool longest) {
   CycleObservation seen;
   seen.trouble = run_trouble(run);
   if (run.consumer) {
@@ -97,16 +98,16 @@ CycleObservation recovery_in(const RunResult& run, bool longest) {
 }
 
 /// The failure of a spare worker is no recovery, so such a run is repeated with a few other seeds.
-RunResult run_on_busy_workers(const Scenario& scenario, uint64_t seed) {
-  RunResult result = run(scenario, seed, {});
+scenarios::RunResult run_on_busy_workers(const scenarios::Scenario& scenario, uint64_t seed) {
+  scenarios::RunResult result = scenarios::run(scenario, seed, {});
   for (uint64_t retry = 1; retry < 6 && !result.ledger.empty() && result.ledger.front().idle; ++retry)
-    result = run(scenario, seed + retry, {});
+    result = scenarios::run(scenario, seed + retry, {});
   return result;
 }
 
 /// The question's failures within `horizon` of the first one.
 std::vector<faults::Fault> failures_within(CycleQuestion question, Duration horizon, uint32_t copies) {
-  std::erase_if(question.failures, [&](const PlannedFailure& failure) { return failure.after > horizon; });
+  std::erase_if(question.failures, [&](const scenarios::PlannedFailure& failure) { return failure.after > horizon; });
   std::vector<faults::Fault> plan = faults_of(question);
   // Every copy triggers checkpoints of its own, and owner-of() selects from the first.
   if (copies > 1) plan.front().trigger.by = "copy-1";
@@ -115,14 +116,14 @@ std::vector<faults::Fault> failures_within(CycleQuestion question, Duration hori
 
 }  // namespace
 
-void change_workloads(Scenario& scenario, const std::function<void(WorkloadSpec&)>& change) {
-  change(workload_of(scenario));
-  for (SourceWorkload& own : pipeline_of(scenario).source_workloads) change(own.workload);
+void change_workloads(scenarios::Scenario& scenario, const std::function<void(pipeline::WorkloadSpec&)>& change) {
+  change(pipeline::workload_of(scenario));
+  for (pipeline::SourceWorkload& own : pipeline::pipeline_of(scenario).source_workloads) change(own.workload);
 }
 
-Duration fill_time(const Scenario& scenario) {
-  uint64_t keys = workload_of(scenario).keys.count;
-  for (const SourceWorkload& own : pipeline_of(scenario).source_workloads)
+Duration fill_time(const scenarios::Scenario& scenario) {
+  uint64_t keys = pipeline::workload_of(scenario).keys.count;
+  for (const pipeline::SourceWorkload& own : pipeline::pipeline_of(scenario).source_workloads)
     keys = std::max(keys, own.workload.keys.count);
   // After 3n records, 95 % of n uniform keys have occurred.
   const double seconds = std::min(3 * static_cast<double>(keys) / sustained_rate(scenario), 1e6);
@@ -132,29 +133,29 @@ Duration fill_time(const Scenario& scenario) {
   return kJobStart + (has_long_window(scenario) ? std::min(all_keys, window) : window);
 }
 
-void scale_load(Scenario& scenario, double factor) {
-  change_workloads(scenario, [&](WorkloadSpec& workload) {
+void scale_load(scenarios::Scenario& scenario, double factor) {
+  change_workloads(scenario, [&](pipeline::WorkloadSpec& workload) {
     const auto per_hour = static_cast<uint64_t>(std::llround(static_cast<double>(workload.rate.per_hour) * factor));
     workload.rate.per_hour = std::max<uint64_t>(per_hour, 1);
   });
-  engine_of(scenario).weight.record *= static_cast<uint32_t>(std::max(std::ceil(factor / 4), 1.0));
+  pipeline::engine_of(scenario).weight.record *= static_cast<uint32_t>(std::max(std::ceil(factor / 4), 1.0));
 }
 
-FaultFreeObservation run_fault_free(const Scenario& scenario, uint64_t seed, double phase, int64_t stretch) {
-  const engine::CheckpointConfig& config = engine_of(scenario).checkpoint;
+FaultFreeObservation run_fault_free(const scenarios::Scenario& scenario, uint64_t seed, double phase, int64_t stretch) {
+  const engine::CheckpointConfig& config = pipeline::engine_of(scenario).checkpoint;
   const Duration cycle = std::max(config.interval, config.min_pause);
   const Duration fill = fill_time(scenario);
   const Duration window = longest_window(scenario);
   const Duration first_end = fill + Duration{std::llround(phase * static_cast<double>(cycle.ns))};
   const double age =
       window == 0_s ? 0 : 1 - static_cast<double>(first_end.ns % window.ns) / static_cast<double>(window.ns);
-  Scenario calm = endless(scenario, 1, age);
+  scenarios::Scenario calm = endless(scenario, 1, age);
   // The phase is chosen here, so that a few runs cover all phases evenly.
-  engine_of(calm).checkpoint.random_start = false;
+  pipeline::engine_of(calm).checkpoint.random_start = false;
   const Duration shortest = std::max(kShortestObservation, 3 * cycle) * stretch;
   for (Duration length = shortest;; length = length * 3) {
     set_input_length(calm, fill + length);
-    const RunResult result = run(calm, seed, {});
+    const scenarios::RunResult result = scenarios::run(calm, seed, {});
     FaultFreeObservation seen;
     observe_lag(result, Time{} + fill, Time{} + fill + length, sustained_rate(calm), seen);
     const bool enough = observe_checkpoints(result, Time{} + fill, Time{} + fill + length, seen);
@@ -170,22 +171,22 @@ FaultFreeObservation run_fault_free(const Scenario& scenario, uint64_t seed, dou
   }
 }
 
-CycleObservation run_with_failure(const Scenario& scenario, uint64_t seed, const CycleQuestion& question,
+CycleObservation run_with_failure(const scenarios::Scenario& scenario, uint64_t seed, const CycleQuestion& question,
                                   Duration expected) {
   const bool own_faults = question.failures.empty();
-  Scenario failing = own_faults ? scenario : endless(scenario, 1, question.window_phase);
+  scenarios::Scenario failing = own_faults ? scenario : endless(scenario, 1, question.window_phase);
   for (Duration horizon = std::min(expected, question.patience);; horizon = std::min(horizon * 2, question.patience)) {
     Duration length;
     if (own_faults) {
       for (const faults::Fault& fault : scenario.faults.faults) length = std::max(length, fault.trigger.at);
-      length = std::max(length + horizon, workload_of(scenario).duration);
+      length = std::max(length + horizon, pipeline::workload_of(scenario).duration);
     } else {
       failing.faults.faults = failures_within(question, horizon, setup_of(scenario).size.copies);
       const faults::Trigger& first = failing.faults.faults.front().trigger;
       length = kJobStart + question.cycle * static_cast<int64_t>(first.nth) + first.at + horizon;
     }
     set_input_length(failing, length);
-    const RunResult result = run_on_busy_workers(failing, seed);
+    const scenarios::RunResult result = run_on_busy_workers(failing, seed);
     CycleObservation seen = recovery_in(result, own_faults);
     // A failure close to the end of the input may not even be detected.
     const auto in_time = [&](const faults::LedgerEntry& fault) { return fault.start <= Time{} + length - horizon / 2; };
@@ -203,4 +204,4 @@ CycleObservation run_with_failure(const Scenario& scenario, uint64_t seed, const
   }
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

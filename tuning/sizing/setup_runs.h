@@ -8,7 +8,7 @@
 #include "scenarios/scenario.h"
 #include "tuning/probe.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// A plain run without faults.
 struct FaultFreeObservation {
@@ -28,21 +28,21 @@ BOOST_DESCRIBE_STRUCT(FaultFreeObservation, (),
                        snapshot_max_ns, lag_max, lag_mean, throughput_ppm))
 
 /// Applies `change` to the scenario's workload and to those of single sources.
-void change_workloads(Scenario& scenario, const std::function<void(WorkloadSpec&)>& change);
+void change_workloads(scenarios::Scenario& scenario, const std::function<void(pipeline::WorkloadSpec&)>& change);
 
 /// The time until the job has started and its state has reached its usual size, estimated from the workload.
-Duration fill_time(const Scenario& scenario);
+Duration fill_time(const scenarios::Scenario& scenario);
 
 /// Multiplies the rate of every source. Above four times, each simulated record stands for more real ones.
-void scale_load(Scenario& scenario, double factor);
+void scale_load(scenarios::Scenario& scenario, double factor);
 
 /// The first window ends at the share `phase` of a checkpoint interval. `stretch` multiplies the length of the input.
-FaultFreeObservation run_fault_free(const Scenario& scenario, uint64_t seed, double phase, int64_t stretch);
+FaultFreeObservation run_fault_free(const scenarios::Scenario& scenario, uint64_t seed, double phase, int64_t stretch);
 
 /// What `wavetank run` does, with all checks, and with the question's failures; without any, with the scenario's own
 /// faults. The input lasts for `expected` after the failure. If the job has not recovered by then, the run is repeated
 /// with twice the input, up to the question's patience. Only the figures of one recovery and of the consumer are set.
-CycleObservation run_with_failure(const Scenario& scenario, uint64_t seed, const CycleQuestion& question,
+CycleObservation run_with_failure(const scenarios::Scenario& scenario, uint64_t seed, const CycleQuestion& question,
                                   Duration expected);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

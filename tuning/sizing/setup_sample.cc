@@ -11,7 +11,7 @@
 #include "scenarios/text/roster.h"
 #include "tuning/sizing/setup_settings.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr std::string_view kSizingMetrics[] = {"latency.p50",
@@ -114,9 +114,9 @@ Values SetupSample::values() const {
   set("output_gap.fault_free", RunFigure(fault_free, &FaultFreeObservation::output_gap_ns).at(1));
   set("checkpoint_duration.p50", RunFigure(fault_free, &FaultFreeObservation::checkpoint_p50_ns).mean());
   set("checkpoint_duration.max", RunFigure(fault_free, &FaultFreeObservation::checkpoint_max_ns).at(1));
-  const auto workers = static_cast<uint32_t>(roster_of(*scenario).nodes_of("worker").size());
+  const auto workers = static_cast<uint32_t>(scenarios::roster_of(*scenario).nodes_of("worker").size());
   set("pause_failovers_per_year",
-      yearly_pause_failovers(scenario->failures.pauses, engine_of(*scenario).heartbeat, workers));
+      yearly_pause_failovers(scenario->failures.pauses, pipeline::engine_of(*scenario).heartbeat, workers));
   add_failure_metrics(failures, values);
   return values;
 }
@@ -143,7 +143,7 @@ SetupScore SetupSample::score(std::span<const Limit> limits) const {
   const std::span<const std::string_view> names = kSizingMetrics;
   SetupScore score{SetupScore::kMet, -1};
   score.slow_checkpoints = 2e9 * measured[metric_place("checkpoint_duration.max")] >
-                           static_cast<double>(engine_of(*scenario).checkpoint.interval.ns);
+                           static_cast<double>(pipeline::engine_of(*scenario).checkpoint.interval.ns);
   double fault_free_excess = -1;
   for (const Limit& limit : limits) {
     const bool needs_failures = !uses_only(limit, names.first(kFaultFreeMetrics));
@@ -160,4 +160,4 @@ SetupScore SetupSample::score(std::span<const Limit> limits) const {
   return score;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

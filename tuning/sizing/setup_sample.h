@@ -11,12 +11,12 @@
 #include "tuning/sizing/setup.h"
 #include "tuning/sizing/setup_runs.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 struct SetupSample {
-  std::vector<std::string> settings;  ///< that turn the user's scenario into this one
-  std::optional<Scenario> scenario;   ///< none: the settings are invalid, and `trouble` says why
-  std::string trouble;                ///< a reason against the setup that no single run shows
+  std::vector<std::string> settings;            ///< that turn the user's scenario into this one
+  std::optional<scenarios::Scenario> scenario;  ///< none: the settings are invalid, and `trouble` says why
+  std::string trouble;                          ///< a reason against the setup that no single run shows
   std::vector<FaultFreeObservation> fault_free;
   std::vector<CycleObservation> failures;
   bool falls_behind = false;  ///< its latency grows in a long run
@@ -38,4 +38,4 @@ std::span<const std::string_view> sizing_metric_names();
 /// Whether the limit uses no others.
 bool is_sizing_limit(const Limit& limit);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -6,7 +6,7 @@
 #include <tuple>
 #include <utility>
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr uint32_t kMostSpares = 3;
@@ -269,4 +269,4 @@ void SetupSearch::reject(const ClusterSetup& setup) {
   if (own.tier == SetupScore::kMissed) rejected_[setup.size].push_back(setup);
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

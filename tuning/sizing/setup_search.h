@@ -8,7 +8,7 @@
 
 #include "tuning/sizing/setup.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// Whether `one` is in a better tier, or closer to the limits by more than noise.
 bool notably_better(const SetupScore& one, const SetupScore& other);
@@ -60,4 +60,4 @@ class SetupSearch {
   bool ended_ = false;
 };
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

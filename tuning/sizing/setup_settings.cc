@@ -11,7 +11,7 @@
 #include "scenarios/text/roster.h"
 #include "tuning/pauses.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 constexpr Duration kSizedIntervals[] = {250_ms, 500_ms, 1_s,   2_s,   4_s,   8_s,   15_s,
@@ -20,15 +20,15 @@ constexpr Duration kSizedTimeouts[] = {5_s, 10_s, 15_s, 20_s, 30_s, 50_s, 2_min,
 constexpr Duration kFastHeartbeat = 1_s;
 constexpr uint32_t kConcurrentCheckpoints = 3;
 
-std::vector<uint32_t> parallelisms_around(const Scenario& scenario, uint32_t current) {
-  const uint32_t slots = machines_of(scenario).workers.slots;
-  const uint32_t most = std::max(engine::key_groups(job_of(scenario)), current);
+std::vector<uint32_t> parallelisms_around(const scenarios::Scenario& scenario, uint32_t current) {
+  const uint32_t slots = pipeline::machines_of(scenario).workers.slots;
+  const uint32_t most = std::max(engine::key_groups(pipeline::job_of(scenario)), current);
   std::set<uint32_t> all{current};
   for (uint32_t few = 1; few < slots; few *= 2) all.insert(few);
   // Every number of workers up to 16, then steps of an eighth.
   for (uint32_t workers = 1; workers * slots <= most; workers += std::max(workers / 8, 1u)) all.insert(workers * slots);
   // Partitions are spread evenly only over their divisors.
-  for (const engine::TopicPlan& topic : engine::make_plan(job_of(scenario)).topics)
+  for (const engine::TopicPlan& topic : engine::make_plan(pipeline::job_of(scenario)).topics)
     for (uint32_t divisor = 1; topic.input && divisor <= std::min(topic.partitions, most); ++divisor)
       if (topic.partitions % divisor == 0) all.insert(divisor);
   return {all.begin(), all.upper_bound(most)};
@@ -84,7 +84,7 @@ void add_checkpoint_mode(const engine::EngineConfig& engine, CheckpointMode mode
 }
 
 engine::HeartbeatConfig safe_heartbeat(const TunePlan& plan, uint32_t workers, bool fast) {
-  engine::HeartbeatConfig heartbeat = engine_of(plan.base).heartbeat;
+  engine::HeartbeatConfig heartbeat = pipeline::engine_of(plan.base).heartbeat;
   std::set<Duration> timeouts{heartbeat.timeout};
   for (const Duration timeout : kSizedTimeouts)
     if (fast || timeout > heartbeat.timeout) timeouts.insert(timeout);
@@ -102,12 +102,12 @@ engine::HeartbeatConfig safe_heartbeat(const TunePlan& plan, uint32_t workers, b
 
 }  // namespace
 
-ClusterSetup setup_of(const Scenario& scenario) {
-  const engine::EngineConfig& engine = engine_of(scenario);
-  const WorkersSpec& workers = machines_of(scenario).workers;
+ClusterSetup setup_of(const scenarios::Scenario& scenario) {
+  const engine::EngineConfig& engine = pipeline::engine_of(scenario);
+  const pipeline::WorkersSpec& workers = pipeline::machines_of(scenario).workers;
   ClusterSetup setup;
-  setup.size.copies = static_cast<uint32_t>(roster_of(scenario).nodes_of("worker").size()) / workers.count;
-  setup.size.parallelism = engine::make_plan(job_of(scenario)).slots;
+  setup.size.copies = static_cast<uint32_t>(scenarios::roster_of(scenario).nodes_of("worker").size()) / workers.count;
+  setup.size.parallelism = engine::make_plan(pipeline::job_of(scenario)).slots;
   const uint32_t required = (setup.size.parallelism + workers.slots - 1) / workers.slots + engine.standby_workers;
   setup.size.spares = workers.count - std::min(workers.count, required);
   setup.interval = engine.checkpoint.interval;
@@ -117,23 +117,24 @@ ClusterSetup setup_of(const Scenario& scenario) {
   return setup;
 }
 
-SetupSpace space_around(const Scenario& scenario) {
+SetupSpace space_around(const scenarios::Scenario& scenario) {
   const ClusterSetup current = setup_of(scenario);
-  const WorkersSpec& workers = machines_of(scenario).workers;
+  const pipeline::WorkersSpec& workers = pipeline::machines_of(scenario).workers;
   return {current,
           parallelisms_around(scenario, current.size.parallelism),
           intervals_around(current.interval),
           workers.slots,
           workers.cores,
-          engine_of(scenario).standby_workers};
+          pipeline::engine_of(scenario).standby_workers};
 }
 
-double yearly_pause_failovers(const PauseSpec& pauses, const engine::HeartbeatConfig& heartbeat, uint32_t workers) {
+double yearly_pause_failovers(const scenarios::PauseSpec& pauses, const engine::HeartbeatConfig& heartbeat,
+                              uint32_t workers) {
   return pause_timeout_rate(pauses, heartbeat) * workers * 365.25 * 86'400;
 }
 
 std::vector<std::string> settings_for(const TunePlan& plan, const SetupSpace& space, const ClusterSetup& setup) {
-  const engine::EngineConfig& engine = engine_of(plan.base);
+  const engine::EngineConfig& engine = pipeline::engine_of(plan.base);
   std::vector<std::string> settings;
   const auto set_time = [&](std::string_view key, Duration value, Duration current) {
     if (value != current) settings.push_back(fmt::format("{}={}", key, format_option(value)));
@@ -141,9 +142,9 @@ std::vector<std::string> settings_for(const TunePlan& plan, const SetupSpace& sp
   const uint32_t workers = space.workers(setup.size);
   if (setup.size.copies != space.current.size.copies)
     settings.push_back(fmt::format("copies.count={}", setup.size.copies));
-  if (workers != machines_of(plan.base).workers.count)
+  if (workers != pipeline::machines_of(plan.base).workers.count)
     settings.push_back(fmt::format("cluster.workers.count={}", workers));
-  add_parallelism(job_of(plan.base), setup.size.parallelism, settings);
+  add_parallelism(pipeline::job_of(plan.base), setup.size.parallelism, settings);
   set_time("engine.checkpoint.interval", setup.interval, engine.checkpoint.interval);
   add_checkpoint_mode(engine, setup.mode, settings);
   const engine::HeartbeatConfig heartbeat = safe_heartbeat(plan, workers * setup.size.copies, setup.fast_heartbeats);
@@ -152,4 +153,4 @@ std::vector<std::string> settings_for(const TunePlan& plan, const SetupSpace& sp
   return settings;
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

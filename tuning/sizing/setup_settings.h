@@ -7,17 +7,18 @@
 #include "tuning/sizing/setup.h"
 #include "tuning/tune.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
-SetupSpace space_around(const Scenario& scenario);
+SetupSpace space_around(const scenarios::Scenario& scenario);
 /// The setup that a scenario describes.
-ClusterSetup setup_of(const Scenario& scenario);
+ClusterSetup setup_of(const scenarios::Scenario& scenario);
 
 /// Expected failovers per year that GC pauses cause on `workers` workers.
-double yearly_pause_failovers(const PauseSpec& pauses, const engine::HeartbeatConfig& heartbeat, uint32_t workers);
+double yearly_pause_failovers(const scenarios::PauseSpec& pauses, const engine::HeartbeatConfig& heartbeat,
+                              uint32_t workers);
 
 /// The settings, as `--set` takes them, in which `setup` differs from the plan's scenario. The heartbeat timeout is
 /// long enough for the plan's limits on pause_failovers_per_year, if any usual timeout is.
 std::vector<std::string> settings_for(const TunePlan& plan, const SetupSpace& space, const ClusterSetup& setup);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

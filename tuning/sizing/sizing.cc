@@ -14,7 +14,7 @@
 #include "tuning/sizing/setup_settings.h"
 #include "tuning/sizing/sizing_text.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 struct SizingStage {
@@ -35,7 +35,7 @@ constexpr size_t kShownFailures = 4;
 /// Turns the laboratory's batches into the progress of the whole sizing, which never goes back.
 class SizingProgress final : public TuneObserver {
  public:
-  explicit SizingProgress(TuneObserver& observer) : observer_(observer), began_(wall_clock()) {}
+  explicit SizingProgress(TuneObserver& observer) : observer_(observer), began_(scenarios::wall_clock()) {}
 
   void enter(const SizingStage& stage) {
     stage_ = stage;
@@ -47,7 +47,8 @@ class SizingProgress final : public TuneObserver {
     in_batch_ = step.finished;
     const auto runs = static_cast<double>(earlier_ + in_batch_ - runs_before_);
     share_ = from_ + std::max(stage_.progress - from_, 0.0) * (1 - std::exp(-2 * runs / stage_.usual_runs));
-    observer_.progress({stage_.what, earlier_ + in_batch_, 0, wall_clock() - began_, std::nullopt, step.most, share_});
+    observer_.progress(
+        {stage_.what, earlier_ + in_batch_, 0, scenarios::wall_clock() - began_, std::nullopt, step.most, share_});
   }
   void advise(const std::string& sentence) override { observer_.advise(sentence); }
 
@@ -62,10 +63,10 @@ class SizingProgress final : public TuneObserver {
   uint64_t runs_before_ = 0;
 };
 
-std::string injected_failures(const Scenario& scenario) {
+std::string injected_failures(const scenarios::Scenario& scenario) {
   if (uses_own_faults(scenario)) return "the scenario's faults";
-  if (scenario.failures.mtbf > 0_s) return FailureModel(scenario).words();
-  const FailureSpec failures = sized_failures(scenario);
+  if (scenario.failures.mtbf > 0_s) return scenarios::FailureModel(scenario).words();
+  const scenarios::FailureSpec failures = sized_failures(scenario);
   return fmt::format("one at a time; node back after {} ({})", format_option(failures.restart_after),
                      scenario.faults.faults.empty() ? "see failures.restart_after" : "as in the scenario's fault");
 }
@@ -235,7 +236,8 @@ class Sizer {
     if (cut_short && sizing_.load.sentence.empty()) notes.emplace_back("The highest load was not measured.");
     if (cut_short && sizing_.bottleneck.sentence.empty()) notes.emplace_back("The bottleneck was not measured.");
     if (!copies_refused_.empty()) notes.push_back(fmt::format("Copies were not considered: {}.", copies_refused_));
-    if (!pipeline_of(plan_.base).rescale.empty()) notes.emplace_back("The scenario's `rescale` steps were ignored.");
+    if (!pipeline::pipeline_of(plan_.base).rescale.empty())
+      notes.emplace_back("The scenario's `rescale` steps were ignored.");
     sizing_.setups_tried = search_.tried();
     sizing_.runs = laboratory_.runs();
     sizing_.wall_time = laboratory_.elapsed();
@@ -270,12 +272,12 @@ PlannedTune plan_sizing(const std::string& path, TuneOptions options) {
     if (!is_sizing_limit(limit))
       planned.complaints.push_back(fmt::format("--subject-to: '{}' has a metric that --size does not measure; use {}",
                                                limit.text(), fmt::join(sizing_metric_names(), ", ")));
-  if (const engine::SchedulerConfig& scheduler = engine_of(planned.plan->base).scheduler; scheduler.adapts())
+  if (const engine::SchedulerConfig& scheduler = pipeline::engine_of(planned.plan->base).scheduler; scheduler.adapts())
     planned.complaints.push_back(fmt::format(
         "--size chooses a fixed parallelism and spare workers, but with engine.scheduler.mode: {} the parallelism "
         "follows the workers; add --set engine.scheduler.mode=default to size the job at a fixed parallelism",
         scheduler.mode));
-  if (!uses_own_faults(planned.plan->base) && FailureModel(planned.plan->base).nodes().empty())
+  if (!uses_own_faults(planned.plan->base) && scenarios::FailureModel(planned.plan->base).nodes().empty())
     planned.complaints.emplace_back("failures.nodes selects no node, so there is no recovery to measure");
   if (!planned.complaints.empty()) planned.plan.reset();
   return planned;
@@ -285,4 +287,4 @@ Sizing find_size(const TunePlan& plan, const TuneOptions& options, TuneObserver&
   return Sizer(plan, options, observer).run();
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

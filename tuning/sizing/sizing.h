@@ -6,7 +6,7 @@
 #include "tuning/result/sizing.h"
 #include "tuning/tune.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// Reads the scenario and the limits, and adds a limit on pause failovers unless there is one. The options' parameters
 /// and objective are ignored, and so are the plan's candidates.
@@ -16,4 +16,4 @@ PlannedTune plan_sizing(const std::string& path, TuneOptions options);
 /// budget ends or the options' `stop` is set; then it is the best so far.
 Sizing find_size(const TunePlan& plan, const TuneOptions& options, TuneObserver& observer);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -12,7 +12,7 @@
 #include "tuning/safety.h"
 #include "tuning/sizing/setup_settings.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 namespace {
 
 SizedLimit sized_limit(const Limit& limit, const Values& values) {
@@ -60,8 +60,8 @@ std::string confirmation_sentence(const SizedSetup& setup) {
 }
 
 /// Why the heartbeat timeout is longer than in the scenario; "" if it is not.
-std::string heartbeat_sentence(const Scenario& base, const SizedSetup& setup) {
-  const engine::HeartbeatConfig& current = engine_of(base).heartbeat;
+std::string heartbeat_sentence(const scenarios::Scenario& base, const SizedSetup& setup) {
+  const engine::HeartbeatConfig& current = pipeline::engine_of(base).heartbeat;
   if (setup.heartbeat_timeout <= current.timeout) return {};
   return fmt::format(
       "The heartbeat timeout rises to {}, because at {} GC pauses would cause {:.0f} failovers per year.",
@@ -109,7 +109,7 @@ SizedSetup describe_setup(const SetupSample& sample, std::span<const Limit> limi
                           const std::string& recovery_metric) {
   static constexpr const char* kModes[] = {"aligned", "unaligned", "concurrent"};
   const ClusterSetup setup = setup_of(*sample.scenario);
-  const WorkersSpec& workers = machines_of(*sample.scenario).workers;
+  const pipeline::WorkersSpec& workers = pipeline::machines_of(*sample.scenario).workers;
   const Values values = sample.values();
   SizedSetup described;
   described.cores = setup.size.copies * workers.count * workers.cores;
@@ -119,8 +119,8 @@ SizedSetup describe_setup(const SetupSample& sample, std::span<const Limit> limi
   described.parallelism = setup.size.parallelism;
   described.checkpoint_interval = setup.interval;
   described.checkpoint_mode = kModes[static_cast<size_t>(setup.mode)];
-  described.heartbeat_interval = engine_of(*sample.scenario).heartbeat.interval;
-  described.heartbeat_timeout = engine_of(*sample.scenario).heartbeat.timeout;
+  described.heartbeat_interval = pipeline::engine_of(*sample.scenario).heartbeat.interval;
+  described.heartbeat_timeout = pipeline::engine_of(*sample.scenario).heartbeat.timeout;
   described.settings = sample.settings;
   for (const Limit& limit : limits) described.limits.push_back(sized_limit(limit, values));
   described.verdict = verdict_for(sample, described.limits);
@@ -153,7 +153,8 @@ void explain_recommendation(const TunePlan& plan, const SetupSample& sample, Siz
     sizing.words.emplace_back(
         "Each copy also needs its own coordinator, brokers and store, which the cost leaves out.");
   sizing.engine_lines = engine_lines(setup.settings);
-  const bool flink = engine_of(plan.base).models_flink() || !pipeline_of(plan.base).flink_version.empty();
+  const bool flink =
+      pipeline::engine_of(plan.base).models_flink() || !pipeline::pipeline_of(plan.base).flink_version.empty();
   if (!flink || setup.settings.empty()) return;
   std::vector<std::string> configurable = setup.settings;
   std::erase_if(configurable, [](const std::string& setting) { return !deployment_comment(setting).empty(); });
@@ -186,4 +187,4 @@ void explain_shortfall(const TunePlan& plan, const SetupSample& closest, Sizing&
   if (std::string why = heartbeat_sentence(plan.base, setup); !why.empty()) sizing.words.push_back(std::move(why));
 }
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

@@ -9,7 +9,7 @@
 #include "tuning/sizing/setup_sample.h"
 #include "tuning/tune.h"
 
-namespace wavetank::scenarios::tuning {
+namespace wavetank::tuning {
 
 /// The sample must have a scenario. `recovery_metric` names what becomes `recovery_time`.
 SizedSetup describe_setup(const SetupSample& sample, std::span<const Limit> limits, const std::string& recovery_metric);
@@ -22,4 +22,4 @@ void explain_recommendation(const TunePlan& plan, const SetupSample& sample, Siz
 /// Fills in the words: which limits the closest setup misses, by how much, and where its recovery spends the time.
 void explain_shortfall(const TunePlan& plan, const SetupSample& closest, Sizing& sizing);
 
-}  // namespace wavetank::scenarios::tuning
+}  // namespace wavetank::tuning

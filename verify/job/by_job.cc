@@ -19,12 +19,12 @@ namespace {
 
 using engine::VertexKind;
 using event_files::invalid;
-using scenarios::ExpectedSink;
+using oracle::ExpectedSink;
 
 /// The rows of a sink as CSV.
 class SinkRows final : public event_files::ByteStream {
  public:
-  SinkRows(const scenarios::ExpectedRows& rows, std::vector<engine::ColumnRef> columns, const JobInput& input)
+  SinkRows(const oracle::ExpectedRows& rows, std::vector<engine::ColumnRef> columns, const JobInput& input)
       : rows_(rows), columns_(std::move(columns)), input_(input) {
     for (const engine::ColumnRef& column : columns_) text_ += column.column.name + ",";
     text_.append(kOpenColumn).push_back('\n');
@@ -51,7 +51,7 @@ class SinkRows final : public event_files::ByteStream {
     return key != nullptr ? sql_name(*key) : engine::format_cell(column, value);
   }
 
-  const scenarios::ExpectedRows& rows_;
+  const oracle::ExpectedRows& rows_;
   std::vector<engine::ColumnRef> columns_;
   const JobInput& input_;
   size_t next_ = 0;
@@ -100,7 +100,7 @@ SinkMapping map_sink(const std::string& name, const ExpectedSink& sink, const Jo
   own.key.clear();
   std::vector<std::string> names = sink.identity;
   for (const engine::Column& column : sink.schema.columns) names.push_back(column.name);
-  const scenarios::WorkloadSpec& workload = job.workloads.begin()->second;
+  const pipeline::WorkloadSpec& workload = job.workloads.begin()->second;
   const bool plain_stream = sink.schema.columns.empty() && sink.identity.empty();
   if (plain_stream) names = {"key", "time"};
   if (sink.schema.columns.empty() && !(plain_stream && workload.value.empty())) names.emplace_back("value");
@@ -139,7 +139,7 @@ class JobVerification {
     if (const std::vector<engine::JobProblem> problems = engine::bind_schemas(bound); !problems.empty())
       return invalid(fmt::format("{}: {}", problems.front().vertex, problems.front().message));
     const auto evaluate_into = [&](Sinks& sinks, bool only_committed) {
-      return scenarios::expected_output(bound, input_.rows(only_committed)).map([&](Sinks found) {
+      return oracle::expected_output(bound, input_.rows(only_committed)).map([&](Sinks found) {
         sinks = std::move(found);
       });
     };
@@ -149,9 +149,9 @@ class JobVerification {
 
   Result<void> compare(const std::string& name, Source& output, Verification& verification) const {
     const ExpectedSink& sink = all_.at(name);
-    const scenarios::ExpectedRows& certain = (committed_.empty() ? sink : committed_.at(name)).with_drops;
+    const oracle::ExpectedRows& certain = (committed_.empty() ? sink : committed_.at(name)).with_drops;
     const SinkMapping mapping = map_sink(name, sink, job_, options_);
-    const auto rows_of = [&](const scenarios::ExpectedRows& rows) {
+    const auto rows_of = [&](const oracle::ExpectedRows& rows) {
       return std::make_unique<Source>("the job's result", std::make_unique<SinkRows>(rows, mapping.columns, input_),
                                       mapping.options, control_);
     };
@@ -167,7 +167,7 @@ class JobVerification {
         expectation.grace =
             std::max(expectation.grace, engine::settings_from<engine::LogSourceSettings>(vertex).out_of_order);
     if (!committed_.empty() || certain.rows.size() != sink.without_drops.rows.size() ||
-        !std::ranges::all_of(certain.about, &scenarios::ExpectedRow::required))
+        !std::ranges::all_of(certain.about, &oracle::ExpectedRow::required))
       expectation.certain_rows = [&]() -> Result<std::unique_ptr<Source>> { return rows_of(certain); };
     for (const engine::ColumnRef& ref : mapping.columns) {
       if (ref.slot == engine::kValueSlot) expectation.slack[ref.column.name] = input_.rounding_error();
@@ -203,7 +203,7 @@ class JobVerification {
 };
 
 /// The workload's settings for reading its file apply where the command line has none.
-Options with_reading_of(const scenarios::WorkloadSpec& workload, Options options) {
+Options with_reading_of(const pipeline::WorkloadSpec& workload, Options options) {
   const auto inherit = [](std::string& setting, const std::string& own) {
     if (setting == "auto") setting = own;
   };

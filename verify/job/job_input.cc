@@ -31,7 +31,7 @@ struct SourceColumns {
   std::optional<uint32_t> key;  ///< a column that is the key of a generated workload
 };
 
-Result<SourceColumns> source_columns(const engine::VertexSpec& vertex, const scenarios::WorkloadSpec& workload,
+Result<SourceColumns> source_columns(const engine::VertexSpec& vertex, const pipeline::WorkloadSpec& workload,
                                      const Options& options) {
   SourceColumns columns{{workload.key, options.time.empty() ? workload.time : options.time}};
   if (!workload.value.empty()) columns.fields.push_back(workload.value);
@@ -47,11 +47,11 @@ Result<SourceColumns> source_columns(const engine::VertexSpec& vertex, const sce
         continue;
       }
       columns.key = i;
-      if (workload.key == scenarios::WorkloadSpec{}.key) columns.fields[kKeyField] = name;
+      if (workload.key == pipeline::WorkloadSpec{}.key) columns.fields[kKeyField] = name;
     }
     return columns;
   }
-  const auto plan = scenarios::plan_columns(workload, {});
+  const auto plan = pipeline::plan_columns(workload, {});
   if (!plan || !plan->inputs.empty())
     return invalid(fmt::format("source '{}' has random columns, which a real input cannot reproduce", vertex.name),
                    "give each of them a type, so that it is read from a field");
@@ -101,7 +101,7 @@ Result<int64_t> JobInput::scaled(Decimal value) {
   }
   const std::optional<int64_t> units = scaled_to(value, decimals_);
   if (!units) return too_large;
-  total_ += scenarios::magnitude(*units);
+  total_ += pipeline::magnitude(*units);
   if (total_ > INT64_MAX) return too_large;
   return *units;
 }
@@ -134,7 +134,7 @@ Result<engine::Record> JobInput::head_of(const SourceRecord& record, Source& sou
 }
 
 Result<void> JobInput::read(const engine::VertexSpec& vertex, Source& source) {
-  scenarios::WorkloadSpec workload = job_.workloads.at(vertex.name);
+  pipeline::WorkloadSpec workload = job_.workloads.at(vertex.name);
   if (workload.file.empty()) {
     const Result<std::vector<std::string>> names = source.columns({});
     if (!names) return tl::unexpected(names.error());
@@ -152,7 +152,7 @@ Result<void> JobInput::read(const engine::VertexSpec& vertex, Source& source) {
   const size_t first_field = columns->fields.size() - columns->read.size();
   PendingInput pending(committed_, source);
   std::optional<event_files::NumberColumn> values;
-  std::vector<scenarios::FieldParser> parsers;
+  std::vector<pipeline::FieldParser> parsers;
   for (SourceRecord record;;) {
     const Result<bool> more = source.next(record);
     if (!more) return tl::unexpected(more.error());
@@ -190,8 +190,8 @@ Result<void> JobInput::read(const engine::VertexSpec& vertex, Source& source) {
   return pending.check_used();
 }
 
-std::vector<scenarios::SourceRows> JobInput::rows(bool only_committed) const {
-  std::vector<scenarios::SourceRows> all;
+std::vector<oracle::SourceRows> JobInput::rows(bool only_committed) const {
+  std::vector<oracle::SourceRows> all;
   std::map<std::string, uint32_t> partitions;
   for (const Part& part : parts_)
     if (!part.rows.empty())

@@ -16,7 +16,7 @@ namespace wavetank::verify {
 /// A valid job, and the workload of each source by name.
 struct Job {
   engine::JobSpec spec;
-  std::map<std::string, scenarios::WorkloadSpec> workloads;
+  std::map<std::string, pipeline::WorkloadSpec> workloads;
 };
 
 class JobInput {
@@ -29,7 +29,7 @@ class JobInput {
   Result<void> read(const engine::VertexSpec& vertex, Source& source);
 
   /// All rows, or those below the committed offsets.
-  std::vector<scenarios::SourceRows> rows(bool only_committed) const;
+  std::vector<oracle::SourceRows> rows(bool only_committed) const;
   /// The decimal places of Record::value.
   int decimals() const { return decimals_; }
   /// How much rounding the values can have changed their sum.

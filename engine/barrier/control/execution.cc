@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 /// Workers that arrive together get this long to do so, lest the first ones take all the tasks, or what still runs be
@@ -450,4 +450,4 @@ Execution::Actions Execution::repeat() const {
   return actions;
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -18,7 +18,7 @@
 #include "engine/config.h"
 #include "engine/job/plan.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 /// An attempt that ends for that reason may have been sound: a new coordinator could merely not go on with it.
 constexpr bool not_taken_over(FailureReason reason) {
@@ -262,4 +262,4 @@ class Execution {
   std::map<std::pair<NodeId, NodeId>, Time> silent_;  ///< who did not answer whom, and when that was told last
 };
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

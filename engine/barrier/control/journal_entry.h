@@ -8,11 +8,11 @@
 #include "engine/barrier/control/lessons.h"
 #include "engine/barrier/control/messages.h"
 #include "engine/barrier/control/rescale_record.h"
+#include "engine/barrier/store/catalogue.h"
 #include "engine/job/graph.h"
-#include "engine/store/catalogue.h"
 #include "wavetank/codec.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 struct JournalEntry {
   enum class Kind : uint8_t {
@@ -58,4 +58,4 @@ BOOST_DESCRIBE_STRUCT(JournalState, (),
                       (epoch, attempt, lessons, checkpoints, has_job, finished, given_up, given_up_with, job,
                        rescaling))
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -9,7 +9,7 @@
 #include "engine/log/messages.h"
 #include "wavetank/codec.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 // Console → coordinator. Repeated until accepted.
 struct SubmitJob {
@@ -225,4 +225,4 @@ BOOST_DESCRIBE_STRUCT(PeersSilent, (), (attempt, task, nodes))
 BOOST_DESCRIBE_STRUCT(CancelAttempt, (), (epoch, attempt, tasks))
 BOOST_DESCRIBE_STRUCT(AttemptCancelled, (), (attempt, tasks))
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -6,7 +6,7 @@
 
 #include "engine/operators/sink.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 RegionRestarts::RegionRestarts(Execution& execution)
     : execution_(execution), config_(execution.config_), tasks_of_(execution.plan_.regions) {
@@ -301,4 +301,4 @@ void RegionRestarts::add_orders(uint32_t number, const Region& region, Actions& 
   }
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -9,7 +9,7 @@
 
 #include "engine/barrier/control/execution.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 /// A pure core that follows Flink's RestartPipelinedRegionFailoverStrategy. It exists from the first failure until all
 /// regions run again, and shares the tasks, slots and restart strategy of an Execution in phase kRunning.
@@ -106,4 +106,4 @@ class RegionRestarts {
   bool knows_checkpoint_ = false;
 };
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

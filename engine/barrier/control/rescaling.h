@@ -7,7 +7,7 @@
 #include "engine/barrier/control/redistribution.h"
 #include "engine/barrier/control/savepoint_stop.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 struct Rescaling {
   Redistribution redistribution;
@@ -17,4 +17,4 @@ struct Rescaling {
   std::optional<uint32_t> last_running = {};        ///< the plan with which the job ran last
 };
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

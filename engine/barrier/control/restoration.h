@@ -9,14 +9,14 @@
 #include <vector>
 
 #include "engine/barrier/control/lessons.h"
+#include "engine/barrier/store/catalogue.h"
+#include "engine/barrier/store/copies.h"
 #include "engine/checkpoint/messages.h"
 #include "engine/config.h"
 #include "engine/log/messages.h"
 #include "engine/log/producer_inquiry.h"
-#include "engine/store/catalogue.h"
-#include "engine/store/copies.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 /// A pure core. A disk may misread for a while what lies there in order, and a store that is silent may come back: so
 /// attempt after attempt tries the newest checkpoint, and the longer the more is lost without it. After a minute one
@@ -141,4 +141,4 @@ class Restoration {
   std::optional<Older> older_;      ///< holds until an attempt starts, for nothing more is committed
 };
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -7,7 +7,7 @@
 #include "engine/barrier/control/rescale_messages.h"
 #include "engine/barrier/control/rescale_record.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 /// The answer to `request`, from the journal alone.
 RescaleStatus status_of(const RequestRescale& request, const RescaleRecord& record);
@@ -46,4 +46,4 @@ class SavepointStop {
   uint64_t savepoint_ = 0;
 };
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

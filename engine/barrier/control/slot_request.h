@@ -5,7 +5,7 @@
 
 #include "engine/config.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 /// Follows Flink's slot pool and standalone resource manager: a request fails after `request_timeout`, and on a
 /// standalone cluster as soon as the start-up time is over. `config` outlives this.
@@ -38,4 +38,4 @@ class SlotRequest {
   Time since_ = Time::never();
 };
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

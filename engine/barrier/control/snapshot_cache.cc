@@ -5,9 +5,9 @@
 #include <set>
 #include <utility>
 
-#include "engine/store/catalogue.h"
+#include "engine/barrier/store/catalogue.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 /// The order for the previous checkpoint may still be on its way. Those before it were aborted, unless they were kept.
 void SnapshotCache::uploaded(const std::string& name, Bytes object) {
@@ -61,4 +61,4 @@ Bytes SnapshotCache::find(const SnapshotHandle& snapshot) const {
   return object != objects_.end() && object_digest(object->second.span()) == snapshot.digest ? object->second : Bytes();
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

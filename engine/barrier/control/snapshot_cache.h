@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "engine/barrier/control/messages.h"
+#include "engine/barrier/store/copies.h"
 #include "engine/config.h"
-#include "engine/store/copies.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 /// A pure core. An active worker keeps what its own tasks upload; a standby downloads the snapshots of all tasks, one
 /// object at a time. `config` outlives this.
@@ -41,4 +41,4 @@ class SnapshotCache {
   std::optional<AnyCopy> download_;
 };
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

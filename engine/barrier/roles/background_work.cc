@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 class BackgroundThread final : public Actor {
@@ -42,4 +42,4 @@ BackgroundWork::BackgroundWork(Env& env, CpuTime work) {
   env.spawn(std::make_unique<BackgroundThread>(left_));
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -5,7 +5,7 @@
 
 #include "wavetank/env.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 /// Destroying the object cancels the work.
 class BackgroundWork {
@@ -22,4 +22,4 @@ class BackgroundWork {
   std::shared_ptr<CpuTime> left_;
 };
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

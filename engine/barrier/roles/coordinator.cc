@@ -5,7 +5,7 @@
 
 #include "engine/barrier/roles/local_journal.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 /// How often the coordinator looks around, and how often it repeats what was not answered.
@@ -454,4 +454,4 @@ std::string Coordinator::inspect() const {
                      checkpoints_ ? checkpoints_->triggered() : 0);
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -13,16 +13,16 @@
 #include "engine/barrier/control/restoration.h"
 #include "engine/barrier/control/roster.h"
 #include "engine/barrier/roles/journal.h"
+#include "engine/barrier/store/catalogue.h"
+#include "engine/barrier/store/copies.h"
+#include "engine/barrier/store/sweep.h"
 #include "engine/checkpoint/pending.h"
 #include "engine/config.h"
 #include "engine/events/events.h"
 #include "engine/job/plan.h"
 #include "engine/log/directory.h"
-#include "engine/store/catalogue.h"
-#include "engine/store/copies.h"
-#include "engine/store/sweep.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 struct CoordinatorOptions {
   EngineConfig config;
@@ -217,4 +217,4 @@ class Coordinator final : public Actor {
   bool finishing_ = false;
 };
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -3,7 +3,7 @@
 #include "engine/barrier/roles/coordinator.h"
 #include "engine/operators/log_sink.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 /// An entry must fit into one message. Two halves of hundreds of workers that have lost each other are more pairs than
@@ -271,4 +271,4 @@ void Coordinator::finish() {
   journal_->append({.kind = JournalEntry::Kind::kFinished});
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

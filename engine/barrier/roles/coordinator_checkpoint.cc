@@ -4,7 +4,7 @@
 #include "engine/barrier/control/deployment.h"
 #include "engine/barrier/roles/coordinator.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 /// What it needs of older checkpoints.
@@ -239,4 +239,4 @@ void Coordinator::store_answered(const Message& message) {
   exchange_with_store();
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

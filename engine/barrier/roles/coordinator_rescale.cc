@@ -6,7 +6,7 @@
 #include "engine/barrier/roles/coordinator.h"
 #include "engine/operators/log_sink.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 const RescaleRecord& Coordinator::rescale_record() const {
   static const RescaleRecord kNeverRescaled;
@@ -178,4 +178,4 @@ void Coordinator::follow_slots(bool between_attempts) {
   if (const uint32_t plan = scheduler.plan_for(slots); plan != rescaling_->plan && !storing_) use_plan(plan);
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

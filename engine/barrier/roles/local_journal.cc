@@ -1,7 +1,7 @@
 // The journal's dealings with the disk.
 #include "engine/barrier/roles/local_journal.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 void LocalJournal::open(Env& env) {
   env_ = &env;
@@ -100,4 +100,4 @@ std::vector<Journal::News> LocalJournal::completed(DiskOperation operation, cons
   return {};
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -8,7 +8,7 @@
 
 #include "wavetank/hash.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 /// So many entries are kept before a snapshot takes their place.
@@ -133,4 +133,4 @@ void ReplicatedJournal::apply(const LogEntry& entry, std::vector<News>& news) {
   if (leads_) news.emplace_back(Committed{std::move(decided)});
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

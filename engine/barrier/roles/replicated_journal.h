@@ -6,7 +6,7 @@
 #include "engine/barrier/roles/journal.h"
 #include "engine/consensus/consensus_member.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 /// An entry is committed when it is durable with a quorum, and outlives the loss of all other members. Who leads an
 /// epoch leads the consensus term of that number.
@@ -41,4 +41,4 @@ class ReplicatedJournal final : public Journal {
   NodeId offered_ = kNoNode;  ///< whom it has last offered to lead
 };
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -5,12 +5,12 @@
 #include "engine/barrier/roles/coordinator.h"
 #include "engine/barrier/roles/replicated_journal.h"
 #include "engine/barrier/roles/worker.h"
+#include "engine/barrier/store/snapshot_store.h"
 #include "engine/checksums.h"
 #include "engine/external/service.h"
 #include "engine/log/directory.h"
-#include "engine/store/snapshot_store.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 /// Submits its job and repeats that until the coordinator has accepted it.
@@ -83,4 +83,4 @@ std::unique_ptr<Actor> make_console(const JobSpec& job, const Layout& layout) {
   return std::make_unique<Console>(job, layout);
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -13,7 +13,7 @@
 #include "engine/record/lineage.h"
 #include "wavetank/actor.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 /// `variants` are the plans of a job that can rescale.
 std::unique_ptr<Actor> make_coordinator(const EngineConfig& config, const Layout& layout,
@@ -29,4 +29,4 @@ std::unique_ptr<Actor> make_store(const EngineConfig& config, const Layout& layo
 /// Submits `job`. To be spawned by a client that is itself behind checksums (engine/checksums.h).
 std::unique_ptr<Actor> make_console(const JobSpec& job, const Layout& layout);
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

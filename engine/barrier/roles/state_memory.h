@@ -13,8 +13,10 @@
 #include "wavetank/vocabulary.h"
 
 namespace wavetank::engine {
-
 class Chain;
+}
+
+namespace wavetank::engine::barrier {
 
 /// The size of one read: the default of Flink's state.backend.rocksdb.block.blocksize.
 constexpr uint64_t kStateBlockBytes = 4096;
@@ -101,4 +103,4 @@ class StateReads {
   bool waiting_ = false;
 };
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -8,7 +8,7 @@
 #include "engine/operators/log_sink.h"
 #include "engine/operators/registry.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 /// A task works for so long before it reads its mail, and judges nobody's silence before it has.
@@ -488,4 +488,4 @@ std::string Task::inspect() const {
                      sink_ ? fmt::format(", {} transactions pending", sink_->pending().size()) : "");
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -7,14 +7,15 @@
 #include <variant>
 #include <vector>
 
+#include "engine/barrier/channel/bundler.h"
+#include "engine/barrier/channel/inputs.h"
+#include "engine/barrier/channel/outputs.h"
+#include "engine/barrier/channel/unaligned_inputs.h"
+#include "engine/barrier/channel/unaligned_outputs.h"
 #include "engine/barrier/control/messages.h"
 #include "engine/barrier/roles/state_memory.h"
 #include "engine/barrier/roles/warmup.h"
-#include "engine/channel/bundler.h"
-#include "engine/channel/inputs.h"
-#include "engine/channel/outputs.h"
-#include "engine/channel/unaligned_inputs.h"
-#include "engine/channel/unaligned_outputs.h"
+#include "engine/barrier/store/copies.h"
 #include "engine/checkpoint/commit_lease.h"
 #include "engine/checkpoint/participant.h"
 #include "engine/checkpoint/task_state.h"
@@ -27,12 +28,13 @@
 #include "engine/operators/log_source.h"
 #include "engine/operators/sink.h"
 #include "engine/record/lineage.h"
-#include "engine/store/copies.h"
 #include "wavetank/env.h"
 
 namespace wavetank::engine {
-
 class AdoptingSink;
+}
+
+namespace wavetank::engine::barrier {
 
 /// Restores, waits for its peers, processes, snapshots; ends when its worker stops it.
 class Task final : public Actor {
@@ -282,4 +284,4 @@ class Task final : public Actor {
   Bundler bundler_;
 };
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

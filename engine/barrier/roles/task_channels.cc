@@ -5,7 +5,7 @@
 #include "engine/barrier/roles/task.h"
 #include "engine/events/events.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 Address Task::peer_of(uint32_t channel) const {
   return peers_.at(peer_index_.find(peers_, channel, &PeerAddress::channel)).address;
@@ -86,4 +86,4 @@ void Task::acknowledge_frames() {
   arm_poll();
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -2,12 +2,12 @@
 #include <utility>
 
 #include "engine/barrier/roles/task.h"
+#include "engine/barrier/store/catalogue.h"
 #include "engine/checkpoint/concurrent_messages.h"
 #include "engine/events/events.h"
-#include "engine/store/catalogue.h"
 #include "wavetank/hash.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 /// Parts are merged when there are many, or when all changes would be half as much as the state itself: then a snapshot
 /// stores everything. So do the compactions of a log-structured merge tree, and for the same reason: what is stored and
@@ -220,4 +220,4 @@ void Task::abort(uint64_t checkpoint) {
   tell_coordinator(ConfirmAborted{deployment_.attempt, checkpoint, deployment_.task});
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -5,7 +5,7 @@
 #include "engine/barrier/roles/task.h"
 #include "engine/events/events.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 void Task::make_external_parts() {
   const VertexSpec& head = deployment_.vertices.front();
@@ -131,4 +131,4 @@ Result<void> Task::restore_external_parts() {
   return table_ ? table_->restore(latest) : fallible_->restore(latest);
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -2,13 +2,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/barrier/channel/channel_state.h"
 #include "engine/barrier/control/rescale_messages.h"
 #include "engine/barrier/roles/task.h"
-#include "engine/channel/channel_state.h"
 #include "engine/operators/adopting_sink.h"
 #include "engine/operators/registry.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 /// The full state of the first vertex of `order`, from one old task's snapshot and its incremental parts. Changes are
@@ -90,4 +90,4 @@ Result<void> Task::restore_redistributed(KeyGroupRange range) {
   return fallible_->restore(*merged);
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

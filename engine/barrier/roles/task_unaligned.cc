@@ -3,11 +3,11 @@
 #include <map>
 #include <utility>
 
+#include "engine/barrier/channel/channel_state.h"
 #include "engine/barrier/roles/task.h"
 #include "engine/barrier/roles/unaligned_events.h"
-#include "engine/channel/channel_state.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 /// Buffers of due results that a backpressured task may still emit so that its snapshot can begin. Flink's
@@ -169,4 +169,4 @@ bool Task::restore_in_flight() {
   return unaligned_->inputs.restore(std::move(channels->inputs));
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

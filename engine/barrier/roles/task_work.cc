@@ -6,7 +6,7 @@
 #include "engine/events/events.h"
 #include "engine/record/batch.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 /// Records are worked on for about so long at once.
@@ -246,4 +246,4 @@ void Task::hand_on(Lane lane, Batch records) {
   look(Observation::Stage::kWritten, records, static_cast<int64_t>(sink_->transaction()));
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

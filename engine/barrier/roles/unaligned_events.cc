@@ -1,7 +1,7 @@
 // The table of the events of unaligned checkpoints.
 #include "engine/barrier/roles/unaligned_events.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 const EventType kSnapshotUnaligned{
     .name = "snapshot.unaligned",
@@ -22,4 +22,4 @@ const EventType kChannelStored{.name = "channel.stored",
 
 std::vector<EventType> unaligned_events() { return {kSnapshotUnaligned, kInFlightData, kChannelStored}; }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -4,10 +4,11 @@
 #include <algorithm>
 #include <array>
 
+#include "engine/barrier/channel/messages.h"
+#include "engine/barrier/channel/unaligned_messages.h"
 #include "engine/barrier/control/messages.h"
 #include "engine/barrier/control/rescale_messages.h"
-#include "engine/channel/messages.h"
-#include "engine/channel/unaligned_messages.h"
+#include "engine/barrier/store/transfer.h"
 #include "engine/checkpoint/concurrent_messages.h"
 #include "engine/checkpoint/messages.h"
 #include "engine/checkpoint/pending.h"
@@ -16,9 +17,8 @@
 #include "engine/log/control.h"
 #include "engine/log/messages.h"
 #include "engine/log/replication.h"
-#include "engine/store/transfer.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 template <class... Messages>
@@ -170,4 +170,4 @@ std::string_view reason_name(EventKind kind, int64_t reason) {
   }
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -8,7 +8,7 @@
 #include "engine/events/events.h"
 #include "wavetank/message.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 /// The names of all messages that travel between nodes, part by part: those that a fault can strike.
 std::vector<std::string_view> message_names();
@@ -22,4 +22,4 @@ std::string_view message_name(MessageType type);
 /// What the value "reason" of an event of that kind means: "worker-lost"; "" when it means nothing known.
 std::string_view reason_name(EventKind kind, int64_t reason);
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -5,7 +5,7 @@
 
 #include "engine/config.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 /// Shared by the tasks of one process, so a second restart does not start it again.
 class Warmup {
@@ -26,4 +26,4 @@ class Warmup {
   Time first_record_ = Time::never();
 };
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -5,11 +5,11 @@
 #include <utility>
 
 #include "engine/barrier/roles/task.h"
+#include "engine/barrier/store/catalogue.h"
 #include "engine/checkpoint/concurrent_messages.h"
 #include "engine/events/events.h"
-#include "engine/store/catalogue.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 namespace {
 
 /// Flink's workers retry their registration much sooner than their heartbeat interval of 10 s.
@@ -340,4 +340,4 @@ std::string Worker::inspect() const {
                      registered_ ? "registered" : "not registered", epoch_, attempt_, tasks_.size());
 }
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -6,20 +6,20 @@
 #include <memory>
 #include <optional>
 
+#include "engine/barrier/channel/connections.h"
 #include "engine/barrier/control/messages.h"
 #include "engine/barrier/control/snapshot_cache.h"
 #include "engine/barrier/roles/background_work.h"
 #include "engine/barrier/roles/state_memory.h"
 #include "engine/barrier/roles/warmup.h"
-#include "engine/channel/connections.h"
+#include "engine/barrier/store/copies.h"
 #include "engine/config.h"
 #include "engine/log/directory.h"
 #include "engine/record/arrivals.h"
 #include "engine/record/lineage.h"
-#include "engine/store/copies.h"
 #include "wavetank/env.h"
 
-namespace wavetank::engine {
+namespace wavetank::engine::barrier {
 
 struct WorkerOptions {
   uint32_t slots = 1;
@@ -102,4 +102,4 @@ class Worker final : public Actor {
   Connections::Outgoing bundles_out_;
 };
 
-}  // namespace wavetank::engine
+}  // namespace wavetank::engine::barrier

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "engine/barrier/control/adaptive_scheduler.h"
+#include "engine/barrier/store/transfer.h"
 #include "engine/checkpoint/pending.h"
 #include "engine/external/fallible_operator.h"
 #include "engine/log/reader.h"
@@ -15,7 +16,6 @@
 #include "engine/operators/registry.h"
 #include "engine/record/record.h"
 #include "engine/retry/retry.h"
-#include "engine/store/transfer.h"
 #include "systems/barrier/checks/declared_services.h"
 #include "systems/barrier/checks/external_limits.h"
 #include "systems/barrier/copies/spec.h"
@@ -25,21 +25,22 @@
 #include "systems/barrier/text/planned_load.h"
 #include "systems/barrier/text/spill.h"
 #include "systems/barrier/text/utilisation.h"
-#include "systems/barrier/world/plan_variants.h"
+#include "systems/pipeline/plan_variants.h"
 #include "systems/pipeline/worker_speed.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
-uint64_t widest_row_bytes(const Scenario& scenario) {
+uint64_t widest_row_bytes(const scenarios::Scenario& scenario) {
   uint32_t width = 0;
-  for (const engine::VertexSpec& vertex : job_of(scenario).vertices) width = std::max(width, vertex.schema.width());
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
+    width = std::max(width, vertex.schema.width());
   return engine::row_bytes(width);
 }
 
-uint64_t largest_entry_bytes(const Scenario& scenario) {
+uint64_t largest_entry_bytes(const scenarios::Scenario& scenario) {
   uint64_t bytes = widest_row_bytes(scenario);
-  for (const engine::VertexSpec& vertex : job_of(scenario).vertices)
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
     for (const Setting& setting : vertex.settings)
       if (ByteSize size; setting.key == "entry_size" && parse_option(setting.values.front(), size))
         bytes = std::max(bytes, size.bytes);
@@ -47,15 +48,16 @@ uint64_t largest_entry_bytes(const Scenario& scenario) {
 }
 
 /// The bits a second at which a store gives out what it has; never 0.
-uint64_t store_speed(const Scenario& scenario) {
-  const ClusterSpec& cluster = scenario.cluster;
-  const uint64_t disk = machines_of(scenario).store_disk.read.value_or(cluster.disk.bandwidth).bits_per_second;
+uint64_t store_speed(const scenarios::Scenario& scenario) {
+  const scenarios::ClusterSpec& cluster = scenario.cluster;
+  const uint64_t disk =
+      pipeline::machines_of(scenario).store_disk.read.value_or(cluster.disk.bandwidth).bits_per_second;
   return std::max<uint64_t>(std::min(disk, cluster.network.bandwidth.bits_per_second), 1);
 }
 
 /// Of each node, when it did not run or was cut off.
-std::vector<faults::NodeAway> nodes_away(const faults::History& history) {
-  std::vector<faults::NodeAway> away;
+std::vector<NodeAway> nodes_away(const faults::History& history) {
+  std::vector<NodeAway> away;
   std::map<NodeId, size_t> open;  // its span that has not ended
   for (const faults::NodeMark& mark : history.node_marks()) {
     const bool well = mark.state == NodeState::kUp && mark.partitions == 0;
@@ -71,9 +73,9 @@ std::vector<faults::NodeAway> nodes_away(const faults::History& history) {
   return away;
 }
 
-bool spare_lost(const Deployment& deployment, const std::vector<faults::NodeAway>& away) {
+bool spare_lost(const pipeline::Deployment& deployment, const std::vector<NodeAway>& away) {
   const engine::Layout& layout = deployment.layout;
-  return std::ranges::any_of(away, [&](const faults::NodeAway& each) {
+  return std::ranges::any_of(away, [&](const NodeAway& each) {
     const auto among = [&](const std::vector<NodeId>& nodes) { return std::ranges::count(nodes, each.node) != 0; };
     return each.span.began < deployment.inputs.end() &&
            (among(layout.coordinators) || (layout.stores.size() > 1 && among(layout.stores)) ||
@@ -96,7 +98,7 @@ bool touched(const faults::Injector& injector, std::initializer_list<std::string
 }
 
 /// Which safety checks the faults leave intact. Each depends only on the nodes that hold the data it is about.
-void add_damage(const engine::Layout& layout, const faults::Injector& injector, faults::Evidence& evidence) {
+void add_damage(const engine::Layout& layout, const faults::Injector& injector, Evidence& evidence) {
   const std::vector<NodeId> coordinators =
       layout.coordinators.empty() ? std::vector<NodeId>{layout.coordinator} : layout.coordinators;
   evidence.displaced = touched(injector, {"second_instance"}, {layout.brokers, {layout.database}});
@@ -108,29 +110,30 @@ void add_damage(const engine::Layout& layout, const faults::Injector& injector, 
 }
 
 /// How long work takes on the slowest worker under the worst fault, in percent of its time at speed 1.
-int64_t slowest_percent(const Scenario& scenario) {
+int64_t slowest_percent(const scenarios::Scenario& scenario) {
   uint32_t percent = 100;
   for (const faults::Fault& fault : scenario.faults.faults)
     for (const Setting& setting : fault.arguments)
       if (uint32_t slower = 0;
           fault.kind == "slow_cpu" && setting.key == "percent" && parse_option(setting.values.front(), slower))
         percent = std::max(percent, slower);
-  const engine::StartupConfig& startup = engine_of(scenario).startup;
+  const engine::StartupConfig& startup = pipeline::engine_of(scenario).startup;
   const int64_t cold = startup.warmup == 0_s ? 100 : startup.warmup_percent;
   // Other machines than workers have speed 1.
-  return percent * cold * 10 / std::min(slowest_speed_permille(machines_of(scenario).workers), 1000U);
+  return percent * cold * 10 /
+         std::min(pipeline::slowest_speed_permille(pipeline::machines_of(scenario).workers), 1000U);
 }
 
 /// The time that one record waits for the disk if each operator reads its state from there; 0 with unlimited memory.
-Duration most_state_read_time(const Scenario& scenario) {
-  if (machines_of(scenario).workers.memory.bytes == 0) return {};
-  return state_read_time(scenario) *
-         std::ranges::count(job_of(scenario).vertices, engine::VertexKind::kOperator, &engine::VertexSpec::kind);
+Duration most_state_read_time(const scenarios::Scenario& scenario) {
+  if (pipeline::machines_of(scenario).workers.memory.bytes == 0) return {};
+  return state_read_time(scenario) * std::ranges::count(pipeline::job_of(scenario).vertices,
+                                                        engine::VertexKind::kOperator, &engine::VertexSpec::kind);
 }
 
 /// The share of its time that a task may wait for the disk, in percent: as if one task read all state from there.
-int64_t most_state_read_percent(const Scenario& scenario) {
-  if (machines_of(scenario).workers.memory.bytes == 0) return 0;
+int64_t most_state_read_percent(const scenarios::Scenario& scenario) {
+  if (pipeline::machines_of(scenario).workers.memory.bytes == 0) return 0;
   const double rate = std::ranges::max(input_rates(scenario));
   return static_cast<int64_t>(std::min(rate * static_cast<double>(most_state_read_time(scenario).ns) / 1e7, 100.0));
 }
@@ -143,9 +146,9 @@ CpuTime own_costs(const engine::JobSpec& job) {
 }
 
 /// An upper bound: as if one core and one link had to handle all input and all state twice.
-faults::ChannelLimits channel_limits_of(const Deployment& deployment) {
-  const Scenario& scenario = *deployment.scenario;
-  const engine::EngineConfig& config = engine_of(scenario);
+ChannelLimits channel_limits_of(const pipeline::Deployment& deployment) {
+  const scenarios::Scenario& scenario = *deployment.scenario;
+  const engine::EngineConfig& config = pipeline::engine_of(scenario);
   const engine::Plan& plan = deployment.plan;
   using Picoseconds = __int128;
   const auto twice = [](Picoseconds time) {
@@ -163,16 +166,16 @@ faults::ChannelLimits channel_limits_of(const Deployment& deployment) {
   // Partly filled buffers take a round trip each when credit is short.
   const Duration round_trips =
       32 * std::ssize(plan.chains) * scenario.cluster.network.latency.quantile(UINT64_MAX / 4 * 3);
-  faults::ChannelLimits limits;
+  ChannelLimits limits;
   limits.drain = config.channel.resend_max + 4 * config.channel.resend + round_trips +
                  2 * passing_time(scenario, records * config.weight.record) +
                  twice(record * records * config.weight.record + frames +
                        on_core(CpuTime::of(config.checkpoint.sync_time)) * plan.tasks.size());
   limits.input_records = static_cast<int64_t>(records);
   limits.per_1024_records = twice(record * config.weight.record * 1024);
-  limits.per_state_mib = twice(
-      (on_core(config.costs.per_snapshot_byte + config.checkpoint.async_cost) + on_link * machines_of(scenario).stores)
-      << 20);
+  limits.per_state_mib = twice((on_core(config.costs.per_snapshot_byte + config.checkpoint.async_cost) +
+                                on_link * pipeline::machines_of(scenario).stores)
+                               << 20);
   for (const engine::TaskPlan& task : plan.tasks)
     if (std::ranges::any_of(plan.chains[task.chain].vertices, [&](uint32_t vertex) {
           return deployment.job.vertices[vertex].kind == engine::VertexKind::kSink ||
@@ -183,73 +186,77 @@ faults::ChannelLimits channel_limits_of(const Deployment& deployment) {
 }
 
 /// The share of time in which the busiest task works or waits, in the plan where that is largest.
-int64_t busiest_percent(const Scenario& scenario) {
-  const auto busy = [](const Scenario& each) -> int64_t {
+int64_t busiest_percent(const scenarios::Scenario& scenario) {
+  const auto busy = [](const scenarios::Scenario& each) -> int64_t {
     int64_t working = utilisation_percent(each) + most_state_read_percent(each);
     // utilisation_percent() leaves out operators with a `cost` of their own.
-    if (std::ranges::any_of(job_of(each).vertices, [](const auto& vertex) { return engine::own_cost(vertex).ps != 0; }))
+    if (std::ranges::any_of(pipeline::job_of(each).vertices,
+                            [](const auto& vertex) { return engine::own_cost(vertex).ps != 0; }))
       working = std::max(working, static_cast<int64_t>(100 * utilisation_of(each).task));
     // One copy may get the load of all.
     return working * copy_count(each) + waiting_percent(each) + sync_time_percent(each);
   };
   int64_t busiest = busy(scenario);
-  for (const engine::PlanVariant& variant : plan_variants(scenario))
+  for (const engine::PlanVariant& variant : pipeline::plan_variants(scenario))
     busiest = std::max(busiest, busy(under_plan(scenario, variant)));
   return busiest;
 }
 
 /// What the steps of `rescale` can add to a recovery that they fall into.
-Duration rescale_time(const Scenario& scenario) {
+Duration rescale_time(const scenarios::Scenario& scenario) {
   Duration time;
-  for (const RescaleStep& step : pipeline_of(scenario).rescale)
-    time += step.restart_after + engine_of(scenario).startup.first_tasks + restart_limit(scenario);
+  for (const pipeline::RescaleStep& step : pipeline::pipeline_of(scenario).rescale)
+    time += step.restart_after + pipeline::engine_of(scenario).startup.first_tasks + restart_limit(scenario);
   return time;
 }
 
-std::shared_ptr<const faults::PlanHistory> plans_of(const Deployment& deployment, const faults::History& history) {
-  const engine::EngineConfig& config = engine_of(*deployment.scenario);
-  auto plans = std::make_shared<faults::PlanHistory>();
+std::shared_ptr<const PlanHistory> plans_of(const pipeline::Deployment& deployment, const faults::History& history) {
+  const engine::EngineConfig& config = pipeline::engine_of(*deployment.scenario);
+  auto plans = std::make_shared<PlanHistory>();
   for (size_t i = 0; i < history.outline().size(); ++i) plans->observe(history.outline()[i]);
-  plans->planned_steps = static_cast<uint32_t>(pipeline_of(*deployment.scenario).rescale.size());
+  plans->planned_steps = static_cast<uint32_t>(pipeline::pipeline_of(*deployment.scenario).rescale.size());
   if (!config.scheduler.adapts()) return plans;
   for (const engine::PlanVariant& variant : deployment.variants) plans->adaptive_slots.push_back(variant.slots);
-  plans->scale_up_limit =
-      std::max({config.scheduler.cooldown, config.scheduler.scale_up_delay, engine::longest_checkpoint_wait(config)}) +
-      5_s;
+  plans->scale_up_limit = std::max({config.scheduler.cooldown, config.scheduler.scale_up_delay,
+                                    engine::barrier::longest_checkpoint_wait(config)}) +
+                          5_s;
   return plans;
 }
 
 }  // namespace
 
-faults::Evidence circumstances_of(const Deployment& deployment, const faults::Injector& injector,
-                                  const faults::History& history, Time end) {
-  const Scenario& scenario = *deployment.scenario;
-  faults::Evidence evidence;
+Evidence circumstances_of(const pipeline::Deployment& deployment, const faults::Injector& injector,
+                          const faults::History& history, Time end) {
+  const scenarios::Scenario& scenario = *deployment.scenario;
+  Evidence evidence;
   evidence.topology = topology_of(deployment);
   if (!deployment.variants.empty()) evidence.topology->plans = plans_of(deployment, history);
   evidence.availability = availability_of(deployment, injector, history, end);
   evidence.away = nodes_away(history);
   evidence.spare_lost = spare_lost(deployment, evidence.away);
-  evidence.transaction_timeout = engine_of(scenario).transaction_timeout;
-  evidence.replicas_sync = machines_of(scenario).replicas == 1 || engine_of(scenario).replication.fsync == "each";
-  evidence.min_in_sync = machines_of(scenario).min_in_sync;
+  evidence.transaction_timeout = pipeline::engine_of(scenario).transaction_timeout;
+  evidence.replicas_sync =
+      pipeline::machines_of(scenario).replicas == 1 || pipeline::engine_of(scenario).replication.fsync == "each";
+  evidence.min_in_sync = pipeline::machines_of(scenario).min_in_sync;
   evidence.retention = retention_of(scenario);
-  evidence.silence = engine_of(scenario).heartbeat.timeout + engine_of(scenario).heartbeat.interval;
+  evidence.silence = pipeline::engine_of(scenario).heartbeat.timeout + pipeline::engine_of(scenario).heartbeat.interval;
   // A network that loses messages at any time loses some heartbeats in a row, sooner or later.
   evidence.lossy = scenario.cluster.network.loss != Probability::never();
   if (!evidence.lossy)
-    evidence.heard_within = engine_of(scenario).heartbeat.timeout - 2 * engine_of(scenario).heartbeat.interval;
+    evidence.heard_within =
+        pipeline::engine_of(scenario).heartbeat.timeout - 2 * pipeline::engine_of(scenario).heartbeat.interval;
   evidence.retries_expected = retries_without_faults(scenario);
   evidence.delivery_limit = delivery_limit(scenario);
-  evidence.pace = pace_of(engine_of(scenario));
-  evidence.stores = machines_of(scenario).stores;
+  evidence.pace = pace_of(pipeline::engine_of(scenario));
+  evidence.stores = pipeline::machines_of(scenario).stores;
   add_damage(deployment.layout, injector, evidence);
   evidence.slots_needed = deployment.plan.slots;
   evidence.restart_limit = restart_limit(scenario);
-  evidence.buffers = buffers_of(engine_of(scenario));
-  evidence.buffers->fan_out = std::ranges::any_of(job_of(scenario).vertices, [](const engine::VertexSpec& vertex) {
-    return engine::type_of_vertex(vertex).combines || vertex.type == "flat_map" || vertex.type == "sliding_window";
-  });
+  evidence.buffers = buffers_of(pipeline::engine_of(scenario));
+  evidence.buffers->fan_out =
+      std::ranges::any_of(pipeline::job_of(scenario).vertices, [](const engine::VertexSpec& vertex) {
+        return engine::type_of_vertex(vertex).combines || vertex.type == "flat_map" || vertex.type == "sliding_window";
+      });
   evidence.channel_limits = channel_limits_of(deployment);
   evidence.longest_work = longest_work(deployment);
   evidence.observed_until = end;
@@ -257,12 +264,12 @@ faults::Evidence circumstances_of(const Deployment& deployment, const faults::In
   return evidence;
 }
 
-std::vector<Interval> job_outages(const faults::Evidence& evidence) {
-  return faults::uptime_of(evidence.availability, faults::service::kJob).outages();
+std::vector<Interval> job_outages(const Evidence& evidence) {
+  return uptime_of(evidence.availability, service::kJob).outages();
 }
 
-faults::Topology topology_of(const Deployment& deployment) {
-  faults::Topology topology;
+Topology topology_of(const pipeline::Deployment& deployment) {
+  Topology topology;
   topology.chain_of_task.resize(1);
   for (const engine::TaskPlan& task : deployment.plan.tasks) topology.chain_of_task.push_back(task.chain);
   for (const engine::EdgePlan& edge : deployment.plan.edges) topology.edges.push_back({edge.from_chain, edge.to_chain});
@@ -276,16 +283,16 @@ faults::Topology topology_of(const Deployment& deployment) {
   return topology;
 }
 
-Duration passing_time(const Scenario& scenario, uint64_t records) {
-  const engine::EngineConfig& engine = engine_of(scenario);
+Duration passing_time(const scenarios::Scenario& scenario, uint64_t records) {
+  const engine::EngineConfig& engine = pipeline::engine_of(scenario);
   const uint64_t in_buffer =
       std::max<uint64_t>(engine.channel.buffer.bytes / widest_row_bytes(scenario), 2 * uint64_t{engine.weight.record});
   const Duration round_trip = 2 * scenario.cluster.network.latency.quantile(UINT64_MAX / 4 * 3);
   return round_trip * static_cast<int64_t>(records / (in_buffer * engine.channel.credits));
 }
 
-Duration answer_limit(const Scenario& scenario) {
-  const engine::RequestConfig& request = engine_of(scenario).request;
+Duration answer_limit(const scenarios::Scenario& scenario) {
+  const engine::RequestConfig& request = pipeline::engine_of(scenario).request;
   const Duration once = request.timeout + request.backoff_max;
   const uint64_t always = Probability::always().ppb;
   const uint64_t arrives = always - std::min<uint64_t>(scenario.cluster.network.loss.ppb, always);
@@ -302,24 +309,24 @@ Duration answer_limit(const Scenario& scenario) {
   return std::max(once, repeated);
 }
 
-Duration restart_limit(const Scenario& scenario) {
-  const engine::RequestConfig& request = engine_of(scenario).request;
+Duration restart_limit(const scenarios::Scenario& scenario) {
+  const engine::RequestConfig& request = pipeline::engine_of(scenario).request;
   // As long as Attempts wait between two questions for something large, with their jitter.
   const Duration asked_again = request.timeout * 8 + request.backoff_max + request.backoff_max / 5;
   // The manifest is read behind the chunks that tasks of the last attempt had asked for.
-  const WorkersSpec& workers = machines_of(scenario).workers;
-  const uint64_t tasks = uint64_t{workers.count} * workers.slots * job_of(scenario).vertices.size();
-  const Duration queued = 1_s * static_cast<int64_t>(tasks * engine::kChunkBytes * 8 / store_speed(scenario));
-  const engine::SchedulerConfig& scheduler = engine_of(scenario).scheduler;
-  const Duration stabilization = scheduler.adapts() ? engine::stabilization_timeout(scheduler) : 0_s;
+  const pipeline::WorkersSpec& workers = pipeline::machines_of(scenario).workers;
+  const uint64_t tasks = uint64_t{workers.count} * workers.slots * pipeline::job_of(scenario).vertices.size();
+  const Duration queued = 1_s * static_cast<int64_t>(tasks * engine::barrier::kChunkBytes * 8 / store_speed(scenario));
+  const engine::SchedulerConfig& scheduler = pipeline::engine_of(scenario).scheduler;
+  const Duration stabilization = scheduler.adapts() ? engine::barrier::stabilization_timeout(scheduler) : 0_s;
   return std::max(asked_again, answer_limit(scenario)) + queued + stabilization + 5_s;
 }
 
 /// At most: as if every operator kept every record. Deployments that take longer than they may are begun again, with
 /// twice the time.
-Duration restore_limit(const Scenario& scenario, uint64_t records) {
-  const engine::EngineConfig& engine = engine_of(scenario);
-  const uint64_t kept = records / engine.weight.record * job_of(scenario).vertices.size();
+Duration restore_limit(const scenarios::Scenario& scenario, uint64_t records) {
+  const engine::EngineConfig& engine = pipeline::engine_of(scenario);
+  const uint64_t kept = records / engine.weight.record * pipeline::job_of(scenario).vertices.size();
   const auto bits = static_cast<unsigned __int128>(kept) * engine.weight.state * largest_entry_bytes(scenario) * 8;
   constexpr uint64_t kLongest = 1'000'000'000;  // seconds
   const auto seconds = static_cast<int64_t>(std::min<unsigned __int128>(bits / store_speed(scenario), kLongest));
@@ -327,18 +334,18 @@ Duration restore_limit(const Scenario& scenario, uint64_t records) {
   return once < engine.deployment.timeout ? once : 4 * once;
 }
 
-std::optional<Duration> calm_recovery_limit(const Scenario& scenario) {
+std::optional<Duration> calm_recovery_limit(const scenarios::Scenario& scenario) {
   constexpr int64_t kMostBusy = 50;  // percent
-  const engine::EngineConfig& engine = engine_of(scenario);
+  const engine::EngineConfig& engine = pipeline::engine_of(scenario);
   const int64_t busy = busiest_percent(scenario);
   if (busy > kMostBusy) return std::nullopt;
   // What had come in while the job stood still, and since the last checkpoint; spare speed takes it away again.
   Duration input;
   uint64_t records = 0;
   int64_t partitions = 0;
-  for (const engine::VertexSpec& vertex : job_of(scenario).vertices) {
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices) {
     if (vertex.kind != engine::VertexKind::kSource) continue;
-    const WorkloadSpec& workload = workload_of(scenario, vertex.name);
+    const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario, vertex.name);
     if (!workload.file.empty()) return std::nullopt;
     input = std::max(input, workload.duration);
     partitions +=
@@ -354,18 +361,18 @@ std::optional<Duration> calm_recovery_limit(const Scenario& scenario) {
          2 * table_read_time(scenario) + rescale_time(scenario);
 }
 
-Duration delivery_limit(const Scenario& scenario) {
+Duration delivery_limit(const scenarios::Scenario& scenario) {
   return 5_s + (retries_without_faults(scenario) ? answer_limit(scenario) : 0_s);
 }
 
-Duration reading_time(const Scenario& scenario, uint64_t records) {
+Duration reading_time(const scenarios::Scenario& scenario, uint64_t records) {
   const uint64_t bits_per_second = scenario.cluster.network.bandwidth.bits_per_second;
-  const auto bits =
-      static_cast<unsigned __int128>(records) * engine_of(scenario).weight.record * widest_row_bytes(scenario) * 8;
+  const auto bits = static_cast<unsigned __int128>(records) * pipeline::engine_of(scenario).weight.record *
+                    widest_row_bytes(scenario) * 8;
   return bits_per_second == 0 ? 0_s : static_cast<int64_t>(bits / bits_per_second) * 1_s;
 }
 
-faults::CheckpointPace pace_of(const engine::EngineConfig& settings) {
+CheckpointPace pace_of(const engine::EngineConfig& settings) {
   const engine::CheckpointConfig& config = settings.checkpoint;
   return {config.interval,
           config.timeout,
@@ -379,10 +386,10 @@ faults::CheckpointPace pace_of(const engine::EngineConfig& settings) {
           settings.unaligned()};
 }
 
-std::optional<faults::RetentionLimits> retention_of(const Scenario& scenario) {
-  const engine::RetentionConfig& config = engine_of(scenario).retention;
+std::optional<RetentionLimits> retention_of(const scenarios::Scenario& scenario) {
+  const engine::RetentionConfig& config = pipeline::engine_of(scenario).retention;
   if (!config.bounded()) return std::nullopt;
-  faults::RetentionLimits limits;
+  RetentionLimits limits;
   limits.waits_for_job = config.waits_for_job;
   // A log that was read back from a disk may not know its weight.
   if (config.size.bytes != 0) limits.records = config.size.bytes / sizeof(engine::Record);
@@ -390,9 +397,9 @@ std::optional<faults::RetentionLimits> retention_of(const Scenario& scenario) {
   return limits;
 }
 
-Duration longest_work(const Deployment& deployment) {
-  const engine::EngineConfig& config = engine_of(*deployment.scenario);
-  const WorkersSpec& workers = machines_of(*deployment.scenario).workers;
+Duration longest_work(const pipeline::Deployment& deployment) {
+  const engine::EngineConfig& config = pipeline::engine_of(*deployment.scenario);
+  const pipeline::WorkersSpec& workers = pipeline::machines_of(*deployment.scenario).workers;
   size_t chain = 1;
   for (const engine::ChainPlan& plan : deployment.plan.chains) chain = std::max(chain, plan.vertices.size());
   // Weight makes buffers hold fewer records and each cost more: a buffer is the same work.
@@ -404,7 +411,7 @@ Duration longest_work(const Deployment& deployment) {
          most_state_read_time(*deployment.scenario) * records;
 }
 
-faults::BufferLimits buffers_of(const engine::EngineConfig& config) {
+BufferLimits buffers_of(const engine::EngineConfig& config) {
   // Of one frame, of results that its watermark makes due, and what lay in the buffers of some lanes before.
   constexpr uint64_t kBuffers = 8;
   const uint64_t record = sizeof(engine::Record) * uint64_t{config.weight.record};
@@ -414,4 +421,4 @@ faults::BufferLimits buffers_of(const engine::EngineConfig& config) {
           .fetched = engine::ReaderOptions{}.max_bytes / record};
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

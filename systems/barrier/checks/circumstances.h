@@ -7,40 +7,40 @@
 #include "faults/history.h"
 #include "faults/injector.h"
 #include "systems/barrier/evidence/evidence.h"
-#include "systems/barrier/world/deployment.h"
+#include "systems/pipeline/run/deployment.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// The evidence that follows from the settings and the faults of a run that ended at `end`.
-faults::Evidence circumstances_of(const Deployment& deployment, const faults::Injector& injector,
-                                  const faults::History& history, Time end);
+Evidence circumstances_of(const pipeline::Deployment& deployment, const faults::Injector& injector,
+                          const faults::History& history, Time end);
 /// When any service of the job was unavailable, in ascending order.
-std::vector<Interval> job_outages(const faults::Evidence& evidence);
+std::vector<Interval> job_outages(const Evidence& evidence);
 
-faults::Topology topology_of(const Deployment& deployment);
+Topology topology_of(const pipeline::Deployment& deployment);
 
 /// For `records` to pass one channel, which carries its credit in each round trip.
-Duration passing_time(const Scenario& scenario, uint64_t records);
+Duration passing_time(const scenarios::Scenario& scenario, uint64_t records);
 /// How long an answer may take while nothing is wrong: for a request that has to be repeated after the longest pause,
 /// or as often as the network's standing loss makes it.
-Duration answer_limit(const Scenario& scenario);
+Duration answer_limit(const scenarios::Scenario& scenario);
 /// How long a job that is due and has its slots may take to be deployed: until the store is asked again and has read
 /// what was asked for before, and 5 s.
-Duration restart_limit(const Scenario& scenario);
+Duration restart_limit(const scenarios::Scenario& scenario);
 /// How long a recovery may go on while nothing is wrong any more and no restart is waited for: until workers and their
 /// tasks have started and have their state, have read again what the last checkpoint does not cover, and caught up.
 /// Nothing for a job that has little speed to spare, or whose records come from a file.
-std::optional<Duration> calm_recovery_limit(const Scenario& scenario);
+std::optional<Duration> calm_recovery_limit(const scenarios::Scenario& scenario);
 /// How long covered output may take to become readable: 5 s, plus answer_limit() where retries need no fault.
-Duration delivery_limit(const Scenario& scenario);
+Duration delivery_limit(const scenarios::Scenario& scenario);
 /// Whole seconds for which so many records fill the link of their reader: one commit may make them all readable.
-Duration reading_time(const Scenario& scenario, uint64_t records);
+Duration reading_time(const scenarios::Scenario& scenario, uint64_t records);
 
-faults::CheckpointPace pace_of(const engine::EngineConfig& settings);
+CheckpointPace pace_of(const engine::EngineConfig& settings);
 /// The longest that a task may work before it reads what it is told, at the slowest that faults make its machine.
-Duration longest_work(const Deployment& deployment);
-faults::BufferLimits buffers_of(const engine::EngineConfig& config);
+Duration longest_work(const pipeline::Deployment& deployment);
+BufferLimits buffers_of(const engine::EngineConfig& config);
 /// Nothing where logs are never trimmed.
-std::optional<faults::RetentionLimits> retention_of(const Scenario& scenario);
+std::optional<RetentionLimits> retention_of(const scenarios::Scenario& scenario);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -10,11 +10,11 @@
 #include "engine/external/lookup.h"
 #include "engine/operators/registry.h"
 #include "oracle/reference/ways.h"
-#include "systems/barrier/checks/gathering.h"
 #include "systems/barrier/spec.h"
+#include "systems/pipeline/checks/gathering.h"
 #include "systems/pipeline/spec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 using engine::EventKind;
@@ -23,7 +23,7 @@ using engine::PartitionId;
 class CoveredInputs {
  public:
   void observe(const Event& event) {
-    if (engine::kSnapshotUnaligned.matches(event)) return in_flight(event.values[0], event.values[3]);
+    if (engine::barrier::kSnapshotUnaligned.matches(event)) return in_flight(event.values[0], event.values[3]);
     const int64_t checkpoint = engine::checkpoint_of(event);
     switch (engine::kind_of(event)) {
       case EventKind::kSourceProgress: {
@@ -77,7 +77,7 @@ class CoveredInputs {
 /// Goes through the records of a source partition as far as one checkpoint after the other covers them.
 class Prefix {
  public:
-  explicit Prefix(const ReadPartition& partition) : runs_(partition.runs) {}
+  explicit Prefix(const pipeline::ReadPartition& partition) : runs_(partition.runs) {}
 
   void advance(uint64_t end) {
     for (; run_ < runs_.size() && runs_[run_].run.offset + place_ < end; ++run_, place_ = 0) {
@@ -92,7 +92,7 @@ class Prefix {
   int64_t latest_ns() const { return latest_ns_; }
 
  private:
-  const std::vector<ReadRun>& runs_;
+  const std::vector<pipeline::ReadRun>& runs_;
   size_t run_ = 0;
   size_t place_ = 0;
   uint64_t count_ = 0;
@@ -121,7 +121,7 @@ int64_t longest_path(const engine::Plan& plan) {
 
 std::set<std::string> sources_before(const engine::JobSpec& job, const std::string& name) {
   std::set<std::string> sources;
-  const std::map<std::string, uint64_t> before = ways_to(job, name);
+  const std::map<std::string, uint64_t> before = oracle::ways_to(job, name);
   for (const engine::VertexSpec& vertex : job.vertices)
     if (vertex.kind == engine::VertexKind::kSource && before.contains(vertex.name)) sources.insert(vertex.name);
   return sources;
@@ -135,16 +135,16 @@ std::vector<CoveredInput> covered_inputs(const faults::History& history) {
   return inputs.take();
 }
 
-DueOutput::DueOutput(const Deployment& deployment, const std::string& sink, const std::vector<CoveredInput>& covered,
-                     const WindowResults& windows)
+DueOutput::DueOutput(const pipeline::Deployment& deployment, const std::string& sink,
+                     const std::vector<CoveredInput>& covered, const oracle::WindowResults& windows)
     : deployment_(deployment), causes_(windows.causes), covered_(covered) {
   add_gates(sink, windows);
-  for (const SourceInput& source : deployment.inputs.sources)
+  for (const pipeline::SourceInput& source : deployment.inputs.sources)
     for (uint32_t p = 0; p < source.workload.partitions(); ++p) read(source, p);
 }
 
-void DueOutput::add_gates(const std::string& sink, const WindowResults& windows) {
-  const engine::JobSpec& job = job_of(*deployment_.scenario);
+void DueOutput::add_gates(const std::string& sink, const oracle::WindowResults& windows) {
+  const engine::JobSpec& job = pipeline::job_of(*deployment_.scenario);
   // A partition of which nothing is read yet holds a watermark back for good.
   const std::vector<std::optional<int64_t>> all_read(covered_.size(), INT64_MAX);
   if (!causes_.empty()) {
@@ -164,7 +164,7 @@ void DueOutput::add_gates(const std::string& sink, const WindowResults& windows)
     std::set<std::string> sources = sources_before(job, window);
     if (last.size() == 1 && sources == gates_.front().sources) return;
     gates_.push_back({std::move(sources), windows.rows.at(window), all_read});
-    std::sort(gates_.back().results.begin(), gates_.back().results.end(), by_content);
+    std::sort(gates_.back().results.begin(), gates_.back().results.end(), oracle::by_content);
   }
 }
 
@@ -173,7 +173,7 @@ const CoveredInput* DueOutput::past_lookups(const CoveredInput& covered) const {
   const CoveredInput* passed = &covered;
   if (!passed->emitted) return passed;
   auto stages = std::ranges::count_if(deployment_.job.vertices, engine::is_lookup);
-  if (engine_of(*deployment_.scenario).unaligned()) stages += longest_path(deployment_.plan);
+  if (pipeline::engine_of(*deployment_.scenario).unaligned()) stages += longest_path(deployment_.plan);
   for (; stages > 0 && passed->emitted; --stages) {
     const auto later = std::ranges::upper_bound(covered_, *passed->emitted, {}, &CoveredInput::checkpoint);
     if (later == covered_.begin()) return nullptr;
@@ -182,7 +182,7 @@ const CoveredInput* DueOutput::past_lookups(const CoveredInput& covered) const {
   return passed;
 }
 
-void DueOutput::read(const SourceInput& source, uint32_t partition) {
+void DueOutput::read(const pipeline::SourceInput& source, uint32_t partition) {
   const PartitionId id{source.topic, partition};
   Prefix prefix(deployment_.whole.partitions.at(id));
   std::vector<uint64_t>& records = records_.emplace_back();
@@ -201,16 +201,16 @@ void DueOutput::read(const SourceInput& source, uint32_t partition) {
   }
 }
 
-bool DueOutput::Gate::made(const faults::OutputRow& result) const {
+bool DueOutput::Gate::made(const oracle::OutputRow& result) const {
   // Later vertices may have changed the value.
   const engine::Record least{result.key, result.time_ns, INT64_MIN, 0};
-  const auto own = std::lower_bound(results.begin(), results.end(), least, by_content);
+  const auto own = std::lower_bound(results.begin(), results.end(), least, oracle::by_content);
   return own != results.end() && own->key == result.key && own->time_ns == result.time_ns &&
          own->fingerprint == result.fingerprint;
 }
 
-size_t DueOutput::first_open(const Gate& gate, const faults::OutputRow& result,
-                             const std::optional<faults::RecordPlace>& place) const {
+size_t DueOutput::first_open(const Gate& gate, const oracle::OutputRow& result,
+                             const std::optional<oracle::RecordPlace>& place) const {
   const auto closed = [&](size_t i) {
     if (windowed_ && (!gate.watermarks_ns[i] || *gate.watermarks_ns[i] < result.time_ns)) return true;
     return place ? place->index >= records_[place->source][i] : !windowed_;
@@ -227,24 +227,24 @@ size_t DueOutput::first_open(const Gate& gate, const faults::OutputRow& result,
   return first;
 }
 
-std::optional<size_t> DueOutput::first_released(const RowOrigin& origin) const {
+std::optional<size_t> DueOutput::first_released(const oracle::RowOrigin& origin) const {
   if (origin.timer) return first_open(gates_[origin.vertex], {.time_ns = origin.time_ns}, std::nullopt);
-  const std::optional<faults::RecordPlace> place = place_of(deployment_, origin.fingerprint);
+  const std::optional<oracle::RecordPlace> place = pipeline::place_of(deployment_, origin.fingerprint);
   if (!place) return {};
   const std::vector<uint64_t>& covered = records_[place->source];
   return static_cast<size_t>(std::ranges::upper_bound(covered, place->index) - covered.begin());
 }
 
-const CoveredInput* DueOutput::first_due(const faults::OutputRow& result) const {
+const CoveredInput* DueOutput::first_due(const oracle::OutputRow& result) const {
   std::optional<size_t> first;
   if (!causes_.empty()) {
     origins_.clear();
     causes_.trace(sink_, result.time_ns, result.fingerprint, origins_);
     // Of rows that cannot be told apart, the last one counts.
-    for (const RowOrigin& origin : origins_) first = std::max(first, first_released(origin));
+    for (const oracle::RowOrigin& origin : origins_) first = std::max(first, first_released(origin));
     return !first || *first == covered_.size() ? nullptr : &covered_[*first];
   }
-  const std::optional<faults::RecordPlace> place = place_of(deployment_, result.fingerprint);
+  const std::optional<oracle::RecordPlace> place = pipeline::place_of(deployment_, result.fingerprint);
   // Windows of different lengths may have made the same of the same records: the last one counts.
   for (const Gate& gate : gates_)
     if (gate.made(result)) first = std::max(first.value_or(0), first_open(gate, result, place));
@@ -252,4 +252,4 @@ const CoveredInput* DueOutput::first_due(const faults::OutputRow& result) const 
   return *first == covered_.size() ? nullptr : &covered_[*first];
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

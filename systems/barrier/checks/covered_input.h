@@ -11,9 +11,9 @@
 #include "faults/history.h"
 #include "oracle/reference/reference.h"
 #include "systems/barrier/evidence/evidence.h"
-#include "systems/barrier/world/deployment.h"
+#include "systems/pipeline/run/deployment.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// A complete checkpoint, and how far sources had read when their snapshots for it were taken.
 struct CoveredInput {
@@ -32,14 +32,14 @@ std::vector<CoveredInput> covered_inputs(const faults::History& history);
 class DueOutput {
  public:
   /// Of one sink. `covered` and `windows`, which comes from the same input, must outlive this.
-  DueOutput(const Deployment& deployment, const std::string& sink, const std::vector<CoveredInput>& covered,
-            const WindowResults& windows);
+  DueOutput(const pipeline::Deployment& deployment, const std::string& sink, const std::vector<CoveredInput>& covered,
+            const oracle::WindowResults& windows);
 
   /// The first checkpoint by which a result was due; nothing if none is. A window's result is due when every partition
   /// on the way to this window has been read so far that its watermark has passed the window's end; any other when its
   /// record has been read. What no window has made as it is waits for all partitions on the way to the sink. If the
   /// reference traces results, each is due with the record or the timer that released it.
-  const CoveredInput* first_due(const faults::OutputRow& result) const;
+  const CoveredInput* first_due(const oracle::OutputRow& result) const;
   /// Whether a window is on the way to the sink.
   bool windowed() const { return windowed_; }
 
@@ -49,27 +49,27 @@ class DueOutput {
     std::set<std::string> sources;                      ///< on the way to it
     std::vector<engine::Record> results;                ///< by content
     std::vector<std::optional<int64_t>> watermarks_ns;  ///< by checkpoint, as covered_
-    bool made(const faults::OutputRow& result) const;
+    bool made(const oracle::OutputRow& result) const;
   };
-  void add_gates(const std::string& sink, const WindowResults& windows);
-  void read(const SourceInput& source, uint32_t partition);
+  void add_gates(const std::string& sink, const oracle::WindowResults& windows);
+  void read(const pipeline::SourceInput& source, uint32_t partition);
   /// The checkpoint whose input has passed all lookups by the time of `covered`; nullptr if there is none.
   const CoveredInput* past_lookups(const CoveredInput& covered) const;
   /// The place in covered_ of the first checkpoint by which the gate was open and the record read.
-  size_t first_open(const Gate& gate, const faults::OutputRow& result,
-                    const std::optional<faults::RecordPlace>& place) const;
+  size_t first_open(const Gate& gate, const oracle::OutputRow& result,
+                    const std::optional<oracle::RecordPlace>& place) const;
 
   /// The same for an origin; nothing if it is no record of its source.
-  std::optional<size_t> first_released(const RowOrigin& origin) const;
+  std::optional<size_t> first_released(const oracle::RowOrigin& origin) const;
 
-  const Deployment& deployment_;
-  const ResultCauses& causes_;
+  const pipeline::Deployment& deployment_;
+  const oracle::ResultCauses& causes_;
   uint32_t sink_ = 0;  ///< its number in the job
-  mutable std::vector<RowOrigin> origins_;
+  mutable std::vector<oracle::RowOrigin> origins_;
   const std::vector<CoveredInput>& covered_;
   bool windowed_ = false;
   std::vector<Gate> gates_;                     ///< with causes one a vertex; else the first is all before the sink
   std::vector<std::vector<uint64_t>> records_;  ///< how many each checkpoint covers, by source partition
 };
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -16,10 +16,8 @@
 #include "systems/barrier/spec.h"
 #include "systems/kafka/replication/log.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
-
-namespace service = faults::service;
 
 /// The longest time until a lost request is sent again.
 Duration longest_retry(const engine::EngineConfig& config) {
@@ -27,7 +25,7 @@ Duration longest_retry(const engine::EngineConfig& config) {
 }
 
 /// When restarted stores and brokers were reading their disks.
-std::vector<NodeInterval> disk_reads(const Deployment& deployment, const faults::History& outline) {
+std::vector<NodeInterval> disk_reads(const pipeline::Deployment& deployment, const faults::History& outline) {
   std::map<NodeId, std::ptrdiff_t> parts;  // that each node reads: its partitions, or the store's one
   for (const NodeId store : deployment.layout.stores) parts[store] = 1;
   for (const engine::TopicPlan& topic : deployment.plan.topics)
@@ -72,11 +70,11 @@ std::vector<NodeInterval> abstentions(const faults::History& outline) {
 
 class ServiceDeclaration {
  public:
-  ServiceDeclaration(const Deployment& deployment, const faults::Injector& injector, const faults::History& history,
-                     Time end)
+  ServiceDeclaration(const pipeline::Deployment& deployment, const faults::Injector& injector,
+                     const faults::History& history, Time end)
       : deployment_(deployment),
         scenario_(*deployment.scenario),
-        config_(engine_of(scenario_)),
+        config_(pipeline::engine_of(scenario_)),
         layout_(deployment.layout),
         ledger_(injector.ledger()),
         harms_(injector.harms()),
@@ -282,9 +280,9 @@ class ServiceDeclaration {
       if (kind == engine::EventKind::kTaskDeployed && event.node == crash.node && event.at <= crash.at)
         tasks.insert(engine::task_of(event));
       if (event.at <= crash.at) had_tasks = !tasks.empty();
-      if (engine::kTaskRestarting.matches(event)) tasks.erase(event.values[0]);
+      if (engine::barrier::kTaskRestarting.matches(event)) tasks.erase(event.values[0]);
       if (kind != engine::EventKind::kJobDeploying) continue;
-      if (!engine::is_regional(event)) tasks.clear();
+      if (!engine::barrier::is_regional(event)) tasks.clear();
       if (event.at <= crash.at)
         had_tasks = !tasks.empty();
       else if (tasks.empty())
@@ -312,8 +310,8 @@ class ServiceDeclaration {
     consumer.retry = retries_without_faults(scenario_) ? 0_s : longest_retry(config_);
   }
 
-  const Deployment& deployment_;
-  const Scenario& scenario_;
+  const pipeline::Deployment& deployment_;
+  const scenarios::Scenario& scenario_;
   const engine::EngineConfig& config_;
   const engine::Layout& layout_;
   const std::vector<faults::LedgerEntry>& ledger_;
@@ -330,13 +328,14 @@ class ServiceDeclaration {
 
 }  // namespace
 
-bool retries_without_faults(const Scenario& scenario) {
-  return scenario.cluster.network.loss != Probability::never() || engine_of(scenario).store.requests_per_second != 0;
+bool retries_without_faults(const scenarios::Scenario& scenario) {
+  return scenario.cluster.network.loss != Probability::never() ||
+         pipeline::engine_of(scenario).store.requests_per_second != 0;
 }
 
-Availability availability_of(const Deployment& deployment, const faults::Injector& injector,
+Availability availability_of(const pipeline::Deployment& deployment, const faults::Injector& injector,
                              const faults::History& history, Time end) {
   return ServiceDeclaration(deployment, injector, history, end).availability();
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -3,17 +3,17 @@
 
 #include "faults/history.h"
 #include "faults/injector.h"
-#include "systems/barrier/world/deployment.h"
+#include "systems/pipeline/run/deployment.h"
 #include "wavetank/availability.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// True if requests are retried even without a fault. Time limits then include the retries, and the service `requests`
 /// does not.
-bool retries_without_faults(const Scenario& scenario);
+bool retries_without_faults(const scenarios::Scenario& scenario);
 
 /// The timeline of a run that ended at `end`, with the services that systems/barrier/evidence/services.h names.
-Availability availability_of(const Deployment& deployment, const faults::Injector& injector,
+Availability availability_of(const pipeline::Deployment& deployment, const faults::Injector& injector,
                              const faults::History& history, Time end);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

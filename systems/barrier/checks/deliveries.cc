@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <map>
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// The checkpoint by which the first of these results was due; nullptr if none was.
-const CoveredInput* first_due(const DueOutput& due, const ReadRun& run) {
+const CoveredInput* first_due(const DueOutput& due, const pipeline::ReadRun& run) {
   const CoveredInput* first = nullptr;
   for (const engine::Record& row : run.span()) {
     const engine::Record record = engine::folded(row, run.run.width);
@@ -38,16 +38,16 @@ class SharedPartition {
 
 }  // namespace
 
-std::vector<faults::DeliveryEvidence> gather_deliveries(const Deployment& deployment,
-                                                        const std::vector<CoveredInput>& covered,
-                                                        const WindowResults& windows) {
-  std::vector<faults::DeliveryEvidence> deliveries;
+std::vector<DeliveryEvidence> gather_deliveries(const pipeline::Deployment& deployment,
+                                                const std::vector<CoveredInput>& covered,
+                                                const oracle::WindowResults& windows) {
+  std::vector<DeliveryEvidence> deliveries;
   for (const engine::TopicPlan& topic : deployment.plan.topics) {
     if (topic.input) continue;
     const DueOutput due(deployment, topic.vertex, covered, windows);
     for (uint32_t p = 0; p < topic.partitions; ++p) {
       SharedPartition shared;
-      const auto add = [&](const ReadRun& run) {
+      const auto add = [&](const pipeline::ReadRun& run) {
         if (run.run.lane != engine::Lane::kResults) return;
         const CoveredInput* first = shared.readable_after(run.run, first_due(due, run));
         if (first != nullptr && first->completed < run.readable)
@@ -57,14 +57,14 @@ std::vector<faults::DeliveryEvidence> gather_deliveries(const Deployment& deploy
       uint64_t followed = 0;  // what the console had seen before it read everything
       if (const auto tail = deployment.tail.partitions.find({topic.topic, p});
           tail != deployment.tail.partitions.end()) {
-        for (const ReadRun& run : tail->second.runs) add(run);
+        for (const pipeline::ReadRun& run : tail->second.runs) add(run);
         followed = tail->second.next_offset;
       }
-      for (const ReadRun& run : deployment.whole.partitions.at({topic.topic, p}).runs)
+      for (const pipeline::ReadRun& run : deployment.whole.partitions.at({topic.topic, p}).runs)
         if (run.run.offset >= followed) add(run);
     }
   }
   return deliveries;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

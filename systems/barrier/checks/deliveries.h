@@ -6,12 +6,12 @@
 #include "systems/barrier/checks/covered_input.h"
 #include "systems/barrier/evidence/evidence.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// One entry for each piece of output that the console saw at once and of which something was due by then, in the order
 /// of sinks, partitions and offsets. Needs `deployment.whole` to be complete, and what windows make of it.
-std::vector<faults::DeliveryEvidence> gather_deliveries(const Deployment& deployment,
-                                                        const std::vector<CoveredInput>& covered,
-                                                        const WindowResults& windows);
+std::vector<DeliveryEvidence> gather_deliveries(const pipeline::Deployment& deployment,
+                                                const std::vector<CoveredInput>& covered,
+                                                const oracle::WindowResults& windows);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -10,7 +10,7 @@
 #include "oracle/reference/ways.h"
 #include "systems/barrier/spec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 constexpr int64_t kSaturated = 100;
@@ -21,8 +21,8 @@ struct Waiting {
   uint64_t servers = 1;
 };
 
-Waiting waiting_in(const Scenario& scenario, const engine::VertexSpec& vertex, uint32_t parallelism) {
-  const engine::WeightConfig& weight = engine_of(scenario).weight;
+Waiting waiting_in(const scenarios::Scenario& scenario, const engine::VertexSpec& vertex, uint32_t parallelism) {
+  const engine::WeightConfig& weight = pipeline::engine_of(scenario).weight;
   if (engine::is_function(vertex)) {
     const engine::FunctionSettings settings = engine::function_settings(vertex);
     const Duration retried = settings.retries == 0 ? 0_s : 2 * settings.backoff;
@@ -48,9 +48,9 @@ bool can_stop_the_job(const engine::VertexSpec& vertex) {
 
 }  // namespace
 
-Duration table_read_time(const Scenario& scenario) {
+Duration table_read_time(const scenarios::Scenario& scenario) {
   Duration longest;
-  for (const engine::VertexSpec& vertex : job_of(scenario).vertices) {
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices) {
     if (vertex.kind != engine::VertexKind::kSource) continue;
     const auto source = engine::settings_as<engine::LogSourceSettings>(engine::log_source_options(), vertex.settings);
     if (!source.captures_changes()) continue;
@@ -60,8 +60,8 @@ Duration table_read_time(const Scenario& scenario) {
   return longest;
 }
 
-int64_t waiting_percent(const Scenario& scenario) {
-  const engine::JobSpec& job = job_of(scenario);
+int64_t waiting_percent(const scenarios::Scenario& scenario) {
+  const engine::JobSpec& job = pipeline::job_of(scenario);
   if (std::ranges::none_of(job.vertices, engine::is_fallible)) return 0;
   int64_t most = 0;
   for (const engine::ChainPlan& chain : engine::make_plan(job).chains) {
@@ -69,12 +69,13 @@ int64_t waiting_percent(const Scenario& scenario) {
     if (!engine::is_fallible(head)) continue;
     if (can_stop_the_job(head)) return kSaturated;
     __int128 per_hour = 0;
-    for (const auto& [name, ways] : ways_to(job, head.name)) {
+    for (const auto& [name, ways] : oracle::ways_to(job, head.name)) {
       if (std::ranges::find(job.vertices, name, &engine::VertexSpec::name)->kind != engine::VertexKind::kSource)
         continue;
-      if (!workload_of(scenario, name).file.empty()) return kSaturated;
-      per_hour += __int128{workload_of(scenario, name).rate.per_hour / engine_of(scenario).weight.record} *
-                  std::min<uint64_t>(ways, 1000);
+      if (!pipeline::workload_of(scenario, name).file.empty()) return kSaturated;
+      per_hour +=
+          __int128{pipeline::workload_of(scenario, name).rate.per_hour / pipeline::engine_of(scenario).weight.record} *
+          std::min<uint64_t>(ways, 1000);
     }
     const Waiting waiting = waiting_in(scenario, head, chain.parallelism);
     const __int128 percent = per_hour * 100 / waiting.servers * waiting.each.ns / (3600_s).ns;
@@ -83,9 +84,9 @@ int64_t waiting_percent(const Scenario& scenario) {
   return most;
 }
 
-Duration lookup_recovery_time(const Scenario& scenario) {
+Duration lookup_recovery_time(const scenarios::Scenario& scenario) {
   Duration time;
-  for (const engine::VertexSpec& vertex : job_of(scenario).vertices) {
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices) {
     if (!engine::is_lookup(vertex)) continue;
     const engine::LookupSettings settings = engine::lookup_settings(vertex);
     time += settings.request_timeout + settings.backoff_max * 6 / 5;
@@ -94,4 +95,4 @@ Duration lookup_recovery_time(const Scenario& scenario) {
   return time;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -6,9 +6,9 @@
 
 #include "faults/history.h"
 #include "systems/barrier/evidence/transaction_history.h"
-#include "systems/barrier/world/deployment.h"
+#include "systems/pipeline/run/deployment.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// The identity under which each sink's task writes, by the task's number. `plan` is the job's.
 std::map<int64_t, uint64_t> sink_producers(const engine::JobSpec& job, const engine::Plan& plan);
@@ -17,7 +17,7 @@ std::map<int64_t, uint64_t> sink_producers(const engine::JobSpec& job, const eng
 /// the newest complete checkpoint covers and the `restored` one does not, and that were committed before the world
 /// began, for its history tells of no such commit. All other output together is then what the job owes: no more, and no
 /// less. Of a task that is not in both nothing is taken out.
-void take_out_newer_output(Deployment& deployment, const faults::History& history,
-                           const faults::CoveredTransactions& restored, const faults::CoveredTransactions& newest);
+void take_out_newer_output(pipeline::Deployment& deployment, const faults::History& history,
+                           const CoveredTransactions& restored, const CoveredTransactions& newest);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

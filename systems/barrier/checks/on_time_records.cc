@@ -3,12 +3,12 @@
 
 #include <algorithm>
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
-std::optional<faults::LoggedRecord> OnTimeRecords::earliest_from(engine::PartitionId id, uint64_t offset) {
+std::optional<LoggedRecord> OnTimeRecords::earliest_from(engine::PartitionId id, uint64_t offset) {
   auto known = partitions_.find(id);
   if (known == partitions_.end()) known = partitions_.emplace(id, read(id)).first;
-  const auto place = std::ranges::lower_bound(known->second, offset, {}, &faults::LoggedRecord::offset);
+  const auto place = std::ranges::lower_bound(known->second, offset, {}, &LoggedRecord::offset);
   if (place == known->second.end()) return {};
   return *place;
 }
@@ -16,11 +16,11 @@ std::optional<faults::LoggedRecord> OnTimeRecords::earliest_from(engine::Partiti
 OnTimeRecords::Partition OnTimeRecords::read(engine::PartitionId id) const {
   Partition partition;
   const auto log = deployment_.whole.partitions.find(id);
-  const auto source =
-      std::ranges::find(deployment_.inputs.sources, id.topic, [](const SourceInput& input) { return input.topic; });
+  const auto source = std::ranges::find(deployment_.inputs.sources, id.topic,
+                                        [](const pipeline::SourceInput& input) { return input.topic; });
   if (log == deployment_.whole.partitions.end() || source == deployment_.inputs.sources.end()) return partition;
   std::optional<int64_t> largest;
-  for (const ReadRun& run : log->second.runs) {
+  for (const pipeline::ReadRun& run : log->second.runs) {
     uint64_t offset = run.run.offset;
     for (const engine::Record& record : run.span()) {
       if (!largest || record.time_ns >= *largest - source->out_of_order.ns) {
@@ -34,4 +34,4 @@ OnTimeRecords::Partition OnTimeRecords::read(engine::PartitionId id) const {
   return partition;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

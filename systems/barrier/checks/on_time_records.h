@@ -7,28 +7,28 @@
 #include <vector>
 
 #include "systems/barrier/evidence/evidence.h"
-#include "systems/barrier/world/deployment.h"
+#include "systems/pipeline/run/deployment.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// A record is on time when it is no further behind the largest event time before it in its partition than its source's
 /// declared out-of-orderness.
 class OnTimeRecords {
  public:
   /// `deployment` must outlive it, and its `whole` be complete.
-  explicit OnTimeRecords(const Deployment& deployment) : deployment_(deployment) {}
+  explicit OnTimeRecords(const pipeline::Deployment& deployment) : deployment_(deployment) {}
 
   /// Of the records of partition `id` that stand at `offset` or later and are on time, the one with the smallest event
   /// time; none if there is no such record or no such partition. O(log n), after one pass over the partition.
-  std::optional<faults::LoggedRecord> earliest_from(engine::PartitionId id, uint64_t offset);
+  std::optional<LoggedRecord> earliest_from(engine::PartitionId id, uint64_t offset);
 
  private:
   /// Its records on time that no later one of them is earlier than: ascending by offset and by time.
-  using Partition = std::vector<faults::LoggedRecord>;
+  using Partition = std::vector<LoggedRecord>;
   Partition read(engine::PartitionId id) const;
 
-  const Deployment& deployment_;
+  const pipeline::Deployment& deployment_;
   std::map<engine::PartitionId, Partition> partitions_;
 };
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

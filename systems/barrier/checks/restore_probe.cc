@@ -3,18 +3,18 @@
 
 #include <algorithm>
 
+#include "engine/barrier/store/catalogue.h"
+#include "engine/barrier/store/stored_objects.h"
 #include "engine/events/events.h"
-#include "engine/store/catalogue.h"
-#include "engine/store/stored_objects.h"
 #include "systems/barrier/checks/external_limits.h"
-#include "systems/barrier/checks/gathering.h"
-#include "systems/barrier/checks/ingest_evidence.h"
 #include "systems/barrier/evidence/invariant.h"
 #include "systems/barrier/spec.h"
 #include "systems/barrier/world/run_context.h"
+#include "systems/pipeline/checks/gathering.h"
+#include "systems/pipeline/checks/ingest_evidence.h"
 #include "systems/pipeline/guarantee.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 constexpr int64_t kNeedsNone = -1;
@@ -28,19 +28,18 @@ engine::ArrivalLog arrivals_until(engine::ArrivalLog log, size_t traces, size_t 
 
 /// Runs a world that starts from `disks` to its end, and judges what it has come to from the checkpoint that is to be
 /// `restored`, given what that and the newest cover. `ingest` and `archive` are what clients had done by then.
-faults::RestoreEvidence try_out(const Scenario& scenario, const Deployment& original, uint64_t seed,
-                                std::shared_ptr<const DiskImages> disks, const IngestLog& ingest,
-                                const ClientLog& archive, engine::ArrivalLog arrivals,
-                                const faults::CoveredTransactions& restored,
-                                const faults::CoveredTransactions& newest) {
-  faults::RestoreEvidence evidence;
+RestoreEvidence try_out(const scenarios::Scenario& scenario, const pipeline::Deployment& original, uint64_t seed,
+                        std::shared_ptr<const scenarios::DiskImages> disks, const pipeline::IngestLog& ingest,
+                        const pipeline::ClientLog& archive, engine::ArrivalLog arrivals,
+                        const CoveredTransactions& restored, const CoveredTransactions& newest) {
+  RestoreEvidence evidence;
   // The newer output that is written again is taken out below.
-  Scenario doubling = scenario;
-  engine_of(doubling).checkpoint.may_double = true;
+  scenarios::Scenario doubling = scenario;
+  pipeline::engine_of(doubling).checkpoint.may_double = true;
   // The engine reaches an older checkpoint by rolling back to it.
-  engine_of(doubling).checkpoint.rollback = true;
+  pipeline::engine_of(doubling).checkpoint.rollback = true;
   // Whatever the scenario asks of its own run, a restore duplicates what the job's sinks and checkpoints allow.
-  if (claimed_guarantee(scenario) != "exactly_once") expected_output(doubling).guarantee = "auto";
+  if (pipeline::claimed_guarantee(scenario) != "exactly_once") pipeline::expected_output(doubling).guarantee = "auto";
   doubling.expect.converge_within += table_read_time(scenario);
   RunContext context(doubling, seed, {.disks = std::move(disks)}, original);
   context.deployment.ingest = ingest;
@@ -59,28 +58,29 @@ faults::RestoreEvidence try_out(const Scenario& scenario, const Deployment& orig
   for (size_t i = 0; i < context.history.size(); ++i)
     evidence.aborted |= engine::kind_of(context.history[i]) == engine::EventKind::kCommitSkipped;
   evidence.trouble = context.driver->convergence().missing;
-  if (context.driver->act() != RunDriver::Act::kDone) {
+  if (context.driver->act() != scenarios::RunDriver::Act::kDone) {
     if (evidence.trouble.empty()) evidence.trouble = "the reason is unknown";
     return evidence;
   }
   // A job that was over does not write again what would be taken out.
   if (evidence.restored == kNeedsNone) return evidence;
   take_out_newer_output(context.deployment, context.history, restored, newest);
-  Gathered gathered = gather(context.deployment);
-  faults::Evidence judged;
-  judged.ingest = gather_ingest(context.deployment);
-  evidence.findings.push_back(faults::judge(*faults::find_invariant("ingest"), context.history, judged));
+  pipeline::Gathered gathered = pipeline::gather(context.deployment);
+  Evidence judged;
+  judged.ingest = pipeline::gather_ingest(context.deployment);
+  evidence.findings.push_back(judge(*find_invariant("ingest"), context.history, judged));
   for (auto& [sink, output] : gathered.outputs) {
     judged.output = &output;
-    const std::string promise = guarantee_invariant(doubling);
-    evidence.findings.push_back(faults::judge(*faults::find_invariant(promise), context.history, judged));
+    const std::string promise = pipeline::guarantee_invariant(doubling);
+    evidence.findings.push_back(judge(*find_invariant(promise), context.history, judged));
   }
   return evidence;
 }
 
 }  // namespace
 
-RestoreProbe::RestoreProbe(SimulatedWorld& world, const Deployment& deployment, uint64_t seed, bool every_moment)
+RestoreProbe::RestoreProbe(scenarios::SimulatedWorld& world, const pipeline::Deployment& deployment, uint64_t seed,
+                           bool every_moment)
     : world_(world),
       deployment_(deployment),
       random_(Random(seed).child("restore-probe")),
@@ -141,13 +141,14 @@ std::vector<RestoreProbe::Moment> RestoreProbe::chosen_moments() const {
   return {chosen[random.below(chosen.size())]};
 }
 
-std::shared_ptr<const DiskImages> RestoreProbe::disks_for(const Moment& moment, int64_t checkpoint) const {
-  std::shared_ptr<const DiskImages> disks = moment.disks;
+std::shared_ptr<const scenarios::DiskImages> RestoreProbe::disks_for(const Moment& moment, int64_t checkpoint) const {
+  std::shared_ptr<const scenarios::DiskImages> disks = moment.disks;
   const auto& nodes = world_.cluster().nodes();
   for (NodeId node = 0; node < nodes.size(); ++node) {
     if (nodes[node].role != "store") continue;
     disks = disks->without(node, [&](std::string_view file) {
-      const auto of = static_cast<int64_t>(engine::checkpoint_of_manifest(engine::object_in_file(file)));
+      const auto of =
+          static_cast<int64_t>(engine::barrier::checkpoint_of_manifest(engine::barrier::object_in_file(file)));
       return of > checkpoint;
     });
   }
@@ -157,23 +158,23 @@ std::shared_ptr<const DiskImages> RestoreProbe::disks_for(const Moment& moment, 
 bool RestoreProbe::aborted_before(const Moment& moment, int64_t checkpoint,
                                   const std::map<int64_t, uint64_t>& producers) const {
   for (const auto& [task, producer] : producers)
-    for (const faults::TransactionHistory::Range& range :
-         transactions_.chain_of(checkpoint, task).value_or(std::vector<faults::TransactionHistory::Range>{}))
+    for (const TransactionHistory::Range& range :
+         transactions_.chain_of(checkpoint, task).value_or(std::vector<TransactionHistory::Range>{}))
       for (uint64_t number = range.first; number <= range.last; ++number)
         if (transactions_.aborted(producer, number) <= moment.at) return true;
   return false;
 }
 
-std::vector<faults::RestoreEvidence> RestoreProbe::judge(const Scenario& scenario, uint64_t seed) const {
-  std::vector<faults::RestoreEvidence> all;
-  const size_t most = std::max<size_t>(engine_of(scenario).checkpoint.retained, 1);
-  const std::map<int64_t, uint64_t> producers = sink_producers(job_of(scenario), deployment_.plan);
+std::vector<RestoreEvidence> RestoreProbe::judge(const scenarios::Scenario& scenario, uint64_t seed) const {
+  std::vector<RestoreEvidence> all;
+  const size_t most = std::max<size_t>(pipeline::engine_of(scenario).checkpoint.retained, 1);
+  const std::map<int64_t, uint64_t> producers = sink_producers(pipeline::job_of(scenario), deployment_.plan);
   for (const Moment& moment : chosen_moments())
     // As a checkpoint completes there may be one too many, which a coordinator that starts anew does not count any
     // more.
     for (size_t i = moment.retained.size() - std::min(most, moment.retained.size()); i < moment.retained.size(); ++i) {
       const int64_t checkpoint = moment.retained[i];
-      faults::RestoreEvidence evidence;
+      RestoreEvidence evidence;
       if (aborted_before(moment, checkpoint, producers))
         evidence.aborted = true;
       else
@@ -188,4 +189,4 @@ std::vector<faults::RestoreEvidence> RestoreProbe::judge(const Scenario& scenari
   return all;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -11,10 +11,10 @@
 #include "systems/barrier/checks/newer_output.h"
 #include "systems/barrier/evidence/evidence.h"
 #include "systems/barrier/spec.h"
-#include "systems/barrier/world/deployment.h"
+#include "systems/pipeline/run/deployment.h"
 #include "wavetank/cluster.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// Watches a world, and keeps copies of all disks: as a checkpoint completes; as the next one is begun, when the sinks
 /// have committed and older checkpoints are deleted; after each change of the snapshot store; and as each sink has
@@ -27,7 +27,8 @@ namespace wavetank::scenarios {
 class RestoreProbe final : public Observer {
  public:
   /// `world` and `deployment`, in which its clients keep what they know, must outlive the watching.
-  RestoreProbe(SimulatedWorld& world, const Deployment& deployment, uint64_t seed, bool every_moment);
+  RestoreProbe(scenarios::SimulatedWorld& world, const pipeline::Deployment& deployment, uint64_t seed,
+               bool every_moment);
 
   void observe(const Event& event) override;
 
@@ -35,7 +36,7 @@ class RestoreProbe final : public Observer {
   /// too long, is no loss by restoring, and its checkpoint is not tried. Else all machines of a second world lose their
   /// power at that moment and start again, without any further fault. Its output is judged against the reference, its
   /// input log against its clients. Nothing if no checkpoint completed.
-  std::vector<faults::RestoreEvidence> judge(const Scenario& scenario, uint64_t seed) const;
+  std::vector<RestoreEvidence> judge(const scenarios::Scenario& scenario, uint64_t seed) const;
 
  private:
   /// Kinds of moments.
@@ -43,26 +44,26 @@ class RestoreProbe final : public Observer {
   struct Moment {
     Time at;
     std::vector<int64_t> retained;  ///< checkpoints, oldest first
-    std::shared_ptr<const DiskImages> disks;
-    IngestLog ingest;
-    ClientLog archive;
+    std::shared_ptr<const scenarios::DiskImages> disks;
+    pipeline::IngestLog ingest;
+    pipeline::ClientLog archive;
     size_t arrival_traces = 0;  ///< how many had been opened
     size_t replay_traces = 0;
   };
   /// Those that are tried.
   std::vector<Moment> chosen_moments() const;
-  std::shared_ptr<const DiskImages> disks_for(const Moment& moment, int64_t checkpoint) const;
+  std::shared_ptr<const scenarios::DiskImages> disks_for(const Moment& moment, int64_t checkpoint) const;
   /// Whether a broker had aborted, before that moment, what the checkpoint covers: no engine can commit it any more.
   bool aborted_before(const Moment& moment, int64_t checkpoint, const std::map<int64_t, uint64_t>& producers) const;
 
-  SimulatedWorld& world_;
-  const Deployment& deployment_;
+  scenarios::SimulatedWorld& world_;
+  const pipeline::Deployment& deployment_;
   Random random_;
   bool every_moment_;
   std::vector<int64_t> retained_;
-  faults::TransactionHistory transactions_;
+  TransactionHistory transactions_;
   std::array<uint64_t, kKinds> seen_{};  ///< moments there have been
   std::array<std::vector<Moment>, kKinds> moments_;
 };
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

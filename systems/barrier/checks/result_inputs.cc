@@ -15,7 +15,7 @@
 #include "engine/operators/registry.h"
 #include "oracle/rows/row_difference.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 using engine::Observation;
@@ -27,15 +27,15 @@ constexpr uint64_t kMaxFullyTraced = 1'000'000;
 /// A window holds the latest records before its end. Its result's time is that end, or the last instant before it.
 /// Collects the `eligible` records of `by_time`, latest first, until their fingerprints add up to the result's.
 template <class Item, class RecordOf, class Eligible>
-std::optional<Records> window_contents(const std::vector<Item>& by_time, const Record& result, RecordOf record_of,
-                                       Eligible eligible) {
+std::optional<oracle::Records> window_contents(const std::vector<Item>& by_time, const Record& result,
+                                               RecordOf record_of, Eligible eligible) {
   const auto before = [&](bool inclusive) {
     return std::ranges::partition_point(by_time, [&](const Item& item) {
       return record_of(item).time_ns < result.time_ns || (inclusive && record_of(item).time_ns == result.time_ns);
     });
   };
   for (const auto end : {before(false), before(true)}) {
-    Records contents;
+    oracle::Records contents;
     uint64_t sum = 0;
     for (auto item = std::make_reverse_iterator(end); item != by_time.rend(); ++item) {
       if (!eligible(*item)) continue;
@@ -50,26 +50,26 @@ std::optional<Records> window_contents(const std::vector<Item>& by_time, const R
 /// What the windows of the reference read, without their late records.
 class ExpectedInputs {
  public:
-  explicit ExpectedInputs(const Deployment& deployment) {
+  explicit ExpectedInputs(const pipeline::Deployment& deployment) {
     engine::JobSpec job = deployment.job;
     for (const engine::VertexSpec& vertex : deployment.job.vertices)
       if (engine::type_of_vertex(vertex).keyed) {
         job.vertices.push_back({"into " + vertex.name, engine::VertexKind::kSink, "log", {}, vertex.inputs});
         job.vertices.push_back({"from " + vertex.name, engine::VertexKind::kSink, "log", {}, {vertex.name}});
       }
-    const ReferenceOutput reference = evaluate_run(deployment, job);
+    const oracle::ReferenceOutput reference = pipeline::evaluate_run(deployment, job);
     for (size_t tap = deployment.job.vertices.size(); tap < job.vertices.size(); tap += 2) {
-      Records on_time;
+      oracle::Records on_time;
       std::ranges::set_difference(reference.sinks.at(job.vertices[tap].name),
                                   reference.late.at(job.vertices[tap + 1].name), std::back_inserter(on_time),
-                                  by_content);
-      std::map<uint64_t, Records>& by_key = inputs_.emplace_back();
+                                  oracle::by_content);
+      std::map<uint64_t, oracle::Records>& by_key = inputs_.emplace_back();
       for (const Record& record : on_time) by_key[record.key].push_back(record);
     }
   }
 
-  std::optional<Records> of(const Record& result) const {
-    for (const std::map<uint64_t, Records>& by_key : inputs_)
+  std::optional<oracle::Records> of(const Record& result) const {
+    for (const std::map<uint64_t, oracle::Records>& by_key : inputs_)
       if (const auto own = by_key.find(result.key); own != by_key.end())
         if (auto contents = window_contents(own->second, result, std::identity(), [](const Record&) { return true; }))
           return contents;
@@ -77,7 +77,7 @@ class ExpectedInputs {
   }
 
  private:
-  std::vector<std::map<uint64_t, Records>> inputs_;  // by keyed operator, then by key; sorted by time
+  std::vector<std::map<uint64_t, oracle::Records>> inputs_;  // by keyed operator, then by key; sorted by time
 };
 
 /// What the tasks of the run received.
@@ -105,7 +105,7 @@ class ActualInputs {
       std::ranges::stable_sort(arrivals, {}, [](const Observation* seen) { return seen->record.time_ns; });
   }
 
-  std::optional<Records> of(const Record& result) const {
+  std::optional<oracle::Records> of(const Record& result) const {
     for (auto [emission, end] = emitted_.equal_range(result.fingerprint); emission != end; ++emission)
       if (auto contents = contents_of(*emission->second)) return contents;
     return std::nullopt;
@@ -113,7 +113,7 @@ class ActualInputs {
 
  private:
   /// A task's state goes back through the checkpoints that it was restored from, unless some of it was lost.
-  std::optional<Records> contents_of(const Observation& emission) const {
+  std::optional<oracle::Records> contents_of(const Observation& emission) const {
     const auto arrivals = received_.find({emission.task, emission.record.key});
     if (arrivals == received_.end()) return std::nullopt;
     std::map<uint32_t, const Observation*> ends{{emission.attempt, &emission}};  // by attempt
@@ -147,10 +147,10 @@ class DifferenceTracer {
   DifferenceTracer(const RunContext& context, uint64_t seed, std::vector<uint64_t> keys)
       : deployment_(context.deployment), expected_(context.deployment), actual_(context, seed, std::move(keys)) {}
 
-  std::optional<faults::InputDifference> between(const faults::OutputRow& expected,
-                                                 const faults::OutputRow& actual) const {
-    Records lost{{expected.key, expected.time_ns, 0, expected.fingerprint}};
-    Records doubled{{actual.key, actual.time_ns, 0, actual.fingerprint}};
+  std::optional<oracle::InputDifference> between(const oracle::OutputRow& expected,
+                                                 const oracle::OutputRow& actual) const {
+    oracle::Records lost{{expected.key, expected.time_ns, 0, expected.fingerprint}};
+    oracle::Records doubled{{actual.key, actual.time_ns, 0, actual.fingerprint}};
     // Each round goes one window upstream.
     for (size_t round = 0; round < deployment_.job.vertices.size(); ++round) {
       const bool actual_split = split(doubled, actual_);
@@ -158,11 +158,11 @@ class DifferenceTracer {
       if (round == 0 && !(expected_split && actual_split)) return std::nullopt;
       cancel(lost, doubled);
     }
-    faults::InputDifference difference;
+    oracle::InputDifference difference;
     for (const Record& record : lost) difference.lost.push_back(record.fingerprint);
     for (const Record& record : doubled) difference.doubled.push_back(record.fingerprint);
     // What is left may be the pair of a join, which counts as one record. On both sides, it may hide a common part.
-    const auto composite = [&](uint64_t fingerprint) { return !place_of(deployment_, fingerprint); };
+    const auto composite = [&](uint64_t fingerprint) { return !pipeline::place_of(deployment_, fingerprint); };
     if (std::ranges::any_of(difference.lost, composite) && std::ranges::any_of(difference.doubled, composite))
       return std::nullopt;
     return difference;
@@ -171,39 +171,39 @@ class DifferenceTracer {
  private:
   /// Replaces each window result by its contents. False if some record is neither such a result nor an input record.
   template <class Inputs>
-  bool split(Records& records, const Inputs& inputs) const {
+  bool split(oracle::Records& records, const Inputs& inputs) const {
     bool all = true;
     for (const Record& record : std::exchange(records, {})) {
-      const std::optional<Records> contents =
-          place_of(deployment_, record.fingerprint) ? Records{record} : inputs.of(record);
+      const std::optional<oracle::Records> contents =
+          pipeline::place_of(deployment_, record.fingerprint) ? oracle::Records{record} : inputs.of(record);
       all &= contents.has_value();
-      std::ranges::copy(contents.value_or(Records{record}), std::back_inserter(records));
+      std::ranges::copy(contents.value_or(oracle::Records{record}), std::back_inserter(records));
     }
     return all;
   }
 
   /// The reference's input does not show which windows a partly late record missed. If the one result in `expected`
   /// consists of the distinct records of `actual`, it is replaced by them.
-  static bool is_without_duplicates(Records actual, Records& expected) {
-    std::ranges::sort(actual, by_content);
+  static bool is_without_duplicates(oracle::Records actual, oracle::Records& expected) {
+    std::ranges::sort(actual, oracle::by_content);
     actual.erase(std::unique(actual.begin(), actual.end()), actual.end());
     if (engine::fingerprint_sum(engine::Batch(actual)) != expected.front().fingerprint) return false;
     expected = std::move(actual);
     return true;
   }
 
-  static void cancel(Records& lost, Records& doubled) {
+  static void cancel(oracle::Records& lost, oracle::Records& doubled) {
     std::ranges::sort(lost, {}, &Record::fingerprint);
     std::ranges::sort(doubled, {}, &Record::fingerprint);
-    const Records expected = std::exchange(lost, {});
-    const Records actual = std::exchange(doubled, {});
+    const oracle::Records expected = std::exchange(lost, {});
+    const oracle::Records actual = std::exchange(doubled, {});
     std::ranges::set_difference(expected, actual, std::back_inserter(lost), {}, &Record::fingerprint,
                                 &Record::fingerprint);
     std::ranges::set_difference(actual, expected, std::back_inserter(doubled), {}, &Record::fingerprint,
                                 &Record::fingerprint);
   }
 
-  const Deployment& deployment_;
+  const pipeline::Deployment& deployment_;
   ExpectedInputs expected_;
   ActualInputs actual_;
 };
@@ -211,10 +211,10 @@ class DifferenceTracer {
 /// Repeats the run when it is first asked.
 class LazyTracer {
  public:
-  LazyTracer(const RunContext& context, uint64_t seed, const Gathered& gathered)
+  LazyTracer(const RunContext& context, uint64_t seed, const pipeline::Gathered& gathered)
       : context_(context), seed_(seed), gathered_(gathered) {}
 
-  std::optional<faults::InputDifference> between(const faults::OutputRow& expected, const faults::OutputRow& actual) {
+  std::optional<oracle::InputDifference> between(const oracle::OutputRow& expected, const oracle::OutputRow& actual) {
     if (!std::exchange(asked_, true)) tracer_ = std::make_unique<DifferenceTracer>(context_, seed_, keys_to_trace());
     return tracer_ ? tracer_->between(expected, actual) : std::nullopt;
   }
@@ -225,26 +225,26 @@ class LazyTracer {
     std::vector<uint64_t> keys;
     if (context_.deployment.inputs.records() <= kMaxFullyTraced) return keys;
     for (const auto& [sink, output] : gathered_.outputs)
-      for (const faults::RowMismatch& mismatch : faults::compare_rows(output))
+      for (const oracle::RowMismatch& mismatch : oracle::compare_rows(output))
         if (mismatch.undecided) keys.push_back(mismatch.actual.key);
     return keys;
   }
 
   const RunContext& context_;
   uint64_t seed_;
-  const Gathered& gathered_;
+  const pipeline::Gathered& gathered_;
   bool asked_ = false;
   std::unique_ptr<DifferenceTracer> tracer_;
 };
 
 }  // namespace
 
-void trace_differences_on_demand(const RunContext& context, uint64_t seed, Gathered& gathered) {
+void trace_differences_on_demand(const RunContext& context, uint64_t seed, pipeline::Gathered& gathered) {
   const auto tracer = std::make_shared<LazyTracer>(context, seed, gathered);
   for (auto& [sink, output] : gathered.outputs)
-    output.difference_of = [tracer](const faults::OutputRow& expected, const faults::OutputRow& actual) {
+    output.difference_of = [tracer](const oracle::OutputRow& expected, const oracle::OutputRow& actual) {
       return tracer->between(expected, actual);
     };
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -13,10 +13,10 @@
 #include "systems/barrier/text/lints.h"
 #include "wavetank/codec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
-using EncodedSetbacks = std::pair<std::vector<std::pair<Time, std::string>>, std::vector<faults::WaiverReason>>;
+using EncodedSetbacks = std::pair<std::vector<std::pair<Time, std::string>>, std::vector<pipeline::WaiverReason>>;
 
 bool fails_for(engine::FailureReason reason, const Event& event) {
   return engine::kind_of(event) == engine::EventKind::kJobFailing &&
@@ -24,32 +24,32 @@ bool fails_for(engine::FailureReason reason, const Event& event) {
 }
 
 /// `longest` is the longest duration of a completed checkpoint.
-std::vector<faults::WaiverReason> reasons_to_expect_failures(const Scenario& scenario, Duration longest) {
-  std::vector<faults::WaiverReason> reasons;
-  const Duration timeout = engine_of(scenario).checkpoint.timeout;
+std::vector<pipeline::WaiverReason> reasons_to_expect_failures(const scenarios::Scenario& scenario, Duration longest) {
+  std::vector<pipeline::WaiverReason> reasons;
+  const Duration timeout = pipeline::engine_of(scenario).checkpoint.timeout;
   // Where checkpoints take about as long as they may, some expire.
-  if (longest * 2 > timeout) reasons.push_back(faults::WaiverReason::kSlowCheckpoints);
+  if (longest * 2 > timeout) reasons.push_back(pipeline::WaiverReason::kSlowCheckpoints);
   // Where channels carry less than comes in, barriers wait behind records.
   const auto overloads_channel = [&](const engine::VertexSpec& vertex) {
     return vertex.kind == engine::VertexKind::kSource &&
-           passing_time(scenario, workload_of(scenario, vertex.name).rate.per_hour / 3600) > 1_s;
+           passing_time(scenario, pipeline::workload_of(scenario, vertex.name).rate.per_hour / 3600) > 1_s;
   };
-  if (std::ranges::any_of(job_of(scenario).vertices, overloads_channel))
-    reasons.push_back(faults::WaiverReason::kSlowChannels);
+  if (std::ranges::any_of(pipeline::job_of(scenario).vertices, overloads_channel))
+    reasons.push_back(pipeline::WaiverReason::kSlowChannels);
   if (scenario.cluster.network.loss == Probability::never()) return reasons;
   // A checkpoint takes several exchanges in sequence, and each may need retries.
-  const engine::RequestConfig& request = engine_of(scenario).request;
+  const engine::RequestConfig& request = pipeline::engine_of(scenario).request;
   if (answer_limit(scenario) + 2 * request.timeout + longest > timeout)
-    reasons.push_back(faults::WaiverReason::kSlowRetries);
+    reasons.push_back(pipeline::WaiverReason::kSlowRetries);
   // The network sometimes loses all of so few tries.
-  if (request.delivery_timeout < 4 * request.timeout) reasons.push_back(faults::WaiverReason::kFewRetries);
+  if (request.delivery_timeout < 4 * request.timeout) reasons.push_back(pipeline::WaiverReason::kFewRetries);
   return reasons;
 }
 
 }  // namespace
 
-Setbacks setbacks_in(const Scenario& scenario, const faults::History& undisturbed) {
-  std::vector<faults::Setback> setbacks;
+Setbacks setbacks_in(const scenarios::Scenario& scenario, const faults::History& undisturbed) {
+  std::vector<Setback> setbacks;
   Duration longest;  // that a checkpoint took
   // A network that loses messages at any time loses a worker's heartbeats in a row, sooner or later: but not twice.
   const bool lossy = scenario.cluster.network.loss > Probability::never();
@@ -74,14 +74,14 @@ Setbacks setbacks_in(const Scenario& scenario, const faults::History& undisturbe
   }
   Setbacks result{.failures = std::move(setbacks), .waivers = reasons_to_expect_failures(scenario, longest)};
   if (!result.waivers.empty()) result.failures.clear();
-  if (unlucky) result.waivers.push_back(faults::WaiverReason::kHeartbeatsLost);
-  if (thrown) result.waivers.push_back(faults::WaiverReason::kUserCodeThrows);
+  if (unlucky) result.waivers.push_back(pipeline::WaiverReason::kHeartbeatsLost);
+  if (thrown) result.waivers.push_back(pipeline::WaiverReason::kUserCodeThrows);
   return result;
 }
 
 Bytes encode_setbacks(const Setbacks& setbacks) {
   EncodedSetbacks encoded{{}, setbacks.waivers};
-  for (const faults::Setback& setback : setbacks.failures) encoded.first.emplace_back(setback.at, setback.what);
+  for (const Setback& setback : setbacks.failures) encoded.first.emplace_back(setback.at, setback.what);
   return encode(encoded);
 }
 
@@ -93,4 +93,4 @@ Setbacks decode_setbacks(const Bytes& bytes) {
   return setbacks;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

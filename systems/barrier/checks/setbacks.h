@@ -7,18 +7,18 @@
 #include "systems/barrier/evidence/evidence.h"
 #include "systems/barrier/spec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 struct Setbacks {
-  std::vector<faults::Setback> failures;      ///< without those that `waivers` excuse
-  std::vector<faults::WaiverReason> waivers;  ///< why failures are to be expected with these settings
+  std::vector<Setback> failures;                ///< without those that `waivers` excuse
+  std::vector<pipeline::WaiverReason> waivers;  ///< why failures are to be expected with these settings
 };
 
 /// What failed in a fault-free run.
-Setbacks setbacks_in(const Scenario& scenario, const faults::History& undisturbed);
+Setbacks setbacks_in(const scenarios::Scenario& scenario, const faults::History& undisturbed);
 
 /// For the process that judges the run with faults. `bytes` must come from encode_setbacks().
 Bytes encode_setbacks(const Setbacks& setbacks);
 Setbacks decode_setbacks(const Bytes& bytes);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

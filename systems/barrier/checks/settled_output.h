@@ -7,16 +7,16 @@
 #include <vector>
 
 #include "systems/barrier/checks/covered_input.h"
-#include "systems/barrier/checks/gathering.h"
 #include "systems/barrier/evidence/evidence.h"
+#include "systems/pipeline/checks/gathering.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// Judged as if the job had ended with `checkpoint`: what newer ones covered is left out on both sides, and so are
 /// results of windows that may still have been open.
 struct SettledOutput {
   int64_t checkpoint = 0;                                 ///< 0: there was none that could be judged
-  std::map<std::string, faults::OutputEvidence> outputs;  ///< one a sink, by its name
+  std::map<std::string, oracle::OutputEvidence> outputs;  ///< one a sink, by its name
 };
 
 /// What is known of a run that gave up, beside its logs.
@@ -33,12 +33,12 @@ struct RunThatGaveUp {
 /// what a complete checkpoint covers, and is then judged by the one before; when it has committed some of the rest, or
 /// completed another checkpoint though it must have known, the output is lost. Needs `deployment.whole` to be complete,
 /// and leaves it as it was.
-SettledOutput gather_settled(Deployment& deployment, const RunThatGaveUp& run);
+SettledOutput gather_settled(pipeline::Deployment& deployment, const RunThatGaveUp& run);
 
 /// For each sink that lacked results when reading began though complete checkpoints had covered their input: the first
 /// of these checkpoints. Needs `deployment.whole` to be complete, and what was gathered from it.
-std::vector<faults::DeliveryEvidence> gather_undelivered(const Deployment& deployment,
-                                                         const std::vector<CoveredInput>& covered,
-                                                         const Gathered& gathered, Time reading_since);
+std::vector<DeliveryEvidence> gather_undelivered(const pipeline::Deployment& deployment,
+                                                 const std::vector<CoveredInput>& covered,
+                                                 const pipeline::Gathered& gathered, Time reading_since);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -9,16 +9,16 @@
 #include <optional>
 #include <utility>
 
-#include "engine/balancer/health_checks.h"
-#include "engine/balancer/protocol.h"
-#include "engine/balancer/router.h"
+#include "engine/barrier/balancer/health_checks.h"
+#include "engine/barrier/balancer/protocol.h"
+#include "engine/barrier/balancer/router.h"
 #include "engine/checksums.h"
 #include "engine/forwarding_env.h"
 #include "env/check.h"
 #include "systems/barrier/copies/roster.h"
 #include "systems/pipeline/workload/workload_source.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 enum BalancerTimer : TimerId { kAssignTimer, kHealthTimer, kPositionsTimer, kFirstProducerTimer };
@@ -47,7 +47,7 @@ class ProducerEnv final : public engine::ForwardingEnv {
 
 class Balancer final : public Actor {
  public:
-  Balancer(const BalancerSetup& setup, IngestShare share)
+  Balancer(const BalancerSetup& setup, pipeline::IngestShare share)
       : setup_(setup), share_(share), router_(setup.spec.method(), setup.spec.count) {}
 
   void start(Env& env) override {
@@ -58,22 +58,23 @@ class Balancer final : public Actor {
     for (uint32_t copy = 0; copy < setup_.spec.count; ++copy) start_producer(copy);
     health_.emplace(setup_.spec.health_check, setup_.spec.count, env.now());
     env.arm(kHealthTimer, health_->next_wake());
-    if (setup_.spec.method() == balancer::Method::kLeastBusy) poll_positions();
+    if (setup_.spec.method() == engine::barrier::balancer::Method::kLeastBusy) poll_positions();
     assign_arrived();
   }
 
   void receive(Address from, Message message) override {
-    if (message.type == type_of<EndInput>) {
+    if (message.type == type_of<pipeline::EndInput>) {
       for (Backend& backend : backends_) backend.producer->receive(from, message);
       return;
     }
     const uint32_t copy = from.node < setup_.copy_of_node.size() ? setup_.copy_of_node[from.node] : kNoCopy;
     if (copy == kNoCopy) return;
-    if (message.type == type_of<balancer::HealthReply>) {
-      if (const auto reply = decode<balancer::HealthReply>(message.head))
+    if (message.type == type_of<engine::barrier::balancer::HealthReply>) {
+      if (const auto reply = decode<engine::barrier::balancer::HealthReply>(message.head))
         act(health_->answer(copy, reply->check, reply->running && accepts_writes(copy), env_->now()));
-    } else if (message.type == type_of<balancer::PositionsReply>) {
-      if (const auto reply = decode<balancer::PositionsReply>(message.head)) note_positions(copy, *reply);
+    } else if (message.type == type_of<engine::barrier::balancer::PositionsReply>) {
+      if (const auto reply = decode<engine::barrier::balancer::PositionsReply>(message.head))
+        note_positions(copy, *reply);
     } else {
       backends_[copy].producer->receive(from, std::move(message));
     }
@@ -117,27 +118,27 @@ class Balancer final : public Actor {
     explicit Backend(uint32_t copy) : env(copy) {}
 
     ProducerEnv env;
-    std::unique_ptr<Producer> producer;
+    std::unique_ptr<pipeline::Producer> producer;
     std::map<engine::PartitionId, Position> positions;  ///< of the copy's job in its input
   };
 
   void start_producer(uint32_t copy) {
-    Deployment& deployment = *setup_.copies[copy];
-    std::vector<IngestStream> streams;
+    pipeline::Deployment& deployment = *setup_.copies[copy];
+    std::vector<pipeline::IngestStream> streams;
     for (size_t i = 0; i < setup_.sources.size(); ++i) {
-      const SourceInput& input = deployment.inputs.sources[i];
+      const pipeline::SourceInput& input = deployment.inputs.sources[i];
       // The records have lingered before they were assigned.
       streams.push_back({input.source, input.topic, 0_s, setup_.sources[i].bounded, input.workload});
     }
     Backend& backend = backends_.emplace_back(copy);
     backend.env.over(*env_);
-    backend.producer = make_producer(std::move(streams), share_, engine_of(*deployment.scenario), deployment.layout,
-                                     deployment.ingest);
+    backend.producer = pipeline::make_producer(std::move(streams), share_, pipeline::engine_of(*deployment.scenario),
+                                               deployment.layout, deployment.ingest);
     backend.producer->start(backend.env);
   }
 
   void assign_arrived() {
-    if (setup_.spec.method() == balancer::Method::kLeastBusy)
+    if (setup_.spec.method() == engine::barrier::balancer::Method::kLeastBusy)
       for (uint32_t copy = 0; copy < backends_.size(); ++copy) router_.set_backlog(copy, backlog_of(copy));
     Time wake_at = Time::never();
     for (const Input& input : inputs_) {
@@ -166,25 +167,26 @@ class Balancer final : public Actor {
     }
   }
 
-  void act(const std::vector<balancer::HealthChecks::Action>& actions) {
-    using Action = balancer::HealthChecks::Action;
+  void act(const std::vector<engine::barrier::balancer::HealthChecks::Action>& actions) {
+    using Action = engine::barrier::balancer::HealthChecks::Action;
     for (const Action& action : actions) {
       if (action.kind == Action::kProbe) {
         const engine::Layout& layout = setup_.copies[action.copy]->layout;
         send_to(layout.coordinators.empty() ? std::vector{layout.coordinator} : layout.coordinators,
-                make_message(balancer::HealthCheck{action.check}));
+                make_message(engine::barrier::balancer::HealthCheck{action.check}));
         continue;
       }
       const bool healthy = action.kind == Action::kMarkHealthy;
       router_.set_healthy(action.copy, healthy);
-      env_->report((healthy ? balancer::kCopyHealthy : balancer::kCopyUnhealthy)(action.copy + 1));
+      env_->report((healthy ? engine::barrier::balancer::kCopyHealthy
+                            : engine::barrier::balancer::kCopyUnhealthy)(action.copy + 1));
     }
     env_->arm(kHealthTimer, health_->next_wake());
   }
 
   /// False if a record has waited for its acknowledgement for longer than a check may take.
   bool accepts_writes(uint32_t copy) const {
-    const IngestLog& log = setup_.copies[copy]->ingest;
+    const pipeline::IngestLog& log = setup_.copies[copy]->ingest;
     return std::ranges::all_of(inputs_, [&](const Input& input) {
       const auto progress = log.find(input.id());
       const uint64_t acknowledged = progress == log.end() ? 0 : progress->second.acknowledged;
@@ -196,13 +198,13 @@ class Balancer final : public Actor {
 
   /// All copies are asked at once, so that their backlogs are equally stale.
   void poll_positions() {
-    for (const Deployment* copy : setup_.copies)
-      send_to(copy->layout.brokers, make_message(balancer::PositionsRequest{}));
+    for (const pipeline::Deployment* copy : setup_.copies)
+      send_to(copy->layout.brokers, make_message(engine::barrier::balancer::PositionsRequest{}));
     env_->arm(kPositionsTimer, env_->now() + setup_.spec.health_check.interval);
   }
 
-  void note_positions(uint32_t copy, const balancer::PositionsReply& reply) {
-    for (const balancer::FetchPosition& reported : reply.positions) {
+  void note_positions(uint32_t copy, const engine::barrier::balancer::PositionsReply& reply) {
+    for (const engine::barrier::balancer::FetchPosition& reported : reply.positions) {
       Position& known = backends_[copy].positions[reported.partition];
       if (const Time at = env_->now() - reported.age; at >= known.at) known = {reported.offset, at};
     }
@@ -222,19 +224,19 @@ class Balancer final : public Actor {
   }
 
   const BalancerSetup& setup_;
-  IngestShare share_;
+  pipeline::IngestShare share_;
   Env* env_ = nullptr;
   std::vector<Input> inputs_;
   std::deque<Backend> backends_;  // by copy
-  balancer::Router router_;
-  std::optional<balancer::HealthChecks> health_;
+  engine::barrier::balancer::Router router_;
+  std::optional<engine::barrier::balancer::HealthChecks> health_;
   engine::Rows rows_;
 };
 
 }  // namespace
 
-std::unique_ptr<Actor> make_balancer(const BalancerSetup& setup, IngestShare share) {
+std::unique_ptr<Actor> make_balancer(const BalancerSetup& setup, pipeline::IngestShare share) {
   return engine::behind_checksums(std::make_unique<Balancer>(setup, share));
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

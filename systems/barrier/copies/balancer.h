@@ -7,10 +7,10 @@
 
 #include "systems/barrier/copies/spec.h"
 #include "systems/barrier/copies/split.h"
-#include "systems/barrier/world/deployment.h"
-#include "systems/barrier/world/ingest_client.h"
+#include "systems/pipeline/run/deployment.h"
+#include "systems/pipeline/run/ingest_client.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 struct BalancedSource {
   uint32_t topic = 0;
@@ -23,12 +23,12 @@ struct BalancedSource {
 struct BalancerSetup {
   CopiesSpec spec;
   std::vector<BalancedSource> sources;
-  std::vector<Deployment*> copies;     ///< their inputs are the shares of `sources`, in the same order
-  std::vector<uint32_t> copy_of_node;  ///< kNoCopy for a balancer
+  std::vector<pipeline::Deployment*> copies;  ///< their inputs are the shares of `sources`, in the same order
+  std::vector<uint32_t> copy_of_node;         ///< kNoCopy for a balancer
 };
 
 /// `setup` must outlive the actor. Of several balancers, each handles the partitions of its `share` and runs its own
 /// health checks. It has one producer for each copy, whose events have that copy, from 1, as Event::attempt.
-std::unique_ptr<Actor> make_balancer(const BalancerSetup& setup, IngestShare share);
+std::unique_ptr<Actor> make_balancer(const BalancerSetup& setup, pipeline::IngestShare share);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

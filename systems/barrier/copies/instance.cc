@@ -3,12 +3,12 @@
 
 #include <fmt/format.h>
 
-#include "engine/balancer/endpoints.h"
+#include "engine/barrier/balancer/endpoints.h"
 #include "systems/barrier/copies/roster.h"
 #include "systems/barrier/copies/routing_key.h"
 #include "wavetank/system.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// The process of a node that takes no part in a run.
@@ -20,15 +20,15 @@ class IdleProcess final : public Actor {
 
 }  // namespace
 
-CopiesInstance::CopiesInstance(Simulation& simulation) : simulation_(simulation) {
-  const Scenario& scenario = simulation.scenario();
+CopiesInstance::CopiesInstance(scenarios::Simulation& simulation) : simulation_(simulation) {
+  const scenarios::Scenario& scenario = simulation.scenario();
   const Roster& roster = simulation.roster();
-  deploy_job(whole_, scenario, roster_of_copy(roster, 0), simulation.seed());
+  pipeline::deploy_job(whole_, scenario, roster_of_copy(roster, 0), simulation.seed());
   balancer_.spec = copies_of(scenario);
   for (const NodePlace& node : roster.nodes) balancer_.copy_of_node.push_back(copy_of_node(roster, node.id));
   const RoutingKeys keys = find_routing_keys(scenario);
-  for (const SourceInput& source : whole_.inputs.sources) {
-    const WorkloadSpec& workload = workload_of(scenario, source.source);
+  for (const pipeline::SourceInput& source : whole_.inputs.sources) {
+    const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario, source.source);
     balancer_.sources.push_back({source.topic, keys.slots.at(source.source), workload.linger, workload.bounded,
                                  std::make_shared<Split>(source.workload, balancer_.spec.count)});
   }
@@ -47,7 +47,7 @@ void CopiesInstance::add_copy(uint32_t number) {
                                    milestones_.assign(out.begin() + static_cast<std::ptrdiff_t>(before), out.end());
                                  });
   copy.job = deploy_barrier_job(simulation_, copy.roster, copy.history);
-  Deployment& deployment = copy.job->deployment();
+  pipeline::Deployment& deployment = copy.job->deployment();
   deployment.copy = number;
   for (const NodePlace& node : copy.roster.nodes)
     if (node.role.empty()) deployment.foreign_nodes.push_back(node.id);
@@ -56,13 +56,13 @@ void CopiesInstance::add_copy(uint32_t number) {
   balancer_.copies.push_back(&deployment);
 }
 
-void CopiesInstance::run_only(const Deployment& original) {
+void CopiesInstance::run_only(const pipeline::Deployment& original) {
   only_ = original.copy;
   job(original.copy).deployment().inputs = original.inputs;
 }
 
 std::unique_ptr<Actor> CopiesInstance::boot(const NodePlace& node) {
-  const MachinesSpec& machines = machines_of(simulation_.scenario());
+  const pipeline::MachinesSpec& machines = pipeline::machines_of(simulation_.scenario());
   const uint32_t number = only_.value_or(balancer_.copy_of_node[node.id]);
   if (number == kNoCopy) return make_balancer(balancer_, {node.index, machines.clients});
   PipelineCopy& copy = copies_[number];
@@ -70,10 +70,10 @@ std::unique_ptr<Actor> CopiesInstance::boot(const NodePlace& node) {
   if (place.role.empty()) return std::make_unique<IdleProcess>();
   std::unique_ptr<Actor> role = copy.job->boot(place);
   if (place.role == "coordinator")
-    return balancer::with_health_endpoint(std::move(role), engine_of(simulation_.scenario()).heartbeat,
-                                          machines.coordinators > 1);
-  if (place.role == "broker" && balancer_.spec.method() == balancer::Method::kLeastBusy)
-    return balancer::with_positions_endpoint(std::move(role), copy.job->deployment().console);
+    return engine::barrier::balancer::with_health_endpoint(
+        std::move(role), pipeline::engine_of(simulation_.scenario()).heartbeat, machines.coordinators > 1);
+  if (place.role == "broker" && balancer_.spec.method() == engine::barrier::balancer::Method::kLeastBusy)
+    return engine::barrier::balancer::with_positions_endpoint(std::move(role), copy.job->deployment().console);
   return role;
 }
 
@@ -146,4 +146,4 @@ void CopiesInstance::advance(Stage stage) {
     if (only_.value_or(copy) == copy) job(copy).advance(stage);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -11,7 +11,7 @@
 #include "systems/barrier/copies/balancer.h"
 #include "systems/barrier/world/instance.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// One copy. Its job sees only its own nodes, events and share of the input, as if it ran alone.
 struct PipelineCopy {
@@ -22,9 +22,9 @@ struct PipelineCopy {
 };
 
 /// Passes each node, event and stage to its copy. Judging is added by a subclass, in judging.cc.
-class CopiesInstance : public ExtendedInstance {
+class CopiesInstance : public scenarios::ExtendedInstance {
  public:
-  explicit CopiesInstance(Simulation& simulation);
+  explicit CopiesInstance(scenarios::Simulation& simulation);
 
   std::unique_ptr<Actor> boot(const NodePlace& node) override;
   void observe(const Event& event) override;
@@ -37,14 +37,14 @@ class CopiesInstance : public ExtendedInstance {
   BarrierInstance& job(uint32_t copy) { return *copies_.at(copy).job; }
 
   /// Before any node boots: only the copy of `original` runs, and a plain client sends it the input that it had there.
-  void run_only(const Deployment& original);
+  void run_only(const pipeline::Deployment& original);
 
  protected:
-  Simulation& simulation() const { return simulation_; }
+  scenarios::Simulation& simulation() const { return simulation_; }
   std::deque<PipelineCopy>& copies() { return copies_; }
   const std::deque<PipelineCopy>& copies() const { return copies_; }
   /// The job with the whole input. Nothing runs in it, and its logs are empty.
-  Deployment& whole() { return whole_; }
+  pipeline::Deployment& whole() { return whole_; }
   /// kNoCopy for the balancer's own events.
   uint32_t copy_of(const Event& event) const;
   /// Brings the marks of faults and nodes in the copy's history up to date.
@@ -55,8 +55,8 @@ class CopiesInstance : public ExtendedInstance {
   void add_copy(uint32_t number);
   uint32_t unit_in_run(uint32_t copy, const Milestone& milestone);
 
-  Simulation& simulation_;
-  Deployment whole_;
+  scenarios::Simulation& simulation_;
+  pipeline::Deployment whole_;
   BalancerSetup balancer_;
   std::deque<PipelineCopy> copies_;
   std::optional<uint32_t> only_;
@@ -66,6 +66,6 @@ class CopiesInstance : public ExtendedInstance {
 };
 
 /// As System::deploy(), for a scenario with several copies.
-std::unique_ptr<Instance> deploy_copies(Simulation& simulation);
+std::unique_ptr<Instance> deploy_copies(scenarios::Simulation& simulation);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -9,11 +9,11 @@
 #include <deque>
 #include <utility>
 
-#include "systems/barrier/checks/gathering.h"
-#include "systems/barrier/checks/output_findings.h"
 #include "systems/barrier/evidence/invariant.h"
+#include "systems/pipeline/checks/gathering.h"
+#include "systems/pipeline/checks/output_findings.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 constexpr std::array<InvariantName, 2> kCopyInvariants{{
@@ -41,7 +41,7 @@ Finding named_finding(const InvariantName& name, Finding finding) {
   return finding;
 }
 
-engine::Rows rows_of_partition(const Workload& workload, uint32_t partition) {
+engine::Rows rows_of_partition(const pipeline::Workload& workload, uint32_t partition) {
   engine::Rows rows(workload.width());
   if (const uint64_t count = workload.count(partition); count > 0)
     workload.fill_rows(partition, 0, count, &rows.extend(count));
@@ -60,8 +60,8 @@ class AssignmentCheck {
     Finding finding = violations_.finding(
         records > 0,
         violations_.count() == 0
-            ? fmt::format("{}, each sent to one of {} copies", faults::quantity(records, "record"), run_.copies.size())
-            : fmt::format("{} sent to no copy, {} to several, {} altered", faults::quantity(lost_, "record"), doubled_,
+            ? fmt::format("{}, each sent to one of {} copies", quantity(records, "record"), run_.copies.size())
+            : fmt::format("{} sent to no copy, {} to several, {} altered", quantity(lost_, "record"), doubled_,
                           violations_.count() - lost_ - doubled_));
     finding.lost = lost_;
     finding.doubled = doubled_;
@@ -73,14 +73,14 @@ class AssignmentCheck {
 
  private:
   void check(size_t source, uint32_t partition) {
-    const SourceInput& input = run_.whole.inputs.sources[source];
+    const pipeline::SourceInput& input = run_.whole.inputs.sources[source];
     const engine::Rows expected = rows_of_partition(input.workload, partition);
     std::vector<uint8_t> sent(expected.size());
     size_t reached = 0;
     const auto fail = [&](uint64_t number, std::string_view what) {
       violations_.add(fmt::format("{}/{} record {} {}", input.source, partition, number, what));
     };
-    for (const Deployment* copy : run_.copies) {
+    for (const pipeline::Deployment* copy : run_.copies) {
       const engine::Rows rows = rows_of_partition(copy->inputs.sources[source].workload, partition);
       for (const engine::Record& row : rows.batch()) {
         const uint64_t number = engine::id_of(row.fingerprint) - engine::record_id(input.topic, partition, 0);
@@ -102,23 +102,23 @@ class AssignmentCheck {
   }
 
   const CopiesRun& run_;
-  faults::Violations violations_;
+  Violations violations_;
   uint64_t lost_ = 0;
   uint64_t doubled_ = 0;
 };
 
 /// With all records on time, in the order of their event times.
-ReferenceOutput reference_of_inputs(const Deployment& deployment) {
+oracle::ReferenceOutput reference_of_inputs(const pipeline::Deployment& deployment) {
   std::deque<engine::Rows> rows;
-  std::vector<InputPartition> input;
-  for (const SourceInput& source : deployment.inputs.sources)
+  std::vector<oracle::InputPartition> input;
+  for (const pipeline::SourceInput& source : deployment.inputs.sources)
     for (uint32_t p = 0; p < source.workload.partitions(); ++p)
       input.push_back({source.source, p, rows.emplace_back(rows_of_partition(source.workload, p))});
-  return evaluate(deployment.job, input, {});
+  return oracle::evaluate(deployment.job, input, {});
 }
 
-void append_output_rows(const ReferenceOutput& reference, const std::string& sink,
-                        std::vector<faults::OutputRow>& rows) {
+void append_output_rows(const oracle::ReferenceOutput& reference, const std::string& sink,
+                        std::vector<oracle::OutputRow>& rows) {
   for (const bool late : {false, true})
     for (const engine::Record& record : (late ? reference.late : reference.sinks).at(sink))
       rows.push_back({record.key, record.time_ns, record.value, record.fingerprint, late});
@@ -127,9 +127,9 @@ void append_output_rows(const ReferenceOutput& reference, const std::string& sin
 /// Whether a copy's output is right only for the order in which its records happened to arrive, or has side output.
 bool depends_on_timing(const CopiesRun& run) {
   for (const auto& [id, partition] : run.whole.whole.partitions)
-    for (const ReadRun& read : partition.runs)
+    for (const pipeline::ReadRun& read : partition.runs)
       if (read.run.lane != engine::Lane::kResults) return true;
-  return std::ranges::any_of(run.copies, [](const Deployment* copy) { return !copy->arrivals.empty(); });
+  return std::ranges::any_of(run.copies, [](const pipeline::Deployment* copy) { return !copy->arrivals.empty(); });
 }
 
 }  // namespace
@@ -145,20 +145,20 @@ Finding judge_copy_union(const CopiesRun& run) {
     return named_finding(kCopyInvariants[1], {.verdict = Verdict::kWaived,
                                               .summary = std::string(kInputUnassigned),
                                               .waivers = {std::string(kInputUnassigned)}});
-  Gathered gathered = pair_outputs(run.whole, reference_of_inputs(run.whole));
+  pipeline::Gathered gathered = pipeline::pair_outputs(run.whole, reference_of_inputs(run.whole));
   const bool committed = run.exact && !depends_on_timing(run);
   for (auto& [sink, output] : gathered.outputs) {
-    output.guarantee = faults::Guarantee::kExactlyOnce;
+    output.guarantee = oracle::Guarantee::kExactlyOnce;
     if (!committed) output.committed.clear();
   }
-  for (const Deployment* copy : committed ? std::span<const Deployment* const>() : run.copies) {
-    const ReferenceOutput reference = reference_of_inputs(*copy);
+  for (const pipeline::Deployment* copy : committed ? std::span<const pipeline::Deployment* const>() : run.copies) {
+    const oracle::ReferenceOutput reference = reference_of_inputs(*copy);
     for (auto& [sink, output] : gathered.outputs) append_output_rows(reference, sink, output.committed);
   }
   std::vector<Finding> findings{{.invariant = "exactly-once"}};
-  judge_outputs("exactly-once", gathered, {}, findings);
+  pipeline::judge_outputs("exactly-once", gathered, {}, findings);
   if (!committed) findings.front().summary += " (in the reference results of the copies' shares)";
   return named_finding(kCopyInvariants[1], std::move(findings.front()));
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -3,18 +3,18 @@
 
 #include <span>
 
-#include "systems/barrier/world/deployment.h"
+#include "systems/pipeline/run/deployment.h"
 #include "wavetank/finding.h"
 #include "wavetank/system.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 std::span<const InvariantName> copy_invariant_names();
 
 /// The finished run of all copies.
 struct CopiesRun {
-  const Deployment& whole;  ///< the whole input, and the output logs of all copies
-  std::span<const Deployment* const> copies;
+  const pipeline::Deployment& whole;  ///< the whole input, and the output logs of all copies
+  std::span<const pipeline::Deployment* const> copies;
   bool assigned = false;  ///< the balancer came to the end of the input
   bool exact = false;     ///< every copy finished, and committed exactly the results of its share
 };
@@ -22,4 +22,4 @@ struct CopiesRun {
 Finding judge_copy_assignment(const CopiesRun& run);
 Finding judge_copy_union(const CopiesRun& run);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

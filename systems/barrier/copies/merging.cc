@@ -7,10 +7,10 @@
 #include <string>
 #include <utility>
 
-#include "systems/barrier/checks/output_findings.h"
 #include "systems/barrier/evidence/invariant.h"
+#include "systems/pipeline/checks/output_findings.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// A summary quotes so many copies.
@@ -37,7 +37,7 @@ std::string summary_of_copies(const std::vector<FindingOfCopy>& deciding, size_t
   return summary;
 }
 
-Finding merge_invariant(const std::string& invariant, std::span<const RunResult> copies) {
+Finding merge_invariant(const std::string& invariant, std::span<const scenarios::RunResult> copies) {
   Finding merged;
   std::vector<FindingOfCopy> deciding;
   for (size_t copy = 0; copy < copies.size(); ++copy) {
@@ -48,8 +48,9 @@ Finding merge_invariant(const std::string& invariant, std::span<const RunResult>
     merged.doubled += own->doubled;
     add_new_texts(own->waivers, merged.waivers);
     for (const std::string& witness : own->witnesses)
-      if (merged.witnesses.size() < faults::Violations::kKept) merged.witnesses.push_back(of_copy(copy, witness));
-    if (severity(own->verdict) > severity(merged.verdict)) deciding.clear(), merged.verdict = own->verdict;
+      if (merged.witnesses.size() < Violations::kKept) merged.witnesses.push_back(of_copy(copy, witness));
+    if (pipeline::severity(own->verdict) > pipeline::severity(merged.verdict))
+      deciding.clear(), merged.verdict = own->verdict;
     if (own->verdict == merged.verdict) deciding.emplace_back(copy, &*own);
   }
   // A setting explains the violation only if it does so in every copy.
@@ -63,11 +64,12 @@ Finding merge_invariant(const std::string& invariant, std::span<const RunResult>
   return merged;
 }
 
-void add_copy_counts(const RunCounts& own, RunCounts& all) {
-  for (const auto count :
-       {&RunCounts::input_records, &RunCounts::output_records, &RunCounts::late_records, &RunCounts::late_inputs,
-        &RunCounts::checkpoints, &RunCounts::aborted_checkpoints, &RunCounts::restarts, &RunCounts::frames_resent,
-        &RunCounts::frames_discarded, &RunCounts::dead_letters})
+void add_copy_counts(const scenarios::RunCounts& own, scenarios::RunCounts& all) {
+  for (const auto count : {&scenarios::RunCounts::input_records, &scenarios::RunCounts::output_records,
+                           &scenarios::RunCounts::late_records, &scenarios::RunCounts::late_inputs,
+                           &scenarios::RunCounts::checkpoints, &scenarios::RunCounts::aborted_checkpoints,
+                           &scenarios::RunCounts::restarts, &scenarios::RunCounts::frames_resent,
+                           &scenarios::RunCounts::frames_discarded, &scenarios::RunCounts::dead_letters})
     all.*count += own.*count;
   all.late_by = std::max(all.late_by, own.late_by);
   all.unread |= own.unread;
@@ -75,10 +77,10 @@ void add_copy_counts(const RunCounts& own, RunCounts& all) {
 }
 
 /// All copies have their samples at the same times, and each has the whole run's `read`.
-std::vector<ProgressSample> merge_progress(std::span<const RunResult> copies) {
-  std::vector<ProgressSample> samples = copies.front().progress;
+std::vector<scenarios::ProgressSample> merge_progress(std::span<const scenarios::RunResult> copies) {
+  std::vector<scenarios::ProgressSample> samples = copies.front().progress;
   for (size_t i = 0; i < samples.size(); ++i) {
-    for (const RunResult& copy : copies.subspan(1)) {
+    for (const scenarios::RunResult& copy : copies.subspan(1)) {
       samples[i].committed += copy.progress[i].committed;
       samples[i].offered += copy.progress[i].offered;
       samples[i].blocked_permille += copy.progress[i].blocked_permille;
@@ -89,30 +91,30 @@ std::vector<ProgressSample> merge_progress(std::span<const RunResult> copies) {
   return samples;
 }
 
-void add_copy_chronicle(const Chronicle& own, uint32_t copy, Chronicle& whole) {
-  for (const CheckpointRow& row : own.checkpoints) whole.checkpoints.emplace_back(row).copy = copy + 1;
+void add_copy_chronicle(const scenarios::Chronicle& own, uint32_t copy, scenarios::Chronicle& whole) {
+  for (const scenarios::CheckpointRow& row : own.checkpoints) whole.checkpoints.emplace_back(row).copy = copy + 1;
   whole.topology.vertices = own.topology.vertices;
   whole.topology.edges = own.topology.edges;
-  for (const TaskPlacement& placement : own.topology.placements)
+  for (const scenarios::TaskPlacement& placement : own.topology.placements)
     whole.topology.placements.push_back({fmt::format("copy-{}/{}", copy + 1, placement.task), placement.nodes});
 }
 
 }  // namespace
 
-std::vector<Finding> merge_findings(std::span<const RunResult> copies) {
+std::vector<Finding> merge_findings(std::span<const scenarios::RunResult> copies) {
   std::vector<Finding> merged;
-  for (const RunResult& copy : copies)
+  for (const scenarios::RunResult& copy : copies)
     for (const Finding& finding : copy.findings)
       if (std::ranges::count(merged, finding.invariant, &Finding::invariant) == 0)
         merged.push_back(merge_invariant(finding.invariant, copies));
   return merged;
 }
 
-void merge_results(std::span<const RunResult> copies, RunResult& whole) {
+void merge_results(std::span<const scenarios::RunResult> copies, scenarios::RunResult& whole) {
   whole.progress = merge_progress(copies);
   whole.takeovers.clear();
   for (uint32_t copy = 0; copy < copies.size(); ++copy) {
-    const RunResult& own = copies[copy];
+    const scenarios::RunResult& own = copies[copy];
     add_copy_counts(own.counts, whole.counts);
     add_copy_chronicle(own.chronicle, copy, whole.chronicle);
     whole.takeovers.insert(whole.takeovers.end(), own.takeovers.begin(), own.takeovers.end());
@@ -120,8 +122,8 @@ void merge_results(std::span<const RunResult> copies, RunResult& whole) {
     add_new_texts(own.caveats, whole.caveats);
     merge_details(own.details, copy, whole.details);
   }
-  std::ranges::stable_sort(whole.takeovers, {}, &Takeover::began);
-  std::ranges::stable_sort(whole.chronicle.checkpoints, {}, &CheckpointRow::triggered);
+  std::ranges::stable_sort(whole.takeovers, {}, &scenarios::Takeover::began);
+  std::ranges::stable_sort(whole.chronicle.checkpoints, {}, &scenarios::CheckpointRow::triggered);
 }
 
 void merge_details(const Details& own, uint32_t copy, Details& whole) {
@@ -147,4 +149,4 @@ void merge_details(const Details& own, uint32_t copy, Details& whole) {
   add_new_texts(own.caveats, whole.caveats);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -4,16 +4,16 @@
 #include <algorithm>
 #include <utility>
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// The resolution of a baseline is the larger of this and the input's duration divided by kBaselineSteps.
 constexpr Duration kBaselineResolution = 5_ms;
 constexpr int64_t kBaselineSteps = 20'000;
 
-int64_t records_arrived(const Inputs& inputs, Time at) {
+int64_t records_arrived(const pipeline::Inputs& inputs, Time at) {
   uint64_t records = 0;
-  for (const SourceInput& source : inputs.sources)
+  for (const pipeline::SourceInput& source : inputs.sources)
     for (uint32_t p = 0; p < source.workload.partitions(); ++p) records += source.workload.arrived_by(p, at);
   return static_cast<int64_t>(records);
 }
@@ -39,11 +39,11 @@ void join_recovery(faults::Episode& joined, const faults::Episode& next, Duratio
 
 }  // namespace
 
-faults::ProgressCurve baseline_of_share(const faults::ProgressCurve& baseline, const Inputs& whole, const Inputs& share,
-                                        uint32_t copies) {
+faults::ProgressCurve baseline_of_share(const faults::ProgressCurve& baseline, const pipeline::Inputs& whole,
+                                        const pipeline::Inputs& share, uint32_t copies) {
   // Progress counts offsets, and each log begins with its producer's epoch.
   int64_t epochs = 0;
-  for (const SourceInput& source : whole.sources) epochs += int64_t{source.workload.partitions()} * copies;
+  for (const pipeline::SourceInput& source : whole.sources) epochs += int64_t{source.workload.partitions()} * copies;
   const Time end = whole.end();
   const Duration step = std::max(kBaselineResolution, (end - Time{}) / kBaselineSteps);
   std::vector<faults::ProgressCurve::Point> points;
@@ -72,4 +72,4 @@ std::vector<faults::Episode> join_recoveries(std::span<const std::vector<faults:
   return joined;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -5,17 +5,17 @@
 #include <vector>
 
 #include "faults/recovery.h"
-#include "systems/barrier/world/deployment.h"
+#include "systems/pipeline/run/deployment.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// The baseline of a copy whose share depends on the faults: it has read those of its records that arrived before the
 /// last one that the fault-free run, with the progress `baseline` in all its `copies`, had read at the same time.
-faults::ProgressCurve baseline_of_share(const faults::ProgressCurve& baseline, const Inputs& whole, const Inputs& share,
-                                        uint32_t copies);
+faults::ProgressCurve baseline_of_share(const faults::ProgressCurve& baseline, const pipeline::Inputs& whole,
+                                        const pipeline::Inputs& share, uint32_t copies);
 
 /// Recoveries that overlap become one, which lasts until every copy has caught up. It has the phases of the longest;
 /// the rest of its time counts as catching up.
 std::vector<faults::Episode> join_recoveries(std::span<const std::vector<faults::Episode>> by_copy);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -14,7 +14,7 @@
 #include "systems/barrier/spec.h"
 #include "systems/pipeline/workload/event_table.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 using Refusal = std::optional<SettingProblem>;
@@ -30,11 +30,11 @@ std::string needs_keys_text(const engine::VertexSpec& vertex) {
   return fmt::format("'{}' ({}) keeps state per key", vertex.name, vertex.type);
 }
 
-Refusal unsupported_feature(const Scenario& scenario) {
-  if (!pipeline_of(scenario).rescale.empty() || engine_of(scenario).scheduler.adapts())
+Refusal unsupported_feature(const scenarios::Scenario& scenario) {
+  if (!pipeline::pipeline_of(scenario).rescale.empty() || pipeline::engine_of(scenario).scheduler.adapts())
     return SettingProblem{"copies.count", "copies cannot be combined with rescaling",
                           "remove `rescale` and engine.scheduler.mode, or set copies.count to 1"};
-  for (const engine::VertexSpec& vertex : job_of(scenario).vertices)
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
     if (vertex.kind == engine::VertexKind::kSource &&
         engine::settings_from<engine::LogSourceSettings>(vertex).captures_changes())
       return refuse_copies("copies.count",
@@ -45,8 +45,8 @@ Refusal unsupported_feature(const Scenario& scenario) {
   return {};
 }
 
-Refusal split_state(const Scenario& scenario, std::string_view balance) {
-  const std::vector<engine::VertexSpec>& vertices = job_of(scenario).vertices;
+Refusal split_state(const scenarios::Scenario& scenario, std::string_view balance) {
+  const std::vector<engine::VertexSpec>& vertices = pipeline::job_of(scenario).vertices;
   const auto stateful = std::ranges::find_if(vertices, needs_whole_keys);
   if (stateful == vertices.end()) return {};
   if (const std::string split = find_routing_keys(scenario).split_at; !split.empty())
@@ -71,29 +71,29 @@ bool depends_on_watermark(const engine::VertexSpec& vertex) {
 }
 
 /// How far event times can lag behind an earlier record of their partition; of a file, behind any earlier line.
-Duration disorder_of(const WorkloadSpec& workload, bool read_files) {
+Duration disorder_of(const pipeline::WorkloadSpec& workload, bool read_files) {
   if (workload.file.empty())
     return workload.out_of_order + (workload.late.share == Probability::never() ? 0_s : workload.late.by);
   if (!read_files) return {};
   int64_t latest = INT64_MIN;
   __int128 most = 0;
-  const auto table = event_table_of(workload);
-  for (const FileEvent& event : table->events) {
+  const auto table = pipeline::event_table_of(workload);
+  for (const pipeline::FileEvent& event : table->events) {
     latest = std::max(latest, event.time_ns);
     most = std::max(most, __int128{latest} - event.time_ns);
   }
   return Duration{static_cast<int64_t>(std::min<__int128>(most, INT64_MAX))};
 }
 
-Refusal late_input(const Scenario& scenario, bool read_files) {
-  const engine::JobSpec& job = job_of(scenario);
+Refusal late_input(const scenarios::Scenario& scenario, bool read_files) {
+  const engine::JobSpec& job = pipeline::job_of(scenario);
   for (const engine::VertexSpec& source : job.vertices) {
     if (source.kind != engine::VertexKind::kSource) continue;
     const auto reader = std::ranges::find_if(job.vertices, [&](const engine::VertexSpec& vertex) {
-      return depends_on_watermark(vertex) && ways_to(job, vertex.name).contains(source.name);
+      return depends_on_watermark(vertex) && oracle::ways_to(job, vertex.name).contains(source.name);
     });
     if (reader == job.vertices.end()) continue;
-    const Duration disorder = disorder_of(workload_of(scenario, source.name), read_files);
+    const Duration disorder = disorder_of(pipeline::workload_of(scenario, source.name), read_files);
     const Duration allowed = engine::settings_from<engine::LogSourceSettings>(source).out_of_order;
     if (disorder <= allowed) continue;
     return refuse_copies(
@@ -106,7 +106,7 @@ Refusal late_input(const Scenario& scenario, bool read_files) {
   return {};
 }
 
-Refusal first_refusal(const Scenario& scenario, std::string_view balance, bool read_files) {
+Refusal first_refusal(const scenarios::Scenario& scenario, std::string_view balance, bool read_files) {
   if (Refusal refusal = unsupported_feature(scenario)) return refusal;
   if (Refusal refusal = split_state(scenario, balance)) return refusal;
   return late_input(scenario, read_files);
@@ -114,12 +114,12 @@ Refusal first_refusal(const Scenario& scenario, std::string_view balance, bool r
 
 }  // namespace
 
-Refusal why_not_copied(const Scenario& scenario, std::string_view balance) {
+Refusal why_not_copied(const scenarios::Scenario& scenario, std::string_view balance) {
   return first_refusal(scenario, balance, true);
 }
 
-Refusal why_job_not_copied(const Scenario& scenario, std::string_view balance) {
+Refusal why_job_not_copied(const scenarios::Scenario& scenario, std::string_view balance) {
   return first_refusal(scenario, balance, false);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -7,13 +7,13 @@
 #include "scenarios/scenario.h"
 #include "wavetank/system.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// The first reason, with its remedy as the hint; nothing if the job can be copied with this `copies.balance`. The
 /// scenario is a valid one of the barrier engine, and its input files have been checked. Its own `copies` is ignored.
-std::optional<SettingProblem> why_not_copied(const Scenario& scenario, std::string_view balance);
+std::optional<SettingProblem> why_not_copied(const scenarios::Scenario& scenario, std::string_view balance);
 
 /// The same without reading any event file.
-std::optional<SettingProblem> why_job_not_copied(const Scenario& scenario, std::string_view balance);
+std::optional<SettingProblem> why_job_not_copied(const scenarios::Scenario& scenario, std::string_view balance);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -10,7 +10,7 @@
 #include "engine/operators/registry.h"
 #include "systems/pipeline/spec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 using engine::VertexSpec;
@@ -34,7 +34,8 @@ struct RoutedValue {
 
 class RoutingTrace {
  public:
-  RoutingTrace(const Scenario& scenario, const engine::JobSpec& job, const std::map<std::string, uint32_t>& slots)
+  RoutingTrace(const scenarios::Scenario& scenario, const engine::JobSpec& job,
+               const std::map<std::string, uint32_t>& slots)
       : scenario_(scenario), job_(job), slots_(slots) {
     for (const VertexSpec& vertex : job.vertices) output_of(vertex.name);
   }
@@ -64,7 +65,7 @@ class RoutingTrace {
     if (!value.slots.contains(engine::kKeySlot)) return value;
     value.in_key = {0};
     // A file's key and its key column come from the same text, but are encoded differently.
-    if (workload_of(scenario_, source.name).file.empty()) add_key_columns(source.schema, value);
+    if (pipeline::workload_of(scenario_, source.name).file.empty()) add_key_columns(source.schema, value);
     return value;
   }
 
@@ -94,7 +95,7 @@ class RoutingTrace {
       if (value.slots.contains(projection.key_slots[part])) value.in_key.insert(part);
   }
 
-  const Scenario& scenario_;
+  const scenarios::Scenario& scenario_;
   const engine::JobSpec& job_;
   const std::map<std::string, uint32_t>& slots_;
   std::map<std::string, RoutedValue> outputs_;
@@ -119,8 +120,8 @@ bool needs_whole_keys(const VertexSpec& vertex) {
   return engine::type_of_vertex(vertex).keyed;
 }
 
-RoutingKeys find_routing_keys(const Scenario& scenario) {
-  engine::JobSpec job = job_of(scenario);
+RoutingKeys find_routing_keys(const scenarios::Scenario& scenario) {
+  engine::JobSpec job = pipeline::job_of(scenario);
   engine::bind_schemas(job);
   RoutingKeys keys;
   for (const VertexSpec& vertex : job.vertices)
@@ -136,4 +137,4 @@ RoutingKeys find_routing_keys(const Scenario& scenario) {
   return keys;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -11,7 +11,7 @@ namespace wavetank::engine {
 struct VertexSpec;
 }
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 struct RoutingKeys {
   std::map<std::string, uint32_t> slots;  ///< by source: the slot of its rows that the balancer hashes
@@ -24,6 +24,6 @@ bool needs_whole_keys(const engine::VertexSpec& vertex);
 
 /// Prefers the key of each source, and then its columns in their order. A field qualifies if it arrives unchanged as
 /// the same part of the key at every vertex that needs_whole_keys(). The job must be valid.
-RoutingKeys find_routing_keys(const Scenario& scenario);
+RoutingKeys find_routing_keys(const scenarios::Scenario& scenario);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -11,11 +11,11 @@
 #include "systems/barrier/system.h"
 #include "systems/pipeline/text/scale.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 const OptionTable& health_check_options() {
-  using Config = balancer::HealthCheckConfig;
+  using Config = engine::barrier::balancer::HealthCheckConfig;
   static const OptionTable table(
       "health_check",
       {
@@ -32,7 +32,7 @@ const OptionTable& health_check_options() {
   return table;
 }
 
-void check_health_check(Reading& reading, const balancer::HealthCheckConfig& config) {
+void check_health_check(scenarios::Reading& reading, const engine::barrier::balancer::HealthCheckConfig& config) {
   const auto require = [&](bool valid, std::string_view key, std::string_view least) {
     if (!valid)
       reading.report_at(fmt::format("copies.health_check.{}", key), fmt::format("{} must be at least {}", key, least));
@@ -44,29 +44,34 @@ void check_health_check(Reading& reading, const balancer::HealthCheckConfig& con
 }
 
 /// "" if a roster can be built for so many copies.
-std::string wrong_with_copy_count(uint32_t count, const MachinesSpec& machines) {
+std::string wrong_with_copy_count(uint32_t count, const pipeline::MachinesSpec& machines) {
   if (count == 0) return "count must be at least 1";
   if (const uint32_t most = kMostCoordinators / machines.coordinators; count > most)
     return fmt::format("count must be at most {}: all copies together can have {} coordinators", most,
                        kMostCoordinators);
-  const std::string wrong = too_many_machines(count * std::max(machines.workers.count, machines.brokers));
+  const std::string wrong = pipeline::too_many_machines(count * std::max(machines.workers.count, machines.brokers));
   return wrong.empty() ? wrong : fmt::format("with {} copies, {}", count, wrong);
 }
 
 }  // namespace
 
-balancer::Method CopiesSpec::method() const {
-  if (balance == "by_key") return balancer::Method::kByKey;
-  return balance == "least_busy" ? balancer::Method::kLeastBusy : balancer::Method::kRoundRobin;
+engine::barrier::balancer::Method CopiesSpec::method() const {
+  if (balance == "by_key") return engine::barrier::balancer::Method::kByKey;
+  return balance == "least_busy" ? engine::barrier::balancer::Method::kLeastBusy
+                                 : engine::barrier::balancer::Method::kRoundRobin;
 }
 
-CopiesSpec& copies_of(Scenario& scenario) { return dynamic_cast<BarrierSystem&>(*scenario.system.get()).copies; }
+CopiesSpec& copies_of(scenarios::Scenario& scenario) {
+  return dynamic_cast<BarrierSystem&>(*scenario.system.get()).copies;
+}
 
-const CopiesSpec& copies_of(const Scenario& scenario) {
+const CopiesSpec& copies_of(const scenarios::Scenario& scenario) {
   return dynamic_cast<const BarrierSystem&>(*scenario.system.get()).copies;
 }
 
-uint32_t copy_count(const Scenario& scenario) { return is_barrier(scenario) ? copies_of(scenario).count : 1; }
+uint32_t copy_count(const scenarios::Scenario& scenario) {
+  return is_barrier(scenario) ? copies_of(scenario).count : 1;
+}
 
 const OptionTable& copies_options() {
   static const OptionTable table(
@@ -84,11 +89,11 @@ const OptionTable& copies_options() {
   return table;
 }
 
-void check_copies(Reading& reading, bool valid_job) {
-  const Scenario& scenario = reading.scenario();
+void check_copies(scenarios::Reading& reading, bool valid_job) {
+  const scenarios::Scenario& scenario = reading.scenario();
   CopiesSpec& copies = copies_of(reading.scenario());
   check_health_check(reading, copies.health_check);
-  if (std::string wrong = wrong_with_copy_count(copies.count, machines_of(scenario)); !wrong.empty()) {
+  if (std::string wrong = wrong_with_copy_count(copies.count, pipeline::machines_of(scenario)); !wrong.empty()) {
     reading.report_at("copies.count", std::move(wrong));
     copies.count = 1;
   }
@@ -96,4 +101,4 @@ void check_copies(Reading& reading, bool valid_job) {
   if (const auto problem = why_job_not_copied(scenario, copies.balance)) reading.report({*problem});
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -4,38 +4,32 @@
 #include <cstdint>
 #include <string>
 
-#include "engine/balancer/config.h"
+#include "engine/barrier/balancer/config.h"
+#include "scenarios/text/syntax_extension.h"
 
-namespace wavetank {
-class OptionTable;
-}
-
-namespace wavetank::scenarios {
-
-class Reading;
-struct Scenario;
+namespace wavetank::barrier {
 
 struct CopiesSpec {
   uint32_t count = 1;                   ///< 1: there is no load balancer
   std::string balance = "round_robin";  ///< or least_busy, by_key
-  balancer::HealthCheckConfig health_check;
+  engine::barrier::balancer::HealthCheckConfig health_check;
 
-  balancer::Method method() const;
+  engine::barrier::balancer::Method method() const;
 };
 
 /// Of all copies together: a set of voters has one bit for each of the first nodes.
 constexpr uint32_t kMostCoordinators = 32;
 
 /// The scenario's system must be the barrier engine.
-CopiesSpec& copies_of(Scenario& scenario);
-const CopiesSpec& copies_of(const Scenario& scenario);
+CopiesSpec& copies_of(scenarios::Scenario& scenario);
+const CopiesSpec& copies_of(const scenarios::Scenario& scenario);
 /// 1 for any other system.
-uint32_t copy_count(const Scenario& scenario);
+uint32_t copy_count(const scenarios::Scenario& scenario);
 
 const OptionTable& copies_options();
 
 /// Reports what is wrong with `copies`, and leaves a count for which a roster can be built. The job is checked only if
 /// it is valid.
-void check_copies(Reading& reading, bool valid_job);
+void check_copies(scenarios::Reading& reading, bool valid_job);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

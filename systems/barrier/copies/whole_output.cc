@@ -6,15 +6,16 @@
 #include <algorithm>
 #include <string>
 
-#include "systems/barrier/trace/consumer.h"
+#include "systems/pipeline/checks/consumer.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// A partition that the copy's console has not read is empty and incomplete.
-void append_output_log(const ClientLog& own, const engine::TopicPlan& topic, uint32_t copy, ClientLog& whole) {
+void append_output_log(const pipeline::ClientLog& own, const engine::TopicPlan& topic, uint32_t copy,
+                       pipeline::ClientLog& whole) {
   for (uint32_t p = 0; p < topic.partitions; ++p) {
-    ReadPartition& joined = whole.partitions[{topic.topic, copy * topic.partitions + p}];
+    pipeline::ReadPartition& joined = whole.partitions[{topic.topic, copy * topic.partitions + p}];
     if (const auto read = own.partitions.find({topic.topic, p}); read != own.partitions.end()) joined = read->second;
   }
 }
@@ -24,11 +25,11 @@ std::string cause_in_copy(size_t copy, const std::string& cause) {
 }
 
 /// The cause of the longest gap of any copy, among those that overlap `wait`.
-std::string cause_of_wait(std::span<const RunResult> results, const ResultWait& wait) {
+std::string cause_of_wait(std::span<const scenarios::RunResult> results, const ResultWait& wait) {
   std::string cause;
   Duration longest;
   for (size_t copy = 0; copy < results.size(); ++copy) {
-    const OutputGap gap = results[copy].consumer.value_or(ConsumerView{}).longest_gap;
+    const scenarios::OutputGap gap = results[copy].consumer.value_or(scenarios::ConsumerView{}).longest_gap;
     if (gap.began >= wait.until || gap.began + gap.length <= wait.from || gap.length <= longest) continue;
     longest = gap.length;
     cause = cause_in_copy(copy, gap.cause);
@@ -36,10 +37,10 @@ std::string cause_of_wait(std::span<const RunResult> results, const ResultWait& 
   return cause;
 }
 
-OutputGap longest_copy_gap(std::span<const RunResult> results) {
-  OutputGap longest;
+scenarios::OutputGap longest_copy_gap(std::span<const scenarios::RunResult> results) {
+  scenarios::OutputGap longest;
   for (size_t copy = 0; copy < results.size(); ++copy)
-    if (const OutputGap gap = results[copy].consumer.value_or(ConsumerView{}).longest_gap;
+    if (const scenarios::OutputGap gap = results[copy].consumer.value_or(scenarios::ConsumerView{}).longest_gap;
         gap.length > longest.length) {
       longest = gap;
       longest.cause = cause_in_copy(copy, gap.cause);
@@ -49,46 +50,49 @@ OutputGap longest_copy_gap(std::span<const RunResult> results) {
 
 }  // namespace
 
-void join_output_logs(std::span<const Deployment* const> copies, Deployment& whole) {
+void join_output_logs(std::span<const pipeline::Deployment* const> copies, pipeline::Deployment& whole) {
   for (engine::TopicPlan& topic : whole.plan.topics) {
     if (topic.input) continue;
-    for (const Deployment* copy : copies) {
+    for (const pipeline::Deployment* copy : copies) {
       append_output_log(copy->tail, topic, copy->copy, whole.tail);
       append_output_log(copy->whole, topic, copy->copy, whole.whole);
     }
     topic.partitions *= static_cast<uint32_t>(copies.size());
   }
-  ReadGrowth& total = whole.tail.growth.emplace_back();
-  for (const Deployment* copy : copies)
-    if (const std::vector<ReadGrowth>& growth = copy->tail.growth; !growth.empty())
+  pipeline::ReadGrowth& total = whole.tail.growth.emplace_back();
+  for (const pipeline::Deployment* copy : copies)
+    if (const std::vector<pipeline::ReadGrowth>& growth = copy->tail.growth; !growth.empty())
       total = {std::max(total.at, growth.back().at), total.records + growth.back().records};
 }
 
-faults::ConsumerEvidence measure_whole_output(const Deployment& whole, const std::deque<PipelineCopy>& copies,
-                                              std::span<const RunResult> results, Time until) {
-  JobCourse course{
+pipeline::ConsumerEvidence measure_whole_output(const pipeline::Deployment& whole,
+                                                const std::deque<PipelineCopy>& copies,
+                                                std::span<const scenarios::RunResult> results, Time until) {
+  pipeline::JobCourse course{
       .running = Time{}, .finished = true, .commit_wait = normal_commit_wait(*whole.scenario), .cause = {}};
   // While any copy commits on time, the trouble of another does not explain a gap.
   course.cause = [&](const ResultWait& wait) {
     return wait.until - wait.from > course.commit_wait ? cause_of_wait(results, wait) : std::string();
   };
   for (const PipelineCopy& copy : copies) {
-    const JobCourse own = course_of(copy.job->deployment(), copy.history);
+    const pipeline::JobCourse own = pipeline::course_of(copy.job->deployment(), copy.history);
     course.running = std::max(course.running, own.running);
     course.finished &= own.finished;
   }
   // The history is needed for its fault marks, which every copy has.
-  faults::ConsumerEvidence evidence = measure_consumer(whole, copies.front().history, course, until);
-  const auto latency_of = [](const RunResult& result) { return result.consumer.value_or(ConsumerView{}).latency; };
-  const auto slowest = std::ranges::max_element(results, {}, [&](const RunResult& result) {
-    const OutputLatency latency = latency_of(result);
+  pipeline::ConsumerEvidence evidence = pipeline::measure_consumer(whole, copies.front().history, course, until);
+  const auto latency_of = [](const scenarios::RunResult& result) {
+    return result.consumer.value_or(scenarios::ConsumerView{}).latency;
+  };
+  const auto slowest = std::ranges::max_element(results, {}, [&](const scenarios::RunResult& result) {
+    const scenarios::OutputLatency latency = latency_of(result);
     return std::pair(latency.censored > 0, latency.max);
   });
   evidence.view.latency.cause =
       cause_in_copy(static_cast<size_t>(slowest - results.begin()), latency_of(*slowest).cause);
-  if (copies_of(*whole.scenario).method() == balancer::Method::kByKey)
+  if (copies_of(*whole.scenario).method() == engine::barrier::balancer::Method::kByKey)
     evidence.view.longest_gap = longest_copy_gap(results);
   return evidence;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

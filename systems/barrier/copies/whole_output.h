@@ -5,16 +5,17 @@
 
 #include "scenarios/result.h"
 #include "systems/barrier/copies/instance.h"
-#include "systems/barrier/evidence/consumer_evidence.h"
+#include "systems/pipeline/checks/consumer_evidence.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// Gives each sink of `whole` the partitions of the first copy, then those of the second, and so on. Once per run.
-void join_output_logs(std::span<const Deployment* const> copies, Deployment& whole);
+void join_output_logs(std::span<const pipeline::Deployment* const> copies, pipeline::Deployment& whole);
 
 /// Latency over all results, and the gaps in which no copy committed any. With `by_key`, no copy stands in for
 /// another, so the longest gap is that of any single copy. Causes are taken from `results`, those of the copies.
-faults::ConsumerEvidence measure_whole_output(const Deployment& whole, const std::deque<PipelineCopy>& copies,
-                                              std::span<const RunResult> results, Time until);
+pipeline::ConsumerEvidence measure_whole_output(const pipeline::Deployment& whole,
+                                                const std::deque<PipelineCopy>& copies,
+                                                std::span<const scenarios::RunResult> results, Time until);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

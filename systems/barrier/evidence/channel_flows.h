@@ -12,7 +12,7 @@
 #include "systems/barrier/evidence/evidence.h"
 #include "wavetank/event.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 /// All that went through one end of a channel in an attempt before a barrier.
 struct ChannelFlow {
@@ -59,4 +59,4 @@ std::string channel_name(const std::optional<Topology>& topology, int64_t channe
 /// "812 records in 14 frames"; for people.
 std::string to_string(const ChannelFlow& flow);
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -10,97 +10,15 @@
 
 #include "faults/finding.h"
 #include "systems/barrier/evidence/services.h"
-#include "systems/barrier/evidence/waiver.h"
+#include "systems/pipeline/checks/consumer_evidence.h"
+#include "systems/pipeline/checks/inputs.h"
+#include "systems/pipeline/checks/waiver.h"
 #include "wavetank/availability.h"
 #include "wavetank/message.h"
 #include "wavetank/option.h"
 #include "wavetank/time.h"
 
-namespace wavetank::faults {
-
-/// One record of output: a result, or an input record that a window sent to its late output.
-struct OutputRow {
-  uint64_t key = 0;
-  int64_t time_ns = 0;
-  int64_t value = 0;
-  uint64_t fingerprint = 0;  ///< sum of the fingerprints of the inputs in it
-  bool late = false;
-  friend bool operator==(const OutputRow&, const OutputRow&) = default;
-};
-
-/// What a job promises of its output.
-enum class Guarantee : uint8_t {
-  kExactlyOnce,  ///< every input record counts exactly once
-  kUpsert,       ///< the last row of each key and time is right, whatever came before it
-  kAtLeastOnce,  ///< no input record is lost
-  kAtMostOnce,   ///< no input record counts twice
-};
-
-/// In which order the results of one key stand in a partition of the output.
-enum class KeyOrder : uint8_t {
-  kAny,
-  kInput,       ///< those of one source partition as they were there
-  kWindowEnds,  ///< earlier windows first
-};
-
-/// Where an input record stands.
-struct RecordPlace {
-  uint32_t source = 0;  ///< a number for its source partition
-  uint64_t index = 0;
-};
-
-/// The input records by which a result differs from the expected one, as fingerprints.
-struct InputDifference {
-  std::vector<uint64_t> lost = {};
-  std::vector<uint64_t> doubled = {};
-};
-
-/// The processing leg. Both sides hold results and late rows.
-struct OutputEvidence {
-  std::vector<OutputRow> expected;   ///< the reference evaluator's, over the final input log and given which were late
-  std::vector<OutputRow> committed;  ///< what a reader of committed data sees, results and then late rows
-  /// Names the input record whose fingerprint this is ("events/3 record 512"), or "" when there is no such record.
-  std::function<std::string(uint64_t fingerprint)> name_record;
-  Guarantee guarantee = Guarantee::kExactlyOnce;
-  KeyOrder order = KeyOrder::kAny;
-  std::vector<size_t> partition_ends;  ///< for the order: where in `committed` each partition's results end
-  std::function<std::optional<RecordPlace>(uint64_t fingerprint)> place_of;
-  /// A key as people know it: the text in the file that it came from, or the number. May be empty.
-  std::function<std::string(uint64_t key)> name_key;
-  /// A value as people know it: with the decimals of its column. May be empty.
-  std::function<std::string(int64_t value)> name_value;
-  bool follows_arrivals = false;  ///< `expected` is for the logged order of arrivals at stateful operators
-  /// For two rows of one cell that differ by several input records; nothing if these cannot be found. May be empty.
-  std::function<std::optional<InputDifference>(const OutputRow& expected, const OutputRow& actual)> difference_of;
-  uint64_t reprocessed = 0;    ///< records that at-least-once recovery processed twice, which `expected` includes
-  bool rewrites = false;       ///< the sink has no transactions, so it also shows the output of failed attempts
-  bool latest_by_key = false;  ///< each row replaces the previous one of its key, whatever its time
-  bool dead_letters = false;   ///< the late rows may be dead letters
-};
-
-/// The ingest leg, for one partition: its client's records are numbered first_id, first_id + 1, ….
-struct IngestEvidence {
-  std::string partition;  ///< for people: "events/3"
-  uint64_t first_id = 0;
-  uint64_t attempted = 0;         ///< the client has sent the first so many
-  uint64_t acknowledged = 0;      ///< and was told that the first so many are in the log
-  std::vector<uint64_t> logged;   ///< ids in the final log, by offset
-  std::vector<uint64_t> altered;  ///< ids in the log whose content is not what was sent
-  bool read = true;               ///< the final log could be read: else nothing is judged
-};
-
-/// One partition of output as two readers of committed data saw it: one that followed it while it grew, and one that
-/// read it all at the end. Both lanes together, in the order of offsets.
-struct ReadingEvidence {
-  std::string partition;
-  uint64_t followed = 0;                 ///< records that the first reader saw
-  uint64_t whole = 0;                    ///< records that the second one saw
-  uint64_t same = 0;                     ///< the first so many are the same for both
-  std::vector<OutputRow> followed_next;  ///< the first few after those
-  std::vector<OutputRow> whole_next;
-  std::function<std::string(uint64_t key)> name_key;     ///< as OutputEvidence's
-  std::function<std::string(int64_t value)> name_value;  ///< as OutputEvidence's
-};
+namespace wavetank::barrier {
 
 /// Output that readers of committed data came to see at once, and since when a complete checkpoint covered all input
 /// that the first of it is made of.
@@ -110,39 +28,6 @@ struct DeliveryEvidence {
   Time covered;
   Time seen;
   bool missing = false;  ///< it was still not to be seen then
-};
-
-/// What an output partition says of a producer, as it stands in the log: its epoch, or where a transaction begins or
-/// ends.
-struct ControlEvidence {
-  enum class Kind : uint8_t { kEpoch, kBegin, kCommit, kAbort };
-  Kind kind = Kind::kEpoch;
-  std::string partition;  ///< "totals/1"
-  uint64_t offset = 0;
-  uint64_t producer = 0;
-  uint32_t epoch = 0;        ///< of the producer, when it wrote or caused this
-  uint64_t transaction = 0;  ///< that begins or ends here
-};
-
-/// One record that a window refused, and how far watermarks can have come when it was on its way.
-struct LateEvidence {
-  uint64_t fingerprint = 0;
-  int64_t window_end_ns = 0;
-  int64_t watermark_ns = 0;  ///< no task's watermark had passed this
-  std::string window;        ///< the vertex that refused it
-  bool of_input = true;      ///< as it came in; else another window's result
-  /// How the operator used the watermark `window_end_ns`: to close a window, to refuse the row, or only to process it.
-  enum class Use : uint8_t { kWindowEnded, kRefused, kProcessed } use = Use::kWindowEnded;
-  int64_t topic = -1;  ///< of the input record that released the row; -1: a timer did
-  int64_t partition = -1;
-};
-
-/// How many rows of output there are where the scenario expects a number.
-struct SizeEvidence {
-  std::string what;   ///< "results", "late records"
-  std::string where;  ///< "totals", "all sinks"
-  uint64_t count = 0;
-  CountRange expected;
 };
 
 /// A record of the input log by its offset.
@@ -219,12 +104,12 @@ struct Setback {
 
 /// What came of a checkpoint that was restored in a copy of the durable world.
 struct RestoreEvidence {
-  int64_t checkpoint = 0;         ///< that was to be restored
-  int64_t restored = 0;           ///< that was
-  Time at;                        ///< the moment that was copied
-  bool aborted = false;           ///< it was not tried: brokers had aborted by then what it covers
-  std::string trouble;            ///< why the copy did not come to its end, "" if it did
-  std::vector<Finding> findings;  ///< on the copy's output and input log
+  int64_t checkpoint = 0;                 ///< that was to be restored
+  int64_t restored = 0;                   ///< that was
+  Time at;                                ///< the moment that was copied
+  bool aborted = false;                   ///< it was not tried: brokers had aborted by then what it covers
+  std::string trouble;                    ///< why the copy did not come to its end, "" if it did
+  std::vector<faults::Finding> findings;  ///< on the copy's output and input log
 };
 
 struct ConvergenceFacts {
@@ -234,16 +119,15 @@ struct ConvergenceFacts {
   std::string missing;  ///< if it did not converge: what was not so, "the job is restarting"
 };
 
-struct ConsumerEvidence;  // systems/barrier/evidence/consumer_evidence.h
-
 /// What was not gathered stays empty: its invariants are then not exercised.
 struct Evidence {
-  std::vector<WaiverReason> waivers;  ///< circumstances of the run; each applies to the invariants that list it
-  const OutputEvidence* output = nullptr;
-  std::vector<IngestEvidence> ingest;
-  std::vector<ReadingEvidence> readings;
-  std::vector<LateEvidence> late;
-  std::vector<SizeEvidence> sizes;
+  std::vector<pipeline::WaiverReason>
+      waivers;  ///< circumstances of the run; each applies to the invariants that list it
+  const oracle::OutputEvidence* output = nullptr;
+  std::vector<pipeline::IngestEvidence> ingest;
+  std::vector<pipeline::ReadingEvidence> readings;
+  std::vector<pipeline::LateEvidence> late;
+  std::vector<pipeline::SizeEvidence> sizes;
   std::function<std::string(uint64_t fingerprint)> name_record;  ///< as OutputEvidence's
   std::optional<Topology> topology;
   Availability availability = always_available();
@@ -256,8 +140,8 @@ struct Evidence {
   bool replicas_sync = false;  ///< those of partitions confirm only what is on their disks, as coordinators always do
   uint32_t min_in_sync = 0;    ///< replicas that have what is committed; 0: most of them
   std::optional<RetentionLimits> retention;
-  Duration delivery_limit;                ///< for covered output to be seen, while the job runs undisturbed
-  std::vector<ControlEvidence> controls;  ///< by partition and offset
+  Duration delivery_limit;                          ///< for covered output to be seen, while the job runs undisturbed
+  std::vector<pipeline::ControlEvidence> controls;  ///< by partition and offset
   Duration transaction_timeout;
   std::optional<CheckpointPace> pace;
   uint32_t stores = 1;
@@ -279,10 +163,10 @@ struct Evidence {
   Time observed_until;
   std::vector<RestoreEvidence> restores;
   std::optional<ConvergenceFacts> convergence;
-  std::optional<std::vector<Episode>> episodes;
-  RecoveryLimits recovery_limits;
+  std::optional<std::vector<faults::Episode>> episodes;
+  faults::RecoveryLimits recovery_limits;
   bool spare_lost = false;  ///< while input came, one of several coordinators, stores or replicas went away
-  const ConsumerEvidence* consumer = nullptr;
+  const pipeline::ConsumerEvidence* consumer = nullptr;
 };
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

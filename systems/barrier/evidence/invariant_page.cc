@@ -8,7 +8,7 @@
 
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 namespace {
 
 constexpr std::string_view kChecksIntroduction = R"(# Checks
@@ -75,7 +75,7 @@ std::string section_of(const InvariantKind& kind) {
   if (!kind.needs.empty()) text += fmt::format("- **Needs:** `{}`\n", fmt::join(kind.needs, "`, `"));
   if (kind.waivers.empty()) return text;
   text += "\n| Not checked | Reason |\n|---|---|\n";
-  for (const Waiver& waiver : kind.waivers)
+  for (const pipeline::Waiver& waiver : kind.waivers)
     text += fmt::format("| {} | {} |\n", waiver.part.empty() ? "everything" : waiver.part, to_string(waiver.reason));
   return text;
 }
@@ -93,4 +93,4 @@ std::string checks_page() {
   return page;
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -3,9 +3,9 @@
 
 #include <string>
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 /// The Markdown text of docs/checks.md.
 std::string checks_page();
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

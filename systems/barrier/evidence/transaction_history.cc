@@ -3,7 +3,7 @@
 
 #include "engine/events/events.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 void TransactionHistory::observe(const Event& event) {
   plans_.observe(event);
@@ -66,4 +66,4 @@ Time TransactionHistory::aborted(uint64_t producer, uint64_t transaction) const 
   return aborted == aborted_.end() ? Time::never() : aborted->second;
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

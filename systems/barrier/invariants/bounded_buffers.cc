@@ -10,7 +10,7 @@
 #include "engine/events/events.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind bounded_buffers_invariant();
 
@@ -27,7 +27,7 @@ class BoundedBuffers final : public Invariant {
                                          held.records_waiting};
   }
 
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations = queues_;
     if (!evidence.buffers) return violations.finding(false, "the buffer limits are unknown");
     Most all;
@@ -71,7 +71,7 @@ class BoundedBuffers final : public Invariant {
     over(most.batches, int64_t{limits.batches} - 1, "sink batches in flight while the task kept processing");
     const auto waiting = static_cast<int64_t>(limits.records + (sources_.contains(task.second) ? limits.fetched : 0));
     if (limits.fan_out && most.waiting > waiting)
-      waive(WaiverReason::kFanOut);
+      waive(pipeline::WaiverReason::kFanOut);
     else
       over(most.waiting, waiting, "records waiting for credit on one channel");
   }
@@ -94,8 +94,8 @@ InvariantKind bounded_buffers_invariant() {
           .causes =
               "A sender ignores credit, a receiver grants more than it can buffer, or a task keeps processing under "
               "backpressure.",
-          .waivers = {{WaiverReason::kFanOut, "records waiting for credit"}},
+          .waivers = {{pipeline::WaiverReason::kFanOut, "records waiting for credit"}},
           .make = [] { return std::unique_ptr<Invariant>(new BoundedBuffers()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

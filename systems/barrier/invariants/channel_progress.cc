@@ -13,7 +13,7 @@
 #include "systems/barrier/evidence/current_tasks.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind channel_progress_invariant();
 
@@ -48,16 +48,16 @@ class ChannelProgress final : public Invariant {
     const auto number = static_cast<size_t>(engine::task_of(event));
     const bool current = event.attempt >= attempt_ && current_.has(engine::task_of(event), event.attempt);
     if (current) follow_backpressure(event, tasks_.at(number));
-    if (engine::kRegionFailing.matches(event)) end_attempt(event.at);
+    if (engine::barrier::kRegionFailing.matches(event)) end_attempt(event.at);
     switch (engine::kind_of(event)) {
       case EventKind::kJobDeploying:
-        if (event.attempt < attempt_ || engine::is_regional(event)) break;
+        if (event.attempt < attempt_ || engine::barrier::is_regional(event)) break;
         end_attempt(event.at);
         attempt_ = event.attempt;
         intact_ = true;
         break;
       case EventKind::kJobRunning:
-        if (engine::is_regional(event)) resume_attempt(event.at);
+        if (engine::barrier::is_regional(event)) resume_attempt(event.at);
         break;
       case EventKind::kJobFailing:
       case EventKind::kJobFailed:
@@ -74,7 +74,7 @@ class ChannelProgress final : public Invariant {
     }
   }
 
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
     if (sent_.empty()) return violations.finding(false, "the job has no channels");
     end_attempt(evidence.observed_until);
@@ -89,9 +89,9 @@ class ChannelProgress final : public Invariant {
                                    for_people(waited), for_people(limit),
                                    stall.ending == Ending::kExpired ? ", until the checkpoint timed out" : ""));
       else if (waited > limit)
-        waive(WaiverReason::kLossyNetwork, 1);
+        waive(pipeline::WaiverReason::kLossyNetwork, 1);
       else if (stall.ending == Ending::kExpired)
-        waive(WaiverReason::kExpiredTooSoon, 1);
+        waive(pipeline::WaiverReason::kExpiredTooSoon, 1);
     }
     return violations.finding(
         arrived_ > 0 || !waived().empty(),
@@ -132,7 +132,7 @@ class ChannelProgress final : public Invariant {
   }
 
   void observe_attempt(const Event& event) {
-    if (engine::kSnapshotUnaligned.matches(event))
+    if (engine::barrier::kSnapshotUnaligned.matches(event))
       return end_alignment(tasks_.at(static_cast<size_t>(event.values[1])), event.at);
     switch (engine::kind_of(event)) {
       case EventKind::kCheckpointCompleted:
@@ -306,9 +306,9 @@ InvariantKind channel_progress_invariant() {
               "one or lies downstream of it.",
           .causes = "A lost frame is never retransmitted, or lost credit is never requested again.",
           .needs = kChannelProgressNeeds,
-          .waivers = {{WaiverReason::kLossyNetwork, "overdue barriers"},
-                      {WaiverReason::kExpiredTooSoon, "undelivered barriers"}},
+          .waivers = {{pipeline::WaiverReason::kLossyNetwork, "overdue barriers"},
+                      {pipeline::WaiverReason::kExpiredTooSoon, "undelivered barriers"}},
           .make = [] { return std::unique_ptr<Invariant>(new ChannelProgress()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

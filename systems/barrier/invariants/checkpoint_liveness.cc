@@ -13,7 +13,7 @@
 #include "systems/barrier/evidence/current_tasks.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind checkpoint_liveness_invariant();
 
@@ -85,7 +85,7 @@ class CheckpointLiveness final : public Invariant {
     notes_.push_back(note);
   }
 
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations& violations = violations_;
     if (!evidence.pace) return violations.finding(false, "the checkpoint settings are unknown");
     const CheckpointPace& pace = *evidence.pace;
@@ -180,7 +180,7 @@ class CheckpointLiveness final : public Invariant {
     if (!since) return;
     const Timeliness wait = require({*since, at}, bounds_[clock], uptime_, end_);
     if (clock == kCompletes) longest_ = std::max(longest_, wait.waited);
-    if (wait.verdict == Verdict::kViolated)
+    if (wait.verdict == faults::Verdict::kViolated)
       violations_.add(fmt::format("from {}, {} for {} of healthy time, although the job was running", to_string(*since),
                                   kMissing[clock], for_people(wait.waited)));
   }
@@ -303,8 +303,8 @@ InvariantKind checkpoint_liveness_invariant() {
               "A checkpoint failure is not counted, a pending checkpoint never expires, or the coordinator stays "
               "suspended after the store recovers.",
           .needs = kLivenessNeeds,
-          .waivers = {{WaiverReason::kUnavailable, "stalls"}},
+          .waivers = {{pipeline::WaiverReason::kUnavailable, "stalls"}},
           .make = [] { return std::unique_ptr<Invariant>(new CheckpointLiveness()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

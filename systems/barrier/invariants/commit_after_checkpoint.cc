@@ -12,7 +12,7 @@
 #include "systems/barrier/evidence/invariant.h"
 #include "systems/barrier/evidence/transaction_history.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind commit_after_checkpoint_invariant();
 
@@ -53,7 +53,7 @@ class CommitAfterCheckpoint final : public Invariant {
     }
   }
 
-  Finding finish(const Evidence&) override {
+  faults::Finding finish(const Evidence&) override {
     return violations_.finding(commits_ > 0,
                                fmt::format("{}, {} too early", quantity(commits_, "commit"), violations_.count()));
   }
@@ -96,4 +96,4 @@ InvariantKind commit_after_checkpoint_invariant() {
           .make = [] { return std::unique_ptr<Invariant>(new CommitAfterCheckpoint()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -17,7 +17,7 @@
 #include "systems/barrier/evidence/invariant.h"
 #include "systems/barrier/evidence/plan_history.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind consistent_cut_invariant();
 
@@ -37,7 +37,7 @@ class ConsistentCut final : public Invariant {
  public:
   void observe(const Event& event) override {
     flows_.observe(event);
-    if (engine::kChannelStored.matches(event)) {
+    if (engine::barrier::kChannelStored.matches(event)) {
       const auto [checkpoint, task, channel, records, fingerprint] = event.values;
       books_[checkpoint][task].stored.emplace_back(channel, static_cast<uint64_t>(fingerprint));
       return;
@@ -90,7 +90,7 @@ class ConsistentCut final : public Invariant {
     }
   }
 
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
     if (!evidence.topology) return violations.finding(false, "the job topology is unknown");
     uint64_t judged = 0;
@@ -106,9 +106,9 @@ class ConsistentCut final : public Invariant {
       judged += !attempts.empty();
       inconsistent += violations.count() > before;
       for (const auto& [task, book] : books_[checkpoint])
-        if (book.overtaking_records != 0) waive(WaiverReason::kAtLeastOnceMode, book.overtaking_records);
+        if (book.overtaking_records != 0) waive(pipeline::WaiverReason::kAtLeastOnceMode, book.overtaking_records);
       for (const auto& [task, book] : books_[checkpoint])
-        if (!book.accounted) waive(WaiverReason::kNoAccounting);
+        if (!book.accounted) waive(pipeline::WaiverReason::kNoAccounting);
     }
     return violations.finding(
         judged > 0, fmt::format("{}, {} inconsistent", quantity(judged, "completed checkpoint"), inconsistent));
@@ -408,10 +408,10 @@ InvariantKind consistent_cut_invariant() {
       .causes =
           "Records are processed between barrier and snapshot, a channel is read during alignment, a frame is lost or "
           "duplicated, or offsets and state are restored from different checkpoints.",
-      .waivers = {{WaiverReason::kAtLeastOnceMode, "records that overtook a barrier"},
-                  {WaiverReason::kNoAccounting, "operator state"},
-                  {WaiverReason::kLogUnreadable, "source offsets"}},
+      .waivers = {{pipeline::WaiverReason::kAtLeastOnceMode, "records that overtook a barrier"},
+                  {pipeline::WaiverReason::kNoAccounting, "operator state"},
+                  {pipeline::WaiverReason::kLogUnreadable, "source offsets"}},
       .make = [] { return std::unique_ptr<Invariant>(new ConsistentCut()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -3,7 +3,7 @@
 
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind convergence_invariant();
 
@@ -11,7 +11,7 @@ namespace {
 
 class Convergence final : public Invariant {
  public:
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
     if (!evidence.convergence) return violations.finding(false, "the run did not reach the end of its faults");
     const ConvergenceFacts& facts = *evidence.convergence;
@@ -44,4 +44,4 @@ InvariantKind convergence_invariant() {
           .make = [] { return std::unique_ptr<Invariant>(new Convergence()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -11,7 +11,7 @@
 #include "systems/barrier/evidence/channel_flows.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind credit_conservation_invariant();
 
@@ -36,7 +36,7 @@ class CreditConservation final : public Invariant {
     ++looks_;
   }
 
-  Finding finish(const Evidence& /*evidence*/) override {
+  faults::Finding finish(const Evidence& /*evidence*/) override {
     if (!audit_) return Violations().finding(false, "the buffer limits are unknown");
     return audit_->violations.finding(
         looks_ > 0, fmt::format("{}, {} inconsistent", quantity(looks_, "channel report"), audit_->violations.count()));
@@ -184,4 +184,4 @@ InvariantKind credit_conservation_invariant() {
           .make = [] { return std::unique_ptr<Invariant>(new CreditConservation()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

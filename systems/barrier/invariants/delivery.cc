@@ -9,7 +9,7 @@
 #include "engine/events/events.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind delivery_invariant();
 
@@ -45,7 +45,7 @@ class Delivery final : public Invariant {
     }
   }
 
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
     if (evidence.deliveries.empty()) return violations.finding(false, "no completed checkpoint covered any output");
     const Uptime uptime = uptime_of(evidence.availability, kDeliveryNeeds, {.except = job_downtime()});
@@ -57,14 +57,14 @@ class Delivery final : public Invariant {
       const Duration allowed = evidence.delivery_limit + longest_flow(delivery.covered, delivery.seen);
       const auto [verdict, waited] =
           require({delivery.covered, delivery.missing ? Time::never() : delivery.seen}, allowed, uptime, delivery.seen);
-      if (verdict == Verdict::kWaived || verdict == Verdict::kNotExercised) continue;
+      if (verdict == faults::Verdict::kWaived || verdict == faults::Verdict::kNotExercised) continue;
       if (!judged || waited - allowed > longest - limit) {
         longest = waited;
         limit = allowed;
         missing = delivery.missing;
       }
       judged = true;
-      if (verdict == Verdict::kViolated)
+      if (verdict == faults::Verdict::kViolated)
         violations.add(
             fmt::format("{}: checkpoint {} completed at {}, but its output {} at {}, after {} of healthy time",
                         delivery.partition, delivery.checkpoint, to_string(delivery.covered),
@@ -111,20 +111,21 @@ class Delivery final : public Invariant {
 }  // namespace
 
 InvariantKind delivery_invariant() {
-  return {.name = "delivery",
-          .sentence = "Output becomes readable soon after its checkpoint completes.",
-          .checks =
-              "The healthy time from the completion of the first checkpoint that covers a result's input until a "
-              "read-committed consumer sees the result. The limit is 5 s, plus request retries on a lossy "
-              "network, the longest checkpoint in that period, and the time to transfer the output. A result behind "
-              "another task's transaction in the same partition is due only when that transaction is.",
-          .witness = "The output partition, the checkpoint, its completion time, and when its output became readable.",
-          .causes =
-              "A sink keeps transactions open, a completion notification is lost, or an abandoned transaction blocks "
-              "consumers.",
-          .needs = kDeliveryNeeds,
-          .waivers = {{WaiverReason::kUnavailable, "late output"}, {WaiverReason::kLogUnreadable, ""}},
-          .make = [] { return std::unique_ptr<Invariant>(new Delivery()); }};
+  return {
+      .name = "delivery",
+      .sentence = "Output becomes readable soon after its checkpoint completes.",
+      .checks =
+          "The healthy time from the completion of the first checkpoint that covers a result's input until a "
+          "read-committed consumer sees the result. The limit is 5 s, plus request retries on a lossy "
+          "network, the longest checkpoint in that period, and the time to transfer the output. A result behind "
+          "another task's transaction in the same partition is due only when that transaction is.",
+      .witness = "The output partition, the checkpoint, its completion time, and when its output became readable.",
+      .causes =
+          "A sink keeps transactions open, a completion notification is lost, or an abandoned transaction blocks "
+          "consumers.",
+      .needs = kDeliveryNeeds,
+      .waivers = {{pipeline::WaiverReason::kUnavailable, "late output"}, {pipeline::WaiverReason::kLogUnreadable, ""}},
+      .make = [] { return std::unique_ptr<Invariant>(new Delivery()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

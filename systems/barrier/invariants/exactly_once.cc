@@ -4,7 +4,7 @@
 #include "oracle/rows/row_difference.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind exactly_once_invariant();
 
@@ -12,15 +12,15 @@ namespace {
 
 class ExactlyOnce final : public Invariant {
  public:
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
     if (evidence.output == nullptr) return violations.finding(false, "no output was compared");
-    const OutputEvidence& output = *evidence.output;
-    if (output.guarantee != Guarantee::kExactlyOnce)
+    const oracle::OutputEvidence& output = *evidence.output;
+    if (output.guarantee != oracle::Guarantee::kExactlyOnce)
       return violations.finding(false, "the scenario expects another guarantee");
-    const std::vector<RowMismatch> mismatches = compare_rows(output);
+    const std::vector<oracle::RowMismatch> mismatches = oracle::compare_rows(output);
     uint64_t further = 0;
-    for (const RowMismatch& mismatch : mismatches) {
+    for (const oracle::RowMismatch& mismatch : mismatches) {
       violations.add(to_string(mismatch, output));
       further += mismatch.count() - 1;
     }
@@ -30,9 +30,9 @@ class ExactlyOnce final : public Invariant {
                                     ? "the job produced no output"
                                     : quantity(output.expected.size(), "output record") + ", none lost or duplicated" +
                                           (output.follows_arrivals ? "; exact for this run's arrival order" : ""));
-    Finding finding = violations.finding(true, summarise(mismatches));
+    faults::Finding finding = violations.finding(true, oracle::summarise(mismatches));
     finding.violations += further;
-    count_losses(mismatches, finding);
+    oracle::count_losses(mismatches, finding);
     return finding;
   }
 };
@@ -52,10 +52,10 @@ InvariantKind exactly_once_invariant() {
           .causes =
               "A transaction expires before it is committed, a source resumes at the wrong offset, a sink acknowledges "
               "a checkpoint before its records are durable, or records overtake a barrier.",
-          .waivers = {{WaiverReason::kLogUnreadable, ""},
-                      {WaiverReason::kNothingCommitted, ""},
-                      {WaiverReason::kUnfinished, "output after the last commit"}},
+          .waivers = {{pipeline::WaiverReason::kLogUnreadable, ""},
+                      {pipeline::WaiverReason::kNothingCommitted, ""},
+                      {pipeline::WaiverReason::kUnfinished, "output after the last commit"}},
           .make = [] { return std::unique_ptr<Invariant>(new ExactlyOnce()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -10,7 +10,7 @@
 #include "engine/events/events.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind fencing_invariant();
 
@@ -48,7 +48,7 @@ class Fencing final : public Invariant {
     }
   }
 
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     judge_log(evidence.controls);
     return violations_.finding(
         coordinators_ > 1 || attempt_ > 1 || refusals_ > 0,
@@ -59,12 +59,12 @@ class Fencing final : public Invariant {
  private:
   /// Checkpoints are global: none is triggered while a region is down, and none includes a task of a failed attempt.
   void observe_regions(const Event& event) {
-    if (engine::kRegionFailing.matches(event)) regions_down_.insert(event.values[0]);
-    if (engine::kRegionRunning.matches(event)) regions_down_.erase(event.values[0]);
+    if (engine::barrier::kRegionFailing.matches(event)) regions_down_.insert(event.values[0]);
+    if (engine::barrier::kRegionRunning.matches(event)) regions_down_.erase(event.values[0]);
     const int64_t checkpoint = engine::checkpoint_of(event);
     switch (engine::kind_of(event)) {
       case engine::EventKind::kJobDeploying:
-        if (engine::is_regional(event))
+        if (engine::barrier::is_regional(event))
           superseded_ = {checkpoint, triggered_};
         else
           regions_down_.clear();
@@ -89,25 +89,26 @@ class Fencing final : public Invariant {
   }
 
   /// In a partition, an epoch of a producer ends with the record that begins the next one.
-  void judge_log(const std::vector<ControlEvidence>& controls) {
-    std::map<std::pair<std::string_view, uint64_t>, const ControlEvidence*> epochs;  // by partition and producer
-    for (const ControlEvidence& control : controls) {
-      if (control.kind == ControlEvidence::Kind::kBegin) continue;
-      const ControlEvidence*& newest = epochs[{control.partition, control.producer}];
+  void judge_log(const std::vector<pipeline::ControlEvidence>& controls) {
+    std::map<std::pair<std::string_view, uint64_t>, const pipeline::ControlEvidence*>
+        epochs;  // by partition and producer
+    for (const pipeline::ControlEvidence& control : controls) {
+      if (control.kind == pipeline::ControlEvidence::Kind::kBegin) continue;
+      const pipeline::ControlEvidence*& newest = epochs[{control.partition, control.producer}];
       if (newest != nullptr && control.epoch < newest->epoch)
         violations_.add(fmt::format("{} offset {}: {} of epoch {}, after epoch {} of producer {} started at offset {}",
                                     control.partition, control.offset, words(control), control.epoch, newest->epoch,
                                     engine::producer_name(static_cast<int64_t>(control.producer)), newest->offset));
-      else if (control.kind == ControlEvidence::Kind::kEpoch)
+      else if (control.kind == pipeline::ControlEvidence::Kind::kEpoch)
         newest = &control;
     }
   }
 
-  static std::string words(const ControlEvidence& control) {
-    if (control.kind == ControlEvidence::Kind::kEpoch) return "the start";
+  static std::string words(const pipeline::ControlEvidence& control) {
+    if (control.kind == pipeline::ControlEvidence::Kind::kEpoch) return "the start";
     return fmt::format("transaction {} {} by a producer",
                        engine::transaction_name(static_cast<int64_t>(control.transaction)),
-                       control.kind == ControlEvidence::Kind::kCommit ? "committed" : "aborted");
+                       control.kind == pipeline::ControlEvidence::Kind::kCommit ? "committed" : "aborted");
   }
 
   void refused(const Event& event) {
@@ -149,8 +150,8 @@ InvariantKind fencing_invariant() {
               "start of a newer epoch of its producer.",
           .witness = "The stale epoch or attempt, its action, and the newer one.",
           .causes = "An epoch is used before it is durable, or an epoch comparison accepts stale values.",
-          .waivers = {{WaiverReason::kLogUnreadable, "transaction markers"}},
+          .waivers = {{pipeline::WaiverReason::kLogUnreadable, "transaction markers"}},
           .make = [] { return std::unique_ptr<Invariant>(new Fencing()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

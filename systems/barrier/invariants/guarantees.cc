@@ -6,7 +6,7 @@
 #include "oracle/rows/row_guarantee.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind upsert_invariant();
 InvariantKind at_least_once_invariant();
@@ -20,18 +20,18 @@ struct Deviations {
   uint64_t doubled = 0;
 };
 
-Deviations count_deviations(const OutputEvidence& output) {
-  const std::vector<RowMismatch> mismatches = compare_rows(output);
-  Finding counts;
-  count_losses(mismatches, counts);
+Deviations count_deviations(const oracle::OutputEvidence& output) {
+  const std::vector<oracle::RowMismatch> mismatches = oracle::compare_rows(output);
+  faults::Finding counts;
+  oracle::count_losses(mismatches, counts);
   // A failed attempt may have written a result that its successor did not write in the same form.
   if (output.rewrites || output.reprocessed != 0)
-    counts.doubled +=
-        static_cast<uint64_t>(std::ranges::count(mismatches, RowMismatch::Kind::kExtra, &RowMismatch::kind));
+    counts.doubled += static_cast<uint64_t>(
+        std::ranges::count(mismatches, oracle::RowMismatch::Kind::kExtra, &oracle::RowMismatch::kind));
   return {counts.lost, counts.doubled};
 }
 
-std::string describe(const Deviations& deviations, const OutputEvidence& output) {
+std::string describe(const Deviations& deviations, const oracle::OutputEvidence& output) {
   const auto amount = [](uint64_t count) { return count == 0 ? "none" : std::to_string(count); };
   std::string text = fmt::format("{}, {} lost, {} duplicated", quantity(output.committed.size(), "output record"),
                                  amount(deviations.lost), amount(deviations.doubled));
@@ -39,22 +39,23 @@ std::string describe(const Deviations& deviations, const OutputEvidence& output)
   return text;
 }
 
-template <Guarantee promised, GuaranteeBreach (*compare)(const OutputEvidence&)>
+template <oracle::Guarantee promised, oracle::GuaranteeBreach (*compare)(const oracle::OutputEvidence&)>
 class Promise final : public Invariant {
  public:
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
     if (evidence.output == nullptr) return violations.finding(false, "no output was compared");
-    const OutputEvidence& output = *evidence.output;
+    const oracle::OutputEvidence& output = *evidence.output;
     if (output.guarantee != promised) return violations.finding(false, "the scenario expects another guarantee");
-    const GuaranteeBreach breach = compare(output);
-    for (const RowMismatch& mismatch : breach.mismatches) violations.add(to_string(mismatch, output));
-    if (breach.undecided > 0) waive(WaiverReason::kAmbiguousResults);
-    if (promised == Guarantee::kUpsert && output.latest_by_key && output.order == KeyOrder::kAny)
-      waive(WaiverReason::kUnorderedKeys);
+    const oracle::GuaranteeBreach breach = compare(output);
+    for (const oracle::RowMismatch& mismatch : breach.mismatches) violations.add(to_string(mismatch, output));
+    if (breach.undecided > 0) waive(pipeline::WaiverReason::kAmbiguousResults);
+    if (promised == oracle::Guarantee::kUpsert && output.latest_by_key && output.order == oracle::KeyOrder::kAny)
+      waive(pipeline::WaiverReason::kUnorderedKeys);
     const Deviations all = count_deviations(output);
-    Finding finding = violations.finding(
-        !output.expected.empty(), breach.mismatches.empty() ? describe(all, output) : summarise(breach.mismatches));
+    faults::Finding finding =
+        violations.finding(!output.expected.empty(),
+                           breach.mismatches.empty() ? describe(all, output) : oracle::summarise(breach.mismatches));
     finding.lost = all.lost;
     finding.doubled = all.doubled + output.reprocessed;
     return finding;
@@ -76,11 +77,11 @@ InvariantKind upsert_invariant() {
           .causes =
               "Input is lost or duplicated, a zombie task rewrites an old result after a newer one, or a replay "
               "produces different results than the failed attempt had written.",
-          .waivers = {{WaiverReason::kLogUnreadable, ""},
-                      {WaiverReason::kNothingCommitted, ""},
-                      {WaiverReason::kUnfinished, "output after the last commit"},
-                      {WaiverReason::kUnorderedKeys, "the final row of each key"}},
-          .make = Promise<Guarantee::kUpsert, compare_upsert>::make};
+          .waivers = {{pipeline::WaiverReason::kLogUnreadable, ""},
+                      {pipeline::WaiverReason::kNothingCommitted, ""},
+                      {pipeline::WaiverReason::kUnfinished, "output after the last commit"},
+                      {pipeline::WaiverReason::kUnorderedKeys, "the final row of each key"}},
+          .make = Promise<oracle::Guarantee::kUpsert, oracle::compare_upsert>::make};
 }
 
 InvariantKind at_least_once_invariant() {
@@ -94,11 +95,11 @@ InvariantKind at_least_once_invariant() {
           .causes =
               "Records are acknowledged before they are durable, a failed commit is not retried, or a checkpointed "
               "offset is ahead of the processed input.",
-          .waivers = {{WaiverReason::kLogUnreadable, ""},
-                      {WaiverReason::kNothingCommitted, ""},
-                      {WaiverReason::kUnfinished, "output after the last commit"},
-                      {WaiverReason::kAmbiguousResults, "some results"}},
-          .make = Promise<Guarantee::kAtLeastOnce, compare_at_least_once>::make};
+          .waivers = {{pipeline::WaiverReason::kLogUnreadable, ""},
+                      {pipeline::WaiverReason::kNothingCommitted, ""},
+                      {pipeline::WaiverReason::kUnfinished, "output after the last commit"},
+                      {pipeline::WaiverReason::kAmbiguousResults, "some results"}},
+          .make = Promise<oracle::Guarantee::kAtLeastOnce, oracle::compare_at_least_once>::make};
 }
 
 InvariantKind at_most_once_invariant() {
@@ -109,11 +110,11 @@ InvariantKind at_most_once_invariant() {
           "No fingerprint of an input record may appear more often than in the reference output. Losses are allowed.",
       .witness = "The result, with the duplicated input records if they can be identified.",
       .causes = "A frame or batch is processed twice, or input with committed output is replayed after a restart.",
-      .waivers = {{WaiverReason::kLogUnreadable, ""},
-                  {WaiverReason::kNothingCommitted, ""},
-                  {WaiverReason::kUnfinished, "output after the last commit"},
-                  {WaiverReason::kAmbiguousResults, "some results"}},
-      .make = Promise<Guarantee::kAtMostOnce, compare_at_most_once>::make};
+      .waivers = {{pipeline::WaiverReason::kLogUnreadable, ""},
+                  {pipeline::WaiverReason::kNothingCommitted, ""},
+                  {pipeline::WaiverReason::kUnfinished, "output after the last commit"},
+                  {pipeline::WaiverReason::kAmbiguousResults, "some results"}},
+      .make = Promise<oracle::Guarantee::kAtMostOnce, oracle::compare_at_most_once>::make};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

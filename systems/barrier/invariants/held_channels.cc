@@ -11,7 +11,7 @@
 #include "systems/barrier/evidence/current_tasks.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind held_channels_invariant();
 
@@ -27,11 +27,11 @@ constexpr Duration kPatience = 5_s;
 class HeldChannels final : public Invariant {
  public:
   void observe(const Event& event) override {
-    if (engine::kSnapshotUnaligned.matches(event)) return released(event.values[1], event.at);
+    if (engine::barrier::kSnapshotUnaligned.matches(event)) return released(event.values[1], event.at);
     const int64_t checkpoint = engine::checkpoint_of(event);
     const int64_t task = engine::task_of(event);
     tasks_.observe(event);
-    if (engine::kTaskRestarting.matches(event)) released(event.values[0], event.at);
+    if (engine::barrier::kTaskRestarting.matches(event)) released(event.values[0], event.at);
     switch (engine::kind_of(event)) {
       case engine::EventKind::kBarrierReceived:
         // It was on its way, and its task is being cancelled.
@@ -59,10 +59,10 @@ class HeldChannels final : public Invariant {
         for (int64_t begun = checkpoint + 1; begun <= triggered_; ++begun) aborted_.emplace(begun, event.at);
         break;
       case engine::EventKind::kJobFailing:
-        if (!engine::is_regional(event)) failed_ = std::max(failed_, event.attempt);
+        if (!engine::barrier::is_regional(event)) failed_ = std::max(failed_, event.attempt);
         [[fallthrough]];
       case engine::EventKind::kJobDeploying:
-        if (engine::is_regional(event)) break;
+        if (engine::barrier::is_regional(event)) break;
         [[fallthrough]];
       case engine::EventKind::kJobFinished:
         while (!holding_.empty()) released(holding_.begin()->first, event.at);
@@ -72,7 +72,7 @@ class HeldChannels final : public Invariant {
     }
   }
 
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     while (!holding_.empty()) released(holding_.begin()->first, evidence.observed_until);
     Violations violations = abandoned_;
     Duration longest;
@@ -81,7 +81,7 @@ class HeldChannels final : public Invariant {
       const Time until = held.until == evidence.observed_until ? Time::never() : held.until;
       const Timeliness wait = require({held.since, until}, kPatience + evidence.longest_work, uptime, held.until);
       longest = std::max(longest, wait.waited);
-      if (wait.verdict == Verdict::kViolated)
+      if (wait.verdict == faults::Verdict::kViolated)
         violations.add(fmt::format("task {} blocked channels for aborted checkpoint {} from {} to {}", held.task,
                                    held.checkpoint, to_string(held.since), to_string(held.until)));
     }
@@ -131,8 +131,8 @@ InvariantKind held_channels_invariant() {
           .witness = "The task, the checkpoint and the period in which channels stayed blocked.",
           .causes = "The abort notification is lost and not retried.",
           .needs = kHeldChannelsNeeds,
-          .waivers = {{WaiverReason::kUnavailable, "long alignments"}},
+          .waivers = {{pipeline::WaiverReason::kUnavailable, "long alignments"}},
           .make = [] { return std::unique_ptr<Invariant>(new HeldChannels()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -6,7 +6,7 @@
 
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind ingest_invariant();
 
@@ -14,11 +14,11 @@ namespace {
 
 class Ingest final : public Invariant {
  public:
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     uint64_t acknowledged = 0;
     uint64_t attempted = 0;
     size_t unread = 0;
-    for (const IngestEvidence& partition : evidence.ingest) {
+    for (const pipeline::IngestEvidence& partition : evidence.ingest) {
       if (!partition.read) {
         ++unread;
         continue;
@@ -27,13 +27,13 @@ class Ingest final : public Invariant {
       acknowledged += partition.acknowledged;
       attempted += partition.attempted;
     }
-    if (unread > 0) waive(WaiverReason::kLogUnreadable);
+    if (unread > 0) waive(pipeline::WaiverReason::kLogUnreadable);
     if (unread == evidence.ingest.size()) return violations_.finding(unread > 0, "no input log could be read");
     std::string summary = violations_.count() == 0
                               ? fmt::format("{} of {} records acknowledged, all in the log", acknowledged, attempted)
                               : violation_counts();
     if (unread > 0) summary += fmt::format("; {} of {} partitions could not be read", unread, evidence.ingest.size());
-    Finding finding = violations_.finding(attempted > 0, std::move(summary));
+    faults::Finding finding = violations_.finding(attempted > 0, std::move(summary));
     finding.lost = lost_;
     finding.doubled = doubled_;
     return finding;
@@ -52,7 +52,7 @@ class Ingest final : public Invariant {
     return text;
   }
 
-  void judge_partition(const IngestEvidence& partition) {
+  void judge_partition(const pipeline::IngestEvidence& partition) {
     std::vector<uint8_t> seen(partition.attempted);
     uint64_t highest = 0;  // one past the highest index so far
     for (size_t offset = 0; offset < partition.logged.size(); ++offset) {
@@ -106,8 +106,8 @@ InvariantKind ingest_invariant() {
           .causes =
               "An unclean leader election truncates the log, a broker acknowledges a batch before it is durable, or a "
               "restarted broker forgets producer sequence numbers.",
-          .waivers = {{WaiverReason::kLogUnreadable, "unread partitions"}},
+          .waivers = {{pipeline::WaiverReason::kLogUnreadable, "unread partitions"}},
           .make = [] { return std::unique_ptr<Invariant>(new Ingest()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -41,7 +41,7 @@
   INVARIANT(retention)                 \
   INVARIANT(restorable)
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 #define WAVETANK_DECLARE_INVARIANT(name) InvariantKind name##_invariant();
 WAVETANK_INVARIANTS(WAVETANK_DECLARE_INVARIANT)
@@ -54,4 +54,4 @@ std::span<const InvariantKind> invariant_kinds() {
   return kinds;
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

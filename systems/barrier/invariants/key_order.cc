@@ -11,7 +11,7 @@
 #include "env/calendar.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind key_order_invariant();
 
@@ -19,11 +19,12 @@ namespace {
 
 class KeyOrderKept final : public Invariant {
  public:
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
     if (evidence.output == nullptr) return violations.finding(false, "no output was compared");
-    const OutputEvidence& output = *evidence.output;
-    if (output.order == KeyOrder::kAny) return violations.finding(false, "the job graph does not preserve order");
+    const oracle::OutputEvidence& output = *evidence.output;
+    if (output.order == oracle::KeyOrder::kAny)
+      return violations.finding(false, "the job graph does not preserve order");
     size_t first = 0;
     for (const size_t end : output.partition_ends) {
       judge_partition(output, first, end, violations);
@@ -42,12 +43,12 @@ class KeyOrderKept final : public Invariant {
     size_t row;
   };
 
-  void judge_partition(const OutputEvidence& output, size_t first, size_t end, Violations& violations) {
+  void judge_partition(const oracle::OutputEvidence& output, size_t first, size_t end, Violations& violations) {
     std::vector<Place> places;
     places.reserve(end - first);
     for (size_t i = first; i < end; ++i) {
-      const OutputRow& row = output.committed[i];
-      if (output.order == KeyOrder::kWindowEnds) {
+      const oracle::OutputRow& row = output.committed[i];
+      if (output.order == oracle::KeyOrder::kWindowEnds) {
         places.push_back({row.key, 0, row.time_ns, i});
       } else if (const auto place = output.place_of(row.fingerprint)) {
         places.push_back({row.key, place->source, static_cast<int64_t>(place->index), i});
@@ -69,14 +70,14 @@ class KeyOrderKept final : public Invariant {
     }
   }
 
-  void judge_key(const OutputEvidence& output, std::span<const Place> places, Violations& violations) {
+  void judge_key(const oracle::OutputEvidence& output, std::span<const Place> places, Violations& violations) {
     // What is there twice is another invariant's matter: where that is allowed, it comes behind what followed it.
     std::set<std::pair<int64_t, uint64_t>> seen;
     // A window that a restart writes again may differ, if the failed attempt had other late records.
-    const bool rewritten = output.rewrites && output.order == KeyOrder::kWindowEnds;
+    const bool rewritten = output.rewrites && output.order == oracle::KeyOrder::kWindowEnds;
     const Place* before = nullptr;
     for (const Place& after : places) {
-      const OutputRow& row = output.committed[after.row];
+      const oracle::OutputRow& row = output.committed[after.row];
       if (!seen.emplace(row.time_ns, rewritten ? 0 : row.fingerprint).second) continue;
       compared_ += before != nullptr;
       if (before != nullptr && after.order < before->order)
@@ -85,10 +86,11 @@ class KeyOrderKept final : public Invariant {
     }
   }
 
-  static std::string words_of(const OutputEvidence& output, const Place& place) {
-    const OutputRow& row = output.committed[place.row];
-    std::string record =
-        output.order == KeyOrder::kInput && output.name_record ? output.name_record(row.fingerprint) : std::string();
+  static std::string words_of(const oracle::OutputEvidence& output, const Place& place) {
+    const oracle::OutputRow& row = output.committed[place.row];
+    std::string record = output.order == oracle::KeyOrder::kInput && output.name_record
+                             ? output.name_record(row.fingerprint)
+                             : std::string();
     if (!record.empty()) return record;
     return fmt::format("the result of key {} at {}", row.key, to_iso8601(row.time_ns));
   }
@@ -108,10 +110,10 @@ InvariantKind key_order_invariant() {
           .causes =
               "A retried batch lands behind later batches, a channel delivers frames out of order, or two tasks own "
               "one key.",
-          .waivers = {{WaiverReason::kLogUnreadable, ""},
-                      {WaiverReason::kNothingCommitted, ""},
-                      {WaiverReason::kUnfinished, "output after the last commit"}},
+          .waivers = {{pipeline::WaiverReason::kLogUnreadable, ""},
+                      {pipeline::WaiverReason::kNothingCommitted, ""},
+                      {pipeline::WaiverReason::kUnfinished, "output after the last commit"}},
           .make = [] { return std::unique_ptr<Invariant>(new KeyOrderKept()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -8,7 +8,7 @@
 #include "env/calendar.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind late_verdicts_invariant();
 
@@ -22,15 +22,15 @@ class LateVerdicts final : public Invariant {
     idle_.emplace(idle.topic, idle.partition);
   }
 
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
     uint64_t refused = 0;
-    for (const LateEvidence& late : evidence.late) {
-      refused += late.use != LateEvidence::Use::kProcessed;
+    for (const pipeline::LateEvidence& late : evidence.late) {
+      refused += late.use != pipeline::LateEvidence::Use::kProcessed;
       if (late.window_end_ns <= late.watermark_ns) continue;
       // The watermark has no bound behind an idle partition, nor for the timers of a task that was idle.
       if (idle_.contains({late.topic, late.partition})) {
-        waive(WaiverReason::kIdlePartition);
+        waive(pipeline::WaiverReason::kIdlePartition);
         continue;
       }
       const std::string record = evidence.name_record ? evidence.name_record(late.fingerprint) : std::string();
@@ -46,12 +46,13 @@ class LateVerdicts final : public Invariant {
   }
 
  private:
-  static std::string treatment_of(const LateEvidence& late) {
+  static std::string treatment_of(const pipeline::LateEvidence& late) {
     const std::string time = to_iso8601(late.window_end_ns);
-    if (late.use == LateEvidence::Use::kWindowEnded)
+    if (late.use == pipeline::LateEvidence::Use::kWindowEnded)
       return fmt::format("was treated as late by '{}' for the window ending at {}", late.window, time);
     return fmt::format("was {} by '{}' as if the watermark had reached {}",
-                       late.use == LateEvidence::Use::kRefused ? "treated as late" : "processed", late.window, time);
+                       late.use == pipeline::LateEvidence::Use::kRefused ? "treated as late" : "processed", late.window,
+                       time);
   }
 
   std::set<std::pair<int64_t, int64_t>> idle_;  ///< topics and partitions that were idle; (-1, -1): some task was
@@ -70,8 +71,9 @@ InvariantKind late_verdicts_invariant() {
           .witness = "The record, the window operator and the highest possible watermark.",
           .causes =
               "A watermark ignores a lagging partition, is restored too far ahead, or overtakes records in a channel.",
-          .waivers = {{WaiverReason::kLogUnreadable, ""}, {WaiverReason::kIdlePartition, "some late records"}},
+          .waivers = {{pipeline::WaiverReason::kLogUnreadable, ""},
+                      {pipeline::WaiverReason::kIdlePartition, "some late records"}},
           .make = [] { return std::unique_ptr<Invariant>(new LateVerdicts()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

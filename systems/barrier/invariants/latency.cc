@@ -5,10 +5,10 @@
 #include <array>
 
 #include "faults/limit_text.h"
-#include "systems/barrier/evidence/consumer_evidence.h"
 #include "systems/barrier/evidence/invariant.h"
+#include "systems/pipeline/checks/consumer_evidence.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind latency_invariant();
 
@@ -21,14 +21,14 @@ struct LimitedLatency {
   bool censored = false;
 };
 
-std::string latency_witness(const OutputLatency& latency) {
+std::string latency_witness(const faults::OutputLatency& latency) {
   const std::string cause = latency.cause.empty() ? "" : ": " + latency.cause;
   if (latency.censored == 0) return fmt::format("the slowest result took {}{}", for_people(latency.max), cause);
   return fmt::format("{} of {} results were never committed, or only because the input ended{}", latency.censored,
                      latency.results, cause);
 }
 
-std::string latency_advice(const ConsumerEvidence& consumer) {
+std::string latency_advice(const pipeline::ConsumerEvidence& consumer) {
   const bool watermarks = consumer.longest_window > 0_s && consumer.out_of_order > 0_s;
   return fmt::format(
       "Nothing stalled: a result waits {}for the next checkpoint (engine.checkpoint.interval is {}). Shorten the wait, "
@@ -40,14 +40,14 @@ std::string latency_advice(const ConsumerEvidence& consumer) {
 
 class LatencyLimit final : public Invariant {
  public:
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
-    const ConsumerEvidence* const consumer = evidence.consumer;
-    if (consumer == nullptr || consumer->latency_limits == LatencyLimits{})
+    const pipeline::ConsumerEvidence* const consumer = evidence.consumer;
+    if (consumer == nullptr || consumer->latency_limits == faults::LatencyLimits{})
       return violations.finding(false, "no limit is set");
-    const OutputLatency& latency = consumer->view.latency;
+    const faults::OutputLatency& latency = consumer->view.latency;
     if (latency.results == 0) return violations.finding(false, "no result was due while input arrived");
-    const LatencyLimits& limits = consumer->latency_limits;
+    const faults::LatencyLimits& limits = consumer->latency_limits;
     const std::array<LimitedLatency, 3> figures{{{"p50", limits.p50, latency.p50, latency.p50_censored},
                                                  {"p99", limits.p99, latency.p99, latency.p99_censored},
                                                  {"max", limits.max, latency.max, latency.censored > 0}}};
@@ -56,10 +56,10 @@ class LatencyLimit final : public Invariant {
     for (const auto& [name, limit, value, censored] : figures)
       if (limit)
         (censored || value > *limit ? exceeded : met)
-            .push_back(fmt::format("{} {}", name, with_limit(value, *limit, censored)));
+            .push_back(fmt::format("{} {}", name, faults::with_limit(value, *limit, censored)));
     if (exceeded.empty()) return violations.finding(true, fmt::format("{}", fmt::join(met, ", ")));
     violations.add(latency_witness(latency));
-    Finding finding = violations.finding(true, fmt::format("{}", fmt::join(exceeded, ", ")));
+    faults::Finding finding = violations.finding(true, fmt::format("{}", fmt::join(exceeded, ", ")));
     if (latency.cause.empty()) finding.advice = latency_advice(*consumer);
     return finding;
   }
@@ -82,4 +82,4 @@ InvariantKind latency_invariant() {
           .make = [] { return std::unique_ptr<Invariant>(new LatencyLimit()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

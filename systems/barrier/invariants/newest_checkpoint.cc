@@ -9,7 +9,7 @@
 #include "engine/events/events.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind newest_checkpoint_invariant();
 
@@ -55,8 +55,8 @@ class NewestCheckpoint final : public Invariant {
     }
   }
 
-  Finding finish(const Evidence& evidence) override {
-    if (!evidence.stores_sound) waive(WaiverReason::kStoreFault);
+  faults::Finding finish(const Evidence& evidence) override {
+    if (!evidence.stores_sound) waive(pipeline::WaiverReason::kStoreFault);
     for (const auto& [at, checkpoint] : unreadable_)
       if (evidence.stores_sound)
         violations_.add(
@@ -106,8 +106,8 @@ InvariantKind newest_checkpoint_invariant() {
           .causes =
               "Retained checkpoints are ordered incorrectly, or a checkpoint pointer is lost or written for an aborted "
               "checkpoint.",
-          .waivers = {{WaiverReason::kStoreFault, "checkpoint readability"}},
+          .waivers = {{pipeline::WaiverReason::kStoreFault, "checkpoint readability"}},
           .make = [] { return std::unique_ptr<Invariant>(new NewestCheckpoint()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

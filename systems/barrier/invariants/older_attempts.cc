@@ -11,7 +11,7 @@
 #include "engine/events/events.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind older_attempts_invariant();
 
@@ -30,7 +30,7 @@ class OlderAttempts final : public Invariant {
     const Task task{event.node, event.attempt, engine::task_of(event)};
     switch (engine::kind_of(event)) {
       case engine::EventKind::kJobDeploying:
-        (engine::is_regional(event) ? region_attempts_ : deployed_).emplace(event.attempt, event.at);
+        (engine::barrier::is_regional(event) ? region_attempts_ : deployed_).emplace(event.attempt, event.at);
         break;
       case engine::EventKind::kTaskDeployed:
         living_.emplace(task, event.at);
@@ -62,7 +62,7 @@ class OlderAttempts final : public Invariant {
     }
   }
 
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
     if (!evidence.silence) return violations.finding(false, "the heartbeat timeout is unknown");
     for (const auto& [task, since] : living_) lives_.push_back({task, since, evidence.observed_until});
@@ -81,9 +81,9 @@ class OlderAttempts final : public Invariant {
         return away.node == std::get<0>(life.task) && away.span.began <= life.ended && away.span.ended > life.began;
       });
       const Time stopped = life.ended == evidence.observed_until ? Time::never() : life.ended;
-      const bool late =
-          node_lost ? uptime.longest(overlap) > limit
-                    : require({overlap.began, stopped}, limit, uptime, life.ended).verdict == Verdict::kViolated;
+      const bool late = node_lost ? uptime.longest(overlap) > limit
+                                  : require({overlap.began, stopped}, limit, uptime, life.ended).verdict ==
+                                        faults::Verdict::kViolated;
       if (!late) continue;
       violations.add(fmt::format("task {} of attempt {} ran until {}, although attempt {} was deployed at {}", number,
                                  attempt, to_string(life.ended), newer->first, to_string(newer->second)));
@@ -134,8 +134,8 @@ InvariantKind older_attempts_invariant() {
           .witness = "The task, its attempt, when it stopped, and the newer attempt.",
           .causes = "A worker executes a delayed deployment request, or keeps its tasks when it registers again.",
           .needs = kOlderAttemptsNeeds,
-          .waivers = {{WaiverReason::kUnavailable, "zombie tasks"}},
+          .waivers = {{pipeline::WaiverReason::kUnavailable, "zombie tasks"}},
           .make = [] { return std::unique_ptr<Invariant>(new OlderAttempts()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

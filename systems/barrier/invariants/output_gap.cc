@@ -2,21 +2,21 @@
 #include <fmt/format.h>
 
 #include "faults/limit_text.h"
-#include "systems/barrier/evidence/consumer_evidence.h"
 #include "systems/barrier/evidence/invariant.h"
+#include "systems/pipeline/checks/consumer_evidence.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind output_gap_invariant();
 
 namespace {
 
-std::string gap_witness(const OutputGap& gap) {
+std::string gap_witness(const faults::OutputGap& gap) {
   return fmt::format("sink {} committed nothing for {}{} from {}{}", gap.sink, gap.censored ? "at least " : "",
                      for_people(gap.length), to_string(gap.began), gap.cause.empty() ? "" : ": " + gap.cause);
 }
 
-std::string gap_advice(const ConsumerEvidence& consumer) {
+std::string gap_advice(const pipeline::ConsumerEvidence& consumer) {
   const std::string windows = consumer.longest_window > 0_s ? fmt::format(", and only after a window ({}) has closed",
                                                                           for_people(consumer.longest_window))
                                                             : "";
@@ -28,18 +28,18 @@ std::string gap_advice(const ConsumerEvidence& consumer) {
 
 class OutputGapLimit final : public Invariant {
  public:
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
-    const ConsumerEvidence* const consumer = evidence.consumer;
+    const pipeline::ConsumerEvidence* const consumer = evidence.consumer;
     if (consumer == nullptr || !consumer->gap_limit) return violations.finding(false, "no limit is set");
-    const OutputGap& longest = consumer->view.longest_gap;
+    const faults::OutputGap& longest = consumer->view.longest_gap;
     if (longest.length == 0_s) return violations.finding(false, "no result was due while input arrived");
-    const OutputGap& worst =
+    const faults::OutputGap& worst =
         longest.length <= *consumer->gap_limit && consumer->open_gap ? *consumer->open_gap : longest;
     if (worst.censored || worst.length > *consumer->gap_limit) violations.add(gap_witness(worst));
-    std::string summary = "longest gap " + with_limit(worst.length, *consumer->gap_limit, worst.censored);
+    std::string summary = "longest gap " + faults::with_limit(worst.length, *consumer->gap_limit, worst.censored);
     if (worst.censored) summary += "; output did not resume while input arrived";
-    Finding finding = violations.finding(true, std::move(summary));
+    faults::Finding finding = violations.finding(true, std::move(summary));
     if (violations.count() > 0 && worst.cause.empty()) finding.advice = gap_advice(*consumer);
     return finding;
   }
@@ -61,4 +61,4 @@ InvariantKind output_gap_invariant() {
           .make = [] { return std::unique_ptr<Invariant>(new OutputGapLimit()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -3,7 +3,7 @@
 
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind output_size_invariant();
 
@@ -18,10 +18,10 @@ std::string words_of(CountRange range) {
 
 class OutputSize final : public Invariant {
  public:
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
     std::string counts;
-    for (const SizeEvidence& size : evidence.sizes) {
+    for (const pipeline::SizeEvidence& size : evidence.sizes) {
       const std::string count = fmt::format("{} {} in {}", size.count, size.what, size.where);
       counts += (counts.empty() ? "" : ", ") + count;
       if (!size.expected.contains(size.count))
@@ -45,10 +45,10 @@ InvariantKind output_size_invariant() {
           .causes =
               "A filter or window size is wrong, `out_of_order` is too short for the input, or records were lost or "
               "duplicated.",
-          .waivers = {{WaiverReason::kLogUnreadable, ""},
-                      {WaiverReason::kNothingCommitted, ""},
-                      {WaiverReason::kUnfinished, ""}},
+          .waivers = {{pipeline::WaiverReason::kLogUnreadable, ""},
+                      {pipeline::WaiverReason::kNothingCommitted, ""},
+                      {pipeline::WaiverReason::kUnfinished, ""}},
           .make = [] { return std::unique_ptr<Invariant>(new OutputSize()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

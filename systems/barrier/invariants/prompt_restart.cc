@@ -12,7 +12,7 @@
 #include "systems/barrier/evidence/invariant.h"
 #include "systems/barrier/evidence/plan_history.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind prompt_restart_invariant();
 
@@ -30,8 +30,8 @@ class PromptRestart final : public Invariant {
       planned_[event.at] = plan->parallelism;
       count(event.at);
     }
-    if (engine::kRegionFailing.matches(event)) failed_regions_.insert(event.values[0]);
-    if (engine::kRegionDeploying.matches(event)) failed_regions_.erase(event.values[0]);
+    if (engine::barrier::kRegionFailing.matches(event)) failed_regions_.insert(event.values[0]);
+    if (engine::barrier::kRegionDeploying.matches(event)) failed_regions_.erase(event.values[0]);
     switch (engine::kind_of(event)) {
       case EventKind::kWorkerRegistered: {
         const auto registered = engine::read<engine::events::WorkerRegistered>(event);
@@ -58,7 +58,7 @@ class PromptRestart final : public Invariant {
         break;
       case EventKind::kJobDeploying:
         // The wait goes on for the regions that this deployment leaves out.
-        if (engine::is_regional(event) && !failed_regions_.empty()) break;
+        if (engine::barrier::is_regional(event) && !failed_regions_.empty()) break;
         failed_regions_.clear();
         [[fallthrough]];
       case EventKind::kJobFailed:
@@ -71,7 +71,7 @@ class PromptRestart final : public Invariant {
     }
   }
 
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
     if (evidence.slots_needed == 0) return violations.finding(false, "the required slot count is unknown");
     needed_ = evidence.slots_needed;
@@ -91,7 +91,7 @@ class PromptRestart final : public Invariant {
       const Time until = wait.until == evidence.observed_until ? Time::never() : wait.until;
       const Timeliness delay = require({from, until}, evidence.restart_limit, uptime, wait.until);
       longest = std::max(longest, delay.waited);
-      if (delay.verdict != Verdict::kViolated) continue;
+      if (delay.verdict != faults::Verdict::kViolated) continue;
       violations.add(fmt::format(
           "the restart was due at {} and the {} required slots were available, but the job was {}deployed {} later",
           to_string(from), needed_at(from), wait.until == evidence.observed_until ? "still not " : "",
@@ -146,8 +146,8 @@ InvariantKind prompt_restart_invariant() {
           .witness = "When the job could have been deployed, and the delay.",
           .causes = "The coordinator waits for a worker that the job does not need, or for a reply that never arrives.",
           .needs = kPromptRestartNeeds,
-          .waivers = {{WaiverReason::kUnavailable, "late deployments"}},
+          .waivers = {{pipeline::WaiverReason::kUnavailable, "late deployments"}},
           .make = [] { return std::unique_ptr<Invariant>(new PromptRestart()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -8,7 +8,7 @@
 #include "faults/limit_text.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind recovery_time_invariant();
 
@@ -23,8 +23,8 @@ struct TimedPhase {
   std::string_view remedy;  ///< what shortens it
 };
 
-std::array<TimedPhase, 8> timed_phases(const Episode& episode) {
-  const RecoveryPhases& p = episode.phases;
+std::array<TimedPhase, 8> timed_phases(const faults::Episode& episode) {
+  const faults::RecoveryPhases& p = episode.phases;
   const Duration catch_up = p.catch_up - episode.without_commit;
   return {{
       {"detect", p.detect, "lower the timeout that detects this fault (engine.heartbeat.timeout for a silent worker)"},
@@ -41,7 +41,7 @@ std::array<TimedPhase, 8> timed_phases(const Episode& episode) {
   }};
 }
 
-std::string words_of(const Episode& episode) {
+std::string words_of(const faults::Episode& episode) {
   std::string parts;
   for (const TimedPhase& phase : timed_phases(episode))
     if (phase.length > 0_s)
@@ -55,7 +55,7 @@ std::string words_of(const Episode& episode) {
 }
 
 /// Empty for a recovery that never ended: no phase of it is to blame.
-std::string recovery_advice(const Episode& episode) {
+std::string recovery_advice(const faults::Episode& episode) {
   if (episode.outlasted_input)
     return "The job has too little spare capacity to catch up while input arrives. Add cores or parallelism. If the "
            "input is just too short to show the recovery, raise workload.duration.";
@@ -74,10 +74,10 @@ class RecoveryTime final : public Invariant {
     pauses_.push_back({event.at, event.at + delay});
   }
 
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
     if (!evidence.episodes) return violations.finding(false, "recovery was not measured");
-    const std::vector<Episode>& episodes = *evidence.episodes;
+    const std::vector<faults::Episode>& episodes = *evidence.episodes;
     const std::optional<Duration> limit = evidence.recovery_limits.max;
     if (episodes.empty() && limit && evidence.spare_lost)
       return violations.finding(true, "a machine was down or cut off, and the job never fell behind");
@@ -88,9 +88,9 @@ class RecoveryTime final : public Invariant {
       if (outage.began < deployed_) pauses_.push_back({outage.began, std::min(outage.ended, deployed_)});
     const Uptime uptime = uptime_of(evidence.availability, kRecoveryTimeNeeds, {.except = pauses_});
     const std::optional<Duration> calm = evidence.recovery_limits.calm;
-    const Episode& worst = *std::ranges::max_element(
-        episodes, {}, [](const Episode& episode) { return std::pair(episode.censored, episode.total()); });
-    for (const Episode& episode : episodes) {
+    const faults::Episode& worst = *std::ranges::max_element(
+        episodes, {}, [](const faults::Episode& episode) { return std::pair(episode.censored, episode.total()); });
+    for (const faults::Episode& episode : episodes) {
       if (limit && (episode.censored || episode.total() > *limit)) violations.add(words_of(episode));
       if (!calm) continue;
       const Duration quiet = uptime.longest({episode.began, episode.ended});
@@ -100,9 +100,9 @@ class RecoveryTime final : public Invariant {
         violations.add(
             fmt::format("{}; no fault was active for {} of that time", words_of(episode), for_people(stretch)));
     }
-    const std::string longest = limit ? with_limit(worst.total(), *limit, worst.censored)
+    const std::string longest = limit ? faults::with_limit(worst.total(), *limit, worst.censored)
                                       : (worst.censored ? "> " : "") + for_people(worst.total());
-    Finding finding = violations.finding(
+    faults::Finding finding = violations.finding(
         limit || calm,
         fmt::format("{} {}, longest {}", episodes.size(), episodes.size() == 1 ? "recovery" : "recoveries", longest));
     if (limit && (worst.censored || worst.total() > *limit)) finding.advice = recovery_advice(worst);
@@ -130,8 +130,8 @@ InvariantKind recovery_time_invariant() {
           "A long heartbeat timeout, a restart delay that has grown, too few slots while a machine is down, large "
           "state, or too little spare capacity to catch up.",
       .needs = kRecoveryTimeNeeds,
-      .waivers = {{WaiverReason::kNoCalmLimit, ""}},
+      .waivers = {{pipeline::WaiverReason::kNoCalmLimit, ""}},
       .make = [] { return std::unique_ptr<Invariant>(new RecoveryTime()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

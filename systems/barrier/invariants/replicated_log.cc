@@ -12,7 +12,7 @@
 #include "engine/events/events.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind replicated_log_invariant();
 
@@ -394,9 +394,9 @@ class ReplicatedLog final : public Invariant {
     }
   }
 
-  Finding finish(const Evidence& evidence) override {
-    if (!evidence.disks_keep) waive(WaiverReason::kDiskDamaged);
-    if (evidence.displaced && groups_.upper_bound(0) != groups_.end()) waive(WaiverReason::kSecondInstance);
+  faults::Finding finish(const Evidence& evidence) override {
+    if (!evidence.disks_keep) waive(pipeline::WaiverReason::kDiskDamaged);
+    if (evidence.displaced && groups_.upper_bound(0) != groups_.end()) waive(pipeline::WaiverReason::kSecondInstance);
     size_t elections = 0;
     size_t entries = 0;
     for (const auto& [group, log] : groups_) {
@@ -436,8 +436,9 @@ InvariantKind replicated_log_invariant() {
       .causes =
           "An unclean leader election, a vote or entry that is acknowledged before it is durable, or an entry of an "
           "older term that is committed too early.",
-      .waivers = {{WaiverReason::kDiskDamaged, "log readability"}, {WaiverReason::kSecondInstance, "client offsets"}},
+      .waivers = {{pipeline::WaiverReason::kDiskDamaged, "log readability"},
+                  {pipeline::WaiverReason::kSecondInstance, "client offsets"}},
       .make = [] { return std::unique_ptr<Invariant>(new ReplicatedLog()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -11,7 +11,7 @@
 #include "systems/barrier/evidence/invariant.h"
 #include "systems/barrier/evidence/plan_history.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind rescaling_invariant();
 
@@ -57,7 +57,7 @@ class Rescaling final : public Invariant {
     watch_unused_slots(event.at);
   }
 
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
     if (plans_ == nullptr) return violations.finding(false, "the job has a fixed parallelism");
     for (uint32_t step = 1; step <= plans_->planned_steps; ++step)
@@ -68,7 +68,8 @@ class Rescaling final : public Invariant {
                                                   quantity(plans_->planned_steps, "rescale step")));
     const Uptime uptime = uptime_of(evidence.availability, kRescalingNeeds);
     for (const Interval& unused : unused_)
-      if (require(unused, plans_->scale_up_limit, uptime, evidence.observed_until).verdict == Verdict::kViolated)
+      if (require(unused, plans_->scale_up_limit, uptime, evidence.observed_until).verdict ==
+          faults::Verdict::kViolated)
         violations.add(
             fmt::format("from {}, the slots allowed a higher parallelism, but the job did not use them within {}",
                         to_string(unused.began), for_people(plans_->scale_up_limit)));
@@ -130,8 +131,8 @@ InvariantKind rescaling_invariant() {
               "More savepoints fail than the step's `attempts` allow, a bounded input ends first, or the job is not "
               "running or lacks the slots for the new parallelism.",
           .needs = kRescalingNeeds,
-          .waivers = {{WaiverReason::kUnavailable, "unused slots"}},
+          .waivers = {{pipeline::WaiverReason::kUnavailable, "unused slots"}},
           .make = [] { return std::unique_ptr<Invariant>(new Rescaling()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -3,7 +3,7 @@
 
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind restorable_invariant();
 
@@ -11,7 +11,7 @@ namespace {
 
 class Restorable final : public Invariant {
  public:
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
     std::vector<RestoreEvidence> restores = evidence.restores;
     std::erase_if(restores, [](const RestoreEvidence& restore) { return restore.aborted; });
@@ -23,14 +23,14 @@ class Restorable final : public Invariant {
                         restore.restored == 0 ? "from scratch" : fmt::format("from checkpoint {}", restore.restored)));
       if (!restore.trouble.empty())
         violations.add(fmt::format("{}: the restored job did not finish: {}", name, restore.trouble));
-      for (const Finding& finding : restore.findings) {
-        if (finding.verdict != Verdict::kViolated) continue;
+      for (const faults::Finding& finding : restore.findings) {
+        if (finding.verdict != faults::Verdict::kViolated) continue;
         for (const std::string& witness : finding.witnesses)
           violations.add(fmt::format("{}: {}: {}", name, finding.invariant, witness));
       }
     }
     if (restores.size() < evidence.restores.size())
-      waive(WaiverReason::kTransactionAborted, evidence.restores.size() - restores.size());
+      waive(pipeline::WaiverReason::kTransactionAborted, evidence.restores.size() - restores.size());
     return violations.finding(!restores.empty(), summary(restores, violations.count()));
   }
 
@@ -68,12 +68,12 @@ InvariantKind restorable_invariant() {
           .witness = "The checkpoint, and why the restored job did not finish or how its output is wrong.",
           .causes =
               "A file of a completed checkpoint is deleted or never synced, or some state is written but not restored.",
-          .waivers = {{WaiverReason::kNoFsync, ""},
-                      {WaiverReason::kNoConvergenceExpected, ""},
-                      {WaiverReason::kRetentionIgnoresJob, ""},
-                      {WaiverReason::kTransactionAborted, ""},
-                      {WaiverReason::kUserCodeThrows, ""}},
+          .waivers = {{pipeline::WaiverReason::kNoFsync, ""},
+                      {pipeline::WaiverReason::kNoConvergenceExpected, ""},
+                      {pipeline::WaiverReason::kRetentionIgnoresJob, ""},
+                      {pipeline::WaiverReason::kTransactionAborted, ""},
+                      {pipeline::WaiverReason::kUserCodeThrows, ""}},
           .make = [] { return std::unique_ptr<Invariant>(new Restorable()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

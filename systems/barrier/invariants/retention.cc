@@ -11,7 +11,7 @@
 #include "engine/events/events.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind retention_invariant();
 
@@ -104,8 +104,8 @@ class Retention final : public Invariant {
     }
   }
 
-  Finding finish(const Evidence& /*evidence*/) override {
-    if (skipped_ > 0) waive(WaiverReason::kUnavailable, skipped_);
+  faults::Finding finish(const Evidence& /*evidence*/) override {
+    if (skipped_ > 0) waive(pipeline::WaiverReason::kUnavailable, skipped_);
     return violations_.finding(trims_ > 0 || skipped_ > 0, fmt::format("{}, {}", quantity(trims_, "log trim"),
                                                                        quantity(violations_.count(), "violation")));
   }
@@ -155,7 +155,7 @@ class Retention final : public Invariant {
     };
     too_far("the output consumer", console_[partition]);
     if (!ends_.contains(partition) || is_output(partition)) return;
-    if (!evidence_->retention->waits_for_job) return waive(WaiverReason::kRetentionIgnoresJob);
+    if (!evidence_->retention->waits_for_job) return waive(pipeline::WaiverReason::kRetentionIgnoresJob);
     if (!completed_) too_far("a job without a checkpoint", 0);
     for (const int64_t checkpoint : retained_)
       too_far(fmt::format("checkpoint {}", checkpoint), checkpoints_[checkpoint][partition]);
@@ -237,9 +237,9 @@ InvariantKind retention_invariant() {
           "Offsets are committed for the latest checkpoint while older ones are retained, or the cleaner waits for the "
           "wrong consumers.",
       .needs = kRetentionNeeds,
-      .waivers = {{WaiverReason::kUnavailable, "the retention limit"},
-                  {WaiverReason::kRetentionIgnoresJob, "input needed by checkpoints"}},
+      .waivers = {{pipeline::WaiverReason::kUnavailable, "the retention limit"},
+                  {pipeline::WaiverReason::kRetentionIgnoresJob, "input needed by checkpoints"}},
       .make = [] { return std::unique_ptr<Invariant>(new Retention()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -6,13 +6,13 @@
 #include "env/calendar.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind stable_output_invariant();
 
 namespace {
 
-std::string words_of(const OutputRow& row, const ReadingEvidence& reading) {
+std::string words_of(const oracle::OutputRow& row, const pipeline::ReadingEvidence& reading) {
   return fmt::format("the {} of key {} at {} (value {})", row.late ? "late record" : "result",
                      reading.name_key ? reading.name_key(row.key) : std::to_string(row.key), to_iso8601(row.time_ns),
                      reading.name_value ? reading.name_value(row.value) : std::to_string(row.value));
@@ -20,11 +20,11 @@ std::string words_of(const OutputRow& row, const ReadingEvidence& reading) {
 
 class StableOutput final : public Invariant {
  public:
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
     uint64_t seen = 0;
     uint64_t unstable = 0;
-    for (const ReadingEvidence& reading : evidence.readings) {
+    for (const pipeline::ReadingEvidence& reading : evidence.readings) {
       seen += reading.followed;
       if (reading.same >= reading.followed) continue;
       // What comes after the first difference may only be shifted: a partition that is not stable is one violation.
@@ -39,7 +39,7 @@ class StableOutput final : public Invariant {
   }
 
  private:
-  static std::string witness(const ReadingEvidence& reading) {
+  static std::string witness(const pipeline::ReadingEvidence& reading) {
     std::string text = fmt::format("{} record {}: ", reading.partition, reading.same);
     text += reading.followed_next.empty() ? "a record" : words_of(reading.followed_next.front(), reading);
     text += " was read as committed";
@@ -61,8 +61,8 @@ InvariantKind stable_output_invariant() {
           .causes =
               "A consumer sees an open transaction that is later aborted, or a broker loses committed records in a "
               "power failure.",
-          .waivers = {{WaiverReason::kLogUnreadable, ""}},
+          .waivers = {{pipeline::WaiverReason::kLogUnreadable, ""}},
           .make = [] { return std::unique_ptr<Invariant>(new StableOutput()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

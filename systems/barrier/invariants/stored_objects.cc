@@ -12,7 +12,7 @@
 #include "systems/barrier/evidence/invariant.h"
 #include "systems/barrier/evidence/plan_history.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind stored_objects_invariant();
 
@@ -83,10 +83,10 @@ class StoredObjects final : public Invariant {
     }
   }
 
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations = std::move(violations_);
-    if (!evidence.stores_sound && stores_ == 1) waive(WaiverReason::kStoreFault);
-    if (!told_all_) waive(WaiverReason::kCoordinatorFailover);
+    if (!evidence.stores_sound && stores_ == 1) waive(pipeline::WaiverReason::kStoreFault);
+    if (!told_all_) waive(pipeline::WaiverReason::kCoordinatorFailover);
     if (violations.count() > 0) return violations.finding(true, "files of a checkpoint are missing");
     if (!evidence.topology || !evidence.pace) return violations.finding(false, "the checkpoint layout is unknown");
     Time calm;
@@ -99,7 +99,7 @@ class StoredObjects final : public Invariant {
     if (!finished_ || std::ssize(completed_) < kRounds)
       return violations.finding(false, "the job did not finish with two checkpoints");
     if (rounds < kRounds || throttled_ > completed_[completed_.size() - kRounds]) {
-      waive(rounds < kRounds ? WaiverReason::kUnavailable : WaiverReason::kStoreThrottled);
+      waive(rounds < kRounds ? pipeline::WaiverReason::kUnavailable : pipeline::WaiverReason::kStoreThrottled);
       return violations.finding(true, "no object was deleted too early");
     }
     // A task's state each, and the manifest.
@@ -226,11 +226,11 @@ InvariantKind stored_objects_invariant() {
               "A new coordinator does not finish its predecessor's cleanup, or an incremental snapshot builds on a "
               "subsumed checkpoint.",
           .needs = kStoredObjectsNeeds,
-          .waivers = {{WaiverReason::kStoreFault, "early deletion"},
-                      {WaiverReason::kCoordinatorFailover, "early deletion"},
-                      {WaiverReason::kUnavailable, "leftover objects"},
-                      {WaiverReason::kStoreThrottled, "leftover objects"}},
+          .waivers = {{pipeline::WaiverReason::kStoreFault, "early deletion"},
+                      {pipeline::WaiverReason::kCoordinatorFailover, "early deletion"},
+                      {pipeline::WaiverReason::kUnavailable, "leftover objects"},
+                      {pipeline::WaiverReason::kStoreThrottled, "leftover objects"}},
           .make = [] { return std::unique_ptr<Invariant>(new StoredObjects()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

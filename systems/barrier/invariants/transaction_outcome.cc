@@ -10,7 +10,7 @@
 #include "engine/events/events.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind transaction_outcome_invariant();
 
@@ -36,7 +36,7 @@ class TransactionOutcome final : public Invariant {
                                 words(place->second)));
   }
 
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     if (replicated_) find_untold(evidence.controls);
     return violations_.finding(
         !outcomes_.empty(),
@@ -46,11 +46,13 @@ class TransactionOutcome final : public Invariant {
  private:
   /// Whoever leads a partition tells what its predecessors died over: what is not told nobody else judges. A single
   /// broker cannot know what it had told before it died.
-  void find_untold(const std::vector<ControlEvidence>& controls) {
+  void find_untold(const std::vector<pipeline::ControlEvidence>& controls) {
     std::set<std::pair<int64_t, int64_t>> told;
     for (const auto& [transaction, kind] : outcomes_) told.emplace(transaction[2], transaction[3]);
-    for (const ControlEvidence& control : controls) {
-      if (control.kind != ControlEvidence::Kind::kCommit && control.kind != ControlEvidence::Kind::kAbort) continue;
+    for (const pipeline::ControlEvidence& control : controls) {
+      if (control.kind != pipeline::ControlEvidence::Kind::kCommit &&
+          control.kind != pipeline::ControlEvidence::Kind::kAbort)
+        continue;
       const std::pair transaction(static_cast<int64_t>(control.producer), static_cast<int64_t>(control.transaction));
       if (told.insert(transaction).second)
         violations_.add(fmt::format(
@@ -80,8 +82,8 @@ InvariantKind transaction_outcome_invariant() {
           .causes =
               "A new producer epoch aborts a committed transaction, a delayed request ends the next transaction, or "
               "recovery loses a marker.",
-          .waivers = {{WaiverReason::kLogUnreadable, "transaction markers"}},
+          .waivers = {{pipeline::WaiverReason::kLogUnreadable, "transaction markers"}},
           .make = [] { return std::unique_ptr<Invariant>(new TransactionOutcome()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

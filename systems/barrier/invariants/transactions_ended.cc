@@ -8,7 +8,7 @@
 #include "engine/events/events.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind transactions_ended_invariant();
 
@@ -26,18 +26,18 @@ class TransactionsEnded final : public Invariant {
     if (engine::kind_of(event) == engine::EventKind::kPartitionLed) renewed_.push_back({event.at, event.at + 1_ns});
   }
 
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
     if (!evidence.convergence || (evidence.convergence->converged == Time::never() && failed_ == Time::never()))
       return violations.finding(false, "the job did not finish");
     // The transactions of a failed job may stay open until they expire.
     const bool due = failed_ == Time::never() || must_have_expired(evidence);
-    std::map<std::tuple<std::string_view, uint64_t, uint64_t>, const ControlEvidence*> open;
+    std::map<std::tuple<std::string_view, uint64_t, uint64_t>, const pipeline::ControlEvidence*> open;
     uint64_t begun = 0;
-    for (const ControlEvidence& control : evidence.controls) {
-      if (control.kind == ControlEvidence::Kind::kEpoch) continue;
+    for (const pipeline::ControlEvidence& control : evidence.controls) {
+      if (control.kind == pipeline::ControlEvidence::Kind::kEpoch) continue;
       const std::tuple transaction(std::string_view(control.partition), control.producer, control.transaction);
-      if (control.kind == ControlEvidence::Kind::kBegin) {
+      if (control.kind == pipeline::ControlEvidence::Kind::kBegin) {
         ++begun;
         open[transaction] = &control;
       } else {
@@ -45,7 +45,7 @@ class TransactionsEnded final : public Invariant {
       }
     }
     if (!due && !open.empty()) {
-      waive(WaiverReason::kExpiryNotDue, open.size());
+      waive(pipeline::WaiverReason::kExpiryNotDue, open.size());
       return violations.finding(true, "the run ended before the failed job's transactions had to expire");
     }
     for (const auto& [transaction, begin] : open)
@@ -90,8 +90,9 @@ InvariantKind transactions_ended_invariant() {
           "A sink writes after its last checkpoint, a delayed batch reopens a transaction, a new epoch does not abort "
           "older transactions, or a broker never expires them.",
       .needs = service::kJob,
-      .waivers = {{WaiverReason::kExpiryNotDue, "open transactions"}, {WaiverReason::kLogUnreadable, ""}},
+      .waivers = {{pipeline::WaiverReason::kExpiryNotDue, "open transactions"},
+                  {pipeline::WaiverReason::kLogUnreadable, ""}},
       .make = [] { return std::unique_ptr<Invariant>(new TransactionsEnded()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

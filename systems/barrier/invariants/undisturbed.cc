@@ -9,7 +9,7 @@
 #include "engine/events/events.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind undisturbed_invariant();
 
@@ -56,7 +56,7 @@ class Undisturbed final : public Invariant {
     }
   }
 
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
     if (!evidence.setbacks) return violations.finding(false, "there was no fault-free run");
     for (const Setback& setback : *evidence.setbacks)
@@ -66,7 +66,8 @@ class Undisturbed final : public Invariant {
       judge_timeouts(*evidence.recovery_limits.calm - evidence.pace->timeout, uptime, violations);
       judge_relapses(evidence.heard_within, uptime, violations);
       if (evidence.heard_within <= 0_s)
-        waive(evidence.lossy ? WaiverReason::kLossyNetwork : WaiverReason::kShortHeartbeatTimeout, relapses_.size());
+        waive(evidence.lossy ? pipeline::WaiverReason::kLossyNetwork : pipeline::WaiverReason::kShortHeartbeatTimeout,
+              relapses_.size());
     }
     return violations.finding(true, quantity(violations.count(), "failure") + " without a fault");
   }
@@ -143,16 +144,16 @@ InvariantKind undisturbed_invariant() {
               "A timeout is too short for the scenario's load, state or network; a timeout resolves a deadlock; or a "
               "stale message is accepted.",
           .needs = kUndisturbedNeeds,
-          .waivers = {{WaiverReason::kSlowCheckpoints, "fault-free run"},
-                      {WaiverReason::kSlowChannels, "fault-free run"},
-                      {WaiverReason::kSlowRetries, "fault-free run"},
-                      {WaiverReason::kFewRetries, "fault-free run"},
-                      {WaiverReason::kHeartbeatsLost, "one restart"},
-                      {WaiverReason::kUserCodeThrows, "restarts by user code"},
-                      {WaiverReason::kLossyNetwork, "failures after recovery"},
-                      {WaiverReason::kShortHeartbeatTimeout, "failures after recovery"},
-                      {WaiverReason::kNoCalmLimit, "run with faults"}},
+          .waivers = {{pipeline::WaiverReason::kSlowCheckpoints, "fault-free run"},
+                      {pipeline::WaiverReason::kSlowChannels, "fault-free run"},
+                      {pipeline::WaiverReason::kSlowRetries, "fault-free run"},
+                      {pipeline::WaiverReason::kFewRetries, "fault-free run"},
+                      {pipeline::WaiverReason::kHeartbeatsLost, "one restart"},
+                      {pipeline::WaiverReason::kUserCodeThrows, "restarts by user code"},
+                      {pipeline::WaiverReason::kLossyNetwork, "failures after recovery"},
+                      {pipeline::WaiverReason::kShortHeartbeatTimeout, "failures after recovery"},
+                      {pipeline::WaiverReason::kNoCalmLimit, "run with faults"}},
           .make = [] { return std::unique_ptr<Invariant>(new Undisturbed()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -11,7 +11,7 @@
 #include "env/calendar.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind watermark_invariant();
 
@@ -42,7 +42,7 @@ class Watermark final : public Invariant {
     }
   }
 
-  Finding finish(const Evidence& /*evidence*/) override {
+  faults::Finding finish(const Evidence& /*evidence*/) override {
     return violations_.finding(advances_ > 0, fmt::format("{} in {}, {} wrong", quantity(advances_, "watermark"),
                                                           quantity(tasks_, "task attempt"), violations_.count()));
   }
@@ -112,7 +112,7 @@ class Watermark final : public Invariant {
     for (const size_t sender : senders->second) {
       if (sender < latest.size() && latest[sender].value_or(INT64_MIN) >= now.watermark_ns) continue;
       if (idle_tasks_.contains({now.attempt, static_cast<int64_t>(sender)}))
-        waive(WaiverReason::kIdlePartition);
+        waive(pipeline::WaiverReason::kIdlePartition);
       else
         complain(fmt::format("({}) is ahead of upstream task {} ({})", words(now.watermark_ns), sender,
                              evidence.topology->task_names.at(sender)));
@@ -162,9 +162,9 @@ InvariantKind watermark_invariant() {
           .causes =
               "A partition with unread records is treated as idle, a watermark is restored too far ahead, or the "
               "minimum over the inputs is wrong.",
-          .waivers = {{WaiverReason::kLogUnreadable, "source watermarks"},
-                      {WaiverReason::kIdlePartition, "watermarks behind idle tasks"}},
+          .waivers = {{pipeline::WaiverReason::kLogUnreadable, "source watermarks"},
+                      {pipeline::WaiverReason::kIdlePartition, "watermarks behind idle tasks"}},
           .make = [] { return std::unique_ptr<Invariant>(new Watermark()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -9,7 +9,7 @@
 #include "engine/events/events.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind worker_lives_invariant();
 
@@ -38,9 +38,10 @@ class WorkerLives final : public Invariant {
     }
   }
 
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     if (evidence.heard_within <= 0_s)
-      waive(evidence.lossy ? WaiverReason::kLossyNetwork : WaiverReason::kShortHeartbeatTimeout, silent_.size());
+      waive(evidence.lossy ? pipeline::WaiverReason::kLossyNetwork : pipeline::WaiverReason::kShortHeartbeatTimeout,
+            silent_.size());
     for (const GivenUp& each : silent_)
       if (evidence.heard_within > 0_s && was_well(each, evidence))
         violations_.add(
@@ -118,9 +119,9 @@ InvariantKind worker_lives_invariant() {
       .witness = "The worker with its stale and latest incarnations, or the process that was wrongly declared dead.",
       .causes = "A delayed or duplicated registration or failure notice is accepted.",
       .needs = kWorkerLivesNeeds,
-      .waivers = {{WaiverReason::kLossyNetwork, "heartbeat timeouts"},
-                  {WaiverReason::kShortHeartbeatTimeout, "heartbeat timeouts"}},
+      .waivers = {{pipeline::WaiverReason::kLossyNetwork, "heartbeat timeouts"},
+                  {pipeline::WaiverReason::kShortHeartbeatTimeout, "heartbeat timeouts"}},
       .make = [] { return std::unique_ptr<Invariant>(new WorkerLives()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

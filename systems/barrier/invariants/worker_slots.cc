@@ -11,7 +11,7 @@
 #include "systems/barrier/evidence/current_tasks.h"
 #include "systems/barrier/evidence/invariant.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 InvariantKind worker_slots_invariant();
 
@@ -22,7 +22,7 @@ class WorkerSlots final : public Invariant {
  public:
   void observe(const Event& event) override {
     tasks_.observe(event);
-    if (engine::kRegionDeploying.matches(event)) carry_over(event.attempt);
+    if (engine::barrier::kRegionDeploying.matches(event)) carry_over(event.attempt);
     switch (engine::kind_of(event)) {
       case engine::EventKind::kWorkerRegistered: {
         const auto registered = engine::read<engine::events::WorkerRegistered>(event);
@@ -41,7 +41,7 @@ class WorkerSlots final : public Invariant {
     }
   }
 
-  Finding finish(const Evidence& evidence) override {
+  faults::Finding finish(const Evidence& evidence) override {
     Violations violations;
     if (!evidence.topology) return violations.finding(false, "the job topology is unknown");
     std::map<std::tuple<uint32_t, NodeId, uint32_t>, size_t> tasks;  // by attempt, worker and chain
@@ -88,4 +88,4 @@ InvariantKind worker_slots_invariant() {
           .make = [] { return std::unique_ptr<Invariant>(new WorkerSlots()); }};
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

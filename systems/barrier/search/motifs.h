@@ -3,12 +3,12 @@
 
 #include "scenarios/search/reach.h"
 
-namespace wavetank::scenarios::search {
+namespace wavetank::barrier {
 
 /// Whether replicated brokers acknowledge writes that they have not synced.
-bool brokers_skip_sync(const Scenario& scenario);
+bool brokers_skip_sync(const scenarios::Scenario& scenario);
 
 /// Sets the motifs and the limits of `reach`, whose durations are known.
-void add_barrier_motifs(const Scenario& scenario, Reach& reach);
+void add_barrier_motifs(const scenarios::Scenario& scenario, scenarios::search::Reach& reach);
 
-}  // namespace wavetank::scenarios::search
+}  // namespace wavetank::barrier

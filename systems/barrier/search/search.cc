@@ -13,7 +13,7 @@
 #include "systems/barrier/evidence/invariant.h"
 #include "systems/barrier/system.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// Long enough for the restart delays that a plan of many faults can have added up to.
@@ -64,34 +64,38 @@ constexpr std::pair<std::string_view, std::string_view> kSettings[] = {
 
 }  // namespace
 
-search::Reach BarrierSystem::reach(const Scenario& scenario) const { return search::barrier_reach(scenario); }
-
-std::vector<search::Reduction> BarrierSystem::reductions(const Scenario& scenario) const {
-  return search::barrier_reductions(scenario);
+scenarios::search::Reach BarrierSystem::reach(const scenarios::Scenario& scenario) const {
+  return barrier_reach(scenario);
 }
 
-void BarrierSystem::relax(Scenario& scenario) const {
-  expected_output(scenario).latency = {};
-  expected_output(scenario).output_gap.reset();
+std::vector<scenarios::search::Reduction> BarrierSystem::reductions(const scenarios::Scenario& scenario) const {
+  return barrier_reductions(scenario);
+}
+
+void BarrierSystem::relax(scenarios::Scenario& scenario) const {
+  pipeline::expected_output(scenario).latency = {};
+  pipeline::expected_output(scenario).output_gap.reset();
   // A job that may be given up would be, by chance.
-  engine_of(scenario).restart.attempts = 0;
-  if (engine_of(scenario).restart.strategy == "none") engine_of(scenario).restart.strategy = "exponential";
-  for (RescaleStep& step : pipeline_of(scenario).rescale) step.attempts = 0;
+  pipeline::engine_of(scenario).restart.attempts = 0;
+  if (pipeline::engine_of(scenario).restart.strategy == "none")
+    pipeline::engine_of(scenario).restart.strategy = "exponential";
+  for (pipeline::RescaleStep& step : pipeline::pipeline_of(scenario).rescale) step.attempts = 0;
   // So would a disk be filled for good, that is large enough only as long as consumers keep up.
-  if (engine_of(scenario).retention.bounded()) scenario.cluster.disk.capacity = {};
+  if (pipeline::engine_of(scenario).retention.bounded()) scenario.cluster.disk.capacity = {};
   if (!scenario.faults.faults.empty()) scenario.expect.recovery_time.calm = calm_recovery_limit(scenario);
-  expected_output(scenario).results.reset();
-  expected_output(scenario).late.reset();
-  expected_output(scenario).dead_letters.reset();
-  expected_output(scenario).sinks.clear();
+  pipeline::expected_output(scenario).results.reset();
+  pipeline::expected_output(scenario).late.reset();
+  pipeline::expected_output(scenario).dead_letters.reset();
+  pipeline::expected_output(scenario).sinks.clear();
   // As in Flink, only its timeout may end a checkpoint that a fault has left hanging.
-  const Duration hanging = engine_of(scenario).growing_timeouts ? Duration{} : engine_of(scenario).checkpoint.timeout;
+  const Duration hanging =
+      pipeline::engine_of(scenario).growing_timeouts ? Duration{} : pipeline::engine_of(scenario).checkpoint.timeout;
   scenario.expect.converge_within = std::max(scenario.expect.converge_within, kConvergence + hanging);
 }
 
-void BarrierSystem::waive_relaxed(const Scenario& planned, RunResult& run) const {
+void BarrierSystem::waive_relaxed(const scenarios::Scenario& planned, scenarios::RunResult& run) const {
   if (!planned.faults.faults.empty() && !planned.expect.recovery_time.calm)
-    faults::waive_all(faults::WaiverReason::kNoCalmLimit, run.findings);
+    waive_all(pipeline::WaiverReason::kNoCalmLimit, run.findings);
 }
 
 std::string BarrierSystem::setting_for_event(const std::string& event) const {
@@ -111,4 +115,4 @@ std::vector<std::string> BarrierSystem::input_file_prefixes() const {
   return prefixes;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

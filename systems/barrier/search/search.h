@@ -6,12 +6,12 @@
 #include "scenarios/search/reach.h"
 #include "scenarios/search/reductions.h"
 
-namespace wavetank::scenarios::search {
+namespace wavetank::barrier {
 
 /// The ranges for random plans, computed without a run.
-Reach barrier_reach(const Scenario& scenario);
+scenarios::search::Reach barrier_reach(const scenarios::Scenario& scenario);
 
 /// Less input, fewer keys, partitions, machines and checkpoints, a simpler job.
-std::vector<Reduction> barrier_reductions(const Scenario& scenario);
+std::vector<scenarios::search::Reduction> barrier_reductions(const scenarios::Scenario& scenario);
 
-}  // namespace wavetank::scenarios::search
+}  // namespace wavetank::barrier

@@ -13,10 +13,10 @@
 #include "systems/pipeline/text/pipeline_reader.h"
 #include "systems/pipeline/text/scale.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
-constexpr RetiredKey kRetiredKeys[] = {
+constexpr scenarios::RetiredKey kRetiredKeys[] = {
     {"engine.deployment.avoid", "a failing worker is now avoided until the job has run for engine.restart.reset_after"},
 };
 
@@ -35,25 +35,25 @@ constexpr std::string_view kNotTooOften[] = {"engine.heartbeat.interval", "engin
 
 class BarrierReader {
  public:
-  explicit BarrierReader(Reading& reading)
+  explicit BarrierReader(scenarios::Reading& reading)
       : reading_(reading),
         reader_(reading.reader()),
-        machines_(machines_of(reading.scenario())),
-        engine_(engine_of(reading.scenario())) {}
+        machines_(pipeline::machines_of(reading.scenario())),
+        engine_(pipeline::engine_of(reading.scenario())) {}
 
   /// Returns whether the job and the workload are valid.
   bool read() {
-    Scenario& scenario = reading_.scenario();
+    scenarios::Scenario& scenario = reading_.scenario();
     // What is not said otherwise is as in the profile; an unknown one is reported where it stands.
-    if (const Node* profile = reading_.find("engine.profile")) {
-      const Node* strategy = reading_.find("engine.restart.strategy");
+    if (const scenarios::Node* profile = reading_.find("engine.profile")) {
+      const scenarios::Node* strategy = reading_.find("engine.restart.strategy");
       engine_ = engine::settings_of_profile(profile->text, strategy != nullptr ? strategy->text : "");
     }
-    PipelineReader pipeline(reading_);
+    pipeline::PipelineReader pipeline(reading_);
     pipeline.read_keys();
     if (reading_.find("expect.converge_within") == nullptr)
       scenario.expect.converge_within = default_converge_within(engine_.checkpoint);
-    check_machines(reading_);
+    pipeline::check_machines(reading_);
     const bool valid_job = pipeline.read_job_section();
     if (valid_job && engine_.scheduler.mode != "reactive") check_slots(pipeline.job_place());
     if (valid_job && engine_.standby_workers != 0) check_standbys();
@@ -62,8 +62,8 @@ class BarrierReader {
     if (valid_job) check_rescaling(reading_);
     const bool knows_inputs = valid_job && reader_.reported() == 0;
     // The roster names the job's tasks, which an invalid job does not have.
-    if (!valid_job) job_of(scenario) = {};
-    reading_.read_faults(roster_of(scenario));
+    if (!valid_job) pipeline::job_of(scenario) = {};
+    reading_.read_faults(scenarios::roster_of(scenario));
     check_buffer();
     check_slowdowns();
     check_protocol();
@@ -75,9 +75,9 @@ class BarrierReader {
   }
 
  private:
-  void check_slots(Place place) {
+  void check_slots(scenarios::Place place) {
     const uint64_t slots = uint64_t{machines_.workers.count} * machines_.workers.slots;
-    const uint32_t needed = engine::make_plan(job_of(reading_.scenario())).slots;
+    const uint32_t needed = engine::make_plan(pipeline::job_of(reading_.scenario())).slots;
     if (slots != 0 && needed > slots)
       reader_.report(
           place,
@@ -93,8 +93,8 @@ class BarrierReader {
       return reading_.report_at(
           kKey, fmt::format("Flink has no standby workers, so the profile {} cannot use them", engine_.profile),
           "remove standby_workers, or set engine.profile to wavetank");
-    const WorkersSpec& workers = machines_.workers;
-    const uint32_t needed = engine::make_plan(job_of(reading_.scenario())).slots;
+    const pipeline::WorkersSpec& workers = machines_.workers;
+    const uint32_t needed = engine::make_plan(pipeline::job_of(reading_.scenario())).slots;
     const uint64_t active = workers.count - std::min(workers.count, engine_.standby_workers);
     if (workers.slots == 0 || active * workers.slots >= needed) return;
     reading_.report_at(kKey,
@@ -106,34 +106,38 @@ class BarrierReader {
 
   void check_positive() {
     for (std::string_view path : kPositive) {
-      const Node* node = reading_.find(path);
+      const scenarios::Node* node = reading_.find(path);
       Duration value;
       if (node != nullptr && parse_option(node->text, value) && value == Duration{})
-        reader_.report(place_of(*node), fmt::format("{} must be greater than 0s", path.substr(path.rfind('.') + 1)));
+        reader_.report(scenarios::place_of(*node),
+                       fmt::format("{} must be greater than 0s", path.substr(path.rfind('.') + 1)));
     }
     for (std::string_view path : kNotTooOften) {
-      const Node* node = reading_.find(path);
+      const scenarios::Node* node = reading_.find(path);
       Duration value;
-      if (node != nullptr && parse_option(node->text, value) && value < 1_ms && !reader_.reported_at(place_of(*node)))
-        reader_.report(place_of(*node), fmt::format("{} must be at least 1ms", path.substr(path.rfind('.') + 1)));
+      if (node != nullptr && parse_option(node->text, value) && value < 1_ms &&
+          !reader_.reported_at(scenarios::place_of(*node)))
+        reader_.report(scenarios::place_of(*node),
+                       fmt::format("{} must be at least 1ms", path.substr(path.rfind('.') + 1)));
     }
     // Sinks are asked several times within a quarter of it, by a coordinator that looks around ten times a second.
-    if (const Node* node = reading_.find("engine.transaction_timeout");
-        node != nullptr && engine_.transaction_timeout < 1_s && !reader_.reported_at(place_of(*node)))
-      reader_.report(place_of(*node), "transaction_timeout must be at least 1s");
+    if (const scenarios::Node* node = reading_.find("engine.transaction_timeout");
+        node != nullptr && engine_.transaction_timeout < 1_s && !reader_.reported_at(scenarios::place_of(*node)))
+      reader_.report(scenarios::place_of(*node), "transaction_timeout must be at least 1s");
     for (std::string_view path : kAtLeastOne) {
-      const Node* node = reading_.find(path);
+      const scenarios::Node* node = reading_.find(path);
       uint64_t value = 1;
       if (node != nullptr && parse_option(node->text, value) && value == 0)
-        reader_.report(place_of(*node), fmt::format("{} must be at least 1", path.substr(path.rfind('.') + 1)));
+        reader_.report(scenarios::place_of(*node),
+                       fmt::format("{} must be at least 1", path.substr(path.rfind('.') + 1)));
     }
   }
 
   void check_buffer() {
-    if (engine_.channel.buffer.bytes > kMostBufferBytes)
+    if (engine_.channel.buffer.bytes > pipeline::kMostBufferBytes)
       reading_.report_at("engine.channel.buffer",
                          fmt::format("buffer: '{}' exceeds the limit of {}", format_option(engine_.channel.buffer),
-                                     format_option(ByteSize{kMostBufferBytes})));
+                                     format_option(ByteSize{pipeline::kMostBufferBytes})));
   }
 
   void check_slowdowns() {
@@ -202,16 +206,16 @@ class BarrierReader {
       check("engine.consensus.remove_after", engine.consensus.remove_after);
   }
 
-  Reading& reading_;
-  SectionReader& reader_;
-  MachinesSpec& machines_;
+  scenarios::Reading& reading_;
+  scenarios::SectionReader& reader_;
+  pipeline::MachinesSpec& machines_;
   engine::EngineConfig& engine_;
 };
 
 }  // namespace
 
-bool BarrierSystem::read(Reading& reading) const { return BarrierReader(reading).read(); }
+bool BarrierSystem::read(scenarios::Reading& reading) const { return BarrierReader(reading).read(); }
 
-std::span<const RetiredKey> BarrierSystem::retired_keys() const { return kRetiredKeys; }
+std::span<const scenarios::RetiredKey> BarrierSystem::retired_keys() const { return kRetiredKeys; }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -8,7 +8,7 @@
 #include "engine/job/plan.h"
 #include "systems/barrier/spec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// Simulated records a second for each task that are enough to see how a job behaves.
@@ -32,22 +32,22 @@ uint32_t parallelism_of(const engine::Plan& plan) {
 
 }  // namespace
 
-double offered_rate(const Scenario& scenario) {
+double offered_rate(const scenarios::Scenario& scenario) {
   double rate = 0;
-  for (const engine::VertexSpec& vertex : job_of(scenario).vertices)
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
     if (vertex.kind == engine::VertexKind::kSource)
-      rate += static_cast<double>(workload_of(scenario, vertex.name).rate.per_hour) / 3600;
-  return rate / std::max<double>(engine_of(scenario).weight.record, 1);
+      rate += static_cast<double>(pipeline::workload_of(scenario, vertex.name).rate.per_hour) / 3600;
+  return rate / std::max<double>(pipeline::engine_of(scenario).weight.record, 1);
 }
 
-std::vector<std::string> cheaper_ways(const Scenario& scenario) {
+std::vector<std::string> cheaper_ways(const scenarios::Scenario& scenario) {
   std::vector<std::string> ways;
-  const engine::Plan plan = engine::make_plan(job_of(scenario));
-  const WorkersSpec& workers = machines_of(scenario).workers;
+  const engine::Plan plan = engine::make_plan(pipeline::job_of(scenario));
+  const pipeline::WorkersSpec& workers = pipeline::machines_of(scenario).workers;
   const uint32_t parallelism = parallelism_of(plan);
   if (workers.slots > 1 && parallelism > workers.count) {
     const uint32_t each = (parallelism + workers.count - 1) / workers.count;
-    const CpuTime cost{engine_of(scenario).costs.per_record.ps / each};
+    const CpuTime cost{pipeline::engine_of(scenario).costs.per_record.ps / each};
     ways.push_back(
         fmt::format("simulate the {} slots of a worker as one task: set cluster.workers.slots to 1, the parallelism of "
                     "sources and operators to {} instead of {}, and engine.costs.per_record to {}",
@@ -56,21 +56,21 @@ std::vector<std::string> cheaper_ways(const Scenario& scenario) {
   const double rate = offered_rate(scenario);
   bool files = false;
   bool real_time = false;
-  for (const engine::VertexSpec& vertex : job_of(scenario).vertices) {
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices) {
     if (vertex.kind != engine::VertexKind::kSource) continue;
-    const WorkloadSpec& workload = workload_of(scenario, vertex.name);
+    const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario, vertex.name);
     files |= !workload.file.empty();
     real_time |= !workload.file.empty() && workload.pace == "time";
   }
   if (real_time)
     ways.emplace_back("set workload.pace to rate: the run simulates the whole time span of the event file");
   if (!files && rate > kManyRecords * parallelism) {
-    const double heavier = engine_of(scenario).weight.record * rate / (kEnoughRecords * parallelism);
+    const double heavier = pipeline::engine_of(scenario).weight.record * rate / (kEnoughRecords * parallelism);
     ways.push_back(
         fmt::format("set engine.weight.record to {}: {:.0f} records per second are simulated, and {:.0f} are enough",
                     round_down(heavier), rate, kEnoughRecords * parallelism));
   }
-  const Duration buffer_timeout = engine_of(scenario).channel.buffer_timeout;
+  const Duration buffer_timeout = pipeline::engine_of(scenario).channel.buffer_timeout;
   const size_t channels = plan.channels.size();
   if (buffer_timeout < 1_s && channels > kManyBuffers * static_cast<double>(buffer_timeout.ns) / 1e9)
     ways.push_back(fmt::format("set engine.channel.buffer_timeout to 1s: {} channels send a buffer every {}", channels,
@@ -78,4 +78,4 @@ std::vector<std::string> cheaper_ways(const Scenario& scenario) {
   return ways;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -6,12 +6,12 @@
 
 #include "systems/barrier/spec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// Input records that are simulated a second, by all sources together.
-double offered_rate(const Scenario& scenario);
+double offered_rate(const scenarios::Scenario& scenario);
 
 /// Settings that make a cheaper scenario of the same job, each with its reason; the one that saves most comes first.
-std::vector<std::string> cheaper_ways(const Scenario& scenario);
+std::vector<std::string> cheaper_ways(const scenarios::Scenario& scenario);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -4,22 +4,22 @@
 #include <algorithm>
 #include <optional>
 
-#include "engine/channel/messages.h"
+#include "engine/barrier/channel/messages.h"
 #include "engine/events/events.h"
 #include "engine/job/plan.h"
 #include "scenarios/text/review.h"
 #include "systems/barrier/spec.h"
 #include "systems/barrier/text/lints.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// When the last record arrives; nothing where a file says that.
-std::optional<Duration> input_ends(const Scenario& scenario) {
+std::optional<Duration> input_ends(const scenarios::Scenario& scenario) {
   Duration end;
-  for (const engine::VertexSpec& vertex : job_of(scenario).vertices) {
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices) {
     if (vertex.kind != engine::VertexKind::kSource) continue;
-    const WorkloadSpec& workload = workload_of(scenario, vertex.name);
+    const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario, vertex.name);
     if (!workload.file.empty()) return std::nullopt;
     end = std::max(end, workload.duration);
   }
@@ -31,7 +31,8 @@ bool misses_bundles(const faults::Fault& fault) {
   const auto type = std::ranges::find(fault.arguments, "type", &Setting::key);
   if (type == fault.arguments.end()) return false;
   const auto names = [&](std::string_view name) { return std::ranges::count(type->values, name) > 0; };
-  return (names(engine::Frame::kName) || names(engine::FrameAck::kName)) && !names(engine::Bundle::kName);
+  return (names(engine::barrier::Frame::kName) || names(engine::barrier::FrameAck::kName)) &&
+         !names(engine::barrier::Bundle::kName);
 }
 
 /// The most channels that a task has in one direction.
@@ -47,11 +48,12 @@ uint32_t most_channels(const engine::JobSpec& job) {
 
 }  // namespace
 
-std::vector<Problem> fault_lints(const Scenario& scenario) {
+std::vector<scenarios::Problem> fault_lints(const scenarios::Scenario& scenario) {
   const std::optional<Duration> end = input_ends(scenario);
-  AdviceList advice(scenario);
+  scenarios::AdviceList advice(scenario);
   // The first one may begin at once, the second one does not.
-  const Duration between = std::max(engine_of(scenario).checkpoint.interval, engine_of(scenario).checkpoint.min_pause);
+  const Duration between =
+      std::max(pipeline::engine_of(scenario).checkpoint.interval, pipeline::engine_of(scenario).checkpoint.min_pause);
   if (2 * between >= scenario.expect.converge_within)
     advice.at(0, 0,
               fmt::format("two checkpoints must complete within expect.converge_within ({}) after "
@@ -61,17 +63,18 @@ std::vector<Problem> fault_lints(const Scenario& scenario) {
               fmt::format("raise expect.converge_within above {}", to_string(2 * between)));
   for (size_t i = 0; i < scenario.faults.faults.size(); ++i) {
     const faults::Fault& fault = scenario.faults.faults[i];
-    if (misses_bundles(fault) && most_channels(job_of(scenario)) >= engine_of(scenario).channel.shared_from)
+    if (misses_bundles(fault) &&
+        most_channels(pipeline::job_of(scenario)) >= pipeline::engine_of(scenario).channel.shared_from)
       advice.at_fault(
           i,
           fmt::format("fault {} affects only retransmissions, because tasks with {} or more channels send their "
                       "frames and acknowledgements in bundles",
-                      fault.id, engine_of(scenario).channel.shared_from),
+                      fault.id, pipeline::engine_of(scenario).channel.shared_from),
           "add channel.bundle to the fault's type, or raise engine.channel.shared_from");
     advice.check_fault(i);
     // By then a checkpoint holds all that came.
     const bool late = end && fault.trigger.kind == faults::Trigger::Kind::kTime &&
-                      fault.trigger.at >= *end + engine_of(scenario).checkpoint.interval;
+                      fault.trigger.at >= *end + pipeline::engine_of(scenario).checkpoint.interval;
     if (late)
       advice.at_fault(
           i,
@@ -83,4 +86,4 @@ std::vector<Problem> fault_lints(const Scenario& scenario) {
   return std::move(advice.problems);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -3,12 +3,12 @@
 
 #include <algorithm>
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 Duration default_converge_within(const engine::CheckpointConfig& checkpoint) {
-  const Duration usual = Expectations().converge_within;
+  const Duration usual = scenarios::Expectations().converge_within;
   const Duration between = std::min(std::max(checkpoint.interval, checkpoint.min_pause), Duration{INT64_MAX / 8});
   return 2 * between < usual ? usual : usual + 3 * between;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

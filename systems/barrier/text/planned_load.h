@@ -2,20 +2,23 @@
 #pragma once
 
 #include "engine/job/variants.h"
-#include "systems/barrier/world/plan_variants.h"
+#include "systems/pipeline/plan_variants.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// With an adaptive scheduler, a narrower plan means that workers are missing.
-inline Scenario under_plan(Scenario scenario, const engine::PlanVariant& variant) {
-  job_of(scenario) = engine::with_parallelism(job_of(scenario), variant.parallelism);
-  WorkersSpec& workers = machines_of(scenario).workers;
-  if (engine_of(scenario).scheduler.adapts()) workers.count = (variant.slots + workers.slots - 1) / workers.slots;
+inline scenarios::Scenario under_plan(scenarios::Scenario scenario, const engine::PlanVariant& variant) {
+  pipeline::job_of(scenario) = engine::with_parallelism(pipeline::job_of(scenario), variant.parallelism);
+  pipeline::WorkersSpec& workers = pipeline::machines_of(scenario).workers;
+  if (pipeline::engine_of(scenario).scheduler.adapts())
+    workers.count = (variant.slots + workers.slots - 1) / workers.slots;
   return scenario;
 }
 
-inline Scenario after_rescale_steps(const Scenario& scenario) {
-  return pipeline_of(scenario).rescale.empty() ? scenario : under_plan(scenario, plan_variants(scenario).back());
+inline scenarios::Scenario after_rescale_steps(const scenarios::Scenario& scenario) {
+  return pipeline::pipeline_of(scenario).rescale.empty()
+             ? scenario
+             : under_plan(scenario, pipeline::plan_variants(scenario).back());
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -8,9 +8,9 @@
 
 #include "engine/job/variants.h"
 #include "scenarios/text/problem.h"
-#include "systems/barrier/world/plan_variants.h"
+#include "systems/pipeline/plan_variants.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// A run holds the channels of all its plans, and a shuffle has the square of the parallelism.
@@ -18,12 +18,12 @@ constexpr uint64_t kMostPlannedChannels = 4'000'000;
 
 class RescaleChecks {
  public:
-  explicit RescaleChecks(Reading& reading)
+  explicit RescaleChecks(scenarios::Reading& reading)
       : reading_(reading),
         reader_(reading.reader()),
-        pipeline_(pipeline_of(reading.scenario())),
-        workers_(machines_of(reading.scenario()).workers),
-        engine_(engine_of(reading.scenario())) {}
+        pipeline_(pipeline::pipeline_of(reading.scenario())),
+        workers_(pipeline::machines_of(reading.scenario()).workers),
+        engine_(pipeline::engine_of(reading.scenario())) {}
 
   void check() {
     if (engine_.scheduler.adapts()) check_scheduler();
@@ -32,15 +32,16 @@ class RescaleChecks {
                          "the unaligned checkpoints that are retained from before a savepoint could not be restored at "
                          "the new parallelism",
                          "set engine.checkpoint.retained to 1, or engine.protocol to aligned");
-    const Node* const steps = reading_.find("rescale");
+    const scenarios::Node* const steps = reading_.find("rescale");
     engine::JobSpec job = pipeline_.job;
     job.max_parallelism = engine::key_groups(job);
     for (size_t i = 0; i < pipeline_.rescale.size() && reader_.reported() == 0; ++i) {
       if (i > 0 && pipeline_.rescale[i].at <= pipeline_.rescale[i - 1].at)
-        reader_.report(place_of(steps->items[i]), "rescale steps must be in the order of their times, without ties");
+        reader_.report(scenarios::place_of(steps->items[i]),
+                       "rescale steps must be in the order of their times, without ties");
       if (!check_names(pipeline_.rescale[i], steps->items[i])) break;
-      job = after_step(std::move(job), pipeline_.rescale[i]);
-      check_step(job, pipeline_.rescale[i], place_of(steps->items[i]));
+      job = pipeline::after_step(std::move(job), pipeline_.rescale[i]);
+      check_step(job, pipeline_.rescale[i], scenarios::place_of(steps->items[i]));
     }
     if (reader_.reported() == 0) check_size();
   }
@@ -63,21 +64,21 @@ class RescaleChecks {
       refuse("always restarts the whole job, as in Flink", "remove engine.restart.scope");
   }
 
-  bool check_names(const RescaleStep& step, const Node& node) {
+  bool check_names(const pipeline::RescaleStep& step, const scenarios::Node& node) {
     std::vector<std::string> names;
     for (const engine::VertexSpec& vertex : pipeline_.job.vertices) names.push_back(vertex.name);
     const size_t before = reader_.reported();
-    for (const RescaleStep::Vertex& vertex : step.vertices) {
+    for (const pipeline::RescaleStep::Vertex& vertex : step.vertices) {
       if (std::ranges::count(names, vertex.name) != 0) continue;
-      const std::string meant = did_you_mean(vertex.name, names);
-      reader_.report(place_of(*node.find("vertices")->find(vertex.name)),
+      const std::string meant = scenarios::did_you_mean(vertex.name, names);
+      reader_.report(scenarios::place_of(*node.find("vertices")->find(vertex.name)),
                      fmt::format("the job has no source, operator or sink '{}'", vertex.name),
                      meant.empty() ? fmt::format("known names: {}", fmt::join(names, ", ")) : meant);
     }
     return reader_.reported() == before;
   }
 
-  void check_step(const engine::JobSpec& job, const RescaleStep& step, Place place) {
+  void check_step(const engine::JobSpec& job, const pipeline::RescaleStep& step, scenarios::Place place) {
     const uint32_t needed = std::ranges::max(engine::parallelism_of_vertices(job));
     if (const uint32_t asked = std::max(needed, step.parallelism); asked > job.max_parallelism)
       return reader_.report(
@@ -103,7 +104,7 @@ class RescaleChecks {
 
   void check_size() {
     uint64_t channels = 0;
-    for (const std::vector<uint32_t>& plan : planned_parallelisms(pipeline_, workers_, engine_))
+    for (const std::vector<uint32_t>& plan : pipeline::planned_parallelisms(pipeline_, workers_, engine_))
       channels += uint64_t{std::ranges::max(plan)} * std::ranges::max(plan);
     if (channels <= kMostPlannedChannels) return;
     reading_.report_at(
@@ -115,15 +116,15 @@ class RescaleChecks {
 
   static constexpr std::string_view kMode = "engine.scheduler.mode";
 
-  Reading& reading_;
-  SectionReader& reader_;
-  const PipelineSpec& pipeline_;
-  const WorkersSpec& workers_;
+  scenarios::Reading& reading_;
+  scenarios::SectionReader& reader_;
+  const pipeline::PipelineSpec& pipeline_;
+  const pipeline::WorkersSpec& workers_;
   const engine::EngineConfig& engine_;
 };
 
 /// Reactive mode ignores the configured parallelism, so estimates and advice must not see it either.
-void scale_to_cluster(engine::JobSpec& job, const WorkersSpec& workers) {
+void scale_to_cluster(engine::JobSpec& job, const pipeline::WorkersSpec& workers) {
   const uint32_t groups = engine::key_groups(job);
   job = engine::scaled_to(job,
                           static_cast<uint32_t>(std::min<uint64_t>(uint64_t{workers.count} * workers.slots, groups)));
@@ -132,17 +133,18 @@ void scale_to_cluster(engine::JobSpec& job, const WorkersSpec& workers) {
 
 }  // namespace
 
-void check_rescaling(Reading& reading) {
-  PipelineSpec& pipeline = pipeline_of(reading.scenario());
-  engine::EngineConfig& config = engine_of(reading.scenario());
-  if (!can_rescale(pipeline, config)) return;
+void check_rescaling(scenarios::Reading& reading) {
+  pipeline::PipelineSpec& pipeline = pipeline::pipeline_of(reading.scenario());
+  engine::EngineConfig& config = pipeline::engine_of(reading.scenario());
+  if (!pipeline::can_rescale(pipeline, config)) return;
   RescaleChecks(reading).check();
   if (reading.reader().reported() == 0) {
-    if (config.scheduler.mode == "reactive") scale_to_cluster(pipeline.job, machines_of(reading.scenario()).workers);
+    if (config.scheduler.mode == "reactive")
+      scale_to_cluster(pipeline.job, pipeline::machines_of(reading.scenario()).workers);
     return;
   }
   pipeline.rescale.clear();
   config.scheduler = {};
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

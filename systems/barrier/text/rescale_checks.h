@@ -3,10 +3,10 @@
 
 #include "scenarios/text/reading.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// The job must be valid. If anything is wrong, with these settings or with others, this leaves a scenario that cannot
 /// rescale, so that its roster can still be made.
-void check_rescaling(Reading& reading);
+void check_rescaling(scenarios::Reading& reading);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

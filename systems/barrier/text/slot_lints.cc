@@ -16,7 +16,7 @@
 #include "systems/barrier/spec.h"
 #include "systems/barrier/text/lints.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 struct Advice {
@@ -52,13 +52,13 @@ uint32_t count_of(std::string_view role, const std::vector<std::string>& selecto
 }
 
 /// How many workers leave enough of them: of more, a fault may take more, as that of a zone does.
-uint32_t workers_enough(const Scenario& scenario, const faults::Fault& fault, uint32_t needed) {
-  Scenario larger = scenario;
-  WorkersSpec& workers = machines_of(larger).workers;
+uint32_t workers_enough(const scenarios::Scenario& scenario, const faults::Fault& fault, uint32_t needed) {
+  scenarios::Scenario larger = scenario;
+  pipeline::WorkersSpec& workers = pipeline::machines_of(larger).workers;
   const uint32_t left = (needed + workers.slots - 1) / workers.slots;
   // Of two zones one takes half.
   for (const uint32_t most = 2 * (workers.count + left); workers.count < most;) {
-    const uint32_t enough = left + count_of("worker", nodes_taken(fault), roster_of(larger));
+    const uint32_t enough = left + count_of("worker", nodes_taken(fault), scenarios::roster_of(larger));
     if (enough <= workers.count) break;
     workers.count = enough;
   }
@@ -66,11 +66,12 @@ uint32_t workers_enough(const Scenario& scenario, const faults::Fault& fault, ui
 }
 
 /// A job whose workers that are left have too few slots waits for those that are away.
-std::optional<Advice> waits_for_machines(const Scenario& scenario, const faults::Fault& fault, uint32_t taken,
-                                         uint32_t needed) {
-  const WorkersSpec& workers = machines_of(scenario).workers;
+std::optional<Advice> waits_for_machines(const scenarios::Scenario& scenario, const faults::Fault& fault,
+                                         uint32_t taken, uint32_t needed) {
+  const pipeline::WorkersSpec& workers = pipeline::machines_of(scenario).workers;
   // To notice and to start again takes that long with spare slots, too; and a fault that takes all is meant to.
-  const Duration anyway = engine_of(scenario).heartbeat.timeout + engine_of(scenario).restart.initial;
+  const Duration anyway =
+      pipeline::engine_of(scenario).heartbeat.timeout + pipeline::engine_of(scenario).restart.initial;
   const bool soon_back = !fault.permanent && fault.lasting && *fault.lasting <= anyway;
   if (soon_back || taken == 0 || taken >= workers.count) return std::nullopt;
   const uint32_t others = workers.count - taken;
@@ -79,8 +80,8 @@ std::optional<Advice> waits_for_machines(const Scenario& scenario, const faults:
   const std::string away = fault.permanent ? "permanently"
                            : fault.lasting ? fmt::format("for {}", to_string(*fault.lasting))
                                            : "until all faults are healed";
-  const bool by_region =
-      engine::restarts_by_region(engine_of(scenario)) && engine::make_plan(job_of(scenario)).regions > 1;
+  const bool by_region = engine::barrier::restarts_by_region(pipeline::engine_of(scenario)) &&
+                         engine::make_plan(pipeline::job_of(scenario)).regions > 1;
   return Advice{
       fmt::format(
           "fault {} takes down {} of {} workers {}, which leaves {} of the {} slots that the job needs, so {} {}",
@@ -92,9 +93,9 @@ std::optional<Advice> waits_for_machines(const Scenario& scenario, const faults:
 }
 
 /// Slots are dealt to workers in turn: where the job needs fewer than there are workers, some run nothing.
-std::optional<Advice> may_strike_idle_workers(const Scenario& scenario, const faults::Fault& fault, uint32_t taken,
-                                              uint32_t needed) {
-  const uint32_t workers = machines_of(scenario).workers.count;
+std::optional<Advice> may_strike_idle_workers(const scenarios::Scenario& scenario, const faults::Fault& fault,
+                                              uint32_t taken, uint32_t needed) {
+  const uint32_t workers = pipeline::machines_of(scenario).workers.count;
   const std::vector<std::string> selectors = nodes_taken(fault);
   const bool by_chance = std::ranges::any_of(selectors, [](const std::string& text) {
     return text.starts_with("any ") && text.find("owner-of") == text.npos;
@@ -108,9 +109,9 @@ std::optional<Advice> may_strike_idle_workers(const Scenario& scenario, const fa
 }
 
 /// A zone may hold most of a role where there are few zones.
-std::optional<Advice> takes_a_quorum(const Scenario& scenario, const faults::Fault& fault,
+std::optional<Advice> takes_a_quorum(const scenarios::Scenario& scenario, const faults::Fault& fault,
                                      const faults::Roster& roster) {
-  const MachinesSpec& cluster = machines_of(scenario);
+  const pipeline::MachinesSpec& cluster = pipeline::machines_of(scenario);
   if (!fault.permanent || std::ranges::count(scenario.expect.violated, "convergence") != 0) return std::nullopt;
   // Of more brokers than replicas it depends on which.
   const uint32_t brokers = cluster.brokers == cluster.replicas ? cluster.brokers : 1;
@@ -127,10 +128,11 @@ std::optional<Advice> takes_a_quorum(const Scenario& scenario, const faults::Fau
 }
 
 /// Without replicas a partition has one broker: as long as that is away nothing of it is read, and no restart helps.
-std::optional<Advice> uses_up_the_limit(const Scenario& scenario, const faults::Fault& fault,
+std::optional<Advice> uses_up_the_limit(const scenarios::Scenario& scenario, const faults::Fault& fault,
                                         const faults::Roster& roster) {
   const std::optional<Duration> limit = scenario.expect.recovery_time.max;
-  if (machines_of(scenario).replicas > 1 || !limit || !fault.lasting || *fault.lasting < *limit) return std::nullopt;
+  if (pipeline::machines_of(scenario).replicas > 1 || !limit || !fault.lasting || *fault.lasting < *limit)
+    return std::nullopt;
   const uint32_t brokers = count_of("broker", nodes_taken(fault), roster);
   if (brokers == 0) return std::nullopt;
   return Advice{
@@ -143,8 +145,8 @@ std::optional<Advice> uses_up_the_limit(const Scenario& scenario, const faults::
 
 }  // namespace
 
-WorkerLoss worst_worker_loss(const Scenario& scenario) {
-  const faults::Roster roster = roster_of(scenario);
+WorkerLoss worst_worker_loss(const scenarios::Scenario& scenario) {
+  const faults::Roster roster = scenarios::roster_of(scenario);
   WorkerLoss worst = WorkerLoss::kNone;
   for (const faults::Fault& fault : scenario.faults.faults) {
     std::vector<std::string> nodes = nodes_taken(fault);
@@ -154,17 +156,17 @@ WorkerLoss worst_worker_loss(const Scenario& scenario) {
     if (count_of("worker", nodes, roster) == 0) continue;
     if (fault.kind == "kill" || fault.kind == "stop")
       worst = std::max(worst, WorkerLoss::kCrash);
-    else if (!fault.lasting || *fault.lasting >= engine_of(scenario).heartbeat.timeout)
+    else if (!fault.lasting || *fault.lasting >= pipeline::engine_of(scenario).heartbeat.timeout)
       worst = WorkerLoss::kSilent;
   }
   return worst;
 }
 
-std::vector<Problem> slot_lints(const Scenario& scenario) {
-  const uint32_t needed = engine::make_plan(job_of(scenario)).slots;
-  const bool adapts = engine_of(scenario).scheduler.adapts();
-  const faults::Roster roster = roster_of(scenario);
-  AdviceList list(scenario);
+std::vector<scenarios::Problem> slot_lints(const scenarios::Scenario& scenario) {
+  const uint32_t needed = engine::make_plan(pipeline::job_of(scenario)).slots;
+  const bool adapts = pipeline::engine_of(scenario).scheduler.adapts();
+  const faults::Roster roster = scenarios::roster_of(scenario);
+  scenarios::AdviceList list(scenario);
   for (size_t i = 0; i < scenario.faults.faults.size(); ++i) {
     const faults::Fault& fault = scenario.faults.faults[i];
     const auto advise = [&](std::optional<Advice> advice) {
@@ -179,4 +181,4 @@ std::vector<Problem> slot_lints(const Scenario& scenario) {
   return std::move(list.problems);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -7,24 +7,24 @@
 #include "systems/barrier/text/state_size.h"
 #include "systems/barrier/text/utilisation.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
-Duration state_read_time(const Scenario& scenario) {
+Duration state_read_time(const scenarios::Scenario& scenario) {
   constexpr uint64_t kQuantiles = 1024;
   constexpr uint64_t kWidth = UINT64_MAX / kQuantiles;
-  const DiskSpec& disk = scenario.cluster.disk;
+  const scenarios::DiskSpec& disk = scenario.cluster.disk;
   Duration mean;
   for (uint64_t i = 0; i < kQuantiles; ++i) mean += disk.latency.quantile(i * kWidth + kWidth / 2);
   mean.ns /= static_cast<int64_t>(kQuantiles);
   if (const uint64_t speed = disk.bandwidth.bits_per_second; speed != 0)
-    mean.ns += static_cast<int64_t>(engine::kStateBlockBytes * 8 * 1'000'000'000 / speed);
+    mean.ns += static_cast<int64_t>(engine::barrier::kStateBlockBytes * 8 * 1'000'000'000 / speed);
   return mean;
 }
 
-std::vector<double> state_reads_per_second(const Scenario& scenario, const engine::Plan& plan,
+std::vector<double> state_reads_per_second(const scenarios::Scenario& scenario, const engine::Plan& plan,
                                            const std::vector<uint32_t>& placed) {
   std::vector<double> reads(plan.tasks.size());
-  const auto memory = static_cast<double>(machines_of(scenario).workers.memory.bytes);
+  const auto memory = static_cast<double>(pipeline::machines_of(scenario).workers.memory.bytes);
   const std::vector<double> bytes = memory == 0 ? std::vector<double>() : operator_state_bytes(scenario);
   if (bytes.empty()) return reads;
   const std::vector<double> rates = input_rates(scenario);
@@ -43,4 +43,4 @@ std::vector<double> state_reads_per_second(const Scenario& scenario, const engin
   return reads;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

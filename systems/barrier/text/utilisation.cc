@@ -8,7 +8,7 @@
 #include <map>
 #include <tuple>
 
-#include "engine/balancer/router.h"
+#include "engine/barrier/balancer/router.h"
 #include "engine/barrier/roles/state_memory.h"
 #include "engine/job/plan.h"
 #include "engine/operators/filter.h"
@@ -23,16 +23,16 @@
 #include "systems/pipeline/text/zipf.h"
 #include "systems/pipeline/worker_speed.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// Records an hour that a chain hands on, if `rate` come to it: a window has one result for each key.
-uint64_t rate_behind(const Scenario& scenario, const engine::ChainPlan& chain, uint64_t rate) {
+uint64_t rate_behind(const scenarios::Scenario& scenario, const engine::ChainPlan& chain, uint64_t rate) {
   for (const uint32_t vertex : chain.vertices) {
-    const Duration length = engine::window_length(job_of(scenario).vertices[vertex]);
-    if (length == 0_s || !workload_of(scenario).file.empty()) continue;
-    const auto results =
-        static_cast<unsigned __int128>(workload_of(scenario).keys.count) * engine_of(scenario).weight.record;
+    const Duration length = engine::window_length(pipeline::job_of(scenario).vertices[vertex]);
+    if (length == 0_s || !pipeline::workload_of(scenario).file.empty()) continue;
+    const auto results = static_cast<unsigned __int128>(pipeline::workload_of(scenario).keys.count) *
+                         pipeline::engine_of(scenario).weight.record;
     const auto an_hour = results * static_cast<uint64_t>((3600_s).ns) / static_cast<uint64_t>(length.ns);
     if (an_hour < rate) rate = static_cast<uint64_t>(an_hour);
   }
@@ -40,11 +40,11 @@ uint64_t rate_behind(const Scenario& scenario, const engine::ChainPlan& chain, u
 }
 
 /// Records an hour that the chain takes in: those of its source, or all that come to it.
-std::vector<uint64_t> rates_of(const Scenario& scenario, const engine::Plan& plan) {
+std::vector<uint64_t> rates_of(const scenarios::Scenario& scenario, const engine::Plan& plan) {
   std::vector<uint64_t> rates(plan.chains.size());
   for (size_t chain = 0; chain < plan.chains.size(); ++chain) {
-    const engine::VertexSpec& head = job_of(scenario).vertices[plan.chains[chain].vertices.front()];
-    const WorkloadSpec& workload = workload_of(scenario, head.name);
+    const engine::VertexSpec& head = pipeline::job_of(scenario).vertices[plan.chains[chain].vertices.front()];
+    const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario, head.name);
     if (head.kind == engine::VertexKind::kSource && workload.file.empty())
       rates[chain] = workload.rate.per_hour / copy_count(scenario);
   }
@@ -57,20 +57,21 @@ std::vector<uint64_t> rates_of(const Scenario& scenario, const engine::Plan& pla
 /// The share of a workload's records that each task gets, if each record goes to the owner of its key. Few keys are
 /// distributed unevenly over many tasks. Where a balancer divides the keys among several `copies`, these are the tasks
 /// of the copy with the busiest task, and the shares are of an average copy's records: a hot key is never divided.
-std::vector<double> shares_by_key(const KeysSpec& keys, uint32_t groups, uint32_t parallelism, uint32_t copies) {
+std::vector<double> shares_by_key(const pipeline::KeysSpec& keys, uint32_t groups, uint32_t parallelism,
+                                  uint32_t copies) {
   std::vector<double> shares(parallelism);
-  const Result<Skew> skew = parse_skew(keys.skew);
+  const Result<pipeline::Skew> skew = pipeline::parse_skew(keys.skew);
   if (!skew || parallelism * copies == 1) {
     shares.front() = 1;
     return shares;
   }
   const uint64_t count = std::max<uint64_t>(keys.count, 1);
-  const std::optional<Zipf> zipf =
-      skew->uniform ? std::nullopt : std::optional<Zipf>(std::in_place, count, skew->exponent_thousandths);
+  const std::optional<pipeline::Zipf> zipf =
+      skew->uniform ? std::nullopt : std::optional<pipeline::Zipf>(std::in_place, count, skew->exponent_thousandths);
   // Draws at even distances: each key comes as often as it does in a long run.
   constexpr uint64_t kDraws = 1 << 18;
   constexpr uint64_t kDistance = (uint64_t{1} << 63) / kDraws * 2;
-  balancer::Router router(balancer::Method::kByKey, copies);
+  engine::barrier::balancer::Router router(engine::barrier::balancer::Method::kByKey, copies);
   std::vector<std::vector<double>> by_copy(copies, shares);
   for (uint64_t i = 0; i < kDraws; ++i) {
     const uint64_t draw = i * kDistance + kDistance / 2;
@@ -82,14 +83,15 @@ std::vector<double> shares_by_key(const KeysSpec& keys, uint32_t groups, uint32_
 }
 
 /// The share of a chain's input that each of its tasks gets.
-std::vector<double> task_shares(const Scenario& scenario, const engine::Plan& plan, uint32_t chain) {
+std::vector<double> task_shares(const scenarios::Scenario& scenario, const engine::Plan& plan, uint32_t chain) {
   const uint32_t parallelism = plan.chains[chain].parallelism;
   const bool by_key = std::ranges::any_of(plan.edges, [chain](const engine::EdgePlan& edge) {
     return edge.to_chain == chain && edge.ship == engine::Ship::kHash;
   });
-  const WorkloadSpec& workload = workload_of(scenario);
-  const uint32_t groups = engine::key_groups(job_of(scenario));
-  const bool split_keys = copy_count(scenario) > 1 && copies_of(scenario).method() == balancer::Method::kByKey;
+  const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario);
+  const uint32_t groups = engine::key_groups(pipeline::job_of(scenario));
+  const bool split_keys =
+      copy_count(scenario) > 1 && copies_of(scenario).method() == engine::barrier::balancer::Method::kByKey;
   const uint32_t copies = split_keys ? copy_count(scenario) : 1;
   if (by_key && workload.file.empty()) return shares_by_key(workload.keys, groups, parallelism, copies);
   const double of_copy = workload.file.empty() ? shares_by_key(workload.keys, groups, 1, copies).front() : 1;
@@ -97,18 +99,18 @@ std::vector<double> task_shares(const Scenario& scenario, const engine::Plan& pl
 }
 
 /// Picoseconds of CPU for one record in a chain, without the operators that have a `cost` of their own.
-int64_t work_per_record(const Scenario& scenario, const engine::ChainPlan& chain) {
+int64_t work_per_record(const scenarios::Scenario& scenario, const engine::ChainPlan& chain) {
   int64_t operators = 0;
   int64_t least = 1;
   for (const uint32_t index : chain.vertices) {
-    const engine::VertexSpec& vertex = job_of(scenario).vertices[index];
+    const engine::VertexSpec& vertex = pipeline::job_of(scenario).vertices[index];
     if (engine::own_cost(vertex).ps != 0)
       least = 0;
     else if (vertex.kind == engine::VertexKind::kOperator)
       ++operators;
   }
   // Each record is read from a buffer and, at most, written into one.
-  const engine::CostConfig& costs = engine_of(scenario).costs;
+  const engine::CostConfig& costs = pipeline::engine_of(scenario).costs;
   return costs.per_record.ps * std::max(operators, least) +
          costs.per_byte_serialised.ps * 2 * static_cast<int64_t>(sizeof(engine::Record));
 }
@@ -154,12 +156,12 @@ double total_rate(const std::vector<ValueStream>& streams) {
 }
 
 /// What the inputs of all operators have in common: the largest key count, lag and duration of any source.
-EstimatedInput shared_input(const Scenario& scenario) {
-  EstimatedInput input;
-  for (const engine::VertexSpec& vertex : job_of(scenario).vertices) {
+pipeline::EstimatedInput shared_input(const scenarios::Scenario& scenario) {
+  pipeline::EstimatedInput input;
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices) {
     if (vertex.kind != engine::VertexKind::kSource) continue;
-    const WorkloadSpec& workload = workload_of(scenario, vertex.name);
-    const Duration lag = workload.out_of_order + engine_of(scenario).watermark_interval;
+    const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario, vertex.name);
+    const Duration lag = workload.out_of_order + pipeline::engine_of(scenario).watermark_interval;
     input.keys = std::max(input.keys, static_cast<double>(workload.keys.count));
     input.lag = std::max(input.lag, static_cast<double>(lag.ns) / 1e9);
     input.duration = std::max(input.duration, static_cast<double>(workload.duration.ns) / 1e9);
@@ -168,35 +170,37 @@ EstimatedInput shared_input(const Scenario& scenario) {
 }
 
 /// What a vertex other than a source emits.
-std::vector<ValueStream> streams_after(const Scenario& scenario, const engine::VertexSpec& vertex,
-                                       const EstimatedInput& input, std::vector<ValueStream> streams) {
-  const double weight = engine_of(scenario).weight.record;
+std::vector<ValueStream> streams_after(const scenarios::Scenario& scenario, const engine::VertexSpec& vertex,
+                                       const pipeline::EstimatedInput& input, std::vector<ValueStream> streams) {
+  const double weight = pipeline::engine_of(scenario).weight.record;
   if (vertex.type == "window") {
-    const double results = static_cast<double>(workload_of(scenario).keys.count) * weight;
+    const double results = static_cast<double>(pipeline::workload_of(scenario).keys.count) * weight;
     const auto length = static_cast<double>(engine::window_length(vertex).ns);
     return {{.per_second = std::min(total_rate(streams), results * 1e9 / length)}};
   }
-  const bool rekeyed = std::ranges::count(job_of(scenario).vertices, "key_by", &engine::VertexSpec::type) != 0;
+  const bool rekeyed =
+      std::ranges::count(pipeline::job_of(scenario).vertices, "key_by", &engine::VertexSpec::type) != 0;
   if (std::ranges::count(vertex.settings, "where", &Setting::key) != 0 ||
       (rekeyed && engine::type_of_vertex(vertex).two_inputs))
     return {};
-  if (const auto estimate = estimate_operator(vertex, input)) return {{.per_second = estimate->output_rate * weight}};
+  if (const auto estimate = pipeline::estimate_operator(vertex, input))
+    return {{.per_second = estimate->output_rate * weight}};
   for (ValueStream& stream : streams)
     if (vertex.type == "filter")
       stream = after_filter(vertex, stream);
     else if (vertex.type == "flat_map")
-      stream.per_second *= flat_map_factor(vertex);
+      stream.per_second *= pipeline::flat_map_factor(vertex);
     else if (vertex.type == "map" && !vertex.settings.empty())
       stream.known = false;
   return streams;
 }
 
 /// The worker of each task, numbered from 0. With too few slots the tasks are spread as if there were enough.
-std::vector<uint32_t> workers_of_tasks(const Scenario& scenario, const engine::Plan& plan) {
-  const WorkersSpec& workers = machines_of(scenario).workers;
+std::vector<uint32_t> workers_of_tasks(const scenarios::Scenario& scenario, const engine::Plan& plan) {
+  const pipeline::WorkersSpec& workers = pipeline::machines_of(scenario).workers;
   const uint32_t count = std::max(workers.count, 1u);
   const uint32_t slots = std::max(workers.slots, (plan.slots + count - 1) / count);
-  const bool spread = engine_of(scenario).load_balance == "slots";
+  const bool spread = pipeline::engine_of(scenario).load_balance == "slots";
   std::vector<uint32_t> placed;
   placed.reserve(plan.tasks.size());
   for (const engine::TaskPlan& task : plan.tasks)
@@ -206,9 +210,9 @@ std::vector<uint32_t> workers_of_tasks(const Scenario& scenario, const engine::P
 
 }  // namespace
 
-uint32_t utilisation_percent(const Scenario& scenario) {
-  if (!engine::validate(job_of(scenario)).empty()) return 0;
-  const engine::Plan plan = engine::make_plan(job_of(scenario));
+uint32_t utilisation_percent(const scenarios::Scenario& scenario) {
+  if (!engine::validate(pipeline::job_of(scenario)).empty()) return 0;
+  const engine::Plan plan = engine::make_plan(pipeline::job_of(scenario));
   const std::vector<uint64_t> rates = rates_of(scenario, plan);
   double most = 0;
   for (size_t chain = 0; chain < plan.chains.size(); ++chain) {
@@ -219,14 +223,14 @@ uint32_t utilisation_percent(const Scenario& scenario) {
     const double share = std::ranges::max(task_shares(scenario, plan, static_cast<uint32_t>(chain)));
     most = std::max(most, static_cast<double>(per_hour) * share / kPicosecondsPerHourAndPercent);
   }
-  most *= 1000.0 / slowest_speed_permille(machines_of(scenario).workers);
+  most *= 1000.0 / pipeline::slowest_speed_permille(pipeline::machines_of(scenario).workers);
   return static_cast<uint32_t>(std::min(most, 100'000.0));
 }
 
-std::vector<EstimatedInput> operator_inputs(const Scenario& scenario) {
-  const engine::JobSpec& job = job_of(scenario);
-  const double weight = std::max(engine_of(scenario).weight.record, 1u);
-  std::vector<EstimatedInput> inputs(job.vertices.size(), shared_input(scenario));
+std::vector<pipeline::EstimatedInput> operator_inputs(const scenarios::Scenario& scenario) {
+  const engine::JobSpec& job = pipeline::job_of(scenario);
+  const double weight = std::max(pipeline::engine_of(scenario).weight.record, 1u);
+  std::vector<pipeline::EstimatedInput> inputs(job.vertices.size(), shared_input(scenario));
   std::map<std::string, std::vector<ValueStream>> emitted;
   // Chains, and the vertices in a chain, are in topological order.
   for (const engine::ChainPlan& chain : engine::make_plan(job).chains)
@@ -234,12 +238,13 @@ std::vector<EstimatedInput> operator_inputs(const Scenario& scenario) {
       const engine::VertexSpec& vertex = job.vertices[index];
       const bool source = vertex.kind == engine::VertexKind::kSource;
       std::vector<ValueStream> streams;
-      if (const WorkloadSpec& workload = workload_of(scenario, vertex.name); source && workload.file.empty())
+      if (const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario, vertex.name);
+          source && workload.file.empty())
         streams.push_back({static_cast<double>(workload.rate.per_hour) / 3600 / copy_count(scenario), true,
                            static_cast<double>(workload.value_min), static_cast<double>(workload.value_max)});
       for (const std::string& input : vertex.inputs)
         for (const ValueStream& stream : emitted[input]) merge_stream(streams, stream);
-      EstimatedInput& input = inputs[index];
+      pipeline::EstimatedInput& input = inputs[index];
       if (engine::type_of_vertex(vertex).two_inputs) {
         input.rate = total_rate(emitted[vertex.inputs.front()]) / weight;
         input.second_rate = total_rate(emitted[vertex.inputs.back()]) / weight;
@@ -251,23 +256,24 @@ std::vector<EstimatedInput> operator_inputs(const Scenario& scenario) {
   return inputs;
 }
 
-std::vector<double> input_rates(const Scenario& scenario) {
+std::vector<double> input_rates(const scenarios::Scenario& scenario) {
   std::vector<double> rates;
-  for (const EstimatedInput& input : operator_inputs(scenario))
-    rates.push_back((input.rate + input.second_rate) * std::max(engine_of(scenario).weight.record, 1u));
+  for (const pipeline::EstimatedInput& input : operator_inputs(scenario))
+    rates.push_back((input.rate + input.second_rate) * std::max(pipeline::engine_of(scenario).weight.record, 1u));
   return rates;
 }
 
 namespace {
 
 /// The cores that all tasks of each chain need together.
-std::vector<double> cores_of_chains(const Scenario& scenario, const engine::Plan& plan) {
+std::vector<double> cores_of_chains(const scenarios::Scenario& scenario, const engine::Plan& plan) {
   const std::vector<double> rates = input_rates(scenario);
   std::vector<double> cores;
   for (const engine::ChainPlan& chain : plan.chains) {
     double total = rates[chain.vertices.front()] * static_cast<double>(work_per_record(scenario, chain)) / 1e12;
     for (const uint32_t vertex : chain.vertices)
-      total += rates[vertex] * static_cast<double>(engine::own_cost(job_of(scenario).vertices[vertex]).ps) / 1e12;
+      total +=
+          rates[vertex] * static_cast<double>(engine::own_cost(pipeline::job_of(scenario).vertices[vertex]).ps) / 1e12;
     cores.push_back(total);
   }
   return cores;
@@ -275,16 +281,16 @@ std::vector<double> cores_of_chains(const Scenario& scenario, const engine::Plan
 
 }  // namespace
 
-Utilisation utilisation_of(const Scenario& scenario) {
-  if (!engine::validate(job_of(scenario)).empty()) return {};
-  const engine::Plan plan = engine::make_plan(job_of(scenario));
+Utilisation utilisation_of(const scenarios::Scenario& scenario) {
+  if (!engine::validate(pipeline::job_of(scenario)).empty()) return {};
+  const engine::Plan plan = engine::make_plan(pipeline::job_of(scenario));
   const std::vector<double> totals = cores_of_chains(scenario, plan);
   std::vector<std::vector<double>> cores_needed;  // by chain and subtask
   for (uint32_t chain = 0; chain < plan.chains.size(); ++chain) {
     cores_needed.push_back(task_shares(scenario, plan, chain));
     for (double& share : cores_needed.back()) share *= totals[chain];
   }
-  Utilisation load{.worker_cores = std::max(machines_of(scenario).workers.cores, 1u)};
+  Utilisation load{.worker_cores = std::max(pipeline::machines_of(scenario).workers.cores, 1u)};
   std::map<uint32_t, std::tuple<double, uint32_t, double>> workers;  // cores needed, tasks, and disk reads a second
   const std::vector<uint32_t> placed = workers_of_tasks(scenario, plan);
   const std::vector<double> reads = state_reads_per_second(scenario, plan, placed);
@@ -292,14 +298,15 @@ Utilisation utilisation_of(const Scenario& scenario) {
   const auto disk_bits = static_cast<double>(scenario.cluster.disk.bandwidth.bits_per_second);
   for (size_t i = 0; i < plan.tasks.size(); ++i) {
     const double needed = cores_needed[plan.tasks[i].chain][plan.tasks[i].subtask] /
-                          worker_speed(machines_of(scenario).workers, placed[i]);
+                          pipeline::worker_speed(pipeline::machines_of(scenario).workers, placed[i]);
     if (const double wait = reads[i] * read_seconds; needed + wait > load.task) {
       load.task = needed + wait;
       load.disk_wait = wait;
     }
     auto& [cores, tasks, worker_reads] = workers[placed[i]];
     worker_reads += reads[i];
-    if (disk_bits > 0) load.disk = std::max(load.disk, worker_reads * engine::kStateBlockBytes * 8 / disk_bits);
+    if (disk_bits > 0)
+      load.disk = std::max(load.disk, worker_reads * engine::barrier::kStateBlockBytes * 8 / disk_bits);
     cores += needed;
     ++tasks;
     if (cores / load.worker_cores < load.worker) continue;
@@ -309,11 +316,11 @@ Utilisation utilisation_of(const Scenario& scenario) {
   return load;
 }
 
-std::optional<Utilisation> overload_of(const Scenario& scenario) {
+std::optional<Utilisation> overload_of(const scenarios::Scenario& scenario) {
   double total = 0;
-  for (const double cores : cores_of_chains(scenario, engine::make_plan(job_of(scenario)))) total += cores;
-  const WorkersSpec& workers = machines_of(scenario).workers;
-  if (total * 1000 * copy_count(scenario) < slowest_speed_permille(workers) && workers.memory.bytes == 0)
+  for (const double cores : cores_of_chains(scenario, engine::make_plan(pipeline::job_of(scenario)))) total += cores;
+  const pipeline::WorkersSpec& workers = pipeline::machines_of(scenario).workers;
+  if (total * 1000 * copy_count(scenario) < pipeline::slowest_speed_permille(workers) && workers.memory.bytes == 0)
     return std::nullopt;
   const Utilisation load = utilisation_of(scenario);
   return load.share() >= 1 ? std::optional(load) : std::nullopt;
@@ -333,4 +340,4 @@ std::string describe(const Utilisation& utilisation) {
                      utilisation.worker_cores == 1 ? "core" : fmt::format("{} cores", utilisation.worker_cores));
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

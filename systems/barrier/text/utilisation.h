@@ -11,7 +11,7 @@
 #include "systems/barrier/spec.h"
 #include "systems/pipeline/operator_estimates.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// The load of a fault-free run. A task uses at most one core, and the tasks of a worker share the worker's cores.
 struct Utilisation {
@@ -31,20 +31,20 @@ struct Utilisation {
 };
 
 /// The figure that `import`, `validate` and `tune` report. It is zero for an invalid job and for input from files.
-Utilisation utilisation_of(const Scenario& scenario);
+Utilisation utilisation_of(const scenarios::Scenario& scenario);
 
 /// The same if it is at least 1. Much cheaper for a job whose whole load fits on one core.
-std::optional<Utilisation> overload_of(const Scenario& scenario);
+std::optional<Utilisation> overload_of(const scenarios::Scenario& scenario);
 
 /// "the busiest task needs 74 % of a core", or "the 4 tasks of the busiest worker need 103 % of its 2 cores".
 std::string describe(const Utilisation& utilisation);
 
 /// The input of each vertex of a valid job in simulated records, in the order of `job.vertices`.
-std::vector<EstimatedInput> operator_inputs(const Scenario& scenario);
+std::vector<pipeline::EstimatedInput> operator_inputs(const scenarios::Scenario& scenario);
 
 /// Records per second that reach each vertex of a valid job, in the order of `job.vertices`. Filters on the generated
 /// value and on a remainder are taken into account, and other filters on a field keep every record. The output of a
 /// filter expression, and of a join in a job with `key_by`, is unknown and counts as 0.
-std::vector<double> input_rates(const Scenario& scenario);
+std::vector<double> input_rates(const scenarios::Scenario& scenario);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

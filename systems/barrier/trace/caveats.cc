@@ -24,7 +24,7 @@
 #include "systems/barrier/trace/slot_waits.h"
 #include "systems/pipeline/workload/event_table.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// Kafka's defaults for transaction.max.timeout.ms and transaction.abort.timed.out.transaction.cleanup.interval.ms.
@@ -59,13 +59,13 @@ class ExposureScan {
   void observe(const Event& event) {
     using engine::EventKind;
     namespace events = engine::events;
-    exposure_.in_flight_restored |= engine::kInFlightData.matches(event) && event.phase == 1;
+    exposure_.in_flight_restored |= engine::barrier::kInFlightData.matches(event) && event.phase == 1;
     switch (engine::kind_of(event)) {
       case EventKind::kTaskDeployed:
         task_nodes_.at(static_cast<size_t>(engine::task_of(event))) = event.node;
         break;
       case EventKind::kJobFailing:
-        job_failing(engine::read<events::JobFailing>(event), event.at, engine::is_regional(event));
+        job_failing(engine::read<events::JobFailing>(event), event.at, engine::barrier::is_regional(event));
         break;
       case EventKind::kWorkerLost:
         replaced_ = engine::read<events::WorkerLost>(event);
@@ -143,7 +143,7 @@ bool paused_beyond(Duration lease, const FinishedRun& run) {
 }
 
 /// Whether a `delay` fault that took effect can hold up a request and its response for Flink's RPC timeout.
-bool delayed_beyond_rpc_timeout(const Scenario& scenario, const FinishedRun& run) {
+bool delayed_beyond_rpc_timeout(const scenarios::Scenario& scenario, const FinishedRun& run) {
   constexpr uint64_t kP99 = UINT64_MAX / 100 * 99;
   if (std::ranges::none_of(run.ledger, [](const auto& fault) { return fault.kind == "delay" && fault.touched > 0; }))
     return false;
@@ -164,8 +164,8 @@ Exposure exposure_of(const engine::EngineConfig& config, const FinishedRun& run)
 
   const Time startup_end = std::min(Time{} + config.slots.startup_time, exposure.first_failover);
   exposure.early_slot_wait = config.slots.provider == "standalone" &&
-                             std::ranges::any_of(faults::slot_waits(run.history, run.plan.slots),
-                                                 [&](const faults::SlotWait& wait) { return wait.from < startup_end; });
+                             std::ranges::any_of(slot_waits(run.history, run.plan.slots),
+                                                 [&](const SlotWait& wait) { return wait.from < startup_end; });
   exposure.broker_failed = std::ranges::any_of(run.history.node_marks(), [&](const faults::NodeMark& mark) {
     return run.node_names.at(mark.node).starts_with("broker") && mark.state != NodeState::kUp;
   });
@@ -182,8 +182,9 @@ Exposure exposure_of(const engine::EngineConfig& config, const FinishedRun& run)
 }
 
 /// Only if checkpoints failed the job, because operators before the lookup may drop most of the input.
-void add_lookup_overloads(const Scenario& scenario, const FinishedRun& run, std::vector<std::string>& caveats) {
-  const engine::JobSpec& job = job_of(scenario);
+void add_lookup_overloads(const scenarios::Scenario& scenario, const FinishedRun& run,
+                          std::vector<std::string>& caveats) {
+  const engine::JobSpec& job = pipeline::job_of(scenario);
   if (std::ranges::none_of(job.vertices, engine::is_lookup)) return;
   bool aborted = false;
   const faults::History& outline = run.history.outline();
@@ -195,10 +196,10 @@ void add_lookup_overloads(const Scenario& scenario, const FinishedRun& run, std:
     const engine::VertexSpec& lookup = job.vertices[chain.vertices.front()];
     if (!aborted || !engine::is_lookup(lookup)) continue;
     uint64_t input = 0;  // records a second
-    for (const auto& [name, ways] : ways_to(job, lookup.name))
+    for (const auto& [name, ways] : oracle::ways_to(job, lookup.name))
       if (std::ranges::find(job.vertices, name, &engine::VertexSpec::name)->inputs.empty() &&
-          workload_of(scenario, name).file.empty())
-        input += workload_of(scenario, name).rate.per_hour / 3600;
+          pipeline::workload_of(scenario, name).file.empty())
+        input += pipeline::workload_of(scenario, name).rate.per_hour / 3600;
     const engine::LookupSettings settings = engine::lookup_settings(lookup);
     const int64_t most =
         1_s * settings.capacity * chain.parallelism / std::max(settings.latency.quantile(UINT64_MAX / 2), 1_us);
@@ -210,12 +211,12 @@ void add_lookup_overloads(const Scenario& scenario, const FinishedRun& run, std:
   }
 }
 
-void add_spill_caveats(const Scenario& scenario, const FinishedRun& run, std::vector<std::string>& caveats) {
-  const ByteSize memory = machines_of(scenario).workers.memory;
+void add_spill_caveats(const scenarios::Scenario& scenario, const FinishedRun& run, std::vector<std::string>& caveats) {
+  const ByteSize memory = pipeline::machines_of(scenario).workers.memory;
   if (memory.bytes == 0) return;
   bool spilled = false;
   const faults::History& outline = run.history.outline();
-  for (size_t i = 0; i < outline.size(); ++i) spilled |= engine::kStateSpilled.matches(outline[i]);
+  for (size_t i = 0; i < outline.size(); ++i) spilled |= engine::barrier::kStateSpilled.matches(outline[i]);
   if (!spilled) return;
   caveats.push_back(fmt::format(
       "State exceeded cluster.workers.memory ({}), so tasks waited for the disk. The share of accesses that missed was "
@@ -225,9 +226,9 @@ void add_spill_caveats(const Scenario& scenario, const FinishedRun& run, std::ve
     caveats.emplace_back("A disk error on a worker does not fail its reads of state. With RocksDB, it fails the task.");
 }
 
-void add_flink_caveats(const Scenario& scenario, const FinishedRun& run, std::vector<std::string>& caveats) {
+void add_flink_caveats(const scenarios::Scenario& scenario, const FinishedRun& run, std::vector<std::string>& caveats) {
   using Reason = engine::FailureReason;
-  const engine::EngineConfig& config = engine_of(scenario);
+  const engine::EngineConfig& config = pipeline::engine_of(scenario);
   const Exposure met = exposure_of(config, run);
   const auto add = [&](bool reached, std::string_view sentence) {
     if (reached) caveats.emplace_back(sentence);
@@ -247,12 +248,12 @@ void add_flink_caveats(const Scenario& scenario, const FinishedRun& run, std::ve
   add(met.early_slot_wait,
       "The job waited for slots during the cluster's start-up time. An older standalone cluster refuses the request "
       "and spends restart attempts: set engine.slots.startup_time to 0s to simulate one.");
-  add(failover && machines_of(scenario).coordinators == 1,
+  add(failover && pipeline::machines_of(scenario).coordinators == 1,
       "The job survived the loss of its only coordinator. Flink does so only with high availability enabled.");
   add(failover,
       "ZooKeeper and Kubernetes leader election are not simulated. Every leader change cost the full "
       "engine.failover.lease, even after an outage that Flink's lease would have tolerated or outlasted.");
-  add(met.lease_outlasted && machines_of(scenario).coordinators == 1,
+  add(met.lease_outlasted && pipeline::machines_of(scenario).coordinators == 1,
       "The only coordinator was paused for longer than engine.failover.lease and then continued. With high "
       "availability, Flink's JobManager loses its leadership and restarts the job.");
   add(met.store_unreachable,
@@ -267,7 +268,7 @@ void add_flink_caveats(const Scenario& scenario, const FinishedRun& run, std::ve
   add(met.marginal_expiry,
       "A commit was refused less than 10 s after the transaction timeout. Kafka checks for expired transactions every "
       "10 s, so it might have accepted the commit.");
-  add(met.broker_failed && !machines_of(scenario).replicates_as_kafka(),
+  add(met.broker_failed && !pipeline::machines_of(scenario).replicates_as_kafka(),
       "A broker failed. Brokers follow engine.replication and engine.consensus, not Kafka's controller and transaction "
       "coordinator, so Kafka's failover time and its loss of unsynced writes can differ.");
   add(met.failed_for(Reason::kSource),
@@ -285,12 +286,13 @@ void add_flink_caveats(const Scenario& scenario, const FinishedRun& run, std::ve
 }
 
 /// Of a job that can rescale, the last plan counts.
-void add_overload_caveat(const Scenario& scenario, const FinishedRun& run, std::vector<std::string>& caveats) {
-  std::optional<faults::PlanSpan> last;
+void add_overload_caveat(const scenarios::Scenario& scenario, const FinishedRun& run,
+                         std::vector<std::string>& caveats) {
+  std::optional<PlanSpan> last;
   for (size_t i = 0; i < run.history.outline().size(); ++i)
-    if (const std::optional<faults::PlanSpan> plan = faults::planned_by(run.history.outline()[i])) last = plan;
+    if (const std::optional<PlanSpan> plan = planned_by(run.history.outline()[i])) last = plan;
   const std::optional<Utilisation> load =
-      last ? overload_of(under_plan(scenario, plan_variants(scenario).at(static_cast<size_t>(last->plan))))
+      last ? overload_of(under_plan(scenario, pipeline::plan_variants(scenario).at(static_cast<size_t>(last->plan))))
            : overload_of(scenario);
   if (!load) return;
   caveats.push_back(fmt::format("The job is overloaded{}: {}. With continuing input, its backlog grows without limit.",
@@ -300,27 +302,27 @@ void add_overload_caveat(const Scenario& scenario, const FinishedRun& run, std::
 
 }  // namespace
 
-std::vector<std::string> find_caveats(const Scenario& scenario, const FinishedRun& run) {
+std::vector<std::string> find_caveats(const scenarios::Scenario& scenario, const FinishedRun& run) {
   std::vector<std::string> caveats;
   caveats.reserve(scenario.not_simulated.size());
   for (const std::string& feature : scenario.not_simulated)
     caveats.push_back(
         fmt::format("The scenario leaves out part of the real job: {}{}", feature, feature.ends_with('.') ? "" : "."));
-  for (const engine::VertexSpec& vertex : job_of(scenario).vertices) {
-    const WorkloadSpec& workload = workload_of(scenario, vertex.name);
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices) {
+    const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario, vertex.name);
     if (vertex.kind != engine::VertexKind::kSource || workload.file.empty()) continue;
-    if (const uint64_t lines = event_table_of(workload)->skipped_lines; lines != 0)
+    if (const uint64_t lines = pipeline::event_table_of(workload)->skipped_lines; lines != 0)
       caveats.push_back(fmt::format("Source '{}' skipped {} unreadable line{} of its file (workload.bad_lines: skip).",
                                     vertex.name, lines, lines == 1 ? "" : "s"));
   }
   add_overload_caveat(scenario, run, caveats);
   add_spill_caveats(scenario, run, caveats);
   add_lookup_overloads(scenario, run, caveats);
-  add_change_caveats(job_of(scenario), caveats);
-  if (!engine_of(scenario).models_flink()) return caveats;
+  add_change_caveats(pipeline::job_of(scenario), caveats);
+  if (!pipeline::engine_of(scenario).models_flink()) return caveats;
   add_flink_caveats(scenario, run, caveats);
-  add_external_caveats(job_of(scenario), run.history.outline(), caveats);
+  add_external_caveats(pipeline::job_of(scenario), run.history.outline(), caveats);
   return caveats;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

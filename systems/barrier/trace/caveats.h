@@ -9,7 +9,7 @@
 #include "faults/history.h"
 #include "systems/barrier/spec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// The parts of a finished run from which its caveats follow.
 struct FinishedRun {
@@ -21,6 +21,6 @@ struct FinishedRun {
 
 /// One sentence for each entry of the scenario's `not_simulated` and, under a Flink profile, for each difference from
 /// Flink and Kafka that this run reached. A sentence does not vary with the seed, so a suite can list each one once.
-std::vector<std::string> find_caveats(const Scenario& scenario, const FinishedRun& run);
+std::vector<std::string> find_caveats(const scenarios::Scenario& scenario, const FinishedRun& run);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

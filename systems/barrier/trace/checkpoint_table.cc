@@ -9,7 +9,7 @@
 #include "systems/barrier/evidence/plan_history.h"
 #include "systems/barrier/trace/chronicling.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 using engine::EventKind;
@@ -23,19 +23,19 @@ class Table {
 
   void observe(const Event& event, Time at) {
     observe_unaligned(event, at);
-    if (const auto plan = faults::planned_by(event)) tasks_ = plan->tasks;
+    if (const auto plan = planned_by(event)) tasks_ = plan->tasks;
     switch (engine::kind_of(event)) {
       case EventKind::kCheckpointTriggered:
         triggered(event, at);
         break;
       case EventKind::kBarrierAligned:
-        with_row(event, [&](CheckpointRow& row) {
+        with_row(event, [&](scenarios::CheckpointRow& row) {
           raise(row.alignment, Duration{engine::read<engine::events::BarrierAligned>(event).alignment_ns});
           aligned_[key(event)] = at;
         });
         break;
       case EventKind::kSnapshotTaken:
-        with_row(event, [&](CheckpointRow& row) {
+        with_row(event, [&](scenarios::CheckpointRow& row) {
           const auto aligned = aligned_.find(key(event));
           if (aligned != aligned_.end()) raise(row.sync, at - aligned->second);
           taken_[key(event)] = at;
@@ -43,34 +43,34 @@ class Table {
         break;
       case EventKind::kSnapshotStored:
         if (event.phase != 0) break;
-        with_row(event, [&](CheckpointRow& row) {
+        with_row(event, [&](scenarios::CheckpointRow& row) {
           const auto taken = taken_.find(key(event));
           if (taken != taken_.end()) raise(row.async, at - taken->second);
           row.bytes += static_cast<uint64_t>(engine::read<engine::events::SnapshotStored>(event).bytes);
         });
         break;
       case EventKind::kCheckpointAcknowledged:
-        with_row(event, [](CheckpointRow& row) { ++row.acknowledged; });
+        with_row(event, [](scenarios::CheckpointRow& row) { ++row.acknowledged; });
         break;
       case EventKind::kCheckpointCompleted:
         if (event.phase == 0) completed(event);
         break;
       case EventKind::kCheckpointAborted:
-        with_row(event, [&](CheckpointRow& row) {
-          end(row, CheckpointStatus::kAborted, at);
-          row.cause = engine::reason_name(EventKind::kCheckpointAborted,
-                                          engine::read<engine::events::CheckpointAborted>(event).reason);
+        with_row(event, [&](scenarios::CheckpointRow& row) {
+          end(row, scenarios::CheckpointStatus::kAborted, at);
+          row.cause = engine::barrier::reason_name(EventKind::kCheckpointAborted,
+                                                   engine::read<engine::events::CheckpointAborted>(event).reason);
         });
         break;
       case EventKind::kCoordinatorStarted:
-        for (CheckpointRow& row : rows_)
-          if (row.status == CheckpointStatus::kPending) lose(row, at);
+        for (scenarios::CheckpointRow& row : rows_)
+          if (row.status == scenarios::CheckpointStatus::kPending) lose(row, at);
         break;
       case EventKind::kJobDeploying:
       case EventKind::kJobTakenOver:
         // Its pointer was durable before the coordinator could say so.
-        with_row(event, [](CheckpointRow& row) {
-          row.status = CheckpointStatus::kCompleted;
+        with_row(event, [](scenarios::CheckpointRow& row) {
+          row.status = scenarios::CheckpointStatus::kCompleted;
           row.cause.clear();
         });
         break;
@@ -79,9 +79,9 @@ class Table {
     }
   }
 
-  std::vector<CheckpointRow> finish(Time at) {
-    for (CheckpointRow& row : rows_)
-      if (row.status == CheckpointStatus::kPending) row.duration = at - row.triggered;
+  std::vector<scenarios::CheckpointRow> finish(Time at) {
+    for (scenarios::CheckpointRow& row : rows_)
+      if (row.status == scenarios::CheckpointStatus::kPending) row.duration = at - row.triggered;
     return std::move(rows_);
   }
 
@@ -91,7 +91,7 @@ class Table {
 
   template <class Act>
   void with_row(int64_t checkpoint, Act act) {
-    const auto row = std::find_if(rows_.rbegin(), rows_.rend(), [&](const CheckpointRow& r) {
+    const auto row = std::find_if(rows_.rbegin(), rows_.rend(), [&](const scenarios::CheckpointRow& r) {
       return r.checkpoint == static_cast<uint64_t>(checkpoint);
     });
     if (row != rows_.rend()) act(*row);
@@ -102,20 +102,20 @@ class Table {
   }
 
   void observe_unaligned(const Event& event, Time at) {
-    if (engine::kSnapshotUnaligned.matches(event))
-      with_row(event.values[0], [&](CheckpointRow& row) {
+    if (engine::barrier::kSnapshotUnaligned.matches(event))
+      with_row(event.values[0], [&](scenarios::CheckpointRow& row) {
         row.unaligned = true;
         raise(row.alignment, Duration{event.values[2]});
         aligned_[{event.values[0], event.values[1]}] = at;
       });
-    if (engine::kInFlightData.matches(event) && event.phase == 0)
+    if (engine::barrier::kInFlightData.matches(event) && event.phase == 0)
       with_row(event.values[0],
-               [&](CheckpointRow& row) { row.in_flight_bytes += static_cast<uint64_t>(event.values[3]); });
+               [&](scenarios::CheckpointRow& row) { row.in_flight_bytes += static_cast<uint64_t>(event.values[3]); });
   }
 
   void triggered(const Event& event, Time at) {
     if (rows_.size() == kMostRows) return;
-    CheckpointRow& row = rows_.emplace_back();
+    scenarios::CheckpointRow& row = rows_.emplace_back();
     row.checkpoint = static_cast<uint64_t>(engine::checkpoint_of(event));
     row.attempt = event.attempt;
     row.triggered = at;
@@ -123,8 +123,8 @@ class Table {
   }
 
   void completed(const Event& event) {
-    with_row(event, [&](CheckpointRow& row) {
-      row.status = CheckpointStatus::kCompleted;
+    with_row(event, [&](scenarios::CheckpointRow& row) {
+      row.status = scenarios::CheckpointStatus::kCompleted;
       const auto completed = engine::read<engine::events::CheckpointCompleted>(event);
       row.duration = Duration{completed.duration_ns};
       row.bytes = static_cast<uint64_t>(completed.bytes);
@@ -132,29 +132,29 @@ class Table {
     });
   }
 
-  static void end(CheckpointRow& row, CheckpointStatus status, Time at) {
+  static void end(scenarios::CheckpointRow& row, scenarios::CheckpointStatus status, Time at) {
     row.status = status;
     row.duration = at - row.triggered;
   }
-  static void lose(CheckpointRow& row, Time at) {
-    end(row, CheckpointStatus::kLost, at);
+  static void lose(scenarios::CheckpointRow& row, Time at) {
+    end(row, scenarios::CheckpointStatus::kLost, at);
     row.cause = "coordinator-died";
   }
   static void raise(std::optional<Duration>& most, Duration value) { most = std::max(most.value_or(value), value); }
 
   uint32_t tasks_;
-  std::vector<CheckpointRow> rows_;
+  std::vector<scenarios::CheckpointRow> rows_;
   std::map<Key, Time> aligned_;
   std::map<Key, Time> taken_;
 };
 
 }  // namespace
 
-std::vector<CheckpointRow> checkpoint_table(const faults::History& history, uint32_t tasks, Time end) {
+std::vector<scenarios::CheckpointRow> checkpoint_table(const faults::History& history, uint32_t tasks, Time end) {
   Table table(tasks);
   for (faults::Timeline timeline(history); !timeline.done(); timeline.advance())
     if (timeline.next().event != nullptr) table.observe(*timeline.next().event, timeline.next().at);
   return table.finish(end);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -12,20 +12,20 @@
 #include "systems/barrier/world/run_context.h"
 #include "wavetank/cluster.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// One row for each checkpoint that was triggered, in that order, of a job with so many tasks.
-std::vector<CheckpointRow> checkpoint_table(const faults::History& history, uint32_t tasks, Time end);
+std::vector<scenarios::CheckpointRow> checkpoint_table(const faults::History& history, uint32_t tasks, Time end);
 
 /// What each fault met at its first effect, in that order, in a job with so many tasks.
-std::vector<FaultEncounter> find_encounters(const faults::History& history,
-                                            const std::vector<faults::LedgerEntry>& ledger, uint32_t tasks);
+std::vector<scenarios::FaultEncounter> find_encounters(const faults::History& history,
+                                                       const std::vector<faults::LedgerEntry>& ledger, uint32_t tasks);
 
 /// The chains of the job, what flows between them, and where its tasks ran.
-JobTopology topology_of_run(const faults::History& history, const Deployment& deployment);
+scenarios::JobTopology topology_of_run(const faults::History& history, const pipeline::Deployment& deployment);
 
 /// The course of a run at even steps, so many that charts look smooth.
-std::vector<ProgressSample> sample_progress(const RunContext& context, const faults::ProgressCurve& read,
-                                            const faults::ProgressCurve& baseline, Time end);
+std::vector<scenarios::ProgressSample> sample_progress(const RunContext& context, const faults::ProgressCurve& read,
+                                                       const faults::ProgressCurve& baseline, Time end);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -8,7 +8,7 @@
 #include "systems/barrier/evidence/plan_history.h"
 #include "systems/barrier/trace/chronicling.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 using engine::EventKind;
@@ -19,41 +19,43 @@ class ProtocolWalk {
   /// `commits`: how many sinks commit something, by checkpoint.
   ProtocolWalk(uint32_t tasks, std::map<int64_t, size_t> commits) : tasks_(tasks), commits_(std::move(commits)) {}
 
-  ProtocolPhase phase() const { return phase_; }
+  scenarios::ProtocolPhase phase() const { return phase_; }
 
   void observe(const Event& event) {
-    if (const auto plan = faults::planned_by(event)) tasks_ = plan->tasks;
+    if (const auto plan = planned_by(event)) tasks_ = plan->tasks;
     switch (engine::kind_of(event)) {
       case EventKind::kJobRunning:
-        phase_ = ProtocolPhase::kBetweenCheckpoints;
+        phase_ = scenarios::ProtocolPhase::kBetweenCheckpoints;
         break;
       case EventKind::kCheckpointTriggered:
         begin(engine::checkpoint_of(event));
         break;
       case EventKind::kSnapshotTaken:
-        step(event, ProtocolPhase::kBarriers, tasks_, ProtocolPhase::kStoring);
+        step(event, scenarios::ProtocolPhase::kBarriers, tasks_, scenarios::ProtocolPhase::kStoring);
         break;
       case EventKind::kCheckpointAcknowledged:
-        step(event, ProtocolPhase::kStoring, tasks_, ProtocolPhase::kCompleting);
+        step(event, scenarios::ProtocolPhase::kStoring, tasks_, scenarios::ProtocolPhase::kCompleting);
         break;
       case EventKind::kCheckpointCompleted:
         completed(event);
         break;
       case EventKind::kSinkCommitted:
-        step(event, ProtocolPhase::kCommitting, commits_[checkpoint_], ProtocolPhase::kBetweenCheckpoints);
+        step(event, scenarios::ProtocolPhase::kCommitting, commits_[checkpoint_],
+             scenarios::ProtocolPhase::kBetweenCheckpoints);
         break;
       case EventKind::kCheckpointAborted:
-        if (engine::checkpoint_of(event) == checkpoint_ && in_checkpoint()) phase_ = ProtocolPhase::kBetweenCheckpoints;
+        if (engine::checkpoint_of(event) == checkpoint_ && in_checkpoint())
+          phase_ = scenarios::ProtocolPhase::kBetweenCheckpoints;
         break;
       case EventKind::kJobFailing:
       case EventKind::kCoordinatorStarted:
-        if (phase_ != ProtocolPhase::kStarting) phase_ = ProtocolPhase::kRestarting;
+        if (phase_ != scenarios::ProtocolPhase::kStarting) phase_ = scenarios::ProtocolPhase::kRestarting;
         break;
       case EventKind::kJobDeploying:
-        if (phase_ != ProtocolPhase::kStarting) phase_ = ProtocolPhase::kRestoring;
+        if (phase_ != scenarios::ProtocolPhase::kStarting) phase_ = scenarios::ProtocolPhase::kRestoring;
         break;
       case EventKind::kJobFinished:
-        phase_ = ProtocolPhase::kFinished;
+        phase_ = scenarios::ProtocolPhase::kFinished;
         break;
       default:
         break;
@@ -64,26 +66,26 @@ class ProtocolWalk {
   void begin(int64_t checkpoint) {
     checkpoint_ = checkpoint;
     acknowledged_.clear();
-    enter(ProtocolPhase::kBarriers);
+    enter(scenarios::ProtocolPhase::kBarriers);
   }
   /// Before the tasks are told, and when they have been: with nothing to commit that is all.
   void completed(const Event& event) {
     if (engine::checkpoint_of(event) != checkpoint_) return;
     if (event.phase == 0)
-      enter(ProtocolPhase::kCommitting);
-    else if (phase_ == ProtocolPhase::kCommitting && commits_[checkpoint_] == 0)
-      enter(ProtocolPhase::kBetweenCheckpoints);
+      enter(scenarios::ProtocolPhase::kCommitting);
+    else if (phase_ == scenarios::ProtocolPhase::kCommitting && commits_[checkpoint_] == 0)
+      enter(scenarios::ProtocolPhase::kBetweenCheckpoints);
   }
-  void enter(ProtocolPhase phase) {
+  void enter(scenarios::ProtocolPhase phase) {
     phase_ = phase;
     done_.clear();
   }
   bool in_checkpoint() const {
-    return phase_ == ProtocolPhase::kBarriers || phase_ == ProtocolPhase::kStoring ||
-           phase_ == ProtocolPhase::kCompleting;
+    return phase_ == scenarios::ProtocolPhase::kBarriers || phase_ == scenarios::ProtocolPhase::kStoring ||
+           phase_ == scenarios::ProtocolPhase::kCompleting;
   }
   /// A task has done its part of `during`; when all have, it is over. Early acknowledgements are remembered.
-  void step(const Event& event, ProtocolPhase during, size_t all, ProtocolPhase next) {
+  void step(const Event& event, scenarios::ProtocolPhase during, size_t all, scenarios::ProtocolPhase next) {
     if (engine::checkpoint_of(event) != checkpoint_) return;
     const bool acknowledgement = engine::kind_of(event) == EventKind::kCheckpointAcknowledged;
     std::set<int64_t>& done = acknowledgement ? acknowledged_ : done_;
@@ -93,7 +95,7 @@ class ProtocolWalk {
 
   uint32_t tasks_;
   std::map<int64_t, size_t> commits_;
-  ProtocolPhase phase_ = ProtocolPhase::kStarting;
+  scenarios::ProtocolPhase phase_ = scenarios::ProtocolPhase::kStarting;
   int64_t checkpoint_ = 0;
   std::set<int64_t> done_;          // tasks, of the phase that is under way
   std::set<int64_t> acknowledged_;  // tasks, of the checkpoint
@@ -113,9 +115,9 @@ std::map<int64_t, size_t> commits_in(const faults::History& history) {
 
 }  // namespace
 
-std::vector<FaultEncounter> find_encounters(const faults::History& history,
-                                            const std::vector<faults::LedgerEntry>& ledger, uint32_t tasks) {
-  std::vector<FaultEncounter> encounters;
+std::vector<scenarios::FaultEncounter> find_encounters(const faults::History& history,
+                                                       const std::vector<faults::LedgerEntry>& ledger, uint32_t tasks) {
+  std::vector<scenarios::FaultEncounter> encounters;
   ProtocolWalk walk(tasks, commits_in(history));
   for (faults::Timeline timeline(history); !timeline.done(); timeline.advance()) {
     const faults::Timeline::Item& item = timeline.next();
@@ -127,4 +129,4 @@ std::vector<FaultEncounter> find_encounters(const faults::History& history,
   return encounters;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -3,12 +3,12 @@
 
 #include <string>
 
-#include "systems/barrier/world/deployment.h"
+#include "systems/pipeline/run/deployment.h"
 #include "wavetank/event.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// "job.failing task=per_key/2 reason=worker-lost".
-std::string event_text(const Event& event, const Deployment& deployment);
+std::string event_text(const Event& event, const pipeline::Deployment& deployment);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -12,7 +12,7 @@
 #include "engine/operators/log_source.h"
 #include "engine/operators/registry.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// The change data capture source whose changes reach `vertex` as rows, or null. The search ends at keyed operators.
@@ -82,4 +82,4 @@ void add_external_caveats(const engine::JobSpec& job, const faults::History& out
       "rows and skips the changes that they already include, so it can emit fewer changes.");
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -7,7 +7,7 @@
 #include "engine/job/graph.h"
 #include "faults/history.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// Appends a sentence for each difference that the run reached.
 void add_external_caveats(const engine::JobSpec& job, const faults::History& outline,
@@ -16,4 +16,4 @@ void add_external_caveats(const engine::JobSpec& job, const faults::History& out
 /// Appends a sentence for each stateful operator that treats the updates and deletes of a table as inserts.
 void add_change_caveats(const engine::JobSpec& job, std::vector<std::string>& caveats);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -8,7 +8,7 @@
 #include "systems/barrier/trace/chronicling.h"
 #include "systems/pipeline/spec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 std::string ship_name(engine::Ship ship) {
@@ -30,9 +30,10 @@ std::string step_of(const engine::VertexSpec& vertex) {
   return fmt::format("{}: {}{}", vertex.name, vertex.type, kind);
 }
 
-std::vector<TaskPlacement> placements_of(const faults::History& history, const Deployment& deployment) {
+std::vector<scenarios::TaskPlacement> placements_of(const faults::History& history,
+                                                    const pipeline::Deployment& deployment) {
   const std::vector<std::string> names = deployment.task_names();
-  std::vector<TaskPlacement> placements;
+  std::vector<scenarios::TaskPlacement> placements;
   std::map<std::string, size_t> places;  // tasks of different plans that have the same name share one
   const auto place_of = [&](size_t task) {
     const auto [place, fresh] = places.try_emplace(names.at(task), placements.size());
@@ -52,22 +53,22 @@ std::vector<TaskPlacement> placements_of(const faults::History& history, const D
   return placements;
 }
 
-engine::Plan last_plan(const faults::History& history, const Deployment& deployment) {
+engine::Plan last_plan(const faults::History& history, const pipeline::Deployment& deployment) {
   size_t last = 0;
   for (size_t i = 0; i < history.size(); ++i)
-    if (const auto plan = faults::planned_by(history[i])) last = static_cast<size_t>(plan->plan);
+    if (const auto plan = planned_by(history[i])) last = static_cast<size_t>(plan->plan);
   return engine::make_plan(deployment.job, deployment.variants.at(last));
 }
 
 }  // namespace
 
-JobTopology topology_of_run(const faults::History& history, const Deployment& deployment) {
-  JobTopology topology;
-  const std::vector<engine::VertexSpec>& vertices = job_of(*deployment.scenario).vertices;
+scenarios::JobTopology topology_of_run(const faults::History& history, const pipeline::Deployment& deployment) {
+  scenarios::JobTopology topology;
+  const std::vector<engine::VertexSpec>& vertices = pipeline::job_of(*deployment.scenario).vertices;
   const engine::Plan last = deployment.variants.empty() ? engine::Plan{} : last_plan(history, deployment);
   const engine::Plan& plan = deployment.variants.empty() ? deployment.plan : last;
   for (const engine::ChainPlan& chain : plan.chains) {
-    TopologyVertex& vertex = topology.vertices.emplace_back();
+    scenarios::TopologyVertex& vertex = topology.vertices.emplace_back();
     for (const uint32_t place : chain.vertices) vertex.steps.push_back(step_of(vertices[place]));
     vertex.parallelism = chain.parallelism;
   }
@@ -77,4 +78,4 @@ JobTopology topology_of_run(const faults::History& history, const Deployment& de
   return topology;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -8,7 +8,7 @@
 #include "faults/timeline.h"
 #include "systems/barrier/trace/chronicling.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 using engine::EventKind;
@@ -25,8 +25,8 @@ class CommitLatency {
     Duration latency;
   };
 
-  explicit CommitLatency(const Inputs& inputs) {
-    for (const SourceInput& source : inputs.sources)
+  explicit CommitLatency(const pipeline::Inputs& inputs) {
+    for (const pipeline::SourceInput& source : inputs.sources)
       for (uint32_t p = 0; p < source.workload.partitions(); ++p) sources_[{source.topic, p}] = {&source.workload, 0};
   }
 
@@ -85,7 +85,7 @@ class CommitLatency {
   }
 
   struct Source {
-    const Workload* workload = nullptr;
+    const pipeline::Workload* workload = nullptr;
     uint64_t visible = 0;  // records that a committed checkpoint covers
   };
   std::map<Partition, Source> sources_;
@@ -113,13 +113,13 @@ class BlockedTime {
         release(engine::task_of(event), at);
         break;
       case EventKind::kJobFailing:
-        if (!engine::is_regional(event)) release_all(at);
+        if (!engine::barrier::is_regional(event)) release_all(at);
         break;
       case EventKind::kJobFinished:
         release_all(at);
         break;
       default:
-        if (engine::kTaskRestarting.matches(event)) release(event.values[0], at);
+        if (engine::barrier::kTaskRestarting.matches(event)) release(event.values[0], at);
         break;
     }
   }
@@ -147,18 +147,18 @@ class BlockedTime {
   std::map<int64_t, Time> since_;  // by task
 };
 
-uint64_t offered_by(const Inputs& inputs, Time at) {
+uint64_t offered_by(const pipeline::Inputs& inputs, Time at) {
   uint64_t sum = 0;
-  for (const SourceInput& source : inputs.sources)
+  for (const pipeline::SourceInput& source : inputs.sources)
     for (uint32_t p = 0; p < source.workload.partitions(); ++p) sum += source.workload.arrived_by(p, at);
   return sum;
 }
 
 }  // namespace
 
-std::vector<ProgressSample> sample_progress(const RunContext& context, const faults::ProgressCurve& read,
-                                            const faults::ProgressCurve& baseline, Time end) {
-  const Deployment& deployment = context.deployment;
+std::vector<scenarios::ProgressSample> sample_progress(const RunContext& context, const faults::ProgressCurve& read,
+                                                       const faults::ProgressCurve& baseline, Time end) {
+  const pipeline::Deployment& deployment = context.deployment;
   const Duration step{std::max<int64_t>((end.ns + kMostSamples - 1) / kMostSamples, 1)};
   const auto steps = static_cast<size_t>(end.ns / step.ns) + 1;
   CommitLatency latency(deployment.inputs);
@@ -177,12 +177,12 @@ std::vector<ProgressSample> sample_progress(const RunContext& context, const fau
                             ? std::ssize(deployment.plan.tasks)
                             : int64_t{std::ranges::max(deployment.variants, {}, &engine::PlanVariant::tasks).tasks};
   const int64_t available = step.ns * std::max<int64_t>(tasks, 1);
-  const std::vector<ReadGrowth>& growth = deployment.tail.growth;
-  std::vector<ProgressSample> samples;
+  const std::vector<pipeline::ReadGrowth>& growth = deployment.tail.growth;
+  std::vector<scenarios::ProgressSample> samples;
   size_t grown = 0;
   size_t committed = 0;
   for (size_t i = 0; i < steps; ++i) {
-    ProgressSample& sample = samples.emplace_back();
+    scenarios::ProgressSample& sample = samples.emplace_back();
     sample.at = Time{} + step * static_cast<int64_t>(i);
     while (grown < growth.size() && growth[grown].at <= sample.at) ++grown;
     sample.read = static_cast<uint64_t>(read.at(sample.at));
@@ -196,4 +196,4 @@ std::vector<ProgressSample> sample_progress(const RunContext& context, const fau
   return samples;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -11,10 +11,10 @@
 #include "faults/timeline.h"
 #include "oracle/rows/row_difference.h"
 #include "scenarios/run/trace/timeline.h"
-#include "systems/barrier/checks/gathering.h"
+#include "systems/pipeline/checks/gathering.h"
 #include "systems/pipeline/spec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 using engine::EventKind;
@@ -55,7 +55,7 @@ std::vector<uint64_t> explain_difference(uint64_t expected, uint64_t actual, con
 /// Fingerprints of the source records that belong to a cell: its key, the window that ends at its time.
 std::vector<uint64_t> inputs_of(const RunContext& context, const ResultCell& cell, Duration window) {
   std::vector<uint64_t> inputs;
-  for (const SourceInput& source : context.deployment.inputs.sources)
+  for (const pipeline::SourceInput& source : context.deployment.inputs.sources)
     for (uint32_t p = 0; p < source.workload.partitions(); ++p) {
       std::vector<Record> records(source.workload.count(p));
       source.workload.fill(p, 0, records.size(), records.data());
@@ -67,16 +67,16 @@ std::vector<uint64_t> inputs_of(const RunContext& context, const ResultCell& cel
 }
 
 std::vector<Suspicion> find_suspects(const RunContext& context,
-                                     const std::map<std::string, faults::OutputEvidence>& outputs) {
+                                     const std::map<std::string, oracle::OutputEvidence>& outputs) {
   std::vector<Suspicion> suspicions;
   for (const auto& [sink, output] : outputs) {
-    const Duration window = last_window_before(job_of(*context.deployment.scenario), sink);
+    const Duration window = pipeline::last_window_before(pipeline::job_of(*context.deployment.scenario), sink);
     std::vector<Suspicion> of_sink;
-    for (const faults::RowMismatch& mismatch : faults::compare_rows(output)) {
+    for (const oracle::RowMismatch& mismatch : oracle::compare_rows(output)) {
       if (of_sink.size() == kLookedAtPerSink) break;
-      const bool missing = mismatch.kind == faults::RowMismatch::Kind::kMissing;
-      const faults::OutputRow& row = missing ? mismatch.expected : mismatch.actual;
-      Suspicion suspicion{sink, faults::to_string(mismatch, output), missing, {row.key, row.time_ns}, {}};
+      const bool missing = mismatch.kind == oracle::RowMismatch::Kind::kMissing;
+      const oracle::OutputRow& row = missing ? mismatch.expected : mismatch.actual;
+      Suspicion suspicion{sink, oracle::to_string(mismatch, output), missing, {row.key, row.time_ns}, {}};
       if (window == 0_s)
         suspicion.records = {row.fingerprint};
       else
@@ -116,7 +116,7 @@ class Story {
     std::vector<std::string> told{headline()};
     const size_t shown = std::min(lines_.size(), kMostRecordLines);
     for (size_t i = 0; i < shown; ++i)
-      told.push_back(fmt::format("{}  {}", to_string(lines_[i].at, kTimelineDecimals), lines_[i].text));
+      told.push_back(fmt::format("{}  {}", to_string(lines_[i].at, scenarios::kTimelineDecimals), lines_[i].text));
     if (shown < lines_.size()) told.push_back(fmt::format("… and {} more lines", lines_.size() - shown));
     if (lines_.empty()) told.push_back("… no task ever processed it");
     return told;
@@ -139,10 +139,10 @@ class Story {
     return number < channels.size() ? task(channels[number].from_task) : "?";
   }
   std::string what(const Record& record) const {
-    const std::string name = name_record(context_.deployment, record.fingerprint);
-    return name.empty()
-               ? fmt::format("the result (value {})", value_names(context_.deployment, suspicion_.sink)(record.value))
-               : name;
+    const std::string name = pipeline::name_record(context_.deployment, record.fingerprint);
+    return name.empty() ? fmt::format("the result (value {})",
+                                      pipeline::value_names(context_.deployment, suspicion_.sink)(record.value))
+                        : name;
   }
 
   /// The partition that a sink task writes to.
@@ -217,11 +217,12 @@ class Story {
       case EventKind::kCheckpointAborted:
         return fmt::format("checkpoint {} is aborted", engine::checkpoint_of(event));
       case EventKind::kJobFailing:
-        return engine::is_regional(event) ? "a region fails" : fmt::format("the job fails (attempt {})", event.attempt);
+        return engine::barrier::is_regional(event) ? "a region fails"
+                                                   : fmt::format("the job fails (attempt {})", event.attempt);
       case EventKind::kJobDeploying:
         return fmt::format(
             "attempt {} is deployed{} from {}", event.attempt,
-            engine::is_regional(event) ? " for the failed regions" : "",
+            engine::barrier::is_regional(event) ? " for the failed regions" : "",
             engine::checkpoint_of(event) == 0 ? "scratch" : fmt::format("checkpoint {}", engine::checkpoint_of(event)));
       case EventKind::kTransactionCommitted:
         return event.phase == 0 ? ended(engine::read<engine::events::TransactionCommitted>(event),
@@ -288,11 +289,11 @@ class Story {
   }
 
   std::string headline() const {
-    const SourceInput& source = context_.deployment.inputs.sources.front();
+    const pipeline::SourceInput& source = context_.deployment.inputs.sources.front();
     std::string text = fmt::format("{}: {}", suspicion_.sink, suspicion_.what);
     text += fmt::format(" [key {}]", source.workload.key_text(suspicion_.cell.key));
     for (const uint64_t record : suspicion_.records)
-      text += fmt::format(" [{}]", name_record(context_.deployment, record));
+      text += fmt::format(" [{}]", pipeline::name_record(context_.deployment, record));
     return text;
   }
 
@@ -310,7 +311,7 @@ class Story {
 }  // namespace
 
 std::vector<std::string> tell_record_stories(RunContext& original, uint64_t seed,
-                                             const std::map<std::string, faults::OutputEvidence>& outputs) {
+                                             const std::map<std::string, oracle::OutputEvidence>& outputs) {
   const std::vector<Suspicion> suspicions = find_suspects(original, outputs);
   if (suspicions.empty()) return {};
   std::vector<uint64_t> records;
@@ -330,4 +331,4 @@ std::vector<std::string> tell_record_stories(RunContext& original, uint64_t seed
   return lines;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

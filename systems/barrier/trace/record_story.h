@@ -8,12 +8,12 @@
 #include "systems/barrier/evidence/evidence.h"
 #include "systems/barrier/world/run_context.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// Repeats a run that is over, and tells the story of the first wrong results of each sink: a headline each, then the
 /// observations and steps in order. The repetition must have the digest of the original: if not, that is all that is
 /// told.
 std::vector<std::string> tell_record_stories(RunContext& original, uint64_t seed,
-                                             const std::map<std::string, faults::OutputEvidence>& outputs);
+                                             const std::map<std::string, oracle::OutputEvidence>& outputs);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

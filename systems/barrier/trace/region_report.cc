@@ -19,7 +19,7 @@
 #include "systems/barrier/evidence/plan_history.h"
 #include "systems/barrier/spec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// "orders/0, orders/1 and 12 more"; "none".
@@ -39,7 +39,7 @@ class RegionRestartTable {
 
   void observe(const Event& event) {
     using engine::EventKind;
-    if (engine::kTaskRestarting.matches(event)) {
+    if (engine::barrier::kTaskRestarting.matches(event)) {
       restarting_.insert(event.values[0]);
       running_.erase(event.values[0]);
     }
@@ -47,14 +47,15 @@ class RegionRestartTable {
     if (kind == EventKind::kTaskRunning) running_.insert(engine::task_of(event));
     if (kind != EventKind::kJobFailing) return;
     const auto failing = engine::read<engine::events::JobFailing>(event);
-    if (!engine::is_regional(event)) {
+    if (!engine::barrier::is_regional(event)) {
       running_.clear();
       // A rescale and a change of leader restart all tasks in Flink too.
       widened_ |= failing.task != 0 || failing.reason == static_cast<int64_t>(engine::FailureReason::kNoSlots) ||
                   failing.reason == static_cast<int64_t>(engine::FailureReason::kRestore);
     }
     if (restarting_.empty()) return;
-    table_.rows.push_back({for_people(event.at - Time{}), std::string(engine::reason_name(kind, failing.reason)),
+    table_.rows.push_back({for_people(event.at - Time{}),
+                           std::string(engine::barrier::reason_name(kind, failing.reason)),
                            listed_tasks(std::exchange(restarting_, {}), names_), listed_tasks(running_, names_)});
   }
 
@@ -75,7 +76,7 @@ class RegionLag {
   explicit RegionLag(Duration slack) : slack_(slack) {}
 
   void observe(const Event& event, Time at) {
-    if (engine::kTaskRestarting.matches(event)) {
+    if (engine::barrier::kTaskRestarting.matches(event)) {
       for (auto& [id, partition] : partitions_)
         if (partition.reader == event.values[0]) restart(partition, event.attempt, at);
     } else if (engine::kind_of(event) == engine::EventKind::kIngestAcknowledged) {
@@ -128,14 +129,15 @@ class RegionLag {
 
 }  // namespace
 
-void describe_region_restarts(const faults::History& history, const Deployment& deployment, Details& details) {
-  const engine::EngineConfig& config = engine_of(*deployment.scenario);
-  if (!engine::restarts_by_region(config) || deployment.plan.regions < 2) return;
+void describe_region_restarts(const faults::History& history, const pipeline::Deployment& deployment,
+                              Details& details) {
+  const engine::EngineConfig& config = pipeline::engine_of(*deployment.scenario);
+  if (!engine::barrier::restarts_by_region(config) || deployment.plan.regions < 2) return;
   RegionRestartTable restarts(deployment.task_names());
   const faults::History& outline = history.outline();
   bool has_regions = true;  // in the current plan
   for (size_t i = 0; i < outline.size(); ++i) {
-    if (const std::optional<faults::PlanSpan> plan = faults::planned_by(outline[i]))
+    if (const std::optional<PlanSpan> plan = planned_by(outline[i]))
       has_regions =
           engine::make_plan(deployment.job, deployment.variants.at(static_cast<size_t>(plan->plan))).regions > 1;
     if (has_regions) restarts.observe(outline[i]);
@@ -150,7 +152,8 @@ void describe_region_restarts(const faults::History& history, const Deployment& 
 std::vector<Interval> lag_of_restarted_regions(const faults::History& history, Duration slack) {
   const faults::History& outline = history.outline();
   bool restarted = false;
-  for (size_t i = 0; i < outline.size() && !restarted; ++i) restarted = engine::kTaskRestarting.matches(outline[i]);
+  for (size_t i = 0; i < outline.size() && !restarted; ++i)
+    restarted = engine::barrier::kTaskRestarting.matches(outline[i]);
   if (!restarted) return {};
   RegionLag lag(slack);
   for (faults::Timeline timeline(history); !timeline.done(); timeline.advance())
@@ -158,4 +161,4 @@ std::vector<Interval> lag_of_restarted_regions(const faults::History& history, D
   return lag.take();
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -12,10 +12,10 @@
 #include "engine/events/events.h"
 #include "systems/barrier/trace/slot_waits.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
-std::string changed_vertices(const faults::PlanChange& change, const Deployment& deployment) {
+std::string changed_vertices(const PlanChange& change, const pipeline::Deployment& deployment) {
   const std::vector<uint32_t>& from = deployment.variants.at(static_cast<size_t>(change.from.plan)).parallelism;
   const std::vector<uint32_t>& to = deployment.variants.at(static_cast<size_t>(change.to.plan)).parallelism;
   std::vector<std::string> changed;
@@ -25,9 +25,9 @@ std::string changed_vertices(const faults::PlanChange& change, const Deployment&
   return changed.empty() ? "unchanged" : fmt::format("{}", fmt::join(changed, ", "));
 }
 
-Details::Table table_of_rescales(const faults::PlanHistory& plans, const Deployment& deployment) {
+Details::Table table_of_rescales(const PlanHistory& plans, const pipeline::Deployment& deployment) {
   Details::Table table{"Rescales", {"cause", "parallelism", "restored", "stopped", "running again", "downtime"}};
-  for (const faults::PlanChange& change : plans.changes) {
+  for (const PlanChange& change : plans.changes) {
     const bool step = !plans.steps.empty();
     table.rows.push_back({step                   ? fmt::format("step {}", change.to.plan)
                           : change.after_failure ? "restart"
@@ -41,10 +41,10 @@ Details::Table table_of_rescales(const faults::PlanHistory& plans, const Deploym
   return table;
 }
 
-Details::Lane lane_of_rescales(const std::vector<faults::PlanChange>& changes, Time end) {
+Details::Lane lane_of_rescales(const std::vector<PlanChange>& changes, Time end) {
   Details::Lane lane{"parallelism"};
   Time since;
-  for (const faults::PlanChange& change : changes) {
+  for (const PlanChange& change : changes) {
     lane.spans.push_back({fmt::format("parallelism {}", change.from.parallelism), since, change.stopped});
     lane.spans.push_back({"rescaling", change.stopped, change.running});
     since = change.running;
@@ -62,16 +62,16 @@ struct AfterSavepoints {
   bool resubmitted_at_once = false;
 };
 
-AfterSavepoints after_savepoints(const faults::History& outline, const std::vector<RescaleStep>& steps) {
+AfterSavepoints after_savepoints(const faults::History& outline, const std::vector<pipeline::RescaleStep>& steps) {
   AfterSavepoints after;
   bool stopping = false;
   for (size_t i = 0; i < outline.size(); ++i) {
     const Event& event = outline[i];
-    if (engine::kSavepointCompleted.matches(event)) {
+    if (engine::barrier::kSavepointCompleted.matches(event)) {
       stopping = true;
       after.resubmitted_at_once |= steps.at(static_cast<size_t>(event.values[0]) - 1).restart_after == 0_s;
     } else if (engine::kind_of(event) == engine::EventKind::kJobFailing) {
-      after.failed |= std::exchange(stopping, false) && !faults::stops_for_rescale(event);
+      after.failed |= std::exchange(stopping, false) && !stops_for_rescale(event);
     }
   }
   return after;
@@ -79,7 +79,7 @@ AfterSavepoints after_savepoints(const faults::History& outline, const std::vect
 
 }  // namespace
 
-void describe_rescales(const faults::PlanHistory& plans, const Deployment& deployment, Time end, Details& details) {
+void describe_rescales(const PlanHistory& plans, const pipeline::Deployment& deployment, Time end, Details& details) {
   if (deployment.variants.empty()) return;
   details.counters.push_back({"rescales", std::ssize(plans.changes)});
   int64_t failed = 0;
@@ -88,7 +88,7 @@ void describe_rescales(const faults::PlanHistory& plans, const Deployment& deplo
   if (!plans.steps.empty()) details.counters.push_back({"failed savepoints", failed});
   if (plans.changes.empty()) return;
   details.measures.push_back(
-      {"longest rescale downtime", std::ranges::max(plans.changes, {}, &faults::PlanChange::downtime).downtime()});
+      {"longest rescale downtime", std::ranges::max(plans.changes, {}, &PlanChange::downtime).downtime()});
   constexpr size_t kMostListed = 5;
   for (size_t i = 0; i < std::min(plans.changes.size(), kMostListed); ++i)
     details.measures.push_back({fmt::format("downtime of rescale {} ({} -> {})", i + 1,
@@ -98,10 +98,12 @@ void describe_rescales(const faults::PlanHistory& plans, const Deployment& deplo
   details.lanes.push_back(lane_of_rescales(plans.changes, end));
 }
 
-void add_rescale_caveats(const faults::History& history, const Deployment& deployment, Time end, Details& details) {
-  const engine::EngineConfig& config = engine_of(*deployment.scenario);
+void add_rescale_caveats(const faults::History& history, const pipeline::Deployment& deployment, Time end,
+                         Details& details) {
+  const engine::EngineConfig& config = pipeline::engine_of(*deployment.scenario);
   if (deployment.variants.empty() || !config.models_flink()) return;
-  const AfterSavepoints after = after_savepoints(history.outline(), pipeline_of(*deployment.scenario).rescale);
+  const AfterSavepoints after =
+      after_savepoints(history.outline(), pipeline::pipeline_of(*deployment.scenario).rescale);
   if (after.resubmitted_at_once)
     details.caveats.emplace_back(
         "The job was submitted again as soon as it had stopped with its savepoint. With Flink, the client or the "
@@ -110,22 +112,22 @@ void add_rescale_caveats(const faults::History& history, const Deployment& deplo
     details.caveats.emplace_back(
         "The job failed between its savepoint and its stop, and restarted from the savepoint at the new parallelism. "
         "With Flink the stop command fails, and somebody has to find the savepoint and submit the job from it.");
-  const auto too_long = [&](const faults::SlotWait& wait) {
+  const auto too_long = [&](const SlotWait& wait) {
     return std::min(wait.until, end) - wait.from > kResourceWaitTimeout;
   };
-  if (config.scheduler.mode == "adaptive" && std::ranges::any_of(faults::slot_waits(history, 1), too_long))
+  if (config.scheduler.mode == "adaptive" && std::ranges::any_of(slot_waits(history, 1), too_long))
     details.caveats.emplace_back(
         "The job had no slot for more than 5 min and kept waiting. Flink's adaptive scheduler fails it then, unless "
         "jobmanager.adaptive-scheduler.submission.resource-wait-timeout is raised.");
 }
 
-void add_rescale_notes(const faults::PlanHistory& plans, std::vector<TimelineNote>& notes) {
+void add_rescale_notes(const PlanHistory& plans, std::vector<scenarios::TimelineNote>& notes) {
   if (plans.changes.empty()) return;
-  for (const faults::PlanChange& change : plans.changes)
+  for (const PlanChange& change : plans.changes)
     notes.push_back(
         {change.running, fmt::format("the job runs at parallelism {} instead of {} after {} of downtime",
                                      change.to.parallelism, change.from.parallelism, for_people(change.downtime()))});
-  std::ranges::stable_sort(notes, {}, &TimelineNote::at);
+  std::ranges::stable_sort(notes, {}, &scenarios::TimelineNote::at);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -6,18 +6,19 @@
 #include "faults/history.h"
 #include "scenarios/run/trace/timeline.h"
 #include "systems/barrier/evidence/plan_history.h"
-#include "systems/barrier/world/deployment.h"
+#include "systems/pipeline/run/deployment.h"
 #include "wavetank/details.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// Adds counters, the longest downtime, a table and a lane. Nothing if the job cannot rescale.
-void describe_rescales(const faults::PlanHistory& plans, const Deployment& deployment, Time end, Details& details);
+void describe_rescales(const PlanHistory& plans, const pipeline::Deployment& deployment, Time end, Details& details);
 
 /// Adds a caveat wherever the run's rescaling went better than Flink's would have.
-void add_rescale_caveats(const faults::History& history, const Deployment& deployment, Time end, Details& details);
+void add_rescale_caveats(const faults::History& history, const pipeline::Deployment& deployment, Time end,
+                         Details& details);
 
 /// Merges a line for each rescale into `notes`, which are in order of time.
-void add_rescale_notes(const faults::PlanHistory& plans, std::vector<TimelineNote>& notes);
+void add_rescale_notes(const PlanHistory& plans, std::vector<scenarios::TimelineNote>& notes);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

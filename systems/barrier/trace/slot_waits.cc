@@ -10,7 +10,7 @@
 #include "faults/timeline.h"
 #include "systems/barrier/evidence/plan_history.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 namespace {
 
 using engine::EventKind;
@@ -24,8 +24,8 @@ class SlotWatch {
       needed_ = plan->parallelism;
       count(at);
     }
-    if (engine::kRegionFailing.matches(event)) failed_regions_.insert(event.values[0]);
-    if (engine::kRegionDeploying.matches(event)) failed_regions_.erase(event.values[0]);
+    if (engine::barrier::kRegionFailing.matches(event)) failed_regions_.insert(event.values[0]);
+    if (engine::barrier::kRegionDeploying.matches(event)) failed_regions_.erase(event.values[0]);
     switch (engine::kind_of(event)) {
       case EventKind::kWorkerRegistered: {
         const auto registered = engine::read<engine::events::WorkerRegistered>(event);
@@ -52,7 +52,7 @@ class SlotWatch {
         begins(at + Duration{engine::read<engine::events::JobRestarting>(event).delay_ns}, at);
         break;
       case EventKind::kJobDeploying:
-        if (engine::is_regional(event) && !failed_regions_.empty()) break;  // they go on waiting
+        if (engine::barrier::is_regional(event) && !failed_regions_.empty()) break;  // they go on waiting
         [[fallthrough]];
       case EventKind::kJobFailed:
         failed_regions_.clear();
@@ -115,17 +115,17 @@ class SlotWatch {
 
 }  // namespace
 
-std::vector<SlotWait> slot_waits(const History& history, uint32_t needed) {
+std::vector<SlotWait> slot_waits(const faults::History& history, uint32_t needed) {
   SlotWatch watch(needed);
-  for (Timeline timeline(history.outline()); !timeline.done(); timeline.advance())
+  for (faults::Timeline timeline(history.outline()); !timeline.done(); timeline.advance())
     if (const Event* event = timeline.next().event) watch.observe(*event, timeline.next().at);
   return watch.finish();
 }
 
-std::vector<Interval> slot_wait_intervals(const History& history, uint32_t needed) {
+std::vector<Interval> slot_wait_intervals(const faults::History& history, uint32_t needed) {
   std::vector<Interval> intervals;
   for (const SlotWait& wait : slot_waits(history, needed)) intervals.push_back({wait.from, wait.until});
   return intervals;
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

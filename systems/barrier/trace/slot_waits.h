@@ -8,7 +8,7 @@
 #include "wavetank/availability.h"
 #include "wavetank/time.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 struct SlotWait {
   Time from;
@@ -20,8 +20,8 @@ struct SlotWait {
 /// How a job that needs `needed` slots waited for workers after its failures, in order of time: from the end of the
 /// pause before a restart, or the start of a new coordinator, until enough workers had registered. Its first start is
 /// no such wait. With `needed` 0 there is none.
-std::vector<SlotWait> slot_waits(const History& history, uint32_t needed);
+std::vector<SlotWait> slot_waits(const faults::History& history, uint32_t needed);
 /// The same, for RecoveryOptions::blocked.
-std::vector<Interval> slot_wait_intervals(const History& history, uint32_t needed);
+std::vector<Interval> slot_wait_intervals(const faults::History& history, uint32_t needed);
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -17,7 +17,7 @@
 #include "systems/barrier/evidence/plan_history.h"
 #include "systems/barrier/spec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// Batching, the network and a prompt checkpoint stay below this.
@@ -31,7 +31,8 @@ struct StallPart {
 };
 
 /// The intervals in which no coordinator process was running.
-std::vector<std::pair<Time, Time>> without_coordinator(const Deployment& deployment, const faults::History& history) {
+std::vector<std::pair<Time, Time>> without_coordinator(const pipeline::Deployment& deployment,
+                                                       const faults::History& history) {
   const auto is_coordinator = [](const std::string& name) { return name.starts_with("coordinator"); };
   const auto all = std::max<size_t>(deployment.layout.coordinators.size(), 1);
   std::vector<std::pair<Time, Time>> intervals;
@@ -52,7 +53,7 @@ std::vector<std::pair<Time, Time>> without_coordinator(const Deployment& deploym
 /// Sums up, within one interval, the times in which the job was down and those in which a checkpoint was in progress.
 class JobStates {
  public:
-  JobStates(const Deployment& deployment, const faults::History& history, Time from, Time until)
+  JobStates(const pipeline::Deployment& deployment, const faults::History& history, Time from, Time until)
       : deployment_(deployment), from_(from), leaderless_(without_coordinator(deployment, history)) {
     for (faults::Timeline timeline(history.outline()); timeline.next().at < until; timeline.advance()) {
       if (timeline.next().event == nullptr) continue;
@@ -100,7 +101,7 @@ class JobStates {
   }
 
   void observe(const Event& event) {
-    plan_ = faults::planned_by(event).value_or(plan_);
+    plan_ = planned_by(event).value_or(plan_);
     switch (engine::kind_of(event)) {
       case engine::EventKind::kJobRunning:
         running_ = true;
@@ -162,8 +163,8 @@ class JobStates {
                                 deployment_.task_names()[task]));
   }
 
-  const Deployment& deployment_;
-  faults::PlanSpan plan_{.tasks = static_cast<uint32_t>(deployment_.plan.tasks.size())};
+  const pipeline::Deployment& deployment_;
+  PlanSpan plan_{.tasks = static_cast<uint32_t>(deployment_.plan.tasks.size())};
   Time from_;
   std::vector<std::pair<Time, Time>> leaderless_;
   std::set<int64_t> uploading_;  // tasks
@@ -183,7 +184,7 @@ class JobStates {
 
 /// The job ran and no checkpoint was slow, and yet the result did not come: the source, the coordinator or the commit.
 std::string other_stall(const faults::History& history, const ResultWait& wait, Duration length, bool unaligned) {
-  const InputPlace& input = wait.input.place;
+  const pipeline::InputPlace& input = wait.input.place;
   bool passed_over = false;
   uint32_t in_flight = 0;  // checkpoints that completed after the input was read
   for (const CoveredInput& covered : covered_inputs(history)) {
@@ -217,7 +218,8 @@ bool has_transactions(const engine::JobSpec& job) {
 }
 
 /// The retries of lookups and functions in an interval, if they span a notable part of it; else "".
-std::string retries_text(const Deployment& deployment, const faults::History& outline, Time from, Time until) {
+std::string retries_text(const pipeline::Deployment& deployment, const faults::History& outline, Time from,
+                         Time until) {
   uint64_t retries = 0;
   Time last = from;
   std::string task;
@@ -234,11 +236,14 @@ std::string retries_text(const Deployment& deployment, const faults::History& ou
 
 }  // namespace
 
-Duration normal_commit_wait(const Scenario& scenario) {
-  return std::max(engine_of(scenario).checkpoint.interval, engine_of(scenario).checkpoint.min_pause) + kRoutineDelay;
+Duration normal_commit_wait(const scenarios::Scenario& scenario) {
+  return std::max(pipeline::engine_of(scenario).checkpoint.interval,
+                  pipeline::engine_of(scenario).checkpoint.min_pause) +
+         kRoutineDelay;
 }
 
-std::string stall_cause(const Deployment& deployment, const faults::History& history, const ResultWait& wait) {
+std::string stall_cause(const pipeline::Deployment& deployment, const faults::History& history,
+                        const ResultWait& wait) {
   if (wait.input.place.source == nullptr) return {};
   const Duration notable = (wait.until - wait.from) / kNotableFraction;
   const Time released = std::clamp(wait.input.arrival, wait.from, std::max(wait.until, wait.from));
@@ -266,8 +271,9 @@ std::string stall_cause(const Deployment& deployment, const faults::History& his
     causes.push_back(
         fmt::format("the job ran for {} before it had read the input and written the result", for_people(running)));
   if (commits && job.between().length > std::max(notable, normal))
-    causes.push_back(other_stall(history, wait, job.between().length, engine_of(*deployment.scenario).unaligned()));
+    causes.push_back(
+        other_stall(history, wait, job.between().length, pipeline::engine_of(*deployment.scenario).unaligned()));
   return fmt::format("{}", fmt::join(causes, "; "));
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -4,22 +4,22 @@
 #include <string>
 
 #include "faults/history.h"
-#include "systems/barrier/trace/result_clock.h"
+#include "systems/pipeline/checks/result_clock.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 struct ResultWait {
   Time from;
   Time until;
-  ResultClock::LastInput input;
+  pipeline::ResultClock::LastInput input;
   Duration out_of_order;  ///< the part of the wait for the watermark that is by design
 };
 
 /// The causes that took a notable share of `wait`: "checkpoint 3 did not complete for
 /// 4.90 s (waiting for task totals/1); the job was not running for 1.10 s". "" for the normal wait for the next commit.
-std::string stall_cause(const Deployment& deployment, const faults::History& history, const ResultWait& wait);
+std::string stall_cause(const pipeline::Deployment& deployment, const faults::History& history, const ResultWait& wait);
 
 /// The longest that a result waits for its commit when nothing is wrong.
-Duration normal_commit_wait(const Scenario& scenario);
+Duration normal_commit_wait(const scenarios::Scenario& scenario);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -10,7 +10,7 @@
 #include "engine/barrier/roles/vocabulary.h"
 #include "engine/events/events.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 using engine::EventKind;
@@ -18,7 +18,7 @@ namespace events = engine::events;
 
 class TakeoverWalk {
  public:
-  TakeoverWalk(const faults::Evidence& evidence, const std::vector<std::string>& node_names, Duration election_timeout)
+  TakeoverWalk(const Evidence& evidence, const std::vector<std::string>& node_names, Duration election_timeout)
       : away_(evidence.away),
         node_names_(node_names),
         task_names_(evidence.topology->task_names),
@@ -54,11 +54,11 @@ class TakeoverWalk {
     }
   }
 
-  std::vector<Takeover> takeovers(const std::vector<faults::NodeMark>& marks, Time end) {
+  std::vector<scenarios::Takeover> takeovers(const std::vector<faults::NodeMark>& marks, Time end) {
     std::map<NodeId, bool> down;
     for (const faults::NodeMark& mark : marks) down[mark.node] = mark.state != NodeState::kUp;
     for (auto& [number, group] : groups_) censor(number, group, down[group.leader], end);
-    std::vector<Takeover> all;
+    std::vector<scenarios::Takeover> all;
     for (const auto& [loss, takeover] : slowest_) all.emplace_back(takeover).kept_in_sync = kept_in_sync_[loss];
     return all;
   }
@@ -69,15 +69,15 @@ class TakeoverWalk {
     int64_t term = 0;
     Time since;
     std::vector<Time> campaigns;  ///< since then
-    std::optional<Takeover> open;
-    const faults::NodeAway* loss = nullptr;  ///< that it is for
+    std::optional<scenarios::Takeover> open;
+    const NodeAway* loss = nullptr;  ///< that it is for
   };
 
   /// The last time that its leader went away, unless it was back long before anybody wanted its place: a
   /// process that has restarted at once leads no more, and is missed only later.
-  const faults::NodeAway* loss_of(const Group& group, Time until) const {
-    const faults::NodeAway* last = nullptr;
-    for (const faults::NodeAway& each : away_)
+  const NodeAway* loss_of(const Group& group, Time until) const {
+    const NodeAway* last = nullptr;
+    for (const NodeAway& each : away_)
       if (each.node == group.leader && each.span.began >= group.since && each.span.began <= until) last = &each;
     return last != nullptr && missed(group, last->span.began, until) - to_be_missed_ <= last->span.ended ? last
                                                                                                          : nullptr;
@@ -92,7 +92,7 @@ class TakeoverWalk {
   void elected(const Event& event, const events::LeaderElected& leader) {
     Group& group = groups_[leader.group];
     if (leader.term < group.term) return;  // its votes came late
-    if (const faults::NodeAway* loss = loss_of(group, event.at); loss != nullptr && !group.open)
+    if (const NodeAway* loss = loss_of(group, event.at); loss != nullptr && !group.open)
       open(leader.group, *loss, event.at);
     if (group.open) group.open->elect = event.at - group.open->began - group.open->detect;
     group.leader = event.node;
@@ -101,25 +101,25 @@ class TakeoverWalk {
     group.campaigns.clear();
   }
 
-  void open(int64_t number, const faults::NodeAway& loss, Time now) {
+  void open(int64_t number, const NodeAway& loss, Time now) {
     Group& group = groups_[number];
     const Time began = loss.span.began;
     const Time wanted = missed(group, began, now);
-    group.open = Takeover{.node = node_names_.at(loss.node),
-                          .began = began,
-                          .detect = wanted - began,
-                          .elect = now - wanted,
-                          .of_broker = number != 0};
+    group.open = scenarios::Takeover{.node = node_names_.at(loss.node),
+                                     .began = began,
+                                     .detect = wanted - began,
+                                     .elect = now - wanted,
+                                     .of_broker = number != 0};
     group.loss = &loss;
   }
 
   /// A leader that runs may still be at work, though it is cut off from some; a job that is over needs no coordinator.
   void censor(int64_t number, Group& group, bool leader_is_down, Time end) {
     if (number == 0 && job_over_) return;
-    if (const faults::NodeAway* loss = loss_of(group, end); !group.open && loss != nullptr && leader_is_down)
+    if (const NodeAway* loss = loss_of(group, end); !group.open && loss != nullptr && leader_is_down)
       open(number, *loss, end);
     if (!group.open) return;
-    Takeover& takeover = slowest_[group.loss - away_.data()] = *group.open;
+    scenarios::Takeover& takeover = slowest_[group.loss - away_.data()] = *group.open;
     takeover.take_over = end - takeover.began - takeover.detect - takeover.elect;
     takeover.censored = true;
     takeover.outcome =
@@ -127,7 +127,7 @@ class TakeoverWalk {
   }
 
   void fell_out(Time at, int64_t broker) {
-    for (const faults::NodeAway& each : away_)
+    for (const NodeAway& each : away_)
       if (each.node == broker && each.span.began <= at && at < each.span.ended)
         kept_in_sync_[&each - away_.data()] = at - each.span.began;
   }
@@ -135,7 +135,7 @@ class TakeoverWalk {
   void at_work(const Event& event, int64_t number, const std::string& what) {
     Group& group = groups_[number];
     if (!group.open || event.node != group.leader) return;
-    Takeover takeover = *std::exchange(group.open, std::nullopt);
+    scenarios::Takeover takeover = *std::exchange(group.open, std::nullopt);
     takeover.take_over = event.at - group.since;
     takeover.outcome = fmt::format("{} {}", node_names_.at(event.node), what);
     slowest_[group.loss - away_.data()] = std::move(takeover);
@@ -149,27 +149,27 @@ class TakeoverWalk {
       case engine::FailureReason::kTaskSilent:
         return task + " did not respond";
       default:
-        return std::string(engine::reason_name(EventKind::kJobFailing, failing.reason));
+        return std::string(engine::barrier::reason_name(EventKind::kJobFailing, failing.reason));
     }
   }
 
-  const std::vector<faults::NodeAway>& away_;
+  const std::vector<NodeAway>& away_;
   const std::vector<std::string>& node_names_;
   const std::vector<std::string>& task_names_;
   Duration to_be_missed_;
   bool job_over_ = false;
   std::map<int64_t, Group> groups_;
-  std::map<ptrdiff_t, Takeover> slowest_;       ///< by place in `away`
-  std::map<ptrdiff_t, Duration> kept_in_sync_;  ///< the same
+  std::map<ptrdiff_t, scenarios::Takeover> slowest_;  ///< by place in `away`
+  std::map<ptrdiff_t, Duration> kept_in_sync_;        ///< the same
 };
 
 }  // namespace
 
-std::vector<Takeover> find_takeovers(const faults::History& history, const faults::Evidence& evidence,
-                                     const std::vector<std::string>& node_names, Duration election_timeout) {
+std::vector<scenarios::Takeover> find_takeovers(const faults::History& history, const Evidence& evidence,
+                                                const std::vector<std::string>& node_names, Duration election_timeout) {
   TakeoverWalk walk(evidence, node_names, election_timeout);
   for (size_t i = 0; i < history.size(); ++i) walk.observe(history[i]);
   return walk.takeovers(history.node_marks(), evidence.observed_until);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

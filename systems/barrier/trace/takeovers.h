@@ -8,11 +8,11 @@
 #include "scenarios/result.h"
 #include "systems/barrier/evidence/evidence.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// One for each time that a coordinator or a broker which led went away, and another was wanted in its place. Of the
 /// evidence it reads who was away, the names of tasks, and when observation ended. Nodes are named by number.
-std::vector<Takeover> find_takeovers(const faults::History& history, const faults::Evidence& evidence,
-                                     const std::vector<std::string>& node_names, Duration election_timeout);
+std::vector<scenarios::Takeover> find_takeovers(const faults::History& history, const Evidence& evidence,
+                                                const std::vector<std::string>& node_names, Duration election_timeout);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

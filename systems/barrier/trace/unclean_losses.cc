@@ -8,7 +8,7 @@
 
 #include "engine/events/events.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 namespace events = engine::events;
@@ -60,4 +60,4 @@ void name_unclean_losses(const faults::History& history, const std::vector<std::
   }
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -12,11 +12,11 @@
 #include "env/check.h"
 #include "systems/barrier/checks/external_limits.h"
 #include "systems/barrier/spec.h"
-#include "systems/barrier/world/console_client.h"
-#include "systems/barrier/world/ingest_client.h"
-#include "systems/barrier/world/metadata_wait.h"
+#include "systems/pipeline/run/console_client.h"
+#include "systems/pipeline/run/ingest_client.h"
+#include "systems/pipeline/run/metadata_wait.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 using engine::EventKind;
@@ -29,26 +29,27 @@ int64_t sum(const std::map<std::pair<int64_t, int64_t>, int64_t>& counts) {
 
 }  // namespace
 
-BarrierInstance::BarrierInstance(Simulation& simulation, const Roster& roster, const faults::History& history)
+BarrierInstance::BarrierInstance(scenarios::Simulation& simulation, const Roster& roster,
+                                 const faults::History& history)
     : simulation_(simulation),
       history_(history),
-      milestones_(machines_of(simulation.scenario()).replicas > 1 ||
-                  machines_of(simulation.scenario()).replicates_as_kafka()) {
-  const Scenario& scenario = simulation.scenario();
-  deploy_job(deployment_, scenario, roster, simulation.seed());
+      milestones_(pipeline::machines_of(simulation.scenario()).replicas > 1 ||
+                  pipeline::machines_of(simulation.scenario()).replicates_as_kafka()) {
+  const scenarios::Scenario& scenario = simulation.scenario();
+  pipeline::deploy_job(deployment_, scenario, roster, simulation.seed());
   table_read_time_ = table_read_time(scenario);
 }
 
 std::optional<Duration> BarrierInstance::duration() const {
-  const std::vector<RescaleStep>& steps = pipeline_of(simulation_.scenario()).rescale;
+  const std::vector<pipeline::RescaleStep>& steps = pipeline::pipeline_of(simulation_.scenario()).rescale;
   return std::max(deployment_.inputs.end() - Time{}, steps.empty() ? Duration{} : steps.back().at);
 }
 
 /// Nobody who waits for an answer gives it up for so little.
 Duration BarrierInstance::negligible_delay() const {
-  const engine::EngineConfig& config = engine_of(simulation_.scenario());
+  const engine::EngineConfig& config = pipeline::engine_of(simulation_.scenario());
   // A task whose state is on disk waits for thousands of reads a second, so no added latency is negligible.
-  if (machines_of(simulation_.scenario()).workers.memory.bytes != 0) return {};
+  if (pipeline::machines_of(simulation_.scenario()).workers.memory.bytes != 0) return {};
   return std::min(config.request.timeout, config.heartbeat.timeout) / 10;
 }
 
@@ -56,17 +57,18 @@ Status BarrierInstance::status(Stage stage) {
   switch (stage) {
     case Stage::kLoad: {
       // Where a source may end by itself, faults can also meet the last checkpoint.
-      const Scenario& scenario = simulation_.scenario();
+      const scenarios::Scenario& scenario = simulation_.scenario();
       // A table's rows exist from the start, but arrive only as fast as they are read.
       if (!finished_ && simulation_.cluster().now() < Time{} + table_read_time_)
         return {.state = Status::kWaiting, .advanced = true};
-      if (finished_ || !has_bounded_input(scenario)) return Status::done();
-      const Time last = deployment_.inputs.end() + engine_of(scenario).checkpoint.interval * 2 + kBeforeHealing;
+      if (finished_ || !pipeline::has_bounded_input(scenario)) return Status::done();
+      const Time last =
+          deployment_.inputs.end() + pipeline::engine_of(scenario).checkpoint.interval * 2 + scenarios::kBeforeHealing;
       return simulation_.cluster().now() >= last ? Status::done() : Status{.state = Status::kWaiting, .advanced = true};
     }
     case Stage::kConverge: {
       if (simulation_.injector() != nullptr &&
-          simulation_.cluster().now() < simulation_.healed_at() + metadata_wait(deployment_.layout))
+          simulation_.cluster().now() < simulation_.healed_at() + pipeline::metadata_wait(deployment_.layout))
         return Status::waiting("the brokers may still have stale metadata");
       std::string lacking = missing();
       return lacking.empty() ? Status::done() : Status::waiting(std::move(lacking));
@@ -89,9 +91,9 @@ void BarrierInstance::advance(Stage stage) {
   Cluster& cluster = simulation_.cluster();
   if (stage == Stage::kDrain)
     for (const NodeId client : deployment_.clients)
-      cluster.post({client, kRoleActor}, engine::with_checksum(make_message(EndInput{})));
+      cluster.post({client, kRoleActor}, engine::with_checksum(make_message(pipeline::EndInput{})));
   if (stage == Stage::kReadBack)
-    cluster.post({deployment_.console, kRoleActor}, engine::with_checksum(make_message(ReadEverything{})));
+    cluster.post({deployment_.console, kRoleActor}, engine::with_checksum(make_message(pipeline::ReadEverything{})));
 }
 
 void BarrierInstance::observe(const Event& event) {
@@ -108,7 +110,8 @@ void BarrierInstance::observe(const Event& event) {
     case EventKind::kJobFailing:
       // Each new coordinator finds out again that the attempt is gone.
       if (std::exchange(failed_attempt_, event.attempt) != event.attempt || failure_.empty())
-        failure_ = engine::reason_name(EventKind::kJobFailing, engine::read<engine::events::JobFailing>(event).reason);
+        failure_ = engine::barrier::reason_name(EventKind::kJobFailing,
+                                                engine::read<engine::events::JobFailing>(event).reason);
       [[fallthrough]];
     case EventKind::kJobDeploying:
     case EventKind::kCoordinatorStarted:
@@ -159,11 +162,11 @@ std::string BarrierInstance::missing() const {
   if (!running_ && !finished_) return not_running();
   if (processed < records) return fmt::format("sources have read only {} of {} records", processed, records);
   if (finished_) return {};  // its input was bounded
-  if (const size_t steps = pipeline_of(simulation_.scenario()).rescale.size(); plans_.steps_over() < steps)
+  if (const size_t steps = pipeline::pipeline_of(simulation_.scenario()).rescale.size(); plans_.steps_over() < steps)
     return fmt::format("only {} of {} rescale steps are over", plans_.steps_over(), steps);
   if (checkpoints_ < 2) return fmt::format("{} of 2 checkpoints completed after the faults ended", checkpoints_);
   if (stage_ == Stage::kDrain) return "the job did not finish after the end of its input";
   return {};
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -10,12 +10,12 @@
 #include "engine/log/directory.h"
 #include "wavetank/env.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 class RescaleClient final : public Actor {
  public:
-  RescaleClient(const std::vector<RescaleStep>& steps, const engine::Layout& layout)
+  RescaleClient(const std::vector<pipeline::RescaleStep>& steps, const engine::Layout& layout)
       : steps_(steps), directory_(layout) {}
 
   void start(Env& env) override {
@@ -24,17 +24,17 @@ class RescaleClient final : public Actor {
   }
 
   void wake(TimerId /*timer*/) override {
-    if (!std::exchange(requested_, true)) env_->report(engine::kRescaleRequested(step_));
+    if (!std::exchange(requested_, true)) env_->report(engine::barrier::kRescaleRequested(step_));
     if (unanswered_) directory_.coordinator_silent();
     request();
   }
 
   void receive(Address from, Message message) override {
-    if (message.type == type_of<engine::NotCoordinating>) {
-      const auto hint = decode<engine::NotCoordinating>(message.head);
+    if (message.type == type_of<engine::barrier::NotCoordinating>) {
+      const auto hint = decode<engine::barrier::NotCoordinating>(message.head);
       if (hint && unanswered_ && directory_.not_me(from.node, hint->rather)) request();
-    } else if (message.type == type_of<engine::RescaleStatus>) {
-      if (const auto status = decode<engine::RescaleStatus>(message.head); status && status->step == step_)
+    } else if (message.type == type_of<engine::barrier::RescaleStatus>) {
+      if (const auto status = decode<engine::barrier::RescaleStatus>(message.head); status && status->step == step_)
         answered(*status);
     }
   }
@@ -42,7 +42,7 @@ class RescaleClient final : public Actor {
  private:
   static constexpr Duration kPollInterval = 500_ms;
 
-  const RescaleStep& step() const { return steps_[step_ - 1]; }
+  const pipeline::RescaleStep& step() const { return steps_[step_ - 1]; }
 
   void next_step() {
     ++step_;
@@ -54,25 +54,26 @@ class RescaleClient final : public Actor {
 
   void request() {
     unanswered_ = true;
-    env_->send(directory_.coordinator(), make_message(engine::RequestRescale{step_, tries_, step().restart_after}));
+    env_->send(directory_.coordinator(),
+               make_message(engine::barrier::RequestRescale{step_, tries_, step().restart_after}));
     env_->arm(0, env_->now() + kPollInterval);
   }
 
-  void answered(const engine::RescaleStatus& status) {
-    using State = engine::RescaleStatus::State;
+  void answered(const engine::barrier::RescaleStatus& status) {
+    using State = engine::barrier::RescaleStatus::State;
     unanswered_ = false;
     if (status.state == State::kOver) return next_step();
     if (status.state != State::kFailed || status.tries < tries_) return;
-    env_->report(engine::kSavepointFailed(step_, status.tries));
+    env_->report(engine::barrier::kSavepointFailed(step_, status.tries));
     if (step().attempts != 0 && status.tries >= step().attempts) {
-      env_->report(engine::kRescaleAbandoned(step_, status.tries));
+      env_->report(engine::barrier::kRescaleAbandoned(step_, status.tries));
       return next_step();
     }
     tries_ = status.tries + 1;
     env_->arm(0, env_->now() + step().retry_after);
   }
 
-  const std::vector<RescaleStep>& steps_;
+  const std::vector<pipeline::RescaleStep>& steps_;
   engine::Directory directory_;
   Env* env_ = nullptr;
   uint32_t step_ = 0;
@@ -83,9 +84,10 @@ class RescaleClient final : public Actor {
 
 }  // namespace
 
-std::unique_ptr<Actor> make_rescale_client(const std::vector<RescaleStep>& steps, const engine::Layout& layout) {
+std::unique_ptr<Actor> make_rescale_client(const std::vector<pipeline::RescaleStep>& steps,
+                                           const engine::Layout& layout) {
   if (steps.empty()) return nullptr;
   return std::make_unique<RescaleClient>(steps, layout);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

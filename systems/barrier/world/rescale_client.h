@@ -8,10 +8,11 @@
 #include "systems/pipeline/spec.h"
 #include "wavetank/actor.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// Null without steps. To be spawned by the console. `steps` outlives the actor, which keeps nothing across a crash:
 /// the coordinator's answers show it where it was.
-std::unique_ptr<Actor> make_rescale_client(const std::vector<RescaleStep>& steps, const engine::Layout& layout);
+std::unique_ptr<Actor> make_rescale_client(const std::vector<pipeline::RescaleStep>& steps,
+                                           const engine::Layout& layout);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -4,7 +4,7 @@
 #include "systems/barrier/copies/instance.h"
 #include "systems/barrier/world/instance.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 BarrierInstance& job_in(Instance& instance, uint32_t copy) {
@@ -12,34 +12,36 @@ BarrierInstance& job_in(Instance& instance, uint32_t copy) {
   return copies != nullptr ? copies->job(copy) : dynamic_cast<BarrierInstance&>(instance);
 }
 
-void run_only_copy(Instance& instance, const Deployment& original) {
+void run_only_copy(Instance& instance, const pipeline::Deployment& original) {
   if (auto* const copies = dynamic_cast<CopiesInstance*>(&instance)) copies->run_only(original);
 }
 
 }  // namespace
 
-RunContext::RunContext(const Scenario& scenario, uint64_t seed, const WorldOptions& world_options, bool with_faults,
-                       engine::Lineage* lineage, uint32_t copy)
-    : owned(std::make_unique<Simulation>(
+RunContext::RunContext(const scenarios::Scenario& scenario, uint64_t seed, const scenarios::WorldOptions& world_options,
+                       bool with_faults, engine::Lineage* lineage, uint32_t copy)
+    : owned(std::make_unique<scenarios::Simulation>(
           scenario, seed,
-          SimulationOptions{with_faults, world_options,
-                            [=](Instance& instance) { job_in(instance, copy).deployment().lineage = lineage; }})),
+          scenarios::SimulationOptions{
+              with_faults, world_options,
+              [=](Instance& instance) { job_in(instance, copy).deployment().lineage = lineage; }})),
       simulation(*owned),
       deployment(job_in(simulation.instance(), copy).deployment()),
       history(job_in(simulation.instance(), copy).history()) {}
 
-RunContext::RunContext(const Scenario& scenario, uint64_t seed, const WorldOptions& world_options,
-                       const Deployment& original)
-    : owned(std::make_unique<Simulation>(
+RunContext::RunContext(const scenarios::Scenario& scenario, uint64_t seed, const scenarios::WorldOptions& world_options,
+                       const pipeline::Deployment& original)
+    : owned(std::make_unique<scenarios::Simulation>(
           scenario, seed,
-          SimulationOptions{false, world_options, [&](Instance& instance) { run_only_copy(instance, original); }})),
+          scenarios::SimulationOptions{false, world_options,
+                                       [&](Instance& instance) { run_only_copy(instance, original); }})),
       simulation(*owned),
       deployment(job_in(simulation.instance(), original.copy).deployment()),
       history(job_in(simulation.instance(), original.copy).history()) {}
 
-RunContext::RunContext(Simulation& existing, uint32_t copy)
+RunContext::RunContext(scenarios::Simulation& existing, uint32_t copy)
     : simulation(existing),
       deployment(job_in(existing.instance(), copy).deployment()),
       history(job_in(existing.instance(), copy).history()) {}
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -6,7 +6,7 @@
 #include <iterator>
 #include <utility>
 
-#include "engine/balancer/protocol.h"
+#include "engine/barrier/balancer/protocol.h"
 #include "engine/barrier/control/region_events.h"
 #include "engine/barrier/control/rescale_events.h"
 #include "engine/barrier/roles/state_memory.h"
@@ -14,10 +14,10 @@
 #include "engine/barrier/roles/vocabulary.h"
 #include "engine/kafka/replication/events.h"
 #include "systems/barrier/evidence/plan_history.h"
-#include "systems/barrier/world/console_client.h"
-#include "systems/barrier/world/ingest_client.h"
+#include "systems/pipeline/run/console_client.h"
+#include "systems/pipeline/run/ingest_client.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 using engine::EventKind;
@@ -110,21 +110,21 @@ Vocabulary make_barrier_vocabulary() {
                       .frequent = std::ranges::count(kFrequentEvents, event.kind) != 0,
                       .kind = static_cast<uint16_t>(event.kind)});
   std::vector<MessageName> messages;
-  for (const std::string_view name : engine::message_names())
+  for (const std::string_view name : engine::barrier::message_names())
     messages.push_back({.name = name, .frequent = std::ranges::count(kFrequentMessages, name) != 0});
-  for (const std::string_view name : engine::local_message_names())
+  for (const std::string_view name : engine::barrier::local_message_names())
     messages.push_back({.name = name, .internal = true});
-  for (const std::string_view name :
-       {EndInput::kName, ReadEverything::kName, engine::ReadStateBlock::kName, engine::StateBlockRead::kName})
+  for (const std::string_view name : {pipeline::EndInput::kName, pipeline::ReadEverything::kName,
+                                      engine::barrier::ReadStateBlock::kName, engine::barrier::StateBlockRead::kName})
     messages.push_back({.name = name, .internal = true});
-  events.push_back(engine::kStateSpilled);
-  std::ranges::move(engine::region_events(), std::back_inserter(events));
-  std::ranges::move(engine::rescale_events(), std::back_inserter(events));
+  events.push_back(engine::barrier::kStateSpilled);
+  std::ranges::move(engine::barrier::region_events(), std::back_inserter(events));
+  std::ranges::move(engine::barrier::rescale_events(), std::back_inserter(events));
   std::ranges::move(kafka::replication_events(), std::back_inserter(events));
-  std::ranges::move(engine::unaligned_events(), std::back_inserter(events));
+  std::ranges::move(engine::barrier::unaligned_events(), std::back_inserter(events));
   std::ranges::move(kafka::replication_messages(), std::back_inserter(messages));
-  std::ranges::move(balancer::event_types(), std::back_inserter(events));
-  std::ranges::move(balancer::message_types(), std::back_inserter(messages));
+  std::ranges::move(engine::barrier::balancer::event_types(), std::back_inserter(events));
+  std::ranges::move(engine::barrier::balancer::message_types(), std::back_inserter(messages));
   return Vocabulary(std::move(events), std::move(messages));
 }
 
@@ -155,14 +155,14 @@ faults::History barrier_history() { return {barrier_vocabulary(), BarrierMilesto
 void BarrierMilestones::operator()(const Event& event, std::vector<Milestone>& out) {
   namespace events = engine::events;
   const auto reach = [&](Milestone::Kind kind, uint32_t unit = 0) { out.push_back({kind, unit, event.attempt}); };
-  if (const std::optional<faults::PlanSpan> plan = faults::planned_by(event)) first_task_ = plan->first_task;
+  if (const std::optional<PlanSpan> plan = planned_by(event)) first_task_ = plan->first_task;
   switch (engine::kind_of(event)) {
     case EventKind::kSourceProgress:
       return out.push_back(read(event));
     case EventKind::kWorkerLost:
       return reach(Milestone::kSuspected);
     case EventKind::kJobFailing:
-      if (faults::stops_for_rescale(event)) return;
+      if (stops_for_rescale(event)) return;
       return reach(Milestone::kDetected);
     case EventKind::kElectionBegun:
       return out.push_back(
@@ -249,4 +249,4 @@ void BarrierMilestones::follow_commits(const Event& event, std::vector<Milestone
   }
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

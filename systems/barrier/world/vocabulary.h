@@ -10,7 +10,7 @@
 #include "faults/history.h"
 #include "wavetank/vocabulary.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// Every event of engine/events/ and every message of the engine and its clients.
 const Vocabulary& barrier_vocabulary();
@@ -46,4 +46,4 @@ class BarrierMilestones {
 /// An empty history for the events of the barrier engine.
 faults::History barrier_history();
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -4,7 +4,10 @@
 #include "scenarios/text/field_builders.h"
 #include "systems/pipeline/spec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
+
+using scenarios::option;
+
 namespace {
 
 const OptionTable& latency_options() {
@@ -47,7 +50,7 @@ const OptionTable& expected_output_options() {
           option("late", &ExpectedOutput::late, "Expected number of late records in all sinks at the end of the run."),
           option("dead_letters", &ExpectedOutput::dead_letters,
                  "Expected number of dead letters in all sinks at the end of the run."),
-          collection("sinks", "Expected counts for individual sinks, by sink name."),
+          scenarios::collection("sinks", "Expected counts for individual sinks, by sink name."),
           section("latency", &ExpectedOutput::latency, latency_options(),
                   "Limits on end-to-end latency, including the waits for watermarks and commits."),
           option("output_gap", &ExpectedOutput::output_gap, "The longest allowed time without newly committed output."),
@@ -72,10 +75,11 @@ const OptionTable& job_options() {
   static const OptionTable table(
       "job",
       {
-          collection("sources", "The job's sources, by name.").must_be_given(),
-          collection("operators",
-                     "The job's operators, by name. Each has `from` and exactly one operator type with its settings."),
-          collection("sinks", "The job's sinks, by name.").must_be_given(),
+          scenarios::collection("sources", "The job's sources, by name.").must_be_given(),
+          scenarios::collection(
+              "operators",
+              "The job's operators, by name. Each has `from` and exactly one operator type with its settings."),
+          scenarios::collection("sinks", "The job's sinks, by name.").must_be_given(),
           option("max_parallelism", &engine::JobSpec::max_parallelism,
                  "Number of key groups. With 0 it is derived as in Flink: 1.5 times the largest parallelism, rounded "
                  "up to a power of two, and at least 128."),
@@ -95,4 +99,4 @@ const OptionTable& vertex_options() {
   return table;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -8,7 +8,7 @@
 #include "systems/pipeline/spec.h"
 #include "wavetank/option.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 const OptionTable& workload_options();
 const OptionTable& expected_output_options();
@@ -27,4 +27,4 @@ struct VertexFields {
 const OptionTable& vertex_options();
 const OptionTable& job_options();  ///< for a JobSpec: the keys beside sources, operators and sinks
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -9,7 +9,7 @@
 #include "scenarios/text/review.h"
 #include "wavetank/system.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 namespace {
 
 struct OwnedSection {
@@ -28,14 +28,14 @@ std::vector<std::string_view> engine_section_keys() {
   return keys;
 }
 
-bool is_foreign_section(const Scenario& scenario, std::string_view key) {
+bool is_foreign_section(const scenarios::Scenario& scenario, std::string_view key) {
   return std::ranges::any_of(kOwnedSections, [&](const OwnedSection& owned) {
     return owned.key == key && owned.system != scenario.system.kind().name;
   });
 }
 
-std::vector<Problem> advice_on_foreign_sections(const Scenario& scenario) {
-  AdviceList advice(scenario);
+std::vector<scenarios::Problem> advice_on_foreign_sections(const scenarios::Scenario& scenario) {
+  scenarios::AdviceList advice(scenario);
   for (const auto& [key, system] : kOwnedSections)
     if (advice.has_key(key) && is_foreign_section(scenario, key))
       advice.at_key(key, fmt::format("the system {} ignores `{}`", scenario.system.kind().name, key),
@@ -43,4 +43,4 @@ std::vector<Problem> advice_on_foreign_sections(const Scenario& scenario) {
   return std::move(advice.problems);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

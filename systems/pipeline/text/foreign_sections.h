@@ -7,15 +7,15 @@
 #include "scenarios/scenario.h"
 #include "scenarios/text/problem.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 /// The top-level keys that hold the settings of one stream engine.
 std::vector<std::string_view> engine_section_keys();
 
 /// Whether the top-level `key` holds the settings of a stream engine other than the scenario's.
-bool is_foreign_section(const Scenario& scenario, std::string_view key);
+bool is_foreign_section(const scenarios::Scenario& scenario, std::string_view key);
 
 /// One warning for each such section, because the run ignores it.
-std::vector<Problem> advice_on_foreign_sections(const Scenario& scenario);
+std::vector<scenarios::Problem> advice_on_foreign_sections(const scenarios::Scenario& scenario);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

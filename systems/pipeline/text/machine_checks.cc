@@ -11,7 +11,7 @@
 #include "systems/pipeline/text/scale.h"
 #include "systems/pipeline/worker_speed.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 namespace {
 
 struct MachineChecker {
@@ -105,12 +105,14 @@ struct MachineChecker {
     count = std::min(count, kMostMachines);
   }
 
-  Reading& reading_;
+  scenarios::Reading& reading_;
   MachinesSpec& machines_;
 };
 
 }  // namespace
 
-void check_machines(Reading& reading) { MachineChecker{reading, machines_of(reading.scenario())}.check_cluster(); }
+void check_machines(scenarios::Reading& reading) {
+  MachineChecker{reading, machines_of(reading.scenario())}.check_cluster();
+}
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

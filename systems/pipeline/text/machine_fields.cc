@@ -4,7 +4,10 @@
 #include "scenarios/text/field_builders.h"
 #include "systems/pipeline/machines.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
+
+using scenarios::option;
+
 namespace {
 
 const OptionTable& workers_options() {
@@ -70,4 +73,4 @@ const OptionTable& machines_options() {
   return table;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -1,15 +1,14 @@
 // The keys that a stream engine adds to `cluster`.
 #pragma once
 
+#include "scenarios/text/syntax_extension.h"
 #include "wavetank/option.h"
 
-namespace wavetank::scenarios {
-
-class Reading;
+namespace wavetank::pipeline {
 
 const OptionTable& machines_options();
 
 /// Reports impossible numbers of machines, and replaces them so that a roster can be made.
-void check_machines(Reading& reading);
+void check_machines(scenarios::Reading& reading);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -9,10 +9,10 @@
 #include "systems/pipeline/text/foreign_sections.h"
 #include "systems/pipeline/text/rescale_steps.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 namespace {
 
-void add_vertex_fields(const std::string& path, engine::VertexKind kind, FieldList& fields) {
+void add_vertex_fields(const std::string& path, engine::VertexKind kind, scenarios::FieldList& fields) {
   const std::string name = path + ".NAME";
   fields.add(name, OptionType::kSection, "A name of your choice.");
   for (const Option& option : vertex_options().options())
@@ -28,14 +28,14 @@ void add_vertex_fields(const std::string& path, engine::VertexKind kind, FieldLi
   }
 }
 
-SchemaJson vertex_schema(engine::VertexKind kind) {
-  MapSchema map;
-  SchemaJson names = SchemaJson::array();
-  SchemaJson one_type = SchemaJson::array();
+scenarios::SchemaJson vertex_schema(engine::VertexKind kind) {
+  scenarios::MapSchema map;
+  scenarios::SchemaJson names = scenarios::SchemaJson::array();
+  scenarios::SchemaJson one_type = scenarios::SchemaJson::array();
   const OptionTable* options = nullptr;
   for (const Option& option : vertex_options().options()) {
     if (option.name == "from" && kind == engine::VertexKind::kSource) continue;
-    map.properties[option.name] = schema::described(type_schema(option), option.summary);
+    map.properties[option.name] = scenarios::schema::described(scenarios::type_schema(option), option.summary);
     if (option.required) map.required.push_back(option.name);
   }
   for (const engine::VertexType& type : engine::vertex_types()) {
@@ -46,23 +46,25 @@ SchemaJson vertex_schema(engine::VertexKind kind) {
       options = type.options;  // several sinks may take the same
       continue;
     }
-    SchemaJson settings = schema::either(table_schema(*type.options), schema::of_type({"string", "number", "null"}));
+    scenarios::SchemaJson settings = scenarios::schema::either(
+        scenarios::table_schema(*type.options), scenarios::schema::of_type({"string", "number", "null"}));
     // The value of a required list can stand for the settings: `select: [a, b]`, `compute: {b: a + 1}`.
     for (const Option& option : type.options->options())
       if (option.required && option.type == OptionType::kTextList)
-        settings = schema::either(std::move(settings), schema::of_type({"array", "object"}));
-    map.properties[std::string(type.name)] = schema::described(std::move(settings), type.summary);
-    one_type.push_back(schema::requires_key(type.name));
+        settings = scenarios::schema::either(std::move(settings), scenarios::schema::of_type({"array", "object"}));
+    map.properties[std::string(type.name)] = scenarios::schema::described(std::move(settings), type.summary);
+    one_type.push_back(scenarios::schema::requires_key(type.name));
   }
   if (kind == engine::VertexKind::kOperator)
-    return {{"allOf", SchemaJson::array({map.json(), SchemaJson{{"oneOf", std::move(one_type)}}})}};
+    return {
+        {"allOf", scenarios::SchemaJson::array({map.json(), scenarios::SchemaJson{{"oneOf", std::move(one_type)}}})}};
   map.properties["type"] = {{"enum", std::move(names)}};
   return map.json();
 }
 
 }  // namespace
 
-void PipelineSystem::add_fields(const std::string& path, FieldList& fields) const {
+void PipelineSystem::add_fields(const std::string& path, scenarios::FieldList& fields) const {
   if (path == "job.sources") add_vertex_fields(path, engine::VertexKind::kSource, fields);
   if (path == "job.operators") add_vertex_fields(path, engine::VertexKind::kOperator, fields);
   if (path == "job.sinks") add_vertex_fields(path, engine::VertexKind::kSink, fields);
@@ -76,24 +78,28 @@ void PipelineSystem::add_fields(const std::string& path, FieldList& fields) cons
   }
 }
 
-void PipelineSystem::extend_schema(const std::string& path, MapSchema& map) const {
+void PipelineSystem::extend_schema(const std::string& path, scenarios::MapSchema& map) const {
   if (path.empty())
     for (const std::string_view key : engine_section_keys())
       if (!map.properties.contains(key))
-        map.properties[std::string(key)] = schema::described(
-            schema::of_type("object"), "The settings of another stream engine, for `wavetank compare --systems`.");
-  if (path.empty()) map.value_of("rescale") = {{"type", "array"}, {"items", table_schema(rescale_step_options())}};
+        map.properties[std::string(key)] =
+            scenarios::schema::described(scenarios::schema::of_type("object"),
+                                         "The settings of another stream engine, for `wavetank compare --systems`.");
+  if (path.empty())
+    map.value_of("rescale") = {{"type", "array"}, {"items", scenarios::table_schema(rescale_step_options())}};
   if (path == "cluster") extend_brokers_schema(map);
   if (path == "job") {
-    map.value_of("sources") = schema::named(vertex_schema(engine::VertexKind::kSource));
-    map.value_of("operators") = schema::named(vertex_schema(engine::VertexKind::kOperator));
-    map.value_of("sinks") = schema::named(vertex_schema(engine::VertexKind::kSink));
+    map.value_of("sources") = scenarios::schema::named(vertex_schema(engine::VertexKind::kSource));
+    map.value_of("operators") = scenarios::schema::named(vertex_schema(engine::VertexKind::kOperator));
+    map.value_of("sinks") = scenarios::schema::named(vertex_schema(engine::VertexKind::kSink));
   }
-  if (path == "workload") map.value_of("sources") = schema::named(table_schema(workload_options()));
+  if (path == "workload")
+    map.value_of("sources") = scenarios::schema::named(scenarios::table_schema(workload_options()));
   if (path == "expect") {
-    map.value_of("sinks") = schema::named(table_schema(sink_expectation_options()));
-    map.properties["exactly_once"] = schema::deprecated(schema::of_type("boolean"), "Use `guarantee` instead.");
+    map.value_of("sinks") = scenarios::schema::named(scenarios::table_schema(sink_expectation_options()));
+    map.properties["exactly_once"] =
+        scenarios::schema::deprecated(scenarios::schema::of_type("boolean"), "Use `guarantee` instead.");
   }
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -19,7 +19,7 @@
 #include "systems/pipeline/text/skew.h"
 #include "systems/pipeline/workload/load_changes.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 namespace {
 
 /// Keys of a workload that only a file has.
@@ -29,79 +29,84 @@ constexpr std::string_view kFromFile[] = {"format",    "key",       "time",   "v
 }  // namespace
 
 void PipelineReader::read_keys() {
-  reading_.read_keys([&](const Node::Entry& entry) {
+  reading_.read_keys([&](const scenarios::Node::Entry& entry) {
     if (entry.key == "workload") return read_workload(entry);
     if (entry.key == "expect") return read_expect(entry);
     if (entry.key == "copies" && reading_.table().find(entry.key) == nullptr) {
-      reader_.report(place_of(entry),
+      reader_.report(scenarios::place_of(entry),
                      fmt::format("the system {} cannot run as copies", reading_.scenario().system.kind().name),
                      "remove `copies`, or use `system: barrier`");
       return true;
     }
-    if (entry.key == "job") job_place_ = place_of(entry);
+    if (entry.key == "job") job_place_ = scenarios::place_of(entry);
     if (entry.key == "rescale") pipeline_.rescale = read_rescale_steps(reader_, entry);
     return entry.key == "job" || entry.key == "rescale" || is_foreign_section(reading_.scenario(), entry.key);
   });
 }
 
-bool PipelineReader::read_workload(const Node::Entry& section) {
-  const Node* sources = nullptr;
+bool PipelineReader::read_workload(const scenarios::Node::Entry& section) {
+  const scenarios::Node* sources = nullptr;
   WorkloadSpec& shared = pipeline_.workload;
-  reader_.read(workload_options(), section.value, place_of(section), &shared, [&](const Node::Entry& entry) {
-    if (entry.key == "sources") sources = &entry.value;
-    return entry.key == "sources" || read_columns(reader_, entry, shared);
-  });
+  reader_.read(workload_options(), section.value, scenarios::place_of(section), &shared,
+               [&](const scenarios::Node::Entry& entry) {
+                 if (entry.key == "sources") sources = &entry.value;
+                 return entry.key == "sources" || read_columns(reader_, entry, shared);
+               });
   check_workload(section.value, shared);
-  if (sources == nullptr || !reader_.expect_map(*sources, "workload.sources", place_of(section))) return true;
-  for (const Node::Entry& entry : sources->entries) {
-    if (repeated(*sources, entry)) continue;
+  if (sources == nullptr || !reader_.expect_map(*sources, "workload.sources", scenarios::place_of(section)))
+    return true;
+  for (const scenarios::Node::Entry& entry : sources->entries) {
+    if (scenarios::repeated(*sources, entry)) continue;
     SourceWorkload& own = pipeline_.source_workloads.emplace_back(SourceWorkload{entry.key, shared});
-    reader_.read(workload_options(), entry.value, place_of(entry), &own.workload, [&](const Node::Entry& field) {
-      if (field.key == "sources") reader_.report(place_of(field), "'sources' cannot be nested in a source's workload");
-      return field.key == "sources" || read_columns(reader_, field, own.workload);
-    });
+    reader_.read(workload_options(), entry.value, scenarios::place_of(entry), &own.workload,
+                 [&](const scenarios::Node::Entry& field) {
+                   if (field.key == "sources")
+                     reader_.report(scenarios::place_of(field), "'sources' cannot be nested in a source's workload");
+                   return field.key == "sources" || read_columns(reader_, field, own.workload);
+                 });
     check_workload(entry.value, own.workload);
-    source_places_.push_back(place_of(entry));
+    source_places_.push_back(scenarios::place_of(entry));
   }
   return true;
 }
 
-bool PipelineReader::read_expect(const Node::Entry& section) {
-  const Node* sinks = nullptr;
+bool PipelineReader::read_expect(const scenarios::Node::Entry& section) {
+  const scenarios::Node* sinks = nullptr;
   const OptionTable& table = *reading_.table().find("expect")->section;
-  reader_.read(table, section.value, place_of(section), &reading_.scenario(), [&](const Node::Entry& entry) {
-    if (entry.key == "sinks") sinks = &entry.value;
-    return entry.key == "sinks" || read_exactly_once(entry);
-  });
-  if (sinks == nullptr || !reader_.expect_map(*sinks, "expect.sinks", place_of(section))) return true;
-  for (const Node::Entry& entry : sinks->entries) {
-    if (repeated(*sinks, entry)) continue;
+  reader_.read(table, section.value, scenarios::place_of(section), &reading_.scenario(),
+               [&](const scenarios::Node::Entry& entry) {
+                 if (entry.key == "sinks") sinks = &entry.value;
+                 return entry.key == "sinks" || read_exactly_once(entry);
+               });
+  if (sinks == nullptr || !reader_.expect_map(*sinks, "expect.sinks", scenarios::place_of(section))) return true;
+  for (const scenarios::Node::Entry& entry : sinks->entries) {
+    if (scenarios::repeated(*sinks, entry)) continue;
     SinkExpectation& expected = pipeline_.expect.sinks.emplace_back(SinkExpectation{entry.key, {}, {}});
-    reader_.read(sink_expectation_options(), entry.value, place_of(entry), &expected);
+    reader_.read(sink_expectation_options(), entry.value, scenarios::place_of(entry), &expected);
   }
   return true;
 }
 
 /// `exactly_once: true` is how older files say `guarantee: exactly_once`, and false `guarantee: none`.
-bool PipelineReader::read_exactly_once(const Node::Entry& entry) {
+bool PipelineReader::read_exactly_once(const scenarios::Node::Entry& entry) {
   if (entry.key != "exactly_once") return false;
   bool asked = true;
   if (const Result<void> read = parse_option(entry.value.text, asked); !read)
-    reader_.report(place_of(entry.value), "exactly_once: " + read.error().message);
+    reader_.report(scenarios::place_of(entry.value), "exactly_once: " + read.error().message);
   pipeline_.expect.guarantee = asked ? "exactly_once" : "none";
   return true;
 }
 
-void PipelineReader::check_workload(const Node& node, WorkloadSpec& workload) {
+void PipelineReader::check_workload(const scenarios::Node& node, WorkloadSpec& workload) {
   const auto complain = [&](std::string_view key, std::string message) {
-    if (const Node* value = node.find(key)) reader_.report(place_of(*value), std::move(message));
+    if (const scenarios::Node* value = node.find(key)) reader_.report(scenarios::place_of(*value), std::move(message));
   };
   if (workload.rate.per_hour == 0) complain("rate", "rate must be greater than 0/s");
   if (workload.value_min > workload.value_max)
     complain(node.find("value_min") != nullptr ? "value_min" : "value_max", "value_min must not exceed value_max");
-  if (const Node* keys = node.find("keys")) check_keys(*keys, workload.keys);
+  if (const scenarios::Node* keys = node.find("keys")) check_keys(*keys, workload.keys);
   check_bursts(reader_, node, workload);
-  const Node* file = node.find("file");
+  const scenarios::Node* file = node.find("file");
   if (file == nullptr) {
     if (!workload.file.empty()) return;
     for (std::string_view key : kFromFile) complain(key, fmt::format("'{}' applies only together with 'file'", key));
@@ -113,32 +118,32 @@ void PipelineReader::check_workload(const Node& node, WorkloadSpec& workload) {
   find_file(*file, workload);
 }
 
-void PipelineReader::check_keys(const Node& node, const KeysSpec& keys) {
+void PipelineReader::check_keys(const scenarios::Node& node, const KeysSpec& keys) {
   if (keys.count == 0 && node.find("count") != nullptr)
-    reader_.report(place_of(*node.find("count")), "count must be at least 1");
-  const Node* skew = node.find("skew");
-  if (skew == nullptr || skew->kind != Node::Kind::kScalar) return;
+    reader_.report(scenarios::place_of(*node.find("count")), "count must be at least 1");
+  const scenarios::Node* skew = node.find("skew");
+  if (skew == nullptr || skew->kind != scenarios::Node::Kind::kScalar) return;
   const Result<Skew> parsed = parse_skew(keys.skew);
-  if (!parsed) reader_.report(place_of(*skew), "skew: " + parsed.error().message);
+  if (!parsed) reader_.report(scenarios::place_of(*skew), "skew: " + parsed.error().message);
 }
 
-void PipelineReader::find_file(const Node& node, WorkloadSpec& workload) {
+void PipelineReader::find_file(const scenarios::Node& node, WorkloadSpec& workload) {
   const std::filesystem::path given(workload.file == "-" ? "/dev/stdin" : workload.file);
-  if (given.empty()) return reader_.report(place_of(node), "file must not be an empty path");
+  if (given.empty()) return reader_.report(scenarios::place_of(node), "file must not be an empty path");
   // What is typed at a prompt is relative to where it is typed.
   const bool as_it_is = given.is_absolute() || node.line < 0;
   workload.file = (as_it_is ? given : reading_.folder() / given).lexically_normal().string();
   std::error_code trouble;
   if (!std::filesystem::exists(workload.file, trouble))
-    reader_.report(place_of(node), fmt::format("the event file {} does not exist", workload.file));
+    reader_.report(scenarios::place_of(node), fmt::format("the event file {} does not exist", workload.file));
   else if (std::filesystem::is_directory(workload.file, trouble))
-    reader_.report(place_of(node), fmt::format("{} is a directory, not an event file", workload.file));
+    reader_.report(scenarios::place_of(node), fmt::format("{} is a directory, not an event file", workload.file));
 }
 
 bool PipelineReader::read_job_section() {
-  const Node* const node = reading_.find("job");
+  const scenarios::Node* const node = reading_.find("job");
   if (node == nullptr) return false;
-  const Place place = job_place_;
+  const scenarios::Place place = job_place_;
   const size_t before = reader_.reported();
   bool columns_valid = true;
   pipeline_.job = read_job(reader_, *node, place, [&](engine::JobSpec& job) {
@@ -155,7 +160,8 @@ bool PipelineReader::read_job_section() {
   for (size_t i = 0; i < pipeline_.source_workloads.size(); ++i) {
     const std::string& name = pipeline_.source_workloads[i].source;
     if (std::find(sources.begin(), sources.end(), name) == sources.end())
-      reader_.report(source_places_[i], fmt::format("the job has no source '{}'", name), did_you_mean(name, sources));
+      reader_.report(source_places_[i], fmt::format("the job has no source '{}'", name),
+                     scenarios::did_you_mean(name, sources));
   }
   if (reader_.reported() != before || !columns_valid) return false;
   check_expected_sinks();
@@ -163,16 +169,16 @@ bool PipelineReader::read_job_section() {
 }
 
 void PipelineReader::check_expected_sinks() {
-  const Node* given = reading_.find("expect.sinks");
+  const scenarios::Node* given = reading_.find("expect.sinks");
   if (given == nullptr) return;
   std::vector<std::string> sinks;
   for (const engine::VertexSpec& vertex : pipeline_.job.vertices)
     if (vertex.kind == engine::VertexKind::kSink) sinks.push_back(vertex.name);
-  for (const Node::Entry& entry : given->entries) {
+  for (const scenarios::Node::Entry& entry : given->entries) {
     if (std::ranges::find(sinks, entry.key) != sinks.end()) continue;
-    std::string hint = did_you_mean(entry.key, sinks);
+    std::string hint = scenarios::did_you_mean(entry.key, sinks);
     if (hint.empty()) hint = fmt::format("known sinks: {}", fmt::join(sinks, ", "));
-    reader_.report(place_of(entry), fmt::format("the job has no sink '{}'", entry.key), std::move(hint));
+    reader_.report(scenarios::place_of(entry), fmt::format("the job has no sink '{}'", entry.key), std::move(hint));
   }
 }
 
@@ -182,7 +188,7 @@ void PipelineReader::check_size(uint64_t weight) {
   for (size_t i = 0; i < pipeline_.source_workloads.size(); ++i)
     if (const std::string wrong = too_many_records(pipeline_.source_workloads[i].workload, weight); !wrong.empty())
       reader_.report(source_places_[i], wrong);
-  const Node* const faults = reading_.find("faults");
+  const scenarios::Node* const faults = reading_.find("faults");
   if (faults == nullptr || faults->items.size() != reading_.scenario().faults.faults.size()) return;
   std::map<std::string, WorkloadSpec> generated;
   for (const engine::VertexSpec& vertex : pipeline_.job.vertices)
@@ -192,10 +198,10 @@ void PipelineReader::check_size(uint64_t weight) {
   const bool valid = reader_.reported() == 0;
   for (size_t i = 0; i < faults->items.size(); ++i) {
     const faults::Fault& fault = reading_.scenario().faults.faults[i];
-    std::string wrong = too_many_faults(fault, pipeline_.workload.duration);
+    std::string wrong = scenarios::too_many_faults(fault, pipeline_.workload.duration);
     if (wrong.empty() && valid) wrong = wrong_with_load_fault(fault, generated, weight);
-    if (!wrong.empty()) reader_.report(place_of(faults->items[i]), wrong);
+    if (!wrong.empty()) reader_.report(scenarios::place_of(faults->items[i]), wrong);
   }
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

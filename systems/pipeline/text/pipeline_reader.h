@@ -6,13 +6,13 @@
 #include "scenarios/text/reading.h"
 #include "systems/pipeline/spec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 /// Call read_keys(), read_job_section() and, after the faults have been read, check_size().
 class PipelineReader {
  public:
   /// `reading` must outlive it.
-  explicit PipelineReader(Reading& reading)
+  explicit PipelineReader(scenarios::Reading& reading)
       : reading_(reading), reader_(reading.reader()), pipeline_(pipeline_of(reading.scenario())) {}
 
   /// Reads all keys but `job` and `faults`.
@@ -22,22 +22,22 @@ class PipelineReader {
   /// Refuses too many records or faults. One simulated record represents `weight` real ones.
   void check_size(uint64_t weight);
 
-  Place job_place() const { return job_place_; }
+  scenarios::Place job_place() const { return job_place_; }
 
  private:
-  bool read_workload(const Node::Entry& section);
-  bool read_expect(const Node::Entry& section);
-  bool read_exactly_once(const Node::Entry& entry);
-  void check_workload(const Node& node, WorkloadSpec& workload);
-  void check_keys(const Node& node, const KeysSpec& keys);
-  void find_file(const Node& node, WorkloadSpec& workload);
+  bool read_workload(const scenarios::Node::Entry& section);
+  bool read_expect(const scenarios::Node::Entry& section);
+  bool read_exactly_once(const scenarios::Node::Entry& entry);
+  void check_workload(const scenarios::Node& node, WorkloadSpec& workload);
+  void check_keys(const scenarios::Node& node, const KeysSpec& keys);
+  void find_file(const scenarios::Node& node, WorkloadSpec& workload);
   void check_expected_sinks();
 
-  Reading& reading_;
-  SectionReader& reader_;
+  scenarios::Reading& reading_;
+  scenarios::SectionReader& reader_;
   PipelineSpec& pipeline_;
-  Place job_place_;
-  std::vector<Place> source_places_;
+  scenarios::Place job_place_;
+  std::vector<scenarios::Place> source_places_;
 };
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -10,12 +10,12 @@
 #include "systems/pipeline/text/fields.h"
 #include "systems/pipeline/text/rescale_steps.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 namespace {
 
 class PipelineWriter {
  public:
-  explicit PipelineWriter(YamlWriter& out) : out_(out) {}
+  explicit PipelineWriter(scenarios::YamlWriter& out) : out_(out) {}
 
   void job(const engine::JobSpec& job) {
     out_.line(0, "job:");
@@ -36,10 +36,10 @@ class PipelineWriter {
     for (const SourceWorkload& own : pipeline.source_workloads) {
       const WorkloadSpec workload = with_its_file(own.workload);
       if (workload == shared) {
-        out_.line(2, yaml_text(own.source) + ": {}");
+        out_.line(2, scenarios::yaml_text(own.source) + ": {}");
         continue;
       }
-      out_.line(2, yaml_text(own.source) + ":");
+      out_.line(2, scenarios::yaml_text(own.source) + ":");
       out_.options(3, workload_options(), &workload, &shared);
     }
   }
@@ -47,7 +47,7 @@ class PipelineWriter {
   void expected_sinks(const ExpectedOutput& expect) {
     if (!expect.sinks.empty()) out_.line(1, "sinks:");
     for (const SinkExpectation& sink : expect.sinks) {
-      out_.line(2, yaml_text(sink.sink) + ":");
+      out_.line(2, scenarios::yaml_text(sink.sink) + ":");
       const SinkExpectation nothing;
       out_.options(3, sink_expectation_options(), &sink, &nothing);
     }
@@ -71,24 +71,24 @@ class PipelineWriter {
     const bool is_operator = vertex.kind == engine::VertexKind::kOperator;
     const bool empty = !is_operator && vertex.inputs.empty() && vertex.settings.empty() && vertex.parallelism == 0 &&
                        vertex.type == "log";
-    out_.line(2, yaml_text(vertex.name) + (empty ? ": {}" : ":"));
-    if (!vertex.inputs.empty()) out_.line(3, "from: " + yaml_text(vertex.inputs));
+    out_.line(2, scenarios::yaml_text(vertex.name) + (empty ? ": {}" : ":"));
+    if (!vertex.inputs.empty()) out_.line(3, "from: " + scenarios::yaml_text(vertex.inputs));
     if (is_operator) {
       out_.line(3, vertex.type + (vertex.settings.empty() ? ": {}" : ":"));
     } else if (vertex.type != "log") {
-      out_.line(3, "type: " + yaml_text(vertex.type));
+      out_.line(3, "type: " + scenarios::yaml_text(vertex.type));
     }
     out_.settings(is_operator ? 4 : 3, vertex.settings);
     if (vertex.parallelism != 0) out_.line(3, fmt::format("parallelism: {}", format_option(vertex.parallelism)));
   }
 
-  YamlWriter& out_;
+  scenarios::YamlWriter& out_;
 };
 
 }  // namespace
 
-bool PipelineSystem::write(const Option& option, const Scenario& scenario, const Scenario& defaults,
-                           YamlWriter& writer) const {
+bool PipelineSystem::write(const Option& option, const scenarios::Scenario& scenario,
+                           const scenarios::Scenario& defaults, scenarios::YamlWriter& writer) const {
   if (option.name == "job")
     PipelineWriter(writer).job(pipeline.job);
   else if (option.name == "workload")
@@ -105,4 +105,4 @@ bool PipelineSystem::write(const Option& option, const Scenario& scenario, const
   return true;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

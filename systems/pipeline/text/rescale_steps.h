@@ -7,7 +7,7 @@
 #include "scenarios/text/yaml_writer.h"
 #include "systems/pipeline/spec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 /// The top-level key.
 const OptionTable& rescale_key_options();
@@ -15,7 +15,7 @@ const OptionTable& rescale_key_options();
 const OptionTable& rescale_step_options();
 
 /// One step for each item of the list, whatever is wrong with it. Does not check the steps against the job.
-std::vector<RescaleStep> read_rescale_steps(SectionReader& reader, const Node::Entry& entry);
-void write_rescale_steps(const std::vector<RescaleStep>& steps, YamlWriter& out);
+std::vector<RescaleStep> read_rescale_steps(scenarios::SectionReader& reader, const scenarios::Node::Entry& entry);
+void write_rescale_steps(const std::vector<RescaleStep>& steps, scenarios::YamlWriter& out);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

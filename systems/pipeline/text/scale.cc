@@ -7,7 +7,7 @@
 #include "engine/operators/registry.h"
 #include "systems/pipeline/spec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 std::string too_many_machines(uint32_t count) {
   if (count <= kMostMachines) return {};
@@ -37,4 +37,4 @@ std::string too_many_records(const WorkloadSpec& workload, uint64_t weight) {
       format_option(workload.rate), format_option(workload.duration), format_option(limits::kGeneratedRecords));
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

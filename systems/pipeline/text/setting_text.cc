@@ -5,26 +5,28 @@
 
 #include <algorithm>
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 namespace {
 
 constexpr std::string_view kNameSeparator = " = ";
 
-Place place_in_scalar(const Node& scalar, size_t offset) {
+scenarios::Place place_in_scalar(const scenarios::Node& scalar, size_t offset) {
   const std::string_view before = std::string_view(scalar.text).substr(0, offset);
-  if (scalar.text.find('\n') != std::string::npos) return place_of(scalar);
+  if (scalar.text.find('\n') != std::string::npos) return scenarios::place_of(scalar);
   const auto characters = std::ranges::count_if(before, [](char c) { return (c & 0xC0) != 0x80; });
   return {scalar.line, scalar.column + (scalar.quoted ? 1 : 0) + static_cast<int>(characters)};
 }
 
 }  // namespace
 
-std::optional<Setting> read_named_setting(SectionReader& reader, const Option& option, const Node& value, Place key) {
-  if (option.type != OptionType::kTextList || value.kind != Node::Kind::kMap) return reader.setting(option, value, key);
-  Node list{.kind = Node::Kind::kList, .line = value.line, .column = value.column};
-  for (const Node::Entry& entry : value.entries) {
-    if (entry.value.kind != Node::Kind::kScalar) {
-      reader.report(place_of(entry),
+std::optional<Setting> read_named_setting(scenarios::SectionReader& reader, const Option& option,
+                                          const scenarios::Node& value, scenarios::Place key) {
+  if (option.type != OptionType::kTextList || value.kind != scenarios::Node::Kind::kMap)
+    return reader.setting(option, value, key);
+  scenarios::Node list{.kind = scenarios::Node::Kind::kList, .line = value.line, .column = value.column};
+  for (const scenarios::Node::Entry& entry : value.entries) {
+    if (entry.value.kind != scenarios::Node::Kind::kScalar) {
+      reader.report(scenarios::place_of(entry),
                     fmt::format("'{}' must be an expression, not {}", entry.key, name_of(entry.value.kind)),
                     "inside { }, put an expression that contains a comma in double quotes");
       return {};
@@ -35,13 +37,13 @@ std::optional<Setting> read_named_setting(SectionReader& reader, const Option& o
   return reader.setting(option, list, key);
 }
 
-Place place_in_setting(const Node& value, size_t item, size_t offset) {
-  if (value.kind == Node::Kind::kScalar) return place_in_scalar(value, offset);
+scenarios::Place place_in_setting(const scenarios::Node& value, size_t item, size_t offset) {
+  if (value.kind == scenarios::Node::Kind::kScalar) return place_in_scalar(value, offset);
   if (item < value.items.size()) return place_in_scalar(value.items[item], offset);
-  if (item >= value.entries.size()) return place_of(value);
-  const Node::Entry& entry = value.entries[item];
+  if (item >= value.entries.size()) return scenarios::place_of(value);
+  const scenarios::Node::Entry& entry = value.entries[item];
   const size_t prefix = entry.key.size() + kNameSeparator.size();
-  return offset < prefix ? place_of(entry) : place_in_scalar(entry.value, offset - prefix);
+  return offset < prefix ? scenarios::place_of(entry) : place_in_scalar(entry.value, offset - prefix);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

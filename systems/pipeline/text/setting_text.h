@@ -5,12 +5,13 @@
 
 #include "scenarios/text/section_reader.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 /// Reads a setting. For a text list, a map {NAME: TEXT, …} stands for the list ["NAME = TEXT", …].
-std::optional<Setting> read_named_setting(SectionReader& reader, const Option& option, const Node& value, Place key);
+std::optional<Setting> read_named_setting(scenarios::SectionReader& reader, const Option& option,
+                                          const scenarios::Node& value, scenarios::Place key);
 
 /// Where byte `offset` of the `item`-th text of a setting stands in the file. Exact for scalars on one line.
-Place place_in_setting(const Node& value, size_t item, size_t offset);
+scenarios::Place place_in_setting(const scenarios::Node& value, size_t item, size_t offset);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

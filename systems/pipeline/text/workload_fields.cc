@@ -3,7 +3,10 @@
 #include "systems/pipeline/spec.h"
 #include "systems/pipeline/text/fields.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
+
+using scenarios::option;
+
 namespace {
 
 const OptionTable& keys_options() {
@@ -87,10 +90,10 @@ const OptionTable& workload_options() {
               .one_of({"time", "rate"}),
           option("bad_lines", &W::bad_lines, "Reject a file that has unreadable lines, or skip those lines.")
               .one_of({"fail", "skip"}),
-          collection("sources",
-                     "Workload settings of individual sources, by source name. They override the shared settings."),
+          scenarios::collection(
+              "sources", "Workload settings of individual sources, by source name. They override the shared settings."),
       });
   return table;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -9,7 +9,7 @@
 #include "wavetank/option.h"
 #include "wavetank/random.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 namespace {
 
 constexpr uint64_t kSingleRanks = 4096;  // ranks with a cell of their own
@@ -98,4 +98,4 @@ uint64_t Zipf::rank(uint64_t draw) const {
   return width == 1 ? first_[index] : first_[index] + Random::scale(mix64(draw), width);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -9,7 +9,7 @@
 #include "systems/pipeline/workload/column_plan.h"
 #include "systems/pipeline/workload/workload_source.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 namespace {
 
 /// Rows computed at once: their vectors stay in the processor's cache.
@@ -92,4 +92,4 @@ SourcePointer with_columns(SourcePointer source, const WorkloadSpec& spec, const
   return std::make_shared<ColumnSource>(std::move(source), std::move(*plan), stream.child("columns"));
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -12,7 +12,7 @@
 #include "systems/pipeline/spec.h"
 #include "systems/pipeline/workload/event_table.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 namespace {
 
 /// A stream that can be read only once, and the bytes read from it so far.
@@ -101,4 +101,4 @@ std::shared_ptr<const EventTable> event_table_of(const WorkloadSpec& spec) {
   return table;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

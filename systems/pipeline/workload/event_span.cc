@@ -6,7 +6,7 @@
 #include "env/calendar.h"
 #include "systems/pipeline/workload/event_table.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 namespace {
 
 constexpr uint64_t kMinuteNs = 60'000'000'000;
@@ -42,8 +42,8 @@ std::string describe_span(const std::vector<FileEvent>& events) {
   return fmt::format("over {} from {}", rough_distance(first.time_ns, last.time_ns), to_iso8601(first.time_ns));
 }
 
-std::optional<Problem> find_disorder(const std::string& file, const std::vector<FileEvent>& events,
-                                     Duration tolerated) {
+std::optional<scenarios::Problem> find_disorder(const std::string& file, const std::vector<FileEvent>& events,
+                                                Duration tolerated) {
   if (events.size() < kFewEvents) return std::nullopt;
   const auto [first, last] = std::ranges::minmax(events, {}, &FileEvent::time_ns);
   const uint64_t lag = std::max<uint64_t>(distance_ns(first.time_ns, last.time_ns) / 4, tolerated.ns);
@@ -54,7 +54,7 @@ std::optional<Problem> find_disorder(const std::string& file, const std::vector<
     behind += distance_ns(event.time_ns, latest) > lag ? 1 : 0;
   }
   if (behind <= events.size() / 4) return std::nullopt;
-  return Problem{
+  return scenarios::Problem{
       file,
       0,
       0,
@@ -64,7 +64,7 @@ std::optional<Problem> find_disorder(const std::string& file, const std::vector<
       {}};
 }
 
-std::vector<Problem> find_outliers(const std::string& file, const std::vector<FileEvent>& events) {
+std::vector<scenarios::Problem> find_outliers(const std::string& file, const std::vector<FileEvent>& events) {
   const auto [first, last] = std::ranges::minmax(events, {}, &FileEvent::time_ns);
   if (distance_ns(first.time_ns, last.time_ns) <= kDayNs) return {};
   std::vector<int64_t> times(events.size());
@@ -79,7 +79,7 @@ std::vector<Problem> find_outliers(const std::string& file, const std::vector<Fi
   const uint64_t floor = events.size() < kFewEvents ? kYearNs : kDayNs;
   const int median_line = std::ranges::find(events, median, &FileEvent::time_ns)->line;
 
-  std::vector<Problem> outliers;
+  std::vector<scenarios::Problem> outliers;
   uint64_t count = 0;
   for (const FileEvent& event : events) {
     const uint64_t distance = distance_ns(event.time_ns, median);
@@ -102,4 +102,4 @@ std::vector<Problem> find_outliers(const std::string& file, const std::vector<Fi
   return outliers;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -16,7 +16,7 @@
 #include "systems/pipeline/workload/file_fields.h"
 #include "wavetank/hash.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 namespace {
 
 using event_files::Field;
@@ -100,7 +100,7 @@ class TableBuilder {
     const bool skip = spec_.bad_lines == "skip";
     const std::string hint =
         skip || !error.hint.empty() ? error.hint : "correct the line, or set workload.bad_lines to skip";
-    const bool repeated = std::ranges::find(table_.problems, hint, &Problem::hint) != table_.problems.end();
+    const bool repeated = std::ranges::find(table_.problems, hint, &scenarios::Problem::hint) != table_.problems.end();
     report(line, error.message + (skip ? " (line skipped)" : ""), repeated ? "" : hint);
   }
   bool gave_up() const { return bad_lines_ >= kHopelessBadLines && spec_.bad_lines == "fail"; }
@@ -303,4 +303,4 @@ EventTable read_event_table(const WorkloadSpec& spec, const OpenEvents& open) {
   return TableBuilder(spec, columns).build(open);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -7,7 +7,7 @@
 #include "env/escape.h"
 #include "oracle/events/text.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 FieldParser::FieldParser(engine::Column column, const event_files::ColumnOptions& options)
     : column_(std::move(column)), numbers_(options), times_(options) {}
@@ -37,4 +37,4 @@ Result<int64_t> FieldParser::parse_number(std::string_view text) {
                                           engine::type_name(column_.type, column_.scale)));
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -5,7 +5,7 @@
 #include "oracle/events/columns.h"
 #include "oracle/events/reader.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 class FieldParser {
  public:
@@ -24,4 +24,4 @@ class FieldParser {
   event_files::TimeColumn times_;
 };
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -10,7 +10,7 @@
 #include "systems/pipeline/workload/workload_source.h"
 #include "wavetank/hash.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 namespace {
 
 constexpr Duration kDay = 24 * 60_min;
@@ -91,7 +91,8 @@ class FileSource final : public Workload::Source {
 };
 
 /// Reports a replay that takes long. False if it is over the limit.
-bool check_replay(const WorkloadSpec& spec, const std::vector<FileEvent>& events, std::vector<Problem>& problems) {
+bool check_replay(const WorkloadSpec& spec, const std::vector<FileEvent>& events,
+                  std::vector<scenarios::Problem>& problems) {
   const FileEvent& first = events.front();
   const FileEvent& last = *std::ranges::max_element(events, {}, &FileEvent::time_ns);
   const bool by_rate = spec.pace == "rate";
@@ -127,4 +128,4 @@ std::shared_ptr<const Workload::Source> make_file_source(const WorkloadSpec& spe
   return std::make_shared<FileSource>(spec, target, std::move(table));
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -8,7 +8,7 @@
 #include "systems/pipeline/text/zipf.h"
 #include "systems/pipeline/workload/workload_source.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 namespace {
 
 using Wide = unsigned __int128;
@@ -139,4 +139,4 @@ std::shared_ptr<const Workload::Source> make_generated_source(const WorkloadSpec
   return std::make_shared<GeneratedSource>(spec, target, stream);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -8,7 +8,7 @@
 #include "faults/load_faults.h"
 #include "systems/pipeline/text/scale.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 namespace {
 
 constexpr size_t kMaxLoadRepetitions = 1000;
@@ -67,4 +67,4 @@ std::string wrong_with_load_fault(const faults::Fault& fault, const std::map<std
   return changes_input ? "" : fmt::format("`{}` has no effect: no source generates records at that time", fault.kind);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

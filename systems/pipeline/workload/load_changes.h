@@ -7,7 +7,7 @@
 #include "faults/plan.h"
 #include "systems/pipeline/workload/workload.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 /// The changes that a valid plan makes to the generated source `source`, whose input lasts for `duration`.
 std::vector<LoadChange> load_changes(const faults::FaultPlan& plan, const std::string& source, Duration duration);
@@ -17,4 +17,4 @@ std::vector<LoadChange> load_changes(const faults::FaultPlan& plan, const std::s
 std::string wrong_with_load_fault(const faults::Fault& fault, const std::map<std::string, WorkloadSpec>& generated,
                                   uint64_t weight);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

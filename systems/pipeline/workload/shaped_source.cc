@@ -4,7 +4,7 @@
 #include "systems/pipeline/spec.h"
 #include "systems/pipeline/workload/workload_source.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 namespace {
 
 /// Maps the run's time to the time of a steady source, which passes faster during a surge.
@@ -120,4 +120,4 @@ SourcePointer make_shaped_source(const WorkloadSpec& spec, WorkloadTarget target
                                         stream.child("shape"));
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

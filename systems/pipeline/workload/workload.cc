@@ -11,7 +11,7 @@
 #include "systems/pipeline/workload/workload_source.h"
 #include "wavetank/decimal.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 Workload::Workload(std::shared_ptr<const Source> source)
     : source_(std::move(source)), decimals_(source_->value_decimals()) {}
@@ -112,4 +112,4 @@ WorkloadResult make_workload(const WorkloadSpec& spec, WorkloadTarget target, co
   return result;
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -17,7 +17,7 @@
 #include "wavetank/result.h"
 #include "wavetank/time.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 /// A record and when it comes to its client, since the start of the run.
 struct Arrival {
@@ -148,7 +148,7 @@ struct MissingColumn {
 /// A workload, or why there is none. Beside a workload, `problems` are warnings, such as skipped lines.
 struct WorkloadResult {
   std::optional<Workload> workload;
-  std::vector<Problem> problems;
+  std::vector<scenarios::Problem> problems;
   std::vector<MissingColumn> missing;
 };
 
@@ -158,4 +158,4 @@ struct WorkloadResult {
 WorkloadResult make_workload(const WorkloadSpec& spec, WorkloadTarget target, const Random& stream,
                              const WorkloadContext& context = {});
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -7,7 +7,7 @@
 #include "systems/pipeline/spec.h"
 #include "systems/pipeline/workload/workload.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::pipeline {
 
 class Workload::Source {
  public:
@@ -81,4 +81,4 @@ std::shared_ptr<const Workload::Source> make_generated_source(const WorkloadSpec
 std::shared_ptr<const Workload::Source> make_file_source(const WorkloadSpec& spec, WorkloadTarget target,
                                                          WorkloadResult& result);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::pipeline

@@ -3,7 +3,7 @@
 
 #include "tests/barrier/invariants/judging.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 namespace {
 
 using engine::EventKind;
@@ -19,7 +19,7 @@ Evidence one_channel() {
 }
 
 /// Checkpoint 4 is triggered at 10 s, and then `steps` follow.
-Finding progress_after(const std::vector<Step>& steps, const Evidence& evidence = one_channel()) {
+faults::Finding progress_after(const std::vector<Step>& steps, const Evidence& evidence = one_channel()) {
   std::vector<Step> all{{EventKind::kJobDeploying, 1, {}, 1}, {EventKind::kCheckpointTriggered, 1, {4}, 10}};
   all.insert(all.end(), steps.begin(), steps.end());
   return judged("channel-progress", all, evidence);
@@ -29,9 +29,10 @@ const Step kBarrierSent{EventKind::kChannelFlow, 1, {4, 0}, 10};
 Step expiry_at(int64_t second) { return {EventKind::kCheckpointAborted, 1, {4, 0}, second}; }
 
 TEST(ChannelProgress, holds_if_the_barrier_arrives_in_time) {
-  EXPECT_EQ(progress_after({kBarrierSent, {EventKind::kBarrierReceived, 1, {4, 2, 0}, 17}}).verdict, Verdict::kHolds);
+  EXPECT_EQ(progress_after({kBarrierSent, {EventKind::kBarrierReceived, 1, {4, 2, 0}, 17}}).verdict,
+            faults::Verdict::kHolds);
   EXPECT_EQ(progress_after({kBarrierSent, {EventKind::kBarrierReceived, 1, {4, 2, 0}, 18}}).verdict,
-            Verdict::kViolated);
+            faults::Verdict::kViolated);
 }
 
 TEST(ChannelProgress, reports_a_deadlock_that_a_checkpoint_timeout_resolves) {
@@ -45,7 +46,8 @@ TEST(ChannelProgress, reports_a_source_that_stays_backpressured) {
   const Step blocked{EventKind::kBackpressured, 1, {1}, 10};
   EXPECT_EQ(progress_after({blocked, expiry_at(20)}).violations, 1U);
   EXPECT_EQ(progress_after({blocked, {EventKind::kSourceProgress, 1, {1}, 15}, expiry_at(20)}).violations, 0U);
-  EXPECT_EQ(progress_after({expiry_at(20)}).verdict, Verdict::kNotExercised) << "the trigger may have been lost";
+  EXPECT_EQ(progress_after({expiry_at(20)}).verdict, faults::Verdict::kNotExercised)
+      << "the trigger may have been lost";
 }
 
 TEST(ChannelProgress, does_not_count_backpressure_from_a_sink_or_an_older_alignment) {
@@ -61,11 +63,11 @@ TEST(ChannelProgress, ignores_an_attempt_whose_tasks_have_ended) {
 TEST(ChannelProgress, is_waived_if_the_checkpoint_times_out_before_the_clock_reaches_the_limit) {
   Evidence evidence = one_channel();
   evidence.availability = with_outages({{Time{} + 9_s, Time{} + 35_s}}, service::kChannels);
-  const Finding finding = progress_after({kBarrierSent, expiry_at(40)}, evidence);
-  EXPECT_EQ(finding.verdict, Verdict::kWaived);
+  const faults::Finding finding = progress_after({kBarrierSent, expiry_at(40)}, evidence);
+  EXPECT_EQ(finding.verdict, faults::Verdict::kWaived);
   EXPECT_EQ(finding.summary,
             "undelivered barriers not checked: the checkpoint timed out before the limit was reached (1 case)");
 }
 
 }  // namespace
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

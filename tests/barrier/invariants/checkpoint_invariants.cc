@@ -3,7 +3,7 @@
 
 #include "tests/barrier/invariants/judging.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 namespace {
 
 using engine::EventKind;
@@ -28,14 +28,16 @@ Evidence until(int64_t second, const std::vector<Interval>& outages = {}) {
   return evidence;
 }
 
-Finding lived(const Steps& steps, const Evidence& evidence) { return judged("checkpoint-liveness", steps, evidence); }
+faults::Finding lived(const Steps& steps, const Evidence& evidence) {
+  return judged("checkpoint-liveness", steps, evidence);
+}
 
 TEST(CheckpointLiveness, holds_while_checkpoints_complete_in_time) {
   const Steps steps = {{kRunning, 1, {}, 1}, {kTriggered, 1, {1}, 4}, {kCompleted, 1, {1}, 5}, {kTriggered, 1, {2}, 8}};
-  const Finding finding = lived(steps, until(30));
-  EXPECT_EQ(finding.verdict, Verdict::kHolds);
+  const faults::Finding finding = lived(steps, until(30));
+  EXPECT_EQ(finding.verdict, faults::Verdict::kHolds);
   EXPECT_EQ(finding.summary, "1 checkpoint completed, at most 25.0 s apart");
-  EXPECT_EQ(lived({{kRunning, 1, {}, 1}}, until(9)).verdict, Verdict::kNotExercised);
+  EXPECT_EQ(lived({{kRunning, 1, {}, 1}}, until(9)).verdict, faults::Verdict::kNotExercised);
 }
 
 TEST(CheckpointLiveness, tells_of_checkpoints_that_never_complete_and_never_fail) {
@@ -77,14 +79,14 @@ TEST(CheckpointLiveness, tells_of_checkpoints_that_are_not_even_begun) {
 TEST(CheckpointLiveness, allows_no_time_for_retries_unless_they_occur_without_faults) {
   const Steps steps = {{kRunning, 1, {}, 1}, {kTriggered, 1, {1}, 2}, {kCompleted, 1, {1}, 3}};
   Evidence evidence = until(12);
-  EXPECT_EQ(lived(steps, evidence).verdict, Verdict::kHolds);
+  EXPECT_EQ(lived(steps, evidence).verdict, faults::Verdict::kHolds);
   evidence.retries_expected = false;
-  EXPECT_EQ(lived(steps, evidence).verdict, Verdict::kViolated);
+  EXPECT_EQ(lived(steps, evidence).verdict, faults::Verdict::kViolated);
 }
 
 TEST(CheckpointLiveness, nothing_is_due_after_the_checkpoint_that_holds_all_input) {
   EXPECT_EQ(lived({{kRunning, 1, {}, 1}, {kTriggered, 1, {1}, 2}, {kCompleted, 1, {1, 0, 0, 1}, 3}}, until(99)).verdict,
-            Verdict::kHolds);
+            faults::Verdict::kHolds);
 }
 
 TEST(CheckpointLiveness, tells_of_input_that_nobody_reads) {
@@ -95,7 +97,7 @@ TEST(CheckpointLiveness, tells_of_input_that_nobody_reads) {
     steps.push_back({kTriggered, 1, {second}, second});
     steps.push_back({kCompleted, 1, {second}, second + 1});
   }
-  EXPECT_EQ(lived(steps, until(60)).verdict, Verdict::kHolds) << "there is nothing to read";
+  EXPECT_EQ(lived(steps, until(60)).verdict, faults::Verdict::kHolds) << "there is nothing to read";
   steps.insert(steps.begin() + 3, {arrived, 0, {0, 2, 200}, 4});
   EXPECT_EQ(lived(steps, until(60)).witnesses, Words{"from 4 s, the sources read none of the available input for 56.0 "
                                                      "s of healthy time, although the job was running"});
@@ -110,35 +112,35 @@ TEST(CheckpointLiveness, does_not_take_a_zombies_word_for_what_was_read) {
     steps.push_back({kTriggered, 2, {second}, second});
     steps.push_back({kCompleted, 2, {second}, second + 1});
   }
-  EXPECT_EQ(lived(steps, until(60)).verdict, Verdict::kHolds);
+  EXPECT_EQ(lived(steps, until(60)).verdict, faults::Verdict::kHolds);
 }
 
 TEST(CheckpointLiveness, does_not_count_the_time_of_faults) {
   const Steps steps = {{kRunning, 1, {}, 1}, {kTriggered, 1, {1}, 4}, {kCompleted, 1, {1}, 5}};
   const Time begun = Time{} + 10_s;
   EXPECT_EQ(lived(steps, until(45, {{begun, Time{} + 35_s}})).violations, 0U);
-  EXPECT_EQ(lived(steps, until(99, {{begun, Time::never()}})).verdict, Verdict::kWaived);
+  EXPECT_EQ(lived(steps, until(99, {{begun, Time::never()}})).verdict, faults::Verdict::kWaived);
   EXPECT_EQ(lived(steps, until(60, {{begun, Time{} + 35_s}})).violations, 1u);
 }
 
 TEST(CheckpointLiveness, is_waived_where_a_fault_excuses_everything) {
   const Steps steps = {{kRunning, 1, {}, 1}, {kTriggered, 1, {1}, 4}, {kCompleted, 1, {1}, 5}};
-  EXPECT_EQ(lived(steps, until(99, {{Time{} + 2_s, Time::never()}})).verdict, Verdict::kWaived);
+  EXPECT_EQ(lived(steps, until(99, {{Time{} + 2_s, Time::never()}})).verdict, faults::Verdict::kWaived);
 }
 
 // The checkpoint that an attempt starts from.
 
-Finding restored(const Steps& steps) { return judged("newest-checkpoint", steps, {.stores_sound = true}); }
+faults::Finding restored(const Steps& steps) { return judged("newest-checkpoint", steps, {.stores_sound = true}); }
 
 TEST(NewestCheckpoint, is_restored) {
   EXPECT_EQ(restored({{kDeploying, 1, {0}}, {kTriggered, 1, {1}}, {kCompleted, 1, {1}}, {kDeploying, 2, {1}}}).verdict,
-            Verdict::kHolds);
-  EXPECT_EQ(restored({{kDeploying, 1, {0}}, {kTriggered, 1, {1}}}).verdict, Verdict::kNotExercised);
+            faults::Verdict::kHolds);
+  EXPECT_EQ(restored({{kDeploying, 1, {0}}, {kTriggered, 1, {1}}}).verdict, faults::Verdict::kNotExercised);
 }
 
 TEST(NewestCheckpoint, may_be_one_whose_completion_nobody_lived_to_report) {
   EXPECT_EQ(restored({{kTriggered, 1, {1}}, {kCompleted, 1, {1}}, {kTriggered, 1, {2}}, {kDeploying, 2, {2}}}).verdict,
-            Verdict::kHolds);
+            faults::Verdict::kHolds);
 }
 
 TEST(NewestCheckpoint, is_passed_over_only_when_it_cannot_be_read) {
@@ -148,11 +150,11 @@ TEST(NewestCheckpoint, is_passed_over_only_when_it_cannot_be_read) {
   EXPECT_EQ(restored(older).witnesses,
             Words{"5 s: attempt 2 started from checkpoint 1, although checkpoint 2 had completed"});
   older.insert(older.end() - 1, {EventKind::kCheckpointUnreadable, 1, {2}});
-  EXPECT_EQ(restored(older).verdict, Verdict::kViolated) << "no disk has failed";
-  EXPECT_EQ(judged("newest-checkpoint", older).verdict, Verdict::kWaived) << "a disk may have failed";
+  EXPECT_EQ(restored(older).verdict, faults::Verdict::kViolated) << "no disk has failed";
+  EXPECT_EQ(judged("newest-checkpoint", older).verdict, faults::Verdict::kWaived) << "a disk may have failed";
   Evidence without_rollback;
   without_rollback.pace.emplace().rollback = false;
-  EXPECT_EQ(judged("newest-checkpoint", older, without_rollback).verdict, Verdict::kViolated);
+  EXPECT_EQ(judged("newest-checkpoint", older, without_rollback).verdict, faults::Verdict::kViolated);
   Steps scratch = two;
   scratch.push_back({kDeploying, 2, {0}});
   EXPECT_EQ(restored(scratch).witnesses,
@@ -217,15 +219,15 @@ Steps two_attempts() {
           {kCompleted, 2, {2}}};
 }
 
-Finding cut(const Steps& steps, const Evidence& evidence = pipeline()) {
+faults::Finding cut(const Steps& steps, const Evidence& evidence = pipeline()) {
   return judged("consistent-cut", steps, evidence);
 }
 
 TEST(ConsistentCut, balances_over_tasks_and_attempts) {
-  const Finding finding = cut(two_attempts());
-  EXPECT_EQ(finding.verdict, Verdict::kHolds) << testing::PrintToString(finding.witnesses);
+  const faults::Finding finding = cut(two_attempts());
+  EXPECT_EQ(finding.verdict, faults::Verdict::kHolds) << testing::PrintToString(finding.witnesses);
   EXPECT_EQ(finding.summary, "2 completed checkpoints, 0 inconsistent");
-  EXPECT_EQ(cut(two_attempts(), {}).verdict, Verdict::kNotExercised);
+  EXPECT_EQ(cut(two_attempts(), {}).verdict, faults::Verdict::kNotExercised);
 }
 
 TEST(ConsistentCut, names_a_record_that_came_after_the_barrier_and_is_in_the_state) {
@@ -245,7 +247,7 @@ TEST(ConsistentCut, names_a_record_that_is_neither_in_the_state_nor_out) {
             "(missing: events/0 record 7)");
   // An operator that keeps no account is not asked.
   for (Step& step : steps) step.phase = step.kind == kFlow;
-  EXPECT_EQ(cut(steps).verdict, Verdict::kWaived);
+  EXPECT_EQ(cut(steps).verdict, faults::Verdict::kWaived);
 }
 
 TEST(ConsistentCut, names_a_run_of_records_of_one_partition) {
@@ -294,7 +296,7 @@ TEST(ConsistentCut, names_the_channel_whose_ends_do_not_say_the_same) {
   Step taken = sent;
   taken.phase = 1;
   steps.insert(steps.begin() + 8, {sent, taken});
-  EXPECT_EQ(cut(steps).verdict, Verdict::kHolds);
+  EXPECT_EQ(cut(steps).verdict, faults::Verdict::kHolds);
   steps[9].values = {1, 0, 4, 10, records(0, 11) - 103};
   steps[6].values[3] += 110;
   steps[7].values[2] += 110;
@@ -320,8 +322,8 @@ TEST(ConsistentCut, an_aborted_checkpoint_is_not_asked) {
   steps[8] = {kAborted, 1, {1}};
   steps.resize(9);
   steps[7].values[2] += 110;
-  EXPECT_EQ(cut(steps).verdict, Verdict::kNotExercised);
+  EXPECT_EQ(cut(steps).verdict, faults::Verdict::kNotExercised);
 }
 
 }  // namespace
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -3,7 +3,7 @@
 
 #include "tests/barrier/invariants/judging.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 namespace {
 
 using Words = std::vector<std::string>;
@@ -34,16 +34,16 @@ Steps two_snapshots() {
           {kChannelFlow, 1, {2, 0, 9, 70, 1900}, 0, kReceiver}, {kCredit, 1, {0, 13, 11, 9, 2}, 0, kReceiver}};
 }
 
-Finding credit(const Steps& steps, const Evidence& evidence = four_credits()) {
+faults::Finding credit(const Steps& steps, const Evidence& evidence = four_credits()) {
   return judged("credit-conservation", steps, evidence);
 }
 
 TEST(CreditConservation, holds_while_both_ends_add_up) {
-  const Finding finding = credit(two_snapshots());
-  EXPECT_EQ(finding.verdict, Verdict::kHolds) << testing::PrintToString(finding.witnesses);
+  const faults::Finding finding = credit(two_snapshots());
+  EXPECT_EQ(finding.verdict, faults::Verdict::kHolds) << testing::PrintToString(finding.witnesses);
   EXPECT_EQ(finding.summary, "4 channel reports, 0 inconsistent");
-  EXPECT_EQ(credit({}).verdict, Verdict::kNotExercised);
-  EXPECT_EQ(credit(two_snapshots(), {}).verdict, Verdict::kNotExercised) << "the credits are not known";
+  EXPECT_EQ(credit({}).verdict, faults::Verdict::kNotExercised);
+  EXPECT_EQ(credit(two_snapshots(), {}).verdict, faults::Verdict::kNotExercised) << "the credits are not known";
 }
 
 TEST(CreditConservation, a_credit_that_is_not_given_back_is_told_once_and_again_when_it_is_more) {
@@ -76,7 +76,7 @@ TEST(CreditConservation, a_sender_counts_no_more_than_was_granted_and_has_arrive
 TEST(CreditConservation, a_sender_may_ask_with_one_frame_beyond_its_credit_and_no_more) {
   Steps steps = two_snapshots();
   steps[5].values = {0, 8, 5, 9, 4};
-  EXPECT_EQ(credit(steps).verdict, Verdict::kHolds);
+  EXPECT_EQ(credit(steps).verdict, faults::Verdict::kHolds);
   steps[5].values[1] = 7;
   EXPECT_EQ(
       credit(steps).witnesses,
@@ -98,7 +98,7 @@ TEST(CreditConservation, a_sender_that_has_heard_of_later_frames_knows_all_that_
             Words{"6 s: channel 0 (events/0 -> totals/0) in attempt 1: the sender lost 1 credits: it counts 8 granted "
                   "instead of at least 9, with 6 frames acknowledged"});
   steps[5].values = {0, 8, 5, 8, 4};
-  EXPECT_EQ(credit(steps).verdict, Verdict::kHolds) << "it may not have heard yet";
+  EXPECT_EQ(credit(steps).verdict, faults::Verdict::kHolds) << "it may not have heard yet";
 }
 
 TEST(CreditConservation, a_sender_holds_what_is_not_acknowledged) {
@@ -122,7 +122,7 @@ TEST(CreditConservation, what_arrived_in_order_was_taken_or_is_held) {
   EXPECT_EQ(credit(steps).witnesses, Words{"8 s: channel 0 (events/0 -> totals/0) in attempt 1: 11 frames arrived in "
                                            "order, but 9 were consumed and 1 are buffered"});
   steps[7].values[4] = 4;
-  EXPECT_EQ(credit(steps).verdict, Verdict::kHolds) << "two more are held behind a gap";
+  EXPECT_EQ(credit(steps).verdict, faults::Verdict::kHolds) << "two more are held behind a gap";
 }
 
 TEST(CreditConservation, what_was_taken_before_a_barrier_is_what_was_sent_before_it) {
@@ -149,11 +149,11 @@ TEST(CreditConservation, attempts_and_channels_have_books_of_their_own) {
       step.values = {0, step.values[1] - 2, step.values[2] - 2, step.values[3] - 2, step.values[4]};
     steps.push_back(step);
   }
-  EXPECT_EQ(credit(steps).verdict, Verdict::kHolds);
+  EXPECT_EQ(credit(steps).verdict, faults::Verdict::kHolds);
   Steps unfinished = two_snapshots();
   unfinished.resize(6);
-  EXPECT_EQ(credit(unfinished).verdict, Verdict::kHolds) << "the barrier of checkpoint 2 has not come through";
+  EXPECT_EQ(credit(unfinished).verdict, faults::Verdict::kHolds) << "the barrier of checkpoint 2 has not come through";
 }
 
 }  // namespace
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -3,7 +3,7 @@
 
 #include "tests/barrier/invariants/judging.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 namespace {
 
 using engine::EventKind;
@@ -19,16 +19,16 @@ Evidence delivered(int64_t seen) {
   return evidence;
 }
 
-Finding delivery(const Evidence& evidence, const std::vector<Step>& more = {}) {
+faults::Finding delivery(const Evidence& evidence, const std::vector<Step>& more = {}) {
   std::vector<Step> steps = {{EventKind::kJobRunning, 1, {}, 1}};
   steps.insert(steps.end(), more.begin(), more.end());
   return judged("delivery", steps, evidence);
 }
 
 TEST(Delivery, holds_when_covered_output_is_seen_soon) {
-  EXPECT_EQ(delivery(delivered(18)).verdict, Verdict::kHolds);
+  EXPECT_EQ(delivery(delivered(18)).verdict, faults::Verdict::kHolds);
   EXPECT_EQ(delivery(delivered(18)).summary, "checkpointed output was readable within 8.00 s, limit 8.00 s");
-  EXPECT_EQ(delivery({}).verdict, Verdict::kNotExercised);
+  EXPECT_EQ(delivery({}).verdict, faults::Verdict::kNotExercised);
 }
 
 TEST(Delivery, tells_of_output_that_comes_late) {
@@ -50,27 +50,27 @@ TEST(Delivery, waits_as_long_as_barriers_do_where_tasks_are_behind) {
   const auto completed = [](int64_t checkpoint, int64_t took, int64_t second) {
     return Step{EventKind::kCheckpointCompleted, 1, {checkpoint, took * 1'000'000'000}, second};
   };
-  EXPECT_EQ(delivery(delivered(22), {completed(3, 4, 10)}).verdict, Verdict::kHolds);
+  EXPECT_EQ(delivery(delivered(22), {completed(3, 4, 10)}).verdict, faults::Verdict::kHolds);
   EXPECT_EQ(delivery(delivered(22), {completed(3, 4, 10)}).summary,
             "checkpointed output was readable within 12.0 s, limit 12.0 s");
   EXPECT_EQ(delivery(delivered(23), {completed(3, 4, 10)}).violations, 1u);
-  EXPECT_EQ(delivery(delivered(23), {completed(3, 4, 10), completed(4, 5, 17)}).verdict, Verdict::kHolds);
+  EXPECT_EQ(delivery(delivered(23), {completed(3, 4, 10), completed(4, 5, 17)}).verdict, faults::Verdict::kHolds);
   EXPECT_EQ(delivery(delivered(23), {completed(2, 9, 9)}).violations, 1u) << "that was before";
 }
 
 TEST(Delivery, counts_only_time_in_which_nothing_delays_it) {
   Evidence excused = delivered(30);
   excused.availability = with_outages({{at(15), at(24)}});
-  EXPECT_EQ(delivery(excused).verdict, Verdict::kHolds) << "5 s before the fault, and 6 s after it";
+  EXPECT_EQ(delivery(excused).verdict, faults::Verdict::kHolds) << "5 s before the fault, and 6 s after it";
   excused.availability = with_outages({{at(15), at(20)}});
   EXPECT_EQ(delivery(excused).violations, 1u);
   excused.availability = with_outages({{at(15), at(24)}}, service::kConsumer);
-  EXPECT_EQ(delivery(excused).verdict, Verdict::kHolds) << "nobody could see it";
+  EXPECT_EQ(delivery(excused).verdict, faults::Verdict::kHolds) << "nobody could see it";
   excused.availability = with_outages({{at(5), Time::never()}});
-  EXPECT_EQ(delivery(excused).verdict, Verdict::kWaived);
+  EXPECT_EQ(delivery(excused).verdict, faults::Verdict::kWaived);
   const std::vector<Step> restart = {{EventKind::kJobFailing, 1, {}, 16}, {EventKind::kJobRunning, 2, {}, 23}};
-  EXPECT_EQ(delivery(delivered(30), restart).verdict, Verdict::kHolds);
+  EXPECT_EQ(delivery(delivered(30), restart).verdict, faults::Verdict::kHolds);
 }
 
 }  // namespace
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

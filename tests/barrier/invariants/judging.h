@@ -12,7 +12,7 @@
 #include "systems/barrier/evidence/invariant.h"
 #include "wavetank/hash.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 
 struct Step {
   engine::EventKind kind;
@@ -34,8 +34,9 @@ inline Availability with_outages(const std::vector<Interval>& outages, std::stri
   return {std::move(services), std::move(disruptions), Time::never()};
 }
 
-inline Finding judged(std::string_view invariant, const std::vector<Step>& steps, const Evidence& evidence = {}) {
-  History history;
+inline faults::Finding judged(std::string_view invariant, const std::vector<Step>& steps,
+                              const Evidence& evidence = {}) {
+  faults::History history;
   int64_t second = 0;
   for (const Step& step : steps) {
     second = step.second == 0 ? second + 1 : step.second;
@@ -53,4 +54,4 @@ inline std::string name_of_record(uint64_t fingerprint) {
   return id >= 1 && id < 100 ? fmt::format("events/0 record {}", id) : "";
 }
 
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

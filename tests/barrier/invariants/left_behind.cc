@@ -3,7 +3,7 @@
 
 #include "tests/barrier/invariants/judging.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 namespace {
 
 using engine::EventKind;
@@ -46,7 +46,7 @@ TEST(WorkerLives, follow_each_other) {
   Evidence evidence;
   evidence.heard_within = 1_s;
   evidence.availability = with_outages({{Time{} + 1_s, Time{} + 3_s}});
-  EXPECT_EQ(judged("worker-lives", steps, evidence).verdict, Verdict::kHolds);
+  EXPECT_EQ(judged("worker-lives", steps, evidence).verdict, faults::Verdict::kHolds);
 }
 
 TEST(WorkerLives, tell_of_a_registration_that_was_over) {
@@ -72,7 +72,7 @@ TEST(OlderAttempts, end_when_a_newer_one_is_deployed_or_soon_after) {
                        {kTaskDeployed, 1, {4}, 2},
                        {EventKind::kJobDeploying, 2, {}, 10},
                        {kTaskCancelled, 1, {4}, 15}};
-  EXPECT_EQ(judged("older-attempts", steps, patient(60)).verdict, Verdict::kHolds);
+  EXPECT_EQ(judged("older-attempts", steps, patient(60)).verdict, faults::Verdict::kHolds);
 }
 
 TEST(OlderAttempts, tell_of_a_task_that_lives_on) {
@@ -84,32 +84,33 @@ TEST(OlderAttempts, tell_of_a_task_that_lives_on) {
             Words{"task 4 of attempt 1 ran until 60 s, although attempt 2 was deployed at 10 s"});
   Evidence away = patient(60);
   away.availability = with_outages({}, {}, {{Disruption::Kind::kDown, {kNoNode}, {Time{} + 5_s, Time{} + 55_s}}});
-  EXPECT_EQ(judged("older-attempts", steps, away).verdict, Verdict::kHolds) << "nobody could tell it";
+  EXPECT_EQ(judged("older-attempts", steps, away).verdict, faults::Verdict::kHolds) << "nobody could tell it";
 }
 
 TEST(HeldChannels, open_when_their_checkpoint_is_given_up) {
   const Steps steps = {{kBarrier, 1, {7, 4, 1}, 1},
                        {EventKind::kCheckpointAborted, 1, {7, 0}, 10},
                        {EventKind::kBarrierAbandoned, 1, {7, 4}, 12}};
-  EXPECT_EQ(judged("held-channels", steps, patient(60)).verdict, Verdict::kHolds);
+  EXPECT_EQ(judged("held-channels", steps, patient(60)).verdict, faults::Verdict::kHolds);
   const Steps longer = {steps[0], steps[1], {kBarrier, 1, {8, 4, 2}, 30}};
   EXPECT_EQ(judged("held-channels", longer, patient(60)).witnesses,
             Words{"task 4 blocked channels for aborted checkpoint 7 from 10 s to 30 s"});
   Evidence busy = patient(60);
   busy.longest_work = 16_s;
-  EXPECT_EQ(judged("held-channels", longer, busy).verdict, Verdict::kHolds) << "it may not have read the news before";
+  EXPECT_EQ(judged("held-channels", longer, busy).verdict, faults::Verdict::kHolds)
+      << "it may not have read the news before";
   const Steps aligned = {steps[0], {EventKind::kBarrierAligned, 1, {7, 4}, 2}, steps[1]};
-  EXPECT_EQ(judged("held-channels", aligned, patient(60)).verdict, Verdict::kNotExercised);
+  EXPECT_EQ(judged("held-channels", aligned, patient(60)).verdict, faults::Verdict::kNotExercised);
 }
 
 TEST(HeldChannels, are_excused_only_by_outages_of_the_services_that_the_check_needs) {
   const Steps steps = {{kBarrier, 1, {7, 4, 1}, 1}, {EventKind::kCheckpointAborted, 1, {7, 0}, 10}};
   Evidence evidence = patient(60);
   evidence.availability = with_outages({{Time{} + 5_s}}, service::kLog);
-  EXPECT_EQ(judged("held-channels", steps, evidence).verdict, Verdict::kViolated);
+  EXPECT_EQ(judged("held-channels", steps, evidence).verdict, faults::Verdict::kViolated);
   evidence.availability = with_outages({{Time{} + 5_s}}, service::kCoordinator);
-  const Finding finding = judged("held-channels", steps, evidence);
-  EXPECT_EQ(finding.verdict, Verdict::kWaived);
+  const faults::Finding finding = judged("held-channels", steps, evidence);
+  EXPECT_EQ(finding.verdict, faults::Verdict::kWaived);
   EXPECT_EQ(finding.waivers, Words{"long alignments not checked: a required service was unavailable (1 case)"});
 }
 
@@ -122,15 +123,16 @@ TEST(StoredObjects, are_those_that_the_retained_checkpoints_need) {
                  {EventKind::kCheckpointCompleted, 1, {2}},
                  {kStore, 0, {15}},
                  {EventKind::kJobFinished, 1, {}}};
-  EXPECT_EQ(judged("stored-objects", steps, evidence).verdict, Verdict::kHolds);
+  EXPECT_EQ(judged("stored-objects", steps, evidence).verdict, faults::Verdict::kHolds);
   steps.push_back({kStore, 0, {16}});
-  EXPECT_EQ(judged("stored-objects", steps, evidence).verdict, Verdict::kHolds) << "it came when the job was over";
+  EXPECT_EQ(judged("stored-objects", steps, evidence).verdict, faults::Verdict::kHolds)
+      << "it came when the job was over";
   steps[2] = steps.back();
   EXPECT_EQ(judged("stored-objects", steps, evidence).witnesses,
             Words{"the store ends with 16 objects, but the retained checkpoints need only 6"});
   evidence.availability = with_outages({{Time{} + 1_s, Time{} + 2_s}});
-  EXPECT_EQ(judged("stored-objects", steps, evidence).verdict, Verdict::kWaived) << "a round is not enough";
+  EXPECT_EQ(judged("stored-objects", steps, evidence).verdict, faults::Verdict::kWaived) << "a round is not enough";
 }
 
 }  // namespace
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

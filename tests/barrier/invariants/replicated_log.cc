@@ -3,7 +3,7 @@
 
 #include "tests/barrier/invariants/judging.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 namespace {
 
 using Story = std::vector<Step>;
@@ -20,13 +20,13 @@ const Story kTerm1 = {{kElected, 0, {1, 0, 0}},  {kAppended, 0, {1, 1, 0, 70}}, 
 std::string witness(const Story& more) {
   Story story = kTerm1;
   story.insert(story.end(), more.begin(), more.end());
-  const Finding finding = judged("replicated-log", story);
-  EXPECT_EQ(finding.verdict == Verdict::kViolated, !finding.witnesses.empty());
+  const faults::Finding finding = judged("replicated-log", story);
+  EXPECT_EQ(finding.verdict == faults::Verdict::kViolated, !finding.witnesses.empty());
   return finding.witnesses.empty() ? "" : finding.witnesses.front();
 }
 
 TEST(ReplicatedLog, may_lose_what_was_not_committed) {
-  EXPECT_EQ(judged("replicated-log", {}).verdict, Verdict::kNotExercised);
+  EXPECT_EQ(judged("replicated-log", {}).verdict, faults::Verdict::kNotExercised);
   EXPECT_EQ(witness({{kElected, 0, {2, 2, 1}}, {kAppended, 0, {3, 2, 1, 80}}, {kApplied, 0, {3, 2, 80}}}), "");
 }
 
@@ -70,8 +70,8 @@ TEST(ReplicatedLog, copies_are_counted_where_replicas_do_not_sync) {
     evidence.disks_keep = true;
     return judged("replicated-log", story, evidence).verdict;
   };
-  EXPECT_EQ(verdict(2), Verdict::kHolds);
-  EXPECT_EQ(verdict(1), Verdict::kViolated);
+  EXPECT_EQ(verdict(2), faults::Verdict::kHolds);
+  EXPECT_EQ(verdict(1), faults::Verdict::kViolated);
 }
 
 TEST(ReplicatedLog, a_follower_truncates_only_what_its_leader_lacks) {
@@ -97,4 +97,4 @@ TEST(ReplicatedLog, names_the_property_that_is_broken) {
 }
 
 }  // namespace
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

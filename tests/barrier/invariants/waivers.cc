@@ -9,43 +9,44 @@
 #include "tests/barrier/invariants/judging.h"
 #include "tests/where.h"
 
-namespace wavetank::faults {
+namespace wavetank::barrier {
 namespace {
 
 using WaiverTexts = std::vector<std::string>;
 
-Finding after_waiver(Verdict verdict, std::string_view part) {
-  Finding finding{.verdict = verdict, .summary = "as judged"};
-  apply({WaiverReason::kLogUnreadable, part}, finding);
+faults::Finding after_waiver(faults::Verdict verdict, std::string_view part) {
+  faults::Finding finding{.verdict = verdict, .summary = "as judged"};
+  pipeline::apply({pipeline::WaiverReason::kLogUnreadable, part}, finding);
   return finding;
 }
 
 TEST(Waivers, turn_held_into_waived_and_never_hide_a_violation) {
-  const Finding partial = after_waiver(Verdict::kHolds, "source offsets");
-  EXPECT_EQ(partial.verdict, Verdict::kWaived);
+  const faults::Finding partial = after_waiver(faults::Verdict::kHolds, "source offsets");
+  EXPECT_EQ(partial.verdict, faults::Verdict::kWaived);
   EXPECT_EQ(partial.summary, "source offsets not checked: the log could not be read back");
-  EXPECT_FALSE(waived_in_full(partial));
+  EXPECT_FALSE(faults::waived_in_full(partial));
 
-  const Finding violated = after_waiver(Verdict::kViolated, "");
-  EXPECT_EQ(violated.verdict, Verdict::kViolated);
+  const faults::Finding violated = after_waiver(faults::Verdict::kViolated, "");
+  EXPECT_EQ(violated.verdict, faults::Verdict::kViolated);
   EXPECT_EQ(violated.summary, "as judged");
   EXPECT_EQ(violated.waivers, WaiverTexts{"not checked: the log could not be read back"});
 }
 
 TEST(Waivers, replace_not_exercised_only_if_they_cover_the_whole_check) {
-  EXPECT_EQ(after_waiver(Verdict::kNotExercised, "source offsets").verdict, Verdict::kNotExercised);
-  const Finding whole = after_waiver(Verdict::kNotExercised, "");
-  EXPECT_EQ(whole.verdict, Verdict::kWaived);
-  EXPECT_TRUE(waived_in_full(whole));
+  EXPECT_EQ(after_waiver(faults::Verdict::kNotExercised, "source offsets").verdict, faults::Verdict::kNotExercised);
+  const faults::Finding whole = after_waiver(faults::Verdict::kNotExercised, "");
+  EXPECT_EQ(whole.verdict, faults::Verdict::kWaived);
+  EXPECT_TRUE(faults::waived_in_full(whole));
 }
 
 TEST(Waivers, of_a_run_apply_only_to_the_invariants_that_list_them) {
   Evidence evidence;
   evidence.setbacks.emplace();
-  EXPECT_EQ(judged("undisturbed", {}, evidence).verdict, Verdict::kHolds);
-  evidence.waivers = {WaiverReason::kSlowCheckpoints};
-  for (const Finding& finding : judge(History(), evidence))
-    EXPECT_EQ(finding.verdict, finding.invariant == "undisturbed" ? Verdict::kWaived : Verdict::kNotExercised)
+  EXPECT_EQ(judged("undisturbed", {}, evidence).verdict, faults::Verdict::kHolds);
+  evidence.waivers = {pipeline::WaiverReason::kSlowCheckpoints};
+  for (const faults::Finding& finding : judge(faults::History(), evidence))
+    EXPECT_EQ(finding.verdict,
+              finding.invariant == "undisturbed" ? faults::Verdict::kWaived : faults::Verdict::kNotExercised)
         << finding.invariant;
 }
 
@@ -56,7 +57,8 @@ TEST(Waivers, a_lossy_network_waives_false_suspicion_and_relapses) {
             WaiverTexts{"heartbeat timeouts not checked: cluster.network.loss is set (1 case)"});
   evidence.setbacks.emplace();
   evidence.pace.emplace();
-  EXPECT_EQ(judged("undisturbed", {}, evidence).verdict, Verdict::kHolds) << "relapses are checked only with calm";
+  EXPECT_EQ(judged("undisturbed", {}, evidence).verdict, faults::Verdict::kHolds)
+      << "relapses are checked only with calm";
   evidence.recovery_limits.calm = 10_s;
   EXPECT_EQ(judged("undisturbed", {}, evidence).waivers,
             WaiverTexts{"failures after recovery not checked: cluster.network.loss is set"});
@@ -67,7 +69,7 @@ TEST(Waivers, disk_faults_and_second_instances_waive_parts_of_the_replicated_log
   const std::vector<Step> steps{{engine::EventKind::kEntryApplied, 0, {1, 1, 70, kGroup}}};
   Evidence evidence;
   evidence.disks_keep = true;
-  EXPECT_EQ(judged("replicated-log", steps, evidence).verdict, Verdict::kHolds);
+  EXPECT_EQ(judged("replicated-log", steps, evidence).verdict, faults::Verdict::kHolds);
   evidence.disks_keep = false;
   evidence.displaced = true;
   EXPECT_EQ(judged("replicated-log", steps, evidence).waivers,
@@ -83,7 +85,7 @@ TEST(Waivers, a_coordinator_failover_waives_early_deletion_of_stored_objects) {
   std::vector<Step> steps{{engine::EventKind::kCheckpointCompleted, 1, {1}},
                           {engine::EventKind::kCheckpointCompleted, 1, {2}},
                           {engine::EventKind::kJobFinished, 1, {}}};
-  EXPECT_EQ(judged("stored-objects", steps, evidence).verdict, Verdict::kHolds);
+  EXPECT_EQ(judged("stored-objects", steps, evidence).verdict, faults::Verdict::kHolds);
   steps.insert(steps.begin() + 1, {engine::EventKind::kCoordinatorStarted, 0, {2}});
   EXPECT_EQ(judged("stored-objects", steps, evidence).waivers,
             WaiverTexts{"early deletion not checked: the coordinator failed over"});
@@ -123,4 +125,4 @@ TEST(Manual, the_checks_page_is_up_to_date) {
 }
 
 }  // namespace
-}  // namespace wavetank::faults
+}  // namespace wavetank::barrier

@@ -11,7 +11,7 @@
 #include "systems/barrier/world/run_context.h"
 #include "systems/built_in.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 using engine::EventKind;
@@ -21,17 +21,18 @@ constexpr const char* kCopyJob = "job: {sources: {in: {partitions: 1}}, sinks: {
 constexpr const char* kKeyedJob =
     "job: {sources: {in: {partitions: 2}}, operators: {sums: {from: in, window: 1s}}, sinks: {out: {from: sums}}}\n";
 
-Scenario flink_scenario(const std::string& job, const std::string& rest, const std::string& profile = "flink-2") {
+scenarios::Scenario flink_scenario(const std::string& job, const std::string& rest,
+                                   const std::string& profile = "flink-2") {
   const std::string text = fmt::format("version: 1\nname: flink\nengine: {{profile: {}}}\n{}{}", profile, job, rest);
-  const ReadResult read = read_scenario_text("flink.yaml", text);
-  EXPECT_TRUE(read.scenario) << render(read.problems);
+  const scenarios::ReadResult read = systems::read_scenario_text("flink.yaml", text);
+  EXPECT_TRUE(read.scenario) << scenarios::render(read.problems);
   return read.scenario.value();
 }
 
 /// The events of a run.
 class Events {
  public:
-  explicit Events(const Scenario& scenario, uint64_t seed = 1) {
+  explicit Events(const scenarios::Scenario& scenario, uint64_t seed = 1) {
     RunContext context(scenario, seed, {}, true);
     context.driver->run(false);
     const faults::History& outline = context.history.outline();
@@ -54,29 +55,30 @@ class Events {
   std::vector<Event> events_;
 };
 
-bool has_caveat(const RunResult& result, std::string_view words) {
+bool has_caveat(const scenarios::RunResult& result, std::string_view words) {
   return std::ranges::any_of(result.caveats, [&](const std::string& each) { return each.find(words) != each.npos; });
 }
 
 /// 600 records. The job is down for `downtime` between checkpoint 3 and its commit; transactions expire after 20 s.
-Scenario outage(Duration downtime, const std::string& profile = "flink-2", const std::string& more_faults = "") {
-  Scenario scenario = flink_scenario(kCopyJob, R"(cluster: {workers: {count: 1, slots: 1}}
+scenarios::Scenario outage(Duration downtime, const std::string& profile = "flink-2",
+                           const std::string& more_faults = "") {
+  scenarios::Scenario scenario = flink_scenario(kCopyJob, R"(cluster: {workers: {count: 1, slots: 1}}
 workload: {rate: 20/s, duration: 30s}
 expect: {converge_within: 5min}
 faults:
   - {on: {event: checkpoint.completed, nth: 3, phase: before-notify}, kill: worker-1, restart_after: 1s}
 )" + more_faults,
-                                     profile);
-  engine_of(scenario).restart.strategy = "fixed";
-  engine_of(scenario).restart.initial = downtime;
-  engine_of(scenario).transaction_timeout = 20_s;
+                                                profile);
+  pipeline::engine_of(scenario).restart.strategy = "fixed";
+  pipeline::engine_of(scenario).restart.initial = downtime;
+  pipeline::engine_of(scenario).transaction_timeout = 20_s;
   return scenario;
 }
 
 TEST(FlinkProfile, loses_one_checkpoint_interval_of_output_when_the_transaction_expires) {
   for (const char* profile : {"flink-2", "flink-1.12"}) {
-    const RunResult result = run(outage(40_s, profile), 1, {});
-    EXPECT_EQ(result.outcome, Outcome::kViolated) << profile;
+    const scenarios::RunResult result = scenarios::run(outage(40_s, profile), 1, {});
+    EXPECT_EQ(result.outcome, scenarios::Outcome::kViolated) << profile;
     EXPECT_NEAR(static_cast<double>(result.counts.output_records), 500, 10) << profile;
     const Events events(outage(40_s, profile));
     EXPECT_EQ(events.count(EventKind::kCommitSkipped), 1) << profile;
@@ -85,90 +87,90 @@ TEST(FlinkProfile, loses_one_checkpoint_interval_of_output_when_the_transaction_
 }
 
 TEST(FlinkProfile, loses_nothing_in_a_short_outage_or_with_renewal_or_with_rollback) {
-  Scenario renewing = outage(40_s);
-  engine_of(renewing).transaction_renewal = true;
-  Scenario rolling_back = outage(40_s);
-  engine_of(rolling_back).checkpoint.rollback = true;
-  for (const Scenario& scenario : {outage(5_s), renewing, rolling_back})
-    EXPECT_EQ(run(scenario, 1, {}).counts.output_records, 600u);
+  scenarios::Scenario renewing = outage(40_s);
+  pipeline::engine_of(renewing).transaction_renewal = true;
+  scenarios::Scenario rolling_back = outage(40_s);
+  pipeline::engine_of(rolling_back).checkpoint.rollback = true;
+  for (const scenarios::Scenario& scenario : {outage(5_s), renewing, rolling_back})
+    EXPECT_EQ(scenarios::run(scenario, 1, {}).counts.output_records, 600u);
 }
 
 TEST(FlinkProfile, a_broker_restart_does_not_extend_a_transaction) {
-  Scenario scenario = outage(40_s, "flink-2", "  - {at: 25s, kill: broker-1, restart_after: 20s}\n");
+  scenarios::Scenario scenario = outage(40_s, "flink-2", "  - {at: 25s, kill: broker-1, restart_after: 20s}\n");
   EXPECT_EQ(Events(scenario).count(EventKind::kCommitSkipped), 1);
 }
 
 TEST(FlinkProfile, commits_nothing_if_the_checkpoint_interval_exceeds_the_transaction_timeout) {
-  Scenario scenario = flink_scenario(kCopyJob, "workload: {rate: 5/s, duration: 2min}\n");
-  engine_of(scenario).checkpoint.interval = 20_s;
-  engine_of(scenario).checkpoint.random_start = false;
-  engine_of(scenario).transaction_timeout = 10_s;
+  scenarios::Scenario scenario = flink_scenario(kCopyJob, "workload: {rate: 5/s, duration: 2min}\n");
+  pipeline::engine_of(scenario).checkpoint.interval = 20_s;
+  pipeline::engine_of(scenario).checkpoint.random_start = false;
+  pipeline::engine_of(scenario).transaction_timeout = 10_s;
   const Events events(scenario);
   EXPECT_GT(events.failures(FailureReason::kSink), 0);
   EXPECT_EQ(events.count(EventKind::kSinkCommitted), 0);
 }
 
 TEST(FlinkProfile, a_refused_commit_that_is_not_skipped_stops_the_job) {
-  Scenario scenario = outage(40_s);
-  engine_of(scenario).refused_commit = "fail";
+  scenarios::Scenario scenario = outage(40_s);
+  pipeline::engine_of(scenario).refused_commit = "fail";
   const Events events(scenario);
   EXPECT_GT(events.failures(FailureReason::kOutputLost), 1);
   EXPECT_EQ(events.count(EventKind::kJobFinished), 0);
 }
 
 TEST(FlinkProfile, never_completes_a_checkpoint_that_takes_longer_than_its_timeout) {
-  Scenario scenario =
+  scenarios::Scenario scenario =
       flink_scenario(kCopyJob, "cluster: {store_disk: {write: 1kbit/s}}\nworkload: {rate: 10/s, duration: 1min}\n");
-  engine_of(scenario).checkpoint.timeout = 1_s;
-  engine_of(scenario).request.timeout = 60_s;
+  pipeline::engine_of(scenario).checkpoint.timeout = 1_s;
+  pipeline::engine_of(scenario).request.timeout = 60_s;
   EXPECT_EQ(Events(scenario).count(EventKind::kCheckpointCompleted), 0);
-  EXPECT_NE(run(scenario, 1, {}).outcome, Outcome::kHeld);
-  engine_of(scenario).growing_timeouts = true;
+  EXPECT_NE(scenarios::run(scenario, 1, {}).outcome, scenarios::Outcome::kHeld);
+  pipeline::engine_of(scenario).growing_timeouts = true;
   EXPECT_GT(Events(scenario).count(EventKind::kCheckpointCompleted), 0);
 }
 
 TEST(FlinkProfile, tolerates_a_pause_within_its_default_timeouts) {
-  const RunResult result =
-      run(flink_scenario(
-              kCopyJob, "workload: {rate: 10/s, duration: 2min}\nfaults: [{at: 20s, pause: owner-of(in), for: 38s}]\n"),
-          1, {});
-  EXPECT_EQ(result.outcome, Outcome::kHeld);
+  const scenarios::RunResult result = scenarios::run(
+      flink_scenario(kCopyJob,
+                     "workload: {rate: 10/s, duration: 2min}\nfaults: [{at: 20s, pause: owner-of(in), for: 38s}]\n"),
+      1, {});
+  EXPECT_EQ(result.outcome, scenarios::Outcome::kHeld);
   EXPECT_EQ(result.counts.restarts, 0u);
   EXPECT_TRUE(result.caveats.empty());
 }
 
 TEST(FlinkProfile, spends_restart_attempts_on_slot_requests_that_fail) {
-  Scenario scenario = flink_scenario(kCopyJob, R"(cluster: {workers: {count: 1, slots: 1}}
+  scenarios::Scenario scenario = flink_scenario(kCopyJob, R"(cluster: {workers: {count: 1, slots: 1}}
 workload: {rate: 5/s, duration: 2min}
 faults: [{at: 30s, kill: worker-1, restart_after: 60s}]
 )");
-  engine_of(scenario).heartbeat.interval = 1_s;
-  engine_of(scenario).restart = {.strategy = "fixed", .attempts = 5};
-  const RunResult young = run(scenario, 1, {});
-  EXPECT_EQ(young.outcome, Outcome::kHeld);
+  pipeline::engine_of(scenario).heartbeat.interval = 1_s;
+  pipeline::engine_of(scenario).restart = {.strategy = "fixed", .attempts = 5};
+  const scenarios::RunResult young = scenarios::run(scenario, 1, {});
+  EXPECT_EQ(young.outcome, scenarios::Outcome::kHeld);
   EXPECT_TRUE(has_caveat(young, "engine.slots.startup_time"));
 
-  engine_of(scenario).slots.startup_time = 0_s;
+  pipeline::engine_of(scenario).slots.startup_time = 0_s;
   const Events old(scenario);
   EXPECT_GT(old.failures(FailureReason::kNoSlots), 0);
   EXPECT_EQ(old.count(EventKind::kJobFailed), 1);
   EXPECT_LT(old.last(EventKind::kJobFailed), 50_s);
 
-  engine_of(scenario).slots.provider = "on_demand";
+  pipeline::engine_of(scenario).slots.provider = "on_demand";
   EXPECT_EQ(Events(scenario).count(EventKind::kJobFinished), 1);
-  engine_of(scenario).slots.request_timeout = 5_s;
+  pipeline::engine_of(scenario).slots.request_timeout = 5_s;
   EXPECT_EQ(Events(scenario).count(EventKind::kJobFailed), 1);
 }
 
 TEST(FlinkProfile, restarts_the_job_after_the_lease_of_a_lost_coordinator) {
-  Scenario scenario = flink_scenario(kCopyJob, R"(cluster: {coordinators: 3}
+  scenarios::Scenario scenario = flink_scenario(kCopyJob, R"(cluster: {coordinators: 3}
 workload: {rate: 5/s, duration: 2min}
 faults: [{at: 35s, power_off: leader-of(coordinators), permanent: true}]
 )");
-  engine_of(scenario).failover.lease = 40_s;
-  engine_of(scenario).restart.strategy = "none";  // a failover is not a restart attempt
-  const RunResult result = run(scenario, 1, {});
-  EXPECT_EQ(result.outcome, Outcome::kHeld);
+  pipeline::engine_of(scenario).failover.lease = 40_s;
+  pipeline::engine_of(scenario).restart.strategy = "none";  // a failover is not a restart attempt
+  const scenarios::RunResult result = scenarios::run(scenario, 1, {});
+  EXPECT_EQ(result.outcome, scenarios::Outcome::kHeld);
   EXPECT_EQ(result.counts.restarts, 1u);
   EXPECT_TRUE(has_caveat(result, "leader election"));
   const Duration deployed = Events(scenario).last(EventKind::kJobDeploying);
@@ -177,7 +179,7 @@ faults: [{at: 35s, power_off: leader-of(coordinators), permanent: true}]
 }
 
 TEST(FlinkProfile, deploys_to_a_dead_worker_until_heartbeats_fail_whichever_worker_it_is) {
-  const Scenario scenario = flink_scenario(kKeyedJob, R"(cluster: {workers: {count: 3, slots: 1}}
+  const scenarios::Scenario scenario = flink_scenario(kKeyedJob, R"(cluster: {workers: {count: 3, slots: 1}}
 workload: {rate: 10/s, duration: 90s}
 faults: [{at: 33s, kill: any 1 of owner-of(*), permanent: true}]
 )");
@@ -187,14 +189,14 @@ faults: [{at: 33s, kill: any 1 of owner-of(*), permanent: true}]
 
 TEST(FlinkProfile, version_1_12_waits_for_the_heartbeat_timeout_even_if_the_worker_restarts) {
   for (const char* fate : {"permanent: true", "restart_after: 5s"}) {
-    Scenario scenario = flink_scenario(kKeyedJob,
-                                       fmt::format(R"(cluster: {{workers: {{count: 3, slots: 1}}}}
+    scenarios::Scenario scenario = flink_scenario(kKeyedJob,
+                                                  fmt::format(R"(cluster: {{workers: {{count: 3, slots: 1}}}}
 workload: {{rate: 10/s, duration: 5min}}
 faults: [{{at: 51s, kill: owner-of(sums/0), {}}}]
 )",
-                                                   fate),
-                                       "flink-1.12");
-    engine_of(scenario).heartbeat.timeout = 180_s;
+                                                              fate),
+                                                  "flink-1.12");
+    pipeline::engine_of(scenario).heartbeat.timeout = 180_s;
     const Duration running = Events(scenario).last(EventKind::kJobRunning);
     EXPECT_GT(running, 230_s) << fate;
     EXPECT_LT(running, 240_s) << fate;
@@ -202,69 +204,69 @@ faults: [{{at: 51s, kill: owner-of(sums/0), {}}}]
 }
 
 TEST(FlinkProfile, fails_a_task_whose_connection_breaks) {
-  Scenario scenario = flink_scenario(kKeyedJob, R"(cluster: {workers: {count: 2, slots: 1}}
+  scenarios::Scenario scenario = flink_scenario(kKeyedJob, R"(cluster: {workers: {count: 2, slots: 1}}
 workload: {rate: 10/s, duration: 30s}
 faults: [{at: 12s, reset_connections: {link: worker-1 <-> worker-2}}]
 )");
   EXPECT_EQ(Events(scenario).failures(FailureReason::kConnection), 1);
-  EXPECT_EQ(run(scenario, 1, {}).outcome, Outcome::kHeld);
-  engine_of(scenario).channel.reconnect = true;
+  EXPECT_EQ(scenarios::run(scenario, 1, {}).outcome, scenarios::Outcome::kHeld);
+  pipeline::engine_of(scenario).channel.reconnect = true;
   EXPECT_EQ(Events(scenario).count(EventKind::kJobFailing), 0);
 }
 
 TEST(FlinkProfile, keeps_using_a_worker_that_cannot_reach_the_store) {
-  Scenario scenario = flink_scenario(kCopyJob, R"(cluster: {workers: {count: 2, slots: 1}}
+  scenarios::Scenario scenario = flink_scenario(kCopyJob, R"(cluster: {workers: {count: 2, slots: 1}}
 workload: {rate: 5/s, duration: 1min}
 faults: [{at: 12s, partition: {groups: [owner-of(in), store-1]}, permanent: true}]
 expect: {converge_within: 3min}
 )");
-  engine_of(scenario).request.delivery_timeout = 10_s;
+  pipeline::engine_of(scenario).request.delivery_timeout = 10_s;
   EXPECT_EQ(Events(scenario).count(EventKind::kJobFinished), 0);
-  engine_of(scenario).restart.blocklist = true;
+  pipeline::engine_of(scenario).restart.blocklist = true;
   EXPECT_EQ(Events(scenario).count(EventKind::kJobFinished), 1);
 }
 
 TEST(FlinkProfile, spends_its_attempts_on_a_corrupt_checkpoint_and_never_tries_an_older_one) {
-  Scenario scenario = flink_scenario(kCopyJob, R"(cluster: {workers: {count: 1, slots: 1}}
+  scenarios::Scenario scenario = flink_scenario(kCopyJob, R"(cluster: {workers: {count: 1, slots: 1}}
 workload: {rate: 5/s, duration: 1min}
 faults:
   - {id: rot, on: {event: checkpoint.completed, nth: 3, phase: before-notify}, corrupt_disk: {nodes: store-1, file: object/checkpoint-3/, block: torn}}
   - {on: {event: checkpoint.completed, nth: 3, phase: before-notify}, kill: worker-1, restart_after: 1s}
 expect: {converge_within: 5min}
 )");
-  engine_of(scenario).checkpoint.retained = 3;
-  engine_of(scenario).restart = {.strategy = "fixed", .attempts = 8, .initial = 10_s};
+  pipeline::engine_of(scenario).checkpoint.retained = 3;
+  pipeline::engine_of(scenario).restart = {.strategy = "fixed", .attempts = 8, .initial = 10_s};
   const Events events(scenario);
   EXPECT_EQ(events.count(EventKind::kCheckpointUnreadable), 0);
   EXPECT_EQ(events.count(EventKind::kJobFailed), 1);
-  engine_of(scenario).checkpoint.rollback = true;
+  pipeline::engine_of(scenario).checkpoint.rollback = true;
   EXPECT_EQ(Events(scenario).count(EventKind::kJobFinished), 1);
 }
 
 TEST(FlinkProfile, does_not_recover_after_retention_has_deleted_unread_input) {
-  Scenario scenario = flink_scenario(kCopyJob, R"(cluster: {workers: {count: 1, slots: 1}}
+  scenarios::Scenario scenario = flink_scenario(kCopyJob, R"(cluster: {workers: {count: 1, slots: 1}}
 workload: {rate: 20/s, duration: 2min}
 faults: [{at: 20s, kill: worker-1, restart_after: 80s}]
 )");
-  engine_of(scenario).retention.time = 30_s;
-  const RunResult result = run(scenario, 1, {});
-  EXPECT_NE(result.outcome, Outcome::kHeld);
+  pipeline::engine_of(scenario).retention.time = 30_s;
+  const scenarios::RunResult result = scenarios::run(scenario, 1, {});
+  EXPECT_NE(result.outcome, scenarios::Outcome::kHeld);
   EXPECT_TRUE(has_caveat(result, "retention has deleted"));
-  engine_of(scenario).retention.waits_for_job = true;
-  EXPECT_EQ(run(scenario, 1, {}).outcome, Outcome::kHeld);
+  pipeline::engine_of(scenario).retention.waits_for_job = true;
+  EXPECT_EQ(scenarios::run(scenario, 1, {}).outcome, scenarios::Outcome::kHeld);
 }
 
 /// The caveats of a run whose only transaction begins at time zero and ends with `end` after `age`.
 template <class End>
 std::string caveats_of_transaction(const End& end, Duration age) {
-  const Scenario scenario = flink_scenario(kCopyJob, "workload: {rate: 1/s, duration: 1s}\n");
+  const scenarios::Scenario scenario = flink_scenario(kCopyJob, "workload: {rate: 1/s, duration: 1s}\n");
   faults::History history;
   history.append(engine::make_event(engine::events::CheckpointTriggered{1}));
   Event event = engine::make_event(end);
   event.at = Time{} + age;
   history.append(event);
-  return fmt::format("{}",
-                     fmt::join(find_caveats(scenario, {engine::make_plan(job_of(scenario)), {}, history, {}}), "\n"));
+  return fmt::format(
+      "{}", fmt::join(find_caveats(scenario, {engine::make_plan(pipeline::job_of(scenario)), {}, history, {}}), "\n"));
 }
 
 TEST(Caveats, name_kafkas_limits_only_for_a_transaction_that_reaches_them) {
@@ -283,16 +285,17 @@ cluster: {workers: {count: 3, slots: 1}}
 workload: {rate: 5/s, duration: 1min}
 faults: [{at: 12s, kill: owner-of(in/0), permanent: true}]
 )";
-  const RunResult own = run(flink_scenario(regions, rest, "wavetank"), 1, {});
+  const scenarios::RunResult own = scenarios::run(flink_scenario(regions, rest, "wavetank"), 1, {});
   ASSERT_EQ(own.caveats.size(), 1u);
   EXPECT_TRUE(has_caveat(own, "the interval join"));
-  EXPECT_EQ(run(flink_scenario(regions, rest), 1, {}).caveats.size(), 1u);
+  EXPECT_EQ(scenarios::run(flink_scenario(regions, rest), 1, {}).caveats.size(), 1u);
   const std::string while_deploying =
       rest.substr(0, rest.find("faults:")) + "faults: [{on: {event: task.deployed}, kill: here, permanent: true}]\n";
-  EXPECT_EQ(run(flink_scenario(regions, while_deploying, "wavetank"), 1, {}).caveats.size(), 1u);
-  EXPECT_TRUE(has_caveat(run(flink_scenario(regions, while_deploying), 1, {}), "All regions restarted"));
-  EXPECT_EQ(run(flink_scenario(kKeyedJob, while_deploying), 1, {}).caveats.size(), 1u) << "a keyed job is one region";
+  EXPECT_EQ(scenarios::run(flink_scenario(regions, while_deploying, "wavetank"), 1, {}).caveats.size(), 1u);
+  EXPECT_TRUE(has_caveat(scenarios::run(flink_scenario(regions, while_deploying), 1, {}), "All regions restarted"));
+  EXPECT_EQ(scenarios::run(flink_scenario(kKeyedJob, while_deploying), 1, {}).caveats.size(), 1u)
+      << "a keyed job is one region";
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

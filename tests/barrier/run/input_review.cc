@@ -10,20 +10,21 @@
 #include "scenarios/text/reader.h"
 #include "systems/built_in.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// The messages about a job whose source is `in` and whose last operator is `last`.
 std::string overflows(const std::string& operators, const std::string& workload) {
-  const ReadResult read = read_scenario_text(
+  const scenarios::ReadResult read = systems::read_scenario_text(
       "a.yaml",
       "version: 1\nname: a\njob:\n  sources: {in: {partitions: 1}}\n  sinks: {out: {from: last}}\n  operators: {" +
           operators + "}\nworkload: {" + workload + "}\n");
-  if (!read.scenario) return render(read.problems);
-  const Inputs inputs = make_inputs(*read.scenario, engine::make_plan(job_of(*read.scenario)), 1);
-  if (!inputs.problems.empty()) return render(inputs.problems);
+  if (!read.scenario) return scenarios::render(read.problems);
+  const pipeline::Inputs inputs =
+      pipeline::make_inputs(*read.scenario, engine::make_plan(pipeline::job_of(*read.scenario)), 1);
+  if (!inputs.problems.empty()) return scenarios::render(inputs.problems);
   std::string messages;
-  for (const Problem& problem : review_inputs(*read.scenario, inputs).problems)
+  for (const scenarios::Problem& problem : pipeline::review_inputs(*read.scenario, inputs).problems)
     messages += problem.message.substr(0, problem.message.find(':', problem.message.find(':') + 1));
   return messages;
 }
@@ -31,7 +32,7 @@ std::string overflows(const std::string& operators, const std::string& workload)
 const std::string kSumOfTenSeconds = "last: {from: in, window: {tumbling: 10s, aggregate: sum}}";
 const std::string kWindowOverflows = "last: the aggregate of one window can overflow";
 
-TEST(InputReview, a_map_may_reach_the_limit_of_64_bits_but_not_pass_it) {
+TEST(pipeline::InputReview, a_map_may_reach_the_limit_of_64_bits_but_not_pass_it) {
   EXPECT_EQ(overflows("last: {from: in, map: {multiply: 92233720368547758, add: 7}}", "value_max: 100"), "");
   EXPECT_EQ(overflows("last: {from: in, map: {multiply: 92233720368547758, add: 8}}", "value_max: 100"),
             "last: the result can overflow");
@@ -39,20 +40,20 @@ TEST(InputReview, a_map_may_reach_the_limit_of_64_bits_but_not_pass_it) {
             "last: the result can overflow");
 }
 
-TEST(InputReview, a_filter_narrows_the_bounds_and_only_the_first_overflow_is_reported) {
+TEST(pipeline::InputReview, a_filter_narrows_the_bounds_and_only_the_first_overflow_is_reported) {
   const std::string large = "map: {multiply: 1000000000000000000}}";
   EXPECT_EQ(overflows("f: {from: in, filter: {at_most: 9}}, last: {from: f, " + large, ""), "");
   EXPECT_EQ(overflows("m: {from: in, " + large + ", last: {from: m, " + large, ""), "m: the result can overflow");
 }
 
-TEST(InputReview, a_sum_is_bounded_by_the_records_of_one_window) {
+TEST(pipeline::InputReview, a_sum_is_bounded_by_the_records_of_one_window) {
   EXPECT_EQ(overflows(kSumOfTenSeconds, "rate: 1k/s, duration: 1h, value_max: 900000000000000"), "");
   EXPECT_EQ(overflows(kSumOfTenSeconds, "rate: 1k/s, duration: 1h, value_max: 930000000000000"), kWindowOverflows);
   EXPECT_EQ(overflows("last: {from: in, window: {tumbling: 10s, aggregate: max}}", "value_max: 9223372036854775807"),
             "");
 }
 
-TEST(InputReview, the_sums_of_a_file_are_bounded_by_key_and_window) {
+TEST(pipeline::InputReview, the_sums_of_a_file_are_bounded_by_key_and_window) {
   const std::string file = testing::TempDir() + "wavetank_review_" + std::to_string(::getpid()) + ".csv";
   const auto of_events = [&](const char* rows) {
     std::ofstream(file) << "key,time,value\n" << rows;
@@ -67,4 +68,4 @@ TEST(InputReview, the_sums_of_a_file_are_bounded_by_key_and_window) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

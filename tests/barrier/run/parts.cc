@@ -10,16 +10,16 @@
 #include "scenarios/text/reader.h"
 #include "systems/barrier/checks/covered_input.h"
 #include "systems/barrier/checks/deliveries.h"
-#include "systems/barrier/checks/gathering.h"
 #include "systems/barrier/checks/on_time_records.h"
 #include "systems/barrier/checks/restore_probe.h"
 #include "systems/barrier/trace/event_text.h"
-#include "systems/barrier/trace/rows.h"
 #include "systems/barrier/world/run_context.h"
 #include "systems/barrier/world/vocabulary.h"
 #include "systems/built_in.h"
+#include "systems/pipeline/checks/gathering.h"
+#include "systems/pipeline/checks/rows.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 constexpr std::string_view kTakenApart = R"(version: 1
@@ -39,14 +39,14 @@ struct RunApart {
   explicit RunApart(bool ended = true) : context(*read.scenario, 1, {}, true) {
     if (ended) context.driver->run(true);
   }
-  ReadResult read = read_scenario_text("apart.yaml", kTakenApart);
+  scenarios::ReadResult read = systems::read_scenario_text("apart.yaml", kTakenApart);
   RunContext context;
 };
 
-TEST(RunDriver, leads_through_its_acts_one_after_the_other) {
-  using Act = RunDriver::Act;
+TEST(scenarios::RunDriver, leads_through_its_acts_one_after_the_other) {
+  using Act = scenarios::RunDriver::Act;
   RunApart run(false);
-  RunDriver& driver = *run.context.driver;
+  scenarios::RunDriver& driver = *run.context.driver;
   driver.begin(true);
   std::vector<Act> acts{driver.act()};
   for (Time until = Time{} + 1_ms; !driver.over() && until < Time{} + 100_s; until += 1_ms) {
@@ -68,8 +68,8 @@ TEST(EventText, names_nodes_and_reasons) {
 TEST(OnTimeRecords, finds_the_earliest_that_is_no_further_behind_than_its_source_says) {
   const RunApart run;
   const engine::PartitionId events{run.context.deployment.inputs.sources[0].topic, 0};
-  std::vector<faults::LoggedRecord> log;
-  for (const ReadRun& read : run.context.deployment.whole.partitions.at(events).runs)
+  std::vector<LoggedRecord> log;
+  for (const pipeline::ReadRun& read : run.context.deployment.whole.partitions.at(events).runs)
     for (const engine::Record& record : read.span()) {
       const uint64_t place =
           log.empty() || log.back().offset < read.run.offset ? read.run.offset : log.back().offset + 1;
@@ -79,9 +79,9 @@ TEST(OnTimeRecords, finds_the_earliest_that_is_no_further_behind_than_its_source
   OnTimeRecords on_time(run.context.deployment);
   size_t late = 0;
   for (const uint64_t from : {uint64_t{0}, log[300].offset, log[log.size() - 5].offset, log.back().offset + 1}) {
-    std::optional<faults::LoggedRecord> earliest;
+    std::optional<LoggedRecord> earliest;
     int64_t largest = log[0].time_ns;
-    for (const faults::LoggedRecord& record : log) {
+    for (const LoggedRecord& record : log) {
       const bool is_late = record.time_ns < largest - (500_ms).ns;
       largest = std::max(largest, record.time_ns);
       late += is_late;
@@ -99,11 +99,11 @@ TEST(OnTimeRecords, finds_the_earliest_that_is_no_further_behind_than_its_source
 
 TEST(Deliveries, what_a_checkpoint_covers_is_seen_soon_after_it) {
   const RunApart run;
-  const Deployment& deployment = run.context.deployment;
+  const pipeline::Deployment& deployment = run.context.deployment;
   const auto deliveries =
-      gather_deliveries(deployment, covered_inputs(run.context.history), gather(deployment).windows);
+      gather_deliveries(deployment, covered_inputs(run.context.history), pipeline::gather(deployment).windows);
   ASSERT_FALSE(deliveries.empty());
-  for (const faults::DeliveryEvidence& delivery : deliveries) {
+  for (const DeliveryEvidence& delivery : deliveries) {
     EXPECT_TRUE(delivery.partition.starts_with("totals/")) << delivery.partition;
     EXPECT_GT(delivery.seen, delivery.covered);
     EXPECT_LT(delivery.seen, delivery.covered + 1_s);
@@ -113,7 +113,7 @@ TEST(Deliveries, what_a_checkpoint_covers_is_seen_soon_after_it) {
 TEST(Rows, are_all_that_the_sinks_hold_a_line_each) {
   const RunApart run;
   const std::filesystem::path path = std::filesystem::path(testing::TempDir()) / "apart-rows.csv";
-  ASSERT_EQ(write_rows(run.context.deployment, path.string()), "");
+  ASSERT_EQ(pipeline::write_rows(run.context.deployment, path.string()), "");
   std::ifstream file(path);
   std::string line;
   std::getline(file, line);
@@ -121,11 +121,11 @@ TEST(Rows, are_all_that_the_sinks_hold_a_line_each) {
   uint64_t results = 0;
   uint64_t late = 0;
   while (std::getline(file, line)) ++(line.ends_with(",per_key") ? late : results);
-  const Gathered gathered = gather(run.context.deployment);
+  const pipeline::Gathered gathered = pipeline::gather(run.context.deployment);
   EXPECT_GT(late, 0u);
   EXPECT_EQ(late, gathered.late_records);
   EXPECT_EQ(results, gathered.output_records);
-  EXPECT_NE(write_rows(run.context.deployment, "/no/such/folder/rows.csv"), "");
+  EXPECT_NE(pipeline::write_rows(run.context.deployment, "/no/such/folder/rows.csv"), "");
 }
 
 TEST(RestoreProbe, judges_each_retained_checkpoint_of_the_moments_that_it_kept) {
@@ -133,9 +133,9 @@ TEST(RestoreProbe, judges_each_retained_checkpoint_of_the_moments_that_it_kept) 
   RestoreProbe probe(*run.context.world, run.context.deployment, 1, true);
   run.context.world->cluster().watch(&probe);
   run.context.driver->run(true);
-  const std::vector<faults::RestoreEvidence> restores = probe.judge(*run.read.scenario, 1);
+  const std::vector<RestoreEvidence> restores = probe.judge(*run.read.scenario, 1);
   ASSERT_GE(restores.size(), 4u);
-  for (const faults::RestoreEvidence& restore : restores) {
+  for (const RestoreEvidence& restore : restores) {
     EXPECT_EQ(restore.restored, restore.checkpoint);
     EXPECT_EQ(restore.trouble, "");
   }
@@ -158,7 +158,7 @@ TEST(Anchor, is_the_last_decision_before_the_fault_and_how_often_it_had_been_tak
   ledger[0] = {.id = "early", .started = true, .start = Time{} + 50_ms};
   ledger[1] = {.id = "late", .started = true, .start = Time{} + 250_ms};
   ledger[2] = {.id = "never"};
-  const std::vector<FaultAnchor> anchors = find_anchors(history, ledger);
+  const std::vector<scenarios::FaultAnchor> anchors = scenarios::find_anchors(history, ledger);
   ASSERT_EQ(anchors.size(), 1u);
   EXPECT_EQ(anchors[0].fault, "late");
   EXPECT_EQ(anchors[0].event, "checkpoint.completed");
@@ -168,4 +168,4 @@ TEST(Anchor, is_the_last_decision_before_the_fault_and_how_often_it_had_been_tak
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

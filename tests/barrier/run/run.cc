@@ -4,13 +4,13 @@
 #include <gtest/gtest.h>
 
 #include "scenarios/text/reader.h"
-#include "systems/barrier/checks/gathering.h"
-#include "systems/barrier/trace/consumer.h"
 #include "systems/barrier/trace/record_story.h"
 #include "systems/barrier/trace/stall_cause.h"
 #include "systems/built_in.h"
+#include "systems/pipeline/checks/consumer.h"
+#include "systems/pipeline/checks/gathering.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 constexpr std::string_view kSmallJob = R"(version: 1
@@ -32,13 +32,13 @@ faults:
 expect: {recovery_time: {max: 10s}}
 )";
 
-Scenario scenario_of(std::string_view text) {
-  ReadResult read = read_scenario_text("small.yaml", text);
-  EXPECT_TRUE(read.scenario.has_value()) << render(read.problems);
+scenarios::Scenario scenario_of(std::string_view text) {
+  scenarios::ReadResult read = systems::read_scenario_text("small.yaml", text);
+  EXPECT_TRUE(read.scenario.has_value()) << scenarios::render(read.problems);
   return std::move(*read.scenario);
 }
 
-const faults::Finding& finding(const RunResult& result, std::string_view name) {
+const faults::Finding& finding(const scenarios::RunResult& result, std::string_view name) {
   for (const faults::Finding& f : result.findings)
     if (f.invariant == name) return f;
   ADD_FAILURE() << "no finding " << name;
@@ -46,19 +46,19 @@ const faults::Finding& finding(const RunResult& result, std::string_view name) {
 }
 
 TEST(Run, a_world_that_is_stopped_during_an_outage_owes_its_overdue_results) {
-  const ReadResult read = read_scenario_text(
+  const scenarios::ReadResult read = systems::read_scenario_text(
       "small.yaml", kSmallJob, {"workload.duration=1h", "faults=[{at: 3s, kill: worker-*, permanent: true}]"});
-  ASSERT_TRUE(read.scenario) << render(read.problems);
+  ASSERT_TRUE(read.scenario) << scenarios::render(read.problems);
   RunContext context(*read.scenario, 1, {}, true);
   context.driver->begin(true);
   const Time until = Time{} + 20_s;
   context.world->cluster().run_until(until);
-  const ConsumerView view = measure_consumer(context.deployment, context.history, until).view;
+  const scenarios::ConsumerView view = pipeline::measure_consumer(context.deployment, context.history, until).view;
   EXPECT_TRUE(view.longest_gap.censored);
   EXPECT_EQ(view.longest_gap.began + view.longest_gap.length, until);
   EXPECT_GT(view.latency.censored, 0u);
   EXPECT_LT(view.latency.censored, view.latency.results);
-  const ResultClock::LastInput input{{&context.deployment.inputs.sources.front(), 0, 0}, Time{}};
+  const pipeline::ResultClock::LastInput input{{&context.deployment.inputs.sources.front(), 0, 0}, Time{}};
   EXPECT_EQ(stall_cause(context.deployment, context.history, {Time{} + 10_s, until, input, {}}),
             "the job was restarting for 10.0 s");
 }
@@ -66,14 +66,14 @@ TEST(Run, a_world_that_is_stopped_during_an_outage_owes_its_overdue_results) {
 TEST(Run, an_attempt_of_a_coordinator_that_came_back_is_a_restart) {
   std::string text(kSmallJob);
   text.replace(text.find("kill: worker-1"), 14, "kill: coordinator-1");
-  const RunResult result = run(scenario_of(text), 1, {});
-  EXPECT_EQ(result.outcome, Outcome::kHeld);
+  const scenarios::RunResult result = scenarios::run(scenario_of(text), 1, {});
+  EXPECT_EQ(result.outcome, scenarios::Outcome::kHeld);
   EXPECT_EQ(result.counts.restarts, 1u);
 }
 
 TEST(Run, a_job_survives_a_crash_and_counts_every_record_once) {
-  const RunResult result = run(scenario_of(kSmallJob), 1, {});
-  EXPECT_EQ(result.outcome, Outcome::kHeld);
+  const scenarios::RunResult result = scenarios::run(scenario_of(kSmallJob), 1, {});
+  EXPECT_EQ(result.outcome, scenarios::Outcome::kHeld);
   EXPECT_EQ(result.counts.input_records, 600u);
   EXPECT_GT(result.counts.output_records, 20u);
   EXPECT_EQ(result.counts.restarts, 1u);
@@ -94,8 +94,8 @@ TEST(Run, one_whose_log_nobody_can_read_does_not_hold) {
   std::string text(kSmallJob);
   text.resize(text.find("  - {id: crash"));
   text += "  - {id: cut, at: 4s, permanent: true, partition: [broker-1, console-1]}\n";
-  const RunResult result = run(scenario_of(text), 1, {});
-  EXPECT_EQ(result.outcome, Outcome::kNotConverged);
+  const scenarios::RunResult result = scenarios::run(scenario_of(text), 1, {});
+  EXPECT_EQ(result.outcome, scenarios::Outcome::kNotConverged);
   EXPECT_EQ(finding(result, "convergence").witnesses,
             std::vector<std::string>{"the job finished, but the log could not be read back"});
   for (const char* name : {"exactly-once", "ingest", "delivery", "stable-output", "consistent-cut", "watermark"})
@@ -103,7 +103,7 @@ TEST(Run, one_whose_log_nobody_can_read_does_not_hold) {
 }
 
 TEST(Run, output_that_takes_its_reader_long_to_fetch_is_not_late) {
-  const RunResult result = run(scenario_of(R"(version: 1
+  const scenarios::RunResult result = scenarios::run(scenario_of(R"(version: 1
 name: narrow
 cluster: {workers: {count: 3}, brokers: 2, network: {bandwidth: 1Mbit/s}}
 job:
@@ -114,8 +114,8 @@ workload: {rate: 3k/s, duration: 70s}
 engine: {checkpoint: {interval: 1min}, request: {timeout: 10s}}
 expect: {converge_within: 10min}
 )"),
-                               1, {});
-  EXPECT_EQ(result.outcome, Outcome::kHeld);
+                                                     1, {});
+  EXPECT_EQ(result.outcome, scenarios::Outcome::kHeld);
   EXPECT_EQ(finding(result, "delivery").verdict, faults::Verdict::kHolds) << finding(result, "delivery").summary;
 }
 
@@ -124,8 +124,8 @@ TEST(Run, one_that_gives_up_is_judged_by_what_its_checkpoints_cover) {
   text.resize(text.find("  - {id: crash"));
   text +=
       "  - {id: cut, at: 4s, permanent: true, drop: {link: client-1 <-> broker-*}}\nexpect: {converge_within: 5s}\n";
-  const RunResult result = run(scenario_of(text), 1, {});
-  EXPECT_EQ(result.outcome, Outcome::kNotConverged);
+  const scenarios::RunResult result = scenarios::run(scenario_of(text), 1, {});
+  EXPECT_EQ(result.outcome, scenarios::Outcome::kNotConverged);
   const faults::Finding& ingest = finding(result, "ingest");
   EXPECT_EQ(ingest.verdict, faults::Verdict::kHolds) << ingest.summary;
   EXPECT_EQ(ingest.summary.find("600 records acknowledged"), std::string::npos) << ingest.summary;
@@ -139,33 +139,33 @@ TEST(Run, the_output_is_followed_on_after_a_broker_was_away_for_longer_than_a_re
   std::string text(kSmallJob);
   text.resize(text.find("  - {id: crash"));
   text += "  - {id: crash, at: 2s, kill: broker-1, restart_after: 2500ms}\n";
-  ReadResult read = read_scenario_text("small.yaml", text, {"engine.request.delivery_timeout=1s"});
-  ASSERT_TRUE(read.scenario.has_value()) << render(read.problems);
+  scenarios::ReadResult read = systems::read_scenario_text("small.yaml", text, {"engine.request.delivery_timeout=1s"});
+  ASSERT_TRUE(read.scenario.has_value()) << scenarios::render(read.problems);
   RunContext context(*read.scenario, 1, {}, true);
   context.driver->run(true);
-  ASSERT_EQ(context.driver->act(), RunDriver::Act::kDone);
+  ASSERT_EQ(context.driver->act(), scenarios::RunDriver::Act::kDone);
   uint64_t followed = 0;
   for (const auto& [id, partition] : context.deployment.tail.partitions)
-    for (const ReadRun& run : partition.runs) followed += run.run.count;
+    for (const pipeline::ReadRun& run : partition.runs) followed += run.run.count;
   uint64_t all = 0;
-  for (const auto& [sink, output] : gather(context.deployment).outputs) all += output.committed.size();
+  for (const auto& [sink, output] : pipeline::gather(context.deployment).outputs) all += output.committed.size();
   EXPECT_EQ(followed, all);
 }
 
 TEST(Run, the_same_seed_is_the_same_run_and_another_is_another) {
-  const Scenario scenario = scenario_of(kSmallJob);
-  const RunResult first = run(scenario, 7, {});
-  EXPECT_EQ(run(scenario, 7, {}).digest, first.digest);
-  EXPECT_NE(run(scenario, 8, {}).digest, first.digest);
+  const scenarios::Scenario scenario = scenario_of(kSmallJob);
+  const scenarios::RunResult first = scenarios::run(scenario, 7, {});
+  EXPECT_EQ(scenarios::run(scenario, 7, {}).digest, first.digest);
+  EXPECT_NE(scenarios::run(scenario, 8, {}).digest, first.digest);
 }
 
 TEST(Run, an_output_that_lost_a_result_gets_the_story_of_that_result) {
-  const Scenario scenario = scenario_of(kSmallJob);
+  const scenarios::Scenario scenario = scenario_of(kSmallJob);
   RunContext context(scenario, 1, {}, true);
   context.driver->run(true);
-  ASSERT_EQ(context.driver->act(), RunDriver::Act::kDone);
-  Gathered gathered = gather(context.deployment);
-  std::vector<faults::OutputRow>& committed = gathered.outputs.at("totals").committed;
+  ASSERT_EQ(context.driver->act(), scenarios::RunDriver::Act::kDone);
+  pipeline::Gathered gathered = pipeline::gather(context.deployment);
+  std::vector<oracle::OutputRow>& committed = gathered.outputs.at("totals").committed;
   ASSERT_FALSE(committed.empty());
   committed.erase(committed.begin() + 3);
   const std::vector<std::string> story = tell_record_stories(context, 1, gathered.outputs);
@@ -181,18 +181,18 @@ TEST(Run, an_output_that_lost_a_result_gets_the_story_of_that_result) {
 }
 
 TEST(Run, the_story_of_a_missing_result_has_the_write_that_the_disk_refused_and_says_that_the_commit_lacks_it) {
-  ReadResult read = read_scenario_text(
+  scenarios::ReadResult read = systems::read_scenario_text(
       "small.yaml", kSmallJob,
       {"faults=[{id: disk, on: sink.pre-committed, fail_disk: {nodes: broker-*, file: log/1-}, for: 300ms}]"});
-  ASSERT_TRUE(read.scenario) << render(read.problems);
+  ASSERT_TRUE(read.scenario) << scenarios::render(read.problems);
   RunContext context(*read.scenario, 1, {}, true);
   context.driver->run(true);
-  ASSERT_EQ(context.driver->act(), RunDriver::Act::kDone);
-  const Gathered gathered = gather(context.deployment);
+  ASSERT_EQ(context.driver->act(), scenarios::RunDriver::Act::kDone);
+  const pipeline::Gathered gathered = pipeline::gather(context.deployment);
   // One row after the other is missing; that of a refused write must be among them.
   bool refused = false;
   for (size_t row = 0; row < gathered.outputs.at("totals").committed.size(); ++row) {
-    std::map<std::string, faults::OutputEvidence> outputs = gathered.outputs;
+    std::map<std::string, oracle::OutputEvidence> outputs = gathered.outputs;
     outputs.at("totals").committed.erase(outputs.at("totals").committed.begin() + static_cast<std::ptrdiff_t>(row));
     bool committed = false;
     for (const std::string& line : tell_record_stories(context, 1, outputs)) {
@@ -207,14 +207,14 @@ TEST(Run, the_story_of_a_missing_result_has_the_write_that_the_disk_refused_and_
 }
 
 TEST(Run, a_doubled_and_a_lost_record_in_one_result_are_both_named) {
-  const Scenario scenario = scenario_of(kSmallJob);
+  const scenarios::Scenario scenario = scenario_of(kSmallJob);
   RunContext context(scenario, 2, {}, true);
   context.driver->run(true);
-  ASSERT_EQ(context.driver->act(), RunDriver::Act::kDone);
-  Gathered gathered = gather(context.deployment);
-  const Workload& workload = context.deployment.inputs.sources.front().workload;
-  faults::OutputEvidence& output = gathered.outputs.at("totals");
-  for (faults::OutputRow& row : output.committed) {
+  ASSERT_EQ(context.driver->act(), scenarios::RunDriver::Act::kDone);
+  pipeline::Gathered gathered = pipeline::gather(context.deployment);
+  const pipeline::Workload& workload = context.deployment.inputs.sources.front().workload;
+  oracle::OutputEvidence& output = gathered.outputs.at("totals");
+  for (oracle::OutputRow& row : output.committed) {
     // Two records of this result: one is taken out of its sum, the other put in once more.
     std::vector<engine::Record> inputs;
     for (uint32_t p = 0; p < workload.partitions(); ++p)
@@ -229,12 +229,12 @@ TEST(Run, a_doubled_and_a_lost_record_in_one_result_are_both_named) {
     row.fingerprint += inputs[1].fingerprint - inputs[0].fingerprint;
     const std::vector<std::string> story = tell_record_stories(context, 2, gathered.outputs);
     ASSERT_FALSE(story.empty());
-    EXPECT_NE(story.front().find(name_record(context.deployment, inputs[0].fingerprint)), std::string::npos);
-    EXPECT_NE(story.front().find(name_record(context.deployment, inputs[1].fingerprint)), std::string::npos);
+    EXPECT_NE(story.front().find(pipeline::name_record(context.deployment, inputs[0].fingerprint)), std::string::npos);
+    EXPECT_NE(story.front().find(pipeline::name_record(context.deployment, inputs[1].fingerprint)), std::string::npos);
     return;
   }
   FAIL() << "no result of two records";
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -6,7 +6,7 @@
 #include "systems/built_in.h"
 #include "tuning/trial.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 const char* const kHeavy = R"(version: 1
@@ -31,10 +31,10 @@ struct Times {
 };
 
 Times times_with(const std::vector<std::string>& settings) {
-  const ReadResult read = read_scenario_text("heavy.yaml", kHeavy, settings);
-  EXPECT_TRUE(read.problems.empty()) << render(read.problems);
-  const RunResult result = run(*read.scenario, 1, {});
-  EXPECT_EQ(result.outcome, Outcome::kHeld);
+  const scenarios::ReadResult read = systems::read_scenario_text("heavy.yaml", kHeavy, settings);
+  EXPECT_TRUE(read.problems.empty()) << scenarios::render(read.problems);
+  const scenarios::RunResult result = scenarios::run(*read.scenario, 1, {});
+  EXPECT_EQ(result.outcome, scenarios::Outcome::kHeld);
   Times times;
   tuning::Trial trial(*read.scenario, 1);
   trial.run([&] { return trial.completed() > 1; }, Time{} + 60_s);
@@ -57,10 +57,10 @@ TEST(StoreDisk, a_slow_writer_makes_checkpoints_long_and_a_slow_reader_restores)
 
 TEST(StoreDisk, is_as_any_disk_unless_it_is_told) {
   const auto digest_with = [](const std::vector<std::string>& settings) {
-    return run(*read_scenario_text("heavy.yaml", kHeavy, settings).scenario, 1, {}).digest;
+    return scenarios::run(*systems::read_scenario_text("heavy.yaml", kHeavy, settings).scenario, 1, {}).digest;
   };
   EXPECT_EQ(digest_with({}), digest_with({"cluster.store_disk.write=1Gbit/s", "cluster.store_disk.read=1Gbit/s"}));
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -5,10 +5,10 @@
 #include "scenarios/text/reader.h"
 #include "systems/built_in.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
-RunResult run_with(const std::string& faults, uint64_t seed) {
+scenarios::RunResult run_with(const std::string& faults, uint64_t seed) {
   const std::string text = R"(version: 1
 name: group
 cluster: {coordinators: 3, workers: {count: 3}}
@@ -20,28 +20,29 @@ workload: {rate: 400/s, duration: 12s}
 engine: {checkpoint: {interval: 1s}}
 faults:
 )" + faults;
-  ReadResult read = read_scenario_text("group.yaml", text);
-  EXPECT_TRUE(read.problems.empty()) << render(read.problems);
-  return run(*read.scenario, seed, {});
+  scenarios::ReadResult read = systems::read_scenario_text("group.yaml", text);
+  EXPECT_TRUE(read.problems.empty()) << scenarios::render(read.problems);
+  return scenarios::run(*read.scenario, seed, {});
 }
 
-TEST(Takeover, of_a_job_that_runs_restarts_nothing) {
+TEST(scenarios::Takeover, of_a_job_that_runs_restarts_nothing) {
   for (uint64_t seed = 1; seed <= 5; ++seed) {
-    const RunResult result = run_with("  - {at: 6s, power_off: leader-of(coordinators), permanent: true}\n", seed);
-    EXPECT_EQ(result.outcome, Outcome::kHeld) << seed;
+    const scenarios::RunResult result =
+        run_with("  - {at: 6s, power_off: leader-of(coordinators), permanent: true}\n", seed);
+    EXPECT_EQ(result.outcome, scenarios::Outcome::kHeld) << seed;
     EXPECT_EQ(result.counts.restarts, 0u) << seed;
     EXPECT_GT(result.counts.checkpoints, 8u) << seed << ": they go on";
   }
 }
 
-TEST(Takeover, is_given_up_where_a_worker_is_gone_with_the_leader) {
-  const RunResult result = run_with(
+TEST(scenarios::Takeover, is_given_up_where_a_worker_is_gone_with_the_leader) {
+  const scenarios::RunResult result = run_with(
       "  - {at: 6s, power_off: leader-of(coordinators), permanent: true}\n"
       "  - {at: 6s, power_off: owner-of(sums/0), permanent: true}\n",
       1);
-  EXPECT_EQ(result.outcome, Outcome::kHeld);
+  EXPECT_EQ(result.outcome, scenarios::Outcome::kHeld);
   EXPECT_EQ(result.counts.restarts, 1u);
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -18,7 +18,7 @@
 #include "systems/built_in.h"
 #include "wavetank/hash.h"
 
-namespace wavetank::scenarios::search {
+namespace wavetank::barrier {
 namespace {
 
 constexpr std::string_view kBase = R"(version: 1
@@ -36,9 +36,9 @@ faults:
 expect: {recovery_time: {max: 5s}, violated: exactly-once}
 )";
 
-Scenario base() {
-  ReadResult read = read_scenario_text("base.yaml", kBase);
-  CHECK(read.scenario.has_value(), "{}", render(read.problems));
+scenarios::Scenario base() {
+  scenarios::ReadResult read = systems::read_scenario_text("base.yaml", kBase);
+  CHECK(read.scenario.has_value(), "{}", scenarios::render(read.problems));
   return std::move(*read.scenario);
 }
 
@@ -47,21 +47,22 @@ constexpr uint64_t kDrawn = 148672200763763237u;
 
 std::string text_of(const faults::FaultPlan& plan) {
   std::string text;
-  for (const faults::Fault& fault : plan.faults) text += fault_text(fault) + "\n";
+  for (const faults::Fault& fault : plan.faults) text += scenarios::fault_text(fault) + "\n";
   return text;
 }
 
 bool is_valid(const faults::FaultPlan& plan) {
-  return read_scenario_text("", write_scenario(with_plan(base(), plan, "any"))).scenario.has_value();
+  return systems::read_scenario_text("", scenarios::write_scenario(scenarios::search::with_plan(base(), plan, "any")))
+      .scenario.has_value();
 }
 
-void expect_within_budget(const faults::FaultPlan& plan, const Reach& reach) {
+void expect_within_budget(const faults::FaultPlan& plan, const scenarios::search::Reach& reach) {
   const auto takes_disk = [](const faults::Fault& fault) {
     return fault.permanent || fault.kind == "replace" || fault.kind == "corrupt_disk";
   };
   EXPECT_LE(std::ranges::count_if(plan.faults, takes_disk), 1);
   for (const faults::Fault& fault : plan.faults) {
-    const std::string text = fault_text(fault);
+    const std::string text = scenarios::fault_text(fault);
     if (takes_disk(fault)) {
       const std::string& lost = fault.arguments.at(0).values.at(0);
       EXPECT_EQ(fault.permanent, fault.kind == "power_off") << text;
@@ -75,12 +76,13 @@ void expect_within_budget(const faults::FaultPlan& plan, const Reach& reach) {
 }
 
 TEST(Generator, plans_are_within_what_the_engine_promises_to_survive) {
-  const Reach reach = reach_of(base());
+  const scenarios::search::Reach reach = scenarios::search::reach_of(base());
   size_t valid = 0;
   std::set<std::string> kinds;
   faults::FaultPlan plan;
   for (uint64_t seed = 0; seed < 800; ++seed) {
-    plan = seed % 2 == 0 || plan.faults.empty() ? generate_plan(reach, seed) : mutate_plan(plan, reach, seed);
+    plan = seed % 2 == 0 || plan.faults.empty() ? scenarios::search::generate_plan(reach, seed)
+                                                : scenarios::search::mutate_plan(plan, reach, seed);
     ASSERT_FALSE(plan.faults.empty());
     expect_within_budget(plan, reach);
     for (const faults::Fault& fault : plan.faults) kinds.insert(fault.kind);
@@ -91,13 +93,13 @@ TEST(Generator, plans_are_within_what_the_engine_promises_to_survive) {
 }
 
 TEST(FaultPairs, strike_one_machine_twice_or_one_that_dies_in_an_outage) {
-  const Reach reach = reach_of(base());
+  const scenarios::search::Reach reach = scenarios::search::reach_of(base());
   size_t same = 0;
   size_t disks = 0;
   size_t outages = 0;
   for (uint64_t seed = 0; seed < 200; ++seed) {
     faults::FaultPlan pair;
-    with_chance(seed, [&] { pair = some_pair(reach); });
+    scenarios::search::with_chance(seed, [&] { pair = scenarios::search::some_pair(reach); });
     ASSERT_GE(pair.faults.size(), 2u);
     expect_within_budget(pair, reach);
     EXPECT_TRUE(is_valid(pair)) << text_of(pair);
@@ -114,10 +116,13 @@ TEST(FaultPairs, strike_one_machine_twice_or_one_that_dies_in_an_outage) {
 }
 
 TEST(Nemesis, a_recurring_fault_ends_within_its_period_and_one_in_the_background_outlasts_the_input) {
-  const Reach reach = reach_of(base());
+  const scenarios::search::Reach reach = scenarios::search::reach_of(base());
   for (uint64_t seed = 0; seed < 100; ++seed) {
     faults::FaultPlan plan;
-    with_chance(seed, [&] { plan.faults = {some_recurring_fault(reach, "F1"), some_background_fault(reach, "F2")}; });
+    scenarios::search::with_chance(seed, [&] {
+      plan.faults = {scenarios::search::some_recurring_fault(reach, "F1"),
+                     scenarios::search::some_background_fault(reach, "F2")};
+    });
     EXPECT_TRUE(is_valid(plan)) << text_of(plan);
     EXPECT_LE(plan.faults[0].lasting, plan.faults[0].trigger.period);
     EXPECT_GT(plan.faults[1].lasting, reach.input);
@@ -125,12 +130,12 @@ TEST(Nemesis, a_recurring_fault_ends_within_its_period_and_one_in_the_background
 }
 
 TEST(Generator, some_faults_recur_and_some_outlast_requests) {
-  const Reach reach = reach_of(base());
-  const Duration patience = engine_of(base()).request.delivery_timeout;
+  const scenarios::search::Reach reach = scenarios::search::reach_of(base());
+  const Duration patience = pipeline::engine_of(base()).request.delivery_timeout;
   size_t recurring = 0;
   size_t outages = 0;
   for (uint64_t seed = 0; seed < 200; ++seed)
-    for (const faults::Fault& fault : generate_plan(reach, seed).faults) {
+    for (const faults::Fault& fault : scenarios::search::generate_plan(reach, seed).faults) {
       recurring += fault.trigger.kind == faults::Trigger::Kind::kPeriod;
       outages += fault.lasting > patience;
     }
@@ -139,19 +144,19 @@ TEST(Generator, some_faults_recur_and_some_outlast_requests) {
 }
 
 TEST(Generator, one_seed_gives_one_plan_on_any_machine) {
-  const Reach reach = reach_of(base());
-  EXPECT_EQ(text_of(generate_plan(reach, 7)), text_of(generate_plan(reach, 7)));
-  EXPECT_NE(text_of(generate_plan(reach, 7)), text_of(generate_plan(reach, 8)));
+  const scenarios::search::Reach reach = scenarios::search::reach_of(base());
+  EXPECT_EQ(text_of(scenarios::search::generate_plan(reach, 7)), text_of(scenarios::search::generate_plan(reach, 7)));
+  EXPECT_NE(text_of(scenarios::search::generate_plan(reach, 7)), text_of(scenarios::search::generate_plan(reach, 8)));
   std::string all;
-  for (uint64_t seed = 0; seed < 20; ++seed) all += text_of(generate_plan(reach, seed));
+  for (uint64_t seed = 0; seed < 20; ++seed) all += text_of(scenarios::search::generate_plan(reach, seed));
   EXPECT_EQ(hash_name(all), kDrawn) << "another compiler, or another generator, draws " << all;
 }
 
 TEST(Generator, swarms_leave_kinds_out) {
-  const Reach reach = reach_of(base());
+  const scenarios::search::Reach reach = scenarios::search::reach_of(base());
   size_t alone = 0;
   for (uint64_t seed = 0; seed < 1000; ++seed) {
-    const faults::FaultPlan plan = generate_plan(reach, seed);
+    const faults::FaultPlan plan = scenarios::search::generate_plan(reach, seed);
     alone += plan.faults.size() > 2 && std::ranges::all_of(plan.faults, [&](const faults::Fault& fault) {
                return fault.kind == plan.faults.front().kind;
              });
@@ -160,11 +165,11 @@ TEST(Generator, swarms_leave_kinds_out) {
 }
 
 TEST(Generator, a_mutation_is_another_plan_of_which_most_is_the_same) {
-  const Reach reach = reach_of(base());
+  const scenarios::search::Reach reach = scenarios::search::reach_of(base());
   size_t changed = 0;
   for (uint64_t seed = 0; seed < 100; ++seed) {
-    const faults::FaultPlan plan = generate_plan(reach, seed);
-    const faults::FaultPlan other = mutate_plan(plan, reach, seed + 1000);
+    const faults::FaultPlan plan = scenarios::search::generate_plan(reach, seed);
+    const faults::FaultPlan other = scenarios::search::mutate_plan(plan, reach, seed + 1000);
     size_t kept = 0;
     for (const faults::Fault& fault : other.faults) kept += std::ranges::find(plan.faults, fault) != plan.faults.end();
     EXPECT_GE(kept + 1, other.faults.size());
@@ -173,99 +178,100 @@ TEST(Generator, a_mutation_is_another_plan_of_which_most_is_the_same) {
   EXPECT_GE(changed, 95u);
 }
 
-TEST(Coverage, only_what_was_not_there_before_is_new) {
-  Coverage coverage;
-  RunResult run;
+TEST(scenarios::search::Coverage, only_what_was_not_there_before_is_new) {
+  scenarios::search::Coverage coverage;
+  scenarios::RunResult run;
   run.event_kinds = {"job.running"};
   EXPECT_EQ(coverage.add(run), 1u);
   EXPECT_EQ(coverage.add(run), 0u);
   run.reached = {7, 8};
   EXPECT_EQ(coverage.add(run), 2u);
-  run.encounters.push_back({"F1", "kill", ProtocolPhase::kStoring});
+  run.encounters.push_back({"F1", "kill", scenarios::ProtocolPhase::kStoring});
   EXPECT_EQ(coverage.add(run), 1u);
-  run.encounters.push_back({"F2", "kill", ProtocolPhase::kStoring});
+  run.encounters.push_back({"F2", "kill", scenarios::ProtocolPhase::kStoring});
   EXPECT_EQ(coverage.add(run), 0u);
-  Exploration exploration;
+  scenarios::Exploration exploration;
   coverage.describe(base(), exploration);
   EXPECT_EQ(exploration.met.size(), 1u);
   EXPECT_EQ(exploration.events, 1u);
   EXPECT_EQ(exploration.unmet.size() + 1, exploration.events_of);
-  const auto throttled = std::ranges::find(exploration.unmet, "store.throttled", &UnmetEvent::event);
+  const auto throttled = std::ranges::find(exploration.unmet, "store.throttled", &scenarios::UnmetEvent::event);
   ASSERT_NE(throttled, exploration.unmet.end());
   EXPECT_EQ(throttled->setting, "engine.store.requests_per_second: 50");
 }
 
-TEST(Coverage, aims_at_what_a_run_had_and_most_at_what_few_others_had) {
-  Coverage coverage;
-  RunResult run;
+TEST(scenarios::search::Coverage, aims_at_what_a_run_had_and_most_at_what_few_others_had) {
+  scenarios::search::Coverage coverage;
+  scenarios::RunResult run;
   run.event_kinds = {"job.running"};
   for (int i = 0; i < 4; ++i) coverage.add(run);
   run.event_kinds.emplace_back("task.failed");
   coverage.add(run);
-  std::vector<EventPlace> places{{"job.running"}, {"task.failed"}, {"job.failed"}};
+  std::vector<scenarios::search::EventPlace> places{{"job.running"}, {"task.failed"}, {"job.failed"}};
   coverage.aim(places, run.event_kinds);
-  EXPECT_EQ(std::ranges::count(places, "job.running", &EventPlace::event), 1);
-  EXPECT_EQ(std::ranges::count(places, "task.failed", &EventPlace::event), 5);
+  EXPECT_EQ(std::ranges::count(places, "job.running", &scenarios::search::EventPlace::event), 1);
+  EXPECT_EQ(std::ranges::count(places, "task.failed", &scenarios::search::EventPlace::event), 5);
   EXPECT_EQ(places.size(), 6u);
 }
 
 /// Each kind of fault is an event of its own; a kill beside anything else goes wrong.
-RunResult fake_run(const Scenario& scenario, uint64_t seed) {
-  RunResult run;
+scenarios::RunResult fake_run(const scenarios::Scenario& scenario, uint64_t seed) {
+  scenarios::RunResult run;
   run.seed = seed;
   std::set<std::string> kinds;
   for (const faults::Fault& fault : scenario.faults.faults) kinds.insert(fault.kind);
   run.event_kinds.assign(kinds.begin(), kinds.end());
   const bool wrong = kinds.contains("kill") && kinds.size() > 1;
-  run.outcome = wrong ? Outcome::kViolated : Outcome::kHeld;
+  run.outcome = wrong ? scenarios::Outcome::kViolated : scenarios::Outcome::kHeld;
   run.findings.push_back({"exactly-once", "", wrong ? faults::Verdict::kViolated : faults::Verdict::kHolds, "", {}, 1});
   return run;
 }
 
-Explored explore_with(uint32_t jobs, uint64_t runs) {
-  SuiteObserver nobody;
-  ExploreOptions options;
+scenarios::search::Explored explore_with(uint32_t jobs, uint64_t runs) {
+  scenarios::SuiteObserver nobody;
+  scenarios::search::ExploreOptions options;
   options.trials.jobs = jobs;
   options.trials.most_runs = runs;
   options.seed = 3;
-  return explore({base()}, options, fake_run, nobody);
+  return scenarios::search::explore({base()}, options, fake_run, nobody);
 }
 
 TEST(Explore, any_number_of_jobs_gives_the_same) {
-  const Explored one = explore_with(1, 100);
-  const Explored four = explore_with(4, 100);
+  const scenarios::search::Explored one = explore_with(1, 100);
+  const scenarios::search::Explored four = explore_with(4, 100);
   ASSERT_FALSE(one.failed.empty());
   ASSERT_EQ(one.failed.size(), four.failed.size());
   for (size_t i = 0; i < one.failed.size(); ++i)
-    EXPECT_EQ(write_scenario(one.failed[i]), write_scenario(four.failed[i]));
+    EXPECT_EQ(scenarios::write_scenario(one.failed[i]), scenarios::write_scenario(four.failed[i]));
   EXPECT_EQ(one.suite.exploration->kept, four.suite.exploration->kept);
   EXPECT_EQ(one.suite.exploration->last_new, four.suite.exploration->last_new);
 }
 
 TEST(Explore, each_failing_plan_is_a_scenario_and_the_others_are_runs_of_the_base) {
-  const Explored found = explore_with(2, 100);
+  const scenarios::search::Explored found = explore_with(2, 100);
   EXPECT_EQ(found.suite.runs.size(), 100u);
   EXPECT_EQ(found.suite.exploration->plans, 100u);
   ASSERT_EQ(found.suite.scenarios.size(), 1 + found.failed.size());
   EXPECT_EQ(found.suite.scenarios.front().name, "base");
   EXPECT_EQ(found.suite.scenarios.front().runs + found.failed.size(), 100u);
   EXPECT_TRUE(found.suite.scenarios.back().name.starts_with("base-plan-"));
-  EXPECT_EQ(exit_code(found.suite), 1);
+  EXPECT_EQ(scenarios::exit_code(found.suite), 1);
 }
 
 TEST(Explore, a_longer_exploration_begins_with_a_shorter_one) {
-  const Explored shorter = explore_with(2, 40);
-  const Explored longer = explore_with(2, 100);
+  const scenarios::search::Explored shorter = explore_with(2, 40);
+  const scenarios::search::Explored longer = explore_with(2, 100);
   ASSERT_FALSE(shorter.failed.empty());
-  EXPECT_EQ(write_scenario(shorter.failed.back()), write_scenario(longer.failed.at(shorter.failed.size() - 1)));
+  EXPECT_EQ(scenarios::write_scenario(shorter.failed.back()),
+            scenarios::write_scenario(longer.failed.at(shorter.failed.size() - 1)));
 }
 
 TEST(Explore, what_the_base_demands_of_its_own_faults_is_not_demanded_of_others) {
-  const Scenario scenario = with_plan(base(), {}, "base-plan-1");
-  EXPECT_EQ(scenario.expect.recovery_time, RecoveryLimits());
+  const scenarios::Scenario scenario = scenarios::search::with_plan(base(), {}, "base-plan-1");
+  EXPECT_EQ(scenario.expect.recovery_time, scenarios::RecoveryLimits());
   EXPECT_TRUE(scenario.expect.violated.empty());
   EXPECT_GE(scenario.expect.converge_within, base().expect.converge_within);
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios::search
+}  // namespace wavetank::barrier

@@ -1,5 +1,5 @@
 // Generated jobs are valid and of every shape, and without faults none of them violates anything.
-#include "systems/pipeline/search/job_generator.h"
+#include "systems/barrier/search/job_generator.h"
 
 #include <gtest/gtest.h>
 
@@ -12,7 +12,7 @@
 #include "scenarios/text/reader.h"
 #include "systems/built_in.h"
 
-namespace wavetank::scenarios::search {
+namespace wavetank::barrier {
 namespace {
 
 using engine::VertexKind;
@@ -45,12 +45,13 @@ std::set<std::string> traits_of(const engine::JobSpec& job) {
 TEST(JobGenerator, its_jobs_are_valid_fit_their_cluster_and_have_every_shape) {
   std::set<std::string> traits;
   for (uint64_t seed = 1; seed <= 500; ++seed) {
-    const Scenario scenario = generate_job(seed);
-    const ReadResult read = read_scenario_text("", write_scenario(scenario));
-    ASSERT_TRUE(read.scenario.has_value()) << write_scenario(scenario) << render(read.problems);
-    const WorkersSpec& workers = machines_of(scenario).workers;
-    ASSERT_LE(engine::make_plan(job_of(scenario)).slots, workers.count * workers.slots) << write_scenario(scenario);
-    traits.merge(traits_of(job_of(scenario)));
+    const scenarios::Scenario scenario = generate_job(seed);
+    const scenarios::ReadResult read = systems::read_scenario_text("", scenarios::write_scenario(scenario));
+    ASSERT_TRUE(read.scenario.has_value()) << scenarios::write_scenario(scenario) << scenarios::render(read.problems);
+    const pipeline::WorkersSpec& workers = pipeline::machines_of(scenario).workers;
+    ASSERT_LE(engine::make_plan(pipeline::job_of(scenario)).slots, workers.count * workers.slots)
+        << scenarios::write_scenario(scenario);
+    traits.merge(traits_of(pipeline::job_of(scenario)));
   }
   std::set<std::string> expected{"a window with two readers", "a window behind a window", "a sink of two windows",
                                  "several sources", "several sinks"};
@@ -61,17 +62,17 @@ TEST(JobGenerator, its_jobs_are_valid_fit_their_cluster_and_have_every_shape) {
 TEST(JobGenerator, without_faults_nothing_is_violated) {
   uint64_t late = 0;
   for (uint64_t seed = 1; seed <= 25; ++seed) {
-    const Scenario scenario = generate_job(seed);
-    const RunResult result = run(scenario, seed, {});
+    const scenarios::Scenario scenario = generate_job(seed);
+    const scenarios::RunResult result = scenarios::run(scenario, seed, {});
     late += result.counts.late_records > 0;
     for (const faults::Finding& finding : result.findings)
       EXPECT_NE(finding.verdict, faults::Verdict::kViolated)
           << finding.invariant << ": " << finding.summary << "\n"
           << (finding.witnesses.empty() ? "" : finding.witnesses.front()) << "\n"
-          << write_scenario(scenario);
+          << scenarios::write_scenario(scenario);
   }
   EXPECT_GT(late, 5u) << "jobs with late records are the difficult ones";
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios::search
+}  // namespace wavetank::barrier

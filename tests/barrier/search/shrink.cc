@@ -12,7 +12,7 @@
 #include "scenarios/text/reader.h"
 #include "systems/built_in.h"
 
-namespace wavetank::scenarios::search {
+namespace wavetank::barrier {
 namespace {
 
 constexpr std::string_view kTroubled = R"(version: 1
@@ -37,95 +37,97 @@ faults:
   - {id: mute, at: 12345ms, drop: {link: worker-* <-> broker-*, share: 40%}, for: 5s}
 )";
 
-Scenario troubled() {
-  ReadResult read = read_scenario_text("troubled.yaml", kTroubled);
-  CHECK(read.scenario.has_value(), "{}", render(read.problems));
+scenarios::Scenario troubled() {
+  scenarios::ReadResult read = systems::read_scenario_text("troubled.yaml", kTroubled);
+  CHECK(read.scenario.has_value(), "{}", scenarios::render(read.problems));
   return std::move(*read.scenario);
 }
 
-bool has(const Scenario& scenario, std::string_view kind) {
+bool has(const scenarios::Scenario& scenario, std::string_view kind) {
   return std::ranges::any_of(scenario.faults.faults, [&](const faults::Fault& fault) { return fault.kind == kind; });
 }
 
-RunResult run_of(uint64_t seed, const std::string& violated) {
-  RunResult result;
+scenarios::RunResult run_of(uint64_t seed, const std::string& violated) {
+  scenarios::RunResult result;
   result.seed = seed;
-  result.outcome = violated.empty() ? Outcome::kHeld : Outcome::kViolated;
+  result.outcome = violated.empty() ? scenarios::Outcome::kHeld : scenarios::Outcome::kViolated;
   if (!violated.empty()) result.findings.push_back({violated, "", faults::Verdict::kViolated, "", {}, 1});
   return result;
 }
 
-class NobodyShrinking final : public ShrinkObserver {
-  void shrunk(const Scenario&, uint64_t) override {}
+class NobodyShrinking final : public scenarios::search::ShrinkObserver {
+  void shrunk(const scenarios::Scenario&, uint64_t) override {}
 };
 
-Shrinking shrink_with(const RunOne& run_one, ShrinkOptions options = {}, uint64_t seed = 5) {
+scenarios::search::Shrinking shrink_with(const scenarios::RunOne& run_one,
+                                         scenarios::search::ShrinkOptions options = {}, uint64_t seed = 5) {
   NobodyShrinking nobody;
   if (options.trials.most_runs == 0) options.trials.most_runs = 2000;
-  return shrink(troubled(), run_of(seed, "exactly-once"), options, run_one, nobody);
+  return scenarios::search::shrink(troubled(), run_of(seed, "exactly-once"), options, run_one, nobody);
 }
 
-std::vector<std::string> ids(const Scenario& scenario) {
+std::vector<std::string> ids(const scenarios::Scenario& scenario) {
   std::vector<std::string> ids;
   for (const faults::Fault& fault : scenario.faults.faults) ids.push_back(fault.id);
   return ids;
 }
 
-const RunOne kNeedsCrash = [](const Scenario& scenario, uint64_t seed) {
+const scenarios::RunOne kNeedsCrash = [](const scenarios::Scenario& scenario, uint64_t seed) {
   return run_of(seed, has(scenario, "kill") ? "exactly-once" : "");
 };
 
 TEST(Shrink, faults_that_do_not_matter_go_and_the_one_that_does_becomes_simple) {
-  const Shrinking left = shrink_with(kNeedsCrash);
+  const scenarios::search::Shrinking left = shrink_with(kNeedsCrash);
   EXPECT_TRUE(left.complete);
   EXPECT_EQ(left.faults_before, 10u);  // six times slow, and the four others
   ASSERT_EQ(ids(left.scenario), std::vector<std::string>{"crash"});
-  EXPECT_EQ(fault_text(left.scenario.faults.faults.front()),
+  EXPECT_EQ(scenarios::fault_text(left.scenario.faults.faults.front()),
             "{id: crash, on: {event: checkpoint.completed}, kill: worker-1, restart_after: 1ms}");
-  EXPECT_EQ(machines_of(left.scenario).workers.count, 1u);
-  EXPECT_EQ(workload_of(left.scenario).keys.count, 1u);
-  EXPECT_EQ(job_of(left.scenario).vertices.size(), 2u);
-  EXPECT_LT(workload_of(left.scenario).duration, 10_ms);
-  const auto rate = std::ranges::find(left.smaller, "workload.rate", &SmallerSetting::what);
+  EXPECT_EQ(pipeline::machines_of(left.scenario).workers.count, 1u);
+  EXPECT_EQ(pipeline::workload_of(left.scenario).keys.count, 1u);
+  EXPECT_EQ(pipeline::job_of(left.scenario).vertices.size(), 2u);
+  EXPECT_LT(pipeline::workload_of(left.scenario).duration, 10_ms);
+  const auto rate = std::ranges::find(left.smaller, "workload.rate", &scenarios::SmallerSetting::what);
   ASSERT_NE(rate, left.smaller.end());
   EXPECT_EQ(rate->before, "400/s");
 }
 
 TEST(Shrink, a_setting_that_fails_by_itself_does_not_take_the_place_of_the_faults) {
-  const Shrinking left = shrink_with([](const Scenario& scenario, uint64_t seed) {
-    const bool by_itself = engine_of(scenario).checkpoint.interval >= 4_s || machines_of(scenario).workers.count == 1;
+  const scenarios::search::Shrinking left = shrink_with([](const scenarios::Scenario& scenario, uint64_t seed) {
+    const bool by_itself =
+        pipeline::engine_of(scenario).checkpoint.interval >= 4_s || pipeline::machines_of(scenario).workers.count == 1;
     return run_of(seed, has(scenario, "kill") || by_itself ? "exactly-once" : "");
   });
   EXPECT_TRUE(left.complete);
   EXPECT_EQ(ids(left.scenario), std::vector<std::string>{"crash"});
-  EXPECT_LT(engine_of(left.scenario).checkpoint.interval, 4_s);
-  EXPECT_EQ(machines_of(left.scenario).workers.count, 2u);
+  EXPECT_LT(pipeline::engine_of(left.scenario).checkpoint.interval, 4_s);
+  EXPECT_EQ(pipeline::machines_of(left.scenario).workers.count, 2u);
 }
 
 TEST(Shrink, what_is_left_is_a_valid_scenario) {
-  const Shrinking left = shrink_with(kNeedsCrash);
-  const ReadResult read = read_scenario_text("left.yaml", write_scenario(left.scenario));
-  EXPECT_TRUE(read.scenario.has_value()) << render(read.problems);
+  const scenarios::search::Shrinking left = shrink_with(kNeedsCrash);
+  const scenarios::ReadResult read = systems::read_scenario_text("left.yaml", scenarios::write_scenario(left.scenario));
+  EXPECT_TRUE(read.scenario.has_value()) << scenarios::render(read.problems);
 }
 
 TEST(Shrink, a_fault_that_waits_for_another_keeps_it) {
-  const Shrinking left = shrink_with([](const Scenario& scenario, uint64_t seed) {
+  const scenarios::search::Shrinking left = shrink_with([](const scenarios::Scenario& scenario, uint64_t seed) {
     return run_of(seed, has(scenario, "partition") ? "exactly-once" : "");
   });
   EXPECT_EQ(ids(left.scenario), (std::vector<std::string>{"crash", "cut"}));
 }
 
 TEST(Shrink, a_fault_that_waits_for_another_is_untied_from_it_where_it_fails_without) {
-  const Shrinking left = shrink_with([](const Scenario& scenario, uint64_t seed) {
-    RunResult run = run_of(seed, has(scenario, "partition") ? "exactly-once" : "");
+  const scenarios::search::Shrinking left = shrink_with([](const scenarios::Scenario& scenario, uint64_t seed) {
+    scenarios::RunResult run = run_of(seed, has(scenario, "partition") ? "exactly-once" : "");
     for (const faults::Fault& fault : scenario.faults.faults)
       run.ledger.push_back(
           {fault.id, fault.kind, true, true, {}, Time{} + 9500_ms, Time{} + 11_s, 1, false, "worker-1"});
     return run;
   });
   EXPECT_EQ(ids(left.scenario), (std::vector<std::string>{"crash", "cut"}));
-  const Shrinking untied = shrink_with([](const Scenario& scenario, uint64_t seed) {
-    RunResult run = run_of(seed, has(scenario, "pause") ? "exactly-once" : "");
+  const scenarios::search::Shrinking untied = shrink_with([](const scenarios::Scenario& scenario, uint64_t seed) {
+    scenarios::RunResult run = run_of(seed, has(scenario, "pause") ? "exactly-once" : "");
     for (const faults::Fault& fault : scenario.faults.faults)
       run.ledger.push_back(
           {fault.id, fault.kind, true, true, {}, Time{} + 9500_ms, Time{} + 11_s, 1, false, "worker-1"});
@@ -136,23 +138,23 @@ TEST(Shrink, a_fault_that_waits_for_another_is_untied_from_it_where_it_fails_wit
 
 TEST(Shrink, any_number_of_jobs_gives_the_same) {
   // A failure that comes and goes with what is there: each part's own text decides.
-  const RunOne fickle = [](const Scenario& scenario, uint64_t seed) {
-    const bool fails = has(scenario, "kill") && (hash_name(write_scenario(scenario)) + seed) % 3 != 0;
+  const scenarios::RunOne fickle = [](const scenarios::Scenario& scenario, uint64_t seed) {
+    const bool fails = has(scenario, "kill") && (hash_name(scenarios::write_scenario(scenario)) + seed) % 3 != 0;
     return run_of(seed, fails || scenario.faults.faults.size() > 3 ? "exactly-once" : "");
   };
-  ShrinkOptions options;
+  scenarios::search::ShrinkOptions options;
   options.trials.most_runs = 100;
-  const Shrinking one = shrink_with(fickle, options);
+  const scenarios::search::Shrinking one = shrink_with(fickle, options);
   options.trials.jobs = 4;
-  const Shrinking four = shrink_with(fickle, options);
-  EXPECT_EQ(write_scenario(one.scenario), write_scenario(four.scenario));
+  const scenarios::search::Shrinking four = shrink_with(fickle, options);
+  EXPECT_EQ(scenarios::write_scenario(one.scenario), scenarios::write_scenario(four.scenario));
   EXPECT_EQ(one.result.seed, four.result.seed);
   EXPECT_EQ(one.runs, four.runs);
   EXPECT_LE(one.runs, 100u);
 }
 
 TEST(Shrink, where_the_seed_at_hand_holds_another_is_tried_and_named) {
-  const Shrinking left = shrink_with([](const Scenario& scenario, uint64_t seed) {
+  const scenarios::search::Shrinking left = shrink_with([](const scenarios::Scenario& scenario, uint64_t seed) {
     const bool whole = scenario.faults.faults.size() == 10;
     return run_of(seed, has(scenario, "kill") && (whole || seed == 7) ? "exactly-once" : "");
   });
@@ -161,56 +163,57 @@ TEST(Shrink, where_the_seed_at_hand_holds_another_is_tried_and_named) {
 }
 
 TEST(Shrink, another_way_of_failing_is_not_this_failure) {
-  const Shrinking left = shrink_with([](const Scenario& scenario, uint64_t seed) {
+  const scenarios::search::Shrinking left = shrink_with([](const scenarios::Scenario& scenario, uint64_t seed) {
     return run_of(seed, has(scenario, "kill") && has(scenario, "drop") ? "exactly-once" : "convergence");
   });
   EXPECT_EQ(ids(left.scenario), (std::vector<std::string>{"crash", "mute"}));
 }
 
 TEST(Shrink, a_crash_stays_a_crash) {
-  const RunOne crashes = [](const Scenario& scenario, uint64_t seed) {
+  const scenarios::RunOne crashes = [](const scenarios::Scenario& scenario, uint64_t seed) {
     if (has(scenario, "drop")) ::abort();
     return run_of(seed, "exactly-once");
   };
-  RunResult failed;
+  scenarios::RunResult failed;
   failed.seed = 5;
-  failed.outcome = Outcome::kCrashed;
+  failed.outcome = scenarios::Outcome::kCrashed;
   failed.trouble = "the process died of SIGABRT (Aborted)\nand said why";
   NobodyShrinking nobody;
-  ShrinkOptions options;
+  scenarios::search::ShrinkOptions options;
   options.trials.most_runs = 400;
-  const Shrinking left = shrink(troubled(), failed, options, crashes, nobody);
+  const scenarios::search::Shrinking left = scenarios::search::shrink(troubled(), failed, options, crashes, nobody);
   EXPECT_EQ(ids(left.scenario), std::vector<std::string>{"mute"});
-  EXPECT_EQ(left.result.outcome, Outcome::kCrashed);
+  EXPECT_EQ(left.result.outcome, scenarios::Outcome::kCrashed);
 }
 
 TEST(Shrink, a_failure_that_needs_no_fault_is_left_with_none) {
-  const Shrinking left = shrink_with([](const Scenario&, uint64_t seed) { return run_of(seed, "exactly-once"); });
+  const scenarios::search::Shrinking left =
+      shrink_with([](const scenarios::Scenario&, uint64_t seed) { return run_of(seed, "exactly-once"); });
   EXPECT_TRUE(left.scenario.faults.faults.empty());
 }
 
 TEST(Shrink, when_no_run_is_left_the_best_so_far_is_the_answer) {
-  ShrinkOptions options;
+  scenarios::search::ShrinkOptions options;
   options.trials.most_runs = 7;
-  const Shrinking left = shrink_with(kNeedsCrash, options);
+  const scenarios::search::Shrinking left = shrink_with(kNeedsCrash, options);
   EXPECT_FALSE(left.complete);
   EXPECT_EQ(left.runs, 7u);
   EXPECT_TRUE(has(left.scenario, "kill"));
 }
 
 TEST(Reductions, each_is_another_scenario) {
-  const Scenario scenario = troubled();
-  const std::string text = write_scenario(scenario);
+  const scenarios::Scenario scenario = troubled();
+  const std::string text = scenarios::write_scenario(scenario);
   for (const auto make : {fault_reductions, course_reductions})
-    for (const Reduction& reduction : make(scenario)) {
-      EXPECT_NE(write_scenario(reduction.scenario), text) << reduction.what;
+    for (const scenarios::search::Reduction& reduction : make(scenario)) {
+      EXPECT_NE(scenarios::write_scenario(reduction.scenario), text) << reduction.what;
       EXPECT_NE(reduction.before, reduction.after) << reduction.what;
     }
 }
 
 TEST(Reductions, nodes_and_links_are_narrowed_to_single_nodes) {
   std::vector<std::string> links;
-  for (const Reduction& reduction : fault_reductions(troubled()))
+  for (const scenarios::search::Reduction& reduction : scenarios::search::fault_reductions(troubled()))
     if (reduction.what == "faults.mute.link") links.push_back(reduction.after);
   EXPECT_EQ(links, (std::vector<std::string>{"\"worker-* -> broker-*\"", "\"broker-* -> worker-*\"",
                                              "\"worker-1 <-> broker-*\"", "\"worker-2 <-> broker-*\"",
@@ -219,4 +222,4 @@ TEST(Reductions, nodes_and_links_are_narrowed_to_single_nodes) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios::search
+}  // namespace wavetank::barrier

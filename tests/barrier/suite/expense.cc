@@ -9,12 +9,13 @@
 #include "systems/built_in.h"
 #include "tests/scenarios/golden.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 std::vector<std::string> cheaper(const std::vector<std::string>& settings) {
-  const ReadResult read = read_scenario(source_path("scenarios/catalog/large-state.yaml"), settings);
-  EXPECT_TRUE(read.scenario) << render(read.problems);
+  const scenarios::ReadResult read =
+      systems::read_scenario(scenarios::source_path("scenarios/catalog/large-state.yaml"), settings);
+  EXPECT_TRUE(read.scenario) << scenarios::render(read.problems);
   return read.scenario ? cheaper_ways(*read.scenario) : std::vector<std::string>{};
 }
 
@@ -32,21 +33,22 @@ TEST(Expense, slots_and_light_records_are_advised_against) {
 }
 
 TEST(Suite, a_hung_run_is_a_finding) {
-  SuiteObserver notes;
-  const ReadResult read = read_scenario(source_path("scenarios/catalog/large-state.yaml"), {"engine.weight.record=10"});
-  ASSERT_TRUE(read.scenario) << render(read.problems);
-  const SuiteResult suite = run_suite(
+  scenarios::SuiteObserver notes;
+  const scenarios::ReadResult read =
+      systems::read_scenario(scenarios::source_path("scenarios/catalog/large-state.yaml"), {"engine.weight.record=10"});
+  ASSERT_TRUE(read.scenario) << scenarios::render(read.problems);
+  const scenarios::SuiteResult suite = scenarios::run_suite(
       {*read.scenario}, {.watchdog = 50_ms},
-      [](const Scenario&, uint64_t) -> RunResult {
+      [](const scenarios::Scenario&, uint64_t) -> scenarios::RunResult {
         for (;;) ::pause();
       },
       notes);
   ASSERT_EQ(suite.runs.size(), 1u);
-  EXPECT_EQ(suite.runs.front().outcome, Outcome::kTooSlow);
+  EXPECT_EQ(suite.runs.front().outcome, scenarios::Outcome::kTooSlow);
   EXPECT_EQ(suite.runs.front().trouble,
             "no result after 50.0 ms\nto make it faster, set engine.weight.record to 1000: "
             "30000 records per second are simulated, and 300 are enough");
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -10,12 +10,12 @@
 #include "engine/operators/log_source.h"
 #include "tests/scenarios/golden.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 std::string whole_source_file(const char* path) {
   std::ostringstream text;
-  text << std::ifstream(source_path(path)).rdbuf();
+  text << std::ifstream(scenarios::source_path(path)).rdbuf();
   return text.str();
 }
 
@@ -32,31 +32,31 @@ std::string as_count(uint64_t count) {
 TEST(Limits, the_manual_lists_every_limit_with_its_value) {
   using namespace limits;
   const std::vector<std::pair<std::string, std::string>> rows{
-      {"Nesting levels", as_count(kNesting)},
-      {"Size of a file", as_size(kScenarioBytes)},
-      {"Text, with aliases expanded", as_size(kExpandedScenarioBytes)},
-      {"Keys and values, with aliases expanded", as_count(kScenarioValues)},
-      {"Chain of `extends`", as_count(kExtendsDepth)},
-      {"Keys of a map (operators)", as_count(kMapKeys)},
-      {"Items of a list (faults)", as_count(kListItems)},
-      {"Length of a selector", as_size(kSelectorBytes)},
-      {"Sources", as_count(kSources)},
-      {"Machines per role", as_count(kMachines)},
-      {"Parallelism", as_count(kParallelism)},
-      {"Channel buffer", as_size(kChannelBufferBytes)},
-      {"Generated records per source", as_count(kGeneratedRecords)},
-      {"Repetitions of a fault", as_count(kFaultRepetitions)},
-      {"Seeds", as_count(kSeeds)},
-      {"Length of a record", as_size(kEventLineBytes)},
-      {"Columns", as_count(kEventColumns)},
-      {"Size, decompressed", as_size(kEventFileBytes)},
-      {"Size from a pipe", as_size(kEventPipeBytes)},
-      {"Events", as_count(kEventFileRecords)},
-      {"Simulated days of a replay", as_count(kEventSpanDays)},
-      {"Size", as_size(kResultsBytes)},
-      {"Length of a string", as_size(kResultsStringBytes)},
-      {"Values", as_count(kResultsValues)},
-      {"Size of a response", as_size(kRestResponseBytes)}};
+      {"Nesting levels", as_count(limits::kNesting)},
+      {"Size of a file", as_size(limits::kScenarioBytes)},
+      {"Text, with aliases expanded", as_size(limits::kExpandedScenarioBytes)},
+      {"Keys and values, with aliases expanded", as_count(limits::kScenarioValues)},
+      {"Chain of `extends`", as_count(limits::kExtendsDepth)},
+      {"Keys of a map (operators)", as_count(limits::kMapKeys)},
+      {"Items of a list (faults)", as_count(limits::kListItems)},
+      {"Length of a selector", as_size(limits::kSelectorBytes)},
+      {"Sources", as_count(limits::kSources)},
+      {"Machines per role", as_count(limits::kMachines)},
+      {"Parallelism", as_count(limits::kParallelism)},
+      {"Channel buffer", as_size(limits::kChannelBufferBytes)},
+      {"Generated records per source", as_count(limits::kGeneratedRecords)},
+      {"Repetitions of a fault", as_count(limits::kFaultRepetitions)},
+      {"Seeds", as_count(limits::kSeeds)},
+      {"Length of a record", as_size(limits::kEventLineBytes)},
+      {"Columns", as_count(limits::kEventColumns)},
+      {"Size, decompressed", as_size(limits::kEventFileBytes)},
+      {"Size from a pipe", as_size(limits::kEventPipeBytes)},
+      {"Events", as_count(limits::kEventFileRecords)},
+      {"Simulated days of a replay", as_count(limits::kEventSpanDays)},
+      {"Size", as_size(limits::kResultsBytes)},
+      {"Length of a string", as_size(limits::kResultsStringBytes)},
+      {"Values", as_count(limits::kResultsValues)},
+      {"Size of a response", as_size(limits::kRestResponseBytes)}};
   const std::string manual = whole_source_file("docs/inputs.md");
   for (const auto& [name, value] : rows)
     EXPECT_NE(manual.find(fmt::format("| {} | {} |", name, value)), std::string::npos) << name << ": " << value;
@@ -73,4 +73,4 @@ TEST(Limits, the_manual_lists_every_limit_with_its_value) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -16,7 +16,7 @@
 #include "systems/built_in.h"
 #include "tests/scenarios/golden.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 const char* const kSmall = R"(version: 1
@@ -30,41 +30,41 @@ job:
     out: {from: sums}
 )";
 
-Scenario read_valid(const std::string& text, const std::vector<std::string>& overrides = {}) {
-  ReadResult result = read_scenario_text("small.yaml", text, overrides);
-  EXPECT_EQ(render(result.problems), "");
+scenarios::Scenario read_valid(const std::string& text, const std::vector<std::string>& overrides = {}) {
+  scenarios::ReadResult result = systems::read_scenario_text("small.yaml", text, overrides);
+  EXPECT_EQ(scenarios::render(result.problems), "");
   return result.scenario.value_or(barrier_scenario());
 }
 
 std::string problems_of(const std::string& text, const std::vector<std::string>& overrides = {}) {
-  const ReadResult result = read_scenario_text("small.yaml", text, overrides);
+  const scenarios::ReadResult result = systems::read_scenario_text("small.yaml", text, overrides);
   EXPECT_EQ(result.scenario.has_value(), result.problems.empty());
-  return render(result.problems);
+  return scenarios::render(result.problems);
 }
 
 TEST(Reader, shows_all_mistakes_of_a_file_at_once) {
-  const ReadResult result =
-      read_scenario_text("broken.yaml", read_file(source_path("tests/golden/scenarios/broken.yaml")));
+  const scenarios::ReadResult result = systems::read_scenario_text(
+      "broken.yaml", scenarios::read_file(scenarios::source_path("tests/golden/scenarios/broken.yaml")));
   EXPECT_FALSE(result.scenario.has_value());
   EXPECT_GE(result.problems.size(), 25u);
-  expect_golden("scenarios/broken.txt", render(result.problems));
+  scenarios::expect_golden("scenarios/broken.txt", scenarios::render(result.problems));
 }
 
 TEST(Reader, every_scenario_of_the_catalogue_is_valid_and_reads_back_as_it_is_written) {
-  const FoundScenarios found = find_scenarios({source_path("scenarios/catalog")}, {});
+  const scenarios::FoundScenarios found = scenarios::find_scenarios({scenarios::source_path("scenarios/catalog")}, {});
   ASSERT_GE(found.files.size(), 2u);
   for (const std::string& file : found.files) {
-    const ReadResult result = read_scenario(file);
-    ASSERT_TRUE(result.scenario.has_value()) << render(result.problems);
-    const std::string text = write_scenario(*result.scenario);
-    EXPECT_EQ(write_scenario(read_valid(text)), text);
+    const scenarios::ReadResult result = systems::read_scenario(file);
+    ASSERT_TRUE(result.scenario.has_value()) << scenarios::render(result.problems);
+    const std::string text = scenarios::write_scenario(*result.scenario);
+    EXPECT_EQ(scenarios::write_scenario(read_valid(text)), text);
     EXPECT_EQ(result.scenario->name, std::filesystem::path(file).stem().string());
   }
 }
 
 TEST(Reader, the_default_time_to_converge_holds_two_checkpoints_and_a_given_one_is_kept) {
   const auto limit = [](const std::vector<std::string>& overrides) {
-    return read_valid(write_scenario(read_valid(kSmall, overrides))).expect.converge_within;
+    return read_valid(scenarios::write_scenario(read_valid(kSmall, overrides))).expect.converge_within;
   };
   EXPECT_EQ(limit({"engine.checkpoint.interval=29s"}), 60_s);
   EXPECT_EQ(limit({"engine.checkpoint.interval=1min"}), 240_s);
@@ -72,18 +72,18 @@ TEST(Reader, the_default_time_to_converge_holds_two_checkpoints_and_a_given_one_
 }
 
 TEST(Reader, a_job_is_read_as_it_is_drawn) {
-  const Scenario scenario = read_valid(kSmall);
-  ASSERT_EQ(job_of(scenario).vertices.size(), 3u);
-  const engine::VertexSpec& window = job_of(scenario).vertices[1];
+  const scenarios::Scenario scenario = read_valid(kSmall);
+  ASSERT_EQ(pipeline::job_of(scenario).vertices.size(), 3u);
+  const engine::VertexSpec& window = pipeline::job_of(scenario).vertices[1];
   EXPECT_EQ(window.name, "sums");
   EXPECT_EQ(window.type, "window");
   EXPECT_EQ(window.inputs, std::vector<std::string>{"in"});
   EXPECT_EQ(window.settings, (std::vector<Setting>{{"tumbling", {"10s"}}}));
-  EXPECT_EQ(job_of(scenario).vertices[0].type, "log");
+  EXPECT_EQ(pipeline::job_of(scenario).vertices[0].type, "log");
 }
 
 TEST(Reader, an_inner_list_is_one_group_and_a_plain_value_fills_the_kinds_own_key) {
-  const Scenario scenario =
+  const scenarios::Scenario scenario =
       read_valid(std::string(kSmall) +
                  "faults:\n"
                  "  - {at: 3s, partition: [[worker-1, worker-2], rest], direction: forward, for: 2s}\n"
@@ -103,31 +103,31 @@ TEST(Reader, an_inner_list_is_one_group_and_a_plain_value_fills_the_kinds_own_ke
 }
 
 TEST(Reader, a_source_may_have_a_workload_of_its_own) {
-  const Scenario scenario =
+  const scenarios::Scenario scenario =
       read_valid(std::string(kSmall) + "workload: {rate: 5k/s, duration: 9s, sources: {in: {rate: 1/s}}}\n");
-  EXPECT_EQ(workload_of(scenario).rate, (Rate{5000ull * 3600}));
-  EXPECT_EQ(workload_of(scenario, "in").rate, Rate{3600});
-  EXPECT_EQ(workload_of(scenario, "in").duration, 9_s);
+  EXPECT_EQ(pipeline::workload_of(scenario).rate, (Rate{5000ull * 3600}));
+  EXPECT_EQ(pipeline::workload_of(scenario, "in").rate, Rate{3600});
+  EXPECT_EQ(pipeline::workload_of(scenario, "in").duration, 9_s);
   EXPECT_NE(problems_of(std::string(kSmall) + "workload: {sources: {on: {rate: 1/s}}}\n").find("did you mean 'in'?"),
             std::string::npos);
 }
 
 TEST(Reader, overrides_change_values_add_keys_and_reach_into_faults_by_id) {
   const std::string text = std::string(kSmall) + "faults:\n  - {id: crash, at: 3s, kill: worker-1}\n";
-  const Scenario scenario =
+  const scenarios::Scenario scenario =
       read_valid(text, {"engine.checkpoint.interval=2s", "faults.crash.at=7s", "cluster.workers.zones=[a, b]",
                         "job.operators.sums.window={tumbling: 3s, aggregate: max}"});
-  EXPECT_EQ(engine_of(scenario).checkpoint.interval, 2_s);
+  EXPECT_EQ(pipeline::engine_of(scenario).checkpoint.interval, 2_s);
   EXPECT_EQ(scenario.faults.faults[0].trigger.at, 7_s);
-  EXPECT_EQ(machines_of(scenario).workers.zones, (std::vector<std::string>{"a", "b"}));
-  EXPECT_EQ(job_of(scenario).vertices[1].settings[1], (Setting{"aggregate", {"max"}}));
+  EXPECT_EQ(pipeline::machines_of(scenario).workers.zones, (std::vector<std::string>{"a", "b"}));
+  EXPECT_EQ(pipeline::job_of(scenario).vertices[1].settings[1], (Setting{"aggregate", {"max"}}));
 }
 
 TEST(Reader, a_duration_of_several_units_is_read_in_a_file_and_in_an_override) {
-  const Scenario scenario = read_valid(std::string(kSmall) + "engine: {checkpoint: {interval: 4m30s}}\n",
-                                       {"engine.checkpoint.timeout=1h30m"});
-  EXPECT_EQ(engine_of(scenario).checkpoint.interval, 270_s);
-  EXPECT_EQ(engine_of(scenario).checkpoint.timeout, 90_min);
+  const scenarios::Scenario scenario = read_valid(std::string(kSmall) + "engine: {checkpoint: {interval: 4m30s}}\n",
+                                                  {"engine.checkpoint.timeout=1h30m"});
+  EXPECT_EQ(pipeline::engine_of(scenario).checkpoint.interval, 270_s);
+  EXPECT_EQ(pipeline::engine_of(scenario).checkpoint.timeout, 90_min);
   EXPECT_NE(problems_of(kSmall, {"engine.checkpoint.interval=30s4m"}).find("--set: interval: '30s4m' has m after s"),
             std::string::npos);
 }
@@ -147,7 +147,8 @@ TEST(Reader, mistakes_in_overrides_read_like_those_in_a_file) {
 
 TEST(Reader, a_key_that_belongs_elsewhere_is_answered_with_where) {
   for (const char* override : {"interval=2s", "workload.interval=2s"}) {
-    const ReadResult read = read_scenario(source_path("scenarios/catalog/smoke.yaml"), {override});
+    const scenarios::ReadResult read =
+        systems::read_scenario(scenarios::source_path("scenarios/catalog/smoke.yaml"), {override});
     ASSERT_EQ(read.problems.size(), 1u) << override;
     EXPECT_EQ(read.problems[0].hint,
               "did you mean engine.checkpoint.interval or engine.heartbeat.interval or copies.health_check.interval?");
@@ -156,11 +157,12 @@ TEST(Reader, a_key_that_belongs_elsewhere_is_answered_with_where) {
 
 TEST(Reader, names_of_a_job_may_have_letters_of_any_language) {
   const auto problems_with = [](const std::string& name) {
-    return render(read_scenario_text("a.yaml", "version: 1\nname: a\njob:\n  sources: {in: {}}\n  operators: {\"" +
-                                                   name + "\": {from: in, window: 10s}}\n  sinks: {out: {from: \"" +
-                                                   name + "\"}}\nfaults:\n  - {at: 1s, kill: \"owner-of(" + name +
-                                                   "/1)\", restart_after: 1s}\n")
-                      .problems);
+    return scenarios::render(
+        systems::read_scenario_text("a.yaml", "version: 1\nname: a\njob:\n  sources: {in: {}}\n  operators: {\"" +
+                                                  name + "\": {from: in, window: 10s}}\n  sinks: {out: {from: \"" +
+                                                  name + "\"}}\nfaults:\n  - {at: 1s, kill: \"owner-of(" + name +
+                                                  "/1)\", restart_after: 1s}\n")
+            .problems);
   };
   EXPECT_EQ(problems_with("för_fahrer"), "");
   EXPECT_EQ(problems_with("乗客-1"), "");
@@ -174,9 +176,9 @@ TEST(Reader, names_of_a_job_may_have_letters_of_any_language) {
 /// "LINE:COLUMN MESSAGE (HINT)" of each problem in a scenario with this job and these faults.
 std::vector<std::string> answers(const std::string& job, const std::string& faults = "[]") {
   std::vector<std::string> texts;
-  const ReadResult read =
-      read_scenario_text("a.yaml", "version: 1\nname: a\njob: " + job + "\nfaults: " + faults + "\n");
-  for (const Problem& p : read.problems)
+  const scenarios::ReadResult read =
+      systems::read_scenario_text("a.yaml", "version: 1\nname: a\njob: " + job + "\nfaults: " + faults + "\n");
+  for (const scenarios::Problem& p : read.problems)
     texts.push_back(fmt::format("{}:{} {} ({})", p.line, p.column, p.message, p.hint));
   return texts;
 }
@@ -202,7 +204,7 @@ TEST(Reader, each_mistake_is_told_once_and_with_what_would_be_right) {
 }
 
 TEST(Reader, files_that_are_no_scenario_are_called_what_they_are) {
-  const auto first = [](std::string_view text) { return read_scenario_text("a.yaml", text).problems.at(0); };
+  const auto first = [](std::string_view text) { return systems::read_scenario_text("a.yaml", text).problems.at(0); };
   EXPECT_EQ(first("{\"schema\": \"wavetank.results/1\", \"runs\": []}").hint, "show it with `wavetank report a.yaml`");
   EXPECT_EQ(first(std::string_view("\x1F\0\0\x01\0\x02", 6)).message, "the file contains binary data");
 }
@@ -213,7 +215,8 @@ TEST(Reader, what_no_machine_could_run_is_refused_at_once) {
         "job.sources.events.partitions=60k", "workload.rate=1000M/s", "engine.channel.buffer=1TB",
         "engine.channel.credits=0", "engine.heartbeat.interval=1ns", "engine.request.timeout=1ns",
         "faults=[{every: 1us, kill: worker-1, restart_after: 1us}]"}) {
-    const ReadResult read = read_scenario(source_path("scenarios/catalog/smoke.yaml"), {override});
+    const scenarios::ReadResult read =
+        systems::read_scenario(scenarios::source_path("scenarios/catalog/smoke.yaml"), {override});
     EXPECT_FALSE(read.scenario) << override;
     EXPECT_FALSE(read.problems.empty()) << override;
   }
@@ -254,16 +257,17 @@ TEST(Reader, coordinators_are_a_group_that_can_elect_one) {
 TEST(Reader, an_empty_file_and_a_missing_file_say_so) {
   EXPECT_NE(problems_of("").find("the file is empty"), std::string::npos);
   EXPECT_NE(problems_of("- a\n- b\n").find("a scenario must be a map"), std::string::npos);
-  const ReadResult missing = read_scenario("/nowhere/none.yaml");
-  EXPECT_EQ(render(missing.problems), "/nowhere/none.yaml: cannot read the file: No such file or directory\n");
+  const scenarios::ReadResult missing = systems::read_scenario("/nowhere/none.yaml");
+  EXPECT_EQ(scenarios::render(missing.problems),
+            "/nowhere/none.yaml: cannot read the file: No such file or directory\n");
 }
 
 TEST(Reader, a_workload_file_is_looked_for_beside_the_scenario) {
-  const std::string path = source_path("scenarios/catalog/elsewhere.yaml");
+  const std::string path = scenarios::source_path("scenarios/catalog/elsewhere.yaml");
   const std::string text = std::string(kSmall) + "workload: {file: orders.csv}\n";
-  const ReadResult found = read_scenario_text(path, text);
-  ASSERT_TRUE(found.scenario.has_value()) << render(found.problems);
-  EXPECT_EQ(workload_of(*found.scenario).file, source_path("scenarios/catalog/orders.csv"));
+  const scenarios::ReadResult found = systems::read_scenario_text(path, text);
+  ASSERT_TRUE(found.scenario.has_value()) << scenarios::render(found.problems);
+  EXPECT_EQ(pipeline::workload_of(*found.scenario).file, scenarios::source_path("scenarios/catalog/orders.csv"));
   EXPECT_NE(problems_of(std::string(kSmall) + "workload: {file: nothing.csv}\n").find("nothing.csv does not exist"),
             std::string::npos);
 }
@@ -292,42 +296,44 @@ TEST(Reader, an_owner_may_be_named_by_any_vertex_of_its_task) {
 }
 
 TEST(Vocabulary, every_invariant_says_what_it_compares_what_its_witness_means_and_what_breaks_it) {
-  for (const faults::InvariantKind& kind : faults::invariant_kinds()) {
+  for (const InvariantKind& kind : invariant_kinds()) {
     for (const std::string_view text : {kind.sentence, kind.checks, kind.witness, kind.causes})
       EXPECT_TRUE(text.ends_with('.')) << kind.name;
-    EXPECT_NE(explain_invariant(built_in_systems(), kind.name).find(kind.sentence.substr(0, 30)), std::string::npos);
-    EXPECT_NE(invariant_list(built_in_systems()).find(kind.name), std::string::npos);
+    EXPECT_NE(scenarios::explain_invariant(systems::built_in_systems(), kind.name).find(kind.sentence.substr(0, 30)),
+              std::string::npos);
+    EXPECT_NE(scenarios::invariant_list(systems::built_in_systems()).find(kind.name), std::string::npos);
   }
-  EXPECT_EQ(explain_invariant(built_in_systems(), "no-such"), "");
+  EXPECT_EQ(scenarios::explain_invariant(systems::built_in_systems(), "no-such"), "");
 }
 
 TEST(Roster, names_every_machine_and_deals_workers_to_zones) {
-  Scenario scenario = barrier_scenario();
-  MachinesSpec& cluster = machines_of(scenario);
+  scenarios::Scenario scenario = barrier_scenario();
+  pipeline::MachinesSpec& cluster = pipeline::machines_of(scenario);
   cluster.workers.count = 3;
   cluster.workers.zones = {"a", "b"};
-  const faults::Roster roster = roster_of(scenario);
+  const faults::Roster roster = scenarios::roster_of(scenario);
   std::string names;
   for (const faults::NodePlace& node : roster.nodes) names += node.name + node.zone + " ";
   EXPECT_EQ(names, "coordinator-1 worker-1a worker-2b worker-3a broker-1 store-1 client-1 console-1 ");
 }
 
 TEST(Find, a_name_of_the_catalogue_is_a_file_and_a_misspelt_one_is_suggested) {
-  const std::string catalogue = source_path("scenarios/catalog");
-  const FoundScenarios found = find_scenarios({"smoke", "smoek", catalogue + "/smoke.yaml"}, {"/nowhere", catalogue});
+  const std::string catalogue = scenarios::source_path("scenarios/catalog");
+  const scenarios::FoundScenarios found =
+      scenarios::find_scenarios({"smoke", "smoek", catalogue + "/smoke.yaml"}, {"/nowhere", catalogue});
   EXPECT_EQ(found.files, std::vector<std::string>{catalogue + "/barrier/basics/smoke.yaml"});
   ASSERT_EQ(found.problems.size(), 1u);
   EXPECT_EQ(found.problems[0].hint, "did you mean 'smoke'?");
 }
 
 TEST(Find, a_directory_gives_its_scenarios_by_name) {
-  const FoundScenarios found = find_scenarios({source_path("scenarios/catalog")}, {});
+  const scenarios::FoundScenarios found = scenarios::find_scenarios({scenarios::source_path("scenarios/catalog")}, {});
   EXPECT_TRUE(std::is_sorted(found.files.begin(), found.files.end()));
-  EXPECT_EQ(find_scenarios({source_path("scenarios")}, {}).problems.size(), 1u);
+  EXPECT_EQ(scenarios::find_scenarios({scenarios::source_path("scenarios")}, {}).problems.size(), 1u);
 }
 
 TEST(Fields, every_key_has_a_sentence_and_a_default_that_reads_back) {
-  for (const Field& field : all_fields(built_in_systems())) {
+  for (const scenarios::Field& field : scenarios::all_fields(systems::built_in_systems())) {
     EXPECT_TRUE(field.summary.ends_with('.')) << field.path;
     if (field.type == OptionType::kDuration && !field.default_text.empty()) {
       Duration value;
@@ -337,36 +343,38 @@ TEST(Fields, every_key_has_a_sentence_and_a_default_that_reads_back) {
 }
 
 TEST(Fields, a_key_is_explained_by_its_end_and_an_unknown_one_suggested) {
-  EXPECT_EQ(*explain(built_in_systems(), "checkpoint.interval"),
+  EXPECT_EQ(*scenarios::explain(systems::built_in_systems(), "checkpoint.interval"),
             "engine.checkpoint.interval\n  Time between checkpoint triggers.\n  Value: a duration such as 5s or "
             "200ms\n  Default: 5s\n");
-  EXPECT_EQ(explain(built_in_systems(), "intervall").error().hint, "did you mean 'interval'?");
-  EXPECT_NE(explain(built_in_systems(), "engine")->find("- checkpoint: "), std::string::npos);
+  EXPECT_EQ(scenarios::explain(systems::built_in_systems(), "intervall").error().hint, "did you mean 'interval'?");
+  EXPECT_NE(scenarios::explain(systems::built_in_systems(), "engine")->find("- checkpoint: "), std::string::npos);
 }
 
 TEST(Fields, the_schema_is_json_and_knows_every_section) {
-  const nlohmann::json schema = nlohmann::json::parse(json_schema(built_in_systems()));
+  const nlohmann::json schema = nlohmann::json::parse(scenarios::json_schema(systems::built_in_systems()));
   EXPECT_EQ(schema["$schema"], "http://json-schema.org/draft-07/schema#");
-  const ScenarioTable table(barrier_kind());
+  const scenarios::ScenarioTable table(barrier_kind());
   for (const Option& option : table.top().options()) EXPECT_TRUE(schema["properties"].contains(option.name));
-  EXPECT_TRUE(json_schema(built_in_systems()).find("restart_after") != std::string::npos);
+  EXPECT_TRUE(scenarios::json_schema(systems::built_in_systems()).find("restart_after") != std::string::npos);
 }
 
 TEST(Fields, the_reference_page_in_the_documentation_is_up_to_date) {
-  const std::string path = source_path("docs/reference.md");
+  const std::string path = scenarios::source_path("docs/reference.md");
   if (const char* renew = std::getenv("WAVETANK_RENEW_GOLDEN"); renew != nullptr && std::string(renew) == "1")
-    std::ofstream(path, std::ios::binary) << reference_page(built_in_systems());
-  EXPECT_EQ(read_file(path), reference_page(built_in_systems())) << "renew with WAVETANK_RENEW_GOLDEN=1";
+    std::ofstream(path, std::ios::binary) << scenarios::reference_page(systems::built_in_systems());
+  EXPECT_EQ(scenarios::read_file(path), scenarios::reference_page(systems::built_in_systems()))
+      << "renew with WAVETANK_RENEW_GOLDEN=1";
 }
 
 TEST(Reader, groups_of_a_partition_are_taken_as_reports_write_them) {
   const auto groups = [](const std::string& text) {
-    const ReadResult read = read_scenario_text("p.yaml",
-                                               "version: 1\nname: p\njob: {sources: {a: {}}, sinks: {b: {from: a}}}\n"
-                                               "faults: [{at: 5s, partition: " +
-                                                   text + ", for: 3s}]\n");
+    const scenarios::ReadResult read =
+        systems::read_scenario_text("p.yaml",
+                                    "version: 1\nname: p\njob: {sources: {a: {}}, sinks: {b: {from: a}}}\n"
+                                    "faults: [{at: 5s, partition: " +
+                                        text + ", for: 3s}]\n");
     return read.scenario ? read.scenario->faults.faults.front().arguments.front().values
-                         : std::vector<std::string>{render(read.problems)};
+                         : std::vector<std::string>{scenarios::render(read.problems)};
   };
   EXPECT_EQ(groups("worker-1 | rest"), groups("[worker-1, rest]"));
   EXPECT_NE(groups("worker-1 | nobody").front().find("'nobody'"), std::string::npos)
@@ -376,11 +384,11 @@ TEST(Reader, groups_of_a_partition_are_taken_as_reports_write_them) {
 TEST(Reader, brokers_are_a_number_or_a_map) {
   const std::string map = std::string(kSmall) + "cluster: {brokers: {count: 4, replicas: 3, min_in_sync: 2}}\n";
   const std::string flat = std::string(kSmall) + "cluster: {brokers: 4, replicas: 3, min_in_sync: 2}\n";
-  EXPECT_EQ(machines_of(read_valid(map)), machines_of(read_valid(flat)));
+  EXPECT_EQ(pipeline::machines_of(read_valid(map)), pipeline::machines_of(read_valid(flat)));
   for (const std::string& text : {map, flat}) {
-    EXPECT_EQ(machines_of(read_valid(text, {"cluster.brokers=5"})).replicas, 3u);
-    EXPECT_EQ(machines_of(read_valid(text, {"cluster.brokers.min_in_sync=3"})),
-              machines_of(read_valid(flat, {"cluster.min_in_sync=3"})));
+    EXPECT_EQ(pipeline::machines_of(read_valid(text, {"cluster.brokers=5"})).replicas, 3u);
+    EXPECT_EQ(pipeline::machines_of(read_valid(text, {"cluster.brokers.min_in_sync=3"})),
+              pipeline::machines_of(read_valid(flat, {"cluster.min_in_sync=3"})));
   }
   const auto says = [](const std::string& cluster, const char* what) {
     EXPECT_NE(problems_of(kSmall + cluster).find(what), std::string::npos) << problems_of(kSmall + cluster);
@@ -392,4 +400,4 @@ TEST(Reader, brokers_are_a_number_or_a_map) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -7,7 +7,7 @@
 #include "scenarios/text/reader.h"
 #include "systems/built_in.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 template <class T>
@@ -18,7 +18,7 @@ bool coin() { return *rc::gen::arbitrary<bool>(); }
 Duration some_time() { return {between<int64_t>(1, 4'000'000'000) * (coin() ? 1 : 1'000)}; }
 std::string some_text() { return *rc::gen::container<std::string>(rc::gen::inRange<char>(1, 127)); }
 
-void draw_cluster(ClusterSpec& cluster, MachinesSpec& machines) {
+void draw_cluster(scenarios::ClusterSpec& cluster, pipeline::MachinesSpec& machines) {
   machines.workers = {between(4u, 9u), between(1u, 5u), between(1u, 5u), {}};
   if (coin()) machines.workers.zones = {"a", "b b"};
   if (coin()) cluster.zones = {"r1", "r2", "r3"};
@@ -54,8 +54,8 @@ engine::JobSpec some_job() {
   return job;
 }
 
-WorkloadSpec some_workload() {
-  WorkloadSpec workload;
+pipeline::WorkloadSpec some_workload() {
+  pipeline::WorkloadSpec workload;
   workload.rate = {between<uint64_t>(1, 800'000'000)};
   workload.duration = some_time();
   workload.out_of_order = coin() ? some_time() : Duration{};
@@ -132,8 +132,8 @@ faults::FaultPlan some_faults() {
   return plan;
 }
 
-FailureSpec some_failures() {
-  FailureSpec failures;
+scenarios::FailureSpec some_failures() {
+  scenarios::FailureSpec failures;
   failures.mtbf = some_time();
   failures.of = coin() ? "node" : "cluster";
   if (coin()) failures.distribution = "weibull(shape: 0.7)";
@@ -144,28 +144,30 @@ FailureSpec some_failures() {
   return failures;
 }
 
-Scenario some_scenario() {
-  Scenario scenario = barrier_scenario();
+scenarios::Scenario some_scenario() {
+  scenarios::Scenario scenario = barrier_scenario();
   scenario.name = "any-1";
   scenario.summary = some_text();
   scenario.tags = *rc::gen::container<std::vector<std::string>>(rc::gen::exec(some_text));
-  draw_cluster(scenario.cluster, machines_of(scenario));
-  job_of(scenario) = some_job();
-  workload_of(scenario) = some_workload();
+  draw_cluster(scenario.cluster, pipeline::machines_of(scenario));
+  pipeline::job_of(scenario) = some_job();
+  pipeline::workload_of(scenario) = some_workload();
   if (coin())
-    pipeline_of(scenario).source_workloads.push_back({"other-in", coin() ? some_workload() : workload_of(scenario)});
-  engine_of(scenario).checkpoint.interval = some_time();
-  engine_of(scenario).restart.jitter = {between(0u, 1'000'000'000u)};
-  engine_of(scenario).costs.per_record = {between<int64_t>(0, 10'000'000)};
-  engine_of(scenario).channel.buffer = {between<uint64_t>(1, 10'000'000)};
+    pipeline::pipeline_of(scenario).source_workloads.push_back(
+        {"other-in", coin() ? some_workload() : pipeline::workload_of(scenario)});
+  pipeline::engine_of(scenario).checkpoint.interval = some_time();
+  pipeline::engine_of(scenario).restart.jitter = {between(0u, 1'000'000'000u)};
+  pipeline::engine_of(scenario).costs.per_record = {between<int64_t>(0, 10'000'000)};
+  pipeline::engine_of(scenario).channel.buffer = {between<uint64_t>(1, 10'000'000)};
   scenario.faults = some_faults();
   scenario.failures = some_failures();
-  if (coin()) expected_output(scenario).guarantee = "at_least_once";
+  if (coin()) pipeline::expected_output(scenario).guarantee = "at_least_once";
   if (coin()) scenario.expect.recovery_time.p99 = some_time();
   if (coin()) scenario.expect.violated = {"exactly-once"};
   if (coin())
-    expected_output(scenario).results = CountRange{between<uint64_t>(0, 1000), between<uint64_t>(1000, 100'000)};
-  if (coin()) expected_output(scenario).late = CountRange{0, 0};
+    pipeline::expected_output(scenario).results =
+        CountRange{between<uint64_t>(0, 1000), between<uint64_t>(1000, 100'000)};
+  if (coin()) pipeline::expected_output(scenario).late = CountRange{0, 0};
   return scenario;
 }
 
@@ -177,41 +179,41 @@ bool same(const T& a, const T& b) {
 
 TEST(RoundTrip, a_written_scenario_reads_back_as_the_same) {
   ASSERT_TRUE(rc::check([] {
-    const Scenario scenario = some_scenario();
-    const std::string text = write_scenario(scenario);
-    const ReadResult result = read_scenario_text("written.yaml", text);
-    RC_LOG() << text << render(result.problems);
+    const scenarios::Scenario scenario = some_scenario();
+    const std::string text = scenarios::write_scenario(scenario);
+    const scenarios::ReadResult result = systems::read_scenario_text("written.yaml", text);
+    RC_LOG() << text << scenarios::render(result.problems);
     RC_ASSERT(result.scenario.has_value());
-    const Scenario& read = *result.scenario;
+    const scenarios::Scenario& read = *result.scenario;
     RC_ASSERT(read.name == scenario.name);
     RC_ASSERT(read.summary == scenario.summary);
     RC_ASSERT(read.tags == scenario.tags);
     RC_ASSERT(read.cluster == scenario.cluster);
-    RC_ASSERT(same(job_of(read), job_of(scenario)));
-    RC_ASSERT(workload_of(read) == workload_of(scenario));
-    RC_ASSERT(pipeline_of(read).source_workloads == pipeline_of(scenario).source_workloads);
-    RC_ASSERT(same(engine_of(read), engine_of(scenario)));
+    RC_ASSERT(same(pipeline::job_of(read), pipeline::job_of(scenario)));
+    RC_ASSERT(pipeline::workload_of(read) == pipeline::workload_of(scenario));
+    RC_ASSERT(pipeline::pipeline_of(read).source_workloads == pipeline::pipeline_of(scenario).source_workloads);
+    RC_ASSERT(same(pipeline::engine_of(read), pipeline::engine_of(scenario)));
     RC_ASSERT(read.faults.faults == scenario.faults.faults);
-    RC_ASSERT(machines_of(read) == machines_of(scenario));
-    RC_ASSERT(expected_output(read) == expected_output(scenario));
+    RC_ASSERT(pipeline::machines_of(read) == pipeline::machines_of(scenario));
+    RC_ASSERT(pipeline::expected_output(read) == pipeline::expected_output(scenario));
     RC_ASSERT(read.expect == scenario.expect);
   }));
 }
 
 TEST(RoundTrip, a_fault_on_one_line_reads_back_as_the_same) {
   ASSERT_TRUE(rc::check([] {
-    Scenario scenario = some_scenario();
+    scenarios::Scenario scenario = some_scenario();
     const faults::FaultPlan plan = std::move(scenario.faults);
     scenario.faults = {};
-    std::string text = write_scenario(scenario) + "faults:\n";
-    for (const faults::Fault& fault : plan.faults) text += "  - " + fault_text(fault) + "\n";
+    std::string text = scenarios::write_scenario(scenario) + "faults:\n";
+    for (const faults::Fault& fault : plan.faults) text += "  - " + scenarios::fault_text(fault) + "\n";
     if (plan.faults.empty()) text += "  []\n";
-    const ReadResult result = read_scenario_text("written.yaml", text);
-    RC_LOG() << text << render(result.problems);
+    const scenarios::ReadResult result = systems::read_scenario_text("written.yaml", text);
+    RC_LOG() << text << scenarios::render(result.problems);
     RC_ASSERT(result.scenario.has_value());
     RC_ASSERT(result.scenario->faults.faults == plan.faults);
   }));
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

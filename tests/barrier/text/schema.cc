@@ -15,7 +15,7 @@
 #include "systems/built_in.h"
 #include "tests/scenarios/golden.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// As much of JSON Schema, draft 7, as our schema uses. JSON is YAML, so that one reader reads both.
@@ -123,29 +123,30 @@ class SchemaCheck {
 };
 
 std::string refusal(const std::string& scenario) {
-  static SchemaCheck check(json_schema(built_in_systems().first(1)));
+  static SchemaCheck check(scenarios::json_schema(systems::built_in_systems().first(1)));
   return check.refusal(scenario);
 }
 
 TEST(Schema, the_file_beside_the_catalogue_is_up_to_date) {
-  const std::string path = source_path("scenarios/catalog/scenario.schema.json");
+  const std::string path = scenarios::source_path("scenarios/catalog/scenario.schema.json");
   if (const char* renew = std::getenv("WAVETANK_RENEW_GOLDEN"); renew != nullptr && std::string(renew) == "1")
-    std::ofstream(path, std::ios::binary) << json_schema(built_in_systems());
-  EXPECT_EQ(read_file(path), json_schema(built_in_systems())) << "renew with WAVETANK_RENEW_GOLDEN=1";
+    std::ofstream(path, std::ios::binary) << scenarios::json_schema(systems::built_in_systems());
+  EXPECT_EQ(scenarios::read_file(path), scenarios::json_schema(systems::built_in_systems()))
+      << "renew with WAVETANK_RENEW_GOLDEN=1";
 }
 
 TEST(Schema, every_scenario_of_the_catalogue_obeys_it) {
   size_t scenarios = 0;
-  SchemaCheck check(json_schema(built_in_systems()));
-  for (const std::string& file : find_scenarios({source_path("scenarios/catalog")}, {}).files) {
+  SchemaCheck check(scenarios::json_schema(systems::built_in_systems()));
+  for (const std::string& file : scenarios::find_scenarios({scenarios::source_path("scenarios/catalog")}, {}).files) {
     ++scenarios;
-    EXPECT_EQ(check.refusal(read_file(file)), "") << file;
+    EXPECT_EQ(check.refusal(scenarios::read_file(file)), "") << file;
   }
   EXPECT_GT(scenarios, 0u);
 }
 
 TEST(Schema, each_system_has_its_own_keys) {
-  SchemaCheck check(json_schema(built_in_systems()));
+  SchemaCheck check(scenarios::json_schema(systems::built_in_systems()));
   const std::string head = "{version: 1, name: a, job: {sources: {}, sinks: {}}, system: spark, ";
   EXPECT_EQ(check.refusal(head + "spark: {trigger: 5s}, storm: {}}"), "");
   EXPECT_NE(check.refusal(head + "spark: {triger: 5s}}"), "");
@@ -170,4 +171,4 @@ TEST(Schema, refuses_what_a_scenario_must_not_say) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

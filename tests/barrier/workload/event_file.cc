@@ -12,11 +12,11 @@
 #include "tests/scenarios/golden.h"
 #include "wavetank/hash.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 TEST(JsonLine, keeps_the_digits_of_numbers_and_names_inner_fields) {
-  const auto fields = parse_json_line(
+  const auto fields = scenarios::parse_json_line(
       R"({"id": 12.30, "user": {"name": "Zoë", "tags": ["a", {"b": 1}]}, "n": null, "big": 18446744073709551615})");
   ASSERT_TRUE(fields.has_value());
   const std::vector<std::pair<std::string, std::string>> expected{
@@ -25,9 +25,9 @@ TEST(JsonLine, keeps_the_digits_of_numbers_and_names_inner_fields) {
 }
 
 TEST(JsonLine, says_what_is_no_object) {
-  EXPECT_EQ(parse_json_line("[1]").error().message, "the line is a JSON array, not an object");
-  EXPECT_EQ(parse_json_line("7").error().message, "the line is not a JSON object");
-  EXPECT_NE(parse_json_line("{\"a\": }").error().message.find("invalid JSON"), std::string::npos);
+  EXPECT_EQ(scenarios::parse_json_line("[1]").error().message, "the line is a JSON array, not an object");
+  EXPECT_EQ(scenarios::parse_json_line("7").error().message, "the line is not a JSON object");
+  EXPECT_NE(scenarios::parse_json_line("{\"a\": }").error().message.find("invalid JSON"), std::string::npos);
 }
 
 /// A file with that text, gone with the object.
@@ -41,27 +41,29 @@ class EventFile {
   }
   ~EventFile() { std::remove(spec.file.c_str()); }
 
-  WorkloadResult read(uint32_t partitions = 1) const { return make_workload(spec, {3, partitions}, Random(1)); }
+  pipeline::WorkloadResult read(uint32_t partitions = 1) const {
+    return pipeline::make_workload(spec, {3, partitions}, Random(1));
+  }
   /// All problems, the file's name left out.
   std::string problems() const {
-    std::string text = render(read().problems);
+    std::string text = scenarios::render(read().problems);
     for (size_t at = text.find(spec.file); at != std::string::npos; at = text.find(spec.file))
       text.erase(at, spec.file.size());
     return text;
   }
-  WorkloadSpec spec;
+  pipeline::WorkloadSpec spec;
 };
 
 TEST(EventFile, columns_become_keys_times_and_scaled_values) {
   EventFile file("time,who,paid\n100,\"Lee, Ann\",12.5\n101,42,-3\n100.5,\"Lee, Ann\",0.25\n", ".csv");
   file.spec.key = "who";
   file.spec.value = "paid";
-  const WorkloadResult result = file.read();
-  ASSERT_TRUE(result.workload.has_value()) << render(result.problems);
-  const Workload& workload = *result.workload;
+  const pipeline::WorkloadResult result = file.read();
+  ASSERT_TRUE(result.workload.has_value()) << scenarios::render(result.problems);
+  const pipeline::Workload& workload = *result.workload;
   ASSERT_EQ(workload.count(0), 3u);
-  const Arrival first = workload.at(0, 0);
-  const Arrival late = workload.at(0, 2);
+  const pipeline::Arrival first = workload.at(0, 0);
+  const pipeline::Arrival late = workload.at(0, 2);
   EXPECT_EQ(workload.key_text(first.record.key), "Lee, Ann");
   EXPECT_EQ(first.record.key, hash_bytes(std::as_bytes(std::span(std::string_view("Lee, Ann")))));
   EXPECT_EQ(first.record.time_ns, 100'000'000'000);
@@ -79,7 +81,7 @@ TEST(EventFile, columns_become_keys_times_and_scaled_values) {
 TEST(EventFile, values_can_be_held_with_more_decimals_if_they_fit) {
   EventFile file("key,time,value\n1,1,12.5\n2,2,-3\n", ".csv");
   file.spec.value = "value";
-  Workload workload = *file.read().workload;
+  pipeline::Workload workload = *file.read().workload;
   EXPECT_TRUE(workload.scale_values(3));
   EXPECT_EQ(workload.at(0, 0).record.value, 12500);
   EXPECT_EQ(workload.value_text(workload.at(0, 1).record.value), "-3.0");
@@ -99,7 +101,7 @@ TEST(EventFile, every_key_stays_in_one_partition) {
   std::string text = "key,time\n";
   for (int i = 0; i < 300; ++i) text += std::to_string(i % 17) + "," + std::to_string(i) + "\n";
   EventFile file(text, ".csv");
-  const WorkloadResult result = file.read(4);
+  const pipeline::WorkloadResult result = file.read(4);
   EXPECT_EQ(result.workload->total(), 300u);
   std::map<uint64_t, uint32_t> home;
   for (uint32_t partition = 0; partition < 4; ++partition)
@@ -115,8 +117,8 @@ TEST(EventFile, json_lines_give_the_same_records_as_csv) {
   EventFile lines("{\"key\": \"x\", \"time\": 5, \"value\": 1.50}\n\n{\"value\": 2, \"key\": \"y\", \"time\": 6}\n",
                   ".jsonl");
   csv.spec.value = lines.spec.value = "value";
-  const Workload a = *csv.read().workload;
-  const Workload b = *lines.read().workload;
+  const pipeline::Workload a = *csv.read().workload;
+  const pipeline::Workload b = *lines.read().workload;
   ASSERT_EQ(a.count(0), b.count(0));
   for (uint64_t i = 0; i < a.count(0); ++i) EXPECT_EQ(a.at(0, i).record, b.at(0, i).record);
 }
@@ -150,9 +152,9 @@ TEST(EventFile, of_many_bad_lines_the_first_are_told_and_the_others_counted) {
 TEST(EventFile, a_missing_column_is_told_once_and_is_no_fault_of_the_lines) {
   for (const EventFile& file : {EventFile("kye,time\n1,2\n", ".csv"),
                                 EventFile("{\"kye\": 1, \"time\": 2}\n{\"kye\": 1, \"time\": 2}\n", ".jsonl")}) {
-    const WorkloadResult result = file.read();
+    const pipeline::WorkloadResult result = file.read();
     EXPECT_FALSE(result.workload.has_value());
-    EXPECT_EQ(render(result.problems), "");
+    EXPECT_EQ(scenarios::render(result.problems), "");
     ASSERT_EQ(result.missing.size(), 1u);
     EXPECT_EQ(result.missing[0].setting, "key");
     EXPECT_EQ(result.missing[0].name, "key");
@@ -163,15 +165,15 @@ TEST(EventFile, a_missing_column_is_told_once_and_is_no_fault_of_the_lines) {
 TEST(EventFile, missing_and_empty_files_say_so) {
   EXPECT_EQ(EventFile("", ".csv").problems(), ": the file is empty\n");
   EXPECT_EQ(EventFile("key,time\n", ".csv").problems(), ": the file has no events\n");
-  WorkloadSpec spec;
+  pipeline::WorkloadSpec spec;
   spec.file = "/nowhere/none.csv";
-  EXPECT_EQ(render(make_workload(spec, {}, Random(1)).problems),
+  EXPECT_EQ(scenarios::render(pipeline::make_workload(spec, {}, Random(1)).problems),
             "/nowhere/none.csv: cannot read the file: No such file or directory\n");
 }
 
 /// "key time value" of each record, with times in seconds; or the problems.
 std::string records_of(const EventFile& file) {
-  const WorkloadResult result = file.read();
+  const pipeline::WorkloadResult result = file.read();
   if (!result.workload) return file.problems();
   std::string text;
   for (uint64_t i = 0; i < result.workload->count(0); ++i) {
@@ -238,11 +240,11 @@ TEST(EventFile, a_dump_written_partition_by_partition_is_reported_as_unsorted) {
   std::string text = "key,time\n";
   for (int i = 0; i < 30; ++i) text += fmt::format("{},{}\n", i / 10, i % 10);
   const EventFile file(text, ".csv");
-  const std::shared_ptr<const EventTable> table = event_table_of(file.spec);
-  EXPECT_TRUE(find_disorder("a.csv", table->events, 0_s)
+  const std::shared_ptr<const pipeline::EventTable> table = pipeline::event_table_of(file.spec);
+  EXPECT_TRUE(pipeline::find_disorder("a.csv", table->events, 0_s)
                   .value()
                   .message.starts_with("the file is not in time order: 14 of 30 events"));
-  EXPECT_FALSE(find_disorder("a.csv", table->events, 9_s).has_value());
+  EXPECT_FALSE(pipeline::find_disorder("a.csv", table->events, 9_s).has_value());
 }
 
 TEST(EventFile, a_long_replay_is_announced_and_one_over_the_limit_is_refused) {
@@ -284,12 +286,12 @@ TEST(EventFile, a_pipe_serves_several_reads_with_different_settings) {
   const std::string_view text = "key,time,value\na,1,7\n";
   ASSERT_EQ(::write(ends[1], text.data(), text.size()), static_cast<ssize_t>(text.size()));
   ::close(ends[1]);
-  WorkloadSpec spec;
+  pipeline::WorkloadSpec spec;
   spec.file = fmt::format("/dev/fd/{}", ends[0]);
-  EXPECT_EQ(make_workload(spec, {}, Random(1)).workload.value().at(0, 0).record.value, 1);
+  EXPECT_EQ(pipeline::make_workload(spec, {}, Random(1)).workload.value().at(0, 0).record.value, 1);
   ::close(ends[0]);
   spec.value = "value";
-  EXPECT_EQ(make_workload(spec, {}, Random(1)).workload.value().at(0, 0).record.value, 7);
+  EXPECT_EQ(pipeline::make_workload(spec, {}, Random(1)).workload.value().at(0, 0).record.value, 7);
 }
 
 TEST(EventFile, a_file_that_changes_is_read_again) {
@@ -300,12 +302,12 @@ TEST(EventFile, a_file_that_changes_is_read_again) {
 }
 
 TEST(EventFile, the_catalogues_orders_are_all_readable_and_slightly_out_of_order) {
-  WorkloadSpec spec;
-  spec.file = source_path("scenarios/catalog/orders.csv");
+  pipeline::WorkloadSpec spec;
+  spec.file = scenarios::source_path("scenarios/catalog/orders.csv");
   spec.key = "customer";
   spec.value = "amount";
-  const WorkloadResult result = make_workload(spec, {0, 1}, Random(1));
-  ASSERT_TRUE(result.workload.has_value()) << render(result.problems);
+  const pipeline::WorkloadResult result = pipeline::make_workload(spec, {0, 1}, Random(1));
+  ASSERT_TRUE(result.workload.has_value()) << scenarios::render(result.problems);
   EXPECT_EQ(result.workload->total(), 3000u);
   uint64_t late = 0;
   int64_t latest = 0;
@@ -319,4 +321,4 @@ TEST(EventFile, the_catalogues_orders_are_all_readable_and_slightly_out_of_order
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -6,10 +6,10 @@
 #include <fstream>
 
 #include "scenarios/text/reader.h"
-#include "systems/barrier/world/deployment.h"
 #include "systems/built_in.h"
+#include "systems/pipeline/run/deployment.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// The problems of a scenario's inputs, with `events` in the file trips.csv and `workload` as its last lines.
@@ -27,13 +27,14 @@ job:
   sinks: {out: {from: large}}
 )" + workload;
   if (const size_t at = text.find("TRIPS"); at != text.npos) text.replace(at, 5, file);
-  const ReadResult read = read_scenario_text("trips.yaml", text, settings);
-  EXPECT_TRUE(read.scenario.has_value()) << render(read.problems);
+  const scenarios::ReadResult read = systems::read_scenario_text("trips.yaml", text, settings);
+  EXPECT_TRUE(read.scenario.has_value()) << scenarios::render(read.problems);
   if (!read.scenario) return {};
   std::string problems;
-  for (Problem& problem : make_inputs(*read.scenario, engine::make_plan(job_of(*read.scenario)), 1).problems) {
+  for (scenarios::Problem& problem :
+       pipeline::make_inputs(*read.scenario, engine::make_plan(pipeline::job_of(*read.scenario)), 1).problems) {
     problem.excerpt.clear();
-    problems += render(problem);
+    problems += scenarios::render(problem);
   }
   std::filesystem::remove_all(folder);
   for (size_t at = problems.find(folder); at != problems.npos; at = problems.find(folder))
@@ -41,7 +42,7 @@ job:
   return problems;
 }
 
-TEST(Inputs, a_column_that_is_not_there_is_told_where_the_scenario_names_it) {
+TEST(pipeline::Inputs, a_column_that_is_not_there_is_told_where_the_scenario_names_it) {
   const std::string events = "driver,finished_at,fare\nann,1,4.20\n";
   EXPECT_EQ(input_problems(events, "workload:\n  file: TRIPS\n  key: drivr\n  time: finished_at\n"),
             "trips.yaml:9:8: key: trips.csv has no column 'drivr'\n"
@@ -57,7 +58,7 @@ TEST(Inputs, a_column_that_is_not_there_is_told_where_the_scenario_names_it) {
             "  available columns: driver, finished_at, fare\n");
 }
 
-TEST(Inputs, a_value_that_does_not_fit_beside_finer_ones_is_told_with_its_line) {
+TEST(pipeline::Inputs, a_value_that_does_not_fit_beside_finer_ones_is_told_with_its_line) {
   EXPECT_EQ(input_problems("key,time,fare\na,1,4\nb,2,-9223372036854775807\nc,3,5\n",
                            "workload: {file: TRIPS, value: fare}\n"),
             "trips.csv:3: fare: -9223372036854775807 does not fit in 64 bits with the 3 decimal places that other "
@@ -70,4 +71,4 @@ TEST(Inputs, a_value_that_does_not_fit_beside_finer_ones_is_told_with_its_line) 
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

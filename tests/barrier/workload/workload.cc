@@ -8,11 +8,11 @@
 #include "systems/pipeline/text/skew.h"
 #include "systems/pipeline/text/zipf.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
-WorkloadSpec small_spec() {
-  WorkloadSpec spec;
+pipeline::WorkloadSpec small_spec() {
+  pipeline::WorkloadSpec spec;
   spec.rate = Rate{1000ull * 3600};
   spec.duration = 10_s;
   spec.keys.count = 100;
@@ -22,13 +22,13 @@ WorkloadSpec small_spec() {
   return spec;
 }
 
-Workload generated(const WorkloadSpec& spec, uint32_t partitions, uint64_t seed = 7) {
-  return *make_workload(spec, {2, partitions}, Random(seed)).workload;
+pipeline::Workload generated(const pipeline::WorkloadSpec& spec, uint32_t partitions, uint64_t seed = 7) {
+  return *pipeline::make_workload(spec, {2, partitions}, Random(seed)).workload;
 }
 
-TEST(Workload, a_record_is_the_same_alone_and_in_bulk_and_in_any_order) {
+TEST(pipeline::Workload, a_record_is_the_same_alone_and_in_bulk_and_in_any_order) {
   ASSERT_TRUE(rc::check([](uint64_t seed) {
-    const Workload workload = generated(small_spec(), 3, seed);
+    const pipeline::Workload workload = generated(small_spec(), 3, seed);
     const auto partition = *rc::gen::inRange<uint32_t>(0, 3);
     const auto first = *rc::gen::inRange<uint64_t>(0, 3000);
     std::vector<engine::Record> bulk(300);
@@ -38,27 +38,27 @@ TEST(Workload, a_record_is_the_same_alone_and_in_bulk_and_in_any_order) {
   }));
 }
 
-TEST(Workload, has_rate_times_duration_records_dealt_evenly) {
-  WorkloadSpec spec = small_spec();
+TEST(pipeline::Workload, has_rate_times_duration_records_dealt_evenly) {
+  pipeline::WorkloadSpec spec = small_spec();
   spec.duration = 1001_ms;
-  const Workload workload = generated(spec, 4);
+  const pipeline::Workload workload = generated(spec, 4);
   EXPECT_EQ(workload.total(), 1001u);
   EXPECT_EQ(workload.count(0), 251u);
   EXPECT_EQ(workload.count(3), 250u);
 }
 
-TEST(Workload, the_last_partitions_fall_silent) {
-  WorkloadSpec spec = small_spec();
+TEST(pipeline::Workload, the_last_partitions_fall_silent) {
+  pipeline::WorkloadSpec spec = small_spec();
   spec.silent = {2, 1_s};
-  const Workload workload = generated(spec, 4);
+  const pipeline::Workload workload = generated(spec, 4);
   EXPECT_EQ(workload.count(1), 2500u);
   EXPECT_EQ(workload.count(2), 250u);
   EXPECT_EQ(workload.arrived_by(3, Time{} + 1_s), 250u);
   EXPECT_EQ(workload.total(), 5500u);
 }
 
-TEST(Workload, arrivals_never_decrease_and_are_counted_at_every_instant) {
-  const Workload workload = generated(small_spec(), 3);
+TEST(pipeline::Workload, arrivals_never_decrease_and_are_counted_at_every_instant) {
+  const pipeline::Workload workload = generated(small_spec(), 3);
   Time before;
   for (uint64_t i = 0; i < workload.count(1); ++i) {
     const Time arrival = workload.arrival(1, i);
@@ -71,16 +71,16 @@ TEST(Workload, arrivals_never_decrease_and_are_counted_at_every_instant) {
   EXPECT_LE(workload.end(), Time{} + 10_s + 3_ms);
 }
 
-TEST(Workload, values_keys_and_lateness_fill_their_ranges) {
-  const Workload workload = generated(small_spec(), 1);
+TEST(pipeline::Workload, values_keys_and_lateness_fill_their_ranges) {
+  const pipeline::Workload workload = generated(small_spec(), 1);
   int64_t least = 0, most = 0, latest = 0;
   uint64_t key_most = 0;
   for (uint64_t i = 0; i < workload.count(0); ++i) {
-    const Arrival arrival = workload.at(0, i);
+    const pipeline::Arrival arrival = workload.at(0, i);
     least = std::min(least, arrival.record.value);
     most = std::max(most, arrival.record.value);
     key_most = std::max(key_most, arrival.record.key);
-    const int64_t late = kEventEpochNs + arrival.arrival.ns - arrival.record.time_ns;
+    const int64_t late = pipeline::kEventEpochNs + arrival.arrival.ns - arrival.record.time_ns;
     ASSERT_GE(late, 0);
     latest = std::max(latest, late);
   }
@@ -91,27 +91,27 @@ TEST(Workload, values_keys_and_lateness_fill_their_ranges) {
   EXPECT_GT(latest, (490_ms).ns);
 }
 
-TEST(Workload, another_seed_draws_other_records) {
-  const Workload a = generated(small_spec(), 1, 1);
-  const Workload b = generated(small_spec(), 1, 2);
+TEST(pipeline::Workload, another_seed_draws_other_records) {
+  const pipeline::Workload a = generated(small_spec(), 1, 1);
+  const pipeline::Workload b = generated(small_spec(), 1, 2);
   uint64_t same = 0;
   for (uint64_t i = 0; i < 1000; ++i) same += a.at(0, i).record.key == b.at(0, i).record.key ? 1 : 0;
   EXPECT_LT(same, 50u);
 }
 
-TEST(Workload, a_changed_key_count_leaves_values_and_times_alone) {
-  WorkloadSpec more = small_spec();
+TEST(pipeline::Workload, a_changed_key_count_leaves_values_and_times_alone) {
+  pipeline::WorkloadSpec more = small_spec();
   more.keys.count = 5000;
-  const Workload a = generated(small_spec(), 1);
-  const Workload b = generated(more, 1);
+  const pipeline::Workload a = generated(small_spec(), 1);
+  const pipeline::Workload b = generated(more, 1);
   for (uint64_t i = 0; i < 100; ++i) {
     EXPECT_EQ(a.at(0, i).record.value, b.at(0, i).record.value);
     EXPECT_EQ(a.at(0, i).record.time_ns, b.at(0, i).record.time_ns);
   }
 }
 
-TEST(Zipf, frequencies_follow_the_power_of_the_rank) {
-  const Zipf zipf(1000, 1000);
+TEST(pipeline::Zipf, frequencies_follow_the_power_of_the_rank) {
+  const pipeline::Zipf zipf(1000, 1000);
   std::vector<uint64_t> counts(1000);
   constexpr uint64_t kDraws = 1'000'000;
   for (uint64_t i = 0; i < kDraws; ++i) ++counts[zipf.rank(mix64(i))];
@@ -123,30 +123,30 @@ TEST(Zipf, frequencies_follow_the_power_of_the_rank) {
   EXPECT_GT(counts[999], 0u);
 }
 
-TEST(Zipf, ranks_stay_in_range_for_any_size_and_exponent) {
+TEST(pipeline::Zipf, ranks_stay_in_range_for_any_size_and_exponent) {
   ASSERT_TRUE(rc::check([](uint64_t draw) {
     const auto count = *rc::gen::inRange<uint64_t>(1, 3'000'000'000);
-    const Zipf zipf(count, *rc::gen::inRange<uint32_t>(0, 10'001));
+    const pipeline::Zipf zipf(count, *rc::gen::inRange<uint32_t>(0, 10'001));
     for (uint64_t i = 0; i < 100; ++i) RC_ASSERT(zipf.rank(mix64(draw + i)) < count);
     RC_ASSERT(zipf.rank(~uint64_t{0}) < count);
     RC_ASSERT(zipf.rank(0) < count);
   }));
 }
 
-TEST(Zipf, the_table_is_the_same_on_every_machine) {
-  const Zipf zipf(100'000, 1100);
+TEST(pipeline::Zipf, the_table_is_the_same_on_every_machine) {
+  const pipeline::Zipf zipf(100'000, 1100);
   uint64_t hash = 0;
   for (uint64_t i = 0; i < 10'000; ++i) hash = mix64(hash ^ zipf.rank(mix64(i)));
   EXPECT_EQ(hash, 16979595601841675178u);
 }
 
-TEST(Zipf, exponents_are_decimals_up_to_ten) {
-  EXPECT_EQ(parse_skew("zipf(1.1)")->exponent_thousandths, 1100u);
-  EXPECT_EQ(parse_skew("zipf(0.75)")->exponent_thousandths, 750u);
-  EXPECT_TRUE(parse_skew("uniform")->uniform);
+TEST(pipeline::Zipf, exponents_are_decimals_up_to_ten) {
+  EXPECT_EQ(pipeline::parse_skew("zipf(1.1)")->exponent_thousandths, 1100u);
+  EXPECT_EQ(pipeline::parse_skew("zipf(0.75)")->exponent_thousandths, 750u);
+  EXPECT_TRUE(pipeline::parse_skew("uniform")->uniform);
   for (const char* text : {"zipf", "zipf()", "zipf(-1)", "zipf(1.2345)", "zipf(11)", "zipf(1.)", "zipf(.5)", "normal"})
-    EXPECT_FALSE(parse_skew(text).has_value()) << text;
+    EXPECT_FALSE(pipeline::parse_skew(text).has_value()) << text;
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

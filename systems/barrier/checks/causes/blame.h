@@ -7,7 +7,7 @@
 
 #include "systems/barrier/checks/causes/causes.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 struct SettingCause {
   std::string setting;  ///< "engine.transaction_timeout"
@@ -34,11 +34,11 @@ class Blame {
 };
 
 /// True if `invariant` is violated in `history` with `evidence`.
-bool is_violated(std::string_view invariant, const faults::History& history, const faults::Evidence& evidence);
+bool is_violated(std::string_view invariant, const faults::History& history, const Evidence& evidence);
 /// Twice `needed`, rounded up to whole seconds or minutes.
 Duration with_margin(Duration needed);
 /// The advice for transactions that stayed open for up to `needed`.
-SettingCause transaction_timeout_cause(const Scenario& scenario, Duration needed, std::string reason);
+SettingCause transaction_timeout_cause(const scenarios::Scenario& scenario, Duration needed, std::string reason);
 
 /// Acknowledged records that replicas lost: `engine.replication.unclean_election` and `engine.replication.fsync`.
 void blame_replication(const JudgedRun& run, Blame& blame);
@@ -49,4 +49,4 @@ void blame_failing_records(const JudgedRun& run, Blame& blame);
 /// A job that does not recover, or fails without a fault: timeouts, retention, rollback and restart attempts.
 void blame_outage(const JudgedRun& run, Blame& blame);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -11,7 +11,7 @@
 #include "systems/barrier/spec.h"
 #include "systems/barrier/text/lints.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 faults::Finding* Blame::unexplained(std::string_view invariant) const {
   const auto finding = std::ranges::find(findings_, invariant, &faults::Finding::invariant);
@@ -36,8 +36,8 @@ void Blame::assign_outage(const SettingCause& cause) {
     assign(invariant, cause);
 }
 
-bool is_violated(std::string_view invariant, const faults::History& history, const faults::Evidence& evidence) {
-  return faults::judge(*faults::find_invariant(invariant), history, evidence).verdict == faults::Verdict::kViolated;
+bool is_violated(std::string_view invariant, const faults::History& history, const Evidence& evidence) {
+  return judge(*find_invariant(invariant), history, evidence).verdict == faults::Verdict::kViolated;
 }
 
 Duration with_margin(Duration needed) {
@@ -45,11 +45,12 @@ Duration with_margin(Duration needed) {
   return unit * std::max<int64_t>((2 * needed + unit - 1_ns) / unit, 1);
 }
 
-SettingCause transaction_timeout_cause(const Scenario& scenario, Duration needed, std::string reason) {
+SettingCause transaction_timeout_cause(const scenarios::Scenario& scenario, Duration needed, std::string reason) {
   constexpr Duration kBrokerDefault = 15_min;
   // Also enough for a checkpoint that times out and a failover, as `validate` demands.
-  const Duration usual = 1_min * (longest_transaction(engine_of(scenario)) / 1_min + 1);
-  const Duration safe = std::max(with_margin(std::max(needed, engine_of(scenario).transaction_timeout)), usual);
+  const Duration usual = 1_min * (longest_transaction(pipeline::engine_of(scenario)) / 1_min + 1);
+  const Duration safe =
+      std::max(with_margin(std::max(needed, pipeline::engine_of(scenario).transaction_timeout)), usual);
   return {.setting = "engine.transaction_timeout",
           .value = "at least " + format_option(safe),
           .reason = std::move(reason),
@@ -67,4 +68,4 @@ void attribute_to_settings(const JudgedRun& run, std::vector<faults::Finding>& f
   blame_outage(run, blame);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

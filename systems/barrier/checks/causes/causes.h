@@ -4,19 +4,19 @@
 #include <cstdint>
 #include <vector>
 
-#include "systems/barrier/checks/gathering.h"
 #include "systems/barrier/evidence/evidence.h"
 #include "systems/barrier/world/run_context.h"
+#include "systems/pipeline/checks/gathering.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 
 /// A finished run, with its faults injected, and what it was judged by.
 struct JudgedRun {
-  const Scenario& scenario;
+  const scenarios::Scenario& scenario;
   uint64_t seed;
   const RunContext& context;
-  const faults::Evidence& evidence;
-  const Gathered& gathered;
+  const Evidence& evidence;
+  const pipeline::Gathered& gathered;
   int64_t settled;  ///< the checkpoint up to which the output of an unfinished job was judged; 0 for all output
 };
 
@@ -24,4 +24,4 @@ struct JudgedRun {
 /// setting. Verdicts do not change. Some causes are confirmed by simulating the same seed with a safe value.
 void attribute_to_settings(const JudgedRun& run, std::vector<faults::Finding>& findings);
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -16,7 +16,7 @@
 #include "systems/barrier/spec.h"
 #include "systems/pipeline/guarantee.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// What a task wrote between two of its snapshots.
@@ -36,7 +36,7 @@ class TransactionContents {
     for (size_t i = 0; i < history.size(); ++i) observe(history[i]);
   }
 
-  faults::TransactionHistory outcomes;
+  TransactionHistory outcomes;
   std::map<Key, WrittenTransaction> written;
   std::vector<Interval> downtime;
   Duration longest_checkpoint;
@@ -113,7 +113,8 @@ class ExpirySearch {
     ExpiredOutput expired;
     if (covered_.empty()) return expired;
     if (checkpoint == 0) checkpoint = covered_.back().checkpoint;
-    const std::map<int64_t, uint64_t> producers = sink_producers(job_of(run_.scenario), run_.context.deployment.plan);
+    const std::map<int64_t, uint64_t> producers =
+        sink_producers(pipeline::job_of(run_.scenario), run_.context.deployment.plan);
     for (const auto& [key, transaction] : contents_.written) {
       const auto producer = producers.find(key.first);
       if (producer == producers.end() || !covers(checkpoint, key)) continue;
@@ -132,7 +133,7 @@ class ExpirySearch {
  private:
   bool covers(int64_t checkpoint, TransactionContents::Key key) const {
     const auto chain = contents_.outcomes.chain_of(checkpoint, key.first);
-    return chain && std::ranges::any_of(*chain, [&](const faults::TransactionHistory::Range& range) {
+    return chain && std::ranges::any_of(*chain, [&](const TransactionHistory::Range& range) {
              return range.first <= key.second && key.second <= range.last;
            });
   }
@@ -142,19 +143,19 @@ class ExpirySearch {
     const bool clocks_drift = std::ranges::any_of(run_.context.injector->ledger(), [](const auto& entry) {
       return entry.kind == "clock_drift" && entry.touched > 0;
     });
-    if (!clocks_drift && aborted - transaction.earliest_start < engine_of(run_.scenario).transaction_timeout)
+    if (!clocks_drift && aborted - transaction.earliest_start < pipeline::engine_of(run_.scenario).transaction_timeout)
       return false;
     const auto covering = std::ranges::lower_bound(covered_, transaction.checkpoint, {}, &CoveredInput::checkpoint);
     if (covering == covered_.end() || covering->completed >= aborted) return true;
-    const Uptime able = faults::uptime_of(run_.evidence.availability, std::array{faults::service::kRequests},
-                                          {.except = contents_.downtime});
+    const Uptime able =
+        uptime_of(run_.evidence.availability, std::array{service::kRequests}, {.except = contents_.downtime});
     return able.longest({covering->completed, aborted}) <= run_.evidence.delivery_limit + contents_.longest_checkpoint;
   }
 
   const std::string& sink_of(int64_t task) const {
     const engine::Plan& plan = run_.context.deployment.plan;
     const auto own = std::ranges::find(plan.tasks, static_cast<uint32_t>(task), &engine::TaskPlan::task);
-    return job_of(run_.scenario).vertices[plan.chains[own->chain].vertices.back()].name;
+    return pipeline::job_of(run_.scenario).vertices[plan.chains[own->chain].vertices.back()].name;
   }
 
   const JudgedRun& run_;
@@ -164,10 +165,10 @@ class ExpirySearch {
 
 /// True if `output` lacks records whose fingerprints add up to `lost`, and differs in nothing else. A lost late record
 /// shows in its window's result, because the reference then counts it there.
-bool lacks_exactly(const faults::OutputEvidence& output, uint64_t lost) {
-  using Kind = faults::RowMismatch::Kind;
+bool lacks_exactly(const oracle::OutputEvidence& output, uint64_t lost) {
+  using Kind = oracle::RowMismatch::Kind;
   uint64_t missing = 0;
-  for (const faults::RowMismatch& mismatch : faults::compare_rows(output)) {
+  for (const oracle::RowMismatch& mismatch : oracle::compare_rows(output)) {
     const uint64_t difference = mismatch.expected.fingerprint - mismatch.actual.fingerprint;
     const bool lacking =
         mismatch.kind == Kind::kMissing || mismatch.kind == Kind::kLost || mismatch.kind == Kind::kAltered;
@@ -185,13 +186,13 @@ bool has_late_records(const faults::History& history) {
 
 /// True if the same seed keeps its guarantee when no transaction expires.
 bool holds_without_expiry(const JudgedRun& run) {
-  Scenario changed = run.scenario;
-  engine_of(changed).transaction_timeout += 2 * (run.evidence.observed_until - Time{});
+  scenarios::Scenario changed = run.scenario;
+  pipeline::engine_of(changed).transaction_timeout += 2 * (run.evidence.observed_until - Time{});
   const RunContext context(changed, run.seed, {}, true, nullptr, run.context.deployment.copy);
   context.driver->run(true);
   if (context.driver->gave_up()) return false;
-  return std::ranges::none_of(gather(context.deployment).outputs, [&](const auto& sink) {
-    return is_violated(guarantee_invariant(changed), faults::History(), {.output = &sink.second});
+  return std::ranges::none_of(pipeline::gather(context.deployment).outputs, [&](const auto& sink) {
+    return is_violated(pipeline::guarantee_invariant(changed), faults::History(), {.output = &sink.second});
   });
 }
 
@@ -204,7 +205,7 @@ bool explains_output(const JudgedRun& run, ExpiredOutput expired) {
   // wrong about their windows and about everything downstream, so compare with what the sinks wrote.
   const auto has_all_the_rest = [&](const auto& sink) {
     uint64_t sum = expired.fingerprints[sink.first];
-    for (const faults::OutputRow& row : sink.second.committed) sum += row.fingerprint;
+    for (const oracle::OutputRow& row : sink.second.committed) sum += row.fingerprint;
     return sum == expired.covered[sink.first];
   };
   return has_late_records(run.context.history) && std::ranges::all_of(run.gathered.outputs, has_all_the_rest) &&
@@ -216,14 +217,14 @@ bool explains_sizes(const JudgedRun& run) {
   uint64_t lost = 0;
   for (const auto& [sink, output] : run.gathered.outputs)
     lost += output.expected.size() - std::min(output.expected.size(), output.committed.size());
-  return std::ranges::all_of(run.evidence.sizes, [&](const faults::SizeEvidence& size) {
+  return std::ranges::all_of(run.evidence.sizes, [&](const pipeline::SizeEvidence& size) {
     return size.count <= size.expected.most && size.count + lost >= size.expected.least;
   });
 }
 
 bool explains_deliveries(const JudgedRun& run, const ExpiredOutput& expired) {
-  faults::Evidence rest = run.evidence;
-  std::erase_if(rest.deliveries, [&](const faults::DeliveryEvidence& delivery) {
+  Evidence rest = run.evidence;
+  std::erase_if(rest.deliveries, [&](const DeliveryEvidence& delivery) {
     return delivery.missing && delivery.checkpoint <= expired.last_checkpoint;
   });
   return !is_violated("delivery", run.context.history, rest);
@@ -232,7 +233,7 @@ bool explains_deliveries(const JudgedRun& run, const ExpiredOutput& expired) {
 }  // namespace
 
 void blame_expired_transactions(const JudgedRun& run, Blame& blame) {
-  const engine::EngineConfig& config = engine_of(run.scenario);
+  const engine::EngineConfig& config = pipeline::engine_of(run.scenario);
   if (config.transaction_renewal) return;
   const ExpirySearch search(run);
   const ExpiredOutput expired = search.up_to(0);
@@ -240,12 +241,12 @@ void blame_expired_transactions(const JudgedRun& run, Blame& blame) {
   const SettingCause cause =
       transaction_timeout_cause(run.scenario, expired.longest_wait,
                                 fmt::format("Output was lost because {} expired after {}, before the job could commit.",
-                                            faults::quantity(expired.transactions, "pre-committed transaction"),
+                                            quantity(expired.transactions, "pre-committed transaction"),
                                             format_option(config.transaction_timeout)));
   if (explains_deliveries(run, expired)) blame.assign("delivery", cause);
   if (!explains_output(run, search.up_to(run.settled))) return;
-  blame.assign(guarantee_invariant(run.scenario), cause);
+  blame.assign(pipeline::guarantee_invariant(run.scenario), cause);
   if (explains_sizes(run)) blame.assign("output-size", cause);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

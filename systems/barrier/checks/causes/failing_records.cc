@@ -13,7 +13,7 @@
 #include "systems/barrier/evidence/invariant.h"
 #include "systems/barrier/spec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// Why the attempts of a run have failed.
@@ -65,10 +65,10 @@ struct RestartLoop {
 };
 
 SettingCause cause_of_record(const JudgedRun& run, const engine::events::RecordFailed& failed, uint64_t attempts) {
-  const Deployment& deployment = run.context.deployment;
+  const pipeline::Deployment& deployment = run.context.deployment;
   const engine::VertexSpec& vertex = deployment.job.vertices.at(static_cast<size_t>(failed.vertex));
-  std::string record = name_record(deployment, static_cast<uint64_t>(failed.fingerprint));
-  if (record.empty()) record = "a result of key " + key_names(deployment)(static_cast<uint64_t>(failed.key));
+  std::string record = pipeline::name_record(deployment, static_cast<uint64_t>(failed.fingerprint));
+  if (record.empty()) record = "a result of key " + pipeline::key_names(deployment)(static_cast<uint64_t>(failed.key));
   const std::string what =
       fmt::format("'{}' {} {}", vertex.name, engine::is_lookup(vertex) ? "got no answer for" : "threw on", record);
   return {.setting = fmt::format("job.operators.{}.{}.on_error", vertex.name, vertex.type),
@@ -80,14 +80,14 @@ SettingCause cause_of_record(const JudgedRun& run, const engine::events::RecordF
 }
 
 SettingCause cause_of_table_read(const JudgedRun& run, int64_t task, uint64_t attempts) {
-  const Deployment& deployment = run.context.deployment;
+  const pipeline::Deployment& deployment = run.context.deployment;
   const uint32_t chain = deployment.plan.task(static_cast<uint32_t>(task)).chain;
   const std::string& source = deployment.job.vertices[deployment.plan.chains[chain].vertices.front()].name;
   return {.setting = fmt::format("job.sources.{}.cdc", source),
           .value = "chunked",
           .reason = fmt::format("The table read of '{}' blocked checkpoints until they timed out. That failed {}, and "
                                 "each restart read the table from its first row.",
-                                source, faults::quantity(attempts, "attempt")),
+                                source, quantity(attempts, "attempt")),
           .symptom = "restart loop: the table read outlasts the checkpoint timeout",
           .note = "Alternatively, raise engine.checkpoint.timeout above the time that the read takes."};
 }
@@ -103,9 +103,9 @@ void blame_failing_records(const JudgedRun& run, Blame& blame) {
   const SettingCause cause = cause_of_table_read(run, task, attempts);
   if (loop.blocked_last && !loop.blocking.empty()) blame.assign_outage(cause);
   // The fault-free run fails too if its read cannot finish before the first checkpoint expires.
-  const engine::CheckpointConfig& checkpoint = engine_of(run.scenario).checkpoint;
+  const engine::CheckpointConfig& checkpoint = pipeline::engine_of(run.scenario).checkpoint;
   if (table_read_time(run.scenario) > checkpoint.timeout && run.evidence.setbacks && !run.evidence.setbacks->empty())
     blame.assign("undisturbed", cause);
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -13,7 +13,7 @@
 #include "systems/barrier/evidence/invariant.h"
 #include "systems/barrier/spec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 using engine::FailureReason;
@@ -101,15 +101,15 @@ struct Recovered {
 class OutageDiagnosis {
  public:
   OutageDiagnosis(const JudgedRun& run, Blame& blame)
-      : run_(run), config_(engine_of(run.scenario)), blame_(blame), symptoms_(run.context.history) {}
+      : run_(run), config_(pipeline::engine_of(run.scenario)), blame_(blame), symptoms_(run.context.history) {}
 
   void checkpoint_timeout() {
     const Duration timeout = config_.checkpoint.timeout;
     if (config_.growing_timeouts || symptoms_.expired_checkpoints == 0) return;
     if (stuck() ? !symptoms_.last_checkpoint_expired : blame_.unexplained("undisturbed") == nullptr) return;
-    Scenario changed = run_.scenario;
-    engine_of(changed).checkpoint.timeout = std::max(4 * timeout, 10_min);
-    changed.expect.converge_within += 4 * engine_of(changed).checkpoint.timeout;
+    scenarios::Scenario changed = run_.scenario;
+    pipeline::engine_of(changed).checkpoint.timeout = std::max(4 * timeout, 10_min);
+    changed.expect.converge_within += 4 * pipeline::engine_of(changed).checkpoint.timeout;
     const std::optional<Recovered> recovered = simulate(changed);
     if (!recovered) return;
     // A checkpoint that was slow only while a fault lasted says nothing about the timeout.
@@ -120,7 +120,7 @@ class OutageDiagnosis {
     assign(changed, {.setting = "engine.checkpoint.timeout",
                      .value = "at least " + format_option(with_margin(needed)),
                      .reason = fmt::format("{} timed out after {}. With a longer timeout, a checkpoint takes up to {}.",
-                                           faults::quantity(symptoms_.expired_checkpoints, "checkpoint"),
+                                           quantity(symptoms_.expired_checkpoints, "checkpoint"),
                                            format_option(timeout), for_people(needed)),
                      .symptom = "checkpoints time out",
                      .note = "In Flink, this is execution.checkpointing.timeout."});
@@ -129,8 +129,8 @@ class OutageDiagnosis {
   void transaction_timeout() {
     if (config_.transaction_renewal || !symptoms_.sink_failed_after_abort) return;
     if (!stuck() && blame_.unexplained("undisturbed") == nullptr) return;
-    Scenario changed = run_.scenario;
-    engine_of(changed).transaction_timeout += 2 * (run_.evidence.observed_until - Time{});
+    scenarios::Scenario changed = run_.scenario;
+    pipeline::engine_of(changed).transaction_timeout += 2 * (run_.evidence.observed_until - Time{});
     const std::optional<Recovered> recovered = simulate(changed);
     if (!recovered || recovered->symptoms.longest_cycle() < config_.transaction_timeout) return;
     SettingCause cause = transaction_timeout_cause(
@@ -145,8 +145,8 @@ class OutageDiagnosis {
     if (config_.retention.waits_for_job || !symptoms_.trimmed || symptoms_.last_failure != FailureReason::kSource)
       return;
     if (!stuck()) return;
-    Scenario changed = run_.scenario;
-    engine_of(changed).retention.waits_for_job = true;
+    scenarios::Scenario changed = run_.scenario;
+    pipeline::engine_of(changed).retention.waits_for_job = true;
     const std::optional<Recovered> recovered = simulate(changed);
     if (!recovered) return;
     SettingCause cause{.setting = "engine.retention.size",
@@ -167,8 +167,8 @@ class OutageDiagnosis {
     if (config_.checkpoint.rollback || run_.evidence.stores_sound || !stuck()) return;
     if (symptoms_.last_failure != FailureReason::kUnreadable && symptoms_.last_failure != FailureReason::kReadRefused)
       return;
-    Scenario changed = run_.scenario;
-    engine_of(changed).checkpoint.rollback = true;
+    scenarios::Scenario changed = run_.scenario;
+    pipeline::engine_of(changed).checkpoint.rollback = true;
     if (!simulate(changed)) return;
     blame_.assign_outage({.setting = "engine.checkpoint.rollback",
                           .value = "true",
@@ -180,9 +180,9 @@ class OutageDiagnosis {
   void restart_attempts() {
     if (!symptoms_.out_of_restarts || !stuck()) return;
     const bool disabled = config_.restart.strategy == "none";
-    Scenario changed = run_.scenario;
-    engine_of(changed).restart.attempts = 0;
-    if (disabled) engine_of(changed).restart.strategy = "exponential";
+    scenarios::Scenario changed = run_.scenario;
+    pipeline::engine_of(changed).restart.attempts = 0;
+    if (disabled) pipeline::engine_of(changed).restart.strategy = "exponential";
     const std::optional<Recovered> recovered = simulate(changed);
     const uint64_t allowed = disabled ? 0 : config_.restart.attempts;
     if (!recovered || recovered->symptoms.restarts <= allowed) return;
@@ -190,7 +190,7 @@ class OutageDiagnosis {
     blame_.assign_outage({.setting = disabled ? "engine.restart.strategy" : "engine.restart.attempts",
                           .value = disabled ? "exponential" : fmt::format("at least {}", 2 * needed),
                           .reason = fmt::format("The restart strategy allows {}, but the job needs {} to recover.",
-                                                faults::quantity(allowed, "restart"), needed),
+                                                quantity(allowed, "restart"), needed),
                           .symptom = "the job failed permanently",
                           .note = disabled ? "" : "0 means no limit."});
   }
@@ -199,21 +199,21 @@ class OutageDiagnosis {
   bool stuck() const { return blame_.unexplained("convergence") != nullptr; }
 
   /// Nothing if the job does not recover with `changed` either. It gets the time for one more restart.
-  std::optional<Recovered> simulate(Scenario changed) const {
+  std::optional<Recovered> simulate(scenarios::Scenario changed) const {
     changed.expect.converge_within += std::max(config_.restart.max, config_.restart.initial);
     const RunContext context(changed, run_.seed, {}, true, nullptr, run_.context.deployment.copy);
     context.driver->run(false);
     if (context.driver->gave_up()) return std::nullopt;
     const Availability availability =
         availability_of(context.deployment, *context.injector, context.history, context.world->cluster().now());
-    return Recovered{OutageSymptoms(context.history), faults::uptime_of(availability, faults::service::kJob)};
+    return Recovered{OutageSymptoms(context.history), uptime_of(availability, service::kJob)};
   }
 
   /// Also for `undisturbed`, if only the fault-free run violates it and that run has no failure with `changed`.
-  void assign(const Scenario& changed, const SettingCause& cause) {
+  void assign(const scenarios::Scenario& changed, const SettingCause& cause) {
     blame_.assign_outage(cause);
     if (blame_.unexplained("undisturbed") == nullptr) return;
-    faults::Evidence rest = run_.evidence;
+    Evidence rest = run_.evidence;
     rest.setbacks.emplace();
     if (is_violated("undisturbed", run_.context.history, rest)) return;
     const RunContext context(changed, run_.seed, {}, false, nullptr, run_.context.deployment.copy);
@@ -239,4 +239,4 @@ void blame_outage(const JudgedRun& run, Blame& blame) {
   diagnosis.restart_attempts();
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -11,7 +11,7 @@
 #include "systems/barrier/spec.h"
 #include "systems/pipeline/guarantee.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// What unclean elections truncated, and which replicas never recovered their unsynced writes.
@@ -78,7 +78,7 @@ void blame_unclean_election(const JudgedRun& run, const ReplicaLosses& losses, B
       .note = "The partition then stays offline instead; engine.replication.fsync: each prevents both."};
   const faults::History& history = run.context.history;
   const auto truncated = [&](const auto& evidence) { return losses.truncated.contains(evidence.partition); };
-  faults::Evidence rest = run.evidence;
+  Evidence rest = run.evidence;
   std::erase_if(rest.ingest, truncated);
   std::erase_if(rest.readings, truncated);
   for (const std::string_view invariant : {"ingest", "stable-output"})
@@ -89,7 +89,7 @@ void blame_unclean_election(const JudgedRun& run, const ReplicaLosses& losses, B
   if (!is_violated("replicated-log", before, run.evidence)) blame.assign("replicated-log", cause);
 
   // These compare the job with the final log, which is no longer the log that the job read and wrote.
-  blame.assign(guarantee_invariant(run.scenario), cause);
+  blame.assign(pipeline::guarantee_invariant(run.scenario), cause);
   for (const std::string_view invariant : {"output-size", "delivery", "consistent-cut", "watermark", "late-verdicts"})
     blame.assign(invariant, cause);
   blame.assign_outage(cause);
@@ -98,10 +98,10 @@ void blame_unclean_election(const JudgedRun& run, const ReplicaLosses& losses, B
 }  // namespace
 
 void blame_replication(const JudgedRun& run, Blame& blame) {
-  const uint32_t replicas = machines_of(run.scenario).replicas;
-  if (replicas == 1 || engine_of(run.scenario).replication.fsync == "each") return;
+  const uint32_t replicas = pipeline::machines_of(run.scenario).replicas;
+  if (replicas == 1 || pipeline::engine_of(run.scenario).replication.fsync == "each") return;
   const ReplicaLosses losses(run);
-  if (engine_of(run.scenario).replication.unclean_election) {
+  if (pipeline::engine_of(run.scenario).replication.unclean_election) {
     if (!losses.truncated.empty()) blame_unclean_election(run, losses, blame);
     return;
   }
@@ -115,4 +115,4 @@ void blame_replication(const JudgedRun& run, Blame& blame) {
                            .symptom = "a partition is offline"});
 }
 
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

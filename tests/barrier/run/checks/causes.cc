@@ -12,7 +12,7 @@
 #include "systems/barrier/checks/circumstances.h"
 #include "systems/built_in.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 constexpr std::string_view kCopyJob = R"(version: 1
@@ -26,16 +26,17 @@ engine: {profile: flink-2, checkpoint: {interval: 5s}, heartbeat: {interval: 1s,
 constexpr std::string_view kOutageBeforeCommit =
     "faults: [{on: {event: checkpoint.completed, nth: 3, phase: before-notify}, kill: worker-1, restart_after: 40s}]\n";
 
-Scenario copy_job(std::string_view faults, const std::vector<std::string>& settings) {
-  ReadResult read = read_scenario_text("copy.yaml", std::string(kCopyJob) + std::string(faults), settings);
-  CHECK(read.scenario.has_value(), "{}", render(read.problems));
+scenarios::Scenario copy_job(std::string_view faults, const std::vector<std::string>& settings) {
+  scenarios::ReadResult read =
+      systems::read_scenario_text("copy.yaml", std::string(kCopyJob) + std::string(faults), settings);
+  CHECK(read.scenario.has_value(), "{}", scenarios::render(read.problems));
   return std::move(*read.scenario);
 }
 
 /// Expects that `invariant` is violated, that every violation names `setting`, and that the advised value passes.
 void expect_cause(std::string_view faults, std::vector<std::string> settings, const std::string& invariant,
                   const std::string& setting) {
-  const RunResult result = run(copy_job(faults, settings), 1, {});
+  const scenarios::RunResult result = scenarios::run(copy_job(faults, settings), 1, {});
   const auto finding = std::ranges::find(result.findings, invariant, &faults::Finding::invariant);
   ASSERT_EQ(finding->verdict, faults::Verdict::kViolated) << finding->summary;
   for (const faults::Finding& each : result.findings)
@@ -43,7 +44,8 @@ void expect_cause(std::string_view faults, std::vector<std::string> settings, co
   EXPECT_NE(finding->summary.find("; set " + setting + " to "), std::string::npos) << finding->summary;
   EXPECT_NE(finding->advice.find("Set " + setting + " to "), std::string::npos) << finding->advice;
   settings.push_back(setting + "=" + finding->summary.substr(finding->summary.rfind(' ') + 1));
-  EXPECT_EQ(violated_by(run(copy_job(faults, settings), 1, {})), std::vector<std::string>{}) << settings.back();
+  EXPECT_EQ(scenarios::violated_by(scenarios::run(copy_job(faults, settings), 1, {})), std::vector<std::string>{})
+      << settings.back();
 }
 
 TEST(Causes, output_lost_with_an_expired_transaction_names_the_transaction_timeout) {
@@ -52,7 +54,7 @@ TEST(Causes, output_lost_with_an_expired_transaction_names_the_transaction_timeo
 }
 
 TEST(Causes, a_loss_that_includes_late_records_is_attributed_behind_a_filter) {
-  const ReadResult read = read_scenario_text("late.yaml", R"(version: 1
+  const scenarios::ReadResult read = systems::read_scenario_text("late.yaml", R"(version: 1
 name: late
 cluster: {workers: {count: 1, slots: 2}}
 job:
@@ -62,8 +64,8 @@ job:
 workload: {rate: 20/s, keys: {count: 5}, duration: 20s, out_of_order: 1500ms}
 engine: {profile: flink-2, checkpoint: {interval: 5s}, transaction_timeout: 20s}
 )" + std::string(kOutageBeforeCommit));
-  ASSERT_TRUE(read.scenario.has_value()) << render(read.problems);
-  const RunResult result = run(read.scenario.value(), 1, {});
+  ASSERT_TRUE(read.scenario.has_value()) << scenarios::render(read.problems);
+  const scenarios::RunResult result = scenarios::run(read.scenario.value(), 1, {});
   EXPECT_GT(result.counts.late_records, 0U);
   EXPECT_EQ(std::ranges::find(result.findings, "exactly-once", &faults::Finding::invariant)->setting,
             "engine.transaction_timeout");
@@ -98,29 +100,29 @@ TEST(Causes, an_unclean_election_or_a_missing_fsync_is_named) {
   std::vector<std::string> settings{"cluster.brokers=3", "cluster.replicas=3", "engine.replication.fsync=never"};
   expect_cause(kPowerFailure, settings, "convergence", "engine.replication.fsync");
   settings.emplace_back("engine.replication.unclean_election=true");
-  const RunResult result = run(copy_job(kPowerFailure, settings), 1, {});
+  const scenarios::RunResult result = scenarios::run(copy_job(kPowerFailure, settings), 1, {});
   EXPECT_EQ(std::ranges::find(result.findings, "ingest", &faults::Finding::invariant)->setting,
             "engine.replication.unclean_election");
 }
 
 TEST(Causes, more_restarts_are_not_advised_if_they_would_not_help) {
-  const RunResult result =
-      run(copy_job("faults: [{at: 20s, kill: worker-1, permanent: true}]\n",
-                   {"engine.slots.startup_time=0s", "engine.restart.strategy=fixed", "engine.restart.attempts=5"}),
-          1, {});
-  EXPECT_EQ(violated_by(result), std::vector<std::string>{"convergence"});
+  const scenarios::RunResult result = scenarios::run(
+      copy_job("faults: [{at: 20s, kill: worker-1, permanent: true}]\n",
+               {"engine.slots.startup_time=0s", "engine.restart.strategy=fixed", "engine.restart.attempts=5"}),
+      1, {});
+  EXPECT_EQ(scenarios::violated_by(result), std::vector<std::string>{"convergence"});
   EXPECT_EQ(result.counts.restarts, 5U);
   for (const faults::Finding& finding : result.findings) EXPECT_EQ(finding.setting, "") << finding.invariant;
 }
 
 /// The setting that exactly-once is attributed to after `tamper` has changed the committed output of the outage.
-std::string setting_after(const std::function<void(std::vector<faults::OutputRow>&)>& tamper) {
-  const Scenario scenario = copy_job(kOutageBeforeCommit, {"engine.transaction_timeout=20s"});
+std::string setting_after(const std::function<void(std::vector<oracle::OutputRow>&)>& tamper) {
+  const scenarios::Scenario scenario = copy_job(kOutageBeforeCommit, {"engine.transaction_timeout=20s"});
   const RunContext context(scenario, 1, {}, true);
   context.driver->run(true);
-  Gathered gathered = gather(context.deployment);
+  pipeline::Gathered gathered = pipeline::gather(context.deployment);
   tamper(gathered.outputs.at("out").committed);
-  const faults::Evidence evidence =
+  const Evidence evidence =
       circumstances_of(context.deployment, *context.injector, context.history, context.world->cluster().now());
   std::vector<faults::Finding> findings{{.invariant = "exactly-once", .verdict = faults::Verdict::kViolated}};
   attribute_to_settings({scenario, 1, context, evidence, gathered, 0}, findings);
@@ -135,4 +137,4 @@ TEST(Causes, one_more_wrong_record_beside_an_expired_transaction_is_not_attribut
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -7,7 +7,7 @@
 #include "systems/barrier/world/run_context.h"
 #include "systems/built_in.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 constexpr std::string_view kTroubledJob = R"(version: 1
@@ -27,16 +27,16 @@ faults:
 /// When each outage of `needs` began and ended in a run with this fault, in milliseconds; -1: it never ended.
 std::vector<std::pair<int64_t, int64_t>> trouble_of(std::string_view fault,
                                                     const std::vector<std::string>& settings = {},
-                                                    std::span<const std::string_view> needs = faults::service::kJob) {
-  const ReadResult read =
-      read_scenario_text("small.yaml", std::string(kTroubledJob) + std::string(fault) + "}\n", settings);
-  EXPECT_TRUE(read.scenario.has_value()) << render(read.problems);
+                                                    std::span<const std::string_view> needs = service::kJob) {
+  const scenarios::ReadResult read =
+      systems::read_scenario_text("small.yaml", std::string(kTroubledJob) + std::string(fault) + "}\n", settings);
+  EXPECT_TRUE(read.scenario.has_value()) << scenarios::render(read.problems);
   RunContext context(*read.scenario, 1, {}, true);
   context.driver->run(true);
   std::vector<std::pair<int64_t, int64_t>> spans;
-  const faults::Evidence evidence =
+  const Evidence evidence =
       circumstances_of(context.deployment, *context.injector, context.history, context.world->cluster().now());
-  const Uptime uptime = faults::uptime_of(evidence.availability, needs);
+  const Uptime uptime = uptime_of(evidence.availability, needs);
   for (const Interval& span : uptime.outages())
     spans.emplace_back(span.began.ns / 1'000'000, span.ended == Time::never() ? -1 : span.ended.ns / 1'000'000);
   return spans;
@@ -119,8 +119,9 @@ TEST(Trouble, of_a_broker_lasts_until_it_has_read_its_log) {
 TEST(DeliveryLimit, grows_with_what_the_network_always_loses) {
   const auto limit = [](std::string_view loss) {
     const std::string text = std::string(kTroubledJob) + "kill: worker-1}\n";
-    const ReadResult read = read_scenario_text("small.yaml", text, {"cluster.network.loss=" + std::string(loss)});
-    EXPECT_TRUE(read.scenario.has_value()) << render(read.problems);
+    const scenarios::ReadResult read =
+        systems::read_scenario_text("small.yaml", text, {"cluster.network.loss=" + std::string(loss)});
+    EXPECT_TRUE(read.scenario.has_value()) << scenarios::render(read.problems);
     return delivery_limit(*read.scenario);
   };
   EXPECT_EQ(limit("0%"), 5_s);
@@ -130,10 +131,11 @@ TEST(DeliveryLimit, grows_with_what_the_network_always_loses) {
 
 TEST(CalmRecoveryLimit, leaves_a_client_the_time_to_repeat_something_for_each_partition) {
   const auto limit = [](std::string_view per_second) {
-    const ReadResult read = read_scenario_text("small.yaml", std::string(kTroubledJob) + "kill: worker-1}\n",
-                                               {"job.sources.events.partitions=100", "cluster.workers.slots=100",
-                                                "engine.retry_budget.per_second=" + std::string(per_second)});
-    EXPECT_TRUE(read.scenario.has_value()) << render(read.problems);
+    const scenarios::ReadResult read =
+        systems::read_scenario_text("small.yaml", std::string(kTroubledJob) + "kill: worker-1}\n",
+                                    {"job.sources.events.partitions=100", "cluster.workers.slots=100",
+                                     "engine.retry_budget.per_second=" + std::string(per_second)});
+    EXPECT_TRUE(read.scenario.has_value()) << scenarios::render(read.problems);
     return calm_recovery_limit(*read.scenario).value();
   };
   EXPECT_EQ(limit("1") - limit("10"), 90_s);
@@ -141,12 +143,12 @@ TEST(CalmRecoveryLimit, leaves_a_client_the_time_to_repeat_something_for_each_pa
 
 TEST(CalmRecoveryLimit, leaves_the_input_the_round_trips_that_its_credit_takes) {
   const auto limit = [](std::string_view latency) {
-    const ReadResult read =
-        read_scenario_text("small.yaml", std::string(kTroubledJob) + "kill: worker-1}\n",
-                           {"workload.rate=1000/s", "workload.duration=9s", "engine.channel.credits=2",
-                            "engine.channel.buffer=" + std::to_string(50 * sizeof(engine::Record)) + "B",
-                            "cluster.network.latency=" + std::string(latency)});
-    EXPECT_TRUE(read.scenario.has_value()) << render(read.problems);
+    const scenarios::ReadResult read =
+        systems::read_scenario_text("small.yaml", std::string(kTroubledJob) + "kill: worker-1}\n",
+                                    {"workload.rate=1000/s", "workload.duration=9s", "engine.channel.credits=2",
+                                     "engine.channel.buffer=" + std::to_string(50 * sizeof(engine::Record)) + "B",
+                                     "cluster.network.latency=" + std::string(latency)});
+    EXPECT_TRUE(read.scenario.has_value()) << scenarios::render(read.problems);
     return calm_recovery_limit(*read.scenario).value();
   };
   EXPECT_EQ(limit("21ms") - limit("1ms"), 100 * 40_ms);
@@ -154,13 +156,13 @@ TEST(CalmRecoveryLimit, leaves_the_input_the_round_trips_that_its_credit_takes) 
 
 TEST(CalmRecoveryLimit, counts_the_cost_of_an_operator_as_load) {
   const auto limit = [](const std::string& cost) {
-    const ReadResult read =
-        read_scenario_text("costly.yaml",
-                           "version: 1\nname: costly\nworkload: {rate: 100/s}\njob:\n  sources: {in: {partitions: 1}}\n"
-                           "  operators: {op: {from: in, window: {tumbling: 1s, cost: " +
-                               cost + "}}}\n  sinks: {out: {from: op}}\n",
-                           {});
-    EXPECT_TRUE(read.scenario.has_value()) << render(read.problems);
+    const scenarios::ReadResult read = systems::read_scenario_text(
+        "costly.yaml",
+        "version: 1\nname: costly\nworkload: {rate: 100/s}\njob:\n  sources: {in: {partitions: 1}}\n"
+        "  operators: {op: {from: in, window: {tumbling: 1s, cost: " +
+            cost + "}}}\n  sinks: {out: {from: op}}\n",
+        {});
+    EXPECT_TRUE(read.scenario.has_value()) << scenarios::render(read.problems);
     return calm_recovery_limit(*read.scenario);
   };
   EXPECT_GT(limit("3ms"), limit("1ms"));
@@ -176,15 +178,15 @@ TEST(Trouble, ends_with_the_last_message_that_a_fault_could_hit) {
 
 TEST(Services, a_fault_affects_only_the_services_of_the_nodes_that_it_acts_on) {
   const std::string_view fault = "for: 2s, drop: {link: broker-1}";
-  EXPECT_EQ(trouble_of(fault, {}, std::array{faults::service::kLog}), (Spans{{1000, 3000}}));
-  EXPECT_EQ(trouble_of(fault, {}, std::array{faults::service::kCoordinator, faults::service::kWorkers}), Spans{});
-  EXPECT_EQ(trouble_of(fault, {}, std::array{faults::service::kRequests}), (Spans{{1000, 9000}})) << "one retry more";
+  EXPECT_EQ(trouble_of(fault, {}, std::array{service::kLog}), (Spans{{1000, 3000}}));
+  EXPECT_EQ(trouble_of(fault, {}, std::array{service::kCoordinator, service::kWorkers}), Spans{});
+  EXPECT_EQ(trouble_of(fault, {}, std::array{service::kRequests}), (Spans{{1000, 9000}})) << "one retry more";
 }
 
 TEST(Services, the_consumer_waits_until_a_delayed_message_arrives_or_it_retries) {
   const auto ended = [](const std::string& delay) {
     const Spans spans = trouble_of("for: 1s, delay: {link: console-1 -> broker-*, add: " + delay + "}", {},
-                                   std::array{faults::service::kConsumer});
+                                   std::array{service::kConsumer});
     return spans.empty() ? 0 : spans.front().second;
   };
   EXPECT_EQ(ended("1ms"), 0);
@@ -195,8 +197,8 @@ TEST(Services, the_consumer_waits_until_a_delayed_message_arrives_or_it_retries)
 
 TEST(Damage, to_the_disk_of_a_broker_leaves_the_checks_of_the_store_on) {
   const auto sound = [](const std::string& node) {
-    const ReadResult read =
-        read_scenario_text("small.yaml", std::string(kTroubledJob) + "for: 1500ms, fail_disk: " + node + "}\n");
+    const scenarios::ReadResult read = systems::read_scenario_text(
+        "small.yaml", std::string(kTroubledJob) + "for: 1500ms, fail_disk: " + node + "}\n");
     const RunContext context(read.scenario.value(), 1, {}, true);
     context.driver->run(false);
     EXPECT_GT(context.injector->ledger().front().touched, 0U);
@@ -208,4 +210,4 @@ TEST(Damage, to_the_disk_of_a_broker_leaves_the_checks_of_the_store_on) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

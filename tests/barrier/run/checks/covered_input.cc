@@ -10,7 +10,7 @@
 #include "systems/barrier/checks/settled_output.h"
 #include "systems/built_in.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 constexpr std::string_view kBusyAndQuiet = R"(version: 1
@@ -28,11 +28,11 @@ constexpr int64_t kOneSecond = 1'000'000'000;
 
 class DueFromTwoWindows : public testing::Test {
  protected:
-  DueFromTwoWindows() : read_(read_scenario_text("two.yaml", kBusyAndQuiet)) {
+  DueFromTwoWindows() : read_(systems::read_scenario_text("two.yaml", kBusyAndQuiet)) {
     deployment_.scenario = &*read_.scenario;
-    deployment_.job = job_of(*read_.scenario);
+    deployment_.job = pipeline::job_of(*read_.scenario);
     deployment_.plan = engine::make_plan(deployment_.job);
-    deployment_.inputs = make_inputs(*read_.scenario, deployment_.plan, 1);
+    deployment_.inputs = pipeline::make_inputs(*read_.scenario, deployment_.plan, 1);
     for (const engine::TopicPlan& topic : deployment_.plan.topics) deployment_.whole.partitions[{topic.topic, 0}];
   }
 
@@ -42,21 +42,21 @@ class DueFromTwoWindows : public testing::Test {
     for (const int64_t time : times_ns) records.push_back({1, time, 1, 1000 + records.size()});
     const engine::PartitionId id{std::ranges::find(deployment_.plan.topics, source, &engine::TopicPlan::vertex)->topic,
                                  0};
-    ReadRun read;
+    pipeline::ReadRun read;
     read.run.count = static_cast<uint32_t>(records.size());
     read.records = Bytes::copy_of(std::as_bytes(std::span(records)));
     deployment_.whole.partitions[id].runs.push_back(std::move(read));
     covered_[0].ends[id] = records.size();
   }
-  bool due(const faults::OutputRow& row) const {
+  bool due(const oracle::OutputRow& row) const {
     return DueOutput(deployment_, "out", covered_, windows_).first_due(row) != nullptr;
   }
 
-  ReadResult read_;
-  Deployment deployment_;
+  scenarios::ReadResult read_;
+  pipeline::Deployment deployment_;
   std::vector<CoveredInput> covered_{{1, Time{}, {}}};
-  const WindowResults windows_{{{"often", {{1, kOneSecond, 3, 77}, {2, kOneSecond, 3, 78}}},
-                                {"seldom", {{1, kOneSecond, 5, 99}, {2, kOneSecond, 3, 78}}}}};
+  const oracle::WindowResults windows_{{{"often", {{1, kOneSecond, 3, 77}, {2, kOneSecond, 3, 78}}},
+                                        {"seldom", {{1, kOneSecond, 5, 99}, {2, kOneSecond, 3, 78}}}}};
 };
 
 TEST_F(DueFromTwoWindows, a_quiet_source_holds_back_its_own_window_only) {
@@ -76,9 +76,9 @@ TEST_F(DueFromTwoWindows, all_is_due_when_all_sources_have_passed_the_end) {
 
 TEST_F(DueFromTwoWindows, what_was_due_and_never_came_is_told) {
   covers("busy", {kOneSecond + 1});
-  Gathered gathered;
+  pipeline::Gathered gathered;
   gathered.windows = windows_;
-  faults::OutputEvidence& out = gathered.outputs["out"];
+  oracle::OutputEvidence& out = gathered.outputs["out"];
   out.expected = {{1, kOneSecond, 3, 77, false}, {1, kOneSecond, 5, 99, false}};
   const Time reading = Time{} + 9_s;
   const auto undelivered = [&] { return gather_undelivered(deployment_, covered_, gathered, reading); };
@@ -91,4 +91,4 @@ TEST_F(DueFromTwoWindows, what_was_due_and_never_came_is_told) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -8,7 +8,7 @@
 #include "scenarios/text/reader.h"
 #include "systems/built_in.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 using engine::PartitionId;
@@ -25,14 +25,15 @@ workload: {rate: 100/s, keys: {count: 5}, duration: 6s}
 /// A log of one output partition to which both tasks of the sink write.
 class NewerOutputTest : public testing::Test {
  protected:
-  NewerOutputTest() : read_(read_scenario_text("small.yaml", kJob)) {
+  NewerOutputTest() : read_(systems::read_scenario_text("small.yaml", kJob)) {
     deployment_.scenario = &*read_.scenario;
-    deployment_.plan = engine::make_plan(job_of(*read_.scenario));
+    deployment_.plan = engine::make_plan(pipeline::job_of(*read_.scenario));
     for (const engine::TopicPlan& topic : deployment_.plan.topics)
       if (!topic.input) output_ = {topic.topic, 0};
     for (const engine::TaskPlan& task : deployment_.plan.tasks)
       for (const uint32_t vertex : deployment_.plan.chains[task.chain].vertices)
-        if (job_of(*read_.scenario).vertices[vertex].kind == engine::VertexKind::kSink) sinks_.push_back(task.task);
+        if (pipeline::job_of(*read_.scenario).vertices[vertex].kind == engine::VertexKind::kSink)
+          sinks_.push_back(task.task);
   }
 
   static uint64_t producer(uint32_t subtask) { return engine::sink_producer("out", subtask); }
@@ -46,18 +47,19 @@ class NewerOutputTest : public testing::Test {
                                         static_cast<int64_t>(transaction), offset}));
   }
   /// The transactions that are left, in the order of the log.
-  std::vector<uint64_t> left(const faults::CoveredTransactions& restored, const faults::CoveredTransactions& newest) {
+  std::vector<uint64_t> left(const CoveredTransactions& restored, const CoveredTransactions& newest) {
     take_out_newer_output(deployment_, history_, restored, newest);
     std::vector<uint64_t> transactions;
-    for (const ReadRun& run : deployment_.whole.partitions[output_].runs) transactions.push_back(run.run.transaction);
+    for (const pipeline::ReadRun& run : deployment_.whole.partitions[output_].runs)
+      transactions.push_back(run.run.transaction);
     return transactions;
   }
 
   /// Covers all that these tests write.
-  faults::CoveredTransactions all() const { return {{sinks_[0], 99}, {sinks_[1], 99}}; }
+  CoveredTransactions all() const { return {{sinks_[0], 99}, {sinks_[1], 99}}; }
 
-  ReadResult read_;
-  Deployment deployment_;
+  scenarios::ReadResult read_;
+  pipeline::Deployment deployment_;
   faults::History history_;
   PartitionId output_;
   std::vector<int64_t> sinks_;
@@ -109,4 +111,4 @@ TEST_F(NewerOutputTest, a_task_of_which_nothing_is_known_keeps_everything) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -1,25 +1,25 @@
 // Two readings of one partition compared, prefix sums of the input log, and the order that a job's paths keep.
-#include "systems/barrier/checks/readings.h"
+#include "systems/pipeline/checks/readings.h"
 
 #include <gtest/gtest.h>
 
-#include "systems/barrier/checks/key_order.h"
+#include "systems/pipeline/checks/key_order.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 using engine::Lane;
 using engine::Record;
-using faults::KeyOrder;
+using oracle::KeyOrder;
 
 /// Records with these fingerprints, in one batch from `offset` on.
-ReadRun batch(uint64_t offset, const std::vector<uint64_t>& fingerprints, Lane lane = Lane::kResults) {
+pipeline::ReadRun batch(uint64_t offset, const std::vector<uint64_t>& fingerprints, Lane lane = Lane::kResults) {
   BytesBuilder bytes(fingerprints.size() * sizeof(Record));
   for (const uint64_t fingerprint : fingerprints) {
     const Record record{fingerprint % 3, 0, 1, fingerprint};
     bytes.append(&record, sizeof record);
   }
-  ReadRun read;
+  pipeline::ReadRun read;
   read.run.offset = offset;
   read.run.count = static_cast<uint32_t>(fingerprints.size());
   read.run.lane = lane;
@@ -27,16 +27,16 @@ ReadRun batch(uint64_t offset, const std::vector<uint64_t>& fingerprints, Lane l
   return read;
 }
 
-ReadPartition partition(std::vector<ReadRun> runs) {
-  ReadPartition partition;
+pipeline::ReadPartition partition(std::vector<pipeline::ReadRun> runs) {
+  pipeline::ReadPartition partition;
   partition.runs = std::move(runs);
   partition.next_offset = partition.runs.back().run.offset + partition.runs.back().run.count;
   return partition;
 }
 
 TEST(Readings, agree_whatever_batches_they_came_in) {
-  const auto evidence = compare_readings(partition({batch(0, {1, 2}), batch(4, {3})}),
-                                         partition({batch(0, {1}), batch(1, {2, 3}), batch(9, {4})}));
+  const auto evidence = pipeline::compare_readings(partition({batch(0, {1, 2}), batch(4, {3})}),
+                                                   partition({batch(0, {1}), batch(1, {2, 3}), batch(9, {4})}));
   EXPECT_EQ(evidence.followed, 3u);
   EXPECT_EQ(evidence.whole, 4u);
   EXPECT_EQ(evidence.same, 3u);
@@ -46,16 +46,18 @@ TEST(Readings, agree_whatever_batches_they_came_in) {
 }
 
 TEST(Readings, part_where_a_record_or_its_lane_differs) {
-  const auto other = compare_readings(partition({batch(0, {1, 2, 3})}), partition({batch(0, {1, 3})}));
+  const auto other = pipeline::compare_readings(partition({batch(0, {1, 2, 3})}), partition({batch(0, {1, 3})}));
   EXPECT_EQ(other.same, 1u);
   EXPECT_EQ(other.followed_next[0].fingerprint, 2u);
   EXPECT_EQ(other.whole_next[0].fingerprint, 3u);
-  EXPECT_EQ(compare_readings(partition({batch(0, {1})}), partition({batch(0, {1}, engine::late_lane(2))})).same, 0u);
+  EXPECT_EQ(
+      pipeline::compare_readings(partition({batch(0, {1})}), partition({batch(0, {1}, engine::late_lane(2))})).same,
+      0u);
 }
 
-TEST(ReadPartition, knows_since_when_it_could_have_read_more_than_it_got) {
+TEST(pipeline::ReadPartition, knows_since_when_it_could_have_read_more_than_it_got) {
   const auto at = [](int64_t second) { return Time{} + 1_s * second; };
-  ReadPartition partition;
+  pipeline::ReadPartition partition;
   partition.next_offset = 10;
   partition.note_end(100, at(5));
   partition.next_offset = 50;
@@ -67,10 +69,10 @@ TEST(ReadPartition, knows_since_when_it_could_have_read_more_than_it_got) {
   EXPECT_EQ(partition.readable_since(201, at(9)), at(9));
 }
 
-TEST(InputFingerprints, are_sums_below_an_offset_whatever_was_asked_before) {
-  ClientLog log;
+TEST(pipeline::InputFingerprints, are_sums_below_an_offset_whatever_was_asked_before) {
+  pipeline::ClientLog log;
   log.partitions[{1, 0}] = partition({batch(0, {1, 2}), batch(5, {4, 8})});  // offsets 2 to 4 hold no records
-  InputFingerprints sums(log);
+  pipeline::InputFingerprints sums(log);
   EXPECT_EQ(sums.below({1, 0}, 6), 7u);
   EXPECT_EQ(sums.below({1, 0}, 0), 0u);
   EXPECT_EQ(sums.below({1, 0}, 1), 1u);
@@ -96,7 +98,7 @@ KeyOrder order_of(std::vector<engine::VertexSpec> between) {
     job.vertices.push_back(std::move(one));
   }
   job.vertices.push_back(vertex("out", engine::VertexKind::kSink, "log", {last}));
-  return key_order_of(job, engine::make_plan(job), "out");
+  return pipeline::key_order_of(job, engine::make_plan(job), "out");
 }
 
 TEST(KeyOrders, are_told_from_the_paths_of_a_job) {
@@ -111,4 +113,4 @@ TEST(KeyOrders, are_told_from_the_paths_of_a_job) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

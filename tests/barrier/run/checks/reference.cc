@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 using engine::JobSpec;
@@ -83,9 +83,9 @@ TEST(Reference, agrees_with_brute_force_for_every_aggregate) {
     const Records input = arbitrary_records();
     const auto aggregate = *rc::gen::element<std::string>("count", "sum", "min", "max");
     const size_t cut = input.size() / 2;
-    const std::vector<InputPartition> partitions{{"in", 0, std::span(input).first(cut)},
-                                                 {"in", 1, std::span(input).subspan(cut)}};
-    const ReferenceOutput output = evaluate(window_job(aggregate), partitions, {});
+    const std::vector<oracle::InputPartition> partitions{{"in", 0, std::span(input).first(cut)},
+                                                         {"in", 1, std::span(input).subspan(cut)}};
+    const oracle::ReferenceOutput output = oracle::evaluate(window_job(aggregate), partitions, {});
     RC_ASSERT(output.sinks.at("out") == by_brute_force(input, aggregate));
     RC_ASSERT(output.sinks.at("raw").size() == input.size());
   }));
@@ -94,8 +94,8 @@ TEST(Reference, agrees_with_brute_force_for_every_aggregate) {
 TEST(Reference, late_records_are_left_out_one_for_one) {
   const Records input{{1, 5, 10, 100}, {1, 6, 20, 200}, {1, 6, 20, 200}};
   const Record late{1, 6, 37, 200};  // as it comes to the window, behind the map
-  const std::vector<InputPartition> partitions{{"in", 0, input}};
-  const ReferenceOutput output = evaluate(window_job("sum"), partitions, {{"sums", {late}}});
+  const std::vector<oracle::InputPartition> partitions{{"in", 0, input}};
+  const oracle::ReferenceOutput output = oracle::evaluate(window_job("sum"), partitions, {{"sums", {late}}});
   EXPECT_EQ(output.sinks.at("out"), (Records{{1, 10, 17 + 37, 300}}));
   EXPECT_EQ(output.late.at("out"), Records{late});
   EXPECT_TRUE(output.late.at("raw").empty()) << "no window is before it";
@@ -105,11 +105,11 @@ TEST(Reference, bucket_by_bucket_it_is_the_same) {
   const bool same = rc::check([] {
     const Records left = arbitrary_records();
     const Records right = arbitrary_records();
-    const std::vector<InputPartition> input = {{"in", 0, left}, {"in", 1, right}};
-    LateRecords late;
+    const std::vector<oracle::InputPartition> input = {{"in", 0, left}, {"in", 1, right}};
+    oracle::LateRecords late;
     if (!left.empty()) late["sums"] = {left.front()};
-    const ReferenceOutput whole = evaluate(window_job("sum"), input, late);
-    const ReferenceOutput buckets = evaluate(window_job("sum"), input, late, {.at_once = 3});
+    const oracle::ReferenceOutput whole = oracle::evaluate(window_job("sum"), input, late);
+    const oracle::ReferenceOutput buckets = oracle::evaluate(window_job("sum"), input, late, {.at_once = 3});
     RC_ASSERT(buckets.sinks == whole.sinks);
     RC_ASSERT(buckets.late == whole.late);
     RC_ASSERT(buckets.windows.rows.at("sums").size() == whole.windows.rows.at("sums").size());
@@ -120,8 +120,8 @@ TEST(Reference, bucket_by_bucket_it_is_the_same) {
 TEST(Reference, a_late_record_that_never_came_is_expected_nowhere) {
   const Records input{{1, 5, 10, 100}};
   const Record late{1, 5, 99, 100};
-  const std::vector<InputPartition> partitions{{"in", 0, input}};
-  const ReferenceOutput output = evaluate(window_job("sum"), partitions, {{"sums", {late}}});
+  const std::vector<oracle::InputPartition> partitions{{"in", 0, input}};
+  const oracle::ReferenceOutput output = oracle::evaluate(window_job("sum"), partitions, {{"sums", {late}}});
   EXPECT_TRUE(output.late.at("out").empty());
   EXPECT_EQ(output.sinks.at("out").size(), 1u);
 }
@@ -138,24 +138,24 @@ TEST(Reference, what_a_window_refused_comes_to_a_sink_on_every_way) {
                   {"both", VertexKind::kSink, "log", {}, {"second", "same"}, 0},
                   {"one", VertexKind::kSink, "log", {}, {"second"}, 0}};
   const Records input{{1, 5, 10, 100}, {1, 6, 20, 200}};
-  const std::vector<InputPartition> partitions{{"in", 0, input}};
+  const std::vector<oracle::InputPartition> partitions{{"in", 0, input}};
   const Record made{1, 10, 20, 200};  // what the first window makes without the record that it refuses
-  const ReferenceOutput output = evaluate(job, partitions, {{"first", {input[0]}}, {"second", {made}}});
+  const oracle::ReferenceOutput output = oracle::evaluate(job, partitions, {{"first", {input[0]}}, {"second", {made}}});
   EXPECT_EQ(output.late.at("one"), (Records{input[0], made}));
   EXPECT_EQ(output.late.at("both"), (Records{input[0], input[0], made}));
   EXPECT_TRUE(output.sinks.at("one").empty());
 }
 
 TEST(Reference, windows_of_times_before_1970_begin_at_multiples_too) {
-  EXPECT_EQ(window_end_ns(-1, 10_ns), 0);
-  EXPECT_EQ(window_end_ns(-10, 10_ns), 0);
-  EXPECT_EQ(window_end_ns(-11, 10_ns), -10);
-  EXPECT_EQ(window_end_ns(0, 10_ns), 10);
+  EXPECT_EQ(oracle::window_end_ns(-1, 10_ns), 0);
+  EXPECT_EQ(oracle::window_end_ns(-10, 10_ns), 0);
+  EXPECT_EQ(oracle::window_end_ns(-11, 10_ns), -10);
+  EXPECT_EQ(oracle::window_end_ns(0, 10_ns), 10);
 }
 
-TEST(LateJudge, no_verdict_before_the_partitions_own_watermark_is_justified) {
+TEST(oracle::LateJudge, no_verdict_before_the_partitions_own_watermark_is_justified) {
   const Records partition{{0, 100, 0, 0}, {0, 150, 0, 0}, {0, 90, 0, 0}};
-  const LateJudge judge(partition, 20_ns);
+  const oracle::LateJudge judge(partition, 20_ns);
   EXPECT_FALSE(judge.may_be_late(0, 0));
   EXPECT_TRUE(judge.may_be_late(1, 80));
   EXPECT_FALSE(judge.may_be_late(1, 81));
@@ -164,4 +164,4 @@ TEST(LateJudge, no_verdict_before_the_partitions_own_watermark_is_justified) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

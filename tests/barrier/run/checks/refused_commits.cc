@@ -8,7 +8,7 @@
 #include "systems/barrier/checks/settled_output.h"
 #include "systems/built_in.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 using engine::EventKind;
@@ -25,13 +25,13 @@ workload: {rate: 1/s, duration: 5s}
 /// complete at 12 s.
 class RefusedCommit : public testing::Test {
  protected:
-  RefusedCommit() : read_(read_scenario_text("one-sink.yaml", kOneSink)) {
+  RefusedCommit() : read_(systems::read_scenario_text("one-sink.yaml", kOneSink)) {
     deployment_.scenario = &*read_.scenario;
-    deployment_.job = job_of(*read_.scenario);
+    deployment_.job = pipeline::job_of(*read_.scenario);
     deployment_.plan = engine::make_plan(deployment_.job);
-    deployment_.inputs = make_inputs(*read_.scenario, deployment_.plan, 1);
+    deployment_.inputs = pipeline::make_inputs(*read_.scenario, deployment_.plan, 1);
     for (const engine::TopicPlan& topic : deployment_.plan.topics) {
-      ReadPartition& partition = deployment_.whole.partitions[{topic.topic, 0}];
+      pipeline::ReadPartition& partition = deployment_.whole.partitions[{topic.topic, 0}];
       partition.next_offset = 100;
       if (topic.input) continue;
       for (const uint64_t number : {1, 3})
@@ -64,8 +64,8 @@ class RefusedCommit : public testing::Test {
   }
 
   const uint64_t kProducer = engine::sink_producer("out", 0);
-  ReadResult read_;
-  Deployment deployment_;
+  scenarios::ReadResult read_;
+  pipeline::Deployment deployment_;
   faults::History history_;
 };
 
@@ -85,4 +85,4 @@ TEST_F(RefusedCommit, may_stay_unknown_as_long_as_answers_can_get_lost) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -6,11 +6,11 @@
 #include "engine/events/events.h"
 #include "systems/barrier/spec.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 size_t setbacks_of(Probability loss, const std::vector<engine::FailureReason>& failures) {
-  Scenario scenario = barrier_scenario();
+  scenarios::Scenario scenario = barrier_scenario();
   scenario.cluster.network.loss = loss;
   faults::History history;
   uint32_t attempt = 0;
@@ -29,21 +29,21 @@ TEST(Setbacks, a_lossy_network_excuses_one_lost_worker) {
 }
 
 TEST(Setbacks, name_every_reason_for_which_failures_are_excused) {
-  using enum faults::WaiverReason;
-  using Reasons = std::vector<faults::WaiverReason>;
-  Scenario scenario = barrier_scenario();
+  using enum pipeline::WaiverReason;
+  using Reasons = std::vector<pipeline::WaiverReason>;
+  scenarios::Scenario scenario = barrier_scenario();
   faults::History history;
   history.append(
       engine::make_event(engine::events::JobFailing{1, static_cast<int64_t>(engine::FailureReason::kWorkerLost)}, 1));
   EXPECT_EQ(setbacks_in(scenario, history).waivers, Reasons{});
   scenario.cluster.network.loss = Probability{10'000'000};
   EXPECT_EQ(setbacks_in(scenario, history).waivers, Reasons{kHeartbeatsLost});
-  engine_of(scenario).request.delivery_timeout = 3_s;
-  engine_of(scenario).checkpoint.timeout = 3_s;
+  pipeline::engine_of(scenario).request.delivery_timeout = 3_s;
+  pipeline::engine_of(scenario).checkpoint.timeout = 3_s;
   history.append(engine::make_event(engine::events::CheckpointCompleted{.checkpoint = 1, .duration_ns = (2_s).ns}, 2));
   EXPECT_EQ(setbacks_in(scenario, history).waivers,
             (Reasons{kSlowCheckpoints, kSlowRetries, kFewRetries, kHeartbeatsLost}));
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -9,30 +9,30 @@
 #include "scenarios/text/reader.h"
 #include "systems/built_in.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
-const faults::Finding& finding_in(const RunResult& result, std::string_view invariant) {
+const faults::Finding& finding_in(const scenarios::RunResult& result, std::string_view invariant) {
   return *std::ranges::find(result.findings, invariant, &faults::Finding::invariant);
 }
 
-RunResult given_up(std::string_view text) {
-  const ReadResult read = read_scenario_text("given-up.yaml", std::string(text));
-  EXPECT_TRUE(read.scenario.has_value()) << render(read.problems);
-  RunResult result = run(*read.scenario, 1, {});
+scenarios::RunResult given_up(std::string_view text) {
+  const scenarios::ReadResult read = systems::read_scenario_text("given-up.yaml", std::string(text));
+  EXPECT_TRUE(read.scenario.has_value()) << scenarios::render(read.problems);
+  scenarios::RunResult result = scenarios::run(*read.scenario, 1, {});
   EXPECT_EQ(finding_in(result, "convergence").verdict, faults::Verdict::kViolated) << "the run came to its end";
   return result;
 }
 
 /// Exactly-once was judged, as of some checkpoint, and holds.
-void expect_held(const RunResult& result) {
+void expect_held(const scenarios::RunResult& result) {
   const faults::Finding& finding = finding_in(result, "exactly-once");
   EXPECT_EQ(finding.verdict, faults::Verdict::kWaived) << finding.summary;
   EXPECT_EQ(finding.summary, "output after the last commit not checked: the job did not finish");
 }
 
 TEST(SettledOutput, a_window_that_is_still_open_owes_nothing_beside_one_that_has_closed) {
-  const RunResult result = given_up(R"(version: 1
+  const scenarios::RunResult result = given_up(R"(version: 1
 name: two-windows
 cluster: {workers: {count: 3}, brokers: 2}
 job:
@@ -67,7 +67,7 @@ expect: {converge_within: 10s}
 }
 
 TEST(SettledOutput, a_checkpoint_that_is_half_committed_and_half_expired_has_lost_output) {
-  const RunResult result = given_up(R"(version: 1
+  const scenarios::RunResult result = given_up(R"(version: 1
 name: expired
 cluster: {workers: {count: 3}, brokers: 2}
 job:
@@ -88,4 +88,4 @@ expect: {violated: convergence, converge_within: 20s}
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

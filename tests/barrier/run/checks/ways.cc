@@ -5,7 +5,7 @@
 
 #include "oracle/reference/reference.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 using engine::JobSpec;
@@ -29,20 +29,20 @@ JobSpec pairs_behind_a_window(int pairs) {
 }
 
 TEST(Ways, are_counted_from_every_vertex_before) {
-  EXPECT_EQ(ways_to(pairs_behind_a_window(2), "out"),
+  EXPECT_EQ(oracle::ways_to(pairs_behind_a_window(2), "out"),
             (std::map<std::string, uint64_t>{{"in", 4}, {"w", 4}, {"a0", 2}, {"b0", 2}, {"a1", 1}, {"b1", 1}}));
-  EXPECT_EQ(ways_to(pairs_behind_a_window(2), "a0"), (std::map<std::string, uint64_t>{{"in", 1}, {"w", 1}}));
-  EXPECT_EQ(ways_to(pairs_behind_a_window(100), "out").at("w"), UINT64_MAX);
+  EXPECT_EQ(oracle::ways_to(pairs_behind_a_window(2), "a0"), (std::map<std::string, uint64_t>{{"in", 1}, {"w", 1}}));
+  EXPECT_EQ(oracle::ways_to(pairs_behind_a_window(100), "out").at("w"), UINT64_MAX);
 }
 
 TEST(Ways, do_not_hold_up_the_reference) {
   const std::vector<engine::Record> records{{1, 5, 2, 100}, {2, 5, 3, 200}};
-  const std::vector<InputPartition> input{{"in", 0, records}};
-  EXPECT_EQ(evaluate(pairs_behind_a_window(60), input, {}).sinks.at("out").size(), 2u)
+  const std::vector<oracle::InputPartition> input{{"in", 0, records}};
+  EXPECT_EQ(oracle::evaluate(pairs_behind_a_window(60), input, {}).sinks.at("out").size(), 2u)
       << "each result passes one filter of every pair";
-  const ReferenceOutput late = evaluate(pairs_behind_a_window(3), input, {{"w", {records[0]}}});
+  const oracle::ReferenceOutput late = oracle::evaluate(pairs_behind_a_window(3), input, {{"w", {records[0]}}});
   EXPECT_EQ(late.late.at("out"), std::vector<engine::Record>(8, records[0])) << "once for each way";
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

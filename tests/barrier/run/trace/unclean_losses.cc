@@ -11,11 +11,11 @@
 #include "scenarios/text/reader.h"
 #include "systems/built_in.h"
 
-namespace wavetank::scenarios {
+namespace wavetank::barrier {
 namespace {
 
 /// Of 200 records a second.
-RunResult all_lose_power(const std::string& replication, uint64_t seed) {
+scenarios::RunResult all_lose_power(const std::string& replication, uint64_t seed) {
   const std::string text = R"(version: 1
 name: unclean
 cluster: {brokers: 3, replicas: 3}
@@ -28,12 +28,12 @@ faults: [{at: 5400ms, power_off: broker-*, restart_after: 1s}]
 expect: {guarantee: none, converge_within: 10s}
 engine: {checkpoint: {interval: 2s}, replication: {unclean_election: true, )" +
                            replication + "}}\n";
-  ReadResult read = read_scenario_text("unclean.yaml", text);
-  EXPECT_TRUE(read.problems.empty()) << render(read.problems);
-  return run(*read.scenario, seed, {});
+  scenarios::ReadResult read = systems::read_scenario_text("unclean.yaml", text);
+  EXPECT_TRUE(read.problems.empty()) << scenarios::render(read.problems);
+  return scenarios::run(*read.scenario, seed, {});
 }
 
-uint64_t named_by_ledger(const RunResult& result) {
+uint64_t named_by_ledger(const scenarios::RunResult& result) {
   std::smatch match;
   const std::regex loss("unclean elections lost .*in/0 from offset ([0-9]+) to ([0-9]+)");
   return std::regex_search(result.ledger.at(0).what, match, loss) ? std::stoull(match[2]) - std::stoull(match[1]) : 0;
@@ -42,7 +42,7 @@ uint64_t named_by_ledger(const RunResult& result) {
 TEST(UncleanLosses, are_no_more_than_came_since_the_last_sync) {
   uint64_t all = 0;
   for (uint64_t seed = 1; seed <= 10; ++seed) {
-    const RunResult result = all_lose_power("fsync: interval, flush_interval: 500ms", seed);
+    const scenarios::RunResult result = all_lose_power("fsync: interval, flush_interval: 500ms", seed);
     const uint64_t missed = std::ranges::find(result.findings, "ingest", &faults::Finding::invariant)->lost;
     EXPECT_GE(named_by_ledger(result), missed) << seed << ": the last acknowledgement may not have arrived";
     EXPECT_LE(named_by_ledger(result), missed + 10) << seed;
@@ -75,4 +75,4 @@ TEST(UncleanLosses, do_not_come_where_each_write_is_synced) {
 }
 
 }  // namespace
-}  // namespace wavetank::scenarios
+}  // namespace wavetank::barrier

@@ -1,0 +1,63 @@
+// Connection: a client's connection to one of the brokers, with heartbeats and failure detection.
+#pragma once
+
+#include <cstdint>
+
+#include "engine/celery/config.h"
+#include "engine/celery/protocol.h"
+#include "wavetank/env.h"
+
+namespace wavetank::celery {
+
+/// Its owner passes on frames, hints and the timer, acts on the News that each returns, and decides when to reconnect.
+class Connection {
+ public:
+  enum class News : uint8_t {
+    kNone,
+    kOpened,
+    kFrame,    ///< the frame is the next of this connection, and is the owner's to handle
+    kRefused,  ///< an attempt to connect has failed
+    kLost,     ///< an open connection has ended; see reason()
+  };
+
+  /// `timer` also tells apart the connections of one process. `env` and `config` outlive this.
+  Connection(Env& env, const Config& config, TimerId timer);
+
+  /// Starts an attempt. After a failure, it goes to the next broker.
+  void connect();
+  /// Ends an open connection in order.
+  void close(Reason reason);
+  /// Only while it is open.
+  void send(Frame frame);
+
+  News receive(const Frame& frame);
+  News wake();
+  /// The connection to `peer` was reset, or its process died.
+  News reset(NodeId peer);
+
+  bool open() const { return state_ == State::kOpen; }
+  bool closed() const { return state_ == State::kClosed; }
+  ConnectionId id() const { return id_; }
+  Reason reason() const { return reason_; }
+
+ private:
+  enum class State : uint8_t { kClosed, kConnecting, kOpen };
+
+  News fail(Reason reason);
+
+  Env& env_;
+  Duration heartbeat_;
+  uint32_t brokers_;
+  TimerId timer_;
+  NodeId broker_;
+  State state_ = State::kClosed;
+  Reason reason_ = Reason::kConnectionLost;
+  ConnectionId id_ = 0;
+  uint32_t attempts_ = 0;
+  uint32_t sent_ = 0;
+  uint32_t received_ = 0;
+  Time last_sent_;
+  Time last_received_;
+};
+
+}  // namespace wavetank::celery

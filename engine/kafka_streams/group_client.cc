@@ -1,0 +1,123 @@
+// Follow-up rebalances, and the input of the assignor.
+#include "engine/kafka_streams/group_client.h"
+
+namespace wavetank::kafka_streams {
+namespace {
+
+/// Kafka's default.api.timeout.ms.
+constexpr Duration kListOffsetsTimeout = 60_s;
+
+/// Without end offsets, the most advanced instance counts as caught up.
+uint64_t largest_offset_sum(const std::vector<Subscription>& members, TaskId task) {
+  uint64_t largest = 0;
+  for (const Subscription& member : members)
+    if (const auto sum = member.offset_sums.find(task); sum != member.offset_sums.end())
+      largest = std::max(largest, sum->second);
+  return largest;
+}
+
+}  // namespace
+
+GroupClient::GroupClient(const Application& application, uint64_t instance, Random& random)
+    : application_(application),
+      random_(random),
+      options_{.topics = kafka::coordinator_topics(application.layout),
+               .group = kGroup,
+               .instance = instance,
+               .session_timeout = application.config.session_timeout,
+               .heartbeat_interval = application.config.heartbeat_interval,
+               .max_poll_interval = application.config.max_poll_interval},
+      member_(std::in_place, options_, random) {}
+
+std::optional<GroupClient::Change> GroupClient::take_change(Time now) {
+  member_->polled(now);
+  while (std::optional<kafka::GroupChange> change = member_->take_change()) {
+    if (change->kind == kafka::GroupChange::kLeader) {
+      lead(std::move(change->members), now);
+    } else if (change->kind == kafka::GroupChange::kAssigned) {
+      assigned_as_ = member_->membership();
+      rebalancing_ = false;
+      const Assignment assignment = decode<Assignment>(change->assignment).value_or(Assignment{});
+      follow_up_at_ = assignment.follow_up == Assignment::kNone  ? Time::never()
+                      : assignment.follow_up == Assignment::kNow ? now
+                                                                 : now + application_.config.probing_interval;
+      return Change{Change::kAssigned, assignment};
+    } else {
+      return Change{change->kind == kafka::GroupChange::kFenced ? Change::kFenced : Change::kLost};
+    }
+  }
+  if (leading_ && (leading_->ends.complete() || now >= leading_->deadline)) assign();
+  if (now >= follow_up_at_) {
+    follow_up_at_ = Time::never();
+    if (!rebalancing()) member_->request_rejoin();
+  }
+  return {};
+}
+
+void GroupClient::join(const Subscription& subscription) {
+  member_->join(encode(subscription));
+  rebalancing_ = true;
+}
+
+void GroupClient::lead(std::vector<kafka::Subscriber> members, Time now) {
+  std::vector<engine::PartitionId> changelogs;
+  for (TaskId task = 1; task <= application_.topology.tasks; ++task)
+    for (const engine::PartitionId partition : application_.topology.changelogs_of(task))
+      changelogs.push_back(partition);
+  leading_ = {std::move(members), EndOffsets(changelogs), now + kListOffsetsTimeout, member_->membership().generation};
+}
+
+void GroupClient::assign() {
+  const Leading leading = std::move(*leading_);
+  leading_.reset();
+  if (leading.generation != member_->membership().generation) return;
+  std::vector<Subscription> members;
+  for (const kafka::Subscriber& member : leading.members)
+    members.push_back(decode<Subscription>(member.subscription).value());
+  const StreamsConfig& config = application_.config;
+  AssignorInput input{
+      application_.topology.tasks, {}, config.standbys, config.max_warmups, config.acceptable_recovery_lag};
+  for (TaskId task = 1; task <= input.tasks; ++task)
+    for (const engine::PartitionId partition : application_.topology.changelogs_of(task))
+      if (leading.ends.complete())
+        input.end_offset_sums[task] += leading.ends.of(partition);
+      else
+        input.end_offset_sums[task] = largest_offset_sum(members, task);
+  std::vector<Assignment> assignments = assign_tasks(input, members);
+  if (!leading.ends.complete()) assignments.front().follow_up = Assignment::kNow;
+  kafka::Assignments encoded;
+  for (size_t i = 0; i < members.size(); ++i) encoded[leading.members[i].member] = encode(assignments[i]);
+  member_->assign(std::move(encoded));
+}
+
+void GroupClient::resubscribe() {
+  close(true);
+  member_.emplace(options_, random_);
+}
+
+void GroupClient::close(bool leave) {
+  if (leave) leaving_.emplace(std::move(*member_)).leave();
+  member_.reset();
+  leading_.reset();
+  follow_up_at_ = Time::never();
+}
+
+void GroupClient::receive(const Message& message, Time now) {
+  if (member_) member_->receive(message, now);
+  if (leaving_) leaving_->receive(message, now);
+  if (leading_) leading_->ends.receive(message);
+}
+
+void GroupClient::poll(Time now, kafka::Outbox& out) {
+  if (leaving_) leaving_->poll(now, out);
+  if (leaving_ && leaving_->left()) leaving_.reset();
+  if (member_) member_->poll(now, out);
+  if (leading_) leading_->ends.poll(now, random_, out);
+}
+
+Time GroupClient::next_wake() const {
+  return std::min({member_ ? member_->next_wake() : Time::never(), leaving_ ? leaving_->next_wake() : Time::never(),
+                   leading_ ? leading_->ends.next_wake() : Time::never()});
+}
+
+}  // namespace wavetank::kafka_streams

@@ -1,0 +1,57 @@
+// InputQueue: one input partition of a task, from the fetch to the record that is processed next. A pure core.
+#pragma once
+
+#include <deque>
+
+#include "engine/kafka_streams/broker_link.h"
+#include "engine/record/batch.h"
+
+namespace wavetank::kafka_streams {
+
+/// Fetched records wait in the consumer until a poll releases them to the task. As in Kafka's consumer, a partition is
+/// fetched again only by a poll that finds none of its records waiting.
+class InputQueue {
+ public:
+  /// Consecutive rows of one batch.
+  struct Run {
+    Bytes bytes;
+    engine::Batch rows;
+    engine::Lane lane = engine::Lane::kResults;
+    uint64_t offset = 0;
+  };
+
+  InputQueue(const engine::ReaderOptions& options, uint64_t offset)
+      : options_(options), reader_(patient_reader(options, offset)), position_(offset) {}
+
+  /// True if the message brought records.
+  bool receive(const Message& message);
+  /// Releases up to `most` records and returns their number.
+  size_t release(size_t most);
+  /// Sends a fetch if one is due, unless the task has more than `most_buffered` records. Returns when to try again.
+  Time fetch(size_t most_buffered, Time now, Random& random, kafka::Outbox& out);
+
+  /// The next released rows; at least one must be there.
+  Run front() const;
+  void pop(size_t count);
+
+  size_t released() const { return released_; }
+  size_t waiting() const { return waiting_; }
+  /// Whether the broker may have records that are not released yet. Kafka Streams waits for them (KIP-695).
+  bool lags() const { return waiting_ != 0 || (!reader_.sealed() && reader_.position() < end_offset_); }
+  /// All records were processed, and none will follow.
+  bool drained() const { return reader_.sealed() && runs_.empty(); }
+  /// The offset after the last processed record.
+  uint64_t position() const { return position_; }
+  engine::PartitionId partition() const { return options_.partition; }
+
+ private:
+  engine::ReaderOptions options_;
+  engine::PartitionReader reader_;
+  std::deque<Run> runs_;
+  size_t released_ = 0;
+  size_t waiting_ = 0;
+  uint64_t position_;
+  uint64_t end_offset_ = UINT64_MAX;
+};
+
+}  // namespace wavetank::kafka_streams

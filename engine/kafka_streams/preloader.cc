@@ -1,0 +1,69 @@
+// The client that gives an application its existing state.
+#include "engine/checksums.h"
+#include "engine/kafka/client/producer.h"
+#include "engine/kafka_streams/broker_link.h"
+#include "engine/kafka_streams/events.h"
+#include "engine/kafka_streams/process.h"
+
+namespace wavetank::kafka_streams {
+namespace {
+
+class Preloader final : public Actor {
+ public:
+  Preloader(const Application& application, bool done)
+      : application_(application), link_(application.layout), done_(done) {}
+
+  void start(Env& env) override {
+    env_ = &env;
+    if (done_) return;
+    producer_.emplace(
+        kafka::ProducerOptions{
+            .linger = 0_s, .weight = application_.weight.state, .delivery_timeout = kafka::kNoTimeout},
+        env.random());
+    for (TaskId task = 1; task <= application_.topology.tasks; ++task)
+      if (application_.topology.subtopology_of(task).has_preloaded_store) fill(task);
+    wake(0);
+  }
+
+  void receive(Address from, Message message) override {
+    if (done_) return;
+    link_.received(*env_, from, message);
+    producer_->receive(message, env_->now());
+    wake(0);
+  }
+  void unreachable(NodeId peer, uint32_t /*incarnation*/) override { link_.lost(peer, env_->now()); }
+
+  void wake(TimerId /*timer*/) override {
+    if (done_) return;
+    producer_->poll(env_->now(), link_.outbox);
+    link_.send(*env_);
+    done_ = producer_->flushed();
+    if (!done_) return env_->arm(0, std::max(producer_->next_wake(), env_->now()));
+    for (const auto& [task, digest] : digests_) env_->report(kPreloaded(task, digest));
+  }
+
+ private:
+  void fill(TaskId task) {
+    Rows rows(application_.topology.subtopology_of(task).changelogs.back().width);
+    for (uint32_t entry = 0; entry < application_.config.preload.entries; ++entry) {
+      append_row(rows, changelog_head(entry));
+      digests_[task] += digest_of(rows.back(), rows.width());
+    }
+    producer_->send(application_.topology.changelogs_of(task).back(), engine::Lane::kResults, rows, env_->now());
+  }
+
+  const Application& application_;
+  BrokerLink link_;
+  bool done_;
+  Env* env_ = nullptr;
+  std::optional<kafka::Producer> producer_;
+  std::map<TaskId, uint64_t> digests_;
+};
+
+}  // namespace
+
+std::unique_ptr<Actor> make_preloader(const Application& application, bool done) {
+  return engine::behind_checksums(std::make_unique<Preloader>(application, done));
+}
+
+}  // namespace wavetank::kafka_streams

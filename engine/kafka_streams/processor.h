@@ -1,0 +1,92 @@
+// Processor: the operators of one task, with its stream time. A pure core.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include "engine/kafka_streams/application.h"
+#include "engine/kafka_streams/operator_store.h"
+#include "engine/operators/witness.h"
+
+namespace wavetank::kafka_streams {
+
+/// The lane of the record with which a task tells a repartition topic that its input has ended. Its key names the task.
+constexpr auto kEndLane = static_cast<engine::Lane>(UINT16_MAX);
+
+/// Records that one operator dropped under one watermark.
+struct Dropped {
+  uint32_t vertex = 0;
+  uint64_t records = 0;
+  int64_t watermark_ns = 0;
+  int64_t newest_ns = engine::kNoWatermark;
+};
+
+/// The stream time of an operator is the largest event time in the inputs that reach it. Its watermark is that time
+/// minus its grace period, and becomes final when those inputs have ended.
+class Processor {
+ public:
+  using Send = std::function<void(engine::PartitionId, engine::Lane, Batch)>;
+
+  /// Restores the operators from `store`, which is null if they are stateless. `application` and `store` outlive this.
+  Processor(const Application& application, TaskId task, LocalStore* store, Send send);
+
+  /// Runs rows of one of the sub-topology's inputs through the operators.
+  void process(uint32_t input, engine::Lane lane, Batch rows);
+  /// A source partition has no more records.
+  void seal(uint32_t input);
+  bool ended(uint32_t input) const;
+
+  /// Emits what is due after a restore. Call it once, first.
+  void start();
+
+  /// The changelog rows for everything since the last flush; valid until the next. Only for a task with a store.
+  Batch flush(uint64_t id);
+  /// The last flush was committed.
+  void committed();
+
+  /// Whether the store was restored exactly as one flush had left it.
+  bool restored_whole() const { return restored_whole_; }
+  /// These count since their last call.
+  CpuTime take_spent() { return std::exchange(spent_, {}); }
+  uint64_t take_output_rows() { return std::exchange(output_rows_, 0); }
+  std::vector<Dropped> take_dropped() { return std::exchange(dropped_, {}); }
+  /// The CPU time of a record that passes every operator once.
+  CpuTime record_cost() const;
+
+ private:
+  struct Node {
+    const OperatorNode* spec;
+    engine::Chain chain;
+    int64_t watermark_ns = engine::kNoWatermark;
+    engine::TaskAttempt* attempt = nullptr;  ///< of a stateful operator
+    bool announced_end = false;
+  };
+
+  int64_t watermark_of(const Node& node) const;
+  void restore(LocalStore& store);
+  void process_in_time_order(uint32_t input, Batch rows);
+  void advance();
+  void forward(const std::vector<Edge>& edges, Batch rows);
+  void forward_results(Node& node);
+  void partition_by_key(const Edge& edge, Batch rows);
+  void announce_end(const std::vector<Edge>& edges);
+
+  const Application& application_;
+  const Subtopology& subtopology_;
+  TaskId task_;
+  Send send_;
+  std::vector<Node> nodes_;
+  std::vector<InputProgress> progress_;
+  std::vector<bool> sealed_;
+  std::optional<OperatorStore> store_;
+  Duration least_grace_;
+  std::vector<Rows> by_partition_;
+  uint64_t last_flush_ = 0;
+  bool restored_whole_ = true;
+  CpuTime spent_;
+  uint64_t output_rows_ = 0;
+  std::vector<Dropped> dropped_;
+};
+
+}  // namespace wavetank::kafka_streams

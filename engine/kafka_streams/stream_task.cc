@@ -1,0 +1,186 @@
+// Choosing the next records, and a task's part of a commit.
+#include "engine/kafka_streams/stream_task.h"
+
+#include "engine/kafka_streams/events.h"
+#include "engine/kafka_streams/process.h"
+
+namespace wavetank::kafka_streams {
+namespace {
+
+/// The work of one task before the next has its turn and a commit may be due.
+constexpr CpuTime kTurn = CpuTime::of(10_ms);
+constexpr Duration kProgressInterval = 50_ms;
+
+}  // namespace
+
+std::vector<engine::PartitionId> StreamTask::partitions_of(const Topology& topology, TaskId task) {
+  std::vector<engine::PartitionId> partitions;
+  for (const TopicInput& input : topology.subtopology_of(task).inputs)
+    if (topology.partition_of(task) < input.partitions)
+      partitions.push_back({input.topic, topology.partition_of(task)});
+  return partitions;
+}
+
+StreamTask::StreamTask(Context context, const kafka::Offsets& committed)
+    : context_(std::move(context)),
+      subtopology_(context_.application->topology.subtopology_of(context_.task)),
+      changelogs_(context_.application->topology.changelogs_of(context_.task)),
+      processor_(*context_.application, context_.task,
+                 subtopology_.has_operator_state ? &context_.stores->front() : nullptr,
+                 [this](engine::PartitionId partition, engine::Lane lane, Batch rows) {
+                   context_.producer->send(partition, lane, rows, context_.env->now());
+                   commit_needed_ = true;
+                 }),
+      quantum_(
+          static_cast<size_t>(std::max<int64_t>(1, kTurn.ps / std::max<int64_t>(1, processor_.record_cost().ps)))) {
+  const Application& application = *context_.application;
+  for (uint32_t input = 0; input < subtopology_.inputs.size(); ++input) {
+    const engine::PartitionId partition{subtopology_.inputs[input].topic, context_.task - subtopology_.first_task};
+    if (partition.partition >= subtopology_.inputs[input].partitions) continue;
+    const auto offset = committed.find(partition);
+    const engine::ReaderOptions options{.partition = partition,
+                                        .committed_only = application.config.exactly_once(),
+                                        .max_bytes = std::max(1u, engine::kMaxBatchBytes / application.weight.record)};
+    queues_.try_emplace(input, options, offset == committed.end() ? 0 : offset->second.offset);
+  }
+  if (context_.stores) checkpointed_ = offset_sum(*context_.stores);
+  if (subtopology_.has_preloaded_store) overwritten_.reset(context_.stores->back().width());
+  report(kTaskRunning(context_.task, position(), digest(), processor_.restored_whole()));
+  report_progress();
+  processor_.start();
+  // Its predecessor may have finished without learning that its last commit succeeded.
+  commit_needed_ = commit_needed_ || finished();
+  state_changed_ = commit_needed_ && subtopology_.has_operator_state;
+}
+
+void StreamTask::report(Event event) const { context_.env->report(in_generation(event, context_.generation)); }
+
+uint64_t StreamTask::position() const {
+  uint64_t sum = 0;
+  for (const auto& [input, queue] : queues_) sum += queue.position();
+  return sum;
+}
+
+/// Under at_least_once the preloaded store is ahead of any commit, so it cannot be compared.
+uint64_t StreamTask::digest() const {
+  uint64_t sum = subtopology_.has_operator_state ? context_.stores->front().digest() : 0;
+  if (subtopology_.has_preloaded_store && context_.application->config.exactly_once())
+    sum += context_.stores->back().digest();
+  return sum;
+}
+
+std::optional<std::pair<uint32_t, size_t>> StreamTask::next_run(size_t most) const {
+  const std::pair<const uint32_t, InputQueue>* oldest = nullptr;
+  int64_t oldest_ns = INT64_MAX;
+  int64_t second_ns = INT64_MAX;
+  for (const auto& entry : queues_) {
+    if (entry.second.released() == 0) {
+      if (entry.second.lags()) return {};
+      continue;
+    }
+    const int64_t time_ns = entry.second.front().rows.front().time_ns;
+    second_ns = std::min(second_ns, std::max(time_ns, oldest_ns));
+    if (oldest != nullptr && time_ns >= oldest_ns) continue;
+    oldest = &entry;
+    oldest_ns = time_ns;
+  }
+  if (oldest == nullptr) return {};
+  const Batch rows = oldest->second.front().rows;
+  most = std::min(most, rows.size());
+  size_t count = second_ns == INT64_MAX ? most : 1;
+  while (count < most && rows[count].time_ns <= second_ns) ++count;
+  return std::pair(oldest->first, count);
+}
+
+bool StreamTask::process() {
+  size_t left = quantum_;
+  while (left > 0) {
+    const auto next = next_run(left);
+    if (!next) break;
+    const auto [input, count] = *next;
+    InputQueue& queue = queues_.at(input);
+    InputQueue::Run run = queue.front();
+    run.rows = run.rows.first(count);
+    if (subtopology_.has_preloaded_store && subtopology_.inputs[input].is_source()) overwrite_preloaded(run);
+    processor_.process(input, run.lane, run.rows);
+    queue.pop(count);
+    left -= count;
+  }
+  const bool sealed = seal_drained_sources();
+  if (left == quantum_ && !sealed) return false;
+  commit_needed_ = true;
+  state_changed_ = subtopology_.has_operator_state;
+  for (const Dropped& dropped : processor_.take_dropped())
+    report(kRecordsDropped(context_.task, dropped.vertex, dropped.records, dropped.watermark_ns, dropped.newest_ns));
+  if (left > 0 || context_.env->now() >= next_report_ || !next_run(1)) report_progress();
+  return true;
+}
+
+bool StreamTask::seal_drained_sources() {
+  bool sealed = false;
+  for (const auto& [input, queue] : queues_) {
+    if (!queue.drained() || processor_.ended(input)) continue;
+    processor_.seal(input);
+    sealed = true;
+  }
+  return sealed;
+}
+
+void StreamTask::overwrite_preloaded(const InputQueue::Run& run) {
+  const uint32_t entries = context_.application->config.preload.entries;
+  overwritten_.clear();
+  for (size_t i = 0; i < run.rows.size(); ++i)
+    *append_row(overwritten_, changelog_head((run.offset + i) % entries)) =
+        static_cast<int64_t>(run.rows[i].fingerprint);
+  context_.stores->back().apply(overwritten_);
+  context_.producer->send(changelogs_.back(), engine::Lane::kResults, overwritten_, context_.env->now());
+}
+
+void StreamTask::report_progress() {
+  next_report_ = context_.env->now() + kProgressInterval;
+  for (const auto& [input, queue] : queues_) {
+    if (!subtopology_.inputs[input].is_source()) continue;
+    const auto [known, first] = reported_.try_emplace(input, queue.position());
+    if (std::exchange(known->second, queue.position()) != queue.position() || first)
+      report(kTaskRead(context_.task, queue.partition().topic, queue.partition().partition, queue.position()));
+  }
+}
+
+void StreamTask::flush_state() {
+  if (!std::exchange(state_changed_, false)) return;
+  const Batch rows = processor_.flush(context_.env->random().next() | 1);
+  context_.producer->send(changelogs_.front(), engine::Lane::kResults, rows, context_.env->now());
+  report(kStateFlushed(context_.task, rows.size(), digest()));
+}
+
+bool StreamTask::finished() const {
+  return std::ranges::all_of(queues_, [&](const auto& entry) { return processor_.ended(entry.first); });
+}
+
+uint64_t StreamTask::prepare_commit(kafka::Offsets& offsets) {
+  for (const auto& [input, queue] : queues_) offsets[queue.partition()] = {queue.position()};
+  const bool transactional = context_.application->config.exactly_once();
+  report(kTaskPrepared(context_.task, position(), digest(), transactional ? context_.producer->id() : 0,
+                       transactional ? context_.producer->epoch() : 0));
+  return processor_.take_output_rows();
+}
+
+void StreamTask::committed() {
+  commit_needed_ = false;
+  processor_.committed();
+  for (size_t store = 0; store < changelogs_.size(); ++store) {
+    uint64_t& offset = (*context_.stores)[store].offset;
+    offset = std::max(offset, context_.producer->end_offset(changelogs_[store]));
+  }
+  report(kTaskCommitted(context_.task, position(), finished()));
+}
+
+std::optional<StoreImage> StreamTask::due_checkpoint() {
+  if (!context_.stores || context_.application->config.exactly_once() ||
+      offset_sum(*context_.stores) <= checkpointed_ + kCheckpointDistance)
+    return {};
+  checkpointed_ = offset_sum(*context_.stores);
+  return image_of(*context_.stores);
+}
+
+}  // namespace wavetank::kafka_streams

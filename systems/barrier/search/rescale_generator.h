@@ -1,0 +1,12 @@
+// Rescale steps or an adaptive scheduler for a generated job.
+#pragma once
+
+#include "scenarios/scenario.h"
+#include "wavetank/random.h"
+
+namespace wavetank::barrier {
+
+/// Changes about one job in four. `scenario` must be valid and otherwise complete.
+void add_rescaling(scenarios::Scenario& scenario, Random random);
+
+}  // namespace wavetank::barrier

@@ -1,0 +1,275 @@
+// Comparing when each result was due with when it became readable.
+#include "systems/pipeline/checks/consumer.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "engine/events/events.h"
+#include "engine/operators/log_sink.h"
+#include "oracle/reference/reference.h"
+#include "systems/barrier/spec.h"
+#include "systems/barrier/trace/stall_cause.h"
+#include "systems/pipeline/checks/result_clock.h"
+
+namespace wavetank::pipeline {
+namespace {
+
+using engine::Record;
+
+/// The quantiles of a larger run come from every nth result, at least this many. Counts and the maximum are exact.
+constexpr uint64_t kLatencySample = 20'000;
+
+/// Results that became readable together, or that never did.
+struct ResultBatch {
+  Time readable;
+  Time due = Time::never();  ///< of the oldest one
+  Record oldest{};
+  bool censored = false;  ///< `readable` is when observation or the input ended
+};
+
+/// What has become readable in a sink's topic. The reader that follows the log may lag the final read at the very end.
+std::vector<const ReadRun*> committed_runs(const Deployment& deployment, const engine::TopicPlan& topic) {
+  std::vector<const ReadRun*> runs;
+  for (uint32_t p = 0; p < topic.partitions; ++p) {
+    uint64_t followed = 0;
+    for (const ClientLog* log : {&deployment.tail, &deployment.whole}) {
+      const auto partition = log->partitions.find({topic.topic, p});
+      if (partition == log->partitions.end()) continue;
+      for (const ReadRun& run : partition->second.runs)
+        if (run.run.lane == engine::Lane::kResults && run.run.offset >= followed) runs.push_back(&run);
+      followed = partition->second.next_offset;
+    }
+  }
+  return runs;
+}
+
+oracle::ReferenceOutput expected_by(const Deployment& deployment, Time until) {
+  std::vector<engine::Rows> records;
+  std::vector<oracle::InputPartition> input;
+  for (const SourceInput& source : deployment.inputs.sources)
+    for (uint32_t p = 0; p < source.workload.partitions(); ++p) {
+      engine::Rows& arrived = records.emplace_back(source.workload.width());
+      if (const uint64_t count = source.workload.arrived_by(p, until); count != 0)
+        source.workload.fill_rows(p, 0, count, &arrived.extend(count));
+      input.push_back({source.source, p, arrived});
+    }
+  return oracle::evaluate(deployment.job, input, {});
+}
+
+class ConsumerMeter {
+ public:
+  ConsumerMeter(const Deployment& deployment, const faults::History& history, JobCourse job, Time until)
+      : deployment_(deployment), history_(history), job_(std::move(job)), until_(until) {
+    const bool delayed = std::ranges::any_of(history.marks(), [&](const faults::FaultMark& mark) {
+      return mark.kind == faults::FaultMark::Kind::kFirstEffect && mark.at <= job_.running;
+    });
+    if (job_.running != Time::never() && !delayed) started_ = job_.running;
+    if (!job_.finished || !deployment.whole.complete()) expected_ = expected_by(deployment, until);
+    const std::vector<ReadGrowth>& growth = deployment.tail.growth;
+    stride_ = std::max<uint64_t>(growth.empty() ? 0 : growth.back().records / kLatencySample, 1);
+  }
+
+  ConsumerEvidence measure() {
+    for (const engine::TopicPlan& topic : deployment_.plan.topics)
+      if (!topic.input) add_sink(topic);
+    faults::OutputLatency& latency = evidence_.view.latency;
+    if (latency.results == 0) return evidence_;
+    const auto rank = [&](uint64_t percent) { return (latency.results * percent + 99) / 100; };
+    const auto at = [&](uint64_t percent) {
+      return latencies_.begin() + static_cast<std::ptrdiff_t>((latencies_.size() * percent + 99) / 100 - 1);
+    };
+    std::nth_element(latencies_.begin(), at(50), latencies_.end());
+    latency.p50 = *at(50);
+    std::nth_element(at(50), at(99), latencies_.end());
+    latency.p99 = *at(99);
+    latency.p50_censored = rank(50) > latency.results - latency.censored;
+    latency.p99_censored = rank(99) > latency.results - latency.censored;
+    return evidence_;
+  }
+
+ private:
+  void add_sink(const engine::TopicPlan& topic) {
+    const ResultClock clock(deployment_, topic.vertex, until_);
+    evidence_.longest_window = std::max(evidence_.longest_window, clock.longest_window());
+    evidence_.out_of_order = std::max(evidence_.out_of_order, clock.out_of_order());
+    const std::vector<const ReadRun*> runs = committed_runs(deployment_, topic);
+    std::vector<ResultBatch> batches;
+    // A result that a restart writes again is not late: it was readable the first time.
+    const bool rewrites = job_.rewrites || !engine::is_transactional(*std::ranges::find(
+                                               deployment_.job.vertices, topic.vertex, &engine::VertexSpec::name));
+    std::set<std::tuple<uint64_t, uint64_t, int64_t>> written;
+    ResultBatch held{.readable = clock.input_end(), .censored = true};
+    for (const ReadRun* run : runs) {
+      ResultBatch batch{.readable = run->readable};
+      uint64_t previous = UINT64_MAX;
+      for (const Record& result : run->span()) {
+        if (rewrites && !written.emplace(result.fingerprint, result.key, result.time_ns).second) continue;
+        // A record that follows another one of its partition cannot be the oldest of the batch.
+        const uint64_t id = engine::id_of(result.fingerprint);
+        const bool follows = id > previous && (id ^ previous) < engine::record_id(0, 1, 0);
+        previous = id;
+        if (follows && to_skip_ > 0 && clock.longest_window() == 0_s) {
+          --to_skip_;
+          ++evidence_.view.latency.results;
+          continue;
+        }
+        const ResultClock::Due due = clock.due(result);
+        if (due.release == ResultClock::Release::kInput || run->readable <= clock.input_end())
+          count(result, due.at, batch);
+        else if (due.release == ResultClock::Release::kHeldBack)
+          count(result, due.at, held);
+      }
+      batches.push_back(batch);
+    }
+    batches.push_back(held);
+    if (expected_) batches.push_back(overdue(clock, expected_->sinks.at(topic.vertex), runs));
+    std::erase_if(batches, [](const ResultBatch& batch) { return batch.due == Time::never(); });
+    if (batches.empty()) return;
+    std::ranges::stable_sort(batches, {}, &ResultBatch::readable);
+    find_gaps(clock, topic.vertex, batches);
+    find_slowest(clock, batches);
+  }
+
+  void count(const Record& result, Time due, ResultBatch& batch) {
+    // The job's first start is no latency: a real job reads from the moment it runs.
+    due = std::min(std::max(due, started_), batch.readable);
+    if (to_skip_ == 0) latencies_.push_back(batch.readable - due);
+    to_skip_ = (to_skip_ == 0 ? stride_ : to_skip_) - 1;
+    ++evidence_.view.latency.results;
+    evidence_.view.latency.censored += batch.censored;
+    if (due >= batch.due) return;
+    batch.due = due;
+    batch.oldest = result;
+  }
+
+  /// The results that an unfinished job has owed for longer than a commit takes.
+  ResultBatch overdue(const ResultClock& clock, const std::vector<Record>& expected,
+                      const std::vector<const ReadRun*>& runs) {
+    // Not by fingerprint: that of a window differs if it has refused late records.
+    std::vector<std::pair<uint64_t, int64_t>> committed;
+    for (const ReadRun* run : runs)
+      for (const Record& result : run->span()) committed.emplace_back(result.key, result.time_ns);
+    std::ranges::sort(committed);
+    const Time owed = until_ - clock.out_of_order() - job_.commit_wait * 2;
+    const bool input_over = clock.input_end() < until_;
+    ResultBatch batch{.readable = until_, .censored = true};
+    for (const Record& result : expected) {
+      if (std::ranges::binary_search(committed, std::pair(result.key, result.time_ns))) continue;
+      const ResultClock::Due due = clock.due(result);
+      if (due.release != ResultClock::Release::kEndOfInput && (input_over || due.at < owed))
+        count(result, due.at, batch);
+    }
+    return batch;
+  }
+
+  void find_gaps(const ResultClock& clock, const std::string& sink, const std::vector<ResultBatch>& batches) {
+    // The oldest result that is still to come after each batch is the one that a gap before that batch holds up.
+    std::vector<const ResultBatch*> waiting(batches.size());
+    for (size_t i = batches.size(); i-- > 0;)
+      waiting[i] = i + 1 < batches.size() && waiting[i + 1]->due < batches[i].due ? waiting[i + 1] : &batches[i];
+    struct Candidate {
+      faults::OutputGap gap;
+      const ResultBatch* oldest = nullptr;
+    };
+    Candidate longest;
+    Candidate open;
+    Time last = waiting.front()->due;
+    for (size_t i = 0; i < batches.size(); ++i) {
+      const ResultBatch& batch = batches[i];
+      for (Candidate* candidate : {&longest, &open})
+        if (batch.readable - last > candidate->gap.length && (candidate == &longest || batch.censored))
+          *candidate = {{last, batch.readable - last, batch.censored, {}, sink}, batch.censored ? &batch : waiting[i]};
+      if (!batch.censored) last = batch.readable;
+    }
+    if (longest.gap.length > evidence_.view.longest_gap.length)
+      evidence_.view.longest_gap = explained(clock, longest.gap, *longest.oldest);
+    if (open.gap.length > (evidence_.open_gap ? evidence_.open_gap->length : 0_s))
+      evidence_.open_gap = explained(clock, open.gap, *open.oldest);
+  }
+
+  faults::OutputGap explained(const ResultClock& clock, faults::OutputGap gap, const ResultBatch& oldest) const {
+    const Time end = gap.began + gap.length;
+    const Time from = std::clamp(oldest.due, gap.began, end);
+    gap.cause = cause_of(clock, oldest.oldest, from, end);
+    const Duration idle = from - gap.began;
+    const std::string stall = gap.cause.empty() ? "" : "; " + gap.cause;
+    if (idle > clock.longest_window() + job_.commit_wait)
+      gap.cause = fmt::format("the input produced {} for {}{}",
+                              has_dead_letters(gap.began, from) ? "dead letters but no result" : "no result",
+                              for_people(idle), stall);
+    else if (!stall.empty() && clock.longest_window() > 0_s && idle * 5 > gap.length)
+      gap.cause = fmt::format("the next window ended after {}{}", for_people(idle), stall);
+    return gap;
+  }
+
+  bool has_dead_letters(Time from, Time until) const {
+    const faults::History& outline = history_.outline();
+    for (size_t i = 0; i < outline.size(); ++i)
+      if (const Event& event = outline[i]; engine::kind_of(event) == engine::EventKind::kRecordFailed &&
+                                           event.phase == engine::events::RecordFailed::kDeadLetter &&
+                                           event.at >= from && event.at <= until)
+        return true;
+    return false;
+  }
+
+  void find_slowest(const ResultClock& clock, const std::vector<ResultBatch>& batches) {
+    faults::OutputLatency& latency = evidence_.view.latency;
+    const auto rank = [](const ResultBatch& batch) { return std::pair(batch.censored, batch.readable - batch.due); };
+    for (const ResultBatch& batch : batches) latency.max = std::max(latency.max, batch.readable - batch.due);
+    const ResultBatch& slowest = *std::ranges::max_element(batches, {}, rank);
+    if (rank(slowest) <= slowest_) return;
+    slowest_ = rank(slowest);
+    latency.cause = cause_of(clock, slowest.oldest, slowest.due, slowest.readable);
+  }
+
+  std::string cause_of(const ResultClock& clock, const Record& result, Time from, Time until) const {
+    return job_.cause({from, until, clock.last_input(result), clock.out_of_order()});
+  }
+
+  const Deployment& deployment_;
+  const faults::History& history_;
+  JobCourse job_;
+  Time until_;
+  Time started_;                                     // when the job first ran, unless a fault came before that
+  std::optional<oracle::ReferenceOutput> expected_;  // only if results may be missing
+  std::vector<Duration> latencies_;                  // of every `stride_`th result
+  uint64_t stride_ = 1;
+  uint64_t to_skip_ = 0;
+  std::pair<bool, Duration> slowest_;  // whether censored, and how long
+  ConsumerEvidence evidence_;
+};
+
+}  // namespace
+
+JobCourse course_of(const Deployment& deployment, const faults::History& history) {
+  JobCourse job{
+      .commit_wait = barrier::normal_commit_wait(*deployment.scenario),
+      .cause = [&](const barrier::ResultWait& wait) { return barrier::stall_cause(deployment, history, wait); }};
+  const faults::History& outline = history.outline();
+  for (size_t i = 0; i < outline.size(); ++i) {
+    job.finished |= engine::kind_of(outline[i]) == engine::EventKind::kJobFinished;
+    if (engine::kind_of(outline[i]) == engine::EventKind::kJobRunning)
+      job.running = std::min(job.running, outline[i].at);
+  }
+  return job;
+}
+
+ConsumerEvidence measure_consumer(const Deployment& deployment, const faults::History& history, Time until) {
+  return measure_consumer(deployment, history, course_of(deployment, history), until);
+}
+
+ConsumerEvidence measure_consumer(const Deployment& deployment, const faults::History& history, const JobCourse& job,
+                                  Time until) {
+  ConsumerEvidence evidence = ConsumerMeter(deployment, history, job, until).measure();
+  const scenarios::Scenario& scenario = *deployment.scenario;
+  evidence.gap_limit = expected_output(scenario).output_gap;
+  evidence.latency_limits = expected_output(scenario).latency;
+  evidence.checkpoint_interval = engine_of(scenario).checkpoint.interval;
+  return evidence;
+}
+
+}  // namespace wavetank::pipeline

@@ -1,0 +1,34 @@
+// Measuring a run as a reader of its committed output sees it.
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "faults/history.h"
+#include "systems/barrier/trace/stall_cause.h"
+#include "systems/pipeline/checks/consumer_evidence.h"
+#include "systems/pipeline/run/deployment.h"
+
+namespace wavetank::pipeline {
+
+/// What the measurement needs to know of an engine.
+struct JobCourse {
+  Time running = Time::never();  ///< when the job first processed input
+  bool finished = false;
+  bool rewrites = false;  ///< a result may be written again, whatever the sink's mode
+  Duration commit_wait;   ///< the longest that a result waits for its commit when nothing is wrong
+  std::function<std::string(const barrier::ResultWait&)> cause;  ///< as stall_cause()
+};
+
+/// Of the barrier engine. It refers to both arguments.
+JobCourse course_of(const Deployment& deployment, const faults::History& history);
+
+/// The output gaps and latencies of all sinks, as observed up to `until`; docs/results.md defines them. The world need
+/// not have ended. Takes O(n) for n results; if the job has not finished, it also evaluates the reference over the
+/// input that has arrived, to count the results that are overdue.
+ConsumerEvidence measure_consumer(const Deployment& deployment, const faults::History& history, const JobCourse& job,
+                                  Time until);
+/// The same for the barrier engine.
+ConsumerEvidence measure_consumer(const Deployment& deployment, const faults::History& history, Time until);
+
+}  // namespace wavetank::pipeline

@@ -1,0 +1,108 @@
+// What clients know of the log: what one has read of it, and what another was told of the records it sent.
+#pragma once
+
+#include <algorithm>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "engine/log/control.h"
+#include "engine/log/messages.h"
+#include "engine/record/batch.h"
+
+namespace wavetank::pipeline {
+
+/// A run of records and the bytes that hold them.
+struct ReadRun {
+  engine::FetchedRun run;
+  Bytes records;
+  Time at{};        ///< when the client had it
+  Time readable{};  ///< when a broker first told the client that all of it could be read: not later
+  engine::Batch span() const { return {records.data(), run.count, run.width}; }
+};
+
+struct ReadPartition {
+  std::vector<ReadRun> runs;
+  uint64_t next_offset = 0;
+  std::vector<std::pair<uint64_t, Time>> ends;  ///< up to where there was more to read than came, and since when
+  bool complete = false;                        ///< everything that was there when the read began has been read
+  std::vector<engine::ControlRecord> control;
+  uint64_t next_control = 0;  ///< the offset from which on control records are still to be read
+  bool reads_control = false;
+
+  /// A broker said at `now` that the client can read up to `end`.
+  void note_end(uint64_t end, Time now) {
+    if (end > next_offset && (ends.empty() || end > ends.back().first)) ends.emplace_back(end, now);
+  }
+  /// When it first said so of everything below `end`; `now` if never before.
+  Time readable_since(uint64_t end, Time now) const {
+    const auto place = std::ranges::lower_bound(ends, end, {}, &std::pair<uint64_t, Time>::first);
+    return place == ends.end() ? now : place->second;
+  }
+
+  void add_control(const std::vector<engine::ControlRecord>& records, uint64_t next) {
+    control.insert(control.end(), records.begin(), records.end());
+    next_control = next;
+  }
+  /// Goes on up to `end`, where a batch begins, by what another reader has. False: that has not come so far.
+  bool take_runs_from(const ReadPartition& other, uint64_t end) {
+    if (other.next_offset < end) return false;
+    for (const ReadRun& read : other.runs)
+      if (read.run.offset >= next_offset && read.run.offset < end) runs.push_back(read);
+    next_offset = end;
+    return true;
+  }
+  bool take_control_from(const ReadPartition& other, uint64_t end) {
+    if (other.next_control < end) return false;
+    for (const engine::ControlRecord& record : other.control)
+      if (record.offset >= next_control && record.offset < end) control.push_back(record);
+    next_control = end;
+    return true;
+  }
+
+  /// All records whose lane is `wanted`, one after the other, with their columns folded into the value.
+  template <class Wanted>
+  std::vector<engine::Record> collect(Wanted wanted) const {
+    size_t count = 0;
+    for (const ReadRun& run : runs)
+      if (wanted(run.run.lane)) count += run.run.count;
+    std::vector<engine::Record> records;
+    records.reserve(count);
+    for (const ReadRun& run : runs)
+      if (wanted(run.run.lane)) engine::append_folded(run.span(), records);
+    return records;
+  }
+  std::vector<engine::Record> results() const {
+    return collect([](engine::Lane lane) { return lane == engine::Lane::kResults; });
+  }
+  /// What all windows refused as late.
+  std::vector<engine::Record> late() const {
+    return collect([](engine::Lane lane) { return lane != engine::Lane::kResults; });
+  }
+};
+
+/// How many records had been read by a time.
+struct ReadGrowth {
+  Time at;
+  uint64_t records = 0;
+};
+
+/// Filled by a client, read by whoever judges the run. Outlives the client's crashes.
+struct ClientLog {
+  std::map<engine::PartitionId, ReadPartition> partitions;
+  std::vector<ReadGrowth> growth;  ///< ascending
+  bool complete() const {
+    for (const auto& [id, partition] : partitions)
+      if (!partition.complete || partition.reads_control) return false;
+    return !partitions.empty();
+  }
+};
+
+/// How far an ingest client came with the records of a partition, in any of its lives.
+struct IngestProgress {
+  uint64_t sent = 0;          ///< the first so many
+  uint64_t acknowledged = 0;  ///< a broker told it that the first so many are in the log
+};
+using IngestLog = std::map<engine::PartitionId, IngestProgress>;
+
+}  // namespace wavetank::pipeline

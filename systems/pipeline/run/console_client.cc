@@ -1,0 +1,252 @@
+// Submitting the job and reading the log, as a user's own client would.
+#include "systems/pipeline/run/console_client.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "engine/barrier/roles/roles.h"
+#include "engine/checksums.h"
+#include "engine/events/events.h"
+#include "engine/log/directory.h"
+#include "engine/log/reader.h"
+#include "engine/retry/deadlines.h"
+#include "wavetank/env.h"
+
+namespace wavetank::pipeline {
+namespace {
+
+using engine::PartitionId;
+using engine::PartitionReader;
+
+/// As Kafka's consumers commit every five seconds.
+constexpr Duration kCommitInterval = 1_s;
+
+class ConsoleClient final : public Actor {
+ public:
+  ConsoleClient(const engine::JobSpec& job, const engine::Plan& plan, const engine::EngineConfig& config,
+                const engine::Layout& layout, ConsoleLogs logs, std::unique_ptr<Actor> companion)
+      : job_(job),
+        plan_(plan),
+        config_(config),
+        directory_(layout),
+        tail_(logs.tail),
+        whole_(logs.whole),
+        archive_(logs.archive),
+        companion_(std::move(companion)) {}
+
+  void start(Env& env) override {
+    env_ = &env;
+    if (directory_.layout().coordinator != kNoNode) env.spawn(engine::barrier::make_console(job_, directory_.layout()));
+    if (companion_) env.spawn(std::move(companion_));
+    for (const engine::TopicPlan& topic : plan_.topics)
+      if (!topic.input) follow(topic, tail_);
+    if (config_.retention.bounded()) {
+      for (const engine::TopicPlan& topic : plan_.topics) follow(topic, archive_);
+      env.arm(kCommit, env.now() + kCommitInterval);
+    }
+    work_on_all();
+  }
+
+  void receive(Address from, Message message) override {
+    directory_.answered(from.node);
+    switch (message.type) {
+      case type_of<ReadEverything>:
+        read_everything();
+        return work_on_all();
+      case type_of<engine::ControlReply>:
+        return take_control(message);
+      case type_of<engine::FetchReply>:
+        return take_fetched(message);
+      case type_of<engine::NotLeading>:
+        if (!follow_redirection(directory_, *env_, from, message)) return;
+        return take_fetched(message);
+      default:
+        return;
+    }
+  }
+
+  void unreachable(NodeId peer, uint32_t /*incarnation*/) override { directory_.lost(peer, env_->now()); }
+
+  void wake(TimerId timer) override {
+    if (timer == kCommit) return commit_offsets();
+    due_.clear();
+    wakes_.for_each_due(env_->now(), [&](size_t place) { due_.push_back(place); });
+    for (const size_t place : due_) work_on(place);
+    arm();
+  }
+
+ private:
+  enum Timer : TimerId { kRead, kCommit };
+  struct Reading {
+    ClientLog* log;
+    ReadPartition* into;
+    PartitionReader reader;
+    bool committed_only;
+  };
+
+  void follow(const engine::TopicPlan& topic, ClientLog& log) {
+    for (uint32_t p = 0; p < topic.partitions; ++p) {
+      const PartitionId id{topic.topic, p};
+      ReadPartition& into = log.partitions[id];
+      readers_of_[id].push_back(readings_.size());
+      readings_.push_back({&log, &into, new_reader(id, !topic.input, into.next_offset), !topic.input});
+      if (&log != &tail_ && !topic.input) into.reads_control = true;
+    }
+  }
+
+  PartitionReader new_reader(PartitionId id, bool committed_only, uint64_t offset) const {
+    engine::ReaderOptions options{.partition = id, .committed_only = committed_only, .request = config_.request};
+    // A reader that begins anew forgets how late answers come, and on a slow link would ask faster than they do.
+    options.request.delivery_timeout =
+        std::max(options.request.delivery_timeout, engine::RequestConfig{}.delivery_timeout);
+    options.max_bytes /= config_.weight.record;
+    PartitionReader reader(options);
+    reader.seek(offset);
+    return reader;
+  }
+
+  void read_everything() {
+    if (!reading_everything_) {
+      reading_everything_ = true;
+      for (const engine::TopicPlan& topic : plan_.topics) follow(topic, whole_);
+    }
+    // Whoever wants everything says so until it is there: what was lost is asked for again.
+    for (const auto& [id, partition] : whole_.partitions) ask_for_control(whole_, id);
+  }
+
+  /// Brokers may remove what all its readers have.
+  void commit_offsets() {
+    for (const auto& [id, archived] : archive_.partitions) {
+      uint64_t offset = archived.next_offset;
+      if (archived.reads_control) offset = std::min({offset, archived.next_control, tail_.partitions[id].next_offset});
+      env_->report(
+          engine::make_event(engine::events::OffsetCommitted{id.topic, id.partition, static_cast<int64_t>(offset)}));
+      directory_.route({id, make_message(engine::CommitOffset{id, engine::Consumer::kConsole, offset}), true},
+                       env_->now(), [&](Address to, Message message) { env_->send(to, std::move(message)); });
+      ask_for_control(archive_, id);
+    }
+    env_->arm(kCommit, env_->now() + kCommitInterval);
+  }
+
+  /// A late answer to the archive's question would name an end that is long past.
+  uint64_t control_request(const ClientLog& log, const ReadPartition& partition) const {
+    return 2 * partition.next_control + (&log == &archive_ ? 1 : 0);
+  }
+
+  void ask_for_control(const ClientLog& log, PartitionId id) {
+    if (const ReadPartition& partition = log.partitions.at(id); partition.reads_control)
+      env_->send(directory_.leader(id, env_->now()),
+                 make_message(engine::ControlRequest{control_request(log, partition), id, partition.next_control}));
+  }
+
+  void take_control(const Message& message) {
+    const auto reply = decode<engine::ControlReply>(message.head);
+    if (!reply) return;
+    if (ReadPartition* const archived = awaiting(*reply, archive_); archived && reply->status == engine::LogStatus::kOk)
+      archived->add_control(reply->records, reply->next_offset);
+    ReadPartition* const partition = awaiting(*reply, whole_);
+    if (partition == nullptr) return;
+    if (reply->status == engine::LogStatus::kOutOfRange) {
+      if (!partition->take_control_from(archive_.partitions[reply->partition], reply->next_offset)) return;
+    } else if (reply->status == engine::LogStatus::kOk) {
+      partition->add_control(reply->records, reply->next_offset);
+      partition->reads_control = reply->next_offset < reply->end_offset;
+    } else {
+      return;
+    }
+    ask_for_control(whole_, reply->partition);
+  }
+
+  /// The partition of `log` whose next control records these are, if any.
+  ReadPartition* awaiting(const engine::ControlReply& reply, ClientLog& log) const {
+    const auto found = log.partitions.find(reply.partition);
+    if (found == log.partitions.end()) return nullptr;
+    return found->second.reads_control && reply.request == control_request(log, found->second) ? &found->second
+                                                                                               : nullptr;
+  }
+
+  void take_fetched(const Message& message) {
+    const std::optional<PartitionId> id = engine::partition_of(message);
+    const auto readers = id ? readers_of_.find(*id) : readers_of_.end();
+    if (readers == readers_of_.end()) return;
+    for (const size_t place : readers->second)
+      if (const auto fetched = readings_[place].reader.receive(message)) {
+        take(readings_[place], *fetched);
+        break;
+      }
+    for (const size_t place : readers->second) work_on(place);
+    arm();
+  }
+
+  void take(Reading& reading, const engine::Fetched& fetched) {
+    ClientLog& log = *reading.log;
+    uint64_t records = log.growth.empty() ? 0 : log.growth.back().records;
+    size_t place = 0;
+    for (const engine::FetchedRun& run : fetched.reply.runs) {
+      const size_t bytes = run.count * engine::row_bytes(run.width);
+      const Time readable = reading.into->readable_since(run.offset + run.count, env_->now());
+      reading.into->runs.push_back({run, fetched.records.slice(place, bytes), env_->now(), readable});
+      place += bytes;
+      records += run.count;
+    }
+    if (place != 0) log.growth.push_back({env_->now(), records});
+    reading.into->next_offset = fetched.reply.next_offset;
+    reading.into->note_end(fetched.reply.end_offset, env_->now());
+    if (fetched.reply.sealed || fetched.reply.next_offset >= fetched.reply.end_offset) reading.into->complete = true;
+    if (&log == &whole_ && reading.into->complete) reading.reader.pause();
+  }
+
+  void work_on_all() {
+    wakes_ = engine::Deadlines(readings_.size());
+    for (size_t place = 0; place < readings_.size(); ++place) work_on(place);
+    arm();
+  }
+
+  void work_on(size_t place) {
+    const Time now = env_->now();
+    Reading& reading = readings_[place];
+    std::optional<Message> message = reading.reader.poll(now, env_->random());
+    const bool archived =
+        reading.reader.failure() == engine::LogStatus::kOutOfRange && reading.log != &archive_ &&
+        reading.into->take_runs_from(archive_.partitions[reading.reader.partition()], reading.reader.first_left());
+    // A broker may be away for longer than a reader tries; whoever watches the output tries on.
+    if (archived || reading.reader.failure() == engine::LogStatus::kTimedOut) {
+      reading.reader = new_reader(reading.reader.partition(), reading.committed_only, reading.into->next_offset);
+      message = reading.reader.poll(now, env_->random());
+    }
+    if (message) env_->send(directory_.leader(reading.reader.partition(), now), std::move(*message));
+    wakes_.set(place, reading.reader.next_wake());
+  }
+
+  void arm() {
+    if (wakes_.earliest() != Time::never()) env_->arm(kRead, std::max(wakes_.earliest(), env_->now()));
+  }
+
+  const engine::JobSpec& job_;
+  const engine::Plan& plan_;
+  engine::EngineConfig config_;
+  engine::Directory directory_;
+  ClientLog& tail_;
+  ClientLog& whole_;
+  ClientLog& archive_;
+  std::unique_ptr<Actor> companion_;
+  Env* env_ = nullptr;
+  std::vector<Reading> readings_;
+  std::map<PartitionId, std::vector<size_t>> readers_of_;  ///< places in readings_
+  engine::Deadlines wakes_{0};                             ///< of readings_
+  std::vector<size_t> due_;
+  bool reading_everything_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<Actor> make_console_client(const engine::JobSpec& job, const engine::Plan& plan,
+                                           const engine::EngineConfig& config, const engine::Layout& layout,
+                                           ConsoleLogs logs, std::unique_ptr<Actor> companion) {
+  return engine::behind_checksums(
+      std::make_unique<ConsoleClient>(job, plan, config, layout, logs, std::move(companion)));
+}
+
+}  // namespace wavetank::pipeline

@@ -1,0 +1,224 @@
+// Nodes and roles of a scenario.
+#include "systems/pipeline/run/deployment.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <iterator>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "engine/barrier/roles/roles.h"
+#include "engine/broker/controller_server.h"
+#include "engine/expression/syntax.h"
+#include "engine/external/lookup.h"
+#include "engine/external/table_read.h"
+#include "engine/job/variants.h"
+#include "engine/operators/log_source.h"
+#include "engine/operators/registry.h"
+#include "env/check.h"
+#include "scenarios/scenario.h"
+#include "scenarios/text/document.h"
+#include "scenarios/text/problem.h"
+#include "systems/barrier/spec.h"
+#include "systems/barrier/world/rescale_client.h"
+#include "systems/pipeline/plan_variants.h"
+#include "systems/pipeline/run/console_client.h"
+#include "systems/pipeline/run/ingest_client.h"
+#include "systems/pipeline/text/column_reader.h"
+#include "systems/pipeline/workload/load_changes.h"
+
+namespace wavetank::pipeline {
+
+uint64_t Inputs::records() const {
+  uint64_t sum = 0;
+  for (const SourceInput& source : sources) sum += source.workload.total();
+  return sum;
+}
+
+Time Inputs::end() const {
+  Time end;
+  for (const SourceInput& source : sources) end = std::max(end, source.workload.end());
+  return end;
+}
+
+namespace {
+
+/// A problem with the setting `key` of the workload that feeds `source`. It stands where the file gives that setting
+/// the value `given` ("" : any), in the source's own workload or in the one that all share. Where the file does not (it
+/// is a default, or comes from `--set`), it stands at the workload's `file`, and without that at no line.
+scenarios::Problem workload_problem(const scenarios::Scenario& scenario, std::string_view source, std::string_view key,
+                                    std::string_view given, std::string message, std::string hint = {}) {
+  const scenarios::Document document = scenarios::parse_document(scenario.path, scenario.text);
+  const scenarios::Node* const shared = document.root.find("workload");
+  const scenarios::Node* const sources = shared != nullptr ? shared->find("sources") : nullptr;
+  const scenarios::Node* const own = sources != nullptr ? sources->find(source) : nullptr;
+  for (const std::string_view name : {key, std::string_view("file")})
+    for (const scenarios::Node* const workload : {own, shared}) {
+      const scenarios::Node* const value = workload != nullptr ? workload->find(name) : nullptr;
+      if (value != nullptr && (name != key || given.empty() || value->text == given))
+        return document.problem(value->line, value->column, std::move(message), std::move(hint));
+    }
+  return {scenario.path, 0, 0, std::move(message), std::move(hint), {}};
+}
+
+scenarios::Problem missing_column(const scenarios::Scenario& scenario, const std::string& source,
+                                  const MissingColumn& missing) {
+  const std::string file = std::filesystem::path(workload_of(scenario, source).file).filename().string();
+  std::string hint = fmt::format("available columns: {}", fmt::join(missing.columns, ", "));
+  if (const std::string meant = scenarios::did_you_mean(missing.name, missing.columns); !meant.empty())
+    hint = meant + " " + hint;
+  return workload_problem(scenario, source, missing.setting, missing.name,
+                          fmt::format("{}: {} has no column '{}'", missing.setting, file, missing.name),
+                          std::move(hint));
+}
+
+/// All values of a job are held in units of the same decimal.
+scenarios::Problem too_large(const scenarios::Scenario& scenario, const SourceInput& source, int decimals) {
+  const LargestValue largest = source.workload.largest_value();
+  const WorkloadSpec& workload = workload_of(scenario, source.source);
+  std::string message =
+      fmt::format("{} does not fit in 64 bits with the {} decimal place{} that other values of the job need",
+                  source.workload.value_text(largest.value), decimals, decimals == 1 ? "" : "s");
+  if (largest.line != 0) return {workload.file, largest.line, 0, workload.value + ": " + message, {}, {}};
+  const std::string key = largest.value == workload.value_max ? "value_max" : "value_min";
+  return workload_problem(scenario, source.source, key, {}, key + ": " + message);
+}
+
+std::optional<CapturedTable> captured_table(const engine::LogSourceSettings& source, const WorkloadSpec& workload,
+                                            const engine::WeightConfig& weight) {
+  if (!source.captures_changes()) return std::nullopt;
+  const bool declares_op = std::ranges::any_of(
+      workload.columns, [](const std::string& column) { return engine::split_name(column).name == "op"; });
+  return CapturedTable{engine::weighted_table_rows(source, weight), source.deletes, !declares_op};
+}
+
+}  // namespace
+
+Inputs make_inputs(const scenarios::Scenario& scenario, const engine::Plan& plan, uint64_t seed) {
+  Inputs inputs;
+  WorkloadContext context{
+      source_keys(job_of(scenario),
+                  [&](const std::string& name) -> const WorkloadSpec& { return workload_of(scenario, name); }),
+      {}};
+  for (const engine::TopicPlan& topic : plan.topics) {
+    if (!topic.input) continue;
+    const auto vertex = std::find_if(job_of(scenario).vertices.begin(), job_of(scenario).vertices.end(),
+                                     [&](const engine::VertexSpec& v) { return v.name == topic.vertex; });
+    const auto settings =
+        engine::settings_as<engine::LogSourceSettings>(engine::log_source_options(), vertex->settings);
+    WorkloadSpec workload = workload_of(scenario, topic.vertex);
+    workload.rate.per_hour = std::max<uint64_t>(workload.rate.per_hour / engine_of(scenario).weight.record, 1);
+    context.changes = load_changes(scenario.faults, topic.vertex, workload.duration);
+    context.table = captured_table(settings, workload, engine_of(scenario).weight);
+    WorkloadResult made = make_workload(workload, {topic.topic, topic.partitions},
+                                        Random(seed).child("workload").child(topic.vertex), context);
+    std::ranges::move(made.problems, std::back_inserter(made.workload ? inputs.skipped : inputs.problems));
+    for (const MissingColumn& missing : made.missing)
+      inputs.problems.push_back(missing_column(scenario, topic.vertex, missing));
+    if (made.workload && context.table && made.workload->total() < context.table->rows)
+      inputs.problems.push_back(
+          workload_problem(scenario, topic.vertex, "file", {},
+                           fmt::format("{}: table_rows is {}, but the file has only {} records", topic.vertex,
+                                       context.table->rows, made.workload->total()),
+                           "the first table_rows records of the file are the table, and the rest are its changes"));
+    if (made.workload)
+      inputs.sources.push_back({topic.vertex, topic.topic, settings.out_of_order, std::move(*made.workload)});
+  }
+  // Sources, settings and counts meet in operators and sinks: one unit serves them all.
+  inputs.decimals = engine::decimals_of(job_of(scenario));
+  for (const SourceInput& source : inputs.sources)
+    inputs.decimals = std::max(inputs.decimals, source.workload.value_decimals());
+  for (SourceInput& source : inputs.sources)
+    if (!source.workload.scale_values(inputs.decimals))
+      inputs.problems.push_back(too_large(scenario, source, inputs.decimals));
+  // The type of `value` is known only now.
+  engine::JobSpec job = job_of(scenario);
+  job.decimals = inputs.decimals;
+  for (const engine::JobProblem& problem : engine::bind_schemas(job))
+    inputs.problems.push_back({scenario.path, 0, 0, fmt::format("{}: {}", problem.vertex, problem.message), {}, {}});
+  return inputs;
+}
+
+std::vector<std::string> Deployment::task_names() const {
+  std::vector<std::string> names(1);  // tasks are numbered from 1
+  for (const engine::TaskPlan& task : plan.tasks) {
+    const uint32_t head = plan.chains[task.chain].vertices.front();
+    names.push_back(fmt::format("{}/{}", job_of(*scenario).vertices[head].name, task.subtask));
+  }
+  return names;
+}
+
+void lay_out(Deployment& deployment, const Roster& roster) {
+  const scenarios::Scenario& scenario = *deployment.scenario;
+  engine::Layout& layout = deployment.layout;
+  std::vector<NodeId> coordinators = roster.nodes_of("coordinator");
+  if (!coordinators.empty()) layout.coordinator = coordinators.front();
+  if (coordinators.size() > 1) layout.coordinators = std::move(coordinators);
+  layout.replicas = machines_of(scenario).replicas;
+  layout.min_in_sync = machines_of(scenario).min_in_sync;
+  layout.zones = std::max<uint32_t>(static_cast<uint32_t>(scenario.cluster.zones.size()), 1);
+  layout.brokers = roster.nodes_of("broker");
+  if (machines_of(scenario).replicates_as_kafka()) layout.kafka = &kafka_of(scenario);
+  layout.controllers = roster.nodes_of("controller");
+  layout.stores = roster.nodes_of("store");
+  const std::vector<engine::VertexSpec>& vertices = deployment.job.vertices;
+  for (const engine::TopicPlan& topic : deployment.plan.topics)
+    if (engine::uses_database(*std::ranges::find(vertices, topic.vertex, &engine::VertexSpec::name)))
+      layout.tables.push_back(topic.topic);
+  if (!layout.tables.empty()) layout.database = roster.nodes_of("database").front();
+  const std::vector<NodeId> services = roster.nodes_of("service");
+  for (uint32_t vertex = 0; vertex < vertices.size(); ++vertex)
+    if (engine::is_lookup(vertices[vertex])) layout.services.emplace(vertex, services.at(layout.services.size()));
+  deployment.clients = roster.nodes_of("client");
+  deployment.console = roster.nodes_of("console").front();
+  for (const NodePlace& node : roster.nodes) deployment.node_names.push_back(node.name);
+}
+
+void deploy_job(Deployment& deployment, const scenarios::Scenario& scenario, const Roster& roster, uint64_t seed) {
+  deployment.scenario = &scenario;
+  deployment.variants = plan_variants(scenario);
+  deployment.plan = deployment.variants.empty() ? engine::make_plan(job_of(scenario))
+                                                : engine::joined_plan(job_of(scenario), deployment.variants);
+  deployment.inputs = make_inputs(scenario, deployment.plan, seed);
+  deployment.job = job_of(scenario);
+  deployment.job.decimals = deployment.inputs.decimals;
+  engine::bind_schemas(deployment.job);
+  CHECK(deployment.inputs.problems.empty(), "{}", deployment.inputs.problems.front().message);
+  lay_out(deployment, roster);
+}
+
+std::unique_ptr<Actor> boot_role(Deployment& deployment, const NodePlace& node) {
+  const scenarios::Scenario& scenario = *deployment.scenario;
+  const MachinesSpec& spec = machines_of(scenario);
+  const engine::EngineConfig& config = engine_of(scenario);
+  const engine::Layout& layout = deployment.layout;
+  if (node.role == "coordinator") return engine::barrier::make_coordinator(config, layout, deployment.variants);
+  if (node.role == "worker")
+    return engine::barrier::make_worker(spec.workers.slots, config, layout, deployment.lineage, &deployment.arrivals,
+                                        {spec.workers.memory, scenario.cluster.disk.bandwidth});
+  if (node.role == "broker") return engine::make_broker(node.index, deployment.plan, config, layout);
+  if (node.role == "controller") return engine::make_controller(deployment.plan, layout);
+  if (node.role == "store") return engine::barrier::make_store(config, layout);
+  if (node.role == "database") return engine::make_database(deployment.plan, config, layout);
+  if (node.role == "service")
+    return engine::barrier::make_service(deployment.job.vertices[std::next(layout.services.begin(), node.index)->first],
+                                         config);
+  if (node.role == "client") {
+    std::vector<IngestStream> streams;
+    for (const SourceInput& source : deployment.inputs.sources) {
+      const WorkloadSpec& workload = workload_of(scenario, source.source);
+      streams.push_back({source.source, source.topic, workload.linger, workload.bounded, source.workload});
+    }
+    return make_ingest_client(std::move(streams), {node.index, spec.clients}, config, layout, deployment.ingest);
+  }
+  CHECK(node.role == "console", "the barrier engine has no role `{}`", node.role);
+  return make_console_client(deployment.job, deployment.plan, config, layout,
+                             {deployment.tail, deployment.whole, deployment.archive},
+                             barrier::make_rescale_client(pipeline_of(scenario).rescale, layout));
+}
+
+}  // namespace wavetank::pipeline

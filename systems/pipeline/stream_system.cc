@@ -1,0 +1,185 @@
+// Reading, reviewing and laying out a scenario of a stream engine.
+#include "systems/pipeline/stream_system.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+
+#include "engine/external/fallible_operator.h"
+#include "engine/external/lookup.h"
+#include "engine/external/table_read.h"
+#include "engine/operators/log_source.h"
+#include "scenarios/text/reading.h"
+#include "scenarios/text/roster.h"
+#include "systems/barrier/system.h"
+#include "systems/pipeline/ignored_keys.h"
+#include "systems/pipeline/text/foreign_sections.h"
+#include "systems/pipeline/text/machine_fields.h"
+#include "systems/pipeline/text/pipeline_reader.h"
+#include "systems/pipeline/worker_speed.h"
+
+namespace wavetank::pipeline {
+namespace {
+
+/// Long enough for the timeouts that a plan of many faults can add up.
+constexpr Duration kRelaxedConvergence = 600_s;
+
+engine::EngineConfig shared_part(const engine::EngineConfig& given) {
+  engine::EngineConfig config;
+  config.costs = given.costs;
+  config.weight = given.weight;
+  config.request = given.request;
+  config.retry_budget = given.retry_budget;
+  config.queues = given.queues;
+  config.consensus = given.consensus;
+  config.replication = given.replication;
+  return config;
+}
+
+std::vector<SettingProblem> shared_engine_problems(const engine::EngineConfig& config) {
+  std::vector<SettingProblem> problems;
+  for (const auto& [key, value] :
+       {std::pair{"engine.weight.record", config.weight.record}, {"engine.weight.state", config.weight.state}})
+    if (value == 0) problems.push_back({key, "must be at least 1"});
+  for (const auto& [key, value] : {std::pair{"engine.request.timeout", config.request.timeout},
+                                   {"engine.request.backoff", config.request.backoff},
+                                   {"engine.request.delivery_timeout", config.request.delivery_timeout},
+                                   {"engine.consensus.heartbeat", config.consensus.heartbeat}})
+    if (value < 1_ms) problems.push_back({key, "must be at least 1ms"});
+  if (config.consensus.election_timeout <= config.consensus.heartbeat)
+    problems.push_back({"engine.consensus.election_timeout", "must be longer than engine.consensus.heartbeat"});
+  return problems;
+}
+
+void refuse_rescaling(scenarios::Reading& reading) {
+  const scenarios::Scenario& scenario = reading.scenario();
+  const std::string message = fmt::format("rescaling is simulated only for the barrier engine, not for the system {}",
+                                          scenario.system.kind().name);
+  if (!pipeline_of(scenario).rescale.empty()) reading.report_at("rescale", message, "remove `rescale`");
+  if (engine_of(scenario).scheduler.adapts())
+    reading.report_at("engine.scheduler.mode", message, "remove `engine.scheduler`");
+}
+
+std::string key_of(const engine::VertexSpec& vertex) {
+  const std::string_view section = vertex.kind == engine::VertexKind::kSource ? "sources"
+                                   : vertex.kind == engine::VertexKind::kSink ? "sinks"
+                                                                              : "operators";
+  return fmt::format("job.{}.{}", section, vertex.name);
+}
+
+}  // namespace
+
+StreamSystem::StreamSystem() { machines.replication = "kafka"; }
+
+std::string StreamSystem::refusal(const engine::VertexSpec& vertex) const {
+  if (engine::is_lookup(vertex) || engine::is_fallible(vertex))
+    return fmt::format("the operator `{}` runs only on the barrier engine", vertex.type);
+  if (vertex.kind == engine::VertexKind::kSource && engine::uses_database(vertex))
+    return "change data capture runs only on the barrier engine";
+  return {};
+}
+
+Role StreamSystem::worker_role() const {
+  return {.name = "worker",
+          .count = machines.workers.count,
+          .cores = machines.workers.cores,
+          .zones = machines.workers.zones,
+          .redundancy = Redundancy::kInterchangeable,
+          .speeds_permille = speeds_permille(machines.workers)};
+}
+
+Roster StreamSystem::roster() const {
+  Roster roster;
+  add_roles(roster);
+  roster.add({.name = "broker", .count = machines.brokers})
+      .add({.name = "client", .count = machines.clients, .client = true, .needed_peers = std::vector<std::string>()})
+      .add({.name = "console",
+            .client = true,
+            .observer = true,
+            .needed_peers = std::vector<std::string>{"broker", "database"}});
+  if (std::ranges::any_of(pipeline.job.vertices, engine::uses_database)) roster.add({.name = "database"});
+  if (machines.replicates_as_kafka()) roster.add({.name = "controller", .count = machines.controllers});
+  return roster;
+}
+
+std::vector<SettingProblem> StreamSystem::refusals() const {
+  std::vector<SettingProblem> problems;
+  for (const engine::VertexSpec& vertex : pipeline.job.vertices)
+    if (const std::string reason = refusal(vertex); !reason.empty())
+      problems.push_back({key_of(vertex), fmt::format("{}: {}", vertex.name, reason)});
+  return problems;
+}
+
+bool StreamSystem::read(scenarios::Reading& reading) const {
+  scenarios::Scenario& scenario = reading.scenario();
+  PipelineReader shared(reading);
+  shared.read_keys();
+  refuse_rescaling(reading);
+  engine_of(scenario) = shared_part(engine);
+  if (reading.find("expect.converge_within") == nullptr) scenario.expect.converge_within = default_convergence();
+  check_machines(reading);
+  if (machines.workers.memory.bytes != 0)
+    reading.report_at("cluster.workers.memory",
+                      fmt::format("the system {} does not simulate a memory limit", scenario.system.kind().name),
+                      "remove cluster.workers.memory, or use the barrier engine");
+  reading.report(shared_engine_problems(engine));
+  if (pipeline.workload.duration == 0_s) reading.report_at("workload.duration", "duration must be greater than 0s");
+  const bool valid_job = shared.read_job_section();
+  std::vector<SettingProblem> problems;
+  if (valid_job) problems = refusals();
+  if (valid_job && problems.empty()) problems = validate();
+  reading.report(problems);
+  const bool knows_inputs = valid_job && reading.reader().reported() == 0;
+  // Invalid settings may have no roster; an empty one accepts every selector.
+  reading.read_faults(valid_job && problems.empty() ? scenarios::roster_of(scenario) : faults::Roster());
+  shared.check_size(std::max<uint64_t>(engine.weight.record, 1));
+  return knows_inputs;
+}
+
+Duration StreamSystem::default_convergence() const {
+  constexpr Duration kLongest = 3600_s * 24 * 365;
+  return scenarios::Expectations().converge_within + std::min(hints().timeout, kLongest) * 3 +
+         std::min(commit_interval(), kLongest) * 3;
+}
+
+void StreamSystem::adjust_defaults(scenarios::Scenario& defaults) const {
+  defaults.expect.converge_within = default_convergence();
+}
+
+scenarios::InputCheck StreamSystem::check_inputs(const scenarios::Scenario& scenario) const {
+  return barrier::check_job_inputs(scenario);
+}
+
+std::vector<scenarios::Problem> StreamSystem::all_advice(const scenarios::Scenario& scenario) const {
+  scenarios::AdviceList list(scenario);
+  list.problems = fault_advice(scenario);
+  std::ranges::move(advice_on_foreign_sections(scenario), std::back_inserter(list.problems));
+  std::vector<std::string> ignored;
+  for (const Option& option : engine::engine_options().options())
+    if (std::ranges::count(kSharedEngineKeys, option.name) == 0 && list.has_key("engine." + option.name))
+      ignored.push_back("engine." + option.name);
+  if (!ignored.empty())
+    list.at_key(ignored.front(),
+                fmt::format("the system {} ignores {}", scenario.system.kind().name, fmt::join(ignored, ", ")),
+                "only the barrier engine has such settings");
+  for (const SettingProblem& one : advice()) list.at_key(one.key, one.message, one.hint);
+  scenarios::sort_by_position(list.problems);
+  return std::move(list.problems);
+}
+
+std::vector<scenarios::Problem> StreamSystem::fault_advice(const scenarios::Scenario& scenario) const {
+  scenarios::AdviceList list(scenario);
+  for (size_t i = 0; i < scenario.faults.faults.size(); ++i) list.check_fault(i);
+  return std::move(list.problems);
+}
+
+void StreamSystem::relax(scenarios::Scenario& scenario) const {
+  ExpectedOutput& expect = expected_output(scenario);
+  expect = {.guarantee = expect.guarantee};
+  // Without fsync, a random power failure of the last in-sync replica would lose records, as it does in Kafka.
+  dynamic_cast<StreamSystem&>(*scenario.system.get()).kafka.flush_interval = 0_s;
+  scenario.expect.converge_within = std::max(scenario.expect.converge_within, kRelaxedConvergence);
+}
+
+}  // namespace wavetank::pipeline

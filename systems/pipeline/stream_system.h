@@ -1,0 +1,58 @@
+// StreamSystem: the base of the stream engines that stand beside the barrier engine and share its log.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/search/search_extension.h"
+#include "systems/pipeline/system.h"
+
+namespace wavetank::pipeline {
+
+/// Reads `cluster`, `job`, `workload`, `kafka`, `expect`, and of `engine` the costs, the weights and the settings of
+/// brokers and clients. A subclass appends its own section to sections(), and overrides deploy(), guarantee(), hints(),
+/// and usually validate() and advice(). Both may assume a valid job.
+class StreamSystem : public PipelineSystem, public scenarios::search::RelaxExtension {
+ public:
+  StreamSystem();
+
+  /// Adds the engine's own roles: `coordinator`, `worker`, `store`. Also sets Roster::tasks, unless the job is empty.
+  virtual void add_roles(Roster& roster) const = 0;
+  /// Why the engine cannot run this source, operator or sink, as a clause; "" if it can. This one refuses what only the
+  /// barrier engine runs: lookups, functions and change data capture.
+  virtual std::string refusal(const engine::VertexSpec& vertex) const;
+  /// The usual time between two commits of output, and the key that sets it ("" if none does).
+  virtual Duration commit_interval() const = 0;
+  virtual std::string_view commit_interval_key() const = 0;
+
+  /// `cluster.workers` as a role.
+  Role worker_role() const;
+
+  /// add_roles(), then the brokers and the clients.
+  Roster roster() const final;
+  Duration duration() const override { return pipeline.workload.duration; }
+
+  std::span<const scenarios::RetiredKey> retired_keys() const override { return {}; }
+  bool read(scenarios::Reading& reading) const override;
+  void adjust_defaults(scenarios::Scenario& defaults) const override;
+
+  scenarios::InputCheck check_inputs(const scenarios::Scenario& scenario) const override;
+  std::vector<scenarios::Problem> all_advice(const scenarios::Scenario& scenario) const override;
+  std::vector<scenarios::Problem> fault_advice(const scenarios::Scenario& scenario) const override;
+  std::string describe_load(const scenarios::Scenario& /*scenario*/) const override { return {}; }
+  std::vector<std::string> speedups(const scenarios::Scenario& /*scenario*/) const override { return {}; }
+
+  /// Removes the limits on output and latency, and allows more time to converge.
+  void relax(scenarios::Scenario& scenario) const override;
+
+ private:
+  Duration default_convergence() const;
+  std::vector<SettingProblem> refusals() const;
+};
+
+/// Adds the events and messages of the log and its clients, and the invariants that StreamInstance checks. `borrowed`
+/// has prefixes of further events and messages of the barrier engine that the system uses, such as "store.".
+void add_shared_vocabulary(SystemKind& kind, const std::vector<std::string_view>& borrowed = {});
+
+}  // namespace wavetank::pipeline
