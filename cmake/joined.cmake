@@ -6,6 +6,7 @@ else()
   set(wavetank_join_default ON)
 endif()
 option(WAVETANK_JOIN "Compile the sources of a folder as one unit, which is faster" ${wavetank_join_default})
+set(WAVETANK_APART "" CACHE STRING "Sources that are not joined, so that editing one of them recompiles only that file")
 
 # wavetank_join(VARIABLE NAME MOST [APART...]): replaces the sources in VARIABLE, except APART, by generated files that
 # each include at most MOST sources of one folder. Paths are relative to the project, so that a compiler cache has hits
@@ -19,7 +20,7 @@ function(wavetank_join variable name most)
   list(SORT ${variable})
   foreach(source ${${variable}})
     cmake_path(GET source PARENT_PATH folder)
-    if(source IN_LIST ARGN)
+    if(source IN_LIST ARGN OR source IN_LIST WAVETANK_APART)
       list(APPEND files ${source})
     else()
       list(APPEND folders ${folder})
