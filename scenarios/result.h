@@ -135,6 +135,14 @@ struct CopyResult {
   ConsumerView consumer;
 };
 
+/// A caveat which says that a check of the run could get another verdict on the real system.
+struct ReachedDifference {
+  std::string name;
+  std::string text;       ///< also among the caveats
+  bool accepted = false;  ///< by `expect.accept`
+  friend bool operator==(const ReachedDifference&, const ReachedDifference&) = default;
+};
+
 struct RunResult {
   std::string scenario;  ///< its name
   std::string path;      ///< its file
@@ -170,7 +178,9 @@ struct RunResult {
   Details details;                      ///< the system's own figures
   /// Of a run that is not a simulation: the command that repeats it; "" for a simulation.
   std::string command;
-  std::vector<CopyResult> copies = {};  ///< empty unless the pipeline has several copies
+  std::vector<CopyResult> copies = {};        ///< empty unless the pipeline has several copies
+  std::optional<Accounting> accounting = {};  ///< none: the system does not account for its input
+  std::vector<ReachedDifference> differences = {};
 };
 
 /// How one invariant fared over all runs of a scenario.
@@ -262,6 +272,16 @@ struct ScenarioResult {
   bool complete = false;  ///< every run that was planned was done, so that what never happened is a finding
   std::string system;     ///< as the scenario's key `system`; "": not recorded
   std::vector<Details::Counter> counters;  ///< of the runs' details, summed by name
+  /// Settings and faults of the scenario that its system does not simulate, one sentence each.
+  std::vector<std::string> without_effect;
+  std::optional<Accounting> accounting = {};        ///< summed over the runs
+  std::vector<ReachedDifference> differences = {};  ///< of all runs, each name once
+  std::vector<std::string> limited_counts = {};     ///< the counts of the accounting that `expect` limits, by key
+  bool no_delivery_expected = false;                ///< the scenario allows a run that delivers nothing
+  /// The invariants that state the system's guarantee. A passing run that waives one is inconclusive.
+  std::vector<std::string> guarantees = {};
+  /// A search chose the faults, so a run that proves nothing does not make the scenario inconclusive.
+  bool searched = false;
 };
 
 /// Which program found something.
@@ -406,11 +426,12 @@ BOOST_DESCRIBE_STRUCT(Takeover, (),
                       (node, began, detect, elect, take_over, outcome, of_broker, censored, kept_in_sync, role))
 BOOST_DESCRIBE_STRUCT(CopyResult, (),
                       (copy, nodes, input_records, output_records, checkpoints, restarts, unhealthy, consumer))
+BOOST_DESCRIBE_STRUCT(ReachedDifference, (), (name, text, accepted))
 BOOST_DESCRIBE_STRUCT(RunResult, (),
                       (scenario, path, seed, outcome, digest, payload_digest, virtual_time, wall_time, findings,
                        episodes, takeovers, ledger, anchors, timeline, story, progress, steps, chronicle, encounters,
                        event_kinds, reached, counts, trouble, options, reproducer, shrunk, consumer, caveats, system,
-                       details, command, copies))
+                       details, command, copies, accounting, differences))
 BOOST_DESCRIBE_STRUCT(InvariantTally, (),
                       (invariant, sentence, held, violated, not_exercised, required, expected_violated, waived))
 BOOST_DESCRIBE_STRUCT(FaultTally, (), (id, kind, runs_started, runs_touched, touched, must_touch, vacuous))
@@ -421,7 +442,8 @@ BOOST_DESCRIBE_STRUCT(StatedFailures, (), (every, words))
 BOOST_DESCRIBE_STRUCT(ScenarioResult, (),
                       (name, path, summary, conclusion, standing, reasons, runs, failing, failing_seeds,
                        expected_violations, invariants, faults, recovery, limits, recovery_limit, stated_failures, text,
-                       late_expected, failed_over_suite, complete, consumer, caveats, system, counters))
+                       late_expected, failed_over_suite, complete, consumer, caveats, system, counters, without_effect,
+                       accounting, differences, limited_counts, no_delivery_expected, guarantees, searched))
 BOOST_DESCRIBE_STRUCT(Build, (), (version, identity))
 BOOST_DESCRIBE_STRUCT(FaultMeeting, (), (kind, phase))
 BOOST_DESCRIBE_STRUCT(UnmetEvent, (), (event, setting))

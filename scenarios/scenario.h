@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -74,11 +75,26 @@ struct ClusterSpec {
 
 using faults::RecoveryLimits;
 
+/// Limits on the counts of each run's Accounting.
+struct AccountingLimits {
+  std::optional<CountRange> delivered;
+  std::optional<CountRange> lost;
+  std::optional<CountRange> late;
+  std::optional<CountRange> refused;
+  std::optional<CountRange> timed_out;
+  std::optional<CountRange> dead_letters;
+  std::optional<CountRange> deleted;
+  std::optional<CountRange> started_twice;
+  friend bool operator==(const AccountingLimits&, const AccountingLimits&) = default;
+};
+
 /// The part of `expect` that every system has.
 struct Expectations {
   RecoveryLimits recovery_time;
   Duration converge_within = 60_s;
   std::vector<std::string> violated;  ///< invariants that this scenario is meant to break
+  AccountingLimits accounting = {};
+  std::vector<std::string> accept = {};  ///< names of differences from the real system that leave a run passed
   friend bool operator==(const Expectations&, const Expectations&) = default;
 };
 

@@ -3,9 +3,11 @@
 
 #include <boost/describe.hpp>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "wavetank/accounting.h"
 #include "wavetank/time.h"
 
 namespace wavetank {
@@ -50,13 +52,34 @@ struct Details {
     std::vector<Point> points = {};  ///< ascending in time; a few hundred are enough
   };
 
+  /// A caveat which says that a check of this very run could get another verdict on the real system. It makes a passing
+  /// run inconclusive, unless `expect.accept` names it.
+  struct Difference {
+    std::string name;  ///< one of SystemKind::differences
+    std::string text;  ///< what the run met, and what the real system does instead
+  };
+  /// A caveat about timing. It becomes a Difference if a time limit of the scenario is within its reach, and is a note
+  /// otherwise.
+  struct TimingCaveat {
+    /// For a delay to which no bound is known.
+    static constexpr Duration kUnbounded{INT64_MAX / 4};
+
+    std::string name;  ///< one of SystemKind::differences
+    std::string text;
+    Duration slower = {};  ///< the real system can take up to this much longer
+    Duration faster = {};  ///< or up to this much less
+  };
+
   std::vector<Counter> counters;
   std::vector<Table> tables;
   std::vector<Lane> lanes;
-  /// Behaviour of the real system that this run depended on and that is not simulated, one sentence each.
+  /// Notes on behaviour of the real system that is not simulated, one sentence each. They change no verdict.
   std::vector<std::string> caveats;
   std::vector<Measure> measures;
   std::vector<Series> series;
+  std::vector<Difference> differences = {};
+  std::vector<TimingCaveat> timing_caveats = {};
+  std::optional<Accounting> accounting = {};  ///< none: the system has no input to account for
 };
 
 BOOST_DESCRIBE_STRUCT(Details::Counter, (), (name, value))
@@ -66,7 +89,7 @@ BOOST_DESCRIBE_STRUCT(Details::Lane, (), (name, spans))
 BOOST_DESCRIBE_STRUCT(Details::Measure, (), (name, value))
 BOOST_DESCRIBE_STRUCT(Details::Point, (), (at, value))
 BOOST_DESCRIBE_STRUCT(Details::Series, (), (name, unit, points))
-// Results store the caveats beside the details, where they were first released.
+// Results store the caveats, the differences and the accounting beside the details.
 BOOST_DESCRIBE_STRUCT(Details, (), (counters, tables, lanes, measures, series))
 
 }  // namespace wavetank

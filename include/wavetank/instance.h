@@ -52,6 +52,14 @@ struct Status {
   static Status waiting(std::string missing) { return {kWaiting, std::move(missing)}; }
 };
 
+/// Why an invariant was violated, in terms of the scenario.
+struct Cause {
+  /// The scenario key whose value explains the violation, such as "paxos.timeout"; "" if none does. The real system
+  /// would fail in the same way with this value.
+  std::string setting;
+  std::string advice;  ///< what to change; with `setting`, it names the key and a safe value
+};
+
 /// Made by System::deploy() and owned by the harness. It outlives all actors, so actors may hold references into it,
 /// for example to a client history. All calls come from one thread. Only boot() and invariants() must be overridden.
 ///
@@ -93,7 +101,12 @@ class Instance {
   /// How `event` reads in timelines and replays. "": as Vocabulary::to_string() prints it.
   virtual std::string event_text(const Event& /*event*/) const { return {}; }
 
-  /// Adds counters, tables, lanes and caveats to the reports. Called once, after the invariants have finished.
+  /// Explains a violation. Called once for each violated invariant, the standard ones included, that names no setting
+  /// yet. The cause is shown with the finding and cannot change its verdict.
+  virtual std::optional<Cause> explain(const Finding& /*violation*/) const { return {}; }
+
+  /// Adds counters, tables, lanes, caveats and the accounting of the input to the reports. Called once, after the
+  /// invariants have finished.
   virtual void describe(Details& /*details*/) const {}
 };
 

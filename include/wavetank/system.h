@@ -91,6 +91,14 @@ struct InvariantName {
   /// What is compared, and what usually breaks it. Blank lines separate paragraphs; the first of several lines in a
   /// paragraph is a heading.
   std::string_view explanation = {};
+  /// It states what the system promises its users, so a passing run that waives it is inconclusive.
+  bool guarantee = false;
+};
+
+/// A difference from the real system that a run can reach, as `explain` and `expect.accept` know it before any run.
+struct DifferenceName {
+  std::string_view name;           ///< "classic-queue-sync"
+  std::string_view sentence = {};  ///< when a run reaches it, and what the real system does
 };
 
 /// A system that scenarios can choose with `system: NAME`. Make one with system_kind().
@@ -107,6 +115,8 @@ struct SystemKind {
   uint32_t vocabulary_version = 0;  ///< printed by `events` unless it is 0
   /// For a model of a real system: what was compared with that system, in one sentence. `compare` prints it.
   std::string_view fidelity = {};
+  /// Every name that Details::differences and Details::timing_caveats may use.
+  std::vector<DifferenceName> differences = {};
 };
 
 /// The kind for `T`, a System that is default-constructible and copyable. `name` is not copied.
