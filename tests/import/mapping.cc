@@ -112,8 +112,8 @@ TEST(Mapping, shares_a_given_rate_among_the_sources) {
   TestJob job = job_with_join();
   const auto rates = [&](const std::vector<std::string>& settings) {
     const scenarios::Scenario scenario = job.imported(settings).scenario;
-    return std::pair(workload_of(scenario, "left").rate.per_hour / 3600,
-                     workload_of(scenario, "right").rate.per_hour / 3600);
+    return std::pair(pipeline::workload_of(scenario, "left").rate.per_hour / 3600,
+                     pipeline::workload_of(scenario, "right").rate.per_hour / 3600);
   };
   using Rates = std::pair<uint64_t, uint64_t>;
   EXPECT_EQ(rates({}), Rates(300, 100));
