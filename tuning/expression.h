@@ -14,6 +14,13 @@ namespace wavetank::tuning {
 /// Numbers may carry units: 5s, 200ms, 2min, 1h, 10%, 5MB. Times are in seconds, shares of 1, sizes in bytes.
 class Expression {
  public:
+  /// The exponents of seconds and bytes. NaN for a sum of different units, which only an objective may be.
+  struct Dimension {
+    double time = 0;
+    double size = 0;
+    friend bool operator==(const Dimension&, const Dimension&) = default;
+  };
+
   /// Fails with what is wrong, and with the metric that was probably meant.
   static Result<Expression> parse(const std::string& text);
 
@@ -25,19 +32,24 @@ class Expression {
   std::optional<double> constant() const { return constant_; }
   /// The unit of the result, where all metrics in it agree.
   Unit unit() const { return unit_; }
+  /// Nothing for the constant 0, which fits any unit.
+  std::optional<Dimension> dimension() const { return dimension_; }
 
  private:
+  friend class Limit;
   class Parser;
   std::string text_;
   std::shared_ptr<Parser> parser_;
   std::optional<size_t> metric_;
   std::optional<double> constant_;
   Unit unit_ = Unit::kNumber;
+  std::optional<Dimension> dimension_;
 };
 
 /// `A < B`, `A <= B`, `A > B` or `A >= B`. It holds where the margin is positive.
 class Limit {
  public:
+  /// Also fails if the two sides have different units.
   static Result<Limit> parse(const std::string& text);
   double margin(const Values& values) const;
   /// By how much it is broken, as a share of what would keep it; 0 where it holds.
@@ -53,6 +65,9 @@ class Limit {
   const Expression& larger() const { return *larger_; }
 
  private:
+  /// Converts a duration to the unit of a metric such as minutes per year.
+  static Result<void> match_units(const Expression& measured, Expression& bound);
+
   std::string text_;
   std::optional<Expression> smaller_;
   std::optional<Expression> larger_;

@@ -4,11 +4,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <charconv>
 #include <cmath>
 #include <optional>
 #include <set>
 
 #include "env/escape.h"
+#include "env/trimmed.h"
 #include "scenarios/suite/low_discrepancy.h"
 #include "wavetank/option.h"
 
@@ -28,7 +30,22 @@ std::optional<double> read(std::string_view text, double (*amount)(T)) {
   return amount(value);
 }
 
-std::optional<Amount> read_amount(std::string_view text) {
+/// "2" or "0.5", without a unit.
+std::optional<double> read_plain(std::string_view text) {
+  double value = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value, std::chars_format::fixed);
+  return error == std::errc{} && end == text.data() + text.size() && std::isfinite(value) ? std::optional(value)
+                                                                                          : std::nullopt;
+}
+
+/// Whether all are plain numbers, and not all integers. On its own, "0.5" would be read as 50 %.
+bool are_decimals(const std::vector<std::string>& texts) {
+  return std::ranges::all_of(texts, [](const std::string& text) { return read_plain(text).has_value(); }) &&
+         std::ranges::any_of(texts, [](const std::string& text) { return text.find('.') != std::string::npos; });
+}
+
+std::optional<Amount> read_amount(std::string_view text, bool decimals) {
+  if (decimals) return Amount{Unit::kNumber, read_plain(text).value()};
   if (const auto v = read<int64_t>(text, [](int64_t n) { return static_cast<double>(n); }))
     return Amount{Unit::kCount, *v};
   if (const auto v = read<Duration>(text, [](Duration d) { return static_cast<double>(d.ns) / 1e9; }))
@@ -64,6 +81,32 @@ std::string write(Unit unit, double value) {
   }
 }
 
+/// With the decimal places that show `resolution` to two digits, and no trailing zeros.
+std::string write_decimal(double value, double resolution) {
+  const int most = resolution < 0.002 ? 9 : 3;  // some keys take no more than three
+  const int places =
+      resolution > 0 ? std::clamp(1 - static_cast<int>(std::floor(std::log10(resolution) + 1e-9)), 1, most) : 1;
+  std::string text = fmt::format("{:.{}f}", value, places);
+  text.erase(text.find_last_not_of('0') + 1);
+  if (text.ends_with('.')) text.pop_back();
+  return text;
+}
+
+/// The first `separator` outside of brackets and quotes, or npos.
+size_t find_outermost(std::string_view text, std::string_view separator) {
+  int depth = 0;
+  for (size_t i = 0; i < text.size(); ++i) {
+    const char c = text[i];
+    if (depth == 0 && text.substr(i).starts_with(separator)) return i;
+    if (c == '(' || c == '[' || c == '{') ++depth;
+    if (c == ')' || c == ']' || c == '}') depth = std::max(depth - 1, 0);
+    if (const size_t closing = c == '"' || c == '\'' ? text.find(c, i + 1) : std::string_view::npos;
+        closing != std::string_view::npos)
+      i = closing;
+  }
+  return std::string_view::npos;
+}
+
 /// From `low` to `high`, in equal factors or equal steps.
 std::vector<double> spread(double low, double high, bool logarithmic) {
   constexpr int kLinearValues = 6;
@@ -81,8 +124,9 @@ std::vector<double> spread(double low, double high, bool logarithmic) {
 tl::unexpected<Error> refused(std::string message) { return make_error(ErrorCode::kInvalid, std::move(message)); }
 
 Result<ParameterRange> range(ParameterRange range, const std::string& first, const std::string& last) {
-  const std::optional<Amount> low = read_amount(first);
-  const std::optional<Amount> high = read_amount(last);
+  const bool decimals = are_decimals({first, last});
+  const std::optional<Amount> low = read_amount(first, decimals);
+  const std::optional<Amount> high = read_amount(last, decimals);
   const std::string& key = range.parameter.key;
   if (!low)
     return refused(
@@ -99,23 +143,28 @@ Result<ParameterRange> range(ParameterRange range, const std::string& first, con
   const std::vector<double> all = spread(low->value, high->value, range.parameter.logarithmic);
   for (size_t i = 0; i < all.size(); ++i) {
     const bool end = i == 0 || i + 1 == all.size();
-    const std::string text = i == 0 ? first : end ? last : write(low->unit, rounded(all[i]));
-    if (!range.values.empty() && range.values.back() == text) continue;
+    std::string text = i == 0 ? first : last;
+    if (!end) text = decimals ? write_decimal(all[i], all[i] - all[i - 1]) : write(low->unit, rounded(all[i]));
+    const double position = end ? all[i] : read_amount(text, decimals)->value;
+    // Rounding can move a value onto its neighbour, or out of the range.
+    if (!end && (position <= range.positions.back() || position >= high->value)) continue;
     range.values.push_back(text);
-    range.positions.push_back(end ? all[i] : read_amount(text)->value);
+    range.positions.push_back(position);
   }
   return range;
 }
 
 Result<ParameterRange> list(ParameterRange range, std::string_view texts) {
-  std::vector<std::pair<std::optional<Amount>, std::string>> values;
+  std::vector<std::string> items;
   while (!texts.empty()) {
-    const size_t comma = std::min(texts.find(','), texts.size());
-    const std::string text(texts.substr(0, comma));
-    if (text.empty()) return refused(fmt::format("{}: the list contains an empty value", range.parameter.key));
-    values.emplace_back(read_amount(text), text);
+    const size_t comma = std::min(find_outermost(texts, ","), texts.size());
+    if (items.emplace_back(trimmed(texts.substr(0, comma))).empty())
+      return refused(fmt::format("{}: the list contains an empty value", range.parameter.key));
     texts.remove_prefix(std::min(comma + 1, texts.size()));
   }
+  const bool decimals = are_decimals(items);
+  std::vector<std::pair<std::optional<Amount>, std::string>> values;
+  for (const std::string& item : items) values.emplace_back(read_amount(item, decimals), item);
   const Unit unit = values.front().first ? values.front().first->unit : Unit::kNumber;
   range.parameter.named =
       !std::all_of(values.begin(), values.end(), [&](const auto& v) { return v.first && v.first->unit == unit; });
@@ -144,16 +193,18 @@ Result<ParameterRange> parse_parameter(const std::string& text) {
   ParameterRange made;
   made.parameter.key = text.substr(0, equals);
   const std::string values = text.substr(equals + 1);
-  const size_t dots = values.find("..");
-  if (dots == std::string::npos) return list(std::move(made), values);
+  const size_t dots = find_outermost(values, "..");
+  // Paths in a list may contain dots: ../a.csv,../b.csv.
+  const bool is_path = values.find("../") != std::string::npos;
+  if (dots == std::string::npos || is_path) return list(std::move(made), values);
   return range(std::move(made), values.substr(0, dots), values.substr(dots + 2));
 }
 
 std::string widened(const ParameterRange& range, bool below) {
   constexpr double kFurther = 8;
   const Unit unit = range.parameter.unit;
-  const std::string end =
-      write(unit, rounded(below ? range.positions.front() / kFurther : range.positions.back() * kFurther));
+  const double value = rounded(below ? range.positions.front() / kFurther : range.positions.back() * kFurther);
+  const std::string end = are_decimals(range.values) ? write_decimal(value, value) : write(unit, value);
   return fmt::format("{}={}..{}", range.parameter.key, below ? end : range.values.front(),
                      below ? range.values.back() : end);
 }

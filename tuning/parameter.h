@@ -17,8 +17,8 @@ struct ParameterRange {
 };
 
 /// Reads `KEY=A..B` or `KEY=a,b,c`. A range is spread evenly, or by equal factors of at most 2 when it spans more than
-/// a factor of 4; both ends are in it. Fails with what would be right. Whether the key takes such values is found
-/// out when the scenario is read with them.
+/// a factor of 4; both ends are in it. A comma in brackets or quotes does not split a list. Fails with what would be
+/// right. Whether the key takes such values is found out when the scenario is read with them.
 Result<ParameterRange> parse_parameter(const std::string& text);
 
 /// The same key with a range that goes on where this one ends, below or above, as `--param` takes it.

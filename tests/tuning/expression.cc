@@ -62,6 +62,31 @@ TEST(TuneExpression, a_limit_has_a_margin) {
   EXPECT_EQ(Limit::parse("recovery_time.p90<4m30s")->quantile_bound()->seconds, 270);
 }
 
+TEST(TuneExpression, a_limit_with_a_wrong_or_missing_unit_is_refused) {
+  for (const char* text : {"latency.p99 < 5MB", "latency.p99 < 5000", "5000 > latency.p99", "latency.p99 < 5%",
+                           "capacity_lost < 5s", "capacity_lost < 5", "checkpoint_bytes < 5", "checkpoint_bytes < 5s",
+                           "failures_per_year < 5%", "capacity_lost < failures_per_year", "downtime < checkpoint_bytes",
+                           "downtime / rework < 2s", "downtime * rework < 2s", "recovery_per_year < 1GB"})
+    EXPECT_NE(complaint<Limit>(text).find("has the wrong unit or none"), std::string::npos) << text;
+  for (const char* text : {"downtime + 5 < 20s", "downtime < 1min + 5", "checkpoint_bytes + 1s < 5TB"})
+    EXPECT_NE(complaint<Limit>(text).find("adds values of different units"), std::string::npos) << text;
+}
+
+TEST(TuneExpression, a_limit_may_compute_with_units) {
+  for (const char* text :
+       {"latency.p99 < 110% * latency.p50 + 200ms", "downtime / rework < 2", "downtime - rework > 0",
+        "checkpoint_bytes / checkpoint_cycle < 5MiB / 1s", "capacity_lost < 0.05", "downtime / 1min < 3",
+        "overhead < capacity_lost / 2", "capacity > 5000", "lag_seconds < 1min", "checkpoint_bytes < 900B"})
+    EXPECT_EQ(complaint<Limit>(text), "") << text;
+}
+
+TEST(TuneExpression, a_duration_is_converted_for_a_metric_in_minutes_per_year) {
+  Values values = some_values();
+  values[metric_place("recovery_per_year")] = 100;
+  for (const char* text : {"recovery_per_year < 1h", "60min > recovery_per_year", "recovery_per_year < 60"})
+    EXPECT_DOUBLE_EQ(Limit::parse(text)->margin(values), -40) << text;
+}
+
 TEST(TuneExpression, a_limit_that_compares_nothing_or_twice_is_refused) {
   EXPECT_NE(complaint<Limit>("recovery_time.p99").find("is not a comparison"), std::string::npos);
   EXPECT_NE(complaint<Limit>("1s < recovery_time.p99 < 2s").find("has two comparisons"), std::string::npos);

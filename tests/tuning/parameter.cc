@@ -60,6 +60,22 @@ TEST(TuneParameter, a_list_is_sorted_by_amount_and_texts_stay_as_given) {
   EXPECT_EQ(texts->values, (Texts{"uniform", "zipf(1.1)"}));
 }
 
+TEST(TuneParameter, a_range_of_decimal_numbers_has_no_unit) {
+  EXPECT_EQ(parse_parameter("k=0.5..2")->values, (Texts{"0.5", "0.8", "1.1", "1.4", "1.7", "2"}));
+  EXPECT_EQ(parse_parameter("k=0.5..0.9")->values, (Texts{"0.5", "0.58", "0.66", "0.74", "0.82", "0.9"}));
+  EXPECT_EQ(parse_parameter("k=1.01..1.06")->values, (Texts{"1.01", "1.02", "1.03", "1.04", "1.05", "1.06"}));
+  EXPECT_EQ(widened(*parse_parameter("k=0.8..2"), true), "k=0.1..2");
+  EXPECT_EQ(parse_parameter("k=2,0.5")->positions, (std::vector<double>{0.5, 2}));
+}
+
+TEST(TuneParameter, a_list_is_not_split_within_brackets_quotes_or_paths) {
+  EXPECT_EQ(parse_parameter("k=uniform(1ms, 2ms),uniform(5ms, 9ms)")->values,
+            (Texts{"uniform(1ms, 2ms)", "uniform(5ms, 9ms)"}));
+  EXPECT_EQ(parse_parameter("k=[1, 0.5], {a: 1..2, b: [3]},'x, y'")->values,
+            (Texts{"[1, 0.5]", "{a: 1..2, b: [3]}", "'x, y'"}));
+  EXPECT_EQ(parse_parameter("k=../a.csv,../b.csv")->values, (Texts{"../a.csv", "../b.csv"}));
+}
+
 TEST(TuneParameter, a_single_value_is_measured_alone) {
   const Result<ParameterRange> range = parse_parameter("k=3s");
   ASSERT_TRUE(range);
