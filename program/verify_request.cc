@@ -200,6 +200,7 @@ Result<verify::Limits> verify_limits(const VerifyRequest& own, verify::Limits li
                      "the names are recovery_time, output_gap, latency.p50, latency.p99 and latency.max");
     if (const auto parsed = parse_verify_option("--expect", text.substr(equals + 1), limit->second->emplace()); !parsed)
       return tl::unexpected(parsed.error());
+    if (**limit->second < 0_s) return invalid(fmt::format("--expect {}: a limit cannot be negative", text));
   }
   return limits;
 }

@@ -71,7 +71,12 @@ class ExpressionParser {
   }
 
   Term disjunction() {
-    if (++nesting_ > kMaxNesting) return fail(peek().offset, "this expression is nested too deeply");
+    if (++nesting_ > kMaxNesting)
+      return fail(
+          peek().offset,
+          fmt::format(
+              "this expression is nested too deeply: the limit is {} levels of parentheses, function calls or CASE",
+              kMaxNesting - 1));
     Term left = conjunction();
     for (size_t at = peek().offset; take("or"); at = peek().offset)
       left = checked(at, typing::logical(Operation::kOr, {std::move(left), conjunction()}));

@@ -25,6 +25,8 @@ class Evaluator {
   virtual engine::Rows results() = 0;
   /// Of the records that the operator has refused as late those that really came to it, folded.
   virtual Records refused() const { return {}; }
+  /// Input records whose results were cut off at a limit of the operator.
+  virtual uint64_t truncated() const { return 0; }
 };
 
 struct EvaluatorKind {

@@ -21,6 +21,7 @@ class FlatMapEvaluator final : public Evaluator {
   void take(engine::Batch batch) override {
     for (const engine::Record& row : batch) {
       const int64_t count = evaluate_term(count_, row);
+      if (count > engine::FlatMapSettings::kMaxCopies) ++truncated_;
       for (int64_t index = 0; index < count && index < engine::FlatMapSettings::kMaxCopies; ++index) {
         int64_t* columns = engine::columns_of(results_.push_back(row));
         for (uint32_t i = 0; i < batch.width(); ++i) columns[i] = engine::columns_of(row)[i];
@@ -29,10 +30,12 @@ class FlatMapEvaluator final : public Evaluator {
     }
   }
   engine::Rows results() override { return std::move(results_); }
+  uint64_t truncated() const override { return truncated_; }
 
  private:
   engine::Term count_;
   engine::Rows results_;
+  uint64_t truncated_ = 0;
 };
 
 }  // namespace

@@ -115,15 +115,22 @@ Sample sample_with(const Text& text, Separator separator) {
 Result<Sample> best_sample(const Text& text) {
   std::optional<Sample> best;
   std::string_view rival;
+  uint64_t too_wide_line = 0;
   for (const Separator& separator : kSeparators) {
     if (text.options.separator != "auto" && text.options.separator != separator.name) continue;
     Sample sample = sample_with(text, separator);
+    const auto too_wide =
+        std::ranges::find_if(sample.rows, [](const SampleRow& row) { return row.problem == too_many_columns(); });
+    if (too_wide != sample.rows.end()) too_wide_line = too_wide->line;
     if (best && sample.score() == best->score() && sample.regular_rows > 0) rival = separator.name;
     if (best && sample.score() <= best->score()) continue;
     best = std::move(sample);
     rival = {};
   }
   if (!best) return invalid(fmt::format("{} must be auto, comma, semicolon, tab or bar", text.setting("separator")));
+  // A separator that does not occur in the file wins if the right one gives too many columns.
+  if (too_wide_line != 0 && best->width <= 1 && best->names == 0)
+    return invalid(fmt::format("line {}: {}", too_wide_line, too_many_columns()));
   if (!rival.empty() && best->names == 0)
     return invalid(fmt::format("the separator is ambiguous: {} and {} both give {} columns", best->separator.name,
                                rival, best->width),

@@ -79,13 +79,17 @@ bool CsvRow::blank() const {
   return problem.empty() && std::ranges::all_of(cells, [](const CsvCell& cell) { return cell.text.empty(); });
 }
 
+std::string too_many_columns() {
+  return fmt::format("the row has more than the limit of {} columns", limits::kEventColumns);
+}
+
 bool split_row(std::string_view text, bool complete, char separator, CsvRow& row) {
   row.cells.clear();
   row.problem.clear();
   row.lines = 1;
   for (size_t at = 0;; ++at) {
     if (row.cells.size() == limits::kEventColumns) {
-      row.problem = fmt::format("the row has more than the limit of {} columns", limits::kEventColumns);
+      row.problem = too_many_columns();
       return reject_row(text, complete, at, row);
     }
     const size_t begin = at = skip_spaces(text, at);

@@ -23,6 +23,9 @@ struct CsvRow {
   bool blank() const;
 };
 
+/// The problem of a row with more than limits::kEventColumns cells.
+std::string too_many_columns();
+
 /// Splits the first row off `text`. False if that needs more text, which cannot happen when `complete` is true.
 bool split_row(std::string_view text, bool complete, char separator, CsvRow& row);
 /// Writes the text of an escaped cell to `out`.

@@ -135,6 +135,7 @@ class Evaluation {
         kind.make(vertex, job_.decimals, late == late_.end() ? Records{} : late->second);
     for (const Part& part : input) evaluator->take(part.rows);
     if (Records refused = evaluator->refused(); !refused.empty()) refused_[vertex.name] = std::move(refused);
+    if (evaluator->truncated() > 0) output_.truncated[vertex.name] += evaluator->truncated();
     Rows results = evaluator->results();
     if (traces() && engine::is_plain_window(vertex)) trace_plain_window(vertex, results);
     return results;
@@ -235,6 +236,7 @@ ReferenceOutput evaluate(const JobSpec& job, std::span<const InputPartition> inp
     append(all.windows.rows, some.windows.rows);
     all.windows.causes.add(std::move(some.windows.causes));
     append(all.claims, some.claims);
+    for (const auto& [name, count] : some.truncated) all.truncated[name] += count;
   }
   for (auto& [sink, rows] : all.sinks) std::ranges::sort(rows, by_content);
   for (auto& [sink, rows] : all.late) std::ranges::sort(rows, by_content);

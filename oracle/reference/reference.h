@@ -46,6 +46,8 @@ struct ReferenceOutput {
   std::map<uint32_t, std::vector<WatermarkClaim>> claims;
   /// With EvaluationOptions::by_schedule_only, in place of `sinks`: whole rows, each key's in the order of emission.
   std::map<std::string, engine::Rows> rows;
+  /// Input records that a flat map turned into fewer records than its `count` asked for, by the operator's name.
+  std::map<std::string, uint64_t> truncated;
 };
 
 /// So many records, and what operators make of them, fit into the memory of a common machine beside all else.

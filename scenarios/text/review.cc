@@ -17,7 +17,9 @@ std::vector<Problem> advice_on(const Scenario& scenario) {
   if (const ReviewExtension* const review = review_extension_of(scenario)) return review->all_advice(scenario);
   AdviceList advice(scenario);
   advice.problems = advice_on_faults(scenario);
-  for (const SettingProblem& one : scenario.system->advice()) advice.at_key(one.key, one.message, one.hint);
+  for (const SettingProblem& one : scenario.system->advice())
+    advice.at_key(one.key, one.message.find(one.key) == std::string::npos ? one.key + ": " + one.message : one.message,
+                  one.hint);
   sort_by_position(advice.problems);
   return std::move(advice.problems);
 }

@@ -291,6 +291,7 @@ void JudgedBarrier::judge(RunContext& context, Evidence& evidence, Time end, sce
   kafka::explain_by_log(log_run(), result.findings);
   attribute_to_settings({scenario, seed, context, evidence, gathered, settled}, result.findings);
   count_records(context, gathered, result.counts);
+  std::ranges::move(gathered.caveats, std::back_inserter(result.caveats));
 }
 
 void JudgedBarrier::complete(const scenarios::Measurements& measured, scenarios::RunResult& result) {

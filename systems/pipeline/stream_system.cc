@@ -163,7 +163,8 @@ std::vector<scenarios::Problem> StreamSystem::all_advice(const scenarios::Scenar
     list.at_key(ignored.front(),
                 fmt::format("the system {} ignores {}", scenario.system.kind().name, fmt::join(ignored, ", ")),
                 "only the barrier engine has such settings");
-  for (const SettingProblem& one : advice()) list.at_key(one.key, one.message, one.hint);
+  for (const SettingProblem& one : advice())
+    list.at_key(one.key, list.has_key(one.key) ? one.message : one.key + ": " + one.message, one.hint);
   scenarios::sort_by_position(list.problems);
   return std::move(list.problems);
 }

@@ -113,6 +113,9 @@ std::vector<SettingProblem> problems_of(const Settings& settings) {
   require_duration(problems, "client.send_timeout", client.send_timeout, 0_s);
   require_duration(problems, "client.batch_delay", client.batch_delay, 0_s);
   require_duration(problems, "client.ack_delay", client.ack_delay, 0_s);
+  // It is the period of a timer.
+  if (client.ack_delay > 0_s && client.ack_delay < 100_us)
+    problems.push_back({"client.ack_delay", "must be 0s, which acknowledges at once, or at least 100us"});
   require_duration(problems, "client.operation_timeout", client.operation_timeout, 100_ms);
   require_duration(problems, "client.keep_alive", client.keep_alive, 100_ms);
   require_duration(problems, "client.max_backoff", client.max_backoff, 100_ms);

@@ -73,7 +73,8 @@ TEST(Expression, an_error_has_the_offset_of_its_token) {
       {"round(country)", "0: wrong arguments for round"},
       {"99999999999999999999", "0: 99999999999999999999 does not fit"},
       {"", "0: expected a value"},
-      {std::string(200, '('), "48: this expression is nested too deeply"},
+      {std::string(200, '('),
+       "48: this expression is nested too deeply: the limit is 47 levels of parentheses, function calls or CASE"},
   };
   for (const auto& [text, start] : cases)
     EXPECT_TRUE(value_for_payment(text).starts_with(start)) << value_for_payment(text);

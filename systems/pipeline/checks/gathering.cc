@@ -6,6 +6,7 @@
 #include <set>
 
 #include "engine/external/fallible_operator.h"
+#include "engine/operators/flat_map.h"
 #include "engine/operators/log_sink.h"
 #include "engine/operators/registry.h"
 #include "engine/record/dictionary.h"
@@ -204,6 +205,10 @@ Gathered pair_outputs(const Deployment& deployment, oracle::ReferenceOutput refe
   Gathered gathered;
   gathered.name_record = [&deployment](uint64_t fingerprint) { return name_record(deployment, fingerprint); };
   gathered.windows = std::move(reference.windows);
+  for (const auto& [name, records] : reference.truncated)
+    gathered.caveats.push_back(
+        fmt::format("The flat_map '{}' cut the output of {} record{} to the limit of {} copies each.", name, records,
+                    records == 1 ? "" : "s", engine::FlatMapSettings::kMaxCopies));
   for (const engine::TopicPlan& topic : deployment.plan.topics) {
     if (topic.input) continue;
     oracle::OutputEvidence& output = gathered.outputs[topic.vertex];

@@ -22,6 +22,7 @@ struct Gathered {
   uint64_t output_records = 0;
   uint64_t late_records = 0;
   uint64_t dead_letters = 0;
+  std::vector<std::string> caveats;
 };
 /// `checkpoint`: the one to which the logs were cut back; 0: none.
 Gathered gather(const Deployment& deployment, uint64_t checkpoint = 0);

@@ -204,6 +204,7 @@ void StreamInstance::complete(const scenarios::Measurements& measured, scenarios
   result.counts.unread = !gathered;
   sample_records(deployment_, result.progress);
   for (const std::string& feature : scenario().not_simulated) result.caveats.push_back("Not simulated: " + feature);
+  if (gathered) std::ranges::move(gathered->caveats, std::back_inserter(result.caveats));
   if (!rows_file_.empty()) result.trouble = write_rows(deployment_, rows_file_);
   annotate(gathered ? &*gathered : nullptr, result);
   const kafka::LogRun log{deployment_.layout, deployment_.plan, simulation_.history()};

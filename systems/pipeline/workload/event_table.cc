@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <climits>
 #include <deque>
+#include <new>
 
 #include "env/escape.h"
 #include "env/limits.h"
@@ -291,9 +292,7 @@ class TableBuilder {
   int rounded_to_ = 0;
 };
 
-}  // namespace
-
-EventTable read_event_table(const WorkloadSpec& spec, const OpenEvents& open) {
+EventTable read_in_passes(const WorkloadSpec& spec, const OpenEvents& open) {
   std::optional<Columns> columns;
   EventTable table = TableBuilder(spec, columns).build(open);
   if (!columns || !(columns->times.resolved_late() || columns->values.resolved_late() ||
@@ -301,6 +300,20 @@ EventTable read_event_table(const WorkloadSpec& spec, const OpenEvents& open) {
     return table;
   table = {};
   return TableBuilder(spec, columns).build(open);
+}
+
+}  // namespace
+
+EventTable read_event_table(const WorkloadSpec& spec, const OpenEvents& open) {
+  try {
+    return read_in_passes(spec, open);
+  } catch (const std::bad_alloc&) {
+    return {.problems = {{.file = spec.file,
+                          .message = "there is not enough memory for the events of this file",
+                          .hint = fmt::format("a workload is held in memory, up to the limit of {} events; use a part "
+                                              "of the file, or allow more memory",
+                                              limits::kEventFileRecords)}}};
+  }
 }
 
 }  // namespace wavetank::pipeline
