@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "cli/completion.h"
+#include "cli/files.h"
 #include "cli/options.h"
 #include "cli/program.h"
 #include "env/escape.h"
@@ -145,6 +146,7 @@ ParsedCommandLine parse_command_line(const std::vector<std::string>& given) {
   }
   if (const std::string complaint = understand(texts, request); !complaint.empty())
     return usage_error(complaint, words_of(asked_command(app)));
+  request.files = named_files(asked_command(app));
   parsed.request = std::move(request);
   return parsed;
 }

@@ -98,6 +98,18 @@ struct HistoryRequest {
   std::string build;  ///< add: what to call this build; "" : as the results do
 };
 
+struct NamedOutput {
+  std::string option;  ///< "--json"
+  std::string path;
+  bool is_scenario = false;
+};
+
+/// What the arguments name; see files.h.
+struct NamedFiles {
+  std::vector<std::string> inputs;  ///< files or folders, which may not exist
+  std::vector<NamedOutput> outputs;
+};
+
 struct ExtraCommand;
 
 struct Request {
@@ -132,6 +144,7 @@ struct Request {
   std::string failed;                          ///< results of another run: do what failed in it
   std::string failures = "wavetank-failures";  ///< the folder that keeps failing runs; "" : none
   Profile profile = Profile::kAuto;
+  NamedFiles files;
   ListRequest list;
   ReplayRequest replay;
   ProbeRequest probe;

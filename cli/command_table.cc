@@ -2,6 +2,7 @@
 #include <CLI/CLI.hpp>
 
 #include "cli/build.h"
+#include "cli/files.h"
 #include "cli/options.h"
 #include "cli/program.h"
 #include "env/program_name.h"
@@ -64,10 +65,8 @@ void describe_run(CLI::App& run, Request& request, OptionTexts& texts) {
   run.add_flag("--shrink{60s}", request.shrink.budget,
                "Shrink one run per scenario and kind of failure, for at most TIME each (default: 60s)")
       ->type_name("[=TIME]");
-  run.add_option("--trace", request.trace, "Write a trace of every event (one scenario and one seed only)")
-      ->type_name("FILE");
-  run.add_option("--rows", request.rows, "Write the committed output as CSV (one scenario and one seed only)")
-      ->type_name("FILE");
+  add_output(run, "--trace", request.trace, "Write a trace of every event (one scenario and one seed only)");
+  add_output(run, "--rows", request.rows, "Write the committed output as CSV (one scenario and one seed only)");
   run.add_option("--max-fail", request.max_fail, "Stop starting new runs after N failures")->type_name("N");
   run.add_option("--timeout", request.timeout, "Abort a run after this much wall-clock time (default: 2m)")
       ->type_name("TIME");
@@ -94,7 +93,7 @@ void describe_run(CLI::App& run, Request& request, OptionTexts& texts) {
       "Exit codes, in order of precedence:\n"
       "  130  interrupted\n"
       "  2    usage error or invalid scenario\n"
-      "  3    internal error or timeout\n"
+      "  3    internal error, timeout, or an output could not be written\n"
       "  4    a run was not deterministic\n"
       "  1    a check failed, the job did not recover, or a regression against --baseline\n"
       "  5    nothing ran\n"

@@ -40,6 +40,7 @@ struct LoadedScenarios {
   std::vector<scenarios::Problem> warnings;  ///< skipped lines of event files, and what lints advise
   std::map<std::string, std::vector<scenarios::Problem>> notes;  ///< how event files were read, by scenario path
 };
+/// Also protects the files that it reads; an output among them is a problem.
 LoadedScenarios load_scenarios(const std::vector<std::string>& paths, const std::vector<std::string>& settings);
 /// The default system with its default settings and `settings`, for a command that was given no file.
 LoadedScenarios load_default_scenario(const std::vector<std::string>& settings);

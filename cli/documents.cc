@@ -7,8 +7,6 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
-#include <filesystem>
-#include <map>
 
 #include "cli/date.h"
 #include "cli/output.h"
@@ -29,33 +27,6 @@ bool write_each(const Request& request, const reports::Contents& contents) {
 }
 
 }  // namespace
-
-bool documents_can_be_written(const Request& request) {
-  bool all = true;
-  for (const auto& [name, path] : request.documents) all = can_be_written("--" + name, path) && all;
-  return all && outputs_spare_inputs(request);
-}
-
-bool outputs_spare_inputs(const Request& request, const std::vector<std::string>& event_files) {
-  namespace fs = std::filesystem;
-  std::map<std::string, std::string> outputs = request.documents;
-  outputs["rows"] = request.rows;
-  outputs["trace"] = request.trace;
-  std::vector<std::string> inputs = event_files;
-  inputs.push_back(request.history.file);
-  std::error_code ignored;
-  for (const auto& [option, name] : outputs) {
-    const fs::path path = name;
-    if (!fs::is_regular_file(path, ignored)) continue;
-    // No output is YAML, so an existing YAML file is a scenario or one that a scenario extends.
-    bool is_input = path.extension() == ".yaml" || path.extension() == ".yml";
-    for (const std::string& input : inputs) is_input = is_input || fs::equivalent(path, input, ignored);
-    if (!is_input) continue;
-    print_error("--{} {} would overwrite an input file; choose another name", option, escape::terminal(name));
-    return false;
-  }
-  return true;
-}
 
 bool wants_document(const Request& request, const std::string& name) {
   const auto asked = request.documents.find(name);

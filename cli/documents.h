@@ -2,17 +2,12 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "cli/command_line.h"
 #include "reports/formats/formats.h"
 
 namespace wavetank::cli {
 
-/// Asked before anything is done: false when one of them has no folder to be written into, which is said.
-bool documents_can_be_written(const Request& request);
-/// False, with a message, if an output file of `request` is its history, a scenario file or one of `event_files`.
-bool outputs_spare_inputs(const Request& request, const std::vector<std::string>& event_files = {});
 /// Whether the document of that name was asked for.
 bool wants_document(const Request& request, const std::string& name);
 /// Writes each that was asked for; false when one could not be written, which is said on standard error.

@@ -97,7 +97,6 @@ int explore_faults(const Request& asked) {
     print_error("{}", escape::terminal(complaint));
     return kUsageError;
   }
-  if (!documents_can_be_written(request)) return kUsageError;
   // A kept failure is a scenario like any other here: what comes of its own faults is known.
   request.seeds_given = true;
   const Plan plan = plan_of_exploration(request);
@@ -122,7 +121,7 @@ int explore_faults(const Request& asked) {
   watcher.end();
   terminal_options.remark = failures.told();
   say(reports::render_suite({explored.suite}, terminal_options), columns(request));
-  const bool written = write_documents(request, {explored.suite}) && shrunk;
+  const bool written = write_documents(request, {explored.suite}) && shrunk && failures.all_written();
   const int code = scenarios::exit_code(explored.suite);
   return code == 130 || written ? code : kOwnFailure;
 }

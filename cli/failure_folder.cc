@@ -9,7 +9,8 @@
 #include "cli/output.h"
 #include "env/escape.h"
 #include "env/program_name.h"
-#include "reports/document.h"
+#include "io/inputs.h"
+#include "io/output_file.h"
 #include "reports/ink.h"
 #include "reports/words.h"
 #include "scenarios/suite/reproducer.h"
@@ -79,16 +80,18 @@ std::string FailureFolder::keep(const scenarios::Scenario& scenario, const scena
   if (build_.empty()) build_ = build_identity();
   const scenarios::Scenario reproducer = scenarios::reproducer_of(scenario, result, build_);
   std::string path = free_path(reproducer, result.seed);
+  // This very file has just been run, and shows the failure already.
+  if (io::is_input(path)) return path;
   const bool replaces = std::filesystem::exists(path, refused);
-  const Result<void> written = reports::write_document(
-      path, scenarios::reproducer_text(reproducer, remarks(result, path, origin), folder.string()));
+  const Result<void> written =
+      io::write_file(path, scenarios::reproducer_text(reproducer, remarks(result, path, origin), folder.string()));
   if (written) {
     ++kept_[scenario.path];
     replaced_ += replaces;
     written_.insert(path);
     return path;
   }
-  if (!complained_) print_error("--failures: {}", written.error().message);
+  if (!complained_) print_error("--failures: {}", escape::terminal(written.error().message));
   complained_ = true;
   return {};
 }

@@ -28,6 +28,7 @@ class FailureFolder {
 
   /// How many are kept, how many are not, and what was there before: a line; "" when nothing was to be kept.
   std::string told() const;
+  bool all_written() const { return !complained_; }
 
  private:
   std::string free_path(const scenarios::Scenario& reproducer, uint64_t seed) const;

@@ -54,7 +54,6 @@ int add_to_history(const Request& request) {
 
 int show_history(const Request& request) {
   const std::string& json = request.documents.at("json");
-  if (!can_be_written("--json", json)) return kUsageError;
   Result<reports::HistoryStore> history = reports::HistoryStore::open(request.history.file, false);
   if (!history) return complain_of(history.error());
   const Result<std::vector<reports::Trend>> trends =

@@ -1,11 +1,7 @@
 // `wavetank init`: writes a commented starter scenario and never overwrites a file.
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include <algorithm>
-#include <cerrno>
-#include <cstring>
 #include <filesystem>
 
 #include "cli/commands.h"
@@ -13,6 +9,7 @@
 #include "cli/program.h"
 #include "env/escape.h"
 #include "env/program_name.h"
+#include "io/output_file.h"
 #include "scenarios/text/name.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/text/yaml_text.h"
@@ -71,38 +68,21 @@ std::string starter_text(const std::string& path, const std::string& system) {
   return text + (kind.example.empty() ? default_example(kind) : std::string(kind.example));
 }
 
-/// Returns 0 or the errno of the failure. Fails if `path` exists, and leaves no partial file.
-int create_new_file(const std::string& path, std::string_view text) {
-  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
-  if (file < 0) return errno;
-  int error = 0;
-  while (!text.empty() && error == 0) {
-    const ssize_t written = ::write(file, text.data(), text.size());
-    if (written < 0)
-      error = errno;
-    else
-      text.remove_prefix(static_cast<size_t>(written));
-  }
-  if (::close(file) != 0 && error == 0) error = errno;
-  if (error != 0) ::unlink(path.c_str());
-  return error;
-}
-
 }  // namespace
 
 int write_starter_scenario(const Request& request) {
   const std::string path = request.paths.empty() ? "scenario.yaml" : request.paths.front();
   const std::string shown = escape::terminal(path);
-  const int error = create_new_file(path, starter_text(path, request.system));
-  if (error == EEXIST) {
+  const Result<void> written = io::write_file(path, starter_text(path, request.system), io::IfExists::kFail);
+  if (!written && written.error().code == ErrorCode::kInvalid) {
     print_error("{} already exists; choose a new file name, for example `wavetank init my-job.yaml`", shown);
     return kUsageError;
   }
-  if (error != 0) {
-    print_error("cannot create {}: {}", shown, std::strerror(error));
-    return error == ENOSPC || error == EFBIG || error == EIO ? kOwnFailure : kUsageError;
+  if (!written) {
+    print_error("{}", escape::terminal(written.error().message));
+    return written.error().code == ErrorCode::kNotFound ? kUsageError : kOwnFailure;
   }
-  fmt::print("Created {}. Run it with:\n  {} run {}\n", shown, program_command(), escape::shell(path));
+  if (path != "-") fmt::print("Created {}. Run it with:\n  {} run {}\n", shown, program_command(), escape::shell(path));
   return kHeld;
 }
 

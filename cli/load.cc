@@ -7,9 +7,12 @@
 
 #include "cli/build.h"
 #include "cli/commands.h"
+#include "cli/files.h"
+#include "cli/interruption.h"
 #include "cli/output.h"
 #include "cli/program.h"
 #include "env/escape.h"
+#include "env/program_name.h"
 #include "scenarios/text/find.h"
 #include "scenarios/text/name.h"
 #include "scenarios/text/reader.h"
@@ -61,6 +64,7 @@ scenarios::FoundScenarios find_scenario_files(const std::vector<std::string>& pa
 }
 
 LoadedScenarios load_scenarios(const std::vector<std::string>& paths, const std::vector<std::string>& settings) {
+  const ExitOnInterruption nothing_to_report;
   LoadedScenarios loaded;
   const scenarios::FoundScenarios found = find_scenario_files(paths);
   loaded.problems = found.problems;
@@ -68,9 +72,12 @@ LoadedScenarios load_scenarios(const std::vector<std::string>& paths, const std:
     scenarios::ReadResult read = scenarios::read_scenario(program().systems, file, settings);
     add_new(loaded.problems, std::move(read.problems));
     add_new(loaded.warnings, std::move(read.notes));
+    if (read.scenario) protect_scenario_files(*read.scenario);
     if (read.draft) check_inputs(*read.draft, loaded);  // so that all mistakes are told at once
     if (read.scenario && check_inputs(*read.scenario, loaded)) loaded.scenarios.push_back(std::move(*read.scenario));
   }
+  for (std::string& message : overwritten_inputs())
+    loaded.problems.push_back({.file = program_name(), .message = std::move(message)});
   return loaded;
 }
 

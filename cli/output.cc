@@ -7,11 +7,10 @@
 
 #include <cstdio>
 #include <cstdlib>
-#include <filesystem>
 
 #include "env/escape.h"
 #include "env/program_name.h"
-#include "reports/document.h"
+#include "io/output_file.h"
 #include "reports/wrapped.h"
 
 namespace wavetank::cli {
@@ -53,17 +52,8 @@ size_t columns(const Request& request) {
   return known ? size.ws_col : 0;
 }
 
-bool can_be_written(std::string_view option, const std::string& path) {
-  if (path.empty()) return true;
-  const std::filesystem::path folder = std::filesystem::path(path).parent_path();
-  std::error_code ignored;
-  if (folder.empty() || std::filesystem::is_directory(folder, ignored)) return true;
-  print_error("{} {}: directory {} does not exist", option, escape::terminal(path), escape::terminal(folder.string()));
-  return false;
-}
-
 bool write_or_complain(const std::string& path, const std::string& text) {
-  const Result<void> written = reports::write_document(path, text);
+  const Result<void> written = io::write_file(path, text);
   if (!written) print_error("{}; the verdict above is still valid", escape::terminal(written.error().message));
   return written.has_value();
 }

@@ -5,7 +5,6 @@
 
 #include <cstddef>
 #include <string>
-#include <string_view>
 #include <utility>
 
 #include "cli/command_line.h"
@@ -33,9 +32,6 @@ bool colors(const Request& request);
 /// How wide a report on standard output may be; 0, where it is for a log: as wide as it likes.
 size_t columns(const Request& request);
 
-/// Asked before anything is done: a folder that does not exist would only show when the results are to be written.
-/// False when it is missing, which is said on standard error.
-bool can_be_written(std::string_view option, const std::string& path);
 /// False when `text` could not be written, which is said on standard error.
 bool write_or_complain(const std::string& path, const std::string& text);
 

@@ -12,9 +12,13 @@
 #include <exception>
 
 #include "cli/commands.h"
+#include "cli/files.h"
+#include "cli/interruption.h"
 #include "cli/output.h"
 #include "env/check.h"
+#include "env/escape.h"
 #include "env/program_name.h"
+#include "io/output_file.h"
 
 namespace wavetank::cli {
 namespace {
@@ -26,6 +30,7 @@ int do_command(const Request& request) {
     print_error("cannot write the file named by TEST_SHARD_STATUS_FILE");
     return kOwnFailure;
   }
+  if (!accept_files(request.files)) return kUsageError;
   switch (request.command) {
     case Command::kRun:
       return run_scenarios(request);
@@ -70,6 +75,18 @@ int answer(const ParsedCommandLine& parsed) {
   return parsed.exit_code;
 }
 
+/// Corrects the exit code of a command that did not notice an interruption or a failed write.
+int with_incidents(int code) {
+  if (was_interrupted() && code != kInterrupted) {
+    print_error("interrupted");
+    return kInterrupted;
+  }
+  const std::optional<Error>& error = io::first_write_error();
+  if (!error || code == kInterrupted || code == kUsageError || code == kOwnFailure) return code;
+  print_error("{}", escape::terminal(error->message));
+  return kOwnFailure;
+}
+
 /// Results that did not reach standard output are lost, whatever they said.
 int with_output_checked(int code) {
   if (std::fflush(stdout) == 0 && std::ferror(stdout) == 0) return code;
@@ -90,8 +107,12 @@ int run_program(const Program& program, int argc, char** argv) {
   use_program(program);
   // A file-size limit is then an error of write(), which has a message, and not a death.
   ::signal(SIGXFSZ, SIG_IGN);
+  handle_interruptions();
   try {
-    return with_output_checked(answer(parse_command_line({argv + std::min(argc, 1), argv + argc})));
+    return with_output_checked(with_incidents(answer(parse_command_line({argv + std::min(argc, 1), argv + argc}))));
+  } catch (const std::bad_alloc&) {
+    print_error("out of memory");
+    return kOwnFailure;
   } catch (const std::exception& exception) {
     print_error("{}", exception.what());
     return kOwnFailure;

@@ -119,7 +119,6 @@ int report_file(const Request& request) {
 }  // namespace
 
 int report_results(const Request& request) {
-  if (!documents_can_be_written(request)) return kUsageError;
   if (request.paths.size() == 1) return report_file(request);
   const Result<StoredResults> results = read_stored_results(request.paths);
   return results ? report_suite(request, *results, std::nullopt) : complain_of(results.error().message);

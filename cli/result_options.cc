@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "cli/date.h"
+#include "cli/files.h"
 #include "cli/options.h"
 #include "env/escape.h"
 #include "reports/formats/formats.h"
@@ -27,10 +28,8 @@ std::string endings() {
 void add_documents(CLI::App& command, Request& request, bool of_one_run) {
   for (const reports::Format& format : reports::formats()) {
     if (!of_one_run && format.name == "perfetto") continue;
-    command
-        .add_option("--" + std::string(format.name), request.documents[std::string(format.name)],
-                    std::string(format.summary))
-        ->type_name("FILE");
+    const std::string name(format.name);
+    add_output(command, "--" + name, request.documents[name], std::string(format.summary));
   }
   command
       .add_option("--openmetrics-start", request.openmetrics_start,
@@ -55,8 +54,7 @@ void describe_report(CLI::App& report, Request& request, ResultTexts& texts, std
                   "Files written by --json, or - for standard input; several files are merged")
       ->required()
       ->type_name("");
-  report.add_option("-o,--output", texts.output, "Write the format given by the extension: " + endings())
-      ->type_name("FILE");
+  add_output(report, "-o,--output", texts.output, "Write the format given by the extension: " + endings());
   add_documents(report, request);
   add_baseline(report, request, texts);
   report
@@ -117,7 +115,7 @@ void describe_history(CLI::App& history, Request& request, ResultTexts& texts) {
   CLI::App& showing =
       add("show", "Show failures and recovery times by build, and mark significant changes", Command::kHistoryShow);
   showing.add_option("SCENARIO", request.paths, "Scenarios to show (default: all)")->type_name("");
-  showing.add_option("--json", request.documents["json"], "Write the trends as JSON")->type_name("FILE");
+  add_output(showing, "--json", request.documents["json"], "Write the trends as JSON");
   showing
       .add_option("--noise-floor", texts.noise_floor,
                   "Ignore changes of the median recovery time below this percentage (default: 5%)")

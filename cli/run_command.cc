@@ -16,6 +16,7 @@
 #include "cli/output.h"
 #include "cli/plan.h"
 #include "cli/results_file.h"
+#include "cli/run_files.h"
 #include "cli/run_one.h"
 #include "cli/run_warnings.h"
 #include "cli/run_watcher.h"
@@ -27,19 +28,9 @@
 #include "scenarios/suite/pool.h"
 #include "scenarios/suite/retrial.h"
 #include "scenarios/suite/suite.h"
-#include "scenarios/text/review.h"
 
 namespace wavetank::cli {
 namespace {
-
-std::vector<std::string> event_files_of(const Plan& plan) {
-  std::vector<std::string> files;
-  for (const auto* group : {&plan.scenarios, &plan.kept_failures})
-    for (const scenarios::Scenario& scenario : *group)
-      if (const scenarios::ReviewExtension* const review = scenarios::review_extension_of(scenario))
-        std::ranges::copy(review->input_files(), std::back_inserter(files));
-  return files;
-}
 
 void print_seeds(const std::vector<uint64_t>& seeds) {
   say(seeds.size() == 1 ? fmt::format("seed {}\n", seeds.front())
@@ -94,9 +85,6 @@ bool shrink_failing(const Plan& plan, FailureShrinker& shrinker, scenarios::Suit
 
 int run_scenarios(const Request& request) {
   const volatile std::sig_atomic_t* const stop = watch_for_interruption();
-  if (!documents_can_be_written(request) || !can_be_written("--trace", request.trace) ||
-      !can_be_written("--rows", request.rows))
-    return kUsageError;
   Duration timeout = scenarios::SuiteOptions{}.watchdog;
   if (!request.timeout.empty())
     if (const auto read = parse_option(request.timeout, timeout); !read) {
@@ -110,7 +98,6 @@ int run_scenarios(const Request& request) {
   }
   Plan plan = make_plan(request);
   if (plan.exit_code != kHeld) return plan.exit_code;
-  if (!outputs_spare_inputs(request, event_files_of(plan))) return kUsageError;
   keep_own_part(request.shard, plan.kept_failures);
   if (!takes_one_run(request, plan)) return kUsageError;
   print_warnings(request, plan);
@@ -126,8 +113,6 @@ int run_scenarios(const Request& request) {
     return place_of_finding(run.path, finding, plan.settings);
   };
   const scenarios::RunOptions run_options{
-      .trace_file = request.trace,
-      .rows_file = request.rows,
       .digest_payloads = request.digest_payloads || request.check_determinism > Probability::never(),
       .probe_restore = request.probe.restore,
       .probe_every = request.probe.every,
@@ -153,7 +138,8 @@ int run_scenarios(const Request& request) {
     watcher.clear();
     return failures.keep(scenario, result);
   };
-  const scenarios::RunOne run_one = run_one_with(run_options);
+  RunFiles run_files(request);
+  const scenarios::RunOne run_one = run_files.run_one(run_options);
   scenarios::SuiteResult suite;
   suite.settings = plan.settings;
   if (!plan.scenarios.empty()) suite = scenarios::run_suite(plan.scenarios, options, run_one, watcher);
@@ -164,6 +150,7 @@ int run_scenarios(const Request& request) {
   suite.build = this_build();
   suite.date = date_of_run();
   watcher.clear();
+  const bool run_files_written = run_files.commit(suite.interrupted);
   const bool shrunk = !request.shrink.wanted || suite.interrupted || shrink_failing(plan, shrinker, suite);
 
   watcher.end();
@@ -175,7 +162,8 @@ int run_scenarios(const Request& request) {
   say(one_result ? reports::render_run(contents, terminal_options) : reports::render_suite(contents, terminal_options),
       columns(request));
   const bool told = request.format != OutputFormat::kGithub || tell_github(contents);
-  const bool written = write_documents(request, contents) && told && shrunk;
+  const bool written =
+      write_documents(request, contents) && told && shrunk && run_files_written && failures.all_written();
   const int code = reports::verdict_of(contents).exit_code;
   return code == kInterrupted || written ? code : kOwnFailure;
 }

@@ -3,6 +3,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "cli/files.h"
 #include "cli/options.h"
 #include "wavetank/option.h"
 
@@ -92,8 +93,8 @@ void describe_shrink(CLI::App& shrink, Request& request, std::string& seed, std:
   shrink.add_option("-j,--jobs", request.jobs, "Number of parallel runs (default: one per processor)")
       ->type_name("N")
       ->check(CLI::Range(0u, 1024u).description(""));
-  shrink.add_option("-o,--output", request.shrink.output, "Output file (default: NAME-shrunk.yaml next to the input)")
-      ->type_name("FILE");
+  add_scenario_output(shrink, "-o,--output", request.shrink.output,
+                      "Output file (default: NAME-shrunk.yaml next to the input)");
   shrink.add_option("--failures", request.failures, "Output folder for plain scenarios (default: wavetank-failures)")
       ->type_name("DIR");
   shrink.add_option("--probe", probe, "The --probe value of the failing run")->type_name("restore|restore=all");

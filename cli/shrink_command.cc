@@ -7,12 +7,14 @@
 #include "cli/commands.h"
 #include "cli/date.h"
 #include "cli/documents.h"
+#include "cli/files.h"
 #include "cli/interruption.h"
 #include "cli/output.h"
 #include "cli/plan.h"
 #include "cli/run_one.h"
 #include "cli/shrinking.h"
 #include "env/escape.h"
+#include "io/inputs.h"
 #include "reports/shrunk_text.h"
 #include "reports/words.h"
 #include "scenarios/suite/retrial.h"
@@ -23,9 +25,11 @@ namespace {
 using scenarios::Scenario;
 using scenarios::SuiteResult;
 
-/// Of a folder of kept failures, those that are shrunk already stay as they are.
-void leave_out_shrunk(Plan& plan) {
+/// In a folder of reproducers, the shrunk ones are earlier outputs and not inputs.
+void leave_out_shrunk(const Request& request, Plan& plan) {
   if (plan.runs < 2) return;
+  for (const Scenario& kept : plan.kept_failures)
+    if (is_shrunk_file(kept.path) && std::ranges::count(request.paths, kept.path) == 0) io::release_input(kept.path);
   plan.runs -= std::erase_if(plan.kept_failures, [](const Scenario& kept) { return is_shrunk_file(kept.path); });
 }
 
@@ -86,10 +90,10 @@ int shrink_failures(const Request& request) {
     print_error("--budget: {}", escape::terminal(complaint));
     return kUsageError;
   }
-  if (!documents_can_be_written(request) || !can_be_written("-o", request.shrink.output)) return kUsageError;
   Plan plan = make_plan(request);
-  leave_out_shrunk(plan);
+  leave_out_shrunk(request, plan);
   if (plan.exit_code != kHeld) return plan.exit_code;
+  if (!spares_other_scenario(request.shrink.output, fmt::format("# {}", kShrunkRemark))) return kUsageError;
   if (plan.runs > 1 && !request.shrink.output.empty()) {
     print_error("-o takes one failure, but there are {}; omit -o to save each result next to its input", plan.runs);
     return kUsageError;
@@ -101,7 +105,11 @@ int shrink_failures(const Request& request) {
   for (const scenarios::RunResult& run : suite.runs)
     if (run.shrunk) say(reports::render_shrunk(run, {.color = colors(request)}), columns(request));
   const bool written = write_documents(request, {suite});
-  if (suite.interrupted) return 130;
+  if (suite.interrupted) {
+    const bool saved = std::ranges::any_of(suite.runs, [](const auto& run) { return run.shrunk.has_value(); });
+    print_error("interrupted{}", saved ? "; the result above is the smallest so far" : " before anything was shrunk");
+    return kInterrupted;
+  }
   if (!written || !seen_again) return kOwnFailure;
   if (scenarios::exit_code(suite) == kNotDeterministic) return kNotDeterministic;
   return all_shrunk(suite) ? kHeld : kInconclusive;

@@ -15,7 +15,8 @@
 #include "cli/short_shrink_runs.h"
 #include "env/escape.h"
 #include "env/program_name.h"
-#include "reports/document.h"
+#include "io/inputs.h"
+#include "io/output_file.h"
 #include "reports/words.h"
 #include "scenarios/search/trials.h"
 #include "scenarios/suite/reproducer.h"
@@ -66,7 +67,7 @@ std::vector<std::string> remarks(const RunResult& original, const RunResult& lef
   return {fmt::format("{}, seed {}: {}", original.scenario, left.seed, reports::headline(left)),
           "Reproduce: " + reports::reproduce_command(again, {}),
           "Check whether it still fails, with any build: " + program_command() + " run " + escape::shell(path),
-          "Shrunk from: " + reports::reproduce_command(original, settings)};
+          std::string(kShrunkRemark) + reports::reproduce_command(original, settings)};
 }
 
 }  // namespace
@@ -109,8 +110,6 @@ bool FailureShrinker::shrink_all(const std::vector<Scenario>& scenarios, scenari
 
 bool FailureShrinker::shrink_one(const Scenario& scenario, RunResult& run) {
   scenarios::RunOptions run_options = run_options_;
-  run_options.trace_file.clear();
-  run_options.rows_file.clear();
   for (const faults::Finding& finding : run.findings)
     if (finding.verdict == faults::Verdict::kViolated && finding.invariant == "restorable")
       run_options.probe_restore = run_options.probe_every = true;
@@ -141,7 +140,10 @@ std::string FailureShrinker::file_for(const Scenario& scenario, const RunResult&
   if (file.empty() && !request_.failures.empty())
     file = std::filesystem::path(request_.failures) / scenarios::reproducer_name(scenario, run.seed);
   if (file.empty()) return {};
-  return (file.parent_path() / (file.stem().string() + std::string(kEnding))).string();
+  const std::string stem = (file.parent_path() / file.stem()).string();
+  std::string path = stem + std::string(kEnding);
+  for (int number = 2; io::is_input(path); ++number) path = fmt::format("{}-{}{}", stem, number, kEnding);
+  return path;
 }
 
 bool FailureShrinker::keep(const Scenario& original, const RunResult& run,
@@ -153,14 +155,17 @@ bool FailureShrinker::keep(const Scenario& original, const RunResult& run,
   if (!folder.empty()) std::filesystem::create_directories(folder, refused);
   const Scenario kept = scenarios::reproducer_of(shrinking.scenario, shrinking.result, build_identity());
   const std::string text = scenarios::reproducer_text(kept, remarks(run, shrinking.result, file, request_.settings),
-                                                      folder.empty() ? "." : folder.string());
-  const Result<void> written = reports::write_document(file, text);
+                                                      !io::replaced_file(file) ? ""
+                                                      : folder.empty()         ? "."
+                                                                               : folder.string());
+  const Result<void> written = io::write_file(file, text);
   if (!written) {
     print_error("{}", escape::terminal(written.error().message));
     return false;
   }
   shrunk.file = file;
-  return seen_again(file);
+  // A device or a pipe cannot be read back.
+  return !io::replaced_file(file) || seen_again(file);
 }
 
 bool FailureShrinker::seen_again(const std::string& file) const {

@@ -3,6 +3,7 @@
 
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "cli/command_line.h"
@@ -37,6 +38,9 @@ class FailureShrinker {
   const scenarios::RunOptions run_options_;
   scenarios::search::ShrinkOptions options_;
 };
+
+/// Starts a comment in every shrunk file.
+inline constexpr std::string_view kShrunkRemark = "Shrunk from: ";
 
 /// Kept files that are shrunk already have such names.
 bool is_shrunk_file(const std::string& path);

@@ -77,7 +77,6 @@ int sweep_places(const Request& asked) {
     print_error("{}", escape::terminal(complaint));
     return kUsageError;
   }
-  if (!documents_can_be_written(request)) return kUsageError;
   // A kept failure is a scenario like any other here: what comes of its own faults is known.
   request.seeds_given = true;
   const Plan plan = make_plan(request);
@@ -116,7 +115,7 @@ int sweep_places(const Request& asked) {
   watcher.end();
   terminal_options.remark = failures.told();
   say(reports::render_suite({swept.suite}, terminal_options), columns(request));
-  const bool written = write_documents(request, {swept.suite}) && shrunk;
+  const bool written = write_documents(request, {swept.suite}) && shrunk && failures.all_written();
   const int code = scenarios::exit_code(swept.suite);
   return code == 130 || written ? code : kOwnFailure;
 }

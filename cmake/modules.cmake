@@ -16,6 +16,7 @@ set(wavetank_engine_headers engine/config.h engine/job/plan.h engine/log/directo
                             engine/operators/operator.h engine/record/batch.h engine/retry/retry.h)
 
 wavetank_module(env BUSY env/*.cc LINK xxhash)
+wavetank_module(io USES env)
 wavetank_module(sim BUSY sim/*.cc USES env)
 wavetank_module(faults BUSY faults/*.cc USES env)
 # LINK_ONLY, because simdjson's compile definitions would not match the precompiled header.
@@ -23,7 +24,7 @@ wavetank_module(oracle/events BUSY oracle/events/*.cc USES env
                 LINK $<LINK_ONLY:simdjson::simdjson> ZLIB::ZLIB Iconv::Iconv zstd)
 wavetank_module(oracle/history USES env)
 wavetank_module(scenarios WITHOUT scenarios/search BUSY scenarios/run/world/*.cc
-                USES env sim faults oracle_events PRECOMPILE ${wavetank_harness_headers}
+                USES env io sim faults oracle_events PRECOMPILE ${wavetank_harness_headers}
                 LINK yaml-cpp muparser::muparser nlohmann_json::nlohmann_json)
 wavetank_module(scenarios/search USES scenarios LINK rapidcheck HEADERS_OF scenarios)
 wavetank_module(tuning/result USES env)

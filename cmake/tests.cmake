@@ -29,6 +29,7 @@ endfunction()
 
 wavetank_tests(house USES env)
 wavetank_tests(env USES env)
+wavetank_tests(io USES io)
 wavetank_tests(sim USES sim)
 wavetank_tests(faults USES faults engine)
 wavetank_tests(oracle USES oracle faults)

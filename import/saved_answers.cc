@@ -12,6 +12,8 @@
 #include "import/answers.h"
 #include "import/flink_text.h"
 #include "import/secrets.h"
+#include "io/inputs.h"
+#include "io/output_file.h"
 
 namespace wavetank::flink {
 namespace {
@@ -56,6 +58,7 @@ std::string recognised_request(const Json& response, const std::string& file_nam
 
 Result<Json> read_response_file(const fs::path& path) {
   const std::string place = shown_path(path.string());
+  io::protect_input(path.string());
   std::ifstream in(path, std::ios::binary);
   if (!in) return make_error(ErrorCode::kInputOutput, fmt::format("cannot read '{}'", place));
   std::string text;
@@ -139,10 +142,9 @@ Result<void> save_answers(const Answers& answers, const std::string& folder) {
     const std::string stem = file_stem_of(request);
     const int use = ++uses[stem];
     const fs::path file = fs::path(folder) / (use == 1 ? stem + ".json" : fmt::format("{}.{}.json", stem, use));
-    std::ofstream out(file, std::ios::binary);
-    out << "{\"GET\": " << Json::quote(request) << ", \"answer\": " << response.dump(1) << "}\n";
-    if (!out.flush())
-      return make_error(ErrorCode::kInputOutput, fmt::format("cannot write '{}'", shown_path(file.string())));
+    const std::string text = fmt::format("{{\"GET\": {}, \"answer\": {}}}\n", Json::quote(request), response.dump(1));
+    if (const Result<void> written = io::write_file(file.string(), text); !written)
+      return make_error(written.error().code, shown_path(written.error().message));
   }
   return {};
 }

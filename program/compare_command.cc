@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "cli/commands.h"
+#include "cli/files.h"
 #include "cli/output.h"
 #include "env/escape.h"
 #include "program/commands.h"
@@ -45,8 +46,8 @@ void describe_compare(CLI::App& compare, CompareRequest& own, Request& request, 
   compare.add_option("-j,--jobs", request.jobs, "Number of parallel runs (default: one per CPU)")
       ->type_name("N")
       ->check(CLI::Range(0u, 1024u).description(""));
-  compare.add_option("--json", own.json, "Write the comparison as JSON")->type_name("FILE");
-  compare.add_option("--html", own.html, "Write the comparison as an HTML page with charts")->type_name("FILE");
+  add_output(compare, "--json", own.json, "Write the comparison as JSON");
+  add_output(compare, "--html", own.html, "Write the comparison as an HTML page with charts");
   add_settings(compare, request);
   compare.footer(
       "Examples:\n"
@@ -135,7 +136,7 @@ std::optional<std::vector<PlannedVariant>> plan_variants(const Request& request,
         print_error("leaving out {}", system.name);
         continue;
       }
-      if (!scenario || !spares_inputs(request, own.json, own.html, *scenario)) return std::nullopt;
+      if (!scenario) return std::nullopt;
       planned.push_back({std::move(varied), std::move(settings), std::move(*scenario), system.notes});
     }
   if (planned.empty() || !varies_something(planned)) return std::nullopt;
@@ -158,7 +159,6 @@ int compare_variants(const Request& request, const CompareRequest& own) {
     print_error("nothing to run; no seeds were selected");
     return kNothingRan;
   }
-  if (!can_be_written("--json", own.json) || !can_be_written("--html", own.html)) return kUsageError;
   std::optional<std::vector<PlannedVariant>> planned = plan_variants(request, own);
   if (!planned) return kUsageError;
 
@@ -166,11 +166,13 @@ int compare_variants(const Request& request, const CompareRequest& own) {
   for (PlannedVariant& variant : *planned) {
     fmt::print(stderr, "running variant {} of {}\n", variants.size() + 1, planned->size());
     variants.push_back(run_variant(std::move(variant), options));
-    if (*options.stop != 0) return kInterrupted;
+    if (variants.back().interrupted()) break;
   }
-  const reports::VariantTable table = reports::tabulate(variants);
+  const reports::VariantTable table = reports::tabulate(variants, planned->size());
   say(reports::render_variants(table, colors(request), columns(request)));
-  return write_variant_files(table, own.json, own.html) ? worst_exit_code(variants) : kOwnFailure;
+  const bool written = write_variant_files(table, own.json, own.html);
+  if (table.interrupted) return kInterrupted;
+  return written ? worst_exit_code(variants) : kOwnFailure;
 }
 
 }  // namespace

@@ -6,11 +6,13 @@
 #include <tuple>
 
 #include "cli/commands.h"
+#include "cli/files.h"
 #include "cli/output.h"
 #include "cli/run_one.h"
 #include "env/escape.h"
 #include "import/job_manager.h"
 #include "import/rest_client.h"
+#include "io/output_file.h"
 #include "program/commands.h"
 #include "program/import_text.h"
 
@@ -74,7 +76,9 @@ void describe_import(CLI::App& outer, ImportRequest& own, Request& request) {
                   "A folder of saved REST responses, a HistoryServer archive, or the URL of a JobManager (read only)")
       ->required()
       ->type_name("");
-  command.add_option("-o,--output", own.output, "Write the scenario to this file")->required()->type_name("FILE");
+  add_scenario_output(command, "-o,--output", own.output,
+                      "Write the scenario to this file; replaces only an earlier import")
+      ->required();
   command.add_option("--job", own.job, "Select one of several jobs by its name or by a prefix of its id")
       ->type_name("JOB");
   command.add_option("--watch", own.watch, "Sample a running job's metrics for this long (default: 25s; 0s: once)")
@@ -108,12 +112,17 @@ void describe_import(CLI::App& outer, ImportRequest& own, Request& request) {
 
 int import_flink_job(const Request& request, const ImportRequest& own) {
   if (request.paths.size() != 1) return complain({.message = "import flink takes exactly one folder, archive or URL"});
-  if (!can_be_written("-o", own.output)) return kUsageError;
   const std::string& source = request.paths.front();
+  // Sampling a running job takes long, so refuse first. Saved responses are known as inputs only once they are read.
+  if (flink::is_url(source) && !spares_other_scenario(own.output, kImportedComment)) return kUsageError;
   const Result<flink::Answers> answers = answers_of(source, own);
   if (!answers) return complain(answers.error());
+  if (!spares_inputs() || !spares_other_scenario(own.output, kImportedComment)) return kUsageError;
   if (!own.save.empty())
-    if (auto saved = flink::save_answers(*answers, own.save); !saved) return complain(saved.error());
+    if (const Result<void> saved = flink::save_answers(*answers, own.save); !saved) {
+      print_error("--save: {}", saved.error().message);
+      return saved.error().code == ErrorCode::kInvalid ? kUsageError : kOwnFailure;
+    }
   const Result<std::string> id = flink::choose_job(*answers, own.job);
   if (!id) return complain(id.error());
   const Result<flink::FlinkJob> job = flink::read_job(*answers, *id);
@@ -121,18 +130,18 @@ int import_flink_job(const Request& request, const ImportRequest& own) {
   warn_of_version(job->version);
   const Result<flink::Mapping> mapping = flink::map_job(*job, request.settings);
   if (!mapping) return complain(mapping.error());
-  const uint32_t jobs = request.jobs == 0 ? processors() : request.jobs;
-  flink::Trial trial;
-  if (own.trial) {
-    progress("comparing the scenario with the job");
-    trial = flink::try_out(mapping->scenario, kSeeds, jobs);
-  }
   const std::string text = scenario_file(*job, *mapping, answers->where());
-  if (!write_or_complain(own.output, text)) return kOwnFailure;
+  if (const Result<void> written = io::write_file(own.output, text); !written) {
+    print_error("{}", escape::terminal(written.error().message));
+    return kOwnFailure;
+  }
   const reports::TerminalOptions options{.color = colors(request)};
   say(render_mapping(*job, *mapping, options), columns(request));
   std::vector<flink::Comparison> rows;
   if (own.trial) {
+    progress(fmt::format("wrote {}; comparing the scenario with the job", escape::terminal(own.output)));
+    const uint32_t jobs = request.jobs == 0 ? processors() : request.jobs;
+    const flink::Trial trial = flink::try_out(mapping->scenario, kSeeds, jobs);
     rows = flink::compare(*job, *mapping, trial);
     const flink::Trial other =
         trial.recovery ? flink::try_out(flink::with_another_weight(mapping->scenario), kSeeds, jobs) : flink::Trial{};

@@ -91,7 +91,7 @@ std::string render_comparison(const std::vector<flink::Comparison>& rows, const 
 }
 
 std::string scenario_file(const flink::FlinkJob& job, const flink::Mapping& mapping, const std::string& where) {
-  std::string text = fmt::format("# Imported from {}: the Flink job '{}' ({}).\n", where, job.name, job.id);
+  std::string text = fmt::format("{}{}: the Flink job '{}' ({}).\n", kImportedComment, where, job.name, job.id);
   for (const Choice& choice : mapping.choices)
     if (choice.basis == Basis::kGuessed)
       text += fmt::format("# Guessed: {} = {} ({})\n", choice.key, choice.value, choice.from);

@@ -2,12 +2,16 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "import/trial.h"
 #include "reports/terminal.h"
 
 namespace wavetank::cli {
+
+/// Starts the first line of every imported scenario.
+inline constexpr std::string_view kImportedComment = "# Imported from ";
 
 /// A line for each vertex, for each setting with its origin, and for everything that is not simulated.
 std::string render_mapping(const flink::FlinkJob& job, const flink::Mapping& mapping,

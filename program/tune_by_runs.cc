@@ -121,8 +121,7 @@ class RunTuner {
            std::vector<PlannedVariant> candidates)
       : request_(request), options_(options), goal_(std::move(goal)), candidates_(std::move(candidates)) {}
 
-  /// False if it was interrupted.
-  bool run_candidates() {
+  void run_candidates() {
     const auto began = std::chrono::steady_clock::now();
     const uint64_t seeds = options_.most_runs == 0
                                ? kCandidateSeeds
@@ -134,9 +133,8 @@ class RunTuner {
         break;
       fmt::print(stderr, "running candidate {} of {}\n", runs_.size() + 1, candidates_.size());
       runs_.push_back(run_variant(candidate, suite, scenarios::FaultFreeExtent::kUntilRecovered));
-      if (*suite.stop != 0) return false;
+      if (runs_.back().interrupted()) break;
     }
-    return true;
   }
 
   /// Fills in the table's recommendation, and returns the exit code.
@@ -146,6 +144,10 @@ class RunTuner {
     for (const tuning::Limit& limit : goal_.limits) advice.limits.push_back(limit.text());
     std::vector<tuning::PlainCandidate> measured;
     for (size_t i = 0; i < runs_.size(); ++i) {
+      if (runs_[i].interrupted()) {
+        advice.candidates.push_back({std::nan(""), "interrupted"});
+        break;
+      }
       const tuning::Values values =
           tuning::plain_metrics(candidates_[i].scenario, runs_[i].with_faults, runs_[i].fault_free);
       const std::string obstacle = obstacle_of(runs_[i], values);
@@ -153,7 +155,7 @@ class RunTuner {
       advice.candidates.push_back({measured.back().objective, obstacle});
     }
     const bool complete = runs_.size() == candidates_.size();
-    if (!complete)
+    if (!complete && !table.interrupted)
       advice.sentences.push_back(
           fmt::format("The budget ended after {} of {} candidates; raise --budget.", runs_.size(), candidates_.size()));
     advice.chosen = tuning::choose_candidate(measured);
@@ -161,7 +163,10 @@ class RunTuner {
       advice.sentences.emplace_back("No candidate can be recommended.");
       return kDifferent;
     }
-    const int code = confirm(candidates_[*advice.chosen], advice);
+    const int code = table.interrupted ? kInterrupted : confirm(candidates_[*advice.chosen], advice);
+    table.interrupted = code == kInterrupted;
+    if (table.interrupted)
+      advice.sentences.emplace_back("This is the best candidate so far. It was not confirmed with other seeds.");
     return code == kHeld && !complete ? kInconclusive : code;
   }
 
@@ -185,7 +190,7 @@ class RunTuner {
     const uint64_t first = options_.seed + runs_.front().with_faults.runs.size();
     const scenarios::SuiteOptions suite = variant_options(request_, seeds_from(first, kConfirmationSeeds));
     const reports::VariantRuns runs = run_variant(chosen, suite, scenarios::FaultFreeExtent::kUntilRecovered);
-    if (*suite.stop != 0) return kInterrupted;
+    if (runs.interrupted()) return kInterrupted;
     const std::string obstacle =
         obstacle_of(runs, tuning::plain_metrics(chosen.scenario, runs.with_faults, runs.fault_free));
     advice.sentences.push_back(
@@ -239,16 +244,18 @@ int tune_by_runs(const Request& request, const scenarios::Scenario& scenario, co
   std::vector<PlannedVariant> candidates = read_candidates(request, *ranges, added);
   if (candidates.empty() || !varies_something(candidates)) return kUsageError;
 
+  const size_t planned = candidates.size();
   RunTuner tuner(request, options, *goal, std::move(candidates));
-  if (!tuner.run_candidates()) return kInterrupted;
-  reports::VariantTable table = reports::tabulate(tuner.runs());
+  tuner.run_candidates();
+  reports::VariantTable table = reports::tabulate(tuner.runs(), planned);
   const int code = tuner.recommend(table);
-  if (code == kInterrupted) return code;
   if (added.size() > 1)
     table.recommendation->sentences.push_back(
         fmt::format("All runs had {}.", fmt::join(added.begin() + 1, added.end(), " and ")));
   say(reports::render_recommendation(table, colors(request), columns(request)), 0);
-  return write_variant_files(table, json, html) ? code : kOwnFailure;
+  const bool written = write_variant_files(table, json, html);
+  if (table.interrupted) return kInterrupted;
+  return written ? code : kOwnFailure;
 }
 
 }  // namespace wavetank::cli

@@ -10,6 +10,7 @@
 #include "cli/build.h"
 #include "cli/commands.h"
 #include "cli/date.h"
+#include "cli/files.h"
 #include "cli/interruption.h"
 #include "cli/output.h"
 #include "env/escape.h"
@@ -90,8 +91,8 @@ void describe_tune(CLI::App& tune, TuneRequest& own, Request& request, OptionTex
       ->type_name("2/4|auto");
   tune.add_flag("-v,--verbose", request.verbose,
                 "Also print every column, the sensitivity table and the analytical optimum");
-  tune.add_option("--json", own.json, "Write the results as JSON")->type_name("FILE");
-  tune.add_option("--html", own.html, "Write the results as an HTML report")->type_name("FILE");
+  add_output(tune, "--json", own.json, "Write the results as JSON");
+  add_output(tune, "--html", own.html, "Write the results as an HTML report");
   add_settings(tune, request);
   tune.footer(
       "The scenario's `failures` section sets how often nodes fail. Common metrics: capacity_lost,\n"
@@ -253,9 +254,7 @@ int tune_other_system(const Request& request, const TuneRequest& own, const scen
 int tune_scenario(const Request& request, const TuneRequest& own) {
   const volatile std::sig_atomic_t* const stop = watch_for_interruption();
   TuneOptions options;
-  const bool writable =
-      can_be_written("--json", own.json) && can_be_written("--html", own.html) && can_keep_worlds(own.worlds);
-  if (!writable || !understand_tune(own, options)) return kUsageError;
+  if (!can_keep_worlds(own.worlds) || !understand_tune(own, options)) return kUsageError;
   const std::string file = scenario_file(request);
   if (file.empty()) return kUsageError;
   options.parameters = own.parameters;
@@ -272,7 +271,8 @@ int tune_scenario(const Request& request, const TuneRequest& own) {
   if (!options.worlds.empty()) options.program = build_identity();
   options.stop = stop;
   if (const scenarios::ReadResult read = systems::read_scenario(file, request.settings); read.scenario) {
-    if (!spares_inputs(request, own.json, own.html, *read.scenario)) return kUsageError;
+    protect_scenario_files(*read.scenario);
+    if (!spares_inputs()) return kUsageError;
     if (!barrier::is_barrier(*read.scenario)) return tune_other_system(request, own, *read.scenario, options);
     if (!own.size && tuning::setup_of(*read.scenario).size.copies > 1) {
       print_error(

@@ -5,13 +5,11 @@
 #include <utility>
 
 #include "cli/build.h"
-#include "cli/documents.h"
 #include "cli/interruption.h"
 #include "cli/output.h"
 #include "cli/run_one.h"
 #include "env/escape.h"
 #include "reports/page/page.h"
-#include "scenarios/text/review.h"
 #include "systems/pipeline/ignored_keys.h"
 #include "systems/pipeline/system.h"
 
@@ -23,13 +21,6 @@ scenarios::SuiteOptions variant_options(const Request& request, std::vector<uint
   options.jobs = request.jobs == 0 ? processors() : request.jobs;
   options.seeds = std::move(seeds);
   return options;
-}
-
-bool spares_inputs(Request request, const std::string& json, const std::string& html,
-                   const scenarios::Scenario& scenario) {
-  request.documents = {{"json", json}, {"html", html}};
-  const scenarios::ReviewExtension* const review = scenarios::review_extension_of(scenario);
-  return outputs_spare_inputs(request, review != nullptr ? review->input_files() : std::vector<std::string>());
 }
 
 bool varies_something(const std::vector<PlannedVariant>& variants) {

@@ -21,10 +21,6 @@ struct PlannedVariant {
 /// The options for `seeds`, with the request's number of jobs. Watches for an interruption.
 scenarios::SuiteOptions variant_options(const Request& request, std::vector<uint64_t> seeds);
 
-/// Whether writing `json` and `html` would leave the scenario and its input files alone. Prints what is wrong.
-bool spares_inputs(Request request, const std::string& json, const std::string& html,
-                   const scenarios::Scenario& scenario);
-
 /// Whether each varied key has an effect in some variant. Prints one that has none.
 bool varies_something(const std::vector<PlannedVariant>& variants);
 

@@ -8,6 +8,7 @@
 #include "cli/build.h"
 #include "cli/date.h"
 #include "cli/documents.h"
+#include "cli/files.h"
 #include "cli/interruption.h"
 #include "cli/options.h"
 #include "cli/output.h"
@@ -124,22 +125,12 @@ int report_verification(const verify::Verification& verification, const Request&
   return write_documents(request, contents) && told ? reports::verdict_of(contents).exit_code : kOwnFailure;
 }
 
-std::vector<std::string> files_read_by(const verify::Options& options) {
-  std::vector<std::string> files = options.expected.locations;
-  files.insert(files.end(), {options.sql_file, options.committed, options.kafka.properties_file});
-  for (const auto* side : {&options.inputs, &options.outputs})
-    for (const verify::Dataset& dataset : *side)
-      files.insert(files.end(), dataset.locations.begin(), dataset.locations.end());
-  return files;
-}
-
 int run_verify(VerifyRequest& own, Request request) {
   const volatile std::sig_atomic_t* const stop = watch_for_interruption();
   if (const Result<void> resolved = resolve_verify_request(own); !resolved) return verify_failure(resolved.error());
   if (own.format == "json" || own.format == "github")
     request.format = own.format == "json" ? OutputFormat::kJson : OutputFormat::kGithub;
   const verify::Options& options = own.options;
-  if (!documents_can_be_written(request) || !outputs_spare_inputs(request, files_read_by(options))) return kUsageError;
   if (own.job.empty() && !request.settings.empty())
     return verify_failure({ErrorCode::kInvalid, "--set needs a job file"});
   verify::Job job;
@@ -150,6 +141,8 @@ int run_verify(VerifyRequest& own, Request request) {
       fmt::print(stderr, "{}", scenarios::render(read.problems));
       return kUsageError;
     }
+    protect_scenario_files(*read.scenario);
+    if (!spares_inputs()) return kUsageError;
     job = job_in(*read.scenario, own, job_limits);
   }
   const Result<verify::Limits> limits = verify_limits(own, job_limits);

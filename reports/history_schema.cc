@@ -5,7 +5,7 @@
 
 #include <filesystem>
 
-#include "reports/document.h"
+#include "io/output_file.h"
 
 namespace wavetank::reports {
 namespace {
@@ -84,7 +84,7 @@ Result<std::string> write_backup(sql::Database& database, int64_t version) {
     path = fmt::format("{}.schema-{}.{}.bak", database.path(), version, number);
   const Result<std::string> content = database.serialized();
   if (!content) return tl::unexpected(content.error());
-  if (const Result<void> written = write_document(path, *content); !written)
+  if (const Result<void> written = io::write_file(path, *content, io::IfExists::kFail); !written)
     return make_error(written.error().code, fmt::format("{}: not migrated, because its backup failed: {}",
                                                         database.path(), written.error().message));
   return path;

@@ -185,9 +185,10 @@ MeanEstimate estimate_mean(const std::vector<double>& values) {
   return estimate;
 }
 
-VariantTable tabulate(const std::vector<VariantRuns>& variants) {
+VariantTable tabulate(const std::vector<VariantRuns>& variants, size_t planned) {
   const scenarios::ScenarioResult& first = variants.front().with_faults.scenarios.front();
-  VariantTable table{.scenario = first.name, .seeds = first.runs};
+  VariantTable table{
+      .scenario = first.name, .seeds = first.runs, .planned = planned, .interrupted = variants.back().interrupted()};
   for (const FigureKind& kind : kFigureKinds) {
     VariantFigure figure{std::string(kind.name), std::string(kind.label), kind.unit};
     for (const VariantRuns& variant : variants) figure.estimates.push_back(estimate_figure(kind, variant));
@@ -195,7 +196,9 @@ VariantTable tabulate(const std::vector<VariantRuns>& variants) {
       table.figures.push_back(std::move(figure));
   }
   const auto system_of = [](const VariantRuns& variant) { return variant.with_faults.scenarios.front().system; };
-  if (std::ranges::count(variants, first.system, system_of) == std::ssize(variants))
+  if (std::ranges::all_of(variants, [&](const VariantRuns& variant) {
+        return variant.with_faults.runs.empty() || system_of(variant) == first.system;
+      }))
     add_own_figures(variants, table.figures);
   for (const VariantRuns& variant : variants)
     table.variants.push_back(describe_variant(variant, table.variants.size()));

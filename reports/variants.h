@@ -19,6 +19,8 @@ struct VariantRuns {
   std::string guarantee;            ///< that a stream engine claims with these settings; "" for other systems
   scenarios::SuiteResult with_faults;
   scenarios::SuiteResult fault_free;
+
+  bool interrupted() const { return with_faults.interrupted || fault_free.interrupted; }
 };
 
 /// The mean of one figure per run.
@@ -74,12 +76,17 @@ struct VariantTable {
   std::vector<Variant> variants;
   std::vector<VariantFigure> figures;  ///< without those that no variant has
   std::optional<VariantRecommendation> recommendation;
+  size_t planned = 0;  ///< variants, including those that never started
+  bool interrupted = false;
 };
 
 constexpr size_t kMostVariants = 26;
 
-/// `variants` has 1 to kMostVariants entries, each with at least one run of one scenario.
-VariantTable tabulate(const std::vector<VariantRuns>& variants);
+/// `variants` has 1 to kMostVariants entries, each of one scenario. Only the last may be interrupted.
+VariantTable tabulate(const std::vector<VariantRuns>& variants, size_t planned);
+
+/// The sentence that says how far an interrupted command came.
+std::string interruption_text(const VariantTable& table);
 
 /// "A", or "A flink".
 std::string column_title(const Variant& variant);

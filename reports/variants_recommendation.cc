@@ -74,6 +74,7 @@ std::string render_recommendation(const VariantTable& table, bool color, size_t 
 
   std::string prose =
       fmt::format("\nMeans over {}; the latency is that without faults.\n", counted(table.seeds, "seed"));
+  if (table.interrupted) prose += interruption_text(table) + "\n";
   const auto failed =
       std::ranges::find_if(table.variants, [](const Variant& variant) { return !variant.reproduce.empty(); });
   if (failed != table.variants.end())

@@ -160,6 +160,11 @@ std::string estimate_legend(uint64_t seeds) {
                      counted(seeds, "seed"));
 }
 
+std::string interruption_text(const VariantTable& table) {
+  return fmt::format("Interrupted after starting {} of {}; the figures cover the finished runs.", table.variants.size(),
+                     counted(table.planned, "variant"));
+}
+
 std::string render_variants(const VariantTable& table, bool color, size_t columns) {
   const Ink ink(color);
   std::string head = fmt::format("{}: {}\n\n", table.scenario, counted(table.variants.size(), "variant"));
@@ -173,7 +178,9 @@ std::string render_variants(const VariantTable& table, bool color, size_t column
     if (!variant.reproduce.empty()) head += fmt::format("   Reproduce: {}\n", escape::terminal(variant.reproduce));
   }
   return wrapped(head, columns) + variant_blocks(variant_columns(table), columns) +
-         wrapped("\n" + estimate_legend(table.seeds) + "\n" + variant_caveats(table), columns);
+         wrapped("\n" + estimate_legend(table.seeds) + "\n" + variant_caveats(table) +
+                     (table.interrupted ? interruption_text(table) + "\n" : ""),
+                 columns);
 }
 
 std::string to_json(const VariantTable& table) {
@@ -182,6 +189,7 @@ std::string to_json(const VariantTable& table) {
   return to_text({JsonValue::Object{{"schema", as_json("wavetank.variants/1")},
                                     {"scenario", as_json(table.scenario)},
                                     {"runs_per_variant", as_json(table.seeds)},
+                                    {"interrupted", as_json(table.interrupted)},
                                     {"variants", {std::move(variants)}},
                                     {"recommendation", recommendation_json(table)}}});
 }

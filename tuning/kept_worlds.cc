@@ -14,8 +14,10 @@
 #include <fstream>
 #include <iterator>
 #include <span>
+#include <tuple>
 #include <utility>
 
+#include "io/output_file.h"
 #include "scenarios/suite/pool.h"
 #include "scenarios/text/reader.h"
 #include "systems/pipeline/spec.h"
@@ -135,11 +137,8 @@ bool KeptWorlds::claim(const Digest& world) {
 }
 
 void KeptWorlds::keep(const Digest& world, const KeptWorld& told) {
-  const std::string path = path_of(world, "world");
-  const std::string unfinished = fmt::format("{}/.{}.{}", folder_, to_string(world), this_process());
-  const Bytes content = encode(told);
-  const bool whole = make_file(unfinished, std::string(content.text()));
-  if (whole && ::rename(unfinished.c_str(), path.c_str()) != 0) ::unlink(unfinished.c_str());
+  // The tuning goes on without the file; the program reports io::first_write_error() at its end.
+  std::ignore = io::write_file(path_of(world, "world"), encode(told).text());
   give_up(world);
 }
 

@@ -32,6 +32,7 @@ void write_variant_verdicts(Html& html, const VariantTable& table, const std::st
   html.in("section", {{"class", "verdict"}, {"id", "verdict"}, {"aria-labelledby", "verdict-title"}}, [&] {
     html.element("h1", {{"id", "verdict-title"}, {"class", "long"}},
                  fmt::format("{} of {}", counted(table.variants.size(), "variant"), table.scenario));
+    if (table.interrupted) html.element("p", {{"class", "sentence"}}, interruption_text(table));
     if (table.recommendation) write_variant_recommendation(html, table);
     for (const Variant& variant : table.variants) {
       html.in("p", {{"class", "sentence"}}, [&] {

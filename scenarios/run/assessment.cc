@@ -203,9 +203,10 @@ AssessedRun assess(Simulation& simulation, const FaultFreeRun& fault_free, const
   assessment.judge();
   assessment.describe(options, run.reached_at);
   if (extension == nullptr && !options.rows_file.empty())
-    result.trouble = fmt::format("{}: the system `{}` has no output rows to write", options.rows_file, result.system);
+    result.trouble =
+        fmt::format("cannot write {}: the system `{}` has no output rows", options.rows_file, result.system);
   if (const std::string trouble = simulation.world().finish_trace(); !trouble.empty())
-    result.trouble = fmt::format("{}: {}", options.trace_file, trouble);
+    result.trouble += (result.trouble.empty() ? "" : "\n") + trouble;
   return run;
 }
 

@@ -164,6 +164,17 @@ bool read_bases(Sources& sources, std::vector<Problem>& problems) {
   return true;
 }
 
+std::vector<std::string> base_files_of(const std::string& path) {
+  const std::string text = text_of_regular_file(path);
+  if (text.find("extends") == std::string::npos) return {};
+  Sources sources{{parse_scenario_document(path, text)}};
+  std::vector<Problem> ignored;
+  read_bases(sources, ignored);
+  std::vector<std::string> bases;
+  for (size_t i = 1; i < sources.files.size(); ++i) bases.push_back(sources.files[i].file);
+  return bases;
+}
+
 Node merged_tree(const Sources& sources, const Scenario& scenario) {
   if (sources.files.size() == 1) return sources.files.front().root;
   const std::filesystem::path folder = std::filesystem::path(sources.files.front().file).parent_path();

@@ -14,6 +14,9 @@ namespace wavetank::scenarios {
 /// missing or unreadable, or the chain is cyclic or too long.
 bool read_bases(Sources& sources, std::vector<Problem>& problems);
 
+/// The paths of the chain of bases of the scenario file `path`, as far as they can be read.
+std::vector<std::string> base_files_of(const std::string& path);
+
 /// The merged tree of `sources`, without `extends`, by the rules of `scenario`'s system.
 ///
 /// Maps are merged key by key, other values are replaced, and an explicit `null` removes an inherited key. `name`,

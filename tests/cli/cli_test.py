@@ -314,7 +314,7 @@ class CommandLine(unittest.TestCase):
 
     def test_a_folder_for_failures_that_cannot_be_is_told_and_the_verdict_stands(self):
         done = self.wavetank(*self.FAILING, "--failures", "/dev/null/no")
-        self.assertEqual(done.returncode, 1)
+        self.assertEqual(done.returncode, 3)
         self.assertIn("--failures", done.stderr)
         self.assertIn("FAILED", done.stdout)
 

@@ -19,19 +19,22 @@ namespace {
 const std::map<std::string_view, std::vector<std::string_view>> kAllowed = {
     {"include", {}},
     {"env", {}},
+    {"io", {"env/"}},
     {"sim", {"env/"}},
     {"engine", {"env/"}},
     {"faults", {"env/"}},
     {"oracle", {"env/", "engine/", "systems/barrier/evidence/evidence.h"}},
-    {"scenarios", {"env/", "faults/", "oracle/events/"}},
-    {"systems", {"env/", "engine/", "faults/", "oracle/", "scenarios/"}},
-    {"tuning", {"env/", "engine/", "faults/", "scenarios/", "systems/"}},
+    {"scenarios", {"env/", "io/", "faults/", "oracle/events/"}},
+    {"systems", {"env/", "io/", "engine/", "faults/", "oracle/", "scenarios/"}},
+    {"tuning", {"env/", "io/", "engine/", "faults/", "scenarios/", "systems/"}},
     {"verify", {"env/", "engine/", "faults/", "oracle/", "scenarios/", "systems/"}},
     {"reports",
-     {"env/", "scenarios/result.h", "tuning/result/", "verify/result/", "faults/finding.h", "faults/consumer_view.h"}},
-    {"import", {"env/", "engine/", "scenarios/", "systems/"}},
-    {"cli", {"env/", "scenarios/", "reports/", "verify/result/"}},
-    {"program", {"env/", "cli/", "import/", "oracle/", "reports/", "scenarios/", "systems/", "tuning/", "verify/"}},
+     {"env/", "io/", "scenarios/result.h", "tuning/result/", "verify/result/", "faults/finding.h",
+      "faults/consumer_view.h"}},
+    {"import", {"env/", "io/", "engine/", "scenarios/", "systems/"}},
+    {"cli", {"env/", "io/", "scenarios/", "reports/", "verify/result/"}},
+    {"program",
+     {"env/", "io/", "cli/", "import/", "oracle/", "reports/", "scenarios/", "systems/", "tuning/", "verify/"}},
 };
 
 /// The public headers that code inside the simulation may not see.
@@ -208,7 +211,7 @@ TEST(Imports, the_harness_includes_nothing_of_the_engine_or_of_a_system) {
     return path.starts_with("engine/") || path.starts_with("systems/");
   };
   const std::vector<std::string> complaints = complaints_about_includes(
-      room_files({"include", "env", "sim", "faults", "scenarios", "reports", "cli"}),
+      room_files({"include", "env", "io", "sim", "faults", "scenarios", "reports", "cli"}),
       [&](const SourceFile&, const std::string& included) { return is_foreign(included) ? included : ""; });
   EXPECT_TRUE(complaints.empty()) << join(complaints);
   // Nor by way of the headers that the harness takes from other rooms.

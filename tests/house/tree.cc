@@ -16,7 +16,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr auto kFolders = std::to_array<std::string_view>({"include", "env", "sim", "engine", "faults", "oracle",
+constexpr auto kFolders = std::to_array<std::string_view>({"include", "env", "io", "sim", "engine", "faults", "oracle",
                                                            "scenarios", "systems", "tuning", "verify", "reports",
                                                            "import", "cli", "program", "tests", "docs", "cmake"});
 

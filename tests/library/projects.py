@@ -139,7 +139,7 @@ def check_git(url: str, commit: str, folder: Path) -> None:
     (folder / "CMakeLists.txt").write_text("""cmake_minimum_required(VERSION 3.25)
 project(parent LANGUAGES CXX)
 enable_testing()
-foreach(name env sim faults scenarios reports cli engine main commit where benches planted)
+foreach(name env io sim faults scenarios reports cli engine main commit where benches planted)
   add_custom_target(${name})
 endforeach()
 """ + "".join(f"add_subdirectory({name})\n" for name in EXAMPLES))

@@ -2,11 +2,9 @@
 #include "scenarios/run/world/simulated_world.h"
 
 #include <algorithm>
-#include <cerrno>
-#include <cstdio>
-#include <cstring>
 
 #include "env/check.h"
+#include "io/output_file.h"
 #include "scenarios/text/json_text.h"
 #include "sim/world.h"
 #include "wavetank/system.h"
@@ -68,15 +66,10 @@ std::string step_text(const Cluster& cluster, const Vocabulary& vocabulary, cons
 class TraceFile final : public sim::TraceSink {
  public:
   TraceFile(const std::string& path, const Scenario& scenario, uint64_t seed)
-      : file_(std::fopen(path.c_str(), "w")),
+      : file_(io::OutputFile::open(path)),
         vocabulary_(scenario.system.kind().vocabulary),
         scenario_(scenario.name),
-        seed_(seed) {
-    if (file_ == nullptr) trouble_ = std::strerror(errno);
-  }
-  ~TraceFile() override {
-    if (file_ != nullptr) std::fclose(file_);
-  }
+        seed_(seed) {}
 
   /// The world whose nodes are named; the nodes are there before the first step.
   void of(const Cluster& cluster) { cluster_ = &cluster; }
@@ -105,8 +98,10 @@ class TraceFile final : public sim::TraceSink {
 
   std::string finish() {
     write_head();
-    if (file_ != nullptr && std::fflush(file_) != 0 && trouble_.empty()) trouble_ = std::strerror(errno);
-    return trouble_;
+    if (!file_) return file_.error().message;
+    const std::unique_ptr<io::OutputFile> file = std::move(*file_);
+    const Result<void> written = file ? file->commit() : Result<void>();
+    return written ? "" : written.error().message;
   }
 
  private:
@@ -132,18 +127,16 @@ class TraceFile final : public sim::TraceSink {
   }
   void write(const std::string& line) {
     write_head();
-    if (file_ == nullptr || !trouble_.empty()) return;
-    if (std::fwrite(line.data(), 1, line.size(), file_) != line.size()) trouble_ = std::strerror(errno);
+    if (file_ && *file_) (*file_)->write(line);
   }
 
-  std::FILE* file_;
+  Result<std::unique_ptr<io::OutputFile>> file_;  // null after finish()
   const Vocabulary& vocabulary_;
   std::string scenario_;
   uint64_t seed_;
   const Cluster* cluster_ = nullptr;
   std::map<MessageType, std::string> names_;
   bool headed_ = false;
-  std::string trouble_;
 };
 
 /// By node.

@@ -5,13 +5,11 @@
 
 #include <algorithm>
 #include <array>
-#include <cerrno>
-#include <cstring>
-#include <fstream>
 
 #include "engine/operators/registry.h"
 #include "env/calendar.h"
 #include "env/escape.h"
+#include "io/output_file.h"
 #include "systems/pipeline/checks/gathering.h"
 #include "wavetank/decimal.h"
 
@@ -65,11 +63,13 @@ std::string write_rows(const Deployment& deployment, const std::string& path) {
   }
   for (const SinkRun& run : runs) add_column_names(*run.schema, names);
 
-  std::ofstream file(path, std::ios::binary);
-  file << fmt::format("{}", fmt::join(kFixedFields, ","));
+  const Result<std::unique_ptr<io::OutputFile>> opened = io::OutputFile::open(path);
+  if (!opened) return opened.error().message;
+  io::OutputFile& file = **opened;
+  file.write(fmt::format("{}", fmt::join(kFixedFields, ",")));
   for (const std::string& name : names)
-    file << (std::ranges::find(kFixedFields, name) == kFixedFields.end() ? "," : ",column.") << name;
-  file << '\n';
+    file.write((std::ranges::find(kFixedFields, name) == kFixedFields.end() ? "," : ",column.") + name);
+  file.write("\n");
   const auto key_name = key_names(deployment);
   for (const SinkRun& run : runs) {
     // Where a sink has columns, value_names() expects them to be folded into the value.
@@ -82,18 +82,19 @@ std::string write_rows(const Deployment& deployment, const std::string& path) {
     std::vector<std::optional<engine::ColumnRef>> columns;
     for (const std::string& name : names) columns.push_back(run.schema->find(name));
     for (const engine::Record& record : run.read->span()) {
-      file << fmt::format("{},{},{},{},{},{}", escape::csv(*run.sink), run.partition, escape::csv(key_name(record.key)),
-                          to_iso8601(record.time_ns), value_name(record.value), escape::csv(late));
+      file.write(fmt::format("{},{},{},{},{},{}", escape::csv(*run.sink), run.partition,
+                             escape::csv(key_name(record.key)), to_iso8601(record.time_ns), value_name(record.value),
+                             escape::csv(late)));
       for (const std::optional<engine::ColumnRef>& column : columns) {
-        file << ',';
+        file.write(",");
         if (column && column->slot >= engine::kHeadSlots && column->slot < engine::row_slots(run.read->run.width))
-          file << cell_text(column->column, engine::slots_of(record)[column->slot]);
+          file.write(cell_text(column->column, engine::slots_of(record)[column->slot]));
       }
-      file << '\n';
+      file.write("\n");
     }
   }
-  file.close();
-  return file ? "" : fmt::format("cannot write {}: {}", path, std::strerror(errno));
+  const Result<void> written = file.commit();
+  return written ? "" : written.error().message;
 }
 
 }  // namespace wavetank::pipeline
