@@ -168,7 +168,7 @@ class Released(unittest.TestCase):
         with closing(sqlite3.connect(self.folder / "history.sqlite")) as connection:
             connection.execute("PRAGMA user_version = 99")
         before = self.files()
-        for command in ("report results.json --json results.json", "report tune.json", "run --failed results.json",
+        for command in ("report results.json --json again.json", "report tune.json", "run --failed results.json",
                         "run job.yaml --baseline results.json", "history add results.json --db new.sqlite",
                         "history show --db history.sqlite", "history add sweep.json --db history.sqlite",
                         "report sweep.json --history history.sqlite", "diff trace.jsonl trace.jsonl"):
