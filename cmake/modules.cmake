@@ -67,8 +67,8 @@ wavetank_module(engine BUSY engine/*.cc
 wavetank_module(oracle WITHOUT oracle/events oracle/history BUSY oracle/*.cc USES oracle_events engine
                 HEADERS_OF engine)
 wavetank_module(systems/pipeline BUSY systems/pipeline/workload/*.cc systems/pipeline/checks/*.cc
-                                      systems/pipeline/run/*_client.cc
-                USES scenarios scenarios_search engine oracle systems_kafka systems_barrier
+                                      systems/pipeline/run/*_client.cc systems/pipeline/run/pipeline_run.cc
+                USES scenarios scenarios_search engine oracle systems_kafka
                 LINK yaml-cpp rapidcheck nlohmann_json::nlohmann_json
                 PRECOMPILE ${wavetank_harness_headers} ${wavetank_engine_headers} engine/events/events.h
                            scenarios/text/document.h systems/pipeline/machines.h systems/pipeline/workload/workload.h)

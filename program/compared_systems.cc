@@ -73,7 +73,7 @@ ComparedSystem set_up(const SystemChoice& choice, const scenarios::Scenario& sce
   }
   // The job's sinks are transactional, which in Kafka Streams is a setting of the application.
   if (choice.name == "kafka-streams" && !is_given(scenario, given, "streams.processing_guarantee") &&
-      pipeline::claimed_guarantee(pipeline::job_of(scenario), true) == "exactly_once")
+      pipeline::claimed_guarantee(pipeline::job_of(scenario), true) == oracle::Guarantee::kExactlyOnce)
     chosen.emplace_back("streams.processing_guarantee=exactly_once_v2");
   // Otherwise the job starts with a backlog, of which its windows drop a part as late.
   if (choice.name == "kafka-streams" && !is_given(scenario, given, "kafka.initial_rebalance_delay"))

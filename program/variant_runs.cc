@@ -42,7 +42,7 @@ reports::VariantRuns run_variant(PlannedVariant variant, scenarios::SuiteOptions
   scenarios::SuiteObserver silent;
   reports::VariantRuns runs{.varied = variant.varied, .notes = variant.notes};
   if (const auto* const pipeline = dynamic_cast<const pipeline::PipelineSystem*>(variant.scenario.system.get()))
-    runs.guarantee = pipeline->guarantee();
+    runs.guarantee = oracle::setting_of(pipeline->guarantee());
   runs.with_faults = scenarios::run_suite({variant.scenario}, options, run_one_with({.fault_free = extent}), silent);
   variant.scenario.faults.faults.clear();
   runs.fault_free = scenarios::run_suite({variant.scenario}, options, run_one_with({}), silent);

@@ -63,10 +63,7 @@ verify::Job job_in(const scenarios::Scenario& scenario, VerifyRequest& own, veri
     if (vertex.kind == engine::VertexKind::kSource)
       job.workloads[vertex.name] = pipeline::workload_of(scenario, vertex.name);
   const pipeline::ExpectedOutput& expected = pipeline::expected_output(scenario);
-  using verify::Guarantee;
-  for (const Guarantee guarantee : {Guarantee::kAtLeastOnce, Guarantee::kAtMostOnce, Guarantee::kUpsert})
-    if (!own.options.guarantee && pipeline::invariant_of(expected.guarantee) == reports::guarantee_name(guarantee))
-      own.options.guarantee = guarantee;
+  if (!own.options.guarantee) own.options.guarantee = oracle::guarantee_of_setting(expected.guarantee);
   limits = {own.faults.empty() ? std::nullopt : scenario.expect.recovery_time.max, expected.output_gap,
             expected.latency.p50, expected.latency.p99, expected.latency.max};
   return job;

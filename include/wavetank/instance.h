@@ -57,7 +57,9 @@ struct Cause {
   /// The scenario key whose value explains the violation, such as "paxos.timeout"; "" if none does. The real system
   /// would fail in the same way with this value.
   std::string setting;
-  std::string advice;  ///< what to change; with `setting`, it names the key and a safe value
+  std::string advice;        ///< what to change; with `setting`, it names the key and a safe value
+  std::string value = {};    ///< a safe value, such as "at least 2min"; the summary then ends with "; set KEY to VALUE"
+  std::string symptom = {};  ///< a few words that replace the summary of `convergence`: "checkpoints time out"
 };
 
 /// Made by System::deploy() and owned by the harness. It outlives all actors, so actors may hold references into it,

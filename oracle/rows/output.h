@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "oracle/guarantee.h"
+
 namespace wavetank::oracle {
 
 /// One record of output: a result, or an input record that a window sent to its late output.
@@ -17,14 +19,6 @@ struct OutputRow {
   uint64_t fingerprint = 0;  ///< sum of the fingerprints of the inputs in it
   bool late = false;
   friend bool operator==(const OutputRow&, const OutputRow&) = default;
-};
-
-/// What a job promises of its output.
-enum class Guarantee : uint8_t {
-  kExactlyOnce,  ///< every input record counts exactly once
-  kUpsert,       ///< the last row of each key and time is right, whatever came before it
-  kAtLeastOnce,  ///< no input record is lost
-  kAtMostOnce,   ///< no input record counts twice
 };
 
 /// In which order the results of one key stand in a partition of the output.

@@ -10,6 +10,7 @@
 #include "faults/commit_gaps.h"
 #include "faults/judge.h"
 #include "faults/recovery_outage.h"
+#include "scenarios/run/explanation.h"
 #include "scenarios/run/extended_instance.h"
 #include "scenarios/run/simulation.h"
 #include "scenarios/run/standard_checks.h"
@@ -108,29 +109,22 @@ class Assessment {
     Instance& instance = simulation_.instance();
     const std::vector<Disruption> disruptions =
         faults::disruptions_in(history_, result_.ledger, simulation_.injector()->harms());
-    const Availability availability(instance.services(), disruptions, end_);
-    if (const std::vector<NamedInvariant> invariants = instance.invariants(); !invariants.empty()) {
-      for (const NamedInvariant& each : invariants)
-        CHECK(each.check != nullptr && std::ranges::count(invariants, each.name, &NamedInvariant::name) == 1,
-              "the invariant `{}` has no check, or its name is used twice", each.name);
-      result_.findings = faults::judge(invariants, history_, availability);
-    }
-    result_.takeovers = find_failovers(history_, simulation_.cluster().nodes(), availability,
-                                       kTimeoutsToBeMissed * scenario_.system->hints().timeout);
+    const std::optional<Availability> own = extension_ != nullptr ? extension_->availability() : std::nullopt;
+    const Availability availability = own ? *own : Availability(instance.services(), disruptions, end_);
     if (extension_ != nullptr)
-      extension_->complete({progress_, fault_free_.progress, end_}, result_);
+      extension_->read_back({progress_, fault_free_.progress, result_.episodes, availability, end_});
     else
       for (const std::string& feature : scenario_.not_simulated) result_.caveats.push_back("Not simulated: " + feature);
-    const bool faulted = std::ranges::any_of(result_.ledger, [](const auto& entry) { return entry.touched > 0; });
-    const Convergence convergence = simulation_.driver().convergence();
-    if (faulted && !convergence.checked &&
-        std::ranges::count(result_.findings, "convergence", &Finding::invariant) == 0)
-      result_.caveats.emplace_back(
-          "Whether the system recovers after the faults was not checked; override Instance::status() for that.");
-    add_unless_present(check_convergence(convergence));
-    add_unless_present(check_recovery_time({result_.episodes, scenario_.expect.recovery_time, disruptions,
-                                            !fault_free_.progress.points().empty(), faulted}));
+
+    check_invariants(availability);
+    check_recovery(availability, disruptions);
+    sort_findings();
     result_.outcome = outcome_of(result_.findings);
+
+    result_.takeovers = find_failovers(history_, simulation_.cluster().nodes(), availability,
+                                       kTimeoutsToBeMissed * scenario_.system->hints().timeout);
+    if (RunReport report(result_); extension_ != nullptr) extension_->complete(result_.findings, report);
+    explain_violations(instance, result_.findings);
   }
 
   void describe(const RunOptions& options, std::vector<EventOccurrence>& reached_at) {
@@ -166,9 +160,51 @@ class Assessment {
           "longer input to measure it.");
   }
 
-  void add_unless_present(Finding finding) {
-    if (std::ranges::count(result_.findings, finding.invariant, &Finding::invariant) == 0)
-      result_.findings.push_back(std::move(finding));
+  void check_invariants(const Availability& availability) {
+    const std::vector<NamedInvariant> invariants = simulation_.instance().invariants();
+    for (const NamedInvariant& each : invariants)
+      CHECK(each.check != nullptr && std::ranges::count(invariants, each.name, &NamedInvariant::name) == 1,
+            "the invariant `{}` has no check, or its name is used twice", each.name);
+    if (!invariants.empty()) result_.findings = faults::judge(invariants, history_, availability);
+  }
+
+  void check_recovery(const Availability& availability, const std::vector<Disruption>& disruptions) {
+    RecoveryContext context = extension_ != nullptr ? extension_->recovery_context() : RecoveryContext();
+    const bool faulted = std::ranges::any_of(result_.ledger, [](const auto& entry) { return entry.touched > 0; });
+    Convergence convergence = simulation_.driver().convergence();
+    if (!context.obstacle.empty()) convergence.missing += "; " + context.obstacle;
+    if (add_standard(check_convergence(convergence)) && faulted && !convergence.checked)
+      result_.caveats.emplace_back(
+          "Whether the system recovers after the faults was not checked; override Instance::status() for that.");
+
+    if (context.calm.empty()) {
+      std::vector<Interval> faulty;
+      for (const Disruption& disruption : disruptions) faulty.push_back(disruption.span);
+      context.calm.push_back({result_.episodes, Uptime(std::move(faulty))});
+    }
+    add_standard(
+        check_recovery_time({.episodes = result_.episodes,
+                             .limits = scenario_.expect.recovery_time,
+                             .calm = std::move(context.calm),
+                             .remedies = context.remedies,
+                             .measured = !faulted || extension_ != nullptr || !fault_free_.progress.points().empty(),
+                             .spare_lost = lost_spare_node(history_, simulation_.roster(), availability.services(),
+                                                           Time{} + simulation_.duration())}));
+  }
+
+  /// False if the system has an invariant of that name, which the library allows.
+  bool add_standard(Finding finding) {
+    if (std::ranges::count(result_.findings, finding.invariant, &Finding::invariant) != 0) return false;
+    result_.findings.push_back(std::move(finding));
+    return true;
+  }
+
+  /// As in SystemKind::invariants. Those that it does not list come last.
+  void sort_findings() {
+    const std::vector<InvariantName>& listed = scenario_.system.kind().invariants;
+    std::ranges::stable_sort(result_.findings, {}, [&](const Finding& finding) {
+      return std::ranges::find(listed, finding.invariant, &InvariantName::name) - listed.begin();
+    });
   }
 
   Simulation& simulation_;

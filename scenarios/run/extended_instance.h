@@ -7,6 +7,7 @@
 #include "faults/recovery.h"
 #include "scenarios/result.h"
 #include "scenarios/run/run.h"
+#include "scenarios/run/standard_checks.h"
 #include "scenarios/run/trace/reached.h"
 #include "scenarios/run/trace/timeline.h"
 #include "wavetank/bytes.h"
@@ -14,15 +15,54 @@
 
 namespace wavetank::scenarios {
 
-/// What the harness has measured when a run is over.
+/// What the harness has measured when a run is over. The references are valid until the result is complete.
 struct Measurements {
   const faults::ProgressCurve& progress;
   const faults::ProgressCurve& baseline;  ///< of the fault-free run; empty if the scenario has no faults
+  std::span<const faults::Episode> episodes;
+  Availability availability;
   Time end;
 };
 
-/// Not public, because it exposes RunResult: record counts, checkpoints, the consumer's view and the options of
-/// `wavetank run`. Everything that decides how a system is deployed, faulted and driven is in Instance.
+/// What a system knows about its recoveries, for the checks `convergence` and `recovery-time`.
+struct RecoveryContext {
+  std::string obstacle = {};         ///< a clause on what still blocks a system that did not converge
+  std::vector<CalmScope> calm = {};  ///< empty: the whole system, which is healthy while no fault is active
+  RecoveryRemedies remedies = {};
+};
+
+/// The members of a result that a system may fill in. Findings, recoveries and the outcome are not among them.
+struct RunReport {
+  explicit RunReport(RunResult& result)
+      : counts(result.counts),
+        consumer(result.consumer),
+        details(result.details),
+        caveats(result.caveats),
+        progress(result.progress),
+        chronicle(result.chronicle),
+        takeovers(result.takeovers),
+        encounters(result.encounters),
+        ledger(result.ledger),
+        story(result.story),
+        copies(result.copies),
+        trouble(result.trouble) {}
+
+  RunCounts& counts;
+  std::optional<ConsumerView>& consumer;
+  Details& details;
+  std::vector<std::string>& caveats;
+  std::vector<ProgressSample>& progress;
+  Chronicle& chronicle;
+  std::vector<Takeover>& takeovers;
+  std::vector<FaultEncounter>& encounters;
+  std::vector<faults::LedgerEntry>& ledger;
+  std::vector<std::string>& story;
+  std::vector<CopyResult>& copies;
+  std::string& trouble;
+};
+
+/// Not public, because it exposes parts of RunResult: record counts, checkpoints, the consumer's view and the options
+/// of `wavetank run`. Everything that decides how a system is deployed, faulted and driven is in Instance.
 class ExtendedInstance : public Instance {
  public:
   /// A message that is late by no more than this excuses nothing.
@@ -52,9 +92,15 @@ class ExtendedInstance : public Instance {
   /// As Gauges.
   virtual void gauges(const Event& /*event*/, std::vector<Gauge>& /*out*/) const {}
 
-  /// Called when `result` holds all that the harness knows, before the standard checks are added and the outcome is
-  /// decided. May add findings and replace members.
-  virtual void complete(const Measurements& measured, RunResult& result) = 0;
+  // A finished run is judged by these calls, in this order. invariants() follows read_back(), and explain() comes last.
+
+  /// Replaces the timeline that the harness derives from services() and the faults.
+  virtual std::optional<Availability> availability() const { return {}; }
+  /// Collects the inputs of the invariants.
+  virtual void read_back(const Measurements& measured) = 0;
+  virtual RecoveryContext recovery_context() const { return {}; }
+  /// `report` holds all that the harness knows. `findings` are final but for their causes.
+  virtual void complete(std::span<const Finding> findings, RunReport& report) = 0;
 };
 
 }  // namespace wavetank::scenarios

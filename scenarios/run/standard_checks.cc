@@ -1,4 +1,4 @@
-// Judging convergence and recovery times from what the driver and the milestones say.
+// Judging convergence and recovery times from what the driver and the milestones report.
 #include "scenarios/run/standard_checks.h"
 
 #include <fmt/format.h>
@@ -6,8 +6,6 @@
 
 #include <algorithm>
 #include <array>
-#include <string>
-#include <utility>
 
 #include "faults/limit_text.h"
 #include "wavetank/invariant.h"
@@ -15,16 +13,7 @@
 namespace wavetank::scenarios {
 namespace {
 
-constexpr InvariantName kConvergenceCheck{
-    "convergence", "After all faults end, the system recovers by itself.",
-    "Each stage after the faults have ended must be done within `expect.converge_within`. The system says when a stage "
-    "is done, in Instance::status(). If it does not, the check is not exercised."};
-constexpr InvariantName kRecoveryTimeCheck{
-    "recovery-time", "After a fault, the system recovers within the limit.",
-    "The time from a fault's first effect until the next `committed` milestone or, for a system that reports `read` "
-    "milestones, until it has caught up with the fault-free run. The limits are in `expect.recovery_time`."};
-
-Finding standard_finding(const InvariantName& check, const Checker& checker, std::string summary) {
+Finding standard_finding(const InvariantDescription& check, const Checker& checker, std::string summary) {
   Finding finding = checker.finding(Availability());
   finding.invariant = check.name;
   finding.sentence = check.sentence;
@@ -32,66 +21,160 @@ Finding standard_finding(const InvariantName& check, const Checker& checker, std
   return finding;
 }
 
+struct TimedPhase {
+  std::string_view name;
+  Duration length;
+  std::string_view remedy;
+};
+
+std::array<TimedPhase, 8> timed_phases(const faults::Episode& episode, const RecoveryRemedies& remedies) {
+  const faults::RecoveryPhases& phases = episode.phases;
+  const Duration catch_up = phases.catch_up - episode.without_commit;
+  return {{
+      {"detect", phases.detect, remedies.detect},
+      {"elect", phases.elect, remedies.elect},
+      {"restart", phases.restart, remedies.restart},
+      {"wait for slots", phases.wait_for_slots, remedies.wait_for_slots},
+      {"restore", phases.restore, remedies.restore},
+      {"replay", phases.replay, remedies.replay},
+      episode.disturbance
+          ? TimedPhase{"wait and catch up", catch_up, "make the job fail over sooner, shorten the fault"}
+          : TimedPhase{"catch up", catch_up, "give the job more spare capacity"},
+      {"no commit", episode.without_commit, remedies.no_commit},
+  }};
+}
+
 std::string episode_text(const faults::Episode& episode) {
-  return fmt::format("{} at {}: {} {}",
-                     episode.faults.empty() ? "failure" : fmt::to_string(fmt::join(episode.faults, " and ")),
-                     to_string(episode.began), episode.censored ? "not recovered after" : "recovered after",
-                     for_people(episode.total()));
+  std::string parts;
+  for (const TimedPhase& phase : timed_phases(episode, {}))
+    if (phase.length > 0_s)
+      parts += fmt::format("{}{} {}", parts.empty() ? "" : ", ", phase.name, for_people(phase.length));
+  const std::string causes = episode.faults.empty() ? "failure" : fmt::to_string(fmt::join(episode.faults, " and "));
+  const char* const result = episode.outlasted_input ? "caught up only because the input ended, after"
+                             : episode.censored      ? "not recovered after"
+                                                     : "recovered after";
+  return fmt::format("{} at {}: {} {}{}", causes, to_string(episode.began), result, for_people(episode.total()),
+                     parts.empty() ? "" : " (" + parts + ")");
+}
+
+/// Empty for a recovery that never ended: none of its phases is the cause.
+std::string recovery_advice(const faults::Episode& episode, const RecoveryRemedies& remedies) {
+  if (episode.outlasted_input)
+    return "The job has too little spare capacity to catch up while input arrives. Add cores or parallelism. If the "
+           "input is just too short to show the recovery, raise workload.duration.";
+  if (episode.censored) return {};
+  const TimedPhase longest = std::ranges::max(timed_phases(episode, remedies), {}, &TimedPhase::length);
+  return fmt::format("The longest phase is \"{}\" ({}): {}, or raise expect.recovery_time.max.", longest.name,
+                     for_people(longest.length), longest.remedy);
+}
+
+void check_calm(const CalmScope& scope, Duration limit, Checker& checker) {
+  for (const faults::Episode& episode : scope.episodes) {
+    const Duration healthy = scope.healthy.longest({episode.began, episode.ended});
+    // A wait for slots is the effect of a fault too.
+    const Duration stretch = healthy - std::min(healthy, episode.phases.wait_for_slots);
+    if (stretch > limit)
+      checker.fail(
+          fmt::format("{}; no fault was active for {} of that time", episode_text(episode), for_people(stretch)));
+  }
 }
 
 }  // namespace
 
+const InvariantDescription& convergence_description() {
+  static const InvariantDescription kDescription{
+      .name = "convergence",
+      .sentence = "After all faults end, the system recovers by itself and finishes its work.",
+      .checks =
+          "After the faults and the load have ended, the system must become healthy, finish its work and be read back, "
+          "each within `expect.converge_within`. A stream engine is healthy when it runs and has read its backlog; the "
+          "barrier engine must also complete two more checkpoints. The check is not exercised if the system does not "
+          "implement `Instance::status`.",
+      .witness = "The first of these conditions that was not met in time.",
+      .causes =
+          "Restart attempts are exhausted, checkpoints always time out, the job restarts in a loop, or a lost message "
+          "is never retried."};
+  return kDescription;
+}
+
+const InvariantDescription& recovery_time_description() {
+  static const InvariantDescription kDescription{
+      .name = "recovery-time",
+      .sentence = "After a fault, the system recovers within the limit.",
+      .checks =
+          "The time from a fault's first effect until the sources have caught up with the fault-free run and stay "
+          "caught up; for a system without `read` milestones, until its next commit. Recoveries without a commit "
+          "between them count as one. A job that catches up only because its input ended meets no limit. One run is "
+          "checked against the limits `max` and `calm`; quantiles need a suite. Only `calm` is counted in healthy "
+          "time. Without a recovery the check is not exercised, unless a spare node of a quorum or a replicated "
+          "service was lost and the system never fell behind.",
+      .witness = "Names the faults, the start and length of the recovery, and the length of each phase.",
+      .causes =
+          "A long heartbeat timeout, a restart delay that has grown, too few slots while a machine is down, large "
+          "state, or too little spare capacity to catch up."};
+  return kDescription;
+}
+
 std::span<const InvariantName> standard_invariants() {
-  static constexpr std::array kAll{kConvergenceCheck, kRecoveryTimeCheck};
+  static const std::array kAll{name_of(convergence_description()), name_of(recovery_time_description())};
   return kAll;
 }
 
 Finding check_convergence(const Convergence& convergence) {
   Checker checker;
-  if (!convergence.checked)
-    return standard_finding(kConvergenceCheck, checker,
-                            "the system does not say when it is healthy (Instance::status)");
+  const auto finding = [&](std::string summary) {
+    return standard_finding(convergence_description(), checker, std::move(summary));
+  };
+  if (!convergence.checked) return finding("the system does not say when it is healthy (Instance::status)");
   if (convergence.converged == Time::never()) {
     checker.fail(convergence.missing.empty() ? "the reason is unknown" : convergence.missing);
-    return standard_finding(
-        kConvergenceCheck, checker,
-        fmt::format("not recovered within {} (expect.converge_within)", for_people(convergence.limit)));
+    return finding(fmt::format("not recovered within {} (expect.converge_within)", for_people(convergence.limit)));
   }
   checker.pass();
-  return standard_finding(
-      kConvergenceCheck, checker,
-      fmt::format("settled {} after the faults ended, limit {}", for_people(convergence.converged - convergence.healed),
-                  for_people(convergence.limit)));
+  return finding(fmt::format("settled {} after faults and input ended, limit {}",
+                             for_people(convergence.converged - convergence.healed), for_people(convergence.limit)));
 }
 
 Finding check_recovery_time(const RecoveryFacts& facts) {
   Checker checker;
+  const auto finding = [&](std::string summary) {
+    return standard_finding(recovery_time_description(), checker, std::move(summary));
+  };
   const std::optional<Duration> max = facts.limits.max;
-  const std::optional<Duration> calm = facts.limits.calm;
-  if (!facts.faulted) return standard_finding(kRecoveryTimeCheck, checker, "there was nothing to recover from");
-  if (!facts.measured)
-    return standard_finding(kRecoveryTimeCheck, checker,
-                            "not measured: the fault-free run reached no `committed` or `read` milestone");
-  if (max || calm) checker.pass();
-  if (facts.episodes.empty()) return standard_finding(kRecoveryTimeCheck, checker, "no fault interrupted the progress");
-  std::vector<Interval> faulty;
-  for (const Disruption& disruption : facts.disruptions) faulty.push_back(disruption.span);
-  const Uptime undisturbed(std::move(faulty));
-  for (const faults::Episode& episode : facts.episodes) {
-    const Duration quiet = undisturbed.longest({episode.began, episode.ended});
-    if (max && (episode.censored || episode.total() > *max))
-      checker.fail(episode_text(episode));
-    else if (calm && quiet > *calm)
-      checker.fail(
-          fmt::format("{}; no fault was active for {} of that time", episode_text(episode), for_people(quiet)));
-  }
+  if (!facts.measured) return finding("not measured: the fault-free run reached no `committed` or `read` milestone");
+  if (facts.episodes.empty() && !(max && facts.spare_lost)) return finding("there was nothing to recover from");
+  if (max || facts.limits.calm) checker.pass();
+  if (facts.episodes.empty()) return finding("a machine was down or cut off, and the job never fell behind");
+
+  const auto exceeds_max = [&](const faults::Episode& episode) {
+    return max && (episode.censored || episode.total() > *max);
+  };
+  for (const faults::Episode& episode : facts.episodes)
+    if (exceeds_max(episode)) checker.fail(episode_text(episode));
+  for (const CalmScope& scope : facts.calm)
+    if (facts.limits.calm) check_calm(scope, *facts.limits.calm, checker);
+
   const faults::Episode& worst = *std::ranges::max_element(
       facts.episodes, {}, [](const faults::Episode& episode) { return std::pair(episode.censored, episode.total()); });
   const std::string longest = max ? faults::with_limit(worst.total(), *max, worst.censored)
                                   : (worst.censored ? "> " : "") + for_people(worst.total());
-  return standard_finding(kRecoveryTimeCheck, checker,
-                          fmt::format("{} {}, longest {}", facts.episodes.size(),
-                                      facts.episodes.size() == 1 ? "recovery" : "recoveries", longest));
+  Finding result = finding(fmt::format("{} {}, longest {}", facts.episodes.size(),
+                                       facts.episodes.size() == 1 ? "recovery" : "recoveries", longest));
+  if (exceeds_max(worst)) result.advice = recovery_advice(worst, facts.remedies);
+  return result;
+}
+
+bool lost_spare_node(const faults::History& history, const Roster& roster, std::span<const Service> services,
+                     Time until) {
+  const auto is_spare = [&](NodeId node) {
+    if (const Role& role = roster.role_of(node); role.redundancy == Redundancy::kQuorum && role.count > 1) return true;
+    return std::ranges::any_of(services, [&](const Service& service) {
+      return service.needs > 0 && service.needs < service.nodes.size() && std::ranges::count(service.nodes, node) != 0;
+    });
+  };
+  return std::ranges::any_of(history.node_marks(), [&](const faults::NodeMark& mark) {
+    return mark.at < until && (mark.state != NodeState::kUp || mark.partitions > 0) && is_spare(mark.node);
+  });
 }
 
 }  // namespace wavetank::scenarios

@@ -9,28 +9,27 @@
 #include "engine/active_replicas/events.h"
 #include "engine/active_replicas/roles.h"
 #include "engine/checksums.h"
-#include "scenarios/result.h"
 #include "systems/active_replicas/invariants.h"
 #include "systems/active_replicas/job_tracker.h"
-#include "systems/barrier/evidence/invariant.h"
 #include "systems/pipeline/checks/gathering.h"
-#include "systems/pipeline/run/instance.h"
+#include "systems/pipeline/invariants/invariants.h"
+#include "systems/pipeline/run/pipeline_run.h"
 
 namespace wavetank::active_replicas {
 namespace {
 
-class ReplicasInstance final : public pipeline::StreamInstance {
+class ReplicasEngine final : public pipeline::StreamEngine {
  public:
-  ReplicasInstance(Run& run, const ReplicasConfig& config)
-      : StreamInstance(run),
-        cluster_run_(run),
+  ReplicasEngine(pipeline::PipelineContext& context, const ReplicasConfig& config)
+      : StreamEngine(context),
+
         arrivals_(deployment().arrivals),
         job_(make_job(config)),
         facts_(make_facts()),
-        tracker_(facts_, &pipeline::partition_unit),
+        tracker_(facts_, &pipeline::input_unit),
         copies_(facts_) {}
 
-  void describe(Details& details) const override { tracker_.describe(cluster_run_.cluster().now(), details); }
+  void describe(Details& details) const override { tracker_.describe(cluster().now(), details); }
   std::string event_text(const Event& event) const override { return tracker_.text_of(event); }
 
  private:
@@ -63,11 +62,11 @@ class ReplicasInstance final : public pipeline::StreamInstance {
     return facts;
   }
 
-  std::unique_ptr<Actor> boot_engine(const NodePlace& node) override {
+  std::unique_ptr<Actor> boot(const NodePlace& node) override {
     return engine::behind_checksums(node.role == "worker" ? make_worker(job_) : make_coordinator(job_));
   }
 
-  void follow(const Event& event, std::vector<Milestone>& out) override {
+  void translate(const Event& event, std::vector<Milestone>& out) override {
     tracker_.follow(event, out);
     copies_.observe(event);
   }
@@ -75,61 +74,56 @@ class ReplicasInstance final : public pipeline::StreamInstance {
   /// A run goes on until the lost copies are rebuilt, but the invariant decides whether they had to be.
   std::string missing(Stage stage) override {
     if (stage == Stage::kDrain) return tracker_.unwritten();
-    Cluster& cluster = cluster_run_.cluster();
-    converging_since_ = std::min(converging_since_, cluster.now());
+    converging_since_ = std::min(converging_since_, cluster().now());
     if (std::string unprocessed = tracker_.unprocessed(input_records()); !unprocessed.empty()) return unprocessed;
-    const auto running = [&](NodeId node) { return cluster.state(node) == NodeState::kUp; };
+    const auto running = [&](NodeId node) { return cluster().state(node) == NodeState::kUp; };
     if (std::string restoring = copies_.restoring(running); !restoring.empty()) return restoring;
     const Duration patience = std::min(repair_time(job_.replicas), scenario().expect.converge_within / 2);
-    return cluster.now() <= converging_since_ + patience ? copies_.shortfall(running) : "";
+    return cluster().now() <= converging_since_ + patience ? copies_.shortfall(running) : "";
   }
 
-  std::vector<NamedInvariant> engine_invariants() override {
+  std::vector<NamedInvariant> invariants(const pipeline::ReadBack& run) override {
     std::vector<NamedInvariant> all;
     all.push_back(copies_agree(facts_));
     all.push_back(failure_masked(facts_));
     all.push_back(redundancy_restored(facts_));
+    all.push_back(pipeline::check_late_verdicts(gathered_->late, gathered_->name_record, run.waivers));
     return all;
   }
 
   /// Late records and arrival orders are recorded as in a barrier job that never restarts.
-  pipeline::Gathered gather_output(scenarios::RunCounts& counts) override {
-    pipeline::Gathered gathered = pipeline::gather(deployment());
-    for (auto& [sink, output] : gathered.outputs) output.rewrites = false;
-    counts.output_records = gathered.output_records;
-    counts.late_records = gathered.late_records;
-    std::set<uint64_t> refused;
-    for (const pipeline::LateEvidence& late : gathered.late) {
-      if (late.of_input) refused.insert(late.fingerprint);
-      counts.late_by = std::max(counts.late_by, Duration{late.watermark_ns - late.window_end_ns + 1});
-    }
-    counts.late_inputs = refused.size();
-    return gathered;
+  std::unique_ptr<pipeline::OutputModel> output_model(const pipeline::ReadBack& run) override {
+    if (!run.finished) return nullptr;
+    *gathered_ = pipeline::gather(deployment());
+    for (auto& [sink, output] : gathered_->outputs) output.rewrites = false;
+    return pipeline::reference_model(deployment(), gathered_, pipeline::ReplayedRows::kOfAnyState);
   }
 
-  void annotate(const pipeline::Gathered* gathered, scenarios::RunResult& result) override {
-    result.counts.reread_records = tracker_.replayed_records();
-    barrier::Evidence evidence;
-    if (gathered != nullptr) {
-      evidence.late = gathered->late;
-      evidence.name_record = gathered->name_record;
-    }
-    result.findings.push_back(barrier::judge(*barrier::find_invariant("late-verdicts"), faults::History(), evidence));
+  /// With several copies of each task, any one worker can be spared.
+  std::vector<Service> services() const override {
+    std::vector<NodeId> workers = roster().nodes_of("worker");
+    const auto needs = static_cast<uint32_t>(workers.size()) - (job_.replicas.copies > 1 ? 1 : 0);
+    return {{.name = "workers", .nodes = std::move(workers), .needs = needs}};
   }
 
-  Run& cluster_run_;
+  void report(const pipeline::ReadBack& /*run*/, std::span<const Finding> /*findings*/,
+              scenarios::RunReport& out) override {
+    out.counts.reread_records = tracker_.replayed_records();
+  }
+
   ArrivalMerger arrivals_;
   Job job_;
   JobFacts facts_;
   JobTracker tracker_;
   CopyTable copies_;
+  std::shared_ptr<pipeline::Gathered> gathered_ = std::make_shared<pipeline::Gathered>();
   Time converging_since_ = Time::never();
 };
 
 }  // namespace
 
 std::unique_ptr<Instance> make_instance(Run& run, const ReplicasConfig& config) {
-  return std::make_unique<ReplicasInstance>(run, config);
+  return pipeline::deploy_pipeline<ReplicasEngine>(run, config);
 }
 
 }  // namespace wavetank::active_replicas

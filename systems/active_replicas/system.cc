@@ -9,6 +9,7 @@
 #include "systems/active_replicas/instance.h"
 #include "systems/active_replicas/invariants.h"
 #include "systems/active_replicas/kind.h"
+#include "systems/pipeline/invariants/invariants.h"
 #include "systems/pipeline/stream_system.h"
 #include "systems/pipeline/task_names.h"
 
@@ -89,7 +90,7 @@ class ReplicasSystem final : public pipeline::StreamSystem {
     return hints;
   }
 
-  std::string guarantee() const override { return "exactly_once"; }
+  oracle::Guarantee guarantee() const override { return oracle::Guarantee::kExactlyOnce; }
   Duration commit_interval() const override { return config_.round_interval; }
   std::string_view commit_interval_key() const override { return "replicas.round_interval"; }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_instance(run, config_); }
@@ -134,7 +135,7 @@ const SystemKind& active_replicas_kind() {
         {kRedundancy, kRedundancySentence,
          "At the end of the run, no free slot could give a task a missing copy or move one out of a shared zone. The "
          "check is not exercised if a coordinator had too little undisturbed time for that."},
-        {"late-verdicts", "No record that arrived on time is treated as late."}};
+        name_of(pipeline::late_verdicts_description())};
     pipeline::add_shared_vocabulary(kind);
     return kind;
   }();

@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <deque>
 #include <utility>
 
 #include "engine/barrier/control/region_events.h"
@@ -16,9 +15,9 @@
 #include "systems/barrier/copies/instance.h"
 #include "systems/barrier/copies/invariants.h"
 #include "systems/barrier/copies/roster.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/engine.h"
+#include "systems/barrier/invariants/invariants.h"
 #include "systems/barrier/text/fields.h"
-#include "systems/barrier/world/instance.h"
 #include "systems/barrier/world/vocabulary.h"
 #include "systems/kafka/replication/log.h"
 #include "systems/pipeline/guarantee.h"
@@ -64,16 +63,9 @@ expect:
 )";
 
 std::vector<InvariantName> barrier_invariant_names() {
-  static std::deque<std::string> explanations;  // the names refer to them
   std::vector<InvariantName> names;
-  for (const InvariantKind& kind : invariant_kinds()) {
-    std::string& text = explanations.emplace_back(
-        fmt::format("What is checked\n{}\n\nWhat a violation reports\n{}\n\nCommon causes\n{}", kind.checks,
-                    kind.witness, kind.causes));
-    if (!kind.waivers.empty()) text += "\n\nWaivers";
-    for (const pipeline::Waiver& waiver : kind.waivers) text += "\n" + pipeline::to_string(waiver);
-    names.push_back({kind.name, kind.sentence, text});
-  }
+  for (const scenarios::InvariantDescription& description : invariant_descriptions())
+    names.push_back(name_of(description));
   for (const InvariantName& name : kafka::log_invariant_names()) names.push_back(name);
   for (const InvariantName& name : copy_invariant_names()) names.push_back(name);
   return names;
@@ -127,7 +119,7 @@ std::unique_ptr<Instance> BarrierSystem::deploy(Run& run) const {
   return deploy_barrier_job(simulation, simulation.roster(), simulation.history());
 }
 
-std::string BarrierSystem::guarantee() const {
+oracle::Guarantee BarrierSystem::guarantee() const {
   return pipeline::claimed_guarantee(pipeline.job, engine.checkpoint.aligns());
 }
 

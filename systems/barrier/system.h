@@ -8,24 +8,19 @@
 
 namespace wavetank::barrier {
 
-/// Reads the workload's files, and checks the job against their columns.
-scenarios::InputCheck check_job_inputs(const scenarios::Scenario& scenario);
-
 class BarrierSystem final : public pipeline::PipelineSystem, public scenarios::search::SearchExtension {
  public:
   std::vector<Section> sections() override;
   Roster roster() const override;
   std::unique_ptr<Instance> deploy(Run& run) const override;
   SearchHints hints() const override;
-  std::string guarantee() const override;
+  oracle::Guarantee guarantee() const override;
 
   std::span<const scenarios::RetiredKey> retired_keys() const override;
   bool read(scenarios::Reading& reading) const override;
   void adjust_defaults(scenarios::Scenario& defaults) const override;
 
-  scenarios::InputCheck check_inputs(const scenarios::Scenario& scenario) const override {
-    return check_job_inputs(scenario);
-  }
+  scenarios::InputCheck check_inputs(const scenarios::Scenario& scenario) const override;
   std::vector<scenarios::Problem> all_advice(const scenarios::Scenario& scenario) const override;
   std::vector<scenarios::Problem> fault_advice(const scenarios::Scenario& scenario) const override;
   std::string describe_load(const scenarios::Scenario& scenario) const override;

@@ -133,10 +133,27 @@ class CeleryInstance final : public Instance {
                        return judge(*outcomes_, config_.celery);
                      })});
     }
-    if (const std::optional<Finding> stall = explain_stall())
-      all.push_back({"convergence", "The queue is drained after the faults have ended.",
-                     std::make_unique<FinalCheck>([stall](const Availability&) { return *stall; })});
+
     return all;
+  }
+
+  /// A queue that never drains because of a setting.
+  std::optional<wavetank::Cause> explain(const Finding& violation) const override {
+    if (violation.invariant != "convergence") return {};
+    const Time since = std::max(healed_, audit_.last_progress());
+    Explanation why;
+    if (consumer_timeout_ > since)
+      why = celery::explain(Cause::kConsumerTimeout, config_.celery);
+    else if (visibility_timeout_ > since + standstill_ / 2)
+      why = celery::explain(Cause::kVisibilityTimeout, config_.celery);
+    else if (blocked_ && config_.celery.confirm_publish)
+      why = {"flow control blocks the workers' retries", "celery.broker.high_watermark",
+             "Raise celery.broker.high_watermark: a task that waits to publish its retry cannot shorten the queue."};
+    else
+      return {};
+    return wavetank::Cause{.setting = std::string(why.setting),
+                           .advice = std::string(why.advice),
+                           .symptom = fmt::format("the queue still holds {} messages: {}", length_, why.text)};
   }
 
   std::string event_text(const Event& event) const override {
@@ -189,29 +206,6 @@ class CeleryInstance final : public Instance {
     for (const NodeId node : nodes)
       if (saw_empty_[node] <= activity_) return node;
     return nodes.empty() ? std::optional(config_.cluster.producer_node()) : std::nullopt;
-  }
-
-  /// A queue that never drains because of a setting.
-  std::optional<Finding> explain_stall() const {
-    if (drained_) return {};
-    const Time since = std::max(healed_, audit_.last_progress());
-    Explanation why;
-    if (consumer_timeout_ > since)
-      why = celery::explain(Cause::kConsumerTimeout, config_.celery);
-    else if (visibility_timeout_ > since + standstill_ / 2)
-      why = celery::explain(Cause::kVisibilityTimeout, config_.celery);
-    else if (blocked_ && config_.celery.confirm_publish)
-      why = {"flow control blocks the workers' retries", "celery.broker.high_watermark",
-             "Raise celery.broker.high_watermark: a task that waits to publish its retry cannot shorten the queue."};
-    else
-      return {};
-    Finding finding;
-    finding.verdict = Verdict::kViolated;
-    finding.violations = 1;
-    finding.summary = fmt::format("the queue still holds {} messages: {}", length_, why.text);
-    finding.setting = why.setting;
-    finding.advice = why.advice;
-    return finding;
   }
 
   void add_caveats(std::vector<std::string>& caveats) const {

@@ -61,7 +61,6 @@ void GroupHistory::follow_task(const Event& event, std::vector<Milestone>& out) 
   Task& task = tasks_[id];
   const Address thread{event.node, event.actor};
   if (kTaskRunning.matches(event)) {
-    mixed_ |= event.values[3] == 0;
     restarts_ += std::exchange(task.has_run, true) ? 1 : 0;
     task.threads.insert(thread);
   }

@@ -29,8 +29,6 @@ class GroupHistory {
   const bool& preloaded() const { return preloaded_; }
   /// Starts of tasks after their first.
   uint64_t restarts() const { return restarts_; }
-  /// Whether a task restored a changelog that no single write had left that way.
-  bool restored_mixed_state() const { return mixed_; }
   /// Whether a task wrote its changelog after its successor had been assigned.
   bool zombie_wrote() const { return zombie_wrote_; }
 
@@ -62,7 +60,6 @@ class GroupHistory {
   Time last_event_;
   bool preloaded_;
   uint64_t restarts_ = 0;
-  bool mixed_ = false;
   bool zombie_wrote_ = false;
   bool directory_failed_ = false;
 };

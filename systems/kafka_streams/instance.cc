@@ -1,5 +1,4 @@
 // One run of Kafka Streams on the shared log.
-#include "systems/pipeline/run/instance.h"
 
 #include <fmt/format.h>
 
@@ -15,6 +14,7 @@
 #include "systems/kafka_streams/partition_output.h"
 #include "systems/kafka_streams/system.h"
 #include "systems/pipeline/checks/gathering.h"
+#include "systems/pipeline/run/pipeline_run.h"
 
 namespace wavetank::kafka_streams {
 namespace {
@@ -51,17 +51,16 @@ std::function<int64_t(Time)> newest_event_times(const pipeline::Deployment& depl
   };
 }
 
-class KafkaStreamsRun final : public pipeline::StreamInstance {
+class KafkaStreamsEngine final : public pipeline::StreamEngine {
  public:
-  KafkaStreamsRun(Run& run, const StreamsConfig& config)
-      : StreamInstance(run),
-        cluster_(run.cluster()),
+  KafkaStreamsEngine(pipeline::PipelineContext& context, const StreamsConfig& config)
+      : StreamEngine(context),
+
         application_(deploy_application(deployment(), config, config.exactly_once() ? witness() : all_arrivals_)),
-        history_(application_, &pipeline::partition_unit) {}
+        history_(application_, &pipeline::input_unit) {}
 
   void advance(Stage stage) override {
-    if (stage == Stage::kDrain) input_ended_ = std::min(input_ended_, cluster_.now());
-    StreamInstance::advance(stage);
+    if (stage == Stage::kDrain) input_ended_ = std::min(input_ended_, cluster().now());
   }
 
   void describe(Details& details) const override {
@@ -88,22 +87,23 @@ class KafkaStreamsRun final : public pipeline::StreamInstance {
   }
 
  private:
-  std::unique_ptr<Actor> boot_engine(const NodePlace& node) override {
+  std::unique_ptr<Actor> boot(const NodePlace& node) override {
     if (node.role == "preloader") return make_preloader(application_, history_.preloaded());
     return make_instance(application_, node.index + 1, history_.preloaded());
   }
 
-  void follow(const Event& event, std::vector<Milestone>& out) override { history_.follow(event, out); }
+  void translate(const Event& event, std::vector<Milestone>& out) override { history_.follow(event, out); }
 
   std::string missing(Stage stage) override {
     if (stage == Stage::kDrain) return history_.not_finished();
     if (std::string reason = history_.not_running(); !reason.empty()) return reason;
-    if (const auto read = static_cast<uint64_t>(read_position()); read < input_records())
+    read_.follow(context().history);
+    if (const auto read = static_cast<uint64_t>(read_.total()); read < input_records())
       return fmt::format("the tasks have processed {} of {} records", read, input_records());
     return {};
   }
 
-  std::vector<NamedInvariant> engine_invariants() override {
+  std::vector<NamedInvariant> invariants(const pipeline::ReadBack& /*run*/) override {
     std::vector<NamedInvariant> all = task_invariants();
     std::ranges::move(kafka::coordinator_invariants(application_.layout, application_.config.transaction_timeout),
                       std::back_inserter(all));
@@ -120,9 +120,9 @@ class KafkaStreamsRun final : public pipeline::StreamInstance {
     return make_invariants(application_, std::move(evidence));
   }
 
-  pipeline::Gathered gather_output(scenarios::RunCounts& counts) override {
-    if (!application_.config.exactly_once()) keep_duplicates_only();
-    return StreamInstance::gather_output(counts);
+  std::unique_ptr<pipeline::OutputModel> output_model(const pipeline::ReadBack& run) override {
+    if (run.finished && !application_.config.exactly_once()) keep_duplicates_only();
+    return StreamEngine::output_model(run);
   }
 
   /// Moves the surviving history from `all_arrivals_` into the shared witness.
@@ -157,18 +157,16 @@ class KafkaStreamsRun final : public pipeline::StreamInstance {
     return logs;
   }
 
-  void annotate(const pipeline::Gathered* /*gathered*/, scenarios::RunResult& result) override {
-    result.counts.restarts = history_.restarts();
-    if (result.counts.late_records != 0)
-      result.caveats.emplace_back(
+  void report(const pipeline::ReadBack& /*run*/, std::span<const Finding> /*findings*/,
+              scenarios::RunReport& out) override {
+    out.counts.restarts = history_.restarts();
+    if (out.counts.late_records != 0)
+      out.caveats.emplace_back(
           "Kafka Streams dropped records as late. After a repartition topic, stream time follows the fastest upstream "
           "task, so a backlog misses its windows: that of a recovery, and that of the first rebalance, also without "
           "faults. Raise streams.grace above the recovery time; kafka.initial_rebalance_delay: 0s shortens the first "
           "rebalance. An input topic that is partitioned by key needs no repartition topic, but is not simulated.");
-    add_broker_limits(result.caveats);
-    if (application_.config.exactly_once()) return;
-    for (Finding& finding : result.findings)
-      if (finding.verdict == Verdict::kViolated) explain_at_least_once(finding, result.caveats);
+    add_broker_limits(out.caveats);
   }
 
   void add_broker_limits(std::vector<std::string>& caveats) const {
@@ -183,32 +181,20 @@ class KafkaStreamsRun final : public pipeline::StreamInstance {
           "simulated brokers accept it.");
   }
 
-  void explain_at_least_once(Finding& finding, std::vector<std::string>& caveats) const {
-    const bool loss = finding.invariant == "at-least-once";
-    if (finding.invariant == "exactly-once" && history_.restarts() != 0) {
-      finding.setting = "streams.processing_guarantee";
-      finding.advice =
-          "Under at_least_once a task's new owner repeats everything since the last commit. Set "
-          "streams.processing_guarantee to exactly_once_v2.";
-    } else if (loss && history_.zombie_wrote()) {
-      finding.setting = "streams.processing_guarantee";
-      finding.advice =
-          "A thread that had lost its task overwrote the changelog with older state, which a later owner restored. "
-          "Only "
-          "streams.processing_guarantee: exactly_once_v2 fences such writes.";
-    } else if (loss && history_.restored_mixed_state()) {
-      caveats.emplace_back(
-          "The output differs from the reference after a task restored part of an interrupted changelog write. "
-          "at-least-once was waived, so this run does not show that no record was lost.");
-      finding = {.invariant = finding.invariant,
-                 .sentence = finding.sentence,
-                 .verdict = Verdict::kWaived,
-                 .summary = "the expected output is unknown",
-                 .waivers = {"a task restored part of an interrupted write, so some keys count records twice"}};
-    }
+  std::optional<Cause> explain(const Finding& violation) const override {
+    if (application_.config.exactly_once()) return {};
+    if (violation.invariant == "exactly-once" && history_.restarts() != 0)
+      return Cause{"streams.processing_guarantee",
+                   "Under at_least_once a task's new owner repeats everything since the last commit. Set "
+                   "streams.processing_guarantee to exactly_once_v2."};
+    if (violation.invariant == "at-least-once" && history_.zombie_wrote())
+      return Cause{"streams.processing_guarantee",
+                   "A thread that had lost its task overwrote the changelog with older state, which a later owner "
+                   "restored. Only streams.processing_guarantee: exactly_once_v2 fences such writes."};
+    return {};
   }
 
-  Cluster& cluster_;
+  faults::ProgressCurve read_;
   engine::RunWitness all_arrivals_;  ///< under at_least_once; it notes every row as reprocessed
   Application application_;
   GroupHistory history_;
@@ -218,7 +204,7 @@ class KafkaStreamsRun final : public pipeline::StreamInstance {
 }  // namespace
 
 std::unique_ptr<Instance> make_run(Run& run, const StreamsConfig& config) {
-  return std::make_unique<KafkaStreamsRun>(run, config);
+  return pipeline::deploy_pipeline<KafkaStreamsEngine>(run, config);
 }
 
 }  // namespace wavetank::kafka_streams

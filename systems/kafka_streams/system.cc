@@ -105,7 +105,9 @@ class KafkaStreamsSystem final : public pipeline::StreamSystem, public pipeline:
     return hints;
   }
 
-  std::string guarantee() const override { return config_.exactly_once() ? "exactly_once" : "at_least_once"; }
+  oracle::Guarantee guarantee() const override {
+    return config_.exactly_once() ? oracle::Guarantee::kExactlyOnce : oracle::Guarantee::kAtLeastOnce;
+  }
   Duration commit_interval() const override { return config_.effective_commit_interval(); }
   std::string_view commit_interval_key() const override { return "streams.commit_interval"; }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_run(run, config_); }

@@ -8,27 +8,26 @@
 
 namespace wavetank::pipeline {
 
-std::string claimed_guarantee(const engine::JobSpec& job, bool exact_state) {
+oracle::Guarantee claimed_guarantee(const engine::JobSpec& job, bool exact_state) {
   const auto has_sink = [&](std::string_view mode) {
     return std::ranges::any_of(job.vertices, [&](const engine::VertexSpec& vertex) {
       return vertex.kind == engine::VertexKind::kSink && engine::sink_settings(vertex).mode == mode;
     });
   };
-  if (has_sink("plain")) return "at_least_once";
-  if (exact_state) return has_sink("upsert") ? "upsert" : "exactly_once";
+  if (has_sink("plain")) return oracle::Guarantee::kAtLeastOnce;
+  if (exact_state) return has_sink("upsert") ? oracle::Guarantee::kUpsert : oracle::Guarantee::kExactlyOnce;
   // A duplicate is harmless only if no operator remembers it and every sink overwrites it.
   const bool stateful = std::ranges::any_of(
       job.vertices, [](const engine::VertexSpec& vertex) { return engine::type_of_vertex(vertex).keyed; });
-  return stateful || has_sink("transactional") ? "at_least_once" : "upsert";
+  return stateful || has_sink("transactional") ? oracle::Guarantee::kAtLeastOnce : oracle::Guarantee::kUpsert;
 }
 
-std::string claimed_guarantee(const scenarios::Scenario& scenario) {
+oracle::Guarantee claimed_guarantee(const scenarios::Scenario& scenario) {
   return dynamic_cast<const PipelineSystem&>(*scenario.system.get()).guarantee();
 }
 
-std::string judged_guarantee(const scenarios::Scenario& scenario) {
-  const std::string& asked = expected_output(scenario).guarantee;
-  return asked == "auto" || asked == "none" ? claimed_guarantee(scenario) : asked;
+oracle::Guarantee judged_guarantee(const scenarios::Scenario& scenario) {
+  return oracle::guarantee_of_setting(expected_output(scenario).guarantee).value_or(claimed_guarantee(scenario));
 }
 
 }  // namespace wavetank::pipeline

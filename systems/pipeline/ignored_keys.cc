@@ -3,8 +3,7 @@
 
 #include <algorithm>
 
-#include "systems/barrier/spec.h"
-#include "systems/pipeline/system.h"
+#include "systems/pipeline/stream_system.h"
 #include "systems/pipeline/text/foreign_sections.h"
 
 namespace wavetank::pipeline {
@@ -15,7 +14,8 @@ bool ignores_key(const scenarios::Scenario& scenario, std::string_view key) {
   const std::string_view rest = key.substr(std::min(section.size() + 1, key.size()));
   if (section == "kafka") return !machines_of(scenario).replicates_as_kafka();
   if (section == "engine")
-    return !barrier::is_barrier(scenario) && std::ranges::count(kSharedEngineKeys, rest.substr(0, rest.find('.'))) == 0;
+    return dynamic_cast<const StreamSystem*>(scenario.system.get()) != nullptr &&
+           std::ranges::count(kSharedEngineKeys, rest.substr(0, rest.find('.'))) == 0;
   return is_foreign_section(scenario, section);
 }
 

@@ -11,6 +11,7 @@
 #include "engine/operators/map.h"
 #include "engine/operators/window.h"
 #include "scenarios/text/document.h"
+#include "scenarios/text/extends.h"
 #include "systems/pipeline/spec.h"
 #include "systems/pipeline/workload/event_table.h"
 
@@ -200,6 +201,29 @@ InputReview review_inputs(const scenarios::Scenario& scenario, const Inputs& inp
       review.notes.push_back(std::move(*disorder));
   }
   return review;
+}
+
+scenarios::InputCheck check_job_inputs(const scenarios::Scenario& scenario, EngineProblems of_engine) {
+  scenarios::InputCheck check;
+  const auto refuse = [&](std::vector<scenarios::Problem> problems) {
+    for (scenarios::Problem& problem : problems) scenarios::point_to_source(problem, scenario);
+    check.problems = std::move(problems);
+    return !check.problems.empty();
+  };
+  Inputs inputs = make_inputs(scenario, engine::make_plan(job_of(scenario)), 1);
+  if (refuse(inputs.problems)) return check;
+  check.warnings = inputs.skipped;
+  // The job is valid but for what the columns bring to it.
+  engine::JobSpec job = job_of(scenario);
+  job.decimals = inputs.decimals;
+  for (const engine::JobProblem& problem : engine::validate(job))
+    check.problems.push_back({scenario.path, 0, 0, fmt::format("{}: {}", problem.vertex, problem.message), "", ""});
+  if (!check.problems.empty()) return check;
+  if (of_engine != nullptr && refuse(of_engine(scenario))) return check;
+  InputReview review = review_inputs(scenario, inputs);
+  refuse(std::move(review.problems));
+  check.notes = std::move(review.notes);
+  return check;
 }
 
 }  // namespace wavetank::pipeline

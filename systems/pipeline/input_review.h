@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "scenarios/text/review.h"
 #include "systems/pipeline/run/deployment.h"
 
 namespace wavetank::pipeline {
@@ -16,5 +17,10 @@ struct InputReview {
 
 /// `inputs` must have no problems. The result is the same for every seed.
 InputReview review_inputs(const scenarios::Scenario& scenario, const Inputs& inputs);
+
+using EngineProblems = std::vector<scenarios::Problem> (*)(const scenarios::Scenario&);
+
+/// Reads the workload's files, and checks the job against their columns. `of_engine` is called if the job fits them.
+scenarios::InputCheck check_job_inputs(const scenarios::Scenario& scenario, EngineProblems of_engine = nullptr);
 
 }  // namespace wavetank::pipeline

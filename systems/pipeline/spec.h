@@ -96,14 +96,6 @@ struct ExpectedOutput {
   friend bool operator==(const ExpectedOutput&, const ExpectedOutput&) = default;
 };
 
-/// The invariant that judges a guarantee: "at_least_once" by "at-least-once". What nobody asks for is judged all the
-/// same, where there is any.
-inline std::string invariant_of(std::string guarantee) {
-  if (guarantee == "none" || guarantee == "auto") return "exactly-once";
-  std::replace(guarantee.begin(), guarantee.end(), '_', '-');
-  return guarantee;
-}
-
 /// One item of `rescale`: the job is stopped with a savepoint and restarted at another parallelism.
 struct RescaleStep {
   struct Vertex {

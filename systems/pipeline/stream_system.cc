@@ -12,8 +12,8 @@
 #include "engine/operators/log_source.h"
 #include "scenarios/text/reading.h"
 #include "scenarios/text/roster.h"
-#include "systems/barrier/system.h"
 #include "systems/pipeline/ignored_keys.h"
+#include "systems/pipeline/input_review.h"
 #include "systems/pipeline/text/foreign_sections.h"
 #include "systems/pipeline/text/machine_fields.h"
 #include "systems/pipeline/text/pipeline_reader.h"
@@ -148,7 +148,7 @@ void StreamSystem::adjust_defaults(scenarios::Scenario& defaults) const {
 }
 
 scenarios::InputCheck StreamSystem::check_inputs(const scenarios::Scenario& scenario) const {
-  return barrier::check_job_inputs(scenario);
+  return check_job_inputs(scenario);
 }
 
 std::vector<scenarios::Problem> StreamSystem::all_advice(const scenarios::Scenario& scenario) const {

@@ -51,8 +51,7 @@ class StreamSystem : public PipelineSystem, public scenarios::search::RelaxExten
   std::vector<SettingProblem> refusals() const;
 };
 
-/// Adds the events and messages of the log and its clients, and the invariants that StreamInstance checks. `borrowed`
-/// has prefixes of further events and messages of the barrier engine that the system uses, such as "store.".
-void add_shared_vocabulary(SystemKind& kind, const std::vector<std::string_view>& borrowed = {});
+/// Adds the events and messages of the log and its clients, and the invariants that PipelineRun checks.
+void add_shared_vocabulary(SystemKind& kind);
 
 }  // namespace wavetank::pipeline

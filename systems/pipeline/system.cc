@@ -34,7 +34,8 @@ scenarios::SystemExpectations PipelineSystem::expectations() const {
   const ExpectedOutput& output = pipeline.expect;
   scenarios::SystemExpectations asked;
   if (output.guarantee != "none")
-    asked.required_invariants.push_back(invariant_of(output.guarantee == "auto" ? guarantee() : output.guarantee));
+    asked.required_invariants.emplace_back(
+        oracle::invariant_of(oracle::guarantee_of_setting(output.guarantee).value_or(guarantee())));
   if (!pipeline.rescale.empty()) asked.required_invariants.emplace_back("rescaling");
   if (output.output_gap) asked.required_invariants.emplace_back("output-gap");
   if (output.latency != faults::LatencyLimits{}) asked.required_invariants.emplace_back("latency");

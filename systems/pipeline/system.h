@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "engine/kafka/config.h"
+#include "oracle/guarantee.h"
 #include "scenarios/text/review.h"
 #include "scenarios/text/syntax_extension.h"
 #include "systems/pipeline/machines.h"
@@ -28,8 +29,8 @@ class PipelineSystem : public System, public scenarios::SyntaxExtension, public 
   std::vector<std::string> input_files() const override;
   scenarios::SystemExpectations expectations() const override;
 
-  /// What the engine promises with these settings: exactly_once, upsert, at_least_once or at_most_once.
-  virtual std::string guarantee() const = 0;
+  /// What the engine promises with these settings.
+  virtual oracle::Guarantee guarantee() const = 0;
 
   PipelineSpec pipeline;
   MachinesSpec machines;

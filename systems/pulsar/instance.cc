@@ -45,9 +45,18 @@ class PulsarInstance final : public Instance {
 
   std::vector<NamedInvariant> invariants() override {
     accounts_.catch_up();
-    std::vector<NamedInvariant> all = make_invariants(settings_, history_, accounts_, ending());
+    std::vector<NamedInvariant> all = make_invariants(settings_, history_, accounts_, stuck_.empty());
     all.push_back(zookeeper::replica_agreement(ensemble_.servers.front()));
     return all;
+  }
+
+  std::optional<Cause> explain(const Finding& violation) const override {
+    if (violation.invariant == "recovery-time" || violation.invariant == zookeeper::kReplicaAgreement.name) return {};
+    if (violation.invariant != "convergence") return data_loss();
+    std::optional<Cause> cause = too_few_bookies();
+    if (!cause) cause = data_loss();
+    if (cause && !stuck_.empty()) cause->symptom = "after the faults had ended, " + stuck_;
+    return cause;
   }
 
   std::vector<Service> services() const override {
@@ -174,26 +183,26 @@ class PulsarInstance final : public Instance {
     return working;
   }
 
-  Ending ending() const {
-    Ending ending{.stuck = stuck_};
+  /// Bookies lost data that they had acknowledged.
+  std::optional<Cause> data_loss() const {
+    if (const size_t lost = bookies_.size() - working_bookies().size(); lost >= config_.ack_quorum)
+      return Cause{"pulsar.ack_quorum",
+                   fmt::format("An ack quorum of {} does not survive the loss of {} of the bookies. Set "
+                               "pulsar.ack_quorum: {}, with a write quorum and an ensemble at least as large.",
+                               config_.ack_quorum, lost, lost + 1)};
+    if (!power_failed_ || config_.journal_sync) return {};
+    return Cause{"pulsar.journal_sync",
+                 "Bookies lost power after they had acknowledged entries that were only in the page cache. Set "
+                 "pulsar.journal_sync: true."};
+  }
+
+  std::optional<Cause> too_few_bookies() const {
     const size_t working = working_bookies().size();
-    const size_t lost = bookies_.size() - working;
-    if (lost >= config_.ack_quorum)
-      ending.data_loss = {"pulsar.ack_quorum",
-                          fmt::format("An ack quorum of {} does not survive the loss of {} of the bookies. Set "
-                                      "pulsar.ack_quorum: {}, with a write quorum and an ensemble at least as large.",
-                                      config_.ack_quorum, lost, lost + 1)};
-    else if (power_failed_ && !config_.journal_sync)
-      ending.data_loss = {"pulsar.journal_sync",
-                          "Bookies lost power after they had acknowledged entries that were only in the page cache. "
-                          "Set pulsar.journal_sync: true."};
-    if (working < config_.ensemble_size)
-      ending.standstill = {
-          "pulsar.ensemble_size",
-          fmt::format("A new ledger needs {} bookies, but only {} remained. Lower pulsar.ensemble_size, "
-                      "or set cluster.bookies.count: {}.",
-                      config_.ensemble_size, working, config_.ensemble_size + lost)};
-    return ending;
+    if (working >= config_.ensemble_size) return {};
+    return Cause{"pulsar.ensemble_size",
+                 fmt::format("A new ledger needs {} bookies, but only {} remained. Lower pulsar.ensemble_size, or set "
+                             "cluster.bookies.count: {}.",
+                             config_.ensemble_size, working, config_.ensemble_size + bookies_.size() - working)};
   }
 
   const Settings& settings_;

@@ -27,7 +27,6 @@ constexpr InvariantName kExactlyOnce{
     "exactly-once", "No message is delivered to the consumer twice.",
     "Pulsar does not promise this, so a violation names the setting that allows it. `expect.guarantee: at_least_once` "
     "turns the check off."};
-constexpr InvariantName kConvergence{"convergence", "After the faults have ended, every partition delivers messages."};
 
 class ClosedLedgers final : public Invariant {
  public:
@@ -109,37 +108,6 @@ class StoredCursor final : public Invariant {
   Checker check_;
 };
 
-/// Attributes the violations of another invariant to a cause, if there is one.
-class Attributed final : public Invariant {
- public:
-  Attributed(std::unique_ptr<Invariant> check, Cause cause) : check_(std::move(check)), cause_(std::move(cause)) {}
-
-  void observe(const Event& event) override { check_->observe(event); }
-
-  Finding finish(const Availability& availability) override {
-    Finding finding = check_->finish(availability);
-    if (finding.verdict != Verdict::kViolated || !finding.setting.empty()) return finding;
-    finding.setting = cause_.setting;
-    finding.advice = cause_.advice;
-    return finding;
-  }
-
- private:
-  std::unique_ptr<Invariant> check_;
-  Cause cause_;
-};
-
-/// Takes the place of the harness's check, which cannot name a setting.
-NamedInvariant failed_convergence(const std::string& stuck, const Cause& cause) {
-  return zookeeper::final_invariant(kConvergence, [=](const Availability&) {
-    return Finding{.verdict = Verdict::kViolated,
-                   .summary = "after the faults had ended, " + stuck,
-                   .violations = 1,
-                   .setting = cause.setting,
-                   .advice = cause.advice};
-  });
-}
-
 }  // namespace
 
 std::vector<InvariantName> invariant_names() {
@@ -148,11 +116,10 @@ std::vector<InvariantName> invariant_names() {
 }
 
 std::vector<NamedInvariant> make_invariants(const Settings& settings, const History& history, const Accounts& accounts,
-                                            const Ending& ending) {
+                                            bool drained) {
   std::vector<NamedInvariant> all;
   const auto add = [&](const InvariantName& name, std::unique_ptr<Invariant> check) {
-    all.push_back({std::string(name.name), std::string(name.sentence),
-                   std::make_unique<Attributed>(std::move(check), ending.data_loss)});
+    all.push_back({std::string(name.name), std::string(name.sentence), std::move(check)});
   };
   const auto add_final = [&](const InvariantName& name, std::function<Finding(const Availability&)> check) {
     add(name, zookeeper::final_invariant(name, std::move(check)).check);
@@ -163,13 +130,9 @@ std::vector<NamedInvariant> make_invariants(const Settings& settings, const Hist
   add(kStoredCursor, std::make_unique<StoredCursor>());
   if (settings.pulsar.deduplication)
     add_final(kDeduplication, [&](const Availability& up) { return accounts.deduplication(up); });
-  add_final(kAtLeastOnce, [&, drained = ending.stuck.empty()](const Availability& up) {
-    return accounts.at_least_once(up, drained);
-  });
+  add_final(kAtLeastOnce, [&, drained](const Availability& up) { return accounts.at_least_once(up, drained); });
   if (settings.expect.guarantee == "exactly_once")
     add_final(kExactlyOnce, [&](const Availability& up) { return accounts.exactly_once(up); });
-  const Cause& cause = ending.standstill.setting.empty() ? ending.data_loss : ending.standstill;
-  if (!ending.stuck.empty() && !cause.setting.empty()) all.push_back(failed_convergence(ending.stuck, cause));
   return all;
 }
 

@@ -1,5 +1,4 @@
 // One run of Spark on the shared log.
-#include "systems/pipeline/run/instance.h"
 
 #include <fmt/format.h>
 
@@ -12,6 +11,7 @@
 #include "engine/spark/events.h"
 #include "engine/spark/file_store.h"
 #include "systems/pipeline/checks/gathering.h"
+#include "systems/pipeline/run/pipeline_run.h"
 #include "systems/spark/invariants.h"
 #include "systems/spark/query_history.h"
 #include "systems/spark/system.h"
@@ -45,37 +45,20 @@ Application application_of(const pipeline::Deployment& deployment, const Roster&
 std::vector<uint32_t> partition_units(const Stages& stages) {
   std::vector<uint32_t> units;
   for (const Source& source : stages.sources)
-    for (uint32_t p = 0; p < source.partitions; ++p) units.push_back(pipeline::partition_unit({source.topic, p}));
+    for (uint32_t p = 0; p < source.partitions; ++p) units.push_back(pipeline::input_unit({source.topic, p}));
   return units;
 }
 
-/// How many committed rows are not expected; unless `may_repeat`, further copies of an expected row count too.
-uint64_t surplus_rows(const oracle::OutputEvidence& output, bool may_repeat) {
-  const auto sorted = [](const std::vector<oracle::OutputRow>& rows) {
-    std::vector<std::tuple<uint64_t, int64_t, int64_t, uint64_t>> contents;
-    for (const oracle::OutputRow& row : rows) contents.emplace_back(row.key, row.time_ns, row.value, row.fingerprint);
-    std::ranges::sort(contents);
-    return contents;
-  };
-  const auto expected = sorted(output.expected);
-  auto committed = sorted(output.committed);
-  if (may_repeat) committed.erase(std::unique(committed.begin(), committed.end()), committed.end());
-  decltype(committed) surplus;
-  std::ranges::set_difference(committed, expected, std::back_inserter(surplus));
-  return surplus.size();
-}
-
-class SparkInstance final : public pipeline::StreamInstance {
+class SparkEngine final : public pipeline::StreamEngine {
  public:
-  SparkInstance(Run& run, const Config& config)
-      : StreamInstance(run),
+  SparkEngine(pipeline::PipelineContext& context, const Config& config)
+      : StreamEngine(context),
         state_witness_{&witness(), {}},
         application_(application_of(deployment(), roster(), config, &state_witness_)),
         history_(application_, partition_units(application_.stages)) {}
 
   /// Without a trigger interval, the batches of two runs do not end at the same times.
   void adjust(faults::RecoveryOptions& options) const override {
-    StreamInstance::adjust(options);
     options.slack = std::max(options.slack, application_.config.batch_overhead * 2 + 100_ms);
   }
 
@@ -110,12 +93,12 @@ class SparkInstance final : public pipeline::StreamInstance {
   }
 
  private:
-  std::unique_ptr<Actor> boot_engine(const NodePlace& node) override {
+  std::unique_ptr<Actor> boot(const NodePlace& node) override {
     if (node.role == "store") return engine::behind_checksums(make_file_store());
     return engine::behind_checksums(node.role == "worker" ? make_executor(application_) : make_driver(application_));
   }
 
-  void follow(const Event& event, std::vector<Milestone>& out) override { history_.follow(event, out); }
+  void translate(const Event& event, std::vector<Milestone>& out) override { history_.follow(event, out); }
 
   std::string missing(wavetank::Stage stage) override {
     if (history_.finished()) return {};
@@ -125,7 +108,7 @@ class SparkInstance final : public pipeline::StreamInstance {
     return stage == wavetank::Stage::kDrain ? "the last batch has not been committed" : "";
   }
 
-  std::vector<NamedInvariant> engine_invariants() override {
+  std::vector<NamedInvariant> invariants(const pipeline::ReadBack& /*run*/) override {
     WatermarkEvidence evidence{.complete = deployment().whole.complete()};
     for (const Source& source : application_.stages.sources)
       for (uint32_t p = 0; p < source.partitions && evidence.complete; ++p) {
@@ -138,75 +121,61 @@ class SparkInstance final : public pipeline::StreamInstance {
     return make_invariants(application_, std::move(evidence));
   }
 
-  void annotate(const pipeline::Gathered* gathered, scenarios::RunResult& result) override {
-    result.counts.reread_records = history_.reread_rows();
-    result.counts.restarts = history_.restarts();
-    if (result.counts.late_records != 0)
-      result.caveats.emplace_back(
+  void report(const pipeline::ReadBack& /*run*/, std::span<const Finding> /*findings*/,
+              scenarios::RunReport& out) override {
+    out.counts.reread_records = history_.reread_rows();
+    out.counts.restarts = history_.restarts();
+    if (out.counts.late_records != 0)
+      out.caveats.emplace_back(
           "Spark drops late rows, and has no side output for them. Its watermark follows the fastest partition.");
     for (const engine::VertexSpec& vertex : deployment().job.vertices)
       if (vertex.type == "deduplicate" && engine::settings_from<engine::DeduplicateSettings>(vertex).within != 0_s)
-        result.caveats.push_back(fmt::format(
+        out.caveats.push_back(fmt::format(
             "{} also emits rows that are behind the watermark. Spark's dropDuplicatesWithinWatermark drops them.",
             vertex.name));
-    for (Finding& finding : result.findings) {
-      if (finding.invariant == "exactly-once") explain_duplicates(finding);
-      if (finding.invariant == "upsert") explain_overwrites(finding);
-      if (finding.invariant == "at-least-once" && gathered != nullptr) reject_surplus(*gathered, finding);
-    }
-    if (history_.gave_up()) result.findings.push_back(stopped_query());
   }
 
-  Finding stopped_query() const {
-    return {
-        .invariant = "convergence",
-        .sentence = "After the faults have ended, the query runs and processes all input.",
-        .verdict = Verdict::kViolated,
-        .summary = history_.standstill(),
-        .violations = 1,
+  /// Spark's state is exact, so a repeated batch writes the same rows again.
+  std::unique_ptr<pipeline::OutputModel> output_model(const pipeline::ReadBack& run) override {
+    if (!run.finished) return nullptr;
+    return pipeline::reference_model(deployment(), pipeline::gather_witnessed(deployment(), witness()),
+                                     pipeline::ReplayedRows::kOfExactState);
+  }
+
+  std::optional<Cause> explain(const Finding& violation) const override {
+    if (violation.invariant == "exactly-once" && violation.lost == 0 && violation.doubled != 0)
+      return explain_duplicates();
+    if (violation.invariant == "upsert" && history_.abandoned_tasks()) return explain_overwrites();
+    if (violation.invariant != "convergence" || !history_.gave_up()) return {};
+    return Cause{
         .setting = "spark.supervise",
-        .advice = "Spark does not restart a failed query. Run the driver under a supervisor (spark.supervise: true)."};
+        .advice = "Spark does not restart a failed query. Run the driver under a supervisor (spark.supervise: true).",
+        .symptom = history_.standstill()};
   }
 
-  void explain_overwrites(Finding& finding) const {
-    if (finding.verdict != Verdict::kViolated || !history_.abandoned_tasks()) return;
-    for (const engine::VertexSpec& vertex : deployment().job.vertices)
-      if (vertex.kind == engine::VertexKind::kSink && engine::sink_settings(vertex).primary_key == "key") {
-        finding.setting = fmt::format("job.sinks.{}.primary_key", vertex.name);
-        finding.advice = fmt::format(
-            "Nothing fences a task that the driver has declared lost, so its writes can replace those of a later "
-            "batch. Set "
-            "{}: key_and_time, or let the merge keep the newer row.",
-            finding.setting);
-      }
+  std::optional<Cause> explain_overwrites() const {
+    for (const engine::VertexSpec& vertex : deployment().job.vertices) {
+      if (vertex.kind != engine::VertexKind::kSink || engine::sink_settings(vertex).primary_key != "key") continue;
+      const std::string setting = fmt::format("job.sinks.{}.primary_key", vertex.name);
+      return Cause{setting,
+                   fmt::format("Nothing fences a task that the driver has declared lost, so its writes can replace "
+                               "those of a later batch. Set {}: key_and_time, or let the merge keep the newer row.",
+                               setting)};
+    }
+    return {};
   }
 
-  const engine::VertexSpec& vertex_named(const std::string& name) const {
-    return *std::ranges::find(deployment().job.vertices, name, &engine::VertexSpec::name);
-  }
-
-  /// Spark's state is exact, so a repeated batch writes the same rows again, and only to sinks that are not idempotent.
-  void reject_surplus(const pipeline::Gathered& gathered, Finding& finding) const {
-    if (finding.verdict == Verdict::kViolated) return;
-    for (const auto& [sink, output] : gathered.outputs)
-      if (const uint64_t rows = surplus_rows(output, !engine::is_transactional(vertex_named(sink))); rows != 0) {
-        finding.verdict = Verdict::kViolated;
-        finding.violations += rows;
-        finding.summary = fmt::format("{} has {} rows that no repeated batch explains", sink, rows);
-        finding.witnesses.push_back(finding.summary);
-      }
-  }
-
-  void explain_duplicates(Finding& finding) const {
-    if (finding.verdict != Verdict::kViolated || finding.lost != 0 || finding.doubled == 0) return;
-    for (const engine::VertexSpec& vertex : deployment().job.vertices)
-      if (vertex.kind == engine::VertexKind::kSink && !engine::is_transactional(vertex)) {
-        finding.setting = fmt::format("job.sinks.{}.mode", vertex.name);
-        finding.advice = fmt::format(
-            "Spark runs an unfinished batch or task again, and its Kafka sink writes those rows twice. Use a sink that "
-            "is idempotent by batch number ({}: transactional), or remove duplicates downstream.",
-            finding.setting);
-      }
+  std::optional<Cause> explain_duplicates() const {
+    for (const engine::VertexSpec& vertex : deployment().job.vertices) {
+      if (vertex.kind != engine::VertexKind::kSink || engine::is_transactional(vertex)) continue;
+      const std::string setting = fmt::format("job.sinks.{}.mode", vertex.name);
+      return Cause{
+          setting,
+          fmt::format("Spark runs an unfinished batch or task again, and its Kafka sink writes those rows twice. Use a "
+                      "sink that is idempotent by batch number ({}: transactional), or remove duplicates downstream.",
+                      setting)};
+    }
+    return {};
   }
 
   StateWitness state_witness_;
@@ -217,7 +186,7 @@ class SparkInstance final : public pipeline::StreamInstance {
 }  // namespace
 
 std::unique_ptr<Instance> make_instance(Run& run, const Config& config) {
-  return std::make_unique<SparkInstance>(run, config);
+  return pipeline::deploy_pipeline<SparkEngine>(run, config);
 }
 
 }  // namespace wavetank::spark

@@ -142,7 +142,7 @@ class SparkSystem final : public pipeline::StreamSystem, public pipeline::Tunabl
     dynamic_cast<SparkSystem&>(*scenario.system.get()).config_.supervise = true;
   }
 
-  std::string guarantee() const override { return pipeline::claimed_guarantee(pipeline.job, true); }
+  oracle::Guarantee guarantee() const override { return pipeline::claimed_guarantee(pipeline.job, true); }
   Duration commit_interval() const override { return std::max(config_.trigger, config_.batch_overhead); }
   std::string_view commit_interval_key() const override { return "spark.trigger"; }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_instance(run, config_); }

@@ -1,5 +1,4 @@
 // One run of Storm: its processes, milestones and stages, and the judging of its output.
-#include "systems/pipeline/run/instance.h"
 
 #include <fmt/format.h>
 
@@ -9,11 +8,10 @@
 #include "engine/checksums.h"
 #include "engine/storm/events.h"
 #include "engine/storm/scheduler.h"
-#include "scenarios/run/simulation.h"
-#include "scenarios/run/standard_checks.h"
 #include "systems/pipeline/checks/output_counts.h"
-#include "systems/pipeline/checks/output_findings.h"
 #include "systems/pipeline/guarantee.h"
+#include "systems/pipeline/invariants/building.h"
+#include "systems/pipeline/run/pipeline_run.h"
 #include "systems/storm/invariants.h"
 #include "systems/storm/system.h"
 #include "systems/storm/verdict.h"
@@ -21,10 +19,24 @@
 namespace wavetank::storm {
 namespace {
 
-class StormInstance final : public pipeline::StreamInstance {
+/// Partial and repeated results cannot be compared with one expected output, so each input record is tallied.
+class TallyModel final : public pipeline::OutputModel {
  public:
-  StormInstance(Run& run, const StormConfig& config)
-      : StreamInstance(run), run_(dynamic_cast<scenarios::Simulation&>(run)), cluster_(run.cluster()) {
+  TallyModel(const OutputFacts& facts, const StormConfig& config, pipeline::OutputTotals totals)
+      : facts_(facts), config_(config), totals_(std::move(totals)) {}
+
+  Finding judge(oracle::Guarantee promised) const override { return judge_guarantee(facts_, config_, promised); }
+  const pipeline::OutputTotals& totals() const override { return totals_; }
+
+ private:
+  const OutputFacts& facts_;
+  const StormConfig& config_;
+  pipeline::OutputTotals totals_;
+};
+
+class StormEngine final : public pipeline::StreamEngine {
+ public:
+  StormEngine(pipeline::PipelineContext& context, const StormConfig& config) : StreamEngine(context) {
     setup_.config = config;
     setup_.engine = pipeline::engine_of(scenario());
     setup_.job = deployment().job;
@@ -36,6 +48,8 @@ class StormInstance final : public pipeline::StreamInstance {
     setup_.layout = deployment().layout;
     setup_.log = &log_;
     workers_.resize(setup_.topology.workers);
+    facts_.name_record = [this](uint64_t fingerprint) { return pipeline::name_record(deployment(), fingerprint); };
+    facts_.name_key = pipeline::key_names(deployment());
   }
 
   std::string event_text(const Event& event) const override {
@@ -64,19 +78,18 @@ class StormInstance final : public pipeline::StreamInstance {
     uint32_t incarnation = 0;
   };
 
-  std::unique_ptr<Actor> boot_engine(const NodePlace& node) override {
+  std::unique_ptr<Actor> boot(const NodePlace& node) override {
     const bool first = booted_.insert(node.id).second;
     return engine::behind_checksums(node.role == "coordinator" ? make_nimbus(setup_)
                                     : node.role == "worker"    ? make_supervisor(setup_, first)
                                                                : make_state_store());
   }
 
-  void follow(const Event& event, std::vector<Milestone>& out) override {
+  void translate(const Event& event, std::vector<Milestone>& out) override {
     const auto subject = static_cast<uint32_t>(event.values[0]);
     if (kSpoutProgress.matches(event)) {
       const engine::PartitionId id{setup_.topology.of(subject).topic, static_cast<uint32_t>(event.values[1])};
-      if (is_newest(subject, event))
-        out.push_back({Milestone::kRead, pipeline::partition_unit(id), 0, event.values[2]});
+      if (is_newest(subject, event)) out.push_back({Milestone::kRead, pipeline::input_unit(id), 0, event.values[2]});
     }
     if (kBoltWritten.matches(event)) out.push_back({Milestone::kCommitted});
     if (kWorkerTimedOut.matches(event)) out.push_back({Milestone::kSuspected});
@@ -95,8 +108,8 @@ class StormInstance final : public pipeline::StreamInstance {
   }
 
   bool runs(const WorkerState& worker) const {
-    return worker.node != kNoNode && cluster_.state(worker.node) != NodeState::kDown &&
-           cluster_.incarnation(worker.node) == worker.incarnation;
+    return worker.node != kNoNode && cluster().state(worker.node) != NodeState::kDown &&
+           cluster().incarnation(worker.node) == worker.incarnation;
   }
 
   void reassigned(uint32_t worker, const Event& event, std::vector<Milestone>& out) {
@@ -140,9 +153,14 @@ class StormInstance final : public pipeline::StreamInstance {
     return {};
   }
 
-  std::vector<NamedInvariant> engine_invariants() override { return protocol_invariants(setup_); }
+  std::vector<NamedInvariant> invariants(const pipeline::ReadBack& /*run*/) override {
+    std::vector<NamedInvariant> all = protocol_invariants(setup_);
+    all.push_back(pipeline::final_invariant(kValidResults.name, kValidResults.sentence,
+                                            [this] { return judge_validity(facts_); }));
+    return all;
+  }
 
-  std::vector<Service> engine_services() const override {
+  std::vector<Service> services() const override {
     const NimbusConfig& nimbus = setup_.config.nimbus;
     const Duration replay = setup_.config.message_timeout * 2;
     std::vector<Service> all{
@@ -178,13 +196,12 @@ class StormInstance final : public pipeline::StreamInstance {
     return fingerprints.size();
   }
 
-  void tally_sink(const Derivation& derivation, uint32_t sink, scenarios::RunCounts& counts,
-                  std::vector<pipeline::SizeEvidence>& sizes) {
+  void tally_sink(const Derivation& derivation, uint32_t sink, pipeline::OutputTotals& totals) {
     const Component& component = setup_.topology.components[sink];
     std::vector<CommittedRows> committed;
     for_each_run(component, [&](uint32_t /*partition*/, const pipeline::ReadRun& run) {
       committed.push_back({run.run.lane, run.span()});
-      (run.run.lane == engine::Lane::kResults ? counts.output_records : counts.late_records) += run.run.count;
+      (run.run.lane == engine::Lane::kResults ? totals.output_records : totals.late_records) += run.run.count;
       facts_.rows += run.run.count;
     });
     Tally sum = tally(derivation, setup_.topology, sink, committed);
@@ -192,15 +209,15 @@ class StormInstance final : public pipeline::StreamInstance {
     // Without a late tuple stream, late records are in no output, but `expect.late` must count them.
     const auto as_late = [](const auto& lost) { return lost.second == Loss::kLate; };
     const uint64_t dropped = sum.dropped + static_cast<uint64_t>(std::ranges::count_if(sum.lost, as_late));
-    counts.late_records += dropped;
-    for (pipeline::SizeEvidence& size : sizes)
+    totals.late_records += dropped;
+    for (pipeline::SizeEvidence& size : totals.sizes)
       if (size.what == "late records" && (size.where == component.name || size.where == "all sinks"))
         size.count += dropped;
     facts_.sinks.emplace_back(component.name, std::move(sum));
   }
 
-  /// Leaves Gathered::outputs empty: partial and repeated results cannot be compared with one expected output.
-  pipeline::Gathered gather_output(scenarios::RunCounts& counts) override {
+  std::unique_ptr<pipeline::OutputModel> output_model(const pipeline::ReadBack& read_back) override {
+    if (!read_back.finished) return nullptr;
     std::vector<oracle::InputPartition> input;
     for (const Component& spout : setup_.topology.components)
       if (spout.kind == ComponentKind::kSpout)
@@ -210,56 +227,51 @@ class StormInstance final : public pipeline::StreamInstance {
         });
     const Derivation derivation = derive(setup_.job, setup_.topology, input, log_);
     facts_.invalid = derivation.invalid;
-    counts.late_inputs = late_inputs(derivation);
-    pipeline::Gathered gathered;
-    gathered.sizes = pipeline::expected_sizes(deployment());
+    pipeline::OutputTotals totals;
+    totals.late_inputs = late_inputs(derivation);
+    totals.sizes = pipeline::expected_sizes(deployment());
     for (const uint32_t vertex : setup_.topology.order)
-      if (setup_.topology.components[vertex].kind == ComponentKind::kSink)
-        tally_sink(derivation, vertex, counts, gathered.sizes);
-    return gathered;
+      if (setup_.topology.components[vertex].kind == ComponentKind::kSink) tally_sink(derivation, vertex, totals);
+    return std::make_unique<TallyModel>(facts_, setup_.config, std::move(totals));
   }
 
   /// Names the setting if the run ended while timeouts alone kept the topology from finishing.
-  void explain_standstill(scenarios::RunResult& result) const {
-    Finding finding = scenarios::check_convergence(run_.driver().convergence());
+  std::optional<Cause> explain(const Finding& violation) const override {
     const auto recent = [&](std::optional<Time> at) {
-      return at && cluster_.now() - *at <= setup_.config.message_timeout * 2 + 15_s;
+      return at && cluster().now() - *at <= setup_.config.message_timeout * 2 + 15_s;
     };
-    if (finding.verdict != Verdict::kViolated || !recent(last_timeout_)) return;
+    if (violation.invariant != "convergence" || !recent(last_timeout_)) return {};
     const bool windows = std::ranges::count(setup_.topology.components, ComponentKind::kWindow, &Component::kind) != 0;
     const bool starved = windows && setup_.config.max_spout_pending != 0;
-    if (!starved && !recent(last_late_ack_)) return;
-    finding.setting = starved ? "storm.max_spout_pending" : "storm.message_timeout";
-    finding.advice = starved ? "A window acknowledges tuples only when later ones arrive, and the spouts may not emit "
-                               "these. Raise storm.max_spout_pending above the records of two windows."
-                             : "A replay storm: tuple trees complete after their timeout, and their replays lengthen "
-                               "the queues. Raise storm.message_timeout, or set storm.max_spout_pending.";
-    result.findings.push_back(std::move(finding));
+    if (starved)
+      return Cause{"storm.max_spout_pending",
+                   "A window acknowledges tuples only when later ones arrive, and the spouts may not emit these. Raise "
+                   "storm.max_spout_pending above the records of two windows."};
+    if (!recent(last_late_ack_)) return {};
+    return Cause{"storm.message_timeout",
+                 "A replay storm: tuple trees complete after their timeout, and their replays lengthen the queues. "
+                 "Raise storm.message_timeout, or set storm.max_spout_pending."};
   }
 
-  void annotate(const pipeline::Gathered* gathered, scenarios::RunResult& result) override {
-    result.counts.reread_records = std::max<uint64_t>(emitted_, input_records()) - input_records();
+  void report(const pipeline::ReadBack& /*run*/, std::span<const Finding> findings,
+              scenarios::RunReport& out) override {
+    out.counts.reread_records = std::max<uint64_t>(emitted_, input_records()) - input_records();
     const auto restarted = [](const WorkerState& worker) { return worker.generation > 1 || worker.incarnation > 1; };
     if (setup_.config.worker.startup == 0_s && std::ranges::any_of(workers_, restarted))
-      result.caveats.emplace_back("A worker's JVM starts in no time here. Set storm.worker.startup to your own.");
-    facts_.name_record = [this](uint64_t fingerprint) { return pipeline::name_record(deployment(), fingerprint); };
-    facts_.name_key = pipeline::key_names(deployment());
-    result.findings.push_back(judge_validity(facts_));
-    if (gathered == nullptr) return explain_standstill(result);
-    Finding& guarantee = pipeline::finding_of(pipeline::guarantee_invariant(scenario()), result.findings);
-    judge_guarantee(facts_, setup_.config, guarantee);
-    result.details.counters.push_back({"records lost", static_cast<int64_t>(guarantee.lost)});
-    result.details.counters.push_back({"records duplicated", static_cast<int64_t>(guarantee.doubled)});
+      out.caveats.emplace_back("A worker's JVM starts in no time here. Set storm.worker.startup to your own.");
+    if (out.counts.unread) return;
+    const Finding& guarantee =
+        *std::ranges::find(findings, pipeline::guarantee_invariant(scenario()), &Finding::invariant);
+    out.details.counters.push_back({"records lost", static_cast<int64_t>(guarantee.lost)});
+    out.details.counters.push_back({"records duplicated", static_cast<int64_t>(guarantee.doubled)});
     for (const auto& [sink, sum] : facts_.sinks)
       if (sum.diverted != 0)
-        result.caveats.push_back(fmt::format(
+        out.caveats.push_back(fmt::format(
             "The window results in {} lack {} records that were on time in their partition. They reached the bolt "
             "behind its watermark, as replayed tuples do, and are only in the late output.",
             sink, sum.diverted));
   }
 
-  scenarios::Simulation& run_;
-  Cluster& cluster_;
   Setup setup_;
   TupleLog log_;
   OutputFacts facts_;
@@ -279,7 +291,7 @@ class StormInstance final : public pipeline::StreamInstance {
 }  // namespace
 
 std::unique_ptr<Instance> make_instance(Run& run, const StormConfig& config) {
-  return std::make_unique<StormInstance>(run, config);
+  return pipeline::deploy_pipeline<StormEngine>(run, config);
 }
 
 }  // namespace wavetank::storm

@@ -111,7 +111,9 @@ class StormSystem final : public pipeline::StreamSystem {
     return hints;
   }
 
-  std::string guarantee() const override { return config_.acking ? "at_least_once" : "at_most_once"; }
+  oracle::Guarantee guarantee() const override {
+    return config_.acking ? oracle::Guarantee::kAtLeastOnce : oracle::Guarantee::kAtMostOnce;
+  }
   Duration commit_interval() const override { return config_.watermark_interval; }
   std::string_view commit_interval_key() const override { return {}; }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_instance(run, config_); }

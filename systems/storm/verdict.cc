@@ -61,12 +61,12 @@ void add_witness(Finding& finding, const OutputFacts& facts, uint64_t record, st
 
 }  // namespace
 
-void judge_guarantee(const OutputFacts& facts, const StormConfig& config, Finding& finding) {
+Finding judge_guarantee(const OutputFacts& facts, const StormConfig& config, oracle::Guarantee promised) {
   static constexpr std::string_view kLosses[] = {"is lost", "was dropped as late, but was on time in its partition",
                                                  "is missing from the later results of its key"};
-  finding = {.invariant = finding.invariant, .sentence = finding.sentence};
-  const bool forbids_loss = finding.invariant != "at-most-once";
-  const bool forbids_duplicates = finding.invariant != "at-least-once";
+  Finding finding;
+  const bool forbids_loss = promised != oracle::Guarantee::kAtMostOnce;
+  const bool forbids_duplicates = promised != oracle::Guarantee::kAtLeastOnce;
   LossCounts losses{};
   uint64_t lost = 0;
   uint64_t duplicated = 0;
@@ -86,15 +86,16 @@ void judge_guarantee(const OutputFacts& facts, const StormConfig& config, Findin
   finding.verdict = finding.violations != 0 ? Verdict::kViolated
                     : facts.records != 0    ? Verdict::kHolds
                                             : Verdict::kNotExercised;
-  if (finding.violations == 0) return;
+  if (finding.violations == 0) return finding;
   const Explanation why =
       forbids_loss && lost != 0 ? explain_losses(facts, config, losses) : explain_duplicates(facts, config);
   finding.setting = why.setting;
   finding.advice = why.advice;
+  return finding;
 }
 
 Finding judge_validity(const OutputFacts& facts) {
-  Finding finding{.invariant = std::string(kValidResults.name), .sentence = std::string(kValidResults.sentence)};
+  Finding finding;
   finding.violations = facts.invalid.size();
   for (const InvalidRow& row : std::span(facts.invalid).first(std::min(facts.invalid.size(), kWitnessesKept)))
     finding.witnesses.push_back(fmt::format("{}: the row of key {} at event time {} {}", row.vertex,

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "oracle/guarantee.h"
 #include "systems/storm/tally.h"
 #include "wavetank/finding.h"
 
@@ -20,8 +21,8 @@ struct OutputFacts {
   std::function<std::string(uint64_t key)> name_key;
 };
 
-/// Judges the guarantee that `finding` names. Counts lost and duplicated records even where it allows them.
-void judge_guarantee(const OutputFacts& facts, const StormConfig& config, Finding& finding);
+/// Judges the guarantee `promised`. Counts lost and duplicated records even where it allows them.
+Finding judge_guarantee(const OutputFacts& facts, const StormConfig& config, oracle::Guarantee promised);
 Finding judge_validity(const OutputFacts& facts);
 
 }  // namespace wavetank::storm

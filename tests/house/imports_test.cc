@@ -23,7 +23,7 @@ const std::map<std::string_view, std::vector<std::string_view>> kAllowed = {
     {"sim", {"env/"}},
     {"engine", {"env/"}},
     {"faults", {"env/"}},
-    {"oracle", {"env/", "engine/", "systems/barrier/evidence/evidence.h"}},
+    {"oracle", {"env/", "engine/"}},
     {"scenarios", {"env/", "io/", "faults/", "oracle/events/"}},
     {"systems", {"env/", "io/", "engine/", "faults/", "oracle/", "scenarios/"}},
     {"tuning", {"env/", "io/", "engine/", "faults/", "scenarios/", "systems/"}},
@@ -35,6 +35,22 @@ const std::map<std::string_view, std::vector<std::string_view>> kAllowed = {
     {"cli", {"env/", "io/", "scenarios/", "reports/", "verify/result/"}},
     {"program",
      {"env/", "io/", "cli/", "import/", "oracle/", "reports/", "scenarios/", "systems/", "tuning/", "verify/"}},
+};
+
+/// Each has this name in engine/, systems/ and tests/, and as its namespace.
+const std::vector<std::string_view> kSystems = {"active_replicas", "barrier", "celery", "kafka",    "kafka_streams",
+                                                "pulsar",          "spark",   "storm",  "zookeeper"};
+
+/// The systems that others run as a service, and so may include.
+const std::vector<std::string_view> kServices = {"kafka", "zookeeper"};
+
+/// The paths whose namespace is not the name of their system or top folder.
+const std::vector<std::pair<std::string_view, std::string_view>> kOtherNamespaces = {
+    {"engine/barrier/", "engine::barrier"},
+    {"engine/kafka/config.", "engine"},  // a member of every Layout
+    {"oracle/events/", "event_files"},
+    {"import/", "flink"},
+    {"program/", "cli"},
 };
 
 /// The public headers that code inside the simulation may not see.
@@ -156,6 +172,68 @@ TEST(Imports, folders_of_a_room_include_only_lower_floors) {
   EXPECT_TRUE(complaints.empty()) << join(complaints);
   EXPECT_NE(stairs("engine/log/writer.h", "engine/barrier/roles/task.h"), "");
   EXPECT_EQ(stairs("engine/barrier/roles/task.h", "engine/log/writer.h"), "");
+}
+
+/// The system that a path in engine/ or systems/ belongs to; "" for shared code.
+std::string_view system_of(std::string_view path) {
+  if (!path.starts_with("engine/") && !path.starts_with("systems/")) return {};
+  path.remove_prefix(path.find('/') + 1);
+  const std::string_view folder = path.substr(0, path.find('/'));
+  return std::ranges::count(kSystems, folder) != 0 ? folder : std::string_view();
+}
+
+std::string sibling_complaint(std::string_view from, std::string_view included) {
+  const std::string_view own = system_of(from);
+  const std::string_view other = system_of(included);
+  if (std::ranges::count(kServices, own) != 0 && included.starts_with("systems/pipeline/"))
+    return fmt::format("the service {} may not include the pipeline", own);
+  if (other.empty() || other == own || from.starts_with("systems/built_in.")) return {};
+  if (std::ranges::count(kServices, other) != 0 && !from.starts_with("oracle/")) return {};
+  return fmt::format("{} may not include the system {}", folder_of(from), other);
+}
+
+TEST(Imports, no_system_includes_a_sibling_and_shared_code_includes_no_system) {
+  const std::vector<std::string> complaints = complaints_about_includes(
+      room_files({"engine", "systems", "oracle"}),
+      [](const SourceFile& file, const std::string& included) { return sibling_complaint(file.path, included); });
+  EXPECT_TRUE(complaints.empty()) << join(complaints);
+  EXPECT_NE(sibling_complaint("systems/spark/instance.cc", "systems/barrier/spec.h"), "");
+  EXPECT_NE(sibling_complaint("systems/pipeline/run/deployment.cc", "engine/barrier/roles/roles.h"), "");
+  EXPECT_NE(sibling_complaint("engine/storm/roles.h", "engine/spark/events.h"), "");
+  EXPECT_NE(sibling_complaint("oracle/rows/output.h", "engine/kafka/config.h"), "");
+  EXPECT_EQ(sibling_complaint("systems/pulsar/settings.h", "systems/zookeeper/ensemble.h"), "");
+}
+
+TEST(Imports, every_folder_of_systems_is_a_listed_system_or_the_pipeline) {
+  for (const SourceFile* file : room_files({"systems"}))
+    EXPECT_TRUE(!system_of(file->path).empty() || file->path.starts_with("systems/pipeline/") ||
+                folder_of(file->path) == "systems")
+        << file->path;
+}
+
+/// The namespace of a file, without "wavetank::".
+std::string namespace_of(std::string_view path) {
+  for (const auto& [prefix, name] : kOtherNamespaces)
+    if (path.starts_with(prefix)) return std::string(name);
+  if (path.starts_with("systems/pipeline/")) return "pipeline";
+  if (const std::string_view system = system_of(path); !system.empty()) return std::string(system);
+  return std::string(path.substr(0, path.find('/')));
+}
+
+TEST(Imports, namespaces_follow_folders) {
+  std::vector<std::string> complaints;
+  for (const SourceFile* file : product_files()) {
+    const std::string own = namespace_of(file->path);
+    if (file->room() == "include" || file->room() == "env" || !kAllowed.contains(file->room())) continue;
+    const auto opens = [&](const std::string& prefix) {
+      return std::ranges::any_of(file->lines, [&](const std::string& line) { return line.starts_with(prefix); });
+    };
+    // A file in `wavetank` itself implements a public header. Other namespaces may hold forward declarations.
+    if (opens("namespace wavetank::") && !opens("namespace wavetank::" + own + " ") &&
+        !opens("namespace wavetank::" + own + "::"))
+      complaints.push_back(at(*file, 1, "its namespace must be wavetank::" + own));
+  }
+  EXPECT_TRUE(complaints.empty()) << join(complaints);
 }
 
 TEST(Imports, every_folder_with_sources_has_its_floor) {

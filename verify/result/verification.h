@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "oracle/guarantee.h"
 #include "wavetank/codec.h"
 #include "wavetank/result.h"
 #include "wavetank/time.h"
@@ -15,8 +16,7 @@ namespace wavetank::verify {
 enum class Method : uint8_t { kId, kJob, kQuery, kExpected };
 BOOST_DESCRIBE_ENUM(Method, kId, kJob, kQuery, kExpected)
 
-enum class Guarantee : uint8_t { kExactlyOnce, kAtLeastOnce, kAtMostOnce, kUpsert };
-BOOST_DESCRIBE_ENUM(Guarantee, kExactlyOnce, kAtLeastOnce, kAtMostOnce, kUpsert)
+using Guarantee = oracle::Guarantee;
 
 /// One input or output as it was read. Every shard reads all of it.
 struct SourceSummary {

@@ -12,26 +12,17 @@
 #include "engine/checkpoint/concurrent_messages.h"
 #include "engine/checkpoint/messages.h"
 #include "engine/checkpoint/pending.h"
-#include "engine/consensus/messages.h"
 #include "engine/external/lookup.h"
-#include "engine/log/control.h"
-#include "engine/log/messages.h"
-#include "engine/log/replication.h"
+#include "engine/log/message_names.h"
 
 namespace wavetank::engine::barrier {
 namespace {
-
-template <class... Messages>
-constexpr std::array<std::string_view, sizeof...(Messages)> names_of() {
-  return {Messages::kName...};
-}
 
 constexpr auto kControl =
     names_of<SubmitJob, JobAccepted, NotCoordinating, RegisterWorker, WorkerAccepted, Heartbeat, HeartbeatReply,
              RegisterAgain, WorkerGoesOn, DeployTask, TaskDeployed, TaskReady, StartTask, TaskRunning, TaskNotRunning,
              TaskFailed, PeersSilent, CancelAttempt, AttemptCancelled, KeepSnapshots>();
-constexpr auto kConsensus = names_of<RequestVote, VoteReply, AppendEntries, AppendReply, InstallSnapshot, TimeoutNow,
-                                     RecoveryRequest, RecoveryReply, Fetch, DivergingEpoch>();
+
 constexpr auto kCheckpointMessages =
     names_of<TriggerCheckpoint, AcknowledgeCheckpoint, DeclineCheckpoint, NotifyComplete, ConfirmComplete,
              NotifyAborted, ConfirmAborted, NotifyOldest>();
@@ -39,12 +30,7 @@ constexpr auto kWithinWorker =
     names_of<UploadSnapshot, SnapshotUploaded, AbandonUpload, AbandonOlderUploads, CoordinatorMoved, ConnectionCut>();
 constexpr auto kStoreMessages =
     names_of<PutRequest, PutReply, GetRequest, GetReply, DeleteRequest, DeleteReply, ListRequest, ListReply>();
-constexpr auto kLog =
-    names_of<ProduceRequest, ProduceReply, InitProducerRequest, InitProducerReply, PrepareTransactionsRequest,
-             PrepareTransactionsReply, KeepTransactionsRequest, KeepTransactionsReply, EndTransactionRequest,
-             EndTransactionReply, FetchRequest, FetchReply, ControlRequest, ControlReply, NotLeading,
-             ReplicaVoteRequest, ReplicaVote, ReplicaAppend, ReplicaAppended, ReplicaLeads, ReplicaRecoveryRequest,
-             ReplicaRecoveryReply, LeaderUnreached, ReplicaSnapshot, CommitOffset, ReplicaFetch, ReplicaDiverges>();
+
 constexpr auto kChannel = names_of<Frame, FrameAck, Bundle, AnnounceBarrier, ConfirmBarrier>();
 
 void append(std::vector<std::string_view>& names, const auto& more) {
@@ -56,11 +42,11 @@ void append(std::vector<std::string_view>& names, const auto& more) {
 std::vector<std::string_view> message_names() {
   std::vector<std::string_view> names;
   append(names, kChannel);
-  append(names, kLog);
+  append(names, kLogMessages);
   append(names, kControl);
   append(names, kCheckpointMessages);
   append(names, kStoreMessages);
-  append(names, kConsensus);
+  append(names, kConsensusMessages);
   append(names, names_of<LookupRequest, LookupReply>());
   append(names, names_of<RequestRescale, RescaleStatus, StopTask, TaskStopped>());
   return names;

@@ -1,4 +1,4 @@
-// From plan, ledger and settings to evidence.
+// From the plan, the ledger and the settings to the inputs of the invariants.
 #include "systems/barrier/checks/circumstances.h"
 
 #include <algorithm>
@@ -55,34 +55,6 @@ uint64_t store_speed(const scenarios::Scenario& scenario) {
   return std::max<uint64_t>(std::min(disk, cluster.network.bandwidth.bits_per_second), 1);
 }
 
-/// Of each node, when it did not run or was cut off.
-std::vector<NodeAway> nodes_away(const faults::History& history) {
-  std::vector<NodeAway> away;
-  std::map<NodeId, size_t> open;  // its span that has not ended
-  for (const faults::NodeMark& mark : history.node_marks()) {
-    const bool well = mark.state == NodeState::kUp && mark.partitions == 0;
-    const auto place = open.find(mark.node);
-    if (well && place != open.end()) {
-      away[place->second].span.ended = mark.at;
-      open.erase(place);
-    } else if (!well && place == open.end()) {
-      open[mark.node] = away.size();
-      away.push_back({mark.node, {mark.at}});
-    }
-  }
-  return away;
-}
-
-bool spare_lost(const pipeline::Deployment& deployment, const std::vector<NodeAway>& away) {
-  const engine::Layout& layout = deployment.layout;
-  return std::ranges::any_of(away, [&](const NodeAway& each) {
-    const auto among = [&](const std::vector<NodeId>& nodes) { return std::ranges::count(nodes, each.node) != 0; };
-    return each.span.began < deployment.inputs.end() &&
-           (among(layout.coordinators) || (layout.stores.size() > 1 && among(layout.stores)) ||
-            (layout.replicas > 1 && among(layout.brokers)));
-  });
-}
-
 /// True if a fault of one of `kinds` touched a node of one of `groups`.
 bool touched(const faults::Injector& injector, std::initializer_list<std::string_view> kinds,
              std::initializer_list<std::vector<NodeId>> groups, bool only_permanent = false) {
@@ -95,18 +67,6 @@ bool touched(const faults::Injector& injector, std::initializer_list<std::string
       if (nodes.empty() || std::ranges::find_first_of(nodes, group) != nodes.end()) return true;
   }
   return false;
-}
-
-/// Which safety checks the faults leave intact. Each depends only on the nodes that hold the data it is about.
-void add_damage(const engine::Layout& layout, const faults::Injector& injector, Evidence& evidence) {
-  const std::vector<NodeId> coordinators =
-      layout.coordinators.empty() ? std::vector<NodeId>{layout.coordinator} : layout.coordinators;
-  evidence.displaced = touched(injector, {"second_instance"}, {layout.brokers, {layout.database}});
-  evidence.disks_keep =
-      !touched(injector, {"corrupt_disk", "replace"}, {coordinators, layout.brokers, {layout.database}});
-  evidence.stores_sound =
-      !touched(injector, {"corrupt_disk", "replace", "misread_disk", "fail_disk"}, {coordinators, layout.stores}) &&
-      !touched(injector, {"power_off"}, {coordinators, layout.stores}, true);
 }
 
 /// How long work takes on the slowest worker under the worst fault, in percent of its time at speed 1.
@@ -145,7 +105,80 @@ CpuTime own_costs(const engine::JobSpec& job) {
   return sum;
 }
 
-/// An upper bound: as if one core and one link had to handle all input and all state twice.
+/// The share of time in which the busiest task works or waits, in the plan where that is largest.
+int64_t busiest_percent(const scenarios::Scenario& scenario) {
+  const auto busy = [](const scenarios::Scenario& each) -> int64_t {
+    int64_t working = utilisation_percent(each) + most_state_read_percent(each);
+    // utilisation_percent() leaves out operators with a `cost` of their own.
+    if (std::ranges::any_of(pipeline::job_of(each).vertices,
+                            [](const auto& vertex) { return engine::own_cost(vertex).ps != 0; }))
+      working = std::max(working, static_cast<int64_t>(100 * utilisation_of(each).task));
+    // One copy may get the load of all.
+    return working * copy_count(each) + waiting_percent(each) + sync_time_percent(each);
+  };
+  int64_t busiest = busy(scenario);
+  for (const engine::PlanVariant& variant : pipeline::plan_variants(scenario))
+    busiest = std::max(busiest, busy(under_plan(scenario, variant)));
+  return busiest;
+}
+
+/// What the steps of `rescale` can add to a recovery that they fall into.
+Duration rescale_time(const scenarios::Scenario& scenario) {
+  Duration time;
+  for (const pipeline::RescaleStep& step : pipeline::pipeline_of(scenario).rescale)
+    time += step.restart_after + pipeline::engine_of(scenario).startup.first_tasks + restart_limit(scenario);
+  return time;
+}
+
+}  // namespace
+
+std::vector<NodeAway> nodes_away(const faults::History& history) {
+  std::vector<NodeAway> away;
+  std::map<NodeId, size_t> open;  // its span that has not ended
+  for (const faults::NodeMark& mark : history.node_marks()) {
+    const bool well = mark.state == NodeState::kUp && mark.partitions == 0;
+    const auto place = open.find(mark.node);
+    if (well && place != open.end()) {
+      away[place->second].span.ended = mark.at;
+      open.erase(place);
+    } else if (!well && place == open.end()) {
+      open[mark.node] = away.size();
+      away.push_back({mark.node, {mark.at}});
+    }
+  }
+  return away;
+}
+
+Damage damage_of(const engine::Layout& layout, const faults::Injector& injector) {
+  const std::vector<NodeId> coordinators =
+      layout.coordinators.empty() ? std::vector<NodeId>{layout.coordinator} : layout.coordinators;
+  Damage damage;
+  damage.displaced = touched(injector, {"second_instance"}, {layout.brokers, {layout.database}});
+  damage.disks_keep =
+      !touched(injector, {"corrupt_disk", "replace"}, {coordinators, layout.brokers, {layout.database}});
+  damage.stores_sound =
+      !touched(injector, {"corrupt_disk", "replace", "misread_disk", "fail_disk"}, {coordinators, layout.stores}) &&
+      !touched(injector, {"power_off"}, {coordinators, layout.stores}, true);
+  return damage;
+}
+
+ReplicatedLogInputs replication_of(const scenarios::Scenario& scenario, const Damage& damage) {
+  const pipeline::MachinesSpec& machines = pipeline::machines_of(scenario);
+  return {machines.replicas == 1 || pipeline::engine_of(scenario).replication.fsync == "each", machines.min_in_sync,
+          damage};
+}
+
+HeartbeatLimits heartbeat_limits(const scenarios::Scenario& scenario) {
+  // A network that loses messages at any time loses some heartbeats in a row, sooner or later.
+  if (scenario.cluster.network.loss != Probability::never()) return {.lossy = true};
+  const engine::EngineConfig& config = pipeline::engine_of(scenario);
+  return {.heard_within = config.heartbeat.timeout - 2 * config.heartbeat.interval};
+}
+
+Duration worker_silence(const engine::EngineConfig& config) {
+  return config.heartbeat.timeout + config.heartbeat.interval;
+}
+
 ChannelLimits channel_limits_of(const pipeline::Deployment& deployment) {
   const scenarios::Scenario& scenario = *deployment.scenario;
   const engine::EngineConfig& config = pipeline::engine_of(scenario);
@@ -185,32 +218,8 @@ ChannelLimits channel_limits_of(const pipeline::Deployment& deployment) {
   return limits;
 }
 
-/// The share of time in which the busiest task works or waits, in the plan where that is largest.
-int64_t busiest_percent(const scenarios::Scenario& scenario) {
-  const auto busy = [](const scenarios::Scenario& each) -> int64_t {
-    int64_t working = utilisation_percent(each) + most_state_read_percent(each);
-    // utilisation_percent() leaves out operators with a `cost` of their own.
-    if (std::ranges::any_of(pipeline::job_of(each).vertices,
-                            [](const auto& vertex) { return engine::own_cost(vertex).ps != 0; }))
-      working = std::max(working, static_cast<int64_t>(100 * utilisation_of(each).task));
-    // One copy may get the load of all.
-    return working * copy_count(each) + waiting_percent(each) + sync_time_percent(each);
-  };
-  int64_t busiest = busy(scenario);
-  for (const engine::PlanVariant& variant : pipeline::plan_variants(scenario))
-    busiest = std::max(busiest, busy(under_plan(scenario, variant)));
-  return busiest;
-}
-
-/// What the steps of `rescale` can add to a recovery that they fall into.
-Duration rescale_time(const scenarios::Scenario& scenario) {
-  Duration time;
-  for (const pipeline::RescaleStep& step : pipeline::pipeline_of(scenario).rescale)
-    time += step.restart_after + pipeline::engine_of(scenario).startup.first_tasks + restart_limit(scenario);
-  return time;
-}
-
 std::shared_ptr<const PlanHistory> plans_of(const pipeline::Deployment& deployment, const faults::History& history) {
+  if (deployment.variants.empty()) return nullptr;
   const engine::EngineConfig& config = pipeline::engine_of(*deployment.scenario);
   auto plans = std::make_shared<PlanHistory>();
   for (size_t i = 0; i < history.outline().size(); ++i) plans->observe(history.outline()[i]);
@@ -221,51 +230,6 @@ std::shared_ptr<const PlanHistory> plans_of(const pipeline::Deployment& deployme
                                     engine::barrier::longest_checkpoint_wait(config)}) +
                           5_s;
   return plans;
-}
-
-}  // namespace
-
-Evidence circumstances_of(const pipeline::Deployment& deployment, const faults::Injector& injector,
-                          const faults::History& history, Time end) {
-  const scenarios::Scenario& scenario = *deployment.scenario;
-  Evidence evidence;
-  evidence.topology = topology_of(deployment);
-  if (!deployment.variants.empty()) evidence.topology->plans = plans_of(deployment, history);
-  evidence.availability = availability_of(deployment, injector, history, end);
-  evidence.away = nodes_away(history);
-  evidence.spare_lost = spare_lost(deployment, evidence.away);
-  evidence.transaction_timeout = pipeline::engine_of(scenario).transaction_timeout;
-  evidence.replicas_sync =
-      pipeline::machines_of(scenario).replicas == 1 || pipeline::engine_of(scenario).replication.fsync == "each";
-  evidence.min_in_sync = pipeline::machines_of(scenario).min_in_sync;
-  evidence.retention = retention_of(scenario);
-  evidence.silence = pipeline::engine_of(scenario).heartbeat.timeout + pipeline::engine_of(scenario).heartbeat.interval;
-  // A network that loses messages at any time loses some heartbeats in a row, sooner or later.
-  evidence.lossy = scenario.cluster.network.loss != Probability::never();
-  if (!evidence.lossy)
-    evidence.heard_within =
-        pipeline::engine_of(scenario).heartbeat.timeout - 2 * pipeline::engine_of(scenario).heartbeat.interval;
-  evidence.retries_expected = retries_without_faults(scenario);
-  evidence.delivery_limit = delivery_limit(scenario);
-  evidence.pace = pace_of(pipeline::engine_of(scenario));
-  evidence.stores = pipeline::machines_of(scenario).stores;
-  add_damage(deployment.layout, injector, evidence);
-  evidence.slots_needed = deployment.plan.slots;
-  evidence.restart_limit = restart_limit(scenario);
-  evidence.buffers = buffers_of(pipeline::engine_of(scenario));
-  evidence.buffers->fan_out =
-      std::ranges::any_of(pipeline::job_of(scenario).vertices, [](const engine::VertexSpec& vertex) {
-        return engine::type_of_vertex(vertex).combines || vertex.type == "flat_map" || vertex.type == "sliding_window";
-      });
-  evidence.channel_limits = channel_limits_of(deployment);
-  evidence.longest_work = longest_work(deployment);
-  evidence.observed_until = end;
-  evidence.recovery_limits = scenario.expect.recovery_time;
-  return evidence;
-}
-
-std::vector<Interval> job_outages(const Evidence& evidence) {
-  return uptime_of(evidence.availability, service::kJob).outages();
 }
 
 Topology topology_of(const pipeline::Deployment& deployment) {
@@ -411,14 +375,19 @@ Duration longest_work(const pipeline::Deployment& deployment) {
          most_state_read_time(*deployment.scenario) * records;
 }
 
-BufferLimits buffers_of(const engine::EngineConfig& config) {
+BufferLimits buffers_of(const scenarios::Scenario& scenario) {
+  const engine::EngineConfig& config = pipeline::engine_of(scenario);
   // Of one frame, of results that its watermark makes due, and what lay in the buffers of some lanes before.
   constexpr uint64_t kBuffers = 8;
   const uint64_t record = sizeof(engine::Record) * uint64_t{config.weight.record};
   return {.credits = config.channel.credits,
           .batches = engine::LogSink::kMostBatchesWaiting,
           .records = kBuffers * std::max<uint64_t>(config.channel.buffer.bytes / record, 16),
-          .fetched = engine::ReaderOptions{}.max_bytes / record};
+          .fetched = engine::ReaderOptions{}.max_bytes / record,
+          .fan_out = std::ranges::any_of(pipeline::job_of(scenario).vertices, [](const engine::VertexSpec& vertex) {
+            return engine::type_of_vertex(vertex).combines || vertex.type == "flat_map" ||
+                   vertex.type == "sliding_window";
+          })};
 }
 
 }  // namespace wavetank::barrier

@@ -6,16 +6,29 @@
 
 #include "faults/history.h"
 #include "faults/injector.h"
-#include "systems/barrier/evidence/evidence.h"
+#include "systems/barrier/invariants/inputs.h"
 #include "systems/pipeline/run/deployment.h"
 
 namespace wavetank::barrier {
 
-/// The evidence that follows from the settings and the faults of a run that ended at `end`.
-Evidence circumstances_of(const pipeline::Deployment& deployment, const faults::Injector& injector,
-                          const faults::History& history, Time end);
-/// When any service of the job was unavailable, in ascending order.
-std::vector<Interval> job_outages(const Evidence& evidence);
+/// When each node did not run or was cut off.
+std::vector<NodeAway> nodes_away(const faults::History& history);
+
+/// Which safety checks the faults leave intact. Each depends only on the nodes that hold the data it is about.
+Damage damage_of(const engine::Layout& layout, const faults::Injector& injector);
+
+ReplicatedLogInputs replication_of(const scenarios::Scenario& scenario, const Damage& damage);
+
+HeartbeatLimits heartbeat_limits(const scenarios::Scenario& scenario);
+
+/// A worker that heard nothing for this long has ended its tasks.
+Duration worker_silence(const engine::EngineConfig& config);
+
+/// An upper bound: as if one core and one link had to handle all input and all state twice.
+ChannelLimits channel_limits_of(const pipeline::Deployment& deployment);
+
+/// Null unless the job can rescale.
+std::shared_ptr<const PlanHistory> plans_of(const pipeline::Deployment& deployment, const faults::History& history);
 
 Topology topology_of(const pipeline::Deployment& deployment);
 
@@ -39,7 +52,7 @@ Duration reading_time(const scenarios::Scenario& scenario, uint64_t records);
 CheckpointPace pace_of(const engine::EngineConfig& settings);
 /// The longest that a task may work before it reads what it is told, at the slowest that faults make its machine.
 Duration longest_work(const pipeline::Deployment& deployment);
-BufferLimits buffers_of(const engine::EngineConfig& config);
+BufferLimits buffers_of(const scenarios::Scenario& scenario);
 /// Nothing where logs are never trimmed.
 std::optional<RetentionLimits> retention_of(const scenarios::Scenario& scenario);
 

@@ -10,7 +10,7 @@
 
 #include "faults/history.h"
 #include "oracle/reference/reference.h"
-#include "systems/barrier/evidence/evidence.h"
+#include "systems/barrier/invariants/inputs.h"
 #include "systems/pipeline/run/deployment.h"
 
 namespace wavetank::barrier {

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "systems/barrier/checks/covered_input.h"
-#include "systems/barrier/evidence/evidence.h"
+#include "systems/barrier/invariants/inputs.h"
 
 namespace wavetank::barrier {
 

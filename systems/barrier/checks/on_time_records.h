@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "systems/barrier/evidence/evidence.h"
+#include "systems/barrier/invariants/inputs.h"
 #include "systems/pipeline/run/deployment.h"
 
 namespace wavetank::barrier {

@@ -7,12 +7,12 @@
 #include "engine/barrier/store/stored_objects.h"
 #include "engine/events/events.h"
 #include "systems/barrier/checks/external_limits.h"
-#include "systems/barrier/evidence/invariant.h"
 #include "systems/barrier/spec.h"
 #include "systems/barrier/world/run_context.h"
 #include "systems/pipeline/checks/gathering.h"
 #include "systems/pipeline/checks/ingest_evidence.h"
 #include "systems/pipeline/guarantee.h"
+#include "systems/pipeline/invariants/invariants.h"
 
 namespace wavetank::barrier {
 namespace {
@@ -39,7 +39,8 @@ RestoreEvidence try_out(const scenarios::Scenario& scenario, const pipeline::Dep
   // The engine reaches an older checkpoint by rolling back to it.
   pipeline::engine_of(doubling).checkpoint.rollback = true;
   // Whatever the scenario asks of its own run, a restore duplicates what the job's sinks and checkpoints allow.
-  if (pipeline::claimed_guarantee(scenario) != "exactly_once") pipeline::expected_output(doubling).guarantee = "auto";
+  if (pipeline::claimed_guarantee(scenario) != oracle::Guarantee::kExactlyOnce)
+    pipeline::expected_output(doubling).guarantee = "auto";
   doubling.expect.converge_within += table_read_time(scenario);
   RunContext context(doubling, seed, {.disks = std::move(disks)}, original);
   context.deployment.ingest = ingest;
@@ -66,14 +67,10 @@ RestoreEvidence try_out(const scenarios::Scenario& scenario, const pipeline::Dep
   if (evidence.restored == kNeedsNone) return evidence;
   take_out_newer_output(context.deployment, context.history, restored, newest);
   pipeline::Gathered gathered = pipeline::gather(context.deployment);
-  Evidence judged;
-  judged.ingest = pipeline::gather_ingest(context.deployment);
-  evidence.findings.push_back(judge(*find_invariant("ingest"), context.history, judged));
-  for (auto& [sink, output] : gathered.outputs) {
-    judged.output = &output;
-    const std::string promise = pipeline::guarantee_invariant(doubling);
-    evidence.findings.push_back(judge(*find_invariant(promise), context.history, judged));
-  }
+  evidence.findings.push_back(
+      pipeline::judge_alone(pipeline::check_ingest(pipeline::gather_ingest(context.deployment))));
+  for (const auto& [sink, output] : gathered.outputs)
+    evidence.findings.push_back(pipeline::judge_alone(pipeline::check_guarantee(output)));
   return evidence;
 }
 

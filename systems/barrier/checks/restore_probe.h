@@ -9,7 +9,7 @@
 
 #include "scenarios/run/world/simulated_world.h"
 #include "systems/barrier/checks/newer_output.h"
-#include "systems/barrier/evidence/evidence.h"
+#include "systems/barrier/invariants/inputs.h"
 #include "systems/barrier/spec.h"
 #include "systems/pipeline/run/deployment.h"
 #include "wavetank/cluster.h"

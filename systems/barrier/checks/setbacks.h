@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "faults/history.h"
-#include "systems/barrier/evidence/evidence.h"
+#include "systems/barrier/invariants/inputs.h"
 #include "systems/barrier/spec.h"
 
 namespace wavetank::barrier {

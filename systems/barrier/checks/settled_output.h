@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "systems/barrier/checks/covered_input.h"
-#include "systems/barrier/evidence/evidence.h"
+#include "systems/barrier/invariants/inputs.h"
 #include "systems/pipeline/checks/gathering.h"
 
 namespace wavetank::barrier {

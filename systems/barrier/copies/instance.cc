@@ -41,7 +41,6 @@ void CopiesInstance::add_copy(uint32_t number) {
   copy.roster = roster_of_copy(simulation_.roster(), number);
   copy.history = faults::History(simulation_.scenario().system.kind().vocabulary,
                                  [this, &copy](const Event& event, std::vector<Milestone>& out) {
-                                   copy.job->observe(event);
                                    const size_t before = out.size();
                                    copy.job->translate(event, out);
                                    milestones_.assign(out.begin() + static_cast<std::ptrdiff_t>(before), out.end());

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "systems/barrier/copies/balancer.h"
-#include "systems/barrier/world/instance.h"
+#include "systems/barrier/engine.h"
 
 namespace wavetank::barrier {
 
@@ -17,7 +17,7 @@ namespace wavetank::barrier {
 struct PipelineCopy {
   Roster roster;
   faults::History history;
-  std::unique_ptr<BarrierInstance> job;
+  std::unique_ptr<pipeline::PipelineRun> job;
   bool lagging = false;  ///< at the last poll before the logs were read back, it had not finished its stage
 };
 
@@ -34,7 +34,7 @@ class CopiesInstance : public scenarios::ExtendedInstance {
   std::optional<Duration> duration() const override { return whole_.inputs.end() - Time{}; }
   Duration negligible_delay() const override { return copies_.front().job->negligible_delay(); }
 
-  BarrierInstance& job(uint32_t copy) { return *copies_.at(copy).job; }
+  pipeline::PipelineRun& job(uint32_t copy) { return *copies_.at(copy).job; }
 
   /// Before any node boots: only the copy of `original` runs, and a plain client sends it the input that it had there.
   void run_only(const pipeline::Deployment& original);

@@ -9,9 +9,10 @@
 #include <deque>
 #include <utility>
 
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 #include "systems/pipeline/checks/gathering.h"
 #include "systems/pipeline/checks/output_findings.h"
+#include "systems/pipeline/invariants/invariants.h"
 
 namespace wavetank::barrier {
 namespace {
@@ -35,10 +36,8 @@ constexpr std::array<InvariantName, 2> kCopyInvariants{{
 
 constexpr std::string_view kInputUnassigned = "the load balancer did not reach the end of the input";
 
-Finding named_finding(const InvariantName& name, Finding finding) {
-  finding.invariant = name.name;
-  finding.sentence = name.sentence;
-  return finding;
+NamedInvariant judged_as(const InvariantName& name, Finding finding) {
+  return pipeline::final_invariant(name.name, name.sentence, [finding = std::move(finding)] { return finding; });
 }
 
 engine::Rows rows_of_partition(const pipeline::Workload& workload, uint32_t partition) {
@@ -136,15 +135,15 @@ bool depends_on_timing(const CopiesRun& run) {
 
 std::span<const InvariantName> copy_invariant_names() { return kCopyInvariants; }
 
-Finding judge_copy_assignment(const CopiesRun& run) {
-  return named_finding(kCopyInvariants[0], AssignmentCheck(run).finding());
+NamedInvariant check_copy_assignment(const CopiesRun& run) {
+  return judged_as(kCopyInvariants[0], AssignmentCheck(run).finding());
 }
 
-Finding judge_copy_union(const CopiesRun& run) {
+NamedInvariant check_copy_union(const CopiesRun& run) {
   if (!run.assigned)
-    return named_finding(kCopyInvariants[1], {.verdict = Verdict::kWaived,
-                                              .summary = std::string(kInputUnassigned),
-                                              .waivers = {std::string(kInputUnassigned)}});
+    return judged_as(kCopyInvariants[1], {.verdict = Verdict::kWaived,
+                                          .summary = std::string(kInputUnassigned),
+                                          .waivers = {std::string(kInputUnassigned)}});
   pipeline::Gathered gathered = pipeline::pair_outputs(run.whole, reference_of_inputs(run.whole));
   const bool committed = run.exact && !depends_on_timing(run);
   for (auto& [sink, output] : gathered.outputs) {
@@ -155,10 +154,10 @@ Finding judge_copy_union(const CopiesRun& run) {
     const oracle::ReferenceOutput reference = reference_of_inputs(*copy);
     for (auto& [sink, output] : gathered.outputs) append_output_rows(reference, sink, output.committed);
   }
-  std::vector<Finding> findings{{.invariant = "exactly-once"}};
-  pipeline::judge_outputs("exactly-once", gathered, {}, findings);
-  if (!committed) findings.front().summary += " (in the reference results of the copies' shares)";
-  return named_finding(kCopyInvariants[1], std::move(findings.front()));
+  Finding finding = pipeline::judge_sinks(pipeline::guarantee_description(oracle::Guarantee::kExactlyOnce),
+                                          pipeline::check_guarantee, gathered.outputs);
+  if (!committed) finding.summary += " (in the reference results of the copies' shares)";
+  return judged_as(kCopyInvariants[1], std::move(finding));
 }
 
 }  // namespace wavetank::barrier

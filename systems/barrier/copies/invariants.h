@@ -19,7 +19,8 @@ struct CopiesRun {
   bool exact = false;     ///< every copy finished, and committed exactly the results of its share
 };
 
-Finding judge_copy_assignment(const CopiesRun& run);
-Finding judge_copy_union(const CopiesRun& run);
+/// These judge at once, so `run` need not outlive them.
+NamedInvariant check_copy_assignment(const CopiesRun& run);
+NamedInvariant check_copy_union(const CopiesRun& run);
 
 }  // namespace wavetank::barrier

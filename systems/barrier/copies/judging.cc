@@ -6,18 +6,19 @@
 
 #include "engine/barrier/balancer/protocol.h"
 #include "faults/judge.h"
+#include "scenarios/run/explanation.h"
 #include "scenarios/run/trace/overview.h"
+#include "systems/barrier/checks/causes/causes.h"
 #include "systems/barrier/copies/instance.h"
 #include "systems/barrier/copies/invariants.h"
 #include "systems/barrier/copies/merging.h"
 #include "systems/barrier/copies/recoveries.h"
 #include "systems/barrier/copies/roster.h"
 #include "systems/barrier/copies/whole_output.h"
-#include "systems/barrier/evidence/invariant.h"
 #include "systems/pipeline/checks/output_counts.h"
-#include "systems/pipeline/checks/output_findings.h"
 #include "systems/pipeline/checks/rows.h"
 #include "systems/pipeline/guarantee.h"
+#include "systems/pipeline/invariants/invariants.h"
 
 namespace wavetank::barrier {
 namespace {
@@ -58,8 +59,6 @@ class JudgedCopies final : public CopiesInstance {
   explicit JudgedCopies(scenarios::Simulation& run)
       : CopiesInstance(run), baselines_(copies().size()), episodes_(copies().size()) {}
 
-  /// Each copy's invariants must see only its own events, so complete() judges them.
-  std::vector<NamedInvariant> invariants() override { return {}; }
   std::string event_text(const Event& event) const override;
   void describe(Details& details) const override;
 
@@ -75,24 +74,40 @@ class JudgedCopies final : public CopiesInstance {
   void gauges(const Event& event, std::vector<scenarios::Gauge>& out) const override {
     job_with(event).gauges(event, out);
   }
-  void complete(const scenarios::Measurements& measured, scenarios::RunResult& result) override;
+  std::vector<Service> services() const override;
+  /// Judges each copy, because its invariants must see only its own events.
+  void read_back(const scenarios::Measurements& measured) override;
+  std::vector<NamedInvariant> invariants() override;
+  scenarios::RecoveryContext recovery_context() const override;
+  void complete(std::span<const Finding> findings, scenarios::RunReport& result) override;
+  std::optional<Cause> explain(const Finding& violation) const override;
 
  private:
-  const BarrierInstance& job_with(const Event& event) const {
+  const pipeline::PipelineRun& job_with(const Event& event) const {
     return *copies()[copy_of(event) == kNoCopy ? 0 : copy_of(event)].job;
   }
   bool by_key() const {
     return copies_of(simulation().scenario()).method() == engine::barrier::balancer::Method::kByKey;
   }
-  scenarios::RunResult judge_copy(uint32_t copy, const scenarios::Measurements& measured, scenarios::RunResult& result);
-  scenarios::CopyResult row_of(uint32_t copy, const scenarios::RunResult& own, Time end, scenarios::RunResult& result);
-  void judge_limits(const pipeline::ConsumerEvidence& consumer, scenarios::RunResult& result);
-  void take_encounters(std::span<const scenarios::RunResult> results, scenarios::RunResult& result) const;
-  void add_caveats(scenarios::RunResult& result) const;
+  /// Whether the copy kept the run from finishing. The copies go through the stages together.
+  bool is_stuck(uint32_t copy) const {
+    return simulation().driver().gave_up() &&
+           (copies()[copy].lagging || std::ranges::none_of(copies(), &PipelineCopy::lagging));
+  }
+  scenarios::RunResult judge_copy(uint32_t copy, const scenarios::Measurements& measured);
+  scenarios::CopyResult row_of(uint32_t copy, const scenarios::RunResult& own, Time end, scenarios::RunReport& result);
+  void take_encounters(std::span<const scenarios::RunResult> results, scenarios::RunReport& result) const;
+  void add_caveats(scenarios::RunReport& result) const;
 
   std::vector<std::optional<faults::ProgressCurve>> baselines_;  // by copy
   std::vector<std::vector<faults::Episode>> episodes_;           // by copy
   std::string rows_file_;
+
+  // Set by read_back().
+  std::vector<faults::LedgerEntry> ledger_;    // with what each copy adds to it
+  std::vector<scenarios::RunResult> results_;  // by copy
+  std::vector<const pipeline::Deployment*> deployments_;
+  pipeline::ConsumerEvidence consumer_;  // of all copies together
 };
 
 std::string JudgedCopies::event_text(const Event& event) const {
@@ -164,28 +179,45 @@ std::vector<scenarios::TimelineNote> JudgedCopies::notes() const {
   return all;
 }
 
-scenarios::RunResult JudgedCopies::judge_copy(uint32_t copy, const scenarios::Measurements& measured,
-                                              scenarios::RunResult& result) {
+std::vector<Service> JudgedCopies::services() const {
+  std::vector<Service> all;
+  for (const PipelineCopy& copy : copies()) {
+    const Availability own = copy.job->availability().value();
+    std::ranges::copy(own.services(), std::back_inserter(all));
+  }
+  return all;
+}
+
+scenarios::RunResult JudgedCopies::judge_copy(uint32_t copy, const scenarios::Measurements& measured) {
   copy_marks(copy);
-  const faults::History& history = copies()[copy].history;
+  pipeline::PipelineRun& run = job(copy);
+  const Availability availability = run.availability().value();
+  run.read_back({measured.progress, measured.baseline, episodes_[copy], availability, measured.end});
   scenarios::RunResult own;
-  own.ledger = result.ledger;
-  own.episodes = episodes_[copy];
-  const Availability availability(job(copy).services(),
-                                  faults::disruptions_in(history, own.ledger, simulation().injector()->harms()),
-                                  measured.end);
-  own.findings = judge(job(copy).invariants(), history, availability);
-  job(copy).complete(measured, own);
-  result.ledger = own.ledger;
-  const std::vector<scenarios::NodeLane> lanes =
-      scenarios::node_lanes(history, simulation().cluster().nodes(), own.episodes, measured.end);
-  for (const NodePlace& node : copies()[copy].roster.nodes)
-    if (!node.role.empty()) result.chronicle.lanes.at(node.id) = lanes[node.id];
+  own.ledger = ledger_;
+  own.findings = faults::judge(run.invariants(), run.history(), availability);
+  // The harness judges the convergence of the whole run. The copy sees the finding only to look for its cause.
+  std::vector<Finding> seen = own.findings;
+  if (is_stuck(copy)) seen.push_back(scenarios::check_convergence(simulation().driver().convergence()));
+  scenarios::RunReport report(own);
+  run.complete(seen, report);
+  scenarios::explain_violations(run, own.findings);
+  ledger_ = own.ledger;
   return own;
 }
 
+void JudgedCopies::read_back(const scenarios::Measurements& measured) {
+  ledger_ = simulation().injector()->ledger();
+  for (uint32_t copy = 0; copy < copies().size(); ++copy) {
+    results_.push_back(judge_copy(copy, measured));
+    deployments_.push_back(&job(copy).deployment());
+  }
+  join_output_logs(deployments_, whole());
+  consumer_ = measure_whole_output(whole(), copies(), results_, measured.end);
+}
+
 scenarios::CopyResult JudgedCopies::row_of(uint32_t copy, const scenarios::RunResult& own, Time end,
-                                           scenarios::RunResult& result) {
+                                           scenarios::RunReport& result) {
   scenarios::CopyResult row{.copy = copy + 1,
                             .input_records = own.counts.input_records,
                             .output_records = own.counts.output_records,
@@ -203,26 +235,60 @@ scenarios::CopyResult JudgedCopies::row_of(uint32_t copy, const scenarios::RunRe
 }
 
 /// The limits under `expect` apply to all copies together, except that with `by_key` each must meet the output gap.
-void JudgedCopies::judge_limits(const pipeline::ConsumerEvidence& consumer, scenarios::RunResult& result) {
-  Evidence evidence;
-  evidence.consumer = &consumer;
-  evidence.episodes = result.episodes;
-  evidence.recovery_limits.max = simulation().scenario().expect.recovery_time.max;
-  if (!result.counts.unread && !simulation().driver().gave_up()) evidence.sizes = pipeline::expected_sizes(whole());
-  for (Finding& finding : result.findings) {
-    const auto judged = [&] { return judge(*find_invariant(finding.invariant), {}, evidence); };
-    if (finding.invariant == "latency" || (finding.invariant == "output-gap" && !by_key())) finding = judged();
-    if (finding.invariant == "output-size" && !evidence.sizes.empty()) finding = judged();
-    if (finding.invariant != "recovery-time" || result.episodes.empty()) continue;
-    // Whether a stretch was calm depends on the machines of its copy.
-    Finding joined = judged();
-    if (joined.verdict == Verdict::kViolated || !simulation().scenario().expect.recovery_time.calm)
-      finding = std::move(joined);
+std::vector<NamedInvariant> JudgedCopies::invariants() {
+  const scenarios::Scenario& scenario = simulation().scenario();
+  const std::vector<Finding> merged = merge_findings(results_);
+  const bool finished =
+      !simulation().driver().gave_up() &&
+      std::ranges::none_of(results_, [](const scenarios::RunResult& own) { return own.counts.unread; });
+  std::vector<NamedInvariant> all;
+  for (const Finding& finding : merged)
+    if (finding.invariant == "latency")
+      all.push_back(pipeline::check_latency(consumer_));
+    else if (finding.invariant == "output-gap" && !by_key())
+      all.push_back(pipeline::check_output_gap(consumer_));
+    else if (finding.invariant == "output-size" && finished)
+      all.push_back(pipeline::check_output_size(pipeline::expected_sizes(whole())));
+    else
+      all.push_back(pipeline::final_invariant(finding.invariant, finding.sentence, [finding] { return finding; }));
+
+  const bool exact = pipeline::claimed_guarantee(scenario) == oracle::Guarantee::kExactlyOnce &&
+                     pipeline::judged_guarantee(scenario) == oracle::Guarantee::kExactlyOnce && finished &&
+                     !violates(merged, "exactly-once") && !violates(merged, "ingest");
+  const CopiesRun run{whole(), deployments_, unassigned_records() == 0, exact};
+  all.push_back(check_copy_assignment(run));
+  all.push_back(check_copy_union(run));
+  return all;
+}
+
+/// Whether a stretch was calm depends on the machines of its copy.
+scenarios::RecoveryContext JudgedCopies::recovery_context() const {
+  scenarios::RecoveryContext all;
+  for (uint32_t copy = 0; copy < copies().size(); ++copy) {
+    scenarios::RecoveryContext own = copies()[copy].job->recovery_context();
+    all.remedies = own.remedies;
+    std::ranges::move(own.calm, std::back_inserter(all.calm));
+    if (is_stuck(copy) && all.obstacle.empty()) all.obstacle = std::move(own.obstacle);
   }
+  return all;
+}
+
+/// The copies have explained their own findings. A setting explains a standstill only if it does so in each stuck copy.
+std::optional<Cause> JudgedCopies::explain(const Finding& violation) const {
+  if (violation.invariant == "output-gap" && by_key()) return {};
+  if (violation.invariant != "convergence") return explain_commit_wait(violation, consumer_, simulation().scenario());
+  std::optional<Cause> first;
+  for (uint32_t copy = 0; copy < copies().size(); ++copy) {
+    if (!is_stuck(copy)) continue;
+    const std::optional<Cause> own = copies()[copy].job->explain(violation);
+    if (!own) return {};
+    if (!first) first = own;
+  }
+  return first;
 }
 
 /// A fault meets the protocol of the first copy whose nodes it has selected.
-void JudgedCopies::take_encounters(std::span<const scenarios::RunResult> results, scenarios::RunResult& result) const {
+void JudgedCopies::take_encounters(std::span<const scenarios::RunResult> results, scenarios::RunReport& result) const {
   result.encounters = results.front().encounters;
   for (scenarios::FaultEncounter& encounter : result.encounters) {
     const auto fault = std::ranges::find(result.ledger, encounter.fault, &faults::LedgerEntry::id);
@@ -236,7 +302,7 @@ void JudgedCopies::take_encounters(std::span<const scenarios::RunResult> results
   }
 }
 
-void JudgedCopies::add_caveats(scenarios::RunResult& result) const {
+void JudgedCopies::add_caveats(scenarios::RunReport& result) const {
   const Roster& roster = simulation().roster();
   if (std::ranges::any_of(simulation().history().node_marks(), [&](const faults::NodeMark& mark) {
         return mark.state == NodeState::kDown && roster.nodes[mark.node].role == kBalancerRole;
@@ -246,41 +312,21 @@ void JudgedCopies::add_caveats(scenarios::RunResult& result) const {
         "can lose or duplicate the records in flight.");
 }
 
-void JudgedCopies::complete(const scenarios::Measurements& measured, scenarios::RunResult& result) {
-  const scenarios::Scenario& scenario = simulation().scenario();
-  const bool any_lagging = std::ranges::any_of(copies(), &PipelineCopy::lagging);
-  std::vector<scenarios::RunResult> results;
-  std::vector<const pipeline::Deployment*> deployments;
+void JudgedCopies::complete(std::span<const Finding> /*findings*/, scenarios::RunReport& result) {
+  const Time end = simulation().cluster().now();
+  result.ledger = ledger_;
   for (uint32_t copy = 0; copy < copies().size(); ++copy) {
-    scenarios::RunResult& own = results.emplace_back(judge_copy(copy, measured, result));
-    // The copies go through the stages together, so those that were ready are not to blame.
-    if (any_lagging && !copies()[copy].lagging)
-      std::erase_if(own.findings, [](const Finding& finding) { return finding.invariant == "convergence"; });
-    result.copies.push_back(row_of(copy, own, measured.end, result));
-    deployments.push_back(&job(copy).deployment());
+    const std::vector<scenarios::NodeLane> lanes =
+        scenarios::node_lanes(copies()[copy].history, simulation().cluster().nodes(), episodes_[copy], end);
+    for (const NodePlace& node : copies()[copy].roster.nodes)
+      if (!node.role.empty()) result.chronicle.lanes.at(node.id) = lanes[node.id];
+    result.copies.push_back(row_of(copy, results_[copy], end, result));
   }
-  result.findings = merge_findings(results);
-  // Its text already names the copy.
-  const auto first = static_cast<size_t>(std::ranges::find_if(copies(), &PipelineCopy::lagging) - copies().begin());
-  const Finding& convergence = pipeline::finding_of("convergence", results[any_lagging ? first : 0].findings);
-  pipeline::finding_of("convergence", result.findings).summary = convergence.summary;
-  pipeline::finding_of("convergence", result.findings).witnesses = convergence.witnesses;
-  merge_results(results, result);
+  merge_results(results_, result);
   result.counts.input_records = whole().inputs.records();
-  take_encounters(results, result);
+  result.consumer = consumer_.view;
+  take_encounters(results_, result);
   add_caveats(result);
-
-  join_output_logs(deployments, whole());
-  const pipeline::ConsumerEvidence consumer = measure_whole_output(whole(), copies(), results, measured.end);
-  result.consumer = consumer.view;
-  judge_limits(consumer, result);
-  const bool exact = pipeline::claimed_guarantee(scenario) == "exactly_once" &&
-                     pipeline::judged_guarantee(scenario) == "exactly_once" && !simulation().driver().gave_up() &&
-                     !result.counts.unread && !violates(result.findings, "exactly-once") &&
-                     !violates(result.findings, "ingest");
-  const CopiesRun run{whole(), deployments, unassigned_records() == 0, exact};
-  result.findings.push_back(judge_copy_assignment(run));
-  result.findings.push_back(judge_copy_union(run));
   if (!rows_file_.empty()) result.trouble = pipeline::write_rows(whole(), rows_file_);
 }
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 #include "systems/pipeline/checks/output_findings.h"
 
 namespace wavetank::barrier {
@@ -110,7 +110,7 @@ std::vector<Finding> merge_findings(std::span<const scenarios::RunResult> copies
   return merged;
 }
 
-void merge_results(std::span<const scenarios::RunResult> copies, scenarios::RunResult& whole) {
+void merge_results(std::span<const scenarios::RunResult> copies, scenarios::RunReport& whole) {
   whole.progress = merge_progress(copies);
   whole.takeovers.clear();
   for (uint32_t copy = 0; copy < copies.size(); ++copy) {

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/result.h"
+#include "scenarios/run/extended_instance.h"
 
 namespace wavetank::barrier {
 
@@ -14,7 +14,7 @@ namespace wavetank::barrier {
 std::vector<Finding> merge_findings(std::span<const scenarios::RunResult> copies);
 
 /// Adds the counts, progress, checkpoints, placements, failovers, stories and caveats of `copies` to `whole`.
-void merge_results(std::span<const scenarios::RunResult> copies, scenarios::RunResult& whole);
+void merge_results(std::span<const scenarios::RunResult> copies, scenarios::RunReport& whole);
 
 /// Counters are added up and measures keep their maximum. Rows of tables, lanes and series get the name of `copy`, from
 /// 0.

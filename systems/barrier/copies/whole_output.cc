@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <string>
 
+#include "systems/barrier/trace/stall_cause.h"
 #include "systems/pipeline/checks/consumer.h"
 
 namespace wavetank::barrier {
@@ -25,7 +26,7 @@ std::string cause_in_copy(size_t copy, const std::string& cause) {
 }
 
 /// The cause of the longest gap of any copy, among those that overlap `wait`.
-std::string cause_of_wait(std::span<const scenarios::RunResult> results, const ResultWait& wait) {
+std::string cause_of_wait(std::span<const scenarios::RunResult> results, const pipeline::ResultWait& wait) {
   std::string cause;
   Duration longest;
   for (size_t copy = 0; copy < results.size(); ++copy) {
@@ -71,11 +72,11 @@ pipeline::ConsumerEvidence measure_whole_output(const pipeline::Deployment& whol
   pipeline::JobCourse course{
       .running = Time{}, .finished = true, .commit_wait = normal_commit_wait(*whole.scenario), .cause = {}};
   // While any copy commits on time, the trouble of another does not explain a gap.
-  course.cause = [&](const ResultWait& wait) {
+  course.cause = [&](const pipeline::ResultWait& wait) {
     return wait.until - wait.from > course.commit_wait ? cause_of_wait(results, wait) : std::string();
   };
   for (const PipelineCopy& copy : copies) {
-    const pipeline::JobCourse own = pipeline::course_of(copy.job->deployment(), copy.history);
+    const pipeline::JobCourse own = course_of(copy.job->deployment(), copy.history);
     course.running = std::max(course.running, own.running);
     course.finished &= own.finished;
   }

@@ -41,12 +41,12 @@ ChannelFlows::Ends ChannelFlows::at(uint32_t attempt, int64_t checkpoint, int64_
   return found == barriers_.end() ? Ends{} : found->second.at(static_cast<size_t>(channel));
 }
 
-std::string channel_name(const std::optional<Topology>& topology, int64_t channel) {
+std::string channel_name(const Topology& topology, int64_t channel) {
   const auto number = static_cast<size_t>(channel);
-  if (!topology || number >= topology->channels.size()) return fmt::format("channel {}", channel);
-  const Topology::Link& link = topology->channels[number];
-  return fmt::format("channel {} ({} -> {})", channel, topology->task_names.at(link.from),
-                     topology->task_names.at(link.to));
+  if (number >= topology.channels.size()) return fmt::format("channel {}", channel);
+  const Topology::Link& link = topology.channels[number];
+  return fmt::format("channel {} ({} -> {})", channel, topology.task_names.at(link.from),
+                     topology.task_names.at(link.to));
 }
 
 std::string to_string(const ChannelFlow& flow) {

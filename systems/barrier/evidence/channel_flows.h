@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "systems/barrier/evidence/evidence.h"
+#include "systems/barrier/invariants/inputs.h"
 #include "wavetank/event.h"
 
 namespace wavetank::barrier {
@@ -55,7 +55,7 @@ class ChannelFlows {
 };
 
 /// "channel 3 (events/0 -> per_key/1)"; without the tasks when `topology` does not know the channel.
-std::string channel_name(const std::optional<Topology>& topology, int64_t channel);
+std::string channel_name(const Topology& topology, int64_t channel);
 /// "812 records in 14 frames"; for people.
 std::string to_string(const ChannelFlow& flow);
 

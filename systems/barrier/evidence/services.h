@@ -24,6 +24,8 @@ constexpr std::string_view kAllNodes = "all-nodes";
 
 /// What a job needs to make progress.
 inline constexpr std::array kJob{kCoordinator, kWorkers, kStore, kLog, kExternal};
+/// What it needs to catch up with its input.
+inline constexpr std::array kRecovery{kCoordinator, kWorkers, kStore, kLog, kExternal, kProducers};
 
 }  // namespace service
 

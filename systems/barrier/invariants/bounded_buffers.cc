@@ -8,16 +8,16 @@
 #include <utility>
 
 #include "engine/events/events.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind bounded_buffers_invariant();
 
 namespace {
 
 class BoundedBuffers final : public Invariant {
  public:
+  BoundedBuffers(const BufferLimits& limits, pipeline::Waivers& waivers) : limits_(limits), waivers_(waivers) {}
+
   void observe(const Event& event) override {
     if (engine::kind_of(event) == engine::EventKind::kQueueGrown) return grown(event);
     if (engine::kind_of(event) == engine::EventKind::kSourceProgress) sources_.insert(engine::task_of(event));
@@ -27,18 +27,17 @@ class BoundedBuffers final : public Invariant {
                                          held.records_waiting};
   }
 
-  faults::Finding finish(const Evidence& evidence) override {
+  Finding finish(const Availability& /*availability*/) override {
     Violations violations = queues_;
-    if (!evidence.buffers) return violations.finding(false, "the buffer limits are unknown");
     Most all;
     for (const auto& [task, most] : most_) {
-      judge(task, most, *evidence.buffers, violations);
+      judge(task, most, limits_, violations);
       all = {std::max(all.held, most.held), std::max(all.in_flight, most.in_flight),
              std::max(all.batches, most.batches), std::max(all.waiting, most.waiting)};
     }
     return violations.finding(all.held + all.in_flight + all.batches > 0,
                               fmt::format("peak: {} frames buffered, {} in flight; {} credits per channel", all.held,
-                                          all.in_flight, evidence.buffers->credits));
+                                          all.in_flight, limits_.credits));
   }
 
  private:
@@ -71,11 +70,13 @@ class BoundedBuffers final : public Invariant {
     over(most.batches, int64_t{limits.batches} - 1, "sink batches in flight while the task kept processing");
     const auto waiting = static_cast<int64_t>(limits.records + (sources_.contains(task.second) ? limits.fetched : 0));
     if (limits.fan_out && most.waiting > waiting)
-      waive(pipeline::WaiverReason::kFanOut);
+      waivers_.add(pipeline::WaiverReason::kFanOut);
     else
       over(most.waiting, waiting, "records waiting for credit on one channel");
   }
 
+  BufferLimits limits_;
+  pipeline::Waivers& waivers_;
   std::map<std::pair<uint32_t, int64_t>, Most> most_;  // by (attempt, task)
   std::set<int64_t> sources_;                          // tasks that read the log
   Violations queues_;
@@ -83,19 +84,24 @@ class BoundedBuffers final : public Invariant {
 
 }  // namespace
 
-InvariantKind bounded_buffers_invariant() {
-  return {.name = "bounded-buffers",
-          .sentence = "Tasks respect backpressure, and no buffer or queue exceeds its limit.",
-          .checks =
-              "With each snapshot, a task reports its peak counts of buffered frames, unacknowledged frames, records "
-              "waiting for credit and sink batches in flight. These are compared with the configured credits and "
-              "limits. The queues of brokers, stores and clients are compared with `engine.queues`.",
-          .witness = "The task and attempt, or the node and partition, with the observed count and its limit.",
-          .causes =
-              "A sender ignores credit, a receiver grants more than it can buffer, or a task keeps processing under "
-              "backpressure.",
-          .waivers = {{pipeline::WaiverReason::kFanOut, "records waiting for credit"}},
-          .make = [] { return std::unique_ptr<Invariant>(new BoundedBuffers()); }};
+const scenarios::InvariantDescription& bounded_buffers_description() {
+  static const scenarios::InvariantDescription kDescription{
+      .name = "bounded-buffers",
+      .sentence = "Tasks respect backpressure, and no buffer or queue exceeds its limit.",
+      .checks =
+          "With each snapshot, a task reports its peak counts of buffered frames, unacknowledged frames, records "
+          "waiting for credit and sink batches in flight. These are compared with the configured credits and "
+          "limits. The queues of brokers, stores and clients are compared with `engine.queues`.",
+      .witness = "The task and attempt, or the node and partition, with the observed count and its limit.",
+      .causes =
+          "A sender ignores credit, a receiver grants more than it can buffer, or a task keeps processing under "
+          "backpressure.",
+      .waivers = {pipeline::waiver(pipeline::WaiverReason::kFanOut, "records waiting for credit")}};
+  return kDescription;
+}
+
+NamedInvariant check_bounded_buffers(const BufferLimits& limits) {
+  return pipeline::make_invariant<BoundedBuffers>(bounded_buffers_description(), {}, limits);
 }
 
 }  // namespace wavetank::barrier

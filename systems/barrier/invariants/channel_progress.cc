@@ -11,11 +11,9 @@
 #include "engine/events/events.h"
 #include "systems/barrier/evidence/channel_flows.h"
 #include "systems/barrier/evidence/current_tasks.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind channel_progress_invariant();
 
 namespace {
 
@@ -30,16 +28,15 @@ constexpr std::array kChannelProgressNeeds{service::kChannels};
 /// its barriers are delivered. A barrier that overtakes leaves its frame in the channel, and that frame is the probe.
 class ChannelProgress final : public Invariant {
  public:
-  void begin(const Evidence& evidence) override {
-    if (!evidence.topology || !evidence.channel_limits) return;
-    limits_ = &*evidence.channel_limits;
-    unaligned_ = evidence.pace && evidence.pace->unaligned;
-    overlapping_ = unaligned_ || (evidence.pace && evidence.pace->max_concurrent > 1);
-    sent_.assign(evidence.topology->channels.size(), Time::never());
-    tasks_.resize(evidence.topology->chain_of_task.size());
-    for (const Topology::Link& channel : evidence.topology->channels) tasks_.at(channel.from).source = true;
-    for (const Topology::Link& channel : evidence.topology->channels) tasks_.at(channel.to).source = false;
-    for (const uint32_t task : limits_->external_writers) tasks_.at(task).writes = true;
+  ChannelProgress(const Topology& topology, ChannelProgressInputs inputs, pipeline::Waivers& waivers)
+      : topology_(topology), inputs_(std::move(inputs)), waivers_(waivers) {
+    unaligned_ = inputs_.pace.unaligned;
+    overlapping_ = unaligned_ || inputs_.pace.max_concurrent > 1;
+    sent_.assign(topology_.channels.size(), Time::never());
+    tasks_.resize(topology_.chain_of_task.size());
+    for (const Topology::Link& channel : topology_.channels) tasks_.at(channel.from).source = true;
+    for (const Topology::Link& channel : topology_.channels) tasks_.at(channel.to).source = false;
+    for (const uint32_t task : inputs_.limits.external_writers) tasks_.at(task).writes = true;
   }
 
   void observe(const Event& event) override {
@@ -74,27 +71,27 @@ class ChannelProgress final : public Invariant {
     }
   }
 
-  faults::Finding finish(const Evidence& evidence) override {
+  Finding finish(const Availability& availability) override {
     Violations violations;
     if (sent_.empty()) return violations.finding(false, "the job has no channels");
-    end_attempt(evidence.observed_until);
-    const Uptime uptime = uptime_of(evidence.availability, kChannelProgressNeeds, {.except = std::move(blockages_)});
-    const int64_t surplus = std::max<int64_t>(most_records_ - limits_->input_records, 0);
-    const Duration limit = limits_->drain + limits_->per_state_mib * ((largest_checkpoint_ >> 20) + 1) +
-                           limits_->per_1024_records * (surplus >> 10);
+    end_attempt(availability.end());
+    const Uptime uptime = uptime_of(availability, kChannelProgressNeeds, {.except = std::move(blockages_)});
+    const int64_t surplus = std::max<int64_t>(most_records_ - inputs_.limits.input_records, 0);
+    const Duration limit = inputs_.limits.drain + inputs_.limits.per_state_mib * ((largest_checkpoint_ >> 20) + 1) +
+                           inputs_.limits.per_1024_records * (surplus >> 10);
     for (const Stall& stall : stalls_) {
       const Duration waited = uptime.longest(stall.span);
-      if (waited > limit && !evidence.lossy)
-        violations.add(fmt::format("{} for {} of healthy time (limit {}){}", subject_of(stall, evidence),
-                                   for_people(waited), for_people(limit),
+      if (waited > limit && !inputs_.lossy)
+        violations.add(fmt::format("{} for {} of healthy time (limit {}){}", subject_of(stall), for_people(waited),
+                                   for_people(limit),
                                    stall.ending == Ending::kExpired ? ", until the checkpoint timed out" : ""));
       else if (waited > limit)
-        waive(pipeline::WaiverReason::kLossyNetwork, 1);
+        waivers_.add(pipeline::WaiverReason::kLossyNetwork, 1);
       else if (stall.ending == Ending::kExpired)
-        waive(pipeline::WaiverReason::kExpiredTooSoon, 1);
+        waivers_.add(pipeline::WaiverReason::kExpiredTooSoon, 1);
     }
     return violations.finding(
-        arrived_ > 0 || !waived().empty(),
+        arrived_ > 0 || !waivers_.empty(),
         fmt::format("{} delivered, {}", quantity(arrived_, "barrier"), quantity(violations.count(), "stall")));
   }
 
@@ -230,7 +227,7 @@ class ChannelProgress final : public Invariant {
   }
 
   void keep(const Stall& stall) {
-    if (stall.ending == Ending::kExpired || stall.span.ended - stall.span.began > limits_->drain)
+    if (stall.ending == Ending::kExpired || stall.span.ended - stall.span.began > inputs_.limits.drain)
       stalls_.push_back(stall);
   }
 
@@ -260,16 +257,19 @@ class ChannelProgress final : public Invariant {
     }
   }
 
-  static std::string subject_of(const Stall& stall, const Evidence& evidence) {
+  std::string subject_of(const Stall& stall) const {
     const std::string since = to_string(stall.span.began);
     if (stall.at_source)
       return fmt::format("{}: source {} was backpressured and could not emit the barrier of checkpoint {}", since,
-                         evidence.topology->task_names.at(stall.number), stall.checkpoint);
+                         topology_.task_names.at(stall.number), stall.checkpoint);
     return fmt::format("{}: {} did not deliver the barrier of checkpoint {}", since,
-                       channel_name(evidence.topology, static_cast<int64_t>(stall.number)), stall.checkpoint);
+                       channel_name(topology_, static_cast<int64_t>(stall.number)), stall.checkpoint);
   }
 
-  const ChannelLimits* limits_ = nullptr;
+  const Topology& topology_;
+  ChannelProgressInputs inputs_;
+  pipeline::Waivers& waivers_;
+
   std::vector<Time> sent_;  ///< by channel: when the barrier in it was sent
   std::vector<Task> tasks_;
   CurrentTasks current_;
@@ -292,23 +292,28 @@ class ChannelProgress final : public Invariant {
 
 }  // namespace
 
-InvariantKind channel_progress_invariant() {
-  return {.name = "channel-progress",
-          .sentence = "No channel between two tasks deadlocks.",
-          .checks =
-              "The healthy time for which a barrier stays in a channel, or a backpressured source neither reads nor "
-              "emits the barrier of a pending checkpoint. The clock also stops while a sink, function or lookup is "
-              "backpressured or a task "
-              "aligns an older checkpoint. The limit is one retransmission (`engine.channel.resend_max`) plus the time "
-              "for one core and one link to handle all input and state twice.",
-          .witness =
-              "The channel or source, the checkpoint and the length of the stall. The deadlocked channel is the named "
-              "one or lies downstream of it.",
-          .causes = "A lost frame is never retransmitted, or lost credit is never requested again.",
-          .needs = kChannelProgressNeeds,
-          .waivers = {{pipeline::WaiverReason::kLossyNetwork, "overdue barriers"},
-                      {pipeline::WaiverReason::kExpiredTooSoon, "undelivered barriers"}},
-          .make = [] { return std::unique_ptr<Invariant>(new ChannelProgress()); }};
+const scenarios::InvariantDescription& channel_progress_description() {
+  static const scenarios::InvariantDescription kDescription{
+      .name = "channel-progress",
+      .sentence = "No channel between two tasks deadlocks.",
+      .checks =
+          "The healthy time for which a barrier stays in a channel, or a backpressured source neither reads nor "
+          "emits the barrier of a pending checkpoint. The clock also stops while a sink, function or lookup is "
+          "backpressured or a task "
+          "aligns an older checkpoint. The limit is one retransmission (`engine.channel.resend_max`) plus the time "
+          "for one core and one link to handle all input and state twice.",
+      .witness =
+          "The channel or source, the checkpoint and the length of the stall. The deadlocked channel is the named "
+          "one or lies downstream of it.",
+      .causes = "A lost frame is never retransmitted, or lost credit is never requested again.",
+      .needs = kChannelProgressNeeds,
+      .waivers = {pipeline::waiver(pipeline::WaiverReason::kLossyNetwork, "overdue barriers"),
+                  pipeline::waiver(pipeline::WaiverReason::kExpiredTooSoon, "undelivered barriers")}};
+  return kDescription;
+}
+
+NamedInvariant check_channel_progress(const Topology& topology, ChannelProgressInputs inputs) {
+  return pipeline::make_invariant<ChannelProgress>(channel_progress_description(), {}, topology, std::move(inputs));
 }
 
 }  // namespace wavetank::barrier

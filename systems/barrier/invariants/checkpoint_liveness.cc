@@ -11,11 +11,9 @@
 
 #include "engine/events/events.h"
 #include "systems/barrier/evidence/current_tasks.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind checkpoint_liveness_invariant();
 
 namespace {
 
@@ -32,6 +30,8 @@ constexpr Duration kGraceWithRetries = 10_s;
 /// sign of progress and each attempt. A job that fails is visible, which is all that is asked here.
 class CheckpointLiveness final : public Invariant {
  public:
+  CheckpointLiveness(const LivenessInputs& inputs, pipeline::Waivers& waivers) : inputs_(inputs), waivers_(waivers) {}
+
   void observe(const Event& event) override {
     Note note{event.at, What::kRuns};
     tasks_.observe(event);
@@ -85,22 +85,20 @@ class CheckpointLiveness final : public Invariant {
     notes_.push_back(note);
   }
 
-  faults::Finding finish(const Evidence& evidence) override {
+  Finding finish(const Availability& availability) override {
     Violations& violations = violations_;
-    if (!evidence.pace) return violations.finding(false, "the checkpoint settings are unknown");
-    const CheckpointPace& pace = *evidence.pace;
-    pace_ = pace;
-    grace_ = evidence.retries_expected ? kGraceWithRetries : kGrace;
-    uptime_ = uptime_of(evidence.availability, kLivenessNeeds);
-    end_ = evidence.observed_until;
+    grace_ = inputs_.retries_expected ? kGraceWithRetries : kGrace;
+    uptime_ = uptime_of(availability, kLivenessNeeds);
+    end_ = availability.end();
     std::ranges::stable_sort(notes_, {}, &Note::at);
     for (const Note& note : notes_) take(note);
     stop_all(Time::never());
     for (const auto& in_a_row : given_up_after_)
-      if (failures(in_a_row) <= int64_t{pace.tolerable_failures})
+      if (failures(in_a_row) <= int64_t{inputs_.pace.tolerable_failures})
         violations.add(fmt::format("{}: the job failed after {} consecutive checkpoint failures, but {} are tolerated",
-                                   to_string(in_a_row.back().second), in_a_row.size(), pace.tolerable_failures));
-    return violations.finding(completed_ > 0 || !waived().empty(), summary(violations.count()));
+                                   to_string(in_a_row.back().second), in_a_row.size(),
+                                   inputs_.pace.tolerable_failures));
+    return violations.finding(completed_ > 0 || !waivers_.empty(), summary(violations.count()));
   }
 
  private:
@@ -142,7 +140,7 @@ class CheckpointLiveness final : public Invariant {
   int64_t failures(const std::vector<std::pair<Time, Time>>& in_a_row) const {
     int64_t count = 0;
     for (const auto& [began, ended] : in_a_row)
-      count += std::max<int64_t>((ended - began + pace_.timeout / 2) / pace_.timeout, 1);
+      count += std::max<int64_t>((ended - began + inputs_.pace.timeout / 2) / inputs_.pace.timeout, 1);
     return count;
   }
 
@@ -178,9 +176,9 @@ class CheckpointLiveness final : public Invariant {
         "no checkpoint completed", "no checkpoint was triggered", "the sources read none of the available input"};
     const std::optional<Time> since = std::exchange(since_[clock], std::nullopt);
     if (!since) return;
-    const Timeliness wait = require({*since, at}, bounds_[clock], uptime_, end_);
+    const Timeliness wait = waivers_.require({*since, at}, bounds_[clock], uptime_, end_);
     if (clock == kCompletes) longest_ = std::max(longest_, wait.waited);
-    if (wait.verdict == faults::Verdict::kViolated)
+    if (wait.verdict == Verdict::kViolated)
       violations_.add(fmt::format("from {}, {} for {} of healthy time, although the job was running", to_string(*since),
                                   kMissing[clock], for_people(wait.waited)));
   }
@@ -197,14 +195,16 @@ class CheckpointLiveness final : public Invariant {
   /// What the settings allow an attempt. If the timeout grows, each checkpoint that expires gives the next one twice
   /// the time, up to 64 times, also in the next attempt.
   void allow() {
-    const Duration pause = pace_.interval + pace_.min_pause;
+    const Duration pause = inputs_.pace.interval + inputs_.pace.min_pause;
     const auto round = [&](uint32_t expired) {
-      return pause + pace_.timeout * (pace_.timeout_grows ? int64_t{1} << std::min(expired_ + expired, 6u) : 1);
+      return pause +
+             inputs_.pace.timeout * (inputs_.pace.timeout_grows ? int64_t{1} << std::min(expired_ + expired, 6u) : 1);
     };
-    bounds_[kReads] = round(pace_.tolerable_failures) + grace_;
+    bounds_[kReads] = round(inputs_.pace.tolerable_failures) + grace_;
     bounds_[kCompletes] = bounds_[kReads];
-    for (uint32_t expired = 0; expired <= pace_.tolerable_failures; ++expired) bounds_[kCompletes] += round(expired);
-    bounds_[kBegins] = pace_.interval + pause + grace_;
+    for (uint32_t expired = 0; expired <= inputs_.pace.tolerable_failures; ++expired)
+      bounds_[kCompletes] += round(expired);
+    bounds_[kBegins] = inputs_.pace.interval + pause + grace_;
   }
 
   void take(const Note& note) {
@@ -247,7 +247,7 @@ class CheckpointLiveness final : public Invariant {
 
   /// With unaligned checkpoints, the timeout does not bound how long a source is backpressured. channel-progress does.
   void follow_backpressure(const Note& note) {
-    if (!pace_.unaligned) return;
+    if (!inputs_.pace.unaligned) return;
     if (note.what == What::kBlocked)
       blocked_.insert(note.partition);
     else
@@ -265,6 +265,8 @@ class CheckpointLiveness final : public Invariant {
     if (was_idle != (behind_ == 0)) restart(kReads, note.at);
   }
 
+  LivenessInputs inputs_;
+  pipeline::Waivers& waivers_;
   std::map<int64_t, Time> triggered_at_;
   std::vector<std::pair<Time, Time>> failed_in_a_row_;              ///< from trigger to end
   std::vector<std::vector<std::pair<Time, Time>>> given_up_after_;  ///< for each attempt that was given up for that
@@ -273,7 +275,6 @@ class CheckpointLiveness final : public Invariant {
   std::map<std::pair<int64_t, int64_t>, Partition> partitions_;
   std::set<int64_t> sources_;                      ///< tasks
   std::set<std::pair<int64_t, int64_t>> blocked_;  ///< backpressured sources, by attempt and task
-  CheckpointPace pace_;
   std::array<Duration, kClocks> bounds_{};
   uint32_t expired_ = 0;                            ///< so far
   std::array<std::optional<Time>, kClocks> since_;  ///< empty while the clock is stopped
@@ -289,22 +290,27 @@ class CheckpointLiveness final : public Invariant {
 
 }  // namespace
 
-InvariantKind checkpoint_liveness_invariant() {
-  return {.name = "checkpoint-liveness",
-          .sentence = "A running job keeps reading input and completing checkpoints, or it fails.",
-          .checks =
-              "The healthy time until the next checkpoint is triggered, until one completes, and until the sources "
-              "read available input. Each limit follows from the checkpoint interval, timeout, minimum pause and "
-              "tolerable failures, plus 4 s (10 s with a lossy network or a throttling store). The job must not fail "
-              "before it exceeds the tolerable failures. With unaligned checkpoints, `channel-progress` limits the "
-              "time for which a source is backpressured.",
-          .witness = "What stalled, when, and for how long.",
-          .causes =
-              "A checkpoint failure is not counted, a pending checkpoint never expires, or the coordinator stays "
-              "suspended after the store recovers.",
-          .needs = kLivenessNeeds,
-          .waivers = {{pipeline::WaiverReason::kUnavailable, "stalls"}},
-          .make = [] { return std::unique_ptr<Invariant>(new CheckpointLiveness()); }};
+const scenarios::InvariantDescription& checkpoint_liveness_description() {
+  static const scenarios::InvariantDescription kDescription{
+      .name = "checkpoint-liveness",
+      .sentence = "A running job keeps reading input and completing checkpoints, or it fails.",
+      .checks =
+          "The healthy time until the next checkpoint is triggered, until one completes, and until the sources "
+          "read available input. Each limit follows from the checkpoint interval, timeout, minimum pause and "
+          "tolerable failures, plus 4 s (10 s with a lossy network or a throttling store). The job must not fail "
+          "before it exceeds the tolerable failures. With unaligned checkpoints, `channel-progress` limits the "
+          "time for which a source is backpressured.",
+      .witness = "What stalled, when, and for how long.",
+      .causes =
+          "A checkpoint failure is not counted, a pending checkpoint never expires, or the coordinator stays "
+          "suspended after the store recovers.",
+      .needs = kLivenessNeeds,
+      .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "stalls")}};
+  return kDescription;
+}
+
+NamedInvariant check_checkpoint_liveness(const LivenessInputs& inputs) {
+  return pipeline::make_invariant<CheckpointLiveness>(checkpoint_liveness_description(), {}, inputs);
 }
 
 }  // namespace wavetank::barrier

@@ -9,12 +9,10 @@
 #include <utility>
 
 #include "engine/events/events.h"
-#include "systems/barrier/evidence/invariant.h"
 #include "systems/barrier/evidence/transaction_history.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind commit_after_checkpoint_invariant();
 
 namespace {
 
@@ -53,7 +51,7 @@ class CommitAfterCheckpoint final : public Invariant {
     }
   }
 
-  faults::Finding finish(const Evidence&) override {
+  Finding finish(const Availability& /*availability*/) override {
     return violations_.finding(commits_ > 0,
                                fmt::format("{}, {} too early", quantity(commits_, "commit"), violations_.count()));
   }
@@ -87,13 +85,18 @@ class CommitAfterCheckpoint final : public Invariant {
 
 }  // namespace
 
-InvariantKind commit_after_checkpoint_invariant() {
-  return {.name = "commit-after-checkpoint",
-          .sentence = "A transaction is committed only after its checkpoint has completed.",
-          .checks = "Every commit that a broker or sink reports is compared with the checkpoints completed by then.",
-          .witness = "The transaction and its partition, or the sink task and the checkpoint that it committed.",
-          .causes = "A sink treats an abort or its own acknowledgement as the completion notification.",
-          .make = [] { return std::unique_ptr<Invariant>(new CommitAfterCheckpoint()); }};
+const scenarios::InvariantDescription& commit_after_checkpoint_description() {
+  static const scenarios::InvariantDescription kDescription{
+      .name = "commit-after-checkpoint",
+      .sentence = "A transaction is committed only after its checkpoint has completed.",
+      .checks = "Every commit that a broker or sink reports is compared with the checkpoints completed by then.",
+      .witness = "The transaction and its partition, or the sink task and the checkpoint that it committed.",
+      .causes = "A sink treats an abort or its own acknowledgement as the completion notification."};
+  return kDescription;
+}
+
+NamedInvariant check_commit_after_checkpoint() {
+  return pipeline::make_invariant<CommitAfterCheckpoint>(commit_after_checkpoint_description(), {});
 }
 
 }  // namespace wavetank::barrier

@@ -14,12 +14,10 @@
 #include "engine/barrier/roles/unaligned_events.h"
 #include "engine/events/events.h"
 #include "systems/barrier/evidence/channel_flows.h"
-#include "systems/barrier/evidence/invariant.h"
 #include "systems/barrier/evidence/plan_history.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind consistent_cut_invariant();
 
 namespace {
 
@@ -35,6 +33,9 @@ using engine::EventKind;
 /// Along the graph and from checkpoint to checkpoint these add up to: state and output are those of the prefixes named.
 class ConsistentCut final : public Invariant {
  public:
+  ConsistentCut(const Topology& topology, InputLog log, pipeline::Waivers& waivers)
+      : topology_(topology), log_(std::move(log)), waivers_(waivers) {}
+
   void observe(const Event& event) override {
     flows_.observe(event);
     if (engine::barrier::kChannelStored.matches(event)) {
@@ -90,9 +91,8 @@ class ConsistentCut final : public Invariant {
     }
   }
 
-  faults::Finding finish(const Evidence& evidence) override {
+  Finding finish(const Availability& /*availability*/) override {
     Violations violations;
-    if (!evidence.topology) return violations.finding(false, "the job topology is unknown");
     uint64_t judged = 0;
     Differences known;
     uint64_t inconsistent = 0;
@@ -102,13 +102,14 @@ class ConsistentCut final : public Invariant {
       std::set<uint32_t> attempts;
       for (const auto& [task, book] : books_[checkpoint]) attempts.insert(book.attempt);
       for (const uint32_t attempt : attempts)
-        if (!Audit(*this, evidence, {checkpoint, at, attempt}, known, violations).judge()) break;
+        if (!Audit(*this, {checkpoint, at, attempt}, known, violations).judge()) break;
       judged += !attempts.empty();
       inconsistent += violations.count() > before;
       for (const auto& [task, book] : books_[checkpoint])
-        if (book.overtaking_records != 0) waive(pipeline::WaiverReason::kAtLeastOnceMode, book.overtaking_records);
+        if (book.overtaking_records != 0)
+          waivers_.add(pipeline::WaiverReason::kAtLeastOnceMode, book.overtaking_records);
       for (const auto& [task, book] : books_[checkpoint])
-        if (!book.accounted) waive(pipeline::WaiverReason::kNoAccounting);
+        if (!book.accounted) waivers_.add(pipeline::WaiverReason::kNoAccounting);
     }
     return violations.finding(
         judged > 0, fmt::format("{}, {} inconsistent", quantity(judged, "completed checkpoint"), inconsistent));
@@ -147,10 +148,9 @@ class ConsistentCut final : public Invariant {
   /// One part under examination.
   class Audit {
    public:
-    Audit(const ConsistentCut& cut, const Evidence& evidence, const Part& part, Differences& known,
-          Violations& violations)
-        : evidence_(evidence),
-          topology_(*evidence.topology),
+    Audit(const ConsistentCut& cut, const Part& part, Differences& known, Violations& violations)
+        : log_(cut.log_),
+          topology_(cut.topology_),
           plan_(topology_.plans ? topology_.plans->of_attempt(part.attempt) : nullptr),
           flows_(cut.flows_),
           checkpoint_(part.checkpoint),
@@ -209,8 +209,8 @@ class ConsistentCut final : public Invariant {
     std::string records_of(uint64_t fingerprint) const {
       // Beyond that nobody reads it, and the search takes its time.
       if (violations_.count() >= Violations::kKept) return {};
-      std::string record = evidence_.name_record ? evidence_.name_record(fingerprint) : std::string();
-      if (!record.empty() || !evidence_.input_fingerprint) return record;
+      std::string record = log_.name_record ? log_.name_record(fingerprint) : std::string();
+      if (!record.empty() || !log_.input_fingerprint) return record;
       for (const auto& [task, book] : books_)
         for (const auto& [partition, position] : book.positions)
           if (std::string run = run_of(partition, position.offset, fingerprint); !run.empty()) return run;
@@ -222,9 +222,8 @@ class ConsistentCut final : public Invariant {
       constexpr int64_t kReach = 1 << 12;
       std::map<uint64_t, int64_t> ends;  // offsets by the sum of all before them
       for (int64_t end = std::max<int64_t>(offset - kReach, 0); end <= offset + kReach; ++end) {
-        const auto sum =
-            evidence_.input_fingerprint(static_cast<uint32_t>(partition.first), static_cast<uint32_t>(partition.second),
-                                        static_cast<uint64_t>(end));
+        const auto sum = log_.input_fingerprint(static_cast<uint32_t>(partition.first),
+                                                static_cast<uint32_t>(partition.second), static_cast<uint64_t>(end));
         if (!sum) break;
         if (const auto begin = ends.find(*sum - fingerprint); begin != ends.end())
           return fmt::format("{} offsets {} to {}", partition_name(partition), begin->second, end - 1);
@@ -281,7 +280,7 @@ class ConsistentCut final : public Invariant {
 
     void judge_source(int64_t task, const Book& book) {
       uint64_t named = 0;
-      bool known = static_cast<bool>(evidence_.input_fingerprint) && !book.positions.empty();
+      bool known = static_cast<bool>(log_.input_fingerprint) && !book.positions.empty();
       for (const auto& [partition, position] : book.positions) {
         const int64_t base = before(partition).value_or(Position{}).offset;
         if (position.base != base)
@@ -290,8 +289,8 @@ class ConsistentCut final : public Invariant {
         if (!known) continue;
         const auto topic = static_cast<uint32_t>(partition.first);
         const auto number = static_cast<uint32_t>(partition.second);
-        const auto from = evidence_.input_fingerprint(topic, number, static_cast<uint64_t>(position.base));
-        const auto to = evidence_.input_fingerprint(topic, number, static_cast<uint64_t>(position.offset));
+        const auto from = log_.input_fingerprint(topic, number, static_cast<uint64_t>(position.base));
+        const auto to = log_.input_fingerprint(topic, number, static_cast<uint64_t>(position.offset));
         known = from && to;
         if (known) named += *to - *from;
       }
@@ -317,7 +316,7 @@ class ConsistentCut final : public Invariant {
       auto [word, which] = difference(taken.fingerprint, sent.fingerprint);
       if (taken.records != sent.records) word = taken.records > sent.records ? "more" : "fewer";
       complain(fmt::format("{} records were received than sent on {} before the barrier: {} instead of {}{}", word,
-                           channel_name(evidence_.topology, number), to_string(taken), to_string(sent), which));
+                           channel_name(topology_, number), to_string(taken), to_string(sent), which));
     }
 
     /// What unaligned snapshots store of the channels that lead to a chain, at either end.
@@ -369,7 +368,7 @@ class ConsistentCut final : public Invariant {
                            chain_name(chain), word, which));
     }
 
-    const Evidence& evidence_;
+    const InputLog& log_;
     const Topology& topology_;
     const PlanSpan* plan_;  ///< null unless the job can rescale
     const ChannelFlows& flows_;
@@ -384,6 +383,9 @@ class ConsistentCut final : public Invariant {
 
   void complete(int64_t checkpoint, Time at) { complete_.try_emplace(checkpoint, at); }
 
+  const Topology& topology_;
+  InputLog log_;
+  pipeline::Waivers& waivers_;
   std::map<uint32_t, int64_t> restored_;                        // by attempt
   std::map<uint32_t, std::map<int64_t, Positions>> positions_;  // by attempt and task
   std::map<int64_t, Books> books_;                              // by checkpoint
@@ -393,8 +395,8 @@ class ConsistentCut final : public Invariant {
 
 }  // namespace
 
-InvariantKind consistent_cut_invariant() {
-  return {
+const scenarios::InvariantDescription& consistent_cut_description() {
+  static const scenarios::InvariantDescription kDescription{
       .name = "consistent-cut",
       .sentence = "A completed checkpoint reflects exactly the input up to its source offsets.",
       .checks =
@@ -408,10 +410,14 @@ InvariantKind consistent_cut_invariant() {
       .causes =
           "Records are processed between barrier and snapshot, a channel is read during alignment, a frame is lost or "
           "duplicated, or offsets and state are restored from different checkpoints.",
-      .waivers = {{pipeline::WaiverReason::kAtLeastOnceMode, "records that overtook a barrier"},
-                  {pipeline::WaiverReason::kNoAccounting, "operator state"},
-                  {pipeline::WaiverReason::kLogUnreadable, "source offsets"}},
-      .make = [] { return std::unique_ptr<Invariant>(new ConsistentCut()); }};
+      .waivers = {pipeline::waiver(pipeline::WaiverReason::kAtLeastOnceMode, "records that overtook a barrier"),
+                  pipeline::waiver(pipeline::WaiverReason::kNoAccounting, "operator state"),
+                  pipeline::waiver(pipeline::WaiverReason::kLogUnreadable, "source offsets")}};
+  return kDescription;
+}
+
+NamedInvariant check_consistent_cut(const Topology& topology, InputLog log, const pipeline::WaiverReasons& of_run) {
+  return pipeline::make_invariant<ConsistentCut>(consistent_cut_description(), of_run, topology, std::move(log));
 }
 
 }  // namespace wavetank::barrier

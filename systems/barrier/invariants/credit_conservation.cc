@@ -9,11 +9,9 @@
 
 #include "engine/events/events.h"
 #include "systems/barrier/evidence/channel_flows.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind credit_conservation_invariant();
 
 namespace {
 
@@ -23,23 +21,19 @@ using engine::EventKind;
 /// the other says later. What is wrong stays wrong for the rest of an attempt, and is told again only when it changes.
 class CreditConservation final : public Invariant {
  public:
-  void begin(const Evidence& evidence) override {
-    if (evidence.buffers) audit_.emplace(Audit{evidence, {}, {}, {}});
-  }
+  CreditConservation(const Topology& topology, uint32_t credits) : audit_{topology, credits, {}, {}, {}} {}
 
   void observe(const Event& event) override {
-    if (!audit_) return;
     const EventKind kind = engine::kind_of(event);
-    if (kind == EventKind::kChannelFlow) audit_->flow(event);
+    if (kind == EventKind::kChannelFlow) audit_.flow(event);
     if (kind != EventKind::kChannelCredit) return;
-    audit_->credit(event);
+    audit_.credit(event);
     ++looks_;
   }
 
-  faults::Finding finish(const Evidence& /*evidence*/) override {
-    if (!audit_) return Violations().finding(false, "the buffer limits are unknown");
-    return audit_->violations.finding(
-        looks_ > 0, fmt::format("{}, {} inconsistent", quantity(looks_, "channel report"), audit_->violations.count()));
+  Finding finish(const Availability& /*availability*/) override {
+    return audit_.violations.finding(
+        looks_ > 0, fmt::format("{}, {} inconsistent", quantity(looks_, "channel report"), audit_.violations.count()));
   }
 
  private:
@@ -60,7 +54,8 @@ class CreditConservation final : public Invariant {
   };
 
   struct Audit {
-    const Evidence& evidence;
+    const Topology& topology;
+    int64_t credits;  ///< that a receiver grants per channel
     ChannelFlows flows;
     std::map<uint32_t, std::deque<Books>> books;  // by attempt, then by channel
     Violations violations;
@@ -73,8 +68,8 @@ class CreditConservation final : public Invariant {
     }
 
     void complain(const Event& event, int64_t channel, const std::string& what) {
-      violations.add(fmt::format("{}: {} in attempt {}: {}", to_string(event.at),
-                                 channel_name(evidence.topology, channel), event.attempt, what));
+      violations.add(fmt::format("{}: {} in attempt {}: {}", to_string(event.at), channel_name(topology, channel),
+                                 event.attempt, what));
     }
 
     void flow(const Event& event) {
@@ -137,7 +132,6 @@ class CreditConservation final : public Invariant {
 
     void judge_receiver(const Event& event, const Count& now, Books& book) {
       const int64_t channel = engine::read<engine::events::ChannelCredit>(event).channel;
-      const int64_t credits = evidence.buffers->credits;
       book.receiver = now;
       const int64_t leaked = credits - (now.granted - now.moved);
       if (leaked != std::exchange(book.leaked, leaked) && leaked != 0)
@@ -161,27 +155,32 @@ class CreditConservation final : public Invariant {
     }
   };
 
-  std::optional<Audit> audit_;  ///< none if the limits are not known
+  Audit audit_;
   uint64_t looks_ = 0;
 };
 
 }  // namespace
 
-InvariantKind credit_conservation_invariant() {
-  return {.name = "credit-conservation",
-          .sentence = "No channel loses or duplicates a frame or a flow-control credit.",
-          .checks =
-              "Both ends of each channel report their counters with every snapshot. The receiver's granted, consumed "
-              "and buffered counts must add up to the configured credits. The sender's counts must agree with the "
-              "receiver's acknowledgements, and it may exceed its credit by one frame to request more. Frames, records "
-              "and fingerprints before a barrier must match at both ends.",
-          .witness =
-              "The channel, the attempt and the counters that disagree. The error occurred between the reported "
-              "snapshot and the previous one.",
-          .causes =
-              "Credit is not returned for a duplicated or rejected frame, credit is counted twice, or a frame is lost "
-              "or consumed twice.",
-          .make = [] { return std::unique_ptr<Invariant>(new CreditConservation()); }};
+const scenarios::InvariantDescription& credit_conservation_description() {
+  static const scenarios::InvariantDescription kDescription{
+      .name = "credit-conservation",
+      .sentence = "No channel loses or duplicates a frame or a flow-control credit.",
+      .checks =
+          "Both ends of each channel report their counters with every snapshot. The receiver's granted, consumed "
+          "and buffered counts must add up to the configured credits. The sender's counts must agree with the "
+          "receiver's acknowledgements, and it may exceed its credit by one frame to request more. Frames, records "
+          "and fingerprints before a barrier must match at both ends.",
+      .witness =
+          "The channel, the attempt and the counters that disagree. The error occurred between the reported "
+          "snapshot and the previous one.",
+      .causes =
+          "Credit is not returned for a duplicated or rejected frame, credit is counted twice, or a frame is lost "
+          "or consumed twice."};
+  return kDescription;
+}
+
+NamedInvariant check_credit_conservation(const Topology& topology, uint32_t credits) {
+  return pipeline::make_invariant<CreditConservation>(credit_conservation_description(), {}, topology, credits);
 }
 
 }  // namespace wavetank::barrier

@@ -7,11 +7,9 @@
 #include <vector>
 
 #include "engine/events/events.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind delivery_invariant();
 
 namespace {
 
@@ -23,6 +21,8 @@ constexpr std::array kDeliveryNeeds{service::kRequests, service::kConsumer};
 /// stretch counts for itself, since a restart or a fault may have cost the output whatever had been done for it.
 class Delivery final : public Invariant {
  public:
+  Delivery(DeliveryInputs inputs, pipeline::Waivers& waivers) : inputs_(std::move(inputs)), waivers_(waivers) {}
+
   void observe(const Event& event) override {
     switch (engine::kind_of(event)) {
       case EventKind::kCheckpointCompleted:
@@ -45,33 +45,33 @@ class Delivery final : public Invariant {
     }
   }
 
-  faults::Finding finish(const Evidence& evidence) override {
+  Finding finish(const Availability& availability) override {
     Violations violations;
-    if (evidence.deliveries.empty()) return violations.finding(false, "no completed checkpoint covered any output");
-    const Uptime uptime = uptime_of(evidence.availability, kDeliveryNeeds, {.except = job_downtime()});
+    if (inputs_.deliveries.empty()) return violations.finding(false, "no completed checkpoint covered any output");
+    const Uptime uptime = uptime_of(availability, kDeliveryNeeds, {.except = job_downtime()});
     Duration longest;
-    Duration limit = evidence.delivery_limit;
+    Duration limit = inputs_.delivery_limit;
     bool missing = false;  // after the longest time
     bool judged = false;
-    for (const DeliveryEvidence& delivery : evidence.deliveries) {
-      const Duration allowed = evidence.delivery_limit + longest_flow(delivery.covered, delivery.seen);
-      const auto [verdict, waited] =
-          require({delivery.covered, delivery.missing ? Time::never() : delivery.seen}, allowed, uptime, delivery.seen);
-      if (verdict == faults::Verdict::kWaived || verdict == faults::Verdict::kNotExercised) continue;
+    for (const DeliveryEvidence& delivery : inputs_.deliveries) {
+      const Duration allowed = inputs_.delivery_limit + longest_flow(delivery.covered, delivery.seen);
+      const auto [verdict, waited] = waivers_.require(
+          {delivery.covered, delivery.missing ? Time::never() : delivery.seen}, allowed, uptime, delivery.seen);
+      if (verdict == Verdict::kWaived || verdict == Verdict::kNotExercised) continue;
       if (!judged || waited - allowed > longest - limit) {
         longest = waited;
         limit = allowed;
         missing = delivery.missing;
       }
       judged = true;
-      if (verdict == faults::Verdict::kViolated)
+      if (verdict == Verdict::kViolated)
         violations.add(
             fmt::format("{}: checkpoint {} completed at {}, but its output {} at {}, after {} of healthy time",
                         delivery.partition, delivery.checkpoint, to_string(delivery.covered),
                         delivery.missing ? "was still not readable" : "became readable only", to_string(delivery.seen),
                         for_people(waited)));
     }
-    if (!judged) return violations.finding(!waived().empty(), "the run ended before any output was due");
+    if (!judged) return violations.finding(!waivers_.empty(), "the run ended before any output was due");
     return violations.finding(true, fmt::format("checkpointed output {} {}, limit {}",
                                                 missing ? "was still missing after" : "was readable within",
                                                 for_people(longest), for_people(limit)));
@@ -104,14 +104,16 @@ class Delivery final : public Invariant {
     return downtime;
   }
 
+  DeliveryInputs inputs_;
+  pipeline::Waivers& waivers_;
   std::vector<std::pair<Time, bool>> changes_;  ///< whether the job runs from then on
   std::vector<Stretch> flows_;                  ///< complete checkpoints, from trigger to completion
 };
 
 }  // namespace
 
-InvariantKind delivery_invariant() {
-  return {
+const scenarios::InvariantDescription& delivery_description() {
+  static const scenarios::InvariantDescription kDescription{
       .name = "delivery",
       .sentence = "Output becomes readable soon after its checkpoint completes.",
       .checks =
@@ -124,8 +126,13 @@ InvariantKind delivery_invariant() {
           "A sink keeps transactions open, a completion notification is lost, or an abandoned transaction blocks "
           "consumers.",
       .needs = kDeliveryNeeds,
-      .waivers = {{pipeline::WaiverReason::kUnavailable, "late output"}, {pipeline::WaiverReason::kLogUnreadable, ""}},
-      .make = [] { return std::unique_ptr<Invariant>(new Delivery()); }};
+      .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "late output"),
+                  pipeline::waiver(pipeline::WaiverReason::kLogUnreadable, "")}};
+  return kDescription;
+}
+
+NamedInvariant check_delivery(DeliveryInputs inputs, const pipeline::WaiverReasons& of_run) {
+  return pipeline::make_invariant<Delivery>(delivery_description(), of_run, std::move(inputs));
 }
 
 }  // namespace wavetank::barrier

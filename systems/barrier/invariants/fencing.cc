@@ -8,11 +8,9 @@
 
 #include "engine/barrier/control/region_events.h"
 #include "engine/events/events.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind fencing_invariant();
 
 namespace {
 
@@ -20,6 +18,8 @@ namespace {
 /// A sink of an older attempt may still hear of a commit that a broker made before, so sinks' events cannot be judged.
 class Fencing final : public Invariant {
  public:
+  explicit Fencing(std::vector<pipeline::ControlEvidence> controls) : controls_(std::move(controls)) {}
+
   void observe(const Event& event) override {
     observe_regions(event);
     switch (engine::kind_of(event)) {
@@ -48,8 +48,8 @@ class Fencing final : public Invariant {
     }
   }
 
-  faults::Finding finish(const Evidence& evidence) override {
-    judge_log(evidence.controls);
+  Finding finish(const Availability& /*availability*/) override {
+    judge_log(controls_);
     return violations_.finding(
         coordinators_ > 1 || attempt_ > 1 || refusals_ > 0,
         fmt::format("{}, {}, {} fenced, {}", quantity(coordinators_, "leader epoch"), quantity(attempt_, "attempt"),
@@ -127,6 +127,7 @@ class Fencing final : public Invariant {
     epoch_ = std::max(epoch_, epoch);
   }
 
+  std::vector<pipeline::ControlEvidence> controls_;
   std::set<int64_t> regions_down_;
   int64_t triggered_ = 0;
   std::pair<int64_t, int64_t> superseded_;  ///< at the last region restart: the restored and the latest checkpoint
@@ -139,19 +140,24 @@ class Fencing final : public Invariant {
 
 }  // namespace
 
-InvariantKind fencing_invariant() {
-  return {.name = "fencing",
-          .sentence = "A newer epoch or attempt fences all older ones.",
-          .checks =
-              "Coordinator epochs and attempt numbers must increase, and only the latest attempt may take checkpoints. "
-              "No checkpoint may be triggered while a region is down, or complete after a region has restarted from an "
-              "older one. "
-              "Brokers may fence only older producer epochs. In the output log, no transaction marker may follow the "
-              "start of a newer epoch of its producer.",
-          .witness = "The stale epoch or attempt, its action, and the newer one.",
-          .causes = "An epoch is used before it is durable, or an epoch comparison accepts stale values.",
-          .waivers = {{pipeline::WaiverReason::kLogUnreadable, "transaction markers"}},
-          .make = [] { return std::unique_ptr<Invariant>(new Fencing()); }};
+const scenarios::InvariantDescription& fencing_description() {
+  static const scenarios::InvariantDescription kDescription{
+      .name = "fencing",
+      .sentence = "A newer epoch or attempt fences all older ones.",
+      .checks =
+          "Coordinator epochs and attempt numbers must increase, and only the latest attempt may take checkpoints. "
+          "No checkpoint may be triggered while a region is down, or complete after a region has restarted from an "
+          "older one. "
+          "Brokers may fence only older producer epochs. In the output log, no transaction marker may follow the "
+          "start of a newer epoch of its producer.",
+      .witness = "The stale epoch or attempt, its action, and the newer one.",
+      .causes = "An epoch is used before it is durable, or an epoch comparison accepts stale values.",
+      .waivers = {pipeline::waiver(pipeline::WaiverReason::kLogUnreadable, "transaction markers")}};
+  return kDescription;
+}
+
+NamedInvariant check_fencing(std::vector<pipeline::ControlEvidence> controls, const pipeline::WaiverReasons& of_run) {
+  return pipeline::make_invariant<Fencing>(fencing_description(), of_run, std::move(controls));
 }
 
 }  // namespace wavetank::barrier

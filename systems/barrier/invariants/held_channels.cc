@@ -9,11 +9,9 @@
 #include "engine/barrier/roles/unaligned_events.h"
 #include "engine/events/events.h"
 #include "systems/barrier/evidence/current_tasks.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind held_channels_invariant();
 
 namespace {
 
@@ -26,6 +24,8 @@ constexpr Duration kPatience = 5_s;
 /// comes, or until the attempt is over.
 class HeldChannels final : public Invariant {
  public:
+  HeldChannels(Duration longest_work, pipeline::Waivers& waivers) : longest_work_(longest_work), waivers_(waivers) {}
+
   void observe(const Event& event) override {
     if (engine::barrier::kSnapshotUnaligned.matches(event)) return released(event.values[1], event.at);
     const int64_t checkpoint = engine::checkpoint_of(event);
@@ -72,16 +72,16 @@ class HeldChannels final : public Invariant {
     }
   }
 
-  faults::Finding finish(const Evidence& evidence) override {
-    while (!holding_.empty()) released(holding_.begin()->first, evidence.observed_until);
+  Finding finish(const Availability& availability) override {
+    while (!holding_.empty()) released(holding_.begin()->first, availability.end());
     Violations violations = abandoned_;
     Duration longest;
-    const Uptime uptime = uptime_of(evidence.availability, kHeldChannelsNeeds);
+    const Uptime uptime = uptime_of(availability, kHeldChannelsNeeds);
     for (const Held& held : held_) {
-      const Time until = held.until == evidence.observed_until ? Time::never() : held.until;
-      const Timeliness wait = require({held.since, until}, kPatience + evidence.longest_work, uptime, held.until);
+      const Time until = held.until == availability.end() ? Time::never() : held.until;
+      const Timeliness wait = waivers_.require({held.since, until}, kPatience + longest_work_, uptime, held.until);
       longest = std::max(longest, wait.waited);
-      if (wait.verdict == faults::Verdict::kViolated)
+      if (wait.verdict == Verdict::kViolated)
         violations.add(fmt::format("task {} blocked channels for aborted checkpoint {} from {} to {}", held.task,
                                    held.checkpoint, to_string(held.since), to_string(held.until)));
     }
@@ -110,6 +110,8 @@ class HeldChannels final : public Invariant {
     holding_.erase(held);
   }
 
+  Duration longest_work_;
+  pipeline::Waivers& waivers_;
   std::map<int64_t, Holding> holding_;  ///< by task
   std::map<int64_t, Time> aborted_;
   int64_t triggered_ = 0;  ///< the newest
@@ -121,18 +123,23 @@ class HeldChannels final : public Invariant {
 
 }  // namespace
 
-InvariantKind held_channels_invariant() {
-  return {.name = "held-channels",
-          .sentence = "A task unblocks its input channels soon after a checkpoint is aborted.",
-          .checks =
-              "The healthy time for which a task keeps aligning barriers after the coordinator aborts the checkpoint. "
-              "The limit is 5 s plus the time to process one buffer. A task must not abandon a checkpoint that was not "
-              "aborted.",
-          .witness = "The task, the checkpoint and the period in which channels stayed blocked.",
-          .causes = "The abort notification is lost and not retried.",
-          .needs = kHeldChannelsNeeds,
-          .waivers = {{pipeline::WaiverReason::kUnavailable, "long alignments"}},
-          .make = [] { return std::unique_ptr<Invariant>(new HeldChannels()); }};
+const scenarios::InvariantDescription& held_channels_description() {
+  static const scenarios::InvariantDescription kDescription{
+      .name = "held-channels",
+      .sentence = "A task unblocks its input channels soon after a checkpoint is aborted.",
+      .checks =
+          "The healthy time for which a task keeps aligning barriers after the coordinator aborts the checkpoint. "
+          "The limit is 5 s plus the time to process one buffer. A task must not abandon a checkpoint that was not "
+          "aborted.",
+      .witness = "The task, the checkpoint and the period in which channels stayed blocked.",
+      .causes = "The abort notification is lost and not retried.",
+      .needs = kHeldChannelsNeeds,
+      .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "long alignments")}};
+  return kDescription;
+}
+
+NamedInvariant check_held_channels(Duration longest_work) {
+  return pipeline::make_invariant<HeldChannels>(held_channels_description(), {}, longest_work);
 }
 
 }  // namespace wavetank::barrier

@@ -1,57 +1,70 @@
-// The table of invariants: a new one is one file in this folder and one line here.
+// The table of descriptions.
+#include "systems/barrier/invariants/invariants.h"
+
 #include <array>
 
-#include "systems/barrier/evidence/invariant.h"
-
-#define WAVETANK_INVARIANTS(INVARIANT) \
-  INVARIANT(exactly_once)              \
-  INVARIANT(upsert)                    \
-  INVARIANT(at_least_once)             \
-  INVARIANT(at_most_once)              \
-  INVARIANT(key_order)                 \
-  INVARIANT(output_size)               \
-  INVARIANT(ingest)                    \
-  INVARIANT(convergence)               \
-  INVARIANT(recovery_time)             \
-  INVARIANT(output_gap)                \
-  INVARIANT(latency)                   \
-  INVARIANT(transaction_outcome)       \
-  INVARIANT(transactions_ended)        \
-  INVARIANT(commit_after_checkpoint)   \
-  INVARIANT(fencing)                   \
-  INVARIANT(watermark)                 \
-  INVARIANT(stable_output)             \
-  INVARIANT(delivery)                  \
-  INVARIANT(late_verdicts)             \
-  INVARIANT(checkpoint_liveness)       \
-  INVARIANT(undisturbed)               \
-  INVARIANT(newest_checkpoint)         \
-  INVARIANT(consistent_cut)            \
-  INVARIANT(bounded_buffers)           \
-  INVARIANT(credit_conservation)       \
-  INVARIANT(channel_progress)          \
-  INVARIANT(worker_lives)              \
-  INVARIANT(replicated_log)            \
-  INVARIANT(older_attempts)            \
-  INVARIANT(worker_slots)              \
-  INVARIANT(prompt_restart)            \
-  INVARIANT(rescaling)                 \
-  INVARIANT(held_channels)             \
-  INVARIANT(stored_objects)            \
-  INVARIANT(retention)                 \
-  INVARIANT(restorable)
+#include "scenarios/run/standard_checks.h"
+#include "systems/pipeline/invariants/invariants.h"
 
 namespace wavetank::barrier {
+namespace {
 
-#define WAVETANK_DECLARE_INVARIANT(name) InvariantKind name##_invariant();
-WAVETANK_INVARIANTS(WAVETANK_DECLARE_INVARIANT)
-#undef WAVETANK_DECLARE_INVARIANT
+/// The harness's check, with the services that stop the clock of `calm`.
+scenarios::InvariantDescription barrier_recovery_time() {
+  scenarios::InvariantDescription description = scenarios::recovery_time_description();
+  description.needs = service::kRecovery;
+  description.waivers = {pipeline::waiver(pipeline::WaiverReason::kNoCalmLimit, "")};
+  return description;
+}
 
-std::span<const InvariantKind> invariant_kinds() {
-#define WAVETANK_LIST_INVARIANT(name) name##_invariant(),
-  static const auto kinds = std::to_array<InvariantKind>({WAVETANK_INVARIANTS(WAVETANK_LIST_INVARIANT)});
-#undef WAVETANK_LIST_INVARIANT
-  return kinds;
+}  // namespace
+
+std::span<const scenarios::InvariantDescription> invariant_descriptions() {
+  static const std::array kAll{
+      pipeline::guarantee_description(oracle::Guarantee::kExactlyOnce),
+      pipeline::guarantee_description(oracle::Guarantee::kUpsert),
+      pipeline::guarantee_description(oracle::Guarantee::kAtLeastOnce),
+      pipeline::guarantee_description(oracle::Guarantee::kAtMostOnce),
+      pipeline::key_order_description(),
+      pipeline::output_size_description(),
+      pipeline::ingest_description(),
+      scenarios::convergence_description(),
+      barrier_recovery_time(),
+      pipeline::output_gap_description(),
+      pipeline::latency_description(),
+      transaction_outcome_description(),
+      transactions_ended_description(),
+      commit_after_checkpoint_description(),
+      fencing_description(),
+      watermark_description(),
+      pipeline::stable_output_description(),
+      delivery_description(),
+      pipeline::late_verdicts_description(),
+      checkpoint_liveness_description(),
+      undisturbed_description(),
+      newest_checkpoint_description(),
+      consistent_cut_description(),
+      bounded_buffers_description(),
+      credit_conservation_description(),
+      channel_progress_description(),
+      worker_lives_description(),
+      replicated_log_description(),
+      older_attempts_description(),
+      worker_slots_description(),
+      prompt_restart_description(),
+      rescaling_description(),
+      held_channels_description(),
+      stored_objects_description(),
+      retention_description(),
+      restorable_description(),
+  };
+  return kAll;
+}
+
+void waive_all(pipeline::WaiverReason reason, std::span<Finding> findings) {
+  for (Finding& finding : findings)
+    for (const scenarios::InvariantDescription& description : invariant_descriptions())
+      if (description.name == finding.invariant) pipeline::Waivers(description, {reason}).apply_to(finding);
 }
 
 }  // namespace wavetank::barrier

@@ -7,11 +7,9 @@
 #include <vector>
 
 #include "engine/events/events.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind newest_checkpoint_invariant();
 
 namespace {
 
@@ -21,7 +19,8 @@ using engine::EventKind;
 /// that is right when it was triggered and never aborted, and from then on it counts as complete.
 class NewestCheckpoint final : public Invariant {
  public:
-  void begin(const Evidence& evidence) override { rollback_ = !evidence.pace || evidence.pace->rollback; }
+  NewestCheckpoint(const NewestCheckpointInputs& inputs, pipeline::Waivers& waivers)
+      : inputs_(inputs), waivers_(waivers) {}
 
   void observe(const Event& event) override {
     const int64_t checkpoint = engine::checkpoint_of(event);
@@ -42,7 +41,7 @@ class NewestCheckpoint final : public Invariant {
         unreadable_.emplace_back(event.at, checkpoint);
         [[fallthrough]];
       case EventKind::kCheckpointRolledBack:
-        if (rollback_) complete_.erase(checkpoint);
+        if (inputs_.rollback) complete_.erase(checkpoint);
         break;
       case EventKind::kCheckpointSubsumed:
         complete_.erase(checkpoint);
@@ -55,10 +54,10 @@ class NewestCheckpoint final : public Invariant {
     }
   }
 
-  faults::Finding finish(const Evidence& evidence) override {
-    if (!evidence.stores_sound) waive(pipeline::WaiverReason::kStoreFault);
+  Finding finish(const Availability& /*availability*/) override {
+    if (!inputs_.stores_sound) waivers_.add(pipeline::WaiverReason::kStoreFault);
     for (const auto& [at, checkpoint] : unreadable_)
-      if (evidence.stores_sound)
+      if (inputs_.stores_sound)
         violations_.add(
             fmt::format("{}: checkpoint {} is unreadable, although no store was damaged", to_string(at), checkpoint));
     return violations_.finding(restores_ > 0, fmt::format("{}, {} from the wrong checkpoint",
@@ -84,30 +83,36 @@ class NewestCheckpoint final : public Invariant {
       complete_.insert(checkpoint);
   }
 
+  NewestCheckpointInputs inputs_;
+  pipeline::Waivers& waivers_;
   std::set<int64_t> triggered_;
   std::set<int64_t> aborted_;
   std::set<int64_t> complete_;
   std::vector<std::pair<Time, int64_t>> unreadable_;
   uint64_t restores_ = 0;
-  bool rollback_ = true;
   Violations violations_;
 };
 
 }  // namespace
 
-InvariantKind newest_checkpoint_invariant() {
-  return {.name = "newest-checkpoint",
-          .sentence = "The job restarts from the latest completed checkpoint that is readable.",
-          .checks =
-              "The checkpoint that each attempt restores is compared with those that had completed. An older one is "
-              "allowed only with `engine.checkpoint.rollback`, after the newer one proved unusable. No checkpoint may "
-              "be unreadable unless a fault affected a disk.",
-          .witness = "The attempt, the checkpoint that it restored, and the correct one.",
-          .causes =
-              "Retained checkpoints are ordered incorrectly, or a checkpoint pointer is lost or written for an aborted "
-              "checkpoint.",
-          .waivers = {{pipeline::WaiverReason::kStoreFault, "checkpoint readability"}},
-          .make = [] { return std::unique_ptr<Invariant>(new NewestCheckpoint()); }};
+const scenarios::InvariantDescription& newest_checkpoint_description() {
+  static const scenarios::InvariantDescription kDescription{
+      .name = "newest-checkpoint",
+      .sentence = "The job restarts from the latest completed checkpoint that is readable.",
+      .checks =
+          "The checkpoint that each attempt restores is compared with those that had completed. An older one is "
+          "allowed only with `engine.checkpoint.rollback`, after the newer one proved unusable. No checkpoint may "
+          "be unreadable unless a fault affected a disk.",
+      .witness = "The attempt, the checkpoint that it restored, and the correct one.",
+      .causes =
+          "Retained checkpoints are ordered incorrectly, or a checkpoint pointer is lost or written for an aborted "
+          "checkpoint.",
+      .waivers = {pipeline::waiver(pipeline::WaiverReason::kStoreFault, "checkpoint readability")}};
+  return kDescription;
+}
+
+NamedInvariant check_newest_checkpoint(const NewestCheckpointInputs& inputs) {
+  return pipeline::make_invariant<NewestCheckpoint>(newest_checkpoint_description(), {}, inputs);
 }
 
 }  // namespace wavetank::barrier

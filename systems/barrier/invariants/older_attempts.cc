@@ -9,11 +9,9 @@
 
 #include "engine/barrier/control/region_events.h"
 #include "engine/events/events.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind older_attempts_invariant();
 
 namespace {
 
@@ -26,6 +24,8 @@ constexpr Duration kNewsTravels = 5_s;
 /// and it shows no sign of life any more.
 class OlderAttempts final : public Invariant {
  public:
+  OlderAttempts(Duration silence, pipeline::Waivers& waivers) : silence_(silence), waivers_(waivers) {}
+
   void observe(const Event& event) override {
     const Task task{event.node, event.attempt, engine::task_of(event)};
     switch (engine::kind_of(event)) {
@@ -62,10 +62,9 @@ class OlderAttempts final : public Invariant {
     }
   }
 
-  faults::Finding finish(const Evidence& evidence) override {
+  Finding finish(const Availability& availability) override {
     Violations violations;
-    if (!evidence.silence) return violations.finding(false, "the heartbeat timeout is unknown");
-    for (const auto& [task, since] : living_) lives_.push_back({task, since, evidence.observed_until});
+    for (const auto& [task, since] : living_) lives_.push_back({task, since, availability.end()});
     for (const auto& [task, life] : orphans_) lives_.push_back(life);
     uint64_t older = 0;
     for (const Life& life : lives_) {
@@ -73,17 +72,17 @@ class OlderAttempts final : public Invariant {
       const auto* const newer = successor(attempt, number);
       if (newer == nullptr || newer->second >= life.ended) continue;
       ++older;
-      const Uptime uptime = uptime_of(evidence.availability, kOlderAttemptsNeeds, {.nodes = {node}});
+      const Uptime uptime = uptime_of(availability, kOlderAttemptsNeeds, {.nodes = {node}});
       const Interval overlap{std::max(life.began, newer->second), life.ended};
-      const Duration limit = *evidence.silence + kNewsTravels;
+      const Duration limit = silence_ + kNewsTravels;
       // Tasks that died with their node are never reported as ended, but they are not overdue either.
-      const bool node_lost = std::ranges::any_of(evidence.availability.absences(), [&](const NodeInterval& away) {
+      const bool node_lost = std::ranges::any_of(availability.absences(), [&](const NodeInterval& away) {
         return away.node == std::get<0>(life.task) && away.span.began <= life.ended && away.span.ended > life.began;
       });
-      const Time stopped = life.ended == evidence.observed_until ? Time::never() : life.ended;
+      const Time stopped = life.ended == availability.end() ? Time::never() : life.ended;
       const bool late = node_lost ? uptime.longest(overlap) > limit
-                                  : require({overlap.began, stopped}, limit, uptime, life.ended).verdict ==
-                                        faults::Verdict::kViolated;
+                                  : waivers_.require({overlap.began, stopped}, limit, uptime, life.ended).verdict ==
+                                        Verdict::kViolated;
       if (!late) continue;
       violations.add(fmt::format("task {} of attempt {} ran until {}, although attempt {} was deployed at {}", number,
                                  attempt, to_string(life.ended), newer->first, to_string(newer->second)));
@@ -113,6 +112,8 @@ class OlderAttempts final : public Invariant {
     return first;
   }
 
+  Duration silence_;
+  pipeline::Waivers& waivers_;
   Attempts deployed_;  ///< of the whole job
   Attempts region_attempts_;
   std::map<int64_t, Attempts> redeployed_;  ///< by task: the region attempts that included it
@@ -124,18 +125,23 @@ class OlderAttempts final : public Invariant {
 
 }  // namespace
 
-InvariantKind older_attempts_invariant() {
-  return {.name = "older-attempts",
-          .sentence = "Tasks of an old attempt stop soon after a new attempt is deployed.",
-          .checks =
-              "The healthy time for which a task keeps running after a newer attempt of the job or of its region is "
-              "deployed. The limit is the "
-              "heartbeat timeout plus one heartbeat interval plus 5 s. The task's own node must be available too.",
-          .witness = "The task, its attempt, when it stopped, and the newer attempt.",
-          .causes = "A worker executes a delayed deployment request, or keeps its tasks when it registers again.",
-          .needs = kOlderAttemptsNeeds,
-          .waivers = {{pipeline::WaiverReason::kUnavailable, "zombie tasks"}},
-          .make = [] { return std::unique_ptr<Invariant>(new OlderAttempts()); }};
+const scenarios::InvariantDescription& older_attempts_description() {
+  static const scenarios::InvariantDescription kDescription{
+      .name = "older-attempts",
+      .sentence = "Tasks of an old attempt stop soon after a new attempt is deployed.",
+      .checks =
+          "The healthy time for which a task keeps running after a newer attempt of the job or of its region is "
+          "deployed. The limit is the "
+          "heartbeat timeout plus one heartbeat interval plus 5 s. The task's own node must be available too.",
+      .witness = "The task, its attempt, when it stopped, and the newer attempt.",
+      .causes = "A worker executes a delayed deployment request, or keeps its tasks when it registers again.",
+      .needs = kOlderAttemptsNeeds,
+      .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "zombie tasks")}};
+  return kDescription;
+}
+
+NamedInvariant check_older_attempts(Duration silence) {
+  return pipeline::make_invariant<OlderAttempts>(older_attempts_description(), {}, silence);
 }
 
 }  // namespace wavetank::barrier

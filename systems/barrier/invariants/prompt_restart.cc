@@ -9,12 +9,10 @@
 
 #include "engine/barrier/control/region_events.h"
 #include "engine/events/events.h"
-#include "systems/barrier/evidence/invariant.h"
 #include "systems/barrier/evidence/plan_history.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind prompt_restart_invariant();
 
 namespace {
 
@@ -25,6 +23,8 @@ constexpr std::array kPromptRestartNeeds{service::kCoordinator, service::kWorker
 /// Else a recovery waits for a worker that it does not need, or for an answer that nobody owes it any more.
 class PromptRestart final : public Invariant {
  public:
+  PromptRestart(const PromptRestartInputs& inputs, pipeline::Waivers& waivers) : inputs_(inputs), waivers_(waivers) {}
+
   void observe(const Event& event) override {
     if (const std::optional<PlanSpan> plan = planned_by(event)) {
       planned_[event.at] = plan->parallelism;
@@ -71,30 +71,28 @@ class PromptRestart final : public Invariant {
     }
   }
 
-  faults::Finding finish(const Evidence& evidence) override {
+  Finding finish(const Availability& availability) override {
     Violations violations;
-    if (evidence.slots_needed == 0) return violations.finding(false, "the required slot count is unknown");
-    needed_ = evidence.slots_needed;
-    over(evidence.observed_until);
+    over(availability.end());
     for (const auto& [at, slots] : refusals_)
       if (slots >= needed_at(at))
         violations.add(fmt::format("{}: the request for {} slots failed, although {} were registered", to_string(at),
                                    needed_at(at), slots));
     Duration longest;
-    const Uptime uptime = uptime_of(evidence.availability, kPromptRestartNeeds);
+    const Uptime uptime = uptime_of(availability, kPromptRestartNeeds);
     for (const Wait& wait : waits_) {
       // From when on there were slots enough.
       Time from = wait.due;
       for (const auto& [at, slots] : counts_)
         if (at < wait.until && slots < needed_at(at)) from = std::max(from, next_count_after(at));
       if (from >= wait.until) continue;
-      const Time until = wait.until == evidence.observed_until ? Time::never() : wait.until;
-      const Timeliness delay = require({from, until}, evidence.restart_limit, uptime, wait.until);
+      const Time until = wait.until == availability.end() ? Time::never() : wait.until;
+      const Timeliness delay = waivers_.require({from, until}, inputs_.restart_limit, uptime, wait.until);
       longest = std::max(longest, delay.waited);
-      if (delay.verdict != faults::Verdict::kViolated) continue;
+      if (delay.verdict != Verdict::kViolated) continue;
       violations.add(fmt::format(
           "the restart was due at {} and the {} required slots were available, but the job was {}deployed {} later",
-          to_string(from), needed_at(from), wait.until == evidence.observed_until ? "still not " : "",
+          to_string(from), needed_at(from), wait.until == availability.end() ? "still not " : "",
           for_people(wait.until - from)));
     }
     return violations.finding(!waits_.empty(), fmt::format("{}, longest deployment delay {}",
@@ -114,7 +112,7 @@ class PromptRestart final : public Invariant {
   }
   uint32_t needed_at(Time at) const {
     const auto later = planned_.upper_bound(at);
-    return later == planned_.begin() ? needed_ : std::prev(later)->second;
+    return later == planned_.begin() ? inputs_.slots_needed : std::prev(later)->second;
   }
   Time next_count_after(Time at) const {
     const auto next = std::ranges::upper_bound(counts_, at, {}, &std::pair<Time, uint32_t>::first);
@@ -124,30 +122,36 @@ class PromptRestart final : public Invariant {
     if (due_ < at) waits_.push_back({due_, at});
   }
 
+  PromptRestartInputs inputs_;
+  pipeline::Waivers& waivers_;
   std::map<int64_t, uint32_t> workers_;  ///< the slots of each that is counted on
   std::vector<std::pair<Time, uint32_t>> counts_;
   std::vector<std::pair<Time, uint32_t>> refusals_;  ///< failed slot requests, with the slots registered then
   std::vector<Wait> waits_;
   std::set<int64_t> failed_regions_;  ///< not yet deployed again
   Time due_ = Time::never();
-  uint32_t needed_ = 0;
-  std::map<Time, uint32_t> planned_;  ///< in its place from these times on, if the job can rescale
+  std::map<Time, uint32_t> planned_;  ///< the slots needed from these times on, if the job can rescale
 };
 
 }  // namespace
 
-InvariantKind prompt_restart_invariant() {
-  return {.name = "prompt-restart",
-          .sentence = "A failed job is redeployed once the restart delay is over and enough slots exist.",
-          .checks =
-              "The healthy time from the end of the restart delay, or from the registration of enough workers, until "
-              "the next deployment. The limit is 5 s plus the time to retry and complete the read of the checkpoint "
-              "metadata. A slot request must not fail while enough slots are registered.",
-          .witness = "When the job could have been deployed, and the delay.",
-          .causes = "The coordinator waits for a worker that the job does not need, or for a reply that never arrives.",
-          .needs = kPromptRestartNeeds,
-          .waivers = {{pipeline::WaiverReason::kUnavailable, "late deployments"}},
-          .make = [] { return std::unique_ptr<Invariant>(new PromptRestart()); }};
+const scenarios::InvariantDescription& prompt_restart_description() {
+  static const scenarios::InvariantDescription kDescription{
+      .name = "prompt-restart",
+      .sentence = "A failed job is redeployed once the restart delay is over and enough slots exist.",
+      .checks =
+          "The healthy time from the end of the restart delay, or from the registration of enough workers, until "
+          "the next deployment. The limit is 5 s plus the time to retry and complete the read of the checkpoint "
+          "metadata. A slot request must not fail while enough slots are registered.",
+      .witness = "When the job could have been deployed, and the delay.",
+      .causes = "The coordinator waits for a worker that the job does not need, or for a reply that never arrives.",
+      .needs = kPromptRestartNeeds,
+      .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "late deployments")}};
+  return kDescription;
+}
+
+NamedInvariant check_prompt_restart(const PromptRestartInputs& inputs) {
+  return pipeline::make_invariant<PromptRestart>(prompt_restart_description(), {}, inputs);
 }
 
 }  // namespace wavetank::barrier

@@ -10,11 +10,9 @@
 #include <vector>
 
 #include "engine/events/events.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind replicated_log_invariant();
 
 namespace {
 
@@ -25,11 +23,11 @@ constexpr int64_t kMostAppliedEntries = 100;
 /// stands for a whole log up to there.
 class GroupLog {
  public:
-  GroupLog(int64_t group, bool synced, const Evidence& evidence, Violations& violations)
+  GroupLog(int64_t group, bool synced, const ReplicatedLogInputs& inputs, Violations& violations)
       : group_(group),
         synced_(synced),
-        disks_keep_(evidence.disks_keep),
-        min_in_sync_(group == 0 ? 0 : evidence.min_in_sync),
+        disks_keep_(inputs.damage.disks_keep),
+        min_in_sync_(group == 0 ? 0 : inputs.min_in_sync),
         violations_(violations) {}
 
   void elected(const Event& event, const engine::events::LeaderElected& leader) {
@@ -344,13 +342,13 @@ class GroupLog {
 /// event that contradicts it.
 class ReplicatedLog final : public Invariant {
  public:
-  void begin(const Evidence& evidence) override { evidence_ = &evidence; }
+  ReplicatedLog(const ReplicatedLogInputs& inputs, pipeline::Waivers& waivers) : inputs_(inputs), waivers_(waivers) {}
 
   void observe(const Event& event) override {
     const auto hand_to = [&]<class Step>(void (GroupLog::*act)(const Event&, const Step&)) {
       const auto step = engine::read<Step>(event);
-      const bool synced = step.group == 0 || evidence_->replicas_sync;
-      (groups_.try_emplace(step.group, step.group, synced, *evidence_, violations_).first->second.*act)(event, step);
+      const bool synced = step.group == 0 || inputs_.replicas_sync;
+      (groups_.try_emplace(step.group, step.group, synced, inputs_, violations_).first->second.*act)(event, step);
     };
     switch (engine::kind_of(event)) {
       case engine::EventKind::kLeaderElected:
@@ -394,9 +392,10 @@ class ReplicatedLog final : public Invariant {
     }
   }
 
-  faults::Finding finish(const Evidence& evidence) override {
-    if (!evidence.disks_keep) waive(pipeline::WaiverReason::kDiskDamaged);
-    if (evidence.displaced && groups_.upper_bound(0) != groups_.end()) waive(pipeline::WaiverReason::kSecondInstance);
+  Finding finish(const Availability& /*availability*/) override {
+    if (!inputs_.damage.disks_keep) waivers_.add(pipeline::WaiverReason::kDiskDamaged);
+    if (inputs_.damage.displaced && groups_.upper_bound(0) != groups_.end())
+      waivers_.add(pipeline::WaiverReason::kSecondInstance);
     size_t elections = 0;
     size_t entries = 0;
     for (const auto& [group, log] : groups_) {
@@ -411,18 +410,20 @@ class ReplicatedLog final : public Invariant {
   /// nullptr: it has no replicas, or a leader may have moved its high watermark unseen.
   GroupLog* log_of(int64_t topic, int64_t partition) {
     const auto group = groups_.find(engine::events::group_of(topic, partition));
-    return group == groups_.end() || evidence_->displaced ? nullptr : &group->second;
+    return group == groups_.end() || inputs_.damage.displaced ? nullptr : &group->second;
   }
 
-  const Evidence* evidence_ = nullptr;
+  ReplicatedLogInputs inputs_;
+  pipeline::Waivers& waivers_;
+
   std::map<int64_t, GroupLog> groups_;
   Violations violations_;
 };
 
 }  // namespace
 
-InvariantKind replicated_log_invariant() {
-  return {
+const scenarios::InvariantDescription& replicated_log_description() {
+  static const scenarios::InvariantDescription kDescription{
       .name = "replicated-log",
       .sentence = "Replicas agree on their log, and a committed entry is never lost.",
       .checks =
@@ -436,9 +437,13 @@ InvariantKind replicated_log_invariant() {
       .causes =
           "An unclean leader election, a vote or entry that is acknowledged before it is durable, or an entry of an "
           "older term that is committed too early.",
-      .waivers = {{pipeline::WaiverReason::kDiskDamaged, "log readability"},
-                  {pipeline::WaiverReason::kSecondInstance, "client offsets"}},
-      .make = [] { return std::unique_ptr<Invariant>(new ReplicatedLog()); }};
+      .waivers = {pipeline::waiver(pipeline::WaiverReason::kDiskDamaged, "log readability"),
+                  pipeline::waiver(pipeline::WaiverReason::kSecondInstance, "client offsets")}};
+  return kDescription;
+}
+
+NamedInvariant check_replicated_log(const ReplicatedLogInputs& inputs) {
+  return pipeline::make_invariant<ReplicatedLog>(replicated_log_description(), {}, inputs);
 }
 
 }  // namespace wavetank::barrier

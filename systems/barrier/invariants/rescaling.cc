@@ -8,12 +8,10 @@
 #include <vector>
 
 #include "engine/events/events.h"
-#include "systems/barrier/evidence/invariant.h"
 #include "systems/barrier/evidence/plan_history.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind rescaling_invariant();
 
 namespace {
 
@@ -21,9 +19,7 @@ constexpr std::array kRescalingNeeds{service::kCoordinator, service::kWorkers};
 
 class Rescaling final : public Invariant {
  public:
-  void begin(const Evidence& evidence) override {
-    if (evidence.topology) plans_ = evidence.topology->plans.get();
-  }
+  Rescaling(const PlanHistory* plans, pipeline::Waivers& waivers) : plans_(plans), waivers_(waivers) {}
 
   void observe(const Event& event) override {
     using engine::EventKind;
@@ -57,7 +53,7 @@ class Rescaling final : public Invariant {
     watch_unused_slots(event.at);
   }
 
-  faults::Finding finish(const Evidence& evidence) override {
+  Finding finish(const Availability& availability) override {
     Violations violations;
     if (plans_ == nullptr) return violations.finding(false, "the job has a fixed parallelism");
     for (uint32_t step = 1; step <= plans_->planned_steps; ++step)
@@ -66,10 +62,9 @@ class Rescaling final : public Invariant {
     if (violations.count() != 0)
       return violations.finding(true, fmt::format("{} of {} did not take place", violations.count(),
                                                   quantity(plans_->planned_steps, "rescale step")));
-    const Uptime uptime = uptime_of(evidence.availability, kRescalingNeeds);
+    const Uptime uptime = uptime_of(availability, kRescalingNeeds);
     for (const Interval& unused : unused_)
-      if (require(unused, plans_->scale_up_limit, uptime, evidence.observed_until).verdict ==
-          faults::Verdict::kViolated)
+      if (waivers_.require(unused, plans_->scale_up_limit, uptime, availability.end()).verdict == Verdict::kViolated)
         violations.add(
             fmt::format("from {}, the slots allowed a higher parallelism, but the job did not use them within {}",
                         to_string(unused.began), for_people(plans_->scale_up_limit)));
@@ -109,7 +104,9 @@ class Rescaling final : public Invariant {
     return text;
   }
 
-  const PlanHistory* plans_ = nullptr;
+  const PlanHistory* plans_;
+  pipeline::Waivers& waivers_;
+
   const PlanSpan* running_ = nullptr;
   std::map<int64_t, int64_t> slots_;  // by worker
   std::vector<Interval> unused_;
@@ -118,21 +115,26 @@ class Rescaling final : public Invariant {
 
 }  // namespace
 
-InvariantKind rescaling_invariant() {
-  return {.name = "rescaling",
-          .sentence = "Every requested rescale takes place, and an adaptive scheduler uses the available slots.",
-          .checks =
-              "The job must run with the parallelism of each step of `rescale`. With an adaptive scheduler, a running "
-              "job must be stopped to use additional slots within the longest of the cooldown, the scale-up delay and "
-              "the wait "
-              "for a checkpoint, plus 5 s.",
-          .witness = "The step and how far it came, or since when slots were unused.",
-          .causes =
-              "More savepoints fail than the step's `attempts` allow, a bounded input ends first, or the job is not "
-              "running or lacks the slots for the new parallelism.",
-          .needs = kRescalingNeeds,
-          .waivers = {{pipeline::WaiverReason::kUnavailable, "unused slots"}},
-          .make = [] { return std::unique_ptr<Invariant>(new Rescaling()); }};
+const scenarios::InvariantDescription& rescaling_description() {
+  static const scenarios::InvariantDescription kDescription{
+      .name = "rescaling",
+      .sentence = "Every requested rescale takes place, and an adaptive scheduler uses the available slots.",
+      .checks =
+          "The job must run with the parallelism of each step of `rescale`. With an adaptive scheduler, a running "
+          "job must be stopped to use additional slots within the longest of the cooldown, the scale-up delay and "
+          "the wait "
+          "for a checkpoint, plus 5 s.",
+      .witness = "The step and how far it came, or since when slots were unused.",
+      .causes =
+          "More savepoints fail than the step's `attempts` allow, a bounded input ends first, or the job is not "
+          "running or lacks the slots for the new parallelism.",
+      .needs = kRescalingNeeds,
+      .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "unused slots")}};
+  return kDescription;
+}
+
+NamedInvariant check_rescaling(const PlanHistory* plans) {
+  return pipeline::make_invariant<Rescaling>(rescaling_description(), {}, plans);
 }
 
 }  // namespace wavetank::barrier

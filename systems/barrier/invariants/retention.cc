@@ -9,11 +9,9 @@
 #include <vector>
 
 #include "engine/events/events.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind retention_invariant();
 
 namespace {
 
@@ -29,16 +27,16 @@ constexpr int64_t kEntriesUnderWay = 4;
 
 class Retention final : public Invariant {
  public:
-  void begin(const Evidence& evidence) override {
-    evidence_ = &evidence;
-    if (!evidence.retention) return;
+  Retention(const Topology& topology, const std::optional<RetentionLimits>& limits, const Availability& availability,
+            pipeline::Waivers& waivers)
+      : topology_(topology), limits_(limits), waivers_(waivers) {
+    if (!limits_) return;
     // Even a spare broker falls behind while it is down.
-    uptime_ = uptime_of(evidence.availability, kRetentionNeeds,
-                        {.nodes = nodes_of_service(evidence.availability, service::kLog)});
+    uptime_ = uptime_of(availability, kRetentionNeeds, {.nodes = nodes_of_service(availability, service::kLog)});
   }
 
   void observe(const Event& event) override {
-    if (!evidence_->retention) return;
+    if (!limits_) return;
     switch (engine::kind_of(event)) {
       case engine::EventKind::kSourceProgress: {
         const auto read = engine::read<engine::events::SourceProgress>(event);
@@ -104,8 +102,8 @@ class Retention final : public Invariant {
     }
   }
 
-  faults::Finding finish(const Evidence& /*evidence*/) override {
-    if (skipped_ > 0) waive(pipeline::WaiverReason::kUnavailable, skipped_);
+  Finding finish(const Availability& /*availability*/) override {
+    if (skipped_ > 0) waivers_.add(pipeline::WaiverReason::kUnavailable, skipped_);
     return violations_.finding(trims_ > 0 || skipped_ > 0, fmt::format("{}, {}", quantity(trims_, "log trim"),
                                                                        quantity(violations_.count(), "violation")));
   }
@@ -131,7 +129,7 @@ class Retention final : public Invariant {
   }
 
   bool is_output(Partition partition) const {
-    return std::ranges::count(evidence_->topology->output_topics, partition.first) != 0;
+    return std::ranges::count(topology_.output_topics, partition.first) != 0;
   }
 
   void output_reaches(Partition partition, int64_t offset) {
@@ -155,7 +153,7 @@ class Retention final : public Invariant {
     };
     too_far("the output consumer", console_[partition]);
     if (!ends_.contains(partition) || is_output(partition)) return;
-    if (!evidence_->retention->waits_for_job) return waive(pipeline::WaiverReason::kRetentionIgnoresJob);
+    if (!limits_->waits_for_job) return waivers_.add(pipeline::WaiverReason::kRetentionIgnoresJob);
     if (!completed_) too_far("a job without a checkpoint", 0);
     for (const int64_t checkpoint : retained_)
       too_far(fmt::format("checkpoint {}", checkpoint), checkpoints_[checkpoint][partition]);
@@ -168,7 +166,7 @@ class Retention final : public Invariant {
     for (auto& [partition, offset] : present.needed) offset = std::min(offset, console_[partition]);
     for (const auto& [partition, offset] : console_)
       if (is_output(partition)) present.needed[partition] = offset;
-    const RetentionLimits& limits = *evidence_->retention;
+    const RetentionLimits& limits = *limits_;
     if (Moment* const then = calm_since(now, kToBeHeard); then != nullptr && limits.records)
       for (const auto& [partition, needed] : then->needed)
         expect_gone(now, *then, partition, std::min(needed, then->ends[partition] - *limits.records));
@@ -203,11 +201,13 @@ class Retention final : public Invariant {
   }
 
   std::string name_of(Partition partition) const {
-    return fmt::format("{}/{}", evidence_->topology->topic_names.at(static_cast<size_t>(partition.first)),
-                       partition.second);
+    return fmt::format("{}/{}", topology_.topic_names.at(static_cast<size_t>(partition.first)), partition.second);
   }
 
-  const Evidence* evidence_ = nullptr;
+  const Topology& topology_;
+  std::optional<RetentionLimits> limits_;
+  pipeline::Waivers& waivers_;
+
   std::map<std::pair<uint32_t, int64_t>, Offsets> read_;  ///< by attempt and task
   std::map<int64_t, Offsets> checkpoints_;
   std::set<int64_t> retained_;
@@ -224,8 +224,8 @@ class Retention final : public Invariant {
 
 }  // namespace
 
-InvariantKind retention_invariant() {
-  return {
+const scenarios::InvariantDescription& retention_description() {
+  static const scenarios::InvariantDescription kDescription{
       .name = "retention",
       .sentence = "Brokers delete no records that are still needed, and enforce the retention limit.",
       .checks =
@@ -237,9 +237,14 @@ InvariantKind retention_invariant() {
           "Offsets are committed for the latest checkpoint while older ones are retained, or the cleaner waits for the "
           "wrong consumers.",
       .needs = kRetentionNeeds,
-      .waivers = {{pipeline::WaiverReason::kUnavailable, "the retention limit"},
-                  {pipeline::WaiverReason::kRetentionIgnoresJob, "input needed by checkpoints"}},
-      .make = [] { return std::unique_ptr<Invariant>(new Retention()); }};
+      .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "the retention limit"),
+                  pipeline::waiver(pipeline::WaiverReason::kRetentionIgnoresJob, "input needed by checkpoints")}};
+  return kDescription;
+}
+
+NamedInvariant check_retention(const Topology& topology, const std::optional<RetentionLimits>& limits,
+                               const Availability& availability, const pipeline::WaiverReasons& of_run) {
+  return pipeline::make_invariant<Retention>(retention_description(), of_run, topology, limits, availability);
 }
 
 }  // namespace wavetank::barrier

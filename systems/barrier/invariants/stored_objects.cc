@@ -9,12 +9,10 @@
 #include <vector>
 
 #include "engine/events/events.h"
-#include "systems/barrier/evidence/invariant.h"
 #include "systems/barrier/evidence/plan_history.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind stored_objects_invariant();
 
 namespace {
 
@@ -29,10 +27,9 @@ constexpr int64_t kBeingDeleted = 3;
 
 class StoredObjects final : public Invariant {
  public:
-  void begin(const Evidence& evidence) override {
-    stores_ = evidence.stores;
-    if (evidence.topology) plans_ = evidence.topology->plans.get();
-    if (evidence.topology && evidence.stores_sound) objects_each_ = std::ssize(evidence.topology->chain_of_task);
+  StoredObjects(const Topology& topology, const StoredObjectsInputs& inputs, pipeline::Waivers& waivers)
+      : topology_(topology), inputs_(inputs), waivers_(waivers) {
+    if (inputs_.stores_sound) objects_each_ = std::ssize(topology_.chain_of_task);
   }
 
   void observe(const Event& event) override {
@@ -40,13 +37,14 @@ class StoredObjects final : public Invariant {
       case engine::EventKind::kStoreHolds:
         holds(event, engine::read<engine::events::StoreHolds>(event).objects);
         holds_enough(event);
-        if (stores_ > 1) copies_[engine::read<engine::events::StoreHolds>(event).object].insert(event.node);
+        if (inputs_.stores > 1) copies_[engine::read<engine::events::StoreHolds>(event).object].insert(event.node);
         break;
       case engine::EventKind::kCheckpointTriggered:
         triggered_[engine::checkpoint_of(event)] = event.at;
         break;
       case engine::EventKind::kSnapshotStored:
-        if (event.phase == 0 && stores_ > 1) count_copies(event, engine::read<engine::events::SnapshotStored>(event));
+        if (event.phase == 0 && inputs_.stores > 1)
+          count_copies(event, engine::read<engine::events::SnapshotStored>(event));
         break;
       case engine::EventKind::kStoreRecovered:
         holds(event, engine::read<engine::events::StoreRecovered>(event).objects);
@@ -83,15 +81,14 @@ class StoredObjects final : public Invariant {
     }
   }
 
-  faults::Finding finish(const Evidence& evidence) override {
+  Finding finish(const Availability& availability) override {
     Violations violations = std::move(violations_);
-    if (!evidence.stores_sound && stores_ == 1) waive(pipeline::WaiverReason::kStoreFault);
-    if (!told_all_) waive(pipeline::WaiverReason::kCoordinatorFailover);
+    if (!inputs_.stores_sound && inputs_.stores == 1) waivers_.add(pipeline::WaiverReason::kStoreFault);
+    if (!told_all_) waivers_.add(pipeline::WaiverReason::kCoordinatorFailover);
     if (violations.count() > 0) return violations.finding(true, "files of a checkpoint are missing");
-    if (!evidence.topology || !evidence.pace) return violations.finding(false, "the checkpoint layout is unknown");
     Time calm;
     // What a disk has long been too slow for it still has to do.
-    const Uptime uptime = uptime_of(evidence.availability, kStoredObjectsNeeds);
+    const Uptime uptime = uptime_of(availability, kStoredObjectsNeeds);
     for (const Interval& span : uptime.outages())
       calm = std::max(
           calm, span.ended == Time::never() ? span.ended : span.ended + std::min(span.ended - span.began, kCatchUp));
@@ -99,24 +96,24 @@ class StoredObjects final : public Invariant {
     if (!finished_ || std::ssize(completed_) < kRounds)
       return violations.finding(false, "the job did not finish with two checkpoints");
     if (rounds < kRounds || throttled_ > completed_[completed_.size() - kRounds]) {
-      waive(rounds < kRounds ? pipeline::WaiverReason::kUnavailable : pipeline::WaiverReason::kStoreThrottled);
+      waivers_.add(rounds < kRounds ? pipeline::WaiverReason::kUnavailable : pipeline::WaiverReason::kStoreThrottled);
       return violations.finding(true, "no object was deleted too early");
     }
     // A task's state each, and the manifest.
-    auto each = static_cast<int64_t>(evidence.topology->chain_of_task.size());
+    auto each = static_cast<int64_t>(topology_.chain_of_task.size());
     if (plans_ != nullptr) {
       each = 0;
       for (const auto& [checkpoint, at] : triggered_) each = std::max(each, objects_of(checkpoint));
     }
-    const int64_t needed = each * (std::max<int64_t>(evidence.pace->retained, 1) + evidence.pace->used);
+    const int64_t needed = each * (std::max<int64_t>(inputs_.pace.retained, 1) + inputs_.pace.used);
     int64_t most = 0;
     // Of one that says nothing of the last checkpoints the machine is gone; one that is just back has them all at once.
     const Time last_rounds = completed_[completed_.size() - kRounds];
     for (const auto& [store, held] : objects_)
-      if (held.said > last_rounds && !back_since(store, last_rounds, evidence)) most = std::max(most, held.objects);
+      if (held.said > last_rounds && !back_since(store, last_rounds, availability)) most = std::max(most, held.objects);
     // On a network that loses messages, one of the last orders to delete may have to be given again.
     const auto meanwhile = std::ranges::count_if(
-        completed_, [&](Time at) { return evidence.lossy && at + evidence.delivery_limit > completed_.back(); });
+        completed_, [&](Time at) { return inputs_.retry_time > 0_s && at + inputs_.retry_time > completed_.back(); });
     if (most > needed + (kBeingDeleted + meanwhile) * each)
       violations.add(
           fmt::format("the store ends with {} objects, but the retained checkpoints need only {}", most, needed));
@@ -164,7 +161,7 @@ class StoredObjects final : public Invariant {
   /// all.
   void holds_enough(const Event& event) {
     const int64_t held = objects_[event.node].objects;
-    if (told_all_ && stores_ == 1 && held < needed_)
+    if (told_all_ && inputs_.stores == 1 && held < needed_)
       violations_.add(fmt::format("{}: the store has {} objects, but the retained checkpoints need {}",
                                   to_string(event.at), held, needed_));
   }
@@ -176,23 +173,26 @@ class StoredObjects final : public Invariant {
     copies_.erase(stored.object);
     for (const auto& [store, at] : recovered_)
       if (at >= triggered_[stored.checkpoint]) stores.insert(store);
-    if (2 * stores.size() > stores_) return;
+    if (2 * stores.size() > inputs_.stores) return;
     violations_.add(fmt::format(
         "{}: the snapshot of task {} for checkpoint {} was reported as stored, but is on only {} of {} stores",
-        to_string(event.at), stored.task, stored.checkpoint, stores.size(), stores_));
+        to_string(event.at), stored.task, stored.checkpoint, stores.size(), inputs_.stores));
   }
 
-  static bool back_since(NodeId store, Time time, const Evidence& evidence) {
-    return std::ranges::any_of(evidence.availability.absences(),
+  static bool back_since(NodeId store, Time time, const Availability& availability) {
+    return std::ranges::any_of(availability.absences(),
                                [&](const NodeInterval& away) { return away.node == store && away.span.ended > time; });
   }
 
+  const Topology& topology_;
+  StoredObjectsInputs inputs_;
+  pipeline::Waivers& waivers_;
   struct Held {
     int64_t objects = 0;
     Time said;
   };
-  uint32_t stores_ = 1;
-  const PlanHistory* plans_ = nullptr;
+
+  const PlanHistory* plans_ = topology_.plans.get();
   std::map<NodeId, Held> objects_;              ///< of each store
   std::map<NodeId, Time> recovered_;            ///< last
   std::map<int64_t, std::set<NodeId>> copies_;  ///< who has taken each object in
@@ -211,26 +211,31 @@ class StoredObjects final : public Invariant {
 
 }  // namespace
 
-InvariantKind stored_objects_invariant() {
-  return {.name = "stored-objects",
-          .sentence = "The snapshot store keeps the files of retained checkpoints and deletes the rest.",
-          .checks =
-              "A single store must always hold the objects of all retained checkpoints, including those that "
-              "incremental checkpoints share. With several stores, a majority must have a snapshot before its task "
-              "acknowledges it. When the job ends, the store may hold at most three checkpoints more than "
-              "`engine.checkpoint.retained` (a few more on a lossy network).",
-          .witness =
-              "The stored and required object counts, the checkpoint that needs a deleted object, or the snapshot with "
-              "too few copies.",
-          .causes =
-              "A new coordinator does not finish its predecessor's cleanup, or an incremental snapshot builds on a "
-              "subsumed checkpoint.",
-          .needs = kStoredObjectsNeeds,
-          .waivers = {{pipeline::WaiverReason::kStoreFault, "early deletion"},
-                      {pipeline::WaiverReason::kCoordinatorFailover, "early deletion"},
-                      {pipeline::WaiverReason::kUnavailable, "leftover objects"},
-                      {pipeline::WaiverReason::kStoreThrottled, "leftover objects"}},
-          .make = [] { return std::unique_ptr<Invariant>(new StoredObjects()); }};
+const scenarios::InvariantDescription& stored_objects_description() {
+  static const scenarios::InvariantDescription kDescription{
+      .name = "stored-objects",
+      .sentence = "The snapshot store keeps the files of retained checkpoints and deletes the rest.",
+      .checks =
+          "A single store must always hold the objects of all retained checkpoints, including those that "
+          "incremental checkpoints share. With several stores, a majority must have a snapshot before its task "
+          "acknowledges it. When the job ends, the store may hold at most three checkpoints more than "
+          "`engine.checkpoint.retained` (a few more on a lossy network).",
+      .witness =
+          "The stored and required object counts, the checkpoint that needs a deleted object, or the snapshot with "
+          "too few copies.",
+      .causes =
+          "A new coordinator does not finish its predecessor's cleanup, or an incremental snapshot builds on a "
+          "subsumed checkpoint.",
+      .needs = kStoredObjectsNeeds,
+      .waivers = {pipeline::waiver(pipeline::WaiverReason::kStoreFault, "early deletion"),
+                  pipeline::waiver(pipeline::WaiverReason::kCoordinatorFailover, "early deletion"),
+                  pipeline::waiver(pipeline::WaiverReason::kUnavailable, "leftover objects"),
+                  pipeline::waiver(pipeline::WaiverReason::kStoreThrottled, "leftover objects")}};
+  return kDescription;
+}
+
+NamedInvariant check_stored_objects(const Topology& topology, const StoredObjectsInputs& inputs) {
+  return pipeline::make_invariant<StoredObjects>(stored_objects_description(), {}, topology, inputs);
 }
 
 }  // namespace wavetank::barrier

@@ -8,16 +8,16 @@
 #include <vector>
 
 #include "engine/events/events.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind transaction_outcome_invariant();
 
 namespace {
 
 class TransactionOutcome final : public Invariant {
  public:
+  explicit TransactionOutcome(std::vector<pipeline::ControlEvidence> controls) : controls_(std::move(controls)) {}
+
   void observe(const Event& event) override {
     const engine::EventKind kind = engine::kind_of(event);
     if (kind == engine::EventKind::kPartitionLed) replicated_ = true;
@@ -36,8 +36,8 @@ class TransactionOutcome final : public Invariant {
                                 words(place->second)));
   }
 
-  faults::Finding finish(const Evidence& evidence) override {
-    if (replicated_) find_untold(evidence.controls);
+  Finding finish(const Availability& /*availability*/) override {
+    if (replicated_) find_untold(controls_);
     return violations_.finding(
         !outcomes_.empty(),
         fmt::format("{} ended, {} inconsistent", quantity(outcomes_.size(), "transaction"), violations_.count()));
@@ -65,6 +65,7 @@ class TransactionOutcome final : public Invariant {
     return kind == engine::EventKind::kTransactionCommitted ? "committed" : "aborted";
   }
 
+  std::vector<pipeline::ControlEvidence> controls_;
   std::map<std::array<int64_t, 4>, engine::EventKind> outcomes_;  // by topic, partition, producer, transaction
   Violations violations_;
   bool replicated_ = false;
@@ -72,18 +73,24 @@ class TransactionOutcome final : public Invariant {
 
 }  // namespace
 
-InvariantKind transaction_outcome_invariant() {
-  return {.name = "transaction-outcome",
-          .sentence = "A transaction is committed or aborted, never both.",
-          .checks =
-              "All commits and aborts that brokers report. For replicated partitions, every transaction marker in the "
-              "log must also have been reported.",
-          .witness = "The transaction, its producer and partition, and both outcomes in order.",
-          .causes =
-              "A new producer epoch aborts a committed transaction, a delayed request ends the next transaction, or "
-              "recovery loses a marker.",
-          .waivers = {{pipeline::WaiverReason::kLogUnreadable, "transaction markers"}},
-          .make = [] { return std::unique_ptr<Invariant>(new TransactionOutcome()); }};
+const scenarios::InvariantDescription& transaction_outcome_description() {
+  static const scenarios::InvariantDescription kDescription{
+      .name = "transaction-outcome",
+      .sentence = "A transaction is committed or aborted, never both.",
+      .checks =
+          "All commits and aborts that brokers report. For replicated partitions, every transaction marker in the "
+          "log must also have been reported.",
+      .witness = "The transaction, its producer and partition, and both outcomes in order.",
+      .causes =
+          "A new producer epoch aborts a committed transaction, a delayed request ends the next transaction, or "
+          "recovery loses a marker.",
+      .waivers = {pipeline::waiver(pipeline::WaiverReason::kLogUnreadable, "transaction markers")}};
+  return kDescription;
+}
+
+NamedInvariant check_transaction_outcome(std::vector<pipeline::ControlEvidence> controls,
+                                         const pipeline::WaiverReasons& of_run) {
+  return pipeline::make_invariant<TransactionOutcome>(transaction_outcome_description(), of_run, std::move(controls));
 }
 
 }  // namespace wavetank::barrier

@@ -6,11 +6,9 @@
 #include <tuple>
 
 #include "engine/events/events.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind transactions_ended_invariant();
 
 namespace {
 
@@ -21,20 +19,23 @@ constexpr Duration kToAbort = 5_s;
 /// stands in the log after the job has finished or failed for good, and not by what anybody says of it.
 class TransactionsEnded final : public Invariant {
  public:
+  TransactionsEnded(TransactionsEndedInputs inputs, pipeline::Waivers& waivers)
+      : inputs_(std::move(inputs)), waivers_(waivers) {}
+
   void observe(const Event& event) override {
     if (engine::kind_of(event) == engine::EventKind::kJobFailed) failed_ = std::min(failed_, event.at);
     if (engine::kind_of(event) == engine::EventKind::kPartitionLed) renewed_.push_back({event.at, event.at + 1_ns});
   }
 
-  faults::Finding finish(const Evidence& evidence) override {
+  Finding finish(const Availability& availability) override {
     Violations violations;
-    if (!evidence.convergence || (evidence.convergence->converged == Time::never() && failed_ == Time::never()))
+    if (inputs_.convergence.converged == Time::never() && failed_ == Time::never())
       return violations.finding(false, "the job did not finish");
     // The transactions of a failed job may stay open until they expire.
-    const bool due = failed_ == Time::never() || must_have_expired(evidence);
+    const bool due = failed_ == Time::never() || must_have_expired(availability);
     std::map<std::tuple<std::string_view, uint64_t, uint64_t>, const pipeline::ControlEvidence*> open;
     uint64_t begun = 0;
-    for (const pipeline::ControlEvidence& control : evidence.controls) {
+    for (const pipeline::ControlEvidence& control : inputs_.controls) {
       if (control.kind == pipeline::ControlEvidence::Kind::kEpoch) continue;
       const std::tuple transaction(std::string_view(control.partition), control.producer, control.transaction);
       if (control.kind == pipeline::ControlEvidence::Kind::kBegin) {
@@ -45,7 +46,7 @@ class TransactionsEnded final : public Invariant {
       }
     }
     if (!due && !open.empty()) {
-      waive(pipeline::WaiverReason::kExpiryNotDue, open.size());
+      waivers_.add(pipeline::WaiverReason::kExpiryNotDue, open.size());
       return violations.finding(true, "the run ended before the failed job's transactions had to expire");
     }
     for (const auto& [transaction, begin] : open)
@@ -58,28 +59,30 @@ class TransactionsEnded final : public Invariant {
  private:
   /// Its tasks have ended when they have heard nothing for long. A broker that had asked one of them to come again
   /// waits for a second timeout.
-  bool must_have_expired(const Evidence& evidence) const {
-    const Time read = evidence.convergence->healed + evidence.convergence->limit;
+  bool must_have_expired(const Availability& availability) const {
+    const Time read = inputs_.convergence.healed + inputs_.convergence.limit;
     Time ended = failed_;
     // What a fault has held back may still begin a transaction.
-    for (const NodeInterval& absence : evidence.availability.absences())
+    for (const NodeInterval& absence : availability.absences())
       if (absence.span.ended != Time::never()) ended = std::max(ended, absence.span.ended);
-    const Uptime job = uptime_of(evidence.availability, service::kJob);
+    const Uptime job = uptime_of(availability, service::kJob);
     for (const Interval& outage : job.outages())
       if (outage.ended != Time::never()) ended = std::max(ended, outage.ended);
-    ended += evidence.silence.value_or(0_s);
-    const Uptime uptime = uptime_of(evidence.availability, service::kJob, {.except = renewed_});
-    return ended < read && uptime.longest({ended, read}) >= 2 * evidence.transaction_timeout + kToAbort;
+    ended += inputs_.silence;
+    const Uptime uptime = uptime_of(availability, service::kJob, {.except = renewed_});
+    return ended < read && uptime.longest({ended, read}) >= 2 * inputs_.transaction_timeout + kToAbort;
   }
 
+  TransactionsEndedInputs inputs_;
+  pipeline::Waivers& waivers_;
   Time failed_ = Time::never();    ///< for good
   std::vector<Interval> renewed_;  ///< a new leader begins each timeout anew
 };
 
 }  // namespace
 
-InvariantKind transactions_ended_invariant() {
-  return {
+const scenarios::InvariantDescription& transactions_ended_description() {
+  static const scenarios::InvariantDescription kDescription{
       .name = "transactions-ended",
       .sentence = "No transaction remains open after the job ends.",
       .checks =
@@ -90,9 +93,13 @@ InvariantKind transactions_ended_invariant() {
           "A sink writes after its last checkpoint, a delayed batch reopens a transaction, a new epoch does not abort "
           "older transactions, or a broker never expires them.",
       .needs = service::kJob,
-      .waivers = {{pipeline::WaiverReason::kExpiryNotDue, "open transactions"},
-                  {pipeline::WaiverReason::kLogUnreadable, ""}},
-      .make = [] { return std::unique_ptr<Invariant>(new TransactionsEnded()); }};
+      .waivers = {pipeline::waiver(pipeline::WaiverReason::kExpiryNotDue, "open transactions"),
+                  pipeline::waiver(pipeline::WaiverReason::kLogUnreadable, "")}};
+  return kDescription;
+}
+
+NamedInvariant check_transactions_ended(TransactionsEndedInputs inputs, const pipeline::WaiverReasons& of_run) {
+  return pipeline::make_invariant<TransactionsEnded>(transactions_ended_description(), of_run, std::move(inputs));
 }
 
 }  // namespace wavetank::barrier

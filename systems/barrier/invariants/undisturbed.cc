@@ -7,11 +7,9 @@
 #include <vector>
 
 #include "engine/events/events.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind undisturbed_invariant();
 
 namespace {
 
@@ -21,6 +19,8 @@ constexpr std::array kUndisturbedNeeds{service::kCoordinator, service::kWorkers,
 /// A job that gets stuck and is healed by its own restart ends well: only what it took to get there shows it.
 class Undisturbed final : public Invariant {
  public:
+  Undisturbed(UndisturbedInputs inputs, pipeline::Waivers& waivers) : inputs_(std::move(inputs)), waivers_(waivers) {}
+
   void observe(const Event& event) override {
     switch (engine::kind_of(event)) {
       case engine::EventKind::kJobRunning:
@@ -56,18 +56,19 @@ class Undisturbed final : public Invariant {
     }
   }
 
-  faults::Finding finish(const Evidence& evidence) override {
+  Finding finish(const Availability& availability) override {
     Violations violations;
-    if (!evidence.setbacks) return violations.finding(false, "there was no fault-free run");
-    for (const Setback& setback : *evidence.setbacks)
+    if (!inputs_.setbacks) return violations.finding(false, "there was no fault-free run");
+    for (const Setback& setback : *inputs_.setbacks)
       violations.add(fmt::format("{}: {} in the fault-free run", to_string(setback.at), setback.what));
-    if (evidence.recovery_limits.calm && evidence.pace) {
-      const Uptime uptime = uptime_of(evidence.availability, kUndisturbedNeeds);
-      judge_timeouts(*evidence.recovery_limits.calm - evidence.pace->timeout, uptime, violations);
-      judge_relapses(evidence.heard_within, uptime, violations);
-      if (evidence.heard_within <= 0_s)
-        waive(evidence.lossy ? pipeline::WaiverReason::kLossyNetwork : pipeline::WaiverReason::kShortHeartbeatTimeout,
-              relapses_.size());
+    if (inputs_.calm) {
+      const Uptime uptime = uptime_of(availability, kUndisturbedNeeds);
+      judge_timeouts(*inputs_.calm - inputs_.checkpoint_timeout, uptime, violations);
+      judge_relapses(inputs_.heartbeats.heard_within, uptime, violations);
+      if (inputs_.heartbeats.heard_within <= 0_s)
+        waivers_.add(inputs_.heartbeats.lossy ? pipeline::WaiverReason::kLossyNetwork
+                                              : pipeline::WaiverReason::kShortHeartbeatTimeout,
+                     relapses_.size());
     }
     return violations.finding(true, quantity(violations.count(), "failure") + " without a fault");
   }
@@ -122,6 +123,8 @@ class Undisturbed final : public Invariant {
                                    to_string(setback.at), setback.what, to_string(since)));
   }
 
+  UndisturbedInputs inputs_;
+  pipeline::Waivers& waivers_;
   Time running_ = Time::never();
   Time steady_ = Time::never();  ///< when the last checkpoint was triggered, if it completed and nothing failed since
   std::map<int64_t, Time> triggered_;  ///< by pending checkpoint
@@ -131,29 +134,34 @@ class Undisturbed final : public Invariant {
 
 }  // namespace
 
-InvariantKind undisturbed_invariant() {
-  return {.name = "undisturbed",
-          .sentence = "Without a fault, the job does not restart and no checkpoint is aborted.",
-          .checks =
-              "The fault-free run with the same seed must have no job or checkpoint failure. With "
-              "`expect.recovery_time.calm`, the run with faults is also checked: nothing may time out after that much "
-              "healthy time minus the checkpoint timeout, and nothing may fail once a checkpoint has completed after "
-              "the faults.",
-          .witness = "What failed, and when.",
-          .causes =
-              "A timeout is too short for the scenario's load, state or network; a timeout resolves a deadlock; or a "
-              "stale message is accepted.",
-          .needs = kUndisturbedNeeds,
-          .waivers = {{pipeline::WaiverReason::kSlowCheckpoints, "fault-free run"},
-                      {pipeline::WaiverReason::kSlowChannels, "fault-free run"},
-                      {pipeline::WaiverReason::kSlowRetries, "fault-free run"},
-                      {pipeline::WaiverReason::kFewRetries, "fault-free run"},
-                      {pipeline::WaiverReason::kHeartbeatsLost, "one restart"},
-                      {pipeline::WaiverReason::kUserCodeThrows, "restarts by user code"},
-                      {pipeline::WaiverReason::kLossyNetwork, "failures after recovery"},
-                      {pipeline::WaiverReason::kShortHeartbeatTimeout, "failures after recovery"},
-                      {pipeline::WaiverReason::kNoCalmLimit, "run with faults"}},
-          .make = [] { return std::unique_ptr<Invariant>(new Undisturbed()); }};
+const scenarios::InvariantDescription& undisturbed_description() {
+  static const scenarios::InvariantDescription kDescription{
+      .name = "undisturbed",
+      .sentence = "Without a fault, the job does not restart and no checkpoint is aborted.",
+      .checks =
+          "The fault-free run with the same seed must have no job or checkpoint failure. With "
+          "`expect.recovery_time.calm`, the run with faults is also checked: nothing may time out after that much "
+          "healthy time minus the checkpoint timeout, and nothing may fail once a checkpoint has completed after "
+          "the faults.",
+      .witness = "What failed, and when.",
+      .causes =
+          "A timeout is too short for the scenario's load, state or network; a timeout resolves a deadlock; or a "
+          "stale message is accepted.",
+      .needs = kUndisturbedNeeds,
+      .waivers = {pipeline::waiver(pipeline::WaiverReason::kSlowCheckpoints, "fault-free run"),
+                  pipeline::waiver(pipeline::WaiverReason::kSlowChannels, "fault-free run"),
+                  pipeline::waiver(pipeline::WaiverReason::kSlowRetries, "fault-free run"),
+                  pipeline::waiver(pipeline::WaiverReason::kFewRetries, "fault-free run"),
+                  pipeline::waiver(pipeline::WaiverReason::kHeartbeatsLost, "one restart"),
+                  pipeline::waiver(pipeline::WaiverReason::kUserCodeThrows, "restarts by user code"),
+                  pipeline::waiver(pipeline::WaiverReason::kLossyNetwork, "failures after recovery"),
+                  pipeline::waiver(pipeline::WaiverReason::kShortHeartbeatTimeout, "failures after recovery"),
+                  pipeline::waiver(pipeline::WaiverReason::kNoCalmLimit, "run with faults")}};
+  return kDescription;
+}
+
+NamedInvariant check_undisturbed(UndisturbedInputs inputs, const pipeline::WaiverReasons& of_run) {
+  return pipeline::make_invariant<Undisturbed>(undisturbed_description(), of_run, std::move(inputs));
 }
 
 }  // namespace wavetank::barrier

@@ -9,11 +9,9 @@
 
 #include "engine/events/events.h"
 #include "env/calendar.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind watermark_invariant();
 
 namespace {
 
@@ -23,10 +21,9 @@ using engine::EventKind;
 /// is judged by those that send to it, so that along the graph no watermark is ahead of what sources have to hand on.
 class Watermark final : public Invariant {
  public:
-  void begin(const Evidence& evidence) override {
-    evidence_ = &evidence;
-    if (evidence.topology)
-      for (const Topology::Link& channel : evidence.topology->channels) senders_[channel.to].push_back(channel.from);
+  Watermark(const Topology& topology, OnTimeFrom on_time_from, pipeline::Waivers& waivers)
+      : topology_(topology), on_time_from_(std::move(on_time_from)), waivers_(waivers) {
+    for (const Topology::Link& channel : topology_.channels) senders_[channel.to].push_back(channel.from);
   }
 
   void observe(const Event& event) override {
@@ -42,7 +39,7 @@ class Watermark final : public Invariant {
     }
   }
 
-  faults::Finding finish(const Evidence& /*evidence*/) override {
+  Finding finish(const Availability& /*availability*/) override {
     return violations_.finding(advances_ > 0, fmt::format("{} in {}, {} wrong", quantity(advances_, "watermark"),
                                                           quantity(tasks_, "task attempt"), violations_.count()));
   }
@@ -73,7 +70,7 @@ class Watermark final : public Invariant {
     reading.idle = true;
     if (event.at - reading.at < Duration{idle.timeout_ns})
       violations_.add(fmt::format("{}: {} was marked idle {} after its last records, but idle_timeout is {}",
-                                  to_string(event.at), partition_name(*evidence_, {idle.topic, idle.partition}),
+                                  to_string(event.at), partition_name({idle.topic, idle.partition}),
                                   for_people(event.at - reading.at), to_string(Duration{idle.timeout_ns})));
   }
 
@@ -89,9 +86,8 @@ class Watermark final : public Invariant {
   }
 
   void look(const Advance& now, const Latest& latest) {
-    const Evidence& evidence = *evidence_;
     const auto complain = [&](const std::string& what) {
-      const std::string name = evidence.topology ? evidence.topology->task_names.at(now.task) : std::string();
+      const std::string name = now.task < topology_.task_names.size() ? topology_.task_names[now.task] : std::string();
       violations_.add(fmt::format("{}: task {}{} in attempt {}: the watermark {}", to_string(now.at), now.task,
                                   name.empty() ? "" : fmt::format(" ({})", name), now.attempt, what));
     };
@@ -99,12 +95,11 @@ class Watermark final : public Invariant {
     if (before && now.watermark_ns < *before)
       complain(fmt::format("decreased from {} to {}", words(*before), words(now.watermark_ns)));
     if (const auto read = read_.find({now.attempt, static_cast<int64_t>(now.task)});
-        read != read_.end() && evidence.on_time_from) {
+        read != read_.end() && on_time_from_) {
       for (const auto& [partition, reading] : read->second)
-        if (const auto next = record_passed(evidence, partition, reading.offset, now.watermark_ns);
-            next && !reading.idle)
+        if (const auto next = record_passed(partition, reading.offset, now.watermark_ns); next && !reading.idle)
           complain(fmt::format("({}) passed {} offset {}, an unread on-time record with event time {}",
-                               words(now.watermark_ns), partition_name(evidence, partition), next->offset,
+                               words(now.watermark_ns), partition_name(partition), next->offset,
                                to_iso8601(next->time_ns)));
     }
     const auto senders = senders_.find(now.task);
@@ -112,33 +107,34 @@ class Watermark final : public Invariant {
     for (const size_t sender : senders->second) {
       if (sender < latest.size() && latest[sender].value_or(INT64_MIN) >= now.watermark_ns) continue;
       if (idle_tasks_.contains({now.attempt, static_cast<int64_t>(sender)}))
-        waive(pipeline::WaiverReason::kIdlePartition);
+        waivers_.add(pipeline::WaiverReason::kIdlePartition);
       else
         complain(fmt::format("({}) is ahead of upstream task {} ({})", words(now.watermark_ns), sender,
-                             evidence.topology->task_names.at(sender)));
+                             topology_.task_names.at(sender)));
     }
   }
 
-  static std::optional<LoggedRecord> record_passed(const Evidence& evidence, Partition partition, int64_t offset,
-                                                   int64_t watermark_ns) {
-    auto next = evidence.on_time_from(static_cast<uint32_t>(partition.first), static_cast<uint32_t>(partition.second),
-                                      static_cast<uint64_t>(offset));
+  std::optional<LoggedRecord> record_passed(Partition partition, int64_t offset, int64_t watermark_ns) const {
+    auto next = on_time_from_(static_cast<uint32_t>(partition.first), static_cast<uint32_t>(partition.second),
+                              static_cast<uint64_t>(offset));
     if (next && next->time_ns >= watermark_ns) next.reset();
     return next;
   }
 
-  static std::string partition_name(const Evidence& evidence, Partition partition) {
+  std::string partition_name(Partition partition) const {
     const auto topic = static_cast<size_t>(partition.first);
-    if (!evidence.topology || topic >= evidence.topology->topic_names.size())
-      return fmt::format("{}/{}", partition.first, partition.second);
-    return fmt::format("{}/{}", evidence.topology->topic_names[topic], partition.second);
+    if (topic >= topology_.topic_names.size()) return fmt::format("{}/{}", partition.first, partition.second);
+    return fmt::format("{}/{}", topology_.topic_names[topic], partition.second);
   }
 
   static std::string words(int64_t watermark_ns) {
     return watermark_ns == INT64_MAX ? "end of input" : to_iso8601(watermark_ns);
   }
 
-  const Evidence* evidence_ = nullptr;
+  const Topology& topology_;
+  OnTimeFrom on_time_from_;
+  pipeline::Waivers& waivers_;
+
   Violations violations_;
   std::map<Task, std::map<Partition, Reading>> read_;
   std::set<Task> idle_tasks_;                      // at some time
@@ -150,21 +146,27 @@ class Watermark final : public Invariant {
 
 }  // namespace
 
-InvariantKind watermark_invariant() {
-  return {.name = "watermark",
-          .sentence = "Within an attempt, a watermark never decreases or passes an on-time record.",
-          .checks =
-              "A task's watermark must not decrease. A source's watermark must not pass an unread record that is "
-              "within `out_of_order`, unless its partition has had no records for `idle_timeout`. Any other task's "
-              "watermark must not pass that of an upstream task. "
-              "`late-verdicts` covers watermarks that overtake records inside a channel.",
-          .witness = "The task, its attempt and watermark, and the earlier watermark, record or upstream task.",
-          .causes =
-              "A partition with unread records is treated as idle, a watermark is restored too far ahead, or the "
-              "minimum over the inputs is wrong.",
-          .waivers = {{pipeline::WaiverReason::kLogUnreadable, "source watermarks"},
-                      {pipeline::WaiverReason::kIdlePartition, "watermarks behind idle tasks"}},
-          .make = [] { return std::unique_ptr<Invariant>(new Watermark()); }};
+const scenarios::InvariantDescription& watermark_description() {
+  static const scenarios::InvariantDescription kDescription{
+      .name = "watermark",
+      .sentence = "Within an attempt, a watermark never decreases or passes an on-time record.",
+      .checks =
+          "A task's watermark must not decrease. A source's watermark must not pass an unread record that is "
+          "within `out_of_order`, unless its partition has had no records for `idle_timeout`. Any other task's "
+          "watermark must not pass that of an upstream task. "
+          "`late-verdicts` covers watermarks that overtake records inside a channel.",
+      .witness = "The task, its attempt and watermark, and the earlier watermark, record or upstream task.",
+      .causes =
+          "A partition with unread records is treated as idle, a watermark is restored too far ahead, or the "
+          "minimum over the inputs is wrong.",
+      .waivers = {pipeline::waiver(pipeline::WaiverReason::kLogUnreadable, "source watermarks"),
+                  pipeline::waiver(pipeline::WaiverReason::kIdlePartition, "watermarks behind idle tasks")}};
+  return kDescription;
+}
+
+NamedInvariant check_watermark(const Topology& topology, OnTimeFrom on_time_from,
+                               const pipeline::WaiverReasons& of_run) {
+  return pipeline::make_invariant<Watermark>(watermark_description(), of_run, topology, std::move(on_time_from));
 }
 
 }  // namespace wavetank::barrier

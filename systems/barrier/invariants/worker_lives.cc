@@ -7,11 +7,9 @@
 #include <utility>
 
 #include "engine/events/events.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind worker_lives_invariant();
 
 namespace {
 
@@ -21,6 +19,9 @@ constexpr std::array kWorkerLivesNeeds{service::kCoordinator, service::kWorkers}
 /// given up, so that no coordinator accepts one twice; another one may take it over.
 class WorkerLives final : public Invariant {
  public:
+  WorkerLives(const HeartbeatLimits& heartbeats, pipeline::Waivers& waivers)
+      : heartbeats_(heartbeats), waivers_(waivers) {}
+
   void observe(const Event& event) override {
     const engine::EventKind kind = engine::kind_of(event);
     if (kind == engine::EventKind::kCoordinatorStarted) ++coordinators_;
@@ -38,12 +39,13 @@ class WorkerLives final : public Invariant {
     }
   }
 
-  faults::Finding finish(const Evidence& evidence) override {
-    if (evidence.heard_within <= 0_s)
-      waive(evidence.lossy ? pipeline::WaiverReason::kLossyNetwork : pipeline::WaiverReason::kShortHeartbeatTimeout,
-            silent_.size());
+  Finding finish(const Availability& availability) override {
+    if (heartbeats_.heard_within <= 0_s)
+      waivers_.add(
+          heartbeats_.lossy ? pipeline::WaiverReason::kLossyNetwork : pipeline::WaiverReason::kShortHeartbeatTimeout,
+          silent_.size());
     for (const GivenUp& each : silent_)
-      if (evidence.heard_within > 0_s && was_well(each, evidence))
+      if (heartbeats_.heard_within > 0_s && was_well(each, availability))
         violations_.add(
             fmt::format("{}: worker {} was declared dead by heartbeat timeout, although no fault was active",
                         to_string(each.at), each.worker));
@@ -60,14 +62,14 @@ class WorkerLives final : public Invariant {
   };
 
   /// Nothing was wrong for so long that the worker must have been heard, and its process is still the same.
-  static bool was_well(const GivenUp& given_up, const Evidence& evidence) {
+  bool was_well(const GivenUp& given_up, const Availability& availability) const {
     // A deposed leader may not know it yet, so that spare coordinators are needed too.
-    Needs nodes{.nodes = nodes_of_service(evidence.availability, service::kCoordinator)};
+    Needs nodes{.nodes = nodes_of_service(availability, service::kCoordinator)};
     nodes.nodes.push_back(static_cast<NodeId>(given_up.worker));
-    const Uptime uptime = uptime_of(evidence.availability, kWorkerLivesNeeds, std::move(nodes));
-    if (!uptime.throughout({given_up.at - evidence.heard_within - 1_ns, given_up.at + 1_ns})) return false;
+    const Uptime uptime = uptime_of(availability, kWorkerLivesNeeds, std::move(nodes));
+    if (!uptime.throughout({given_up.at - heartbeats_.heard_within - 1_ns, given_up.at + 1_ns})) return false;
     // Its process may have died while its registration was in flight.
-    return std::ranges::none_of(evidence.availability.absences(), [&](const NodeInterval& away) {
+    return std::ranges::none_of(availability.absences(), [&](const NodeInterval& away) {
       return away.node == given_up.worker && away.span.ended >= given_up.registered && away.span.began <= given_up.at;
     });
   }
@@ -96,6 +98,8 @@ class WorkerLives final : public Invariant {
                                   to_string(event.at), worker, life.first, to_string(died->second.second)));
   }
 
+  HeartbeatLimits heartbeats_;
+  pipeline::Waivers& waivers_;
   uint64_t coordinators_ = 0;
   std::map<int64_t, Accepted> newest_;
   std::map<int64_t, std::pair<Life, Time>> died_;
@@ -108,8 +112,8 @@ class WorkerLives final : public Invariant {
 
 }  // namespace
 
-InvariantKind worker_lives_invariant() {
-  return {
+const scenarios::InvariantDescription& worker_lives_description() {
+  static const scenarios::InvariantDescription kDescription{
       .name = "worker-lives",
       .sentence = "The coordinator uses each worker's latest incarnation and never declares a healthy worker dead.",
       .checks =
@@ -119,9 +123,13 @@ InvariantKind worker_lives_invariant() {
       .witness = "The worker with its stale and latest incarnations, or the process that was wrongly declared dead.",
       .causes = "A delayed or duplicated registration or failure notice is accepted.",
       .needs = kWorkerLivesNeeds,
-      .waivers = {{pipeline::WaiverReason::kLossyNetwork, "heartbeat timeouts"},
-                  {pipeline::WaiverReason::kShortHeartbeatTimeout, "heartbeat timeouts"}},
-      .make = [] { return std::unique_ptr<Invariant>(new WorkerLives()); }};
+      .waivers = {pipeline::waiver(pipeline::WaiverReason::kLossyNetwork, "heartbeat timeouts"),
+                  pipeline::waiver(pipeline::WaiverReason::kShortHeartbeatTimeout, "heartbeat timeouts")}};
+  return kDescription;
+}
+
+NamedInvariant check_worker_lives(const HeartbeatLimits& heartbeats) {
+  return pipeline::make_invariant<WorkerLives>(worker_lives_description(), {}, heartbeats);
 }
 
 }  // namespace wavetank::barrier

@@ -9,17 +9,17 @@
 
 #include "engine/events/events.h"
 #include "systems/barrier/evidence/current_tasks.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
-
-InvariantKind worker_slots_invariant();
 
 namespace {
 
 /// A slot holds one task of each chain of operators, as in Flink.
 class WorkerSlots final : public Invariant {
  public:
+  explicit WorkerSlots(const Topology& topology) : topology_(topology) {}
+
   void observe(const Event& event) override {
     tasks_.observe(event);
     if (engine::barrier::kRegionDeploying.matches(event)) carry_over(event.attempt);
@@ -41,12 +41,11 @@ class WorkerSlots final : public Invariant {
     }
   }
 
-  faults::Finding finish(const Evidence& evidence) override {
+  Finding finish(const Availability& /*availability*/) override {
     Violations violations;
-    if (!evidence.topology) return violations.finding(false, "the job topology is unknown");
     std::map<std::tuple<uint32_t, NodeId, uint32_t>, size_t> tasks;  // by attempt, worker and chain
     for (const auto& [attempt, node, task] : deployed_)
-      ++tasks[{attempt, node, evidence.topology->chain_of_task.at(static_cast<size_t>(task))}];
+      ++tasks[{attempt, node, topology_.chain_of_task.at(static_cast<size_t>(task))}];
     for (const auto& [place, count] : tasks) {
       const auto& [attempt, node, chain] = place;
       const auto slots = slots_.find(node);
@@ -67,6 +66,7 @@ class WorkerSlots final : public Invariant {
       if (tasks_.has(task, place.first)) deployed_.emplace(attempt, place.second, task);
   }
 
+  const Topology& topology_;
   CurrentTasks tasks_;
   uint32_t region_attempt_ = 0;                            ///< the latest
   std::map<int64_t, std::pair<uint32_t, NodeId>> placed_;  ///< by task: its latest attempt and worker
@@ -77,15 +77,20 @@ class WorkerSlots final : public Invariant {
 
 }  // namespace
 
-InvariantKind worker_slots_invariant() {
-  return {.name = "worker-slots",
-          .sentence = "No worker runs more subtasks of an operator chain than it has slots.",
-          .checks =
-              "In each attempt, the subtasks of each operator chain on a worker are compared with the worker's "
-              "registered slots.",
-          .witness = "The attempt, the number of subtasks and the number of slots.",
-          .causes = "The scheduler counts a slot twice, or a worker accepts a deployment meant for another worker.",
-          .make = [] { return std::unique_ptr<Invariant>(new WorkerSlots()); }};
+const scenarios::InvariantDescription& worker_slots_description() {
+  static const scenarios::InvariantDescription kDescription{
+      .name = "worker-slots",
+      .sentence = "No worker runs more subtasks of an operator chain than it has slots.",
+      .checks =
+          "In each attempt, the subtasks of each operator chain on a worker are compared with the worker's "
+          "registered slots.",
+      .witness = "The attempt, the number of subtasks and the number of slots.",
+      .causes = "The scheduler counts a slot twice, or a worker accepts a deployment meant for another worker."};
+  return kDescription;
+}
+
+NamedInvariant check_worker_slots(const Topology& topology) {
+  return pipeline::make_invariant<WorkerSlots>(worker_slots_description(), {}, topology);
 }
 
 }  // namespace wavetank::barrier

@@ -10,7 +10,7 @@
 #include "engine/kafka/replication/events.h"
 #include "faults/waiver.h"
 #include "systems/barrier/checks/circumstances.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 #include "systems/barrier/system.h"
 
 namespace wavetank::barrier {

@@ -1,7 +1,6 @@
 // What is checked and advised before a scenario of the barrier engine runs.
 #include <fmt/format.h>
 
-#include "scenarios/text/extends.h"
 #include "scenarios/text/section_reader.h"
 #include "systems/barrier/copies/refusal.h"
 #include "systems/barrier/system.h"
@@ -10,7 +9,6 @@
 #include "systems/barrier/text/planned_load.h"
 #include "systems/barrier/text/utilisation.h"
 #include "systems/pipeline/input_review.h"
-#include "systems/pipeline/run/deployment.h"
 #include "systems/pipeline/text/foreign_sections.h"
 
 namespace wavetank::barrier {
@@ -27,27 +25,8 @@ std::vector<scenarios::Problem> copy_problems(const scenarios::Scenario& scenari
 
 }  // namespace
 
-scenarios::InputCheck check_job_inputs(const scenarios::Scenario& scenario) {
-  scenarios::InputCheck check;
-  const auto refuse = [&](std::vector<scenarios::Problem> problems) {
-    for (scenarios::Problem& problem : problems) scenarios::point_to_source(problem, scenario);
-    check.problems = std::move(problems);
-    return !check.problems.empty();
-  };
-  pipeline::Inputs inputs = pipeline::make_inputs(scenario, engine::make_plan(pipeline::job_of(scenario)), 1);
-  if (refuse(inputs.problems)) return check;
-  check.warnings = inputs.skipped;
-  // The job is valid but for what the columns bring to it.
-  engine::JobSpec job = pipeline::job_of(scenario);
-  job.decimals = inputs.decimals;
-  for (const engine::JobProblem& problem : engine::validate(job))
-    check.problems.push_back({scenario.path, 0, 0, fmt::format("{}: {}", problem.vertex, problem.message), "", ""});
-  if (!check.problems.empty()) return check;
-  if (refuse(copy_problems(scenario))) return check;
-  pipeline::InputReview review = pipeline::review_inputs(scenario, inputs);
-  refuse(std::move(review.problems));
-  check.notes = std::move(review.notes);
-  return check;
+scenarios::InputCheck BarrierSystem::check_inputs(const scenarios::Scenario& scenario) const {
+  return pipeline::check_job_inputs(scenario, copy_problems);
 }
 
 std::vector<scenarios::Problem> BarrierSystem::all_advice(const scenarios::Scenario& scenario) const {

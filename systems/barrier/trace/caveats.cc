@@ -304,10 +304,6 @@ void add_overload_caveat(const scenarios::Scenario& scenario, const FinishedRun&
 
 std::vector<std::string> find_caveats(const scenarios::Scenario& scenario, const FinishedRun& run) {
   std::vector<std::string> caveats;
-  caveats.reserve(scenario.not_simulated.size());
-  for (const std::string& feature : scenario.not_simulated)
-    caveats.push_back(
-        fmt::format("The scenario leaves out part of the real job: {}{}", feature, feature.ends_with('.') ? "" : "."));
   for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices) {
     const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario, vertex.name);
     if (vertex.kind != engine::VertexKind::kSource || workload.file.empty()) continue;

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "systems/barrier/evidence/evidence.h"
+#include "systems/barrier/invariants/inputs.h"
 #include "systems/barrier/world/run_context.h"
 
 namespace wavetank::barrier {

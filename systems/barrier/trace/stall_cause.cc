@@ -183,7 +183,8 @@ class JobStates {
 };
 
 /// The job ran and no checkpoint was slow, and yet the result did not come: the source, the coordinator or the commit.
-std::string other_stall(const faults::History& history, const ResultWait& wait, Duration length, bool unaligned) {
+std::string other_stall(const faults::History& history, const pipeline::ResultWait& wait, Duration length,
+                        bool unaligned) {
   const pipeline::InputPlace& input = wait.input.place;
   bool passed_over = false;
   uint32_t in_flight = 0;  // checkpoints that completed after the input was read
@@ -243,7 +244,7 @@ Duration normal_commit_wait(const scenarios::Scenario& scenario) {
 }
 
 std::string stall_cause(const pipeline::Deployment& deployment, const faults::History& history,
-                        const ResultWait& wait) {
+                        const pipeline::ResultWait& wait) {
   if (wait.input.place.source == nullptr) return {};
   const Duration notable = (wait.until - wait.from) / kNotableFraction;
   const Time released = std::clamp(wait.input.arrival, wait.from, std::max(wait.until, wait.from));
@@ -274,6 +275,19 @@ std::string stall_cause(const pipeline::Deployment& deployment, const faults::Hi
     causes.push_back(
         other_stall(history, wait, job.between().length, pipeline::engine_of(*deployment.scenario).unaligned()));
   return fmt::format("{}", fmt::join(causes, "; "));
+}
+
+pipeline::JobCourse course_of(const pipeline::Deployment& deployment, const faults::History& history) {
+  pipeline::JobCourse job{
+      .commit_wait = normal_commit_wait(*deployment.scenario),
+      .cause = [&](const pipeline::ResultWait& wait) { return stall_cause(deployment, history, wait); }};
+  const faults::History& outline = history.outline();
+  for (size_t i = 0; i < outline.size(); ++i) {
+    job.finished |= engine::kind_of(outline[i]) == engine::EventKind::kJobFinished;
+    if (engine::kind_of(outline[i]) == engine::EventKind::kJobRunning)
+      job.running = std::min(job.running, outline[i].at);
+  }
+  return job;
 }
 
 }  // namespace wavetank::barrier

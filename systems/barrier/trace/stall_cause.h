@@ -4,22 +4,19 @@
 #include <string>
 
 #include "faults/history.h"
-#include "systems/pipeline/checks/result_clock.h"
+#include "systems/pipeline/checks/consumer.h"
 
 namespace wavetank::barrier {
 
-struct ResultWait {
-  Time from;
-  Time until;
-  pipeline::ResultClock::LastInput input;
-  Duration out_of_order;  ///< the part of the wait for the watermark that is by design
-};
-
 /// The causes that took a notable share of `wait`: "checkpoint 3 did not complete for
 /// 4.90 s (waiting for task totals/1); the job was not running for 1.10 s". "" for the normal wait for the next commit.
-std::string stall_cause(const pipeline::Deployment& deployment, const faults::History& history, const ResultWait& wait);
+std::string stall_cause(const pipeline::Deployment& deployment, const faults::History& history,
+                        const pipeline::ResultWait& wait);
 
 /// The longest that a result waits for its commit when nothing is wrong.
 Duration normal_commit_wait(const scenarios::Scenario& scenario);
+
+/// For pipeline::measure_consumer(). It refers to both arguments.
+pipeline::JobCourse course_of(const pipeline::Deployment& deployment, const faults::History& history);
 
 }  // namespace wavetank::barrier

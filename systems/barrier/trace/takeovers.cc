@@ -18,11 +18,11 @@ namespace events = engine::events;
 
 class TakeoverWalk {
  public:
-  TakeoverWalk(const Evidence& evidence, const std::vector<std::string>& node_names, Duration election_timeout)
-      : away_(evidence.away),
-        node_names_(node_names),
-        task_names_(evidence.topology->task_names),
-        to_be_missed_(5 * election_timeout) {}
+  explicit TakeoverWalk(const TakeoverInputs& inputs)
+      : away_(inputs.away),
+        node_names_(inputs.node_names),
+        task_names_(inputs.task_names),
+        to_be_missed_(5 * inputs.election_timeout) {}
 
   void observe(const Event& event) {
     switch (engine::kind_of(event)) {
@@ -165,11 +165,10 @@ class TakeoverWalk {
 
 }  // namespace
 
-std::vector<scenarios::Takeover> find_takeovers(const faults::History& history, const Evidence& evidence,
-                                                const std::vector<std::string>& node_names, Duration election_timeout) {
-  TakeoverWalk walk(evidence, node_names, election_timeout);
+std::vector<scenarios::Takeover> find_takeovers(const faults::History& history, const TakeoverInputs& inputs) {
+  TakeoverWalk walk(inputs);
   for (size_t i = 0; i < history.size(); ++i) walk.observe(history[i]);
-  return walk.takeovers(history.node_marks(), evidence.observed_until);
+  return walk.takeovers(history.node_marks(), inputs.end);
 }
 
 }  // namespace wavetank::barrier

@@ -6,13 +6,19 @@
 
 #include "faults/history.h"
 #include "scenarios/result.h"
-#include "systems/barrier/evidence/evidence.h"
+#include "systems/barrier/invariants/inputs.h"
 
 namespace wavetank::barrier {
 
-/// One for each time that a coordinator or a broker which led went away, and another was wanted in its place. Of the
-/// evidence it reads who was away, the names of tasks, and when observation ended. Nodes are named by number.
-std::vector<scenarios::Takeover> find_takeovers(const faults::History& history, const Evidence& evidence,
-                                                const std::vector<std::string>& node_names, Duration election_timeout);
+struct TakeoverInputs {
+  std::vector<NodeAway> away;
+  std::vector<std::string> node_names;  ///< by number
+  std::vector<std::string> task_names;  ///< by number
+  Duration election_timeout;
+  Time end;  ///< of the run
+};
+
+/// One for each time that a leading coordinator or broker was lost, and another had to replace it.
+std::vector<scenarios::Takeover> find_takeovers(const faults::History& history, const TakeoverInputs& inputs);
 
 }  // namespace wavetank::barrier

@@ -2,14 +2,14 @@
 #include "systems/barrier/world/run_context.h"
 
 #include "systems/barrier/copies/instance.h"
-#include "systems/barrier/world/instance.h"
+#include "systems/pipeline/run/pipeline_run.h"
 
 namespace wavetank::barrier {
 namespace {
 
-BarrierInstance& job_in(Instance& instance, uint32_t copy) {
+pipeline::PipelineRun& job_in(Instance& instance, uint32_t copy) {
   auto* const copies = dynamic_cast<CopiesInstance*>(&instance);
-  return copies != nullptr ? copies->job(copy) : dynamic_cast<BarrierInstance&>(instance);
+  return copies != nullptr ? copies->job(copy) : dynamic_cast<pipeline::PipelineRun&>(instance);
 }
 
 void run_only_copy(Instance& instance, const pipeline::Deployment& original) {

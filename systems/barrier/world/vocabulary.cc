@@ -1,4 +1,4 @@
-// The levels of the engine's events, and the milestones that they stand for.
+// The barrier engine's vocabulary, and the milestones that its events stand for.
 #include "systems/barrier/world/vocabulary.h"
 
 #include <algorithm>
@@ -16,102 +16,26 @@
 #include "systems/barrier/evidence/plan_history.h"
 #include "systems/pipeline/run/console_client.h"
 #include "systems/pipeline/run/ingest_client.h"
+#include "systems/pipeline/run/vocabulary.h"
 
 namespace wavetank::barrier {
 namespace {
 
 using engine::EventKind;
 
-EventLevel level_of(EventKind kind) {
-  switch (kind) {
-    case EventKind::kCoordinatorStarted:
-    case EventKind::kJobSubmitted:
-    case EventKind::kJobDeploying:
-    case EventKind::kJobTakenOver:
-    case EventKind::kJobRunning:
-    case EventKind::kJobFailing:
-    case EventKind::kJobRestarting:
-    case EventKind::kWorkerRegistered:
-    case EventKind::kWorkerLost:
-    case EventKind::kCheckpointTriggered:
-    case EventKind::kCheckpointCompleted:
-    case EventKind::kCheckpointAborted:
-      return EventLevel::kDecision;
-    case EventKind::kJobFinished:
-    case EventKind::kJobFailed:
-    case EventKind::kDeploymentExpired:
-    case EventKind::kTaskFailed:
-    case EventKind::kCheckpointRolledBack:
-    case EventKind::kCheckpointUnreadable:
-    case EventKind::kTransactionAborted:
-    case EventKind::kCommitSkipped:
-    case EventKind::kProducerFenced:
-    case EventKind::kBrokerRecovered:
-    case EventKind::kStoreRecovered:
-    case EventKind::kJournalDamaged:
-    case EventKind::kLogDamaged:
-    case EventKind::kMemberAmnesia:
-    case EventKind::kStoreRefilled:
-    case EventKind::kReplicaTruncated:
-    case EventKind::kUncleanElection:
-    case EventKind::kInSyncChanged:
-    case EventKind::kVotersChanged:
-    case EventKind::kPartitionLed:
-    case EventKind::kCircuitChanged:
-    case EventKind::kTableRead:
-      return EventLevel::kNotable;
-    case EventKind::kSourceProgress:
-    case EventKind::kWatermarkAdvanced:
-    case EventKind::kIngestAcknowledged:
-    case EventKind::kIngestFinished:
-      return EventLevel::kProgress;
-    case EventKind::kHighWatermark:
-    case EventKind::kOffsetCommitted:
-    case EventKind::kSnapshotFlow:
-    case EventKind::kTaskBuffered:
-    case EventKind::kChannelFlow:
-    case EventKind::kChannelCredit:
-    case EventKind::kCheckpointUses:
-    case EventKind::kBarrierOvertaken:
-    case EventKind::kLookupsCheckpointed:
-      return EventLevel::kAccounting;
-    default:
-      return EventLevel::kStep;
-  }
-}
-
-constexpr std::array kFrequentEvents{
-    EventKind::kSourceProgress,  EventKind::kWatermarkAdvanced, EventKind::kIngestAcknowledged,
-    EventKind::kBarrierReceived, EventKind::kSnapshotFlow,      EventKind::kTaskBuffered,
-    EventKind::kChannelFlow,     EventKind::kChannelCredit,     EventKind::kEntryAppended,
-    EventKind::kEntryApplied,    EventKind::kMemberSaved,       EventKind::kHighWatermark};
-
 /// Records in flight, and heartbeats.
-constexpr std::array<std::string_view, 11> kFrequentMessages{"channel.announce-barrier",
-                                                             "channel.confirm-barrier",
-                                                             "channel.frame",
-                                                             "channel.acknowledge",
-                                                             "channel.bundle",
-                                                             "log.produce",
-                                                             "log.produced",
-                                                             "log.fetch",
-                                                             "log.fetched",
-                                                             "heartbeat",
-                                                             "heartbeat.reply"};
+constexpr std::array<std::string_view, 7> kFrequentMessages{
+    "channel.announce-barrier", "channel.confirm-barrier", "channel.frame",
+    "channel.acknowledge",      "channel.bundle",          "heartbeat",
+    "heartbeat.reply"};
 
 Vocabulary make_barrier_vocabulary() {
-  std::vector<EventType> events;
-  for (const engine::EventDescription& event : engine::event_descriptions().subspan(1))
-    events.push_back({.name = event.name,
-                      .values = {event.values.begin(), event.values.end()},
-                      .summary = event.summary,
-                      .phases = {event.phases.begin(), event.phases.end()},
-                      .level = level_of(event.kind),
-                      .frequent = std::ranges::count(kFrequentEvents, event.kind) != 0,
-                      .kind = static_cast<uint16_t>(event.kind)});
+  std::vector<EventType> events = pipeline::engine_event_types();
   std::vector<MessageName> messages;
   for (const std::string_view name : engine::barrier::message_names())
-    messages.push_back({.name = name, .frequent = std::ranges::count(kFrequentMessages, name) != 0});
+    messages.push_back(
+        {.name = name,
+         .frequent = std::ranges::count(kFrequentMessages, name) != 0 || pipeline::carries_log_records(name)});
   for (const std::string_view name : engine::barrier::local_message_names())
     messages.push_back({.name = name, .internal = true});
   for (const std::string_view name : {pipeline::EndInput::kName, pipeline::ReadEverything::kName,
@@ -126,10 +50,6 @@ Vocabulary make_barrier_vocabulary() {
   std::ranges::move(engine::barrier::balancer::event_types(), std::back_inserter(events));
   std::ranges::move(engine::barrier::balancer::message_types(), std::back_inserter(messages));
   return Vocabulary(std::move(events), std::move(messages));
-}
-
-uint32_t unit_of_partition(int64_t topic, int64_t partition) {
-  return static_cast<uint32_t>((topic + 1) << 20 | partition);
 }
 
 uint32_t unit_of_task(const Event& event) { return static_cast<uint32_t>(engine::task_of(event)); }
@@ -150,7 +70,12 @@ std::map<std::string, std::string, std::less<>> barrier_unreachable_events(bool 
           {std::string(engine::events::JobFinished::kName), why}};
 }
 
-faults::History barrier_history() { return {barrier_vocabulary(), BarrierMilestones()}; }
+faults::History barrier_history() {
+  return {barrier_vocabulary(), [own = BarrierMilestones()](const Event& event, std::vector<Milestone>& out) mutable {
+            pipeline::add_log_milestones(event, true, out);
+            own(event, out);
+          }};
+}
 
 void BarrierMilestones::operator()(const Event& event, std::vector<Milestone>& out) {
   namespace events = engine::events;
@@ -164,25 +89,8 @@ void BarrierMilestones::operator()(const Event& event, std::vector<Milestone>& o
     case EventKind::kJobFailing:
       if (stops_for_rescale(event)) return;
       return reach(Milestone::kDetected);
-    case EventKind::kElectionBegun:
-      return out.push_back(
-          {.kind = Milestone::kElecting, .supporting = engine::read<events::ElectionBegun>(event).group != 0});
     case EventKind::kCoordinatorStarted:
       return out.push_back({Milestone::kLeads});
-    case EventKind::kPartitionLed: {
-      const auto led = engine::read<events::PartitionLed>(event);
-      return out.push_back({.kind = Milestone::kLeads,
-                            .unit = unit_of_partition(led.topic, led.partition),
-                            .epoch = static_cast<uint32_t>(led.term),
-                            .supporting = true});
-    }
-    case EventKind::kBrokerRecovered: {
-      if (replicated_) return;
-      const auto recovered = engine::read<events::BrokerRecovered>(event);
-      return out.push_back({.kind = Milestone::kLeads,
-                            .unit = unit_of_partition(recovered.topic, recovered.partition),
-                            .supporting = true});
-    }
     case EventKind::kJobDeploying:
       uncommitted_.clear();
       // The position tells `owner-of` that the tasks of other plans are gone.
@@ -212,7 +120,7 @@ void BarrierMilestones::operator()(const Event& event, std::vector<Milestone>& o
 
 Milestone BarrierMilestones::read(const Event& event) {
   const auto progress = engine::read<engine::events::SourceProgress>(event);
-  const uint32_t unit = unit_of_partition(progress.topic, progress.partition);
+  const uint32_t unit = pipeline::partition_unit(progress.topic, progress.partition);
   Reader& reader = readers_[unit];
   // A log begins with its producer's epoch. Where no record follows, that is read only when the input is sealed.
   const int64_t offset = progress.offset == 1 && reader.offset == 0 ? 0 : progress.offset;

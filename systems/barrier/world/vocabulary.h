@@ -18,12 +18,9 @@ const Vocabulary& barrier_vocabulary();
 /// For Roster::unreachable_events. `bounded_input`: a source may end while faults are active.
 std::map<std::string, std::string, std::less<>> barrier_unreachable_events(bool bounded_input);
 
-/// Translates the events of one run, in the order of execution.
+/// Translates the events of one run, in the order of execution. PipelineRun translates those of the log.
 class BarrierMilestones {
  public:
-  /// `replicated`: partitions have several replicas. Otherwise a broker leads a partition once it has read it.
-  explicit BarrierMilestones(bool replicated = true) : replicated_(replicated) {}
-
   void operator()(const Event& event, std::vector<Milestone>& out);
 
  private:
@@ -35,7 +32,6 @@ class BarrierMilestones {
     int64_t offset = 0;
   };
 
-  bool replicated_;
   int64_t first_task_ = 0;                   // of the current plan, if the job can rescale
   std::map<uint32_t, Reader> readers_;       // by unit
   std::map<int64_t, Time> triggered_;        // by checkpoint

@@ -83,11 +83,8 @@ Explanation explanation_of(const LogRun& run, const LostWrites& loss) {
   return {};
 }
 
-void assign_setting(const Explanation& explanation, Finding& finding) {
-  if (finding.verdict != Verdict::kViolated || !finding.setting.empty()) return;
-  finding.setting = explanation.setting;
-  finding.summary += fmt::format("; set {} to {}", explanation.setting, explanation.value);
-  finding.advice = explanation.advice;
+Cause as_cause(const Explanation& explanation) {
+  return {.setting = explanation.setting, .advice = explanation.advice, .value = explanation.value};
 }
 
 bool all_explained(const LogLineage& lineage) {
@@ -231,17 +228,17 @@ std::vector<Service> log_services(const LogRun& run, const engine::RequestConfig
   return services;
 }
 
-void explain_by_log(const LogRun& run, std::vector<Finding>& findings) {
-  if (run.layout.kafka == nullptr || std::ranges::count(findings, Verdict::kViolated, &Finding::verdict) == 0) return;
+std::optional<Cause> explain_by_log(const LogRun& run, const Finding& violation) {
+  if (run.layout.kafka == nullptr) return {};
   const LogLineage lineage = lineage_of(run);
-  if (!all_explained(lineage) || !lineage.disagreements.empty() || !lineage.second_leaders.empty()) return;
+  if (!all_explained(lineage) || !lineage.disagreements.empty() || !lineage.second_leaders.empty()) return {};
   // Every other check compares the job with a log that is no longer the one that the job read and wrote.
   if (const auto& losses = lineage.losses.empty() ? lineage.unacknowledged_losses : lineage.losses; !losses.empty())
-    for (Finding& finding : findings) assign_setting(explanation_of(run, losses.front()), finding);
-  const std::optional<Explanation> outage = explain_offline(run, lineage);
+    return as_cause(explanation_of(run, losses.front()));
   constexpr std::string_view kOfOutages[] = {"convergence", "recovery-time", "output-gap", "latency"};
-  for (Finding& finding : findings)
-    if (outage && std::ranges::count(kOfOutages, finding.invariant) != 0) assign_setting(*outage, finding);
+  if (std::ranges::count(kOfOutages, violation.invariant) == 0) return {};
+  const std::optional<Explanation> outage = explain_offline(run, lineage);
+  return outage ? std::optional(as_cause(*outage)) : std::nullopt;
 }
 
 std::vector<std::string> log_caveats(const LogRun& run) {

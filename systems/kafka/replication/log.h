@@ -1,5 +1,5 @@
 // What the adapter of a stream engine needs for a log with Kafka's replication: invariants, availability and causes.
-// If `layout.kafka` is not set, the functions return nothing and change nothing.
+// If `layout.kafka` is not set, the functions return nothing.
 #pragma once
 
 #include <span>
@@ -10,6 +10,7 @@
 #include "engine/job/plan.h"
 #include "engine/log/layout.h"
 #include "faults/history.h"
+#include "wavetank/instance.h"
 #include "wavetank/invariant.h"
 #include "wavetank/system.h"
 
@@ -26,9 +27,9 @@ std::span<const InvariantName> log_invariant_names();
 std::vector<NamedInvariant> log_invariants(const LogRun& run);
 /// The services, all called `name`, that must be available for every partition to take writes.
 std::vector<Service> log_services(const LogRun& run, const engine::RequestConfig& clients, std::string_view name);
-/// If the settings explain every loss of the log, or a partition that stayed offline, names the setting in the
-/// violations that can follow from that.
-void explain_by_log(const LogRun& run, std::vector<Finding>& findings);
+/// If the settings explain every loss of the log, or a partition that stayed offline, that setting is the cause
+/// of the violations that can follow from it.
+std::optional<Cause> explain_by_log(const LogRun& run, const Finding& violation);
 std::vector<std::string> log_caveats(const LogRun& run);
 
 /// The settings that cannot be run.

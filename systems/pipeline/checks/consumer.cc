@@ -11,8 +11,6 @@
 #include "engine/events/events.h"
 #include "engine/operators/log_sink.h"
 #include "oracle/reference/reference.h"
-#include "systems/barrier/spec.h"
-#include "systems/barrier/trace/stall_cause.h"
 #include "systems/pipeline/checks/result_clock.h"
 
 namespace wavetank::pipeline {
@@ -245,30 +243,12 @@ class ConsumerMeter {
 
 }  // namespace
 
-JobCourse course_of(const Deployment& deployment, const faults::History& history) {
-  JobCourse job{
-      .commit_wait = barrier::normal_commit_wait(*deployment.scenario),
-      .cause = [&](const barrier::ResultWait& wait) { return barrier::stall_cause(deployment, history, wait); }};
-  const faults::History& outline = history.outline();
-  for (size_t i = 0; i < outline.size(); ++i) {
-    job.finished |= engine::kind_of(outline[i]) == engine::EventKind::kJobFinished;
-    if (engine::kind_of(outline[i]) == engine::EventKind::kJobRunning)
-      job.running = std::min(job.running, outline[i].at);
-  }
-  return job;
-}
-
-ConsumerEvidence measure_consumer(const Deployment& deployment, const faults::History& history, Time until) {
-  return measure_consumer(deployment, history, course_of(deployment, history), until);
-}
-
 ConsumerEvidence measure_consumer(const Deployment& deployment, const faults::History& history, const JobCourse& job,
                                   Time until) {
   ConsumerEvidence evidence = ConsumerMeter(deployment, history, job, until).measure();
   const scenarios::Scenario& scenario = *deployment.scenario;
   evidence.gap_limit = expected_output(scenario).output_gap;
   evidence.latency_limits = expected_output(scenario).latency;
-  evidence.checkpoint_interval = engine_of(scenario).checkpoint.interval;
   return evidence;
 }
 

@@ -5,11 +5,19 @@
 #include <string>
 
 #include "faults/history.h"
-#include "systems/barrier/trace/stall_cause.h"
 #include "systems/pipeline/checks/consumer_evidence.h"
+#include "systems/pipeline/checks/result_clock.h"
 #include "systems/pipeline/run/deployment.h"
 
 namespace wavetank::pipeline {
+
+/// The time between a result being due and being readable.
+struct ResultWait {
+  Time from;
+  Time until;
+  ResultClock::LastInput input;
+  Duration out_of_order;  ///< the part of the wait for the watermark that is by design
+};
 
 /// What the measurement needs to know of an engine.
 struct JobCourse {
@@ -17,18 +25,13 @@ struct JobCourse {
   bool finished = false;
   bool rewrites = false;  ///< a result may be written again, whatever the sink's mode
   Duration commit_wait;   ///< the longest that a result waits for its commit when nothing is wrong
-  std::function<std::string(const barrier::ResultWait&)> cause;  ///< as stall_cause()
+  std::function<std::string(const ResultWait&)> cause;  ///< "" for the normal wait for the next commit
 };
-
-/// Of the barrier engine. It refers to both arguments.
-JobCourse course_of(const Deployment& deployment, const faults::History& history);
 
 /// The output gaps and latencies of all sinks, as observed up to `until`; docs/results.md defines them. The world need
 /// not have ended. Takes O(n) for n results; if the job has not finished, it also evaluates the reference over the
 /// input that has arrived, to count the results that are overdue.
 ConsumerEvidence measure_consumer(const Deployment& deployment, const faults::History& history, const JobCourse& job,
                                   Time until);
-/// The same for the barrier engine.
-ConsumerEvidence measure_consumer(const Deployment& deployment, const faults::History& history, Time until);
 
 }  // namespace wavetank::pipeline

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <string_view>
 
 #include "faults/consumer_view.h"
 #include "faults/finding.h"
@@ -14,9 +15,20 @@ struct ConsumerEvidence {
   std::optional<faults::OutputGap> open_gap;
   std::optional<Duration> gap_limit;
   faults::LatencyLimits latency_limits;
-  Duration checkpoint_interval;
+
   Duration longest_window;  ///< 0s: the job has no window
   Duration out_of_order;    ///< the largest of all sources
+
+  /// The gap by which `output-gap` is judged.
+  const faults::OutputGap& deciding_gap() const {
+    return gap_limit && view.longest_gap.length <= *gap_limit && open_gap ? *open_gap : view.longest_gap;
+  }
+
+  /// Whether `invariant` is `output-gap` or `latency`, and its worst case has no known cause but the wait for a commit.
+  bool waited_for_commit(std::string_view invariant) const {
+    return (invariant == "output-gap" && deciding_gap().cause.empty()) ||
+           (invariant == "latency" && view.latency.cause.empty());
+  }
 };
 
 }  // namespace wavetank::pipeline

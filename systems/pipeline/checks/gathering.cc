@@ -51,14 +51,6 @@ oracle::OutputRow row_of(const Record& record, bool late) {
   return {record.key, record.time_ns, record.value, record.fingerprint, late};
 }
 
-oracle::Guarantee guarantee_of(const scenarios::Scenario& scenario) {
-  const std::string guarantee = judged_guarantee(scenario);
-  if (guarantee == "upsert") return oracle::Guarantee::kUpsert;
-  if (guarantee == "at_least_once") return oracle::Guarantee::kAtLeastOnce;
-  if (guarantee == "at_most_once") return oracle::Guarantee::kAtMostOnce;
-  return oracle::Guarantee::kExactlyOnce;
-}
-
 /// The decimals with which people know values at a vertex: those of their columns; a count has none. What was `seen`
 /// before adds nothing.
 int shown_decimals(const Deployment& deployment, const std::string& vertex, std::set<std::string>& seen) {
@@ -222,7 +214,7 @@ Gathered pair_outputs(const Deployment& deployment, oracle::ReferenceOutput refe
         output.committed.push_back(row_of(record, false));
       output.partition_ends.push_back(output.committed.size());
     }
-    gathered.output_records += output.committed.size();
+    gathered.totals.output_records += output.committed.size();
     for (uint32_t p = 0; p < topic.partitions; ++p)
       for (const Record& record : read_of(deployment, {topic.topic, p}).late())
         output.committed.push_back(row_of(record, true));
@@ -230,23 +222,23 @@ Gathered pair_outputs(const Deployment& deployment, oracle::ReferenceOutput refe
     output.name_record = gathered.name_record;
     output.name_key = key_names(deployment);
     output.name_value = value_names(deployment, topic.vertex);
-    output.guarantee = guarantee_of(*deployment.scenario);
+    output.guarantee = judged_guarantee(*deployment.scenario);
     output.place_of = [&deployment](uint64_t fingerprint) { return place_of(deployment, fingerprint); };
   }
   const OutputCounts counts = count_output(deployment);
-  gathered.late_records = counts.late;
-  gathered.dead_letters = counts.dead_letters;
-  gathered.sizes = expected_sizes(deployment);
+  gathered.totals.late_records = counts.late;
+  gathered.totals.dead_letters = counts.dead_letters;
+  gathered.totals.sizes = expected_sizes(deployment);
   return gathered;
 }
 
 Gathered gather(const Deployment& deployment, uint64_t checkpoint) {
   const engine::JobSpec& job = deployment.job;
   const Replays replays(deployment, checkpoint);
-  const oracle::Guarantee guarantee = guarantee_of(*deployment.scenario);
-  const bool allows_reprocessing =
-      guarantee == oracle::Guarantee::kAtLeastOnce ||
-      (guarantee == oracle::Guarantee::kUpsert && claimed_guarantee(*deployment.scenario) == "upsert");
+  const oracle::Guarantee guarantee = judged_guarantee(*deployment.scenario);
+  const bool allows_reprocessing = guarantee == oracle::Guarantee::kAtLeastOnce ||
+                                   (guarantee == oracle::Guarantee::kUpsert &&
+                                    claimed_guarantee(*deployment.scenario) == oracle::Guarantee::kUpsert);
   const oracle::LateRecords late = find_late_records(deployment, replays);
   oracle::ReferenceOutput reference = reference_of(
       deployment, job, late, allows_reprocessing ? replays.extra_input() : std::span<const oracle::ExtraInput>());
@@ -258,6 +250,12 @@ Gathered gather(const Deployment& deployment, uint64_t checkpoint) {
     verdicts = late_evidence(deployment, late, input_logs(deployment));
   Gathered gathered = pair_outputs(deployment, std::move(reference));
   gathered.late = std::move(verdicts);
+  std::set<uint64_t> refused;
+  for (const LateEvidence& one : gathered.late) {
+    if (one.of_input) refused.insert(one.fingerprint);
+    gathered.totals.late_by = std::max(gathered.totals.late_by, Duration{one.watermark_ns - one.window_end_ns + 1});
+  }
+  gathered.totals.late_inputs = refused.size();
   for (auto& [sink, output] : gathered.outputs) {
     if (allows_reprocessing) output.reprocessed = replays.reprocessed_before(sink);
     output.order = key_order_of(job, deployment.plan, sink);

@@ -12,16 +12,23 @@
 
 namespace wavetank::pipeline {
 
-/// Evidence of the processing leg. Needs `deployment.whole` to be complete.
+/// How much the sinks hold. The counts are those of RunCounts.
+struct OutputTotals {
+  uint64_t output_records = 0;
+  uint64_t late_records = 0;
+  uint64_t late_inputs = 0;
+  Duration late_by;
+  uint64_t dead_letters = 0;
+  std::vector<SizeEvidence> sizes;  ///< where the scenario expects a number
+};
+
+/// The output beside the reference's. Needs `deployment.whole` to be complete.
 struct Gathered {
   std::map<std::string, oracle::OutputEvidence> outputs;  ///< one a sink, by its name
   std::vector<LateEvidence> late;                         ///< what windows refused, where that can be judged
-  std::vector<SizeEvidence> sizes;                        ///< where the scenario expects a number
   oracle::WindowResults windows;                          ///< as the reference has them
   std::function<std::string(uint64_t fingerprint)> name_record;
-  uint64_t output_records = 0;
-  uint64_t late_records = 0;
-  uint64_t dead_letters = 0;
+  OutputTotals totals;
   std::vector<std::string> caveats;
 };
 /// `checkpoint`: the one to which the logs were cut back; 0: none.

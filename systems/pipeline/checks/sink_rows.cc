@@ -14,9 +14,8 @@
 #include "engine/operators/log_sink.h"
 #include "oracle/reference/ways.h"
 #include "oracle/rows/row_difference.h"
-#include "systems/barrier/evidence/invariant.h"
-#include "systems/barrier/spec.h"
 #include "systems/pipeline/checks/replays.h"
+#include "systems/pipeline/invariants/building.h"
 
 namespace wavetank::pipeline {
 namespace {
@@ -103,7 +102,7 @@ class SinkRows {
     }
     if (lost == 0) return;
     const std::string setting = fmt::format("job.sinks.{}.mode", topic_.vertex);
-    violate(lost, fmt::format("{} overwritten in the table of '{}'", barrier::quantity(lost, "result"), topic_.vertex));
+    violate(lost, fmt::format("{} overwritten in the table of '{}'", quantity(lost, "result"), topic_.vertex));
     finding_.lost += lost;
     finding_.setting = setting;
     finding_.advice = fmt::format(
@@ -126,7 +125,7 @@ class SinkRows {
         witness(oracle::to_string({RowMismatch::Kind::kStale, row, table.at(key)}, output_));
       }
     }
-    if (stale > 0) violate(stale, barrier::quantity(stale, "result") + " overwritten by an older row");
+    if (stale > 0) violate(stale, quantity(stale, "result") + " overwritten by an older row");
   }
 
   /// Where timing matters, only the rows of the surviving history are known to be expected ones.
@@ -142,14 +141,14 @@ class SinkRows {
         witness(oracle::to_string({RowMismatch::Kind::kExtra, {}, row}, output_));
       }
     }
-    if (unexpected > 0) violate(unexpected, barrier::quantity(unexpected, "result") + " unexpected");
+    if (unexpected > 0) violate(unexpected, quantity(unexpected, "result") + " unexpected");
   }
 
   /// Behind committed transactions, whose rows the surviving history then does not explain.
   bool engine_may_roll_back() const { return engine_of(*deployment_.scenario).checkpoint.may_double; }
 
   void witness(std::string text) {
-    if (finding_.witnesses.size() < barrier::Violations::kKept) finding_.witnesses.push_back(std::move(text));
+    if (finding_.witnesses.size() < Violations::kKept) finding_.witnesses.push_back(std::move(text));
   }
   void violate(uint64_t count, const std::string& summary) {
     finding_.summary = finding_.verdict == faults::Verdict::kViolated ? finding_.summary + "; " + summary : summary;

@@ -1,6 +1,8 @@
 // The reasons for waivers, and their effect on a finding.
 #include "systems/pipeline/checks/waiver.h"
 
+#include <algorithm>
+
 #include "env/check.h"
 
 namespace wavetank::pipeline {
@@ -72,14 +74,35 @@ std::string_view to_string(WaiverReason reason) {
   CHECK(false, "waiver reason {}", static_cast<int>(reason));
 }
 
-std::string to_string(const Waiver& waiver) { return faults::waiver_text(waiver.part, to_string(waiver.reason)); }
-
-void apply(const Waiver& waiver, faults::Finding& finding, uint64_t count) {
+void apply(const scenarios::Waiver& waiver, faults::Finding& finding, uint64_t count) {
   if (finding.verdict == faults::Verdict::kNotExercised && !waiver.part.empty()) return;
-  finding.waivers.push_back(faults::waiver_text(waiver.part, to_string(waiver.reason), count));
+  finding.waivers.push_back(faults::waiver_text(waiver.part, waiver.reason, count));
   if (finding.verdict == faults::Verdict::kViolated) return;
   finding.verdict = faults::Verdict::kWaived;
   finding.summary = finding.waivers.front();
+}
+
+void Waivers::add(WaiverReason reason, uint64_t count) {
+  const auto [cases, first] = cases_.try_emplace(to_string(reason));
+  CHECK(!first || std::ranges::count(description_.waivers, cases->first, &scenarios::Waiver::reason) != 0,
+        "{} does not list the waiver '{}'", description_.name, cases->first);
+  cases->second += count;
+}
+
+Timeliness Waivers::require(Interval span, Duration within, const Uptime& needs, Time end) {
+  const Timeliness result = wavetank::require(span, within, needs, end);
+  if (result.verdict == Verdict::kWaived) add(WaiverReason::kUnavailable, 1);
+  return result;
+}
+
+void Waivers::apply_to(Finding& finding) const {
+  for (const scenarios::Waiver& listed : description_.waivers) {
+    const auto matches = [&](WaiverReason reason) { return to_string(reason) == listed.reason; };
+    if (const auto cases = cases_.find(listed.reason); cases != cases_.end())
+      apply(listed, finding, cases->second);
+    else if (std::ranges::any_of(of_run_, matches))
+      apply(listed, finding);
+  }
 }
 
 }  // namespace wavetank::pipeline

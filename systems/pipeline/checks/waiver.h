@@ -2,11 +2,15 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "faults/finding.h"
 #include "faults/waiver.h"
+#include "scenarios/run/invariant_description.h"
+#include "wavetank/invariant.h"
 
 namespace wavetank::pipeline {
 
@@ -43,20 +47,40 @@ enum class WaiverReason : uint8_t {
   kFanOut,
 };
 
-/// One circumstance that an invariant cannot be judged in, and what is skipped then.
-struct Waiver {
-  WaiverReason reason;
-  std::string_view part;  ///< a noun phrase such as "source offsets"; "" for the whole invariant
-};
+/// The circumstances of a whole run. Each applies to the invariants whose descriptions list it.
+using WaiverReasons = std::vector<WaiverReason>;
 
 /// A clause such as "the network loses messages".
 std::string_view to_string(WaiverReason reason);
-/// "source offsets not checked: the log could not be read back", or "not checked: …" for the whole invariant.
-std::string to_string(const Waiver& waiver);
+/// For InvariantDescription::waivers. `part` is what is skipped; "" for the whole invariant.
+inline scenarios::Waiver waiver(WaiverReason reason, std::string_view part) { return {to_string(reason), part}; }
 
 /// Records `waiver` in `finding`. A violation stays a violation, and an invariant that held becomes waived. One that
 /// was not exercised becomes waived only if the waiver covers all of it. `count` is the number of cases that
 /// were skipped, or 0 if the waiver is about the run as a whole.
-void apply(const Waiver& waiver, faults::Finding& finding, uint64_t count = 0);
+void apply(const scenarios::Waiver& waiver, faults::Finding& finding, uint64_t count = 0);
+
+/// What one invariant could not check in one run.
+class Waivers {
+ public:
+  /// `description` must outlive it.
+  Waivers(const scenarios::InvariantDescription& description, WaiverReasons of_run)
+      : description_(description), of_run_(std::move(of_run)) {}
+
+  /// Records that `count` cases are not checked, or with 0 that a part of the check is off for the whole run. The
+  /// description must list `reason`.
+  void add(WaiverReason reason, uint64_t count = 0);
+  /// As wavetank::require(), and counts a wait that cannot be judged as WaiverReason::kUnavailable.
+  Timeliness require(Interval span, Duration within, const Uptime& needs, Time end);
+  /// Whether add() was never called.
+  bool empty() const { return cases_.empty(); }
+  /// Applies them in the order of the description.
+  void apply_to(Finding& finding) const;
+
+ private:
+  const scenarios::InvariantDescription& description_;
+  WaiverReasons of_run_;
+  std::map<std::string_view, uint64_t> cases_;  // by reason
+};
 
 }  // namespace wavetank::pipeline

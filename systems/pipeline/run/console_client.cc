@@ -1,4 +1,4 @@
-// Submitting the job and reading the log, as a user's own client would.
+// Reading the log, as a user's own consumer would.
 #include "systems/pipeline/run/console_client.h"
 
 #include <algorithm>
@@ -6,7 +6,6 @@
 #include <optional>
 #include <vector>
 
-#include "engine/barrier/roles/roles.h"
 #include "engine/checksums.h"
 #include "engine/events/events.h"
 #include "engine/log/directory.h"
@@ -25,21 +24,19 @@ constexpr Duration kCommitInterval = 1_s;
 
 class ConsoleClient final : public Actor {
  public:
-  ConsoleClient(const engine::JobSpec& job, const engine::Plan& plan, const engine::EngineConfig& config,
-                const engine::Layout& layout, ConsoleLogs logs, std::unique_ptr<Actor> companion)
-      : job_(job),
-        plan_(plan),
+  ConsoleClient(const engine::Plan& plan, const engine::EngineConfig& config, const engine::Layout& layout,
+                ConsoleLogs logs, std::vector<std::unique_ptr<Actor>> companions)
+      : plan_(plan),
         config_(config),
         directory_(layout),
         tail_(logs.tail),
         whole_(logs.whole),
         archive_(logs.archive),
-        companion_(std::move(companion)) {}
+        companions_(std::move(companions)) {}
 
   void start(Env& env) override {
     env_ = &env;
-    if (directory_.layout().coordinator != kNoNode) env.spawn(engine::barrier::make_console(job_, directory_.layout()));
-    if (companion_) env.spawn(std::move(companion_));
+    for (std::unique_ptr<Actor>& companion : companions_) env.spawn(std::move(companion));
     for (const engine::TopicPlan& topic : plan_.topics)
       if (!topic.input) follow(topic, tail_);
     if (config_.retention.bounded()) {
@@ -224,14 +221,13 @@ class ConsoleClient final : public Actor {
     if (wakes_.earliest() != Time::never()) env_->arm(kRead, std::max(wakes_.earliest(), env_->now()));
   }
 
-  const engine::JobSpec& job_;
   const engine::Plan& plan_;
   engine::EngineConfig config_;
   engine::Directory directory_;
   ClientLog& tail_;
   ClientLog& whole_;
   ClientLog& archive_;
-  std::unique_ptr<Actor> companion_;
+  std::vector<std::unique_ptr<Actor>> companions_;
   Env* env_ = nullptr;
   std::vector<Reading> readings_;
   std::map<PartitionId, std::vector<size_t>> readers_of_;  ///< places in readings_
@@ -242,11 +238,10 @@ class ConsoleClient final : public Actor {
 
 }  // namespace
 
-std::unique_ptr<Actor> make_console_client(const engine::JobSpec& job, const engine::Plan& plan,
-                                           const engine::EngineConfig& config, const engine::Layout& layout,
-                                           ConsoleLogs logs, std::unique_ptr<Actor> companion) {
-  return engine::behind_checksums(
-      std::make_unique<ConsoleClient>(job, plan, config, layout, logs, std::move(companion)));
+std::unique_ptr<Actor> make_console_client(const engine::Plan& plan, const engine::EngineConfig& config,
+                                           const engine::Layout& layout, ConsoleLogs logs,
+                                           std::vector<std::unique_ptr<Actor>> companions) {
+  return engine::behind_checksums(std::make_unique<ConsoleClient>(plan, config, layout, logs, std::move(companions)));
 }
 
 }  // namespace wavetank::pipeline

@@ -1,4 +1,4 @@
-// ConsoleClient: the role of whoever runs the experiment: submits the job and, when told, reads the whole log back.
+// ConsoleClient: the consumer. It follows the committed output, and reads the whole log back at the end.
 #pragma once
 
 #include <memory>
@@ -28,9 +28,9 @@ struct ConsoleLogs {
 };
 
 /// Input topics are read as they are, output topics as a reader of committed data sees them, and at the end also with
-/// their control records. The job is submitted only if `layout` has a coordinator. `companion` runs beside the console.
-std::unique_ptr<Actor> make_console_client(const engine::JobSpec& job, const engine::Plan& plan,
-                                           const engine::EngineConfig& config, const engine::Layout& layout,
-                                           ConsoleLogs logs, std::unique_ptr<Actor> companion = nullptr);
+/// their control records. The console spawns `companions` in their order, before it reads.
+std::unique_ptr<Actor> make_console_client(const engine::Plan& plan, const engine::EngineConfig& config,
+                                           const engine::Layout& layout, ConsoleLogs logs,
+                                           std::vector<std::unique_ptr<Actor>> companions);
 
 }  // namespace wavetank::pipeline

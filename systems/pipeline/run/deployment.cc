@@ -11,8 +11,8 @@
 #include <string_view>
 #include <utility>
 
-#include "engine/barrier/roles/roles.h"
 #include "engine/broker/controller_server.h"
+#include "engine/broker/log_server.h"
 #include "engine/expression/syntax.h"
 #include "engine/external/lookup.h"
 #include "engine/external/table_read.h"
@@ -23,10 +23,7 @@
 #include "scenarios/scenario.h"
 #include "scenarios/text/document.h"
 #include "scenarios/text/problem.h"
-#include "systems/barrier/spec.h"
-#include "systems/barrier/world/rescale_client.h"
 #include "systems/pipeline/plan_variants.h"
-#include "systems/pipeline/run/console_client.h"
 #include "systems/pipeline/run/ingest_client.h"
 #include "systems/pipeline/text/column_reader.h"
 #include "systems/pipeline/workload/load_changes.h"
@@ -156,7 +153,6 @@ void lay_out(Deployment& deployment, const Roster& roster) {
   const scenarios::Scenario& scenario = *deployment.scenario;
   engine::Layout& layout = deployment.layout;
   std::vector<NodeId> coordinators = roster.nodes_of("coordinator");
-  if (!coordinators.empty()) layout.coordinator = coordinators.front();
   if (coordinators.size() > 1) layout.coordinators = std::move(coordinators);
   layout.replicas = machines_of(scenario).replicas;
   layout.min_in_sync = machines_of(scenario).min_in_sync;
@@ -191,22 +187,14 @@ void deploy_job(Deployment& deployment, const scenarios::Scenario& scenario, con
   lay_out(deployment, roster);
 }
 
-std::unique_ptr<Actor> boot_role(Deployment& deployment, const NodePlace& node) {
+std::unique_ptr<Actor> boot_log_role(Deployment& deployment, const NodePlace& node) {
   const scenarios::Scenario& scenario = *deployment.scenario;
   const MachinesSpec& spec = machines_of(scenario);
   const engine::EngineConfig& config = engine_of(scenario);
   const engine::Layout& layout = deployment.layout;
-  if (node.role == "coordinator") return engine::barrier::make_coordinator(config, layout, deployment.variants);
-  if (node.role == "worker")
-    return engine::barrier::make_worker(spec.workers.slots, config, layout, deployment.lineage, &deployment.arrivals,
-                                        {spec.workers.memory, scenario.cluster.disk.bandwidth});
   if (node.role == "broker") return engine::make_broker(node.index, deployment.plan, config, layout);
   if (node.role == "controller") return engine::make_controller(deployment.plan, layout);
-  if (node.role == "store") return engine::barrier::make_store(config, layout);
   if (node.role == "database") return engine::make_database(deployment.plan, config, layout);
-  if (node.role == "service")
-    return engine::barrier::make_service(deployment.job.vertices[std::next(layout.services.begin(), node.index)->first],
-                                         config);
   if (node.role == "client") {
     std::vector<IngestStream> streams;
     for (const SourceInput& source : deployment.inputs.sources) {
@@ -215,10 +203,7 @@ std::unique_ptr<Actor> boot_role(Deployment& deployment, const NodePlace& node) 
     }
     return make_ingest_client(std::move(streams), {node.index, spec.clients}, config, layout, deployment.ingest);
   }
-  CHECK(node.role == "console", "the barrier engine has no role `{}`", node.role);
-  return make_console_client(deployment.job, deployment.plan, config, layout,
-                             {deployment.tail, deployment.whole, deployment.archive},
-                             barrier::make_rescale_client(pipeline_of(scenario).rescale, layout));
+  return nullptr;
 }
 
 }  // namespace wavetank::pipeline

@@ -64,13 +64,13 @@ struct Deployment {
   std::vector<std::string> task_names() const;
 };
 
-/// Fills in the addresses and names of the nodes.
+/// Fills in the addresses and names of the nodes, except Layout::coordinator.
 void lay_out(Deployment& deployment, const Roster& roster);
 
 /// Plans and binds the job, makes its inputs for `seed`, and calls lay_out(). `scenario` must outlive `deployment`.
 void deploy_job(Deployment& deployment, const scenarios::Scenario& scenario, const Roster& roster, uint64_t seed);
 
-/// The process of `node`, which refers to `deployment`.
-std::unique_ptr<Actor> boot_role(Deployment& deployment, const NodePlace& node);
+/// The process of a broker, controller, database or ingest client, which refers to `deployment`. Null for other roles.
+std::unique_ptr<Actor> boot_log_role(Deployment& deployment, const NodePlace& node);
 
 }  // namespace wavetank::pipeline

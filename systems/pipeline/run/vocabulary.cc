@@ -1,38 +1,164 @@
 // The events, messages and invariants that all stream engines share.
-#include "systems/barrier/world/vocabulary.h"
+#include "systems/pipeline/run/vocabulary.h"
 
 #include <algorithm>
+#include <array>
 
-#include "systems/barrier/spec.h"
+#include "engine/events/events.h"
+#include "engine/kafka/replication/events.h"
+#include "engine/log/message_names.h"
 #include "systems/kafka/replication/log.h"
-#include "systems/pipeline/run/instance.h"
+#include "systems/pipeline/invariants/invariants.h"
+#include "systems/pipeline/run/console_client.h"
+#include "systems/pipeline/run/ingest_client.h"
 #include "systems/pipeline/stream_system.h"
 
 namespace wavetank::pipeline {
 namespace {
 
-/// Prefixes of the events and messages of brokers and their clients.
-constexpr std::string_view kLogNames[] = {"broker.",         "client.",  "consensus.",   "console.",    "ingest.",
-                                          "journal.damaged", "log.",     "message.",     "partition.",  "producer.",
-                                          "queue.",          "retries.", "transaction.", "controller.", "follower."};
+using engine::EventKind;
+
+EventLevel level_of(EventKind kind) {
+  switch (kind) {
+    case EventKind::kCoordinatorStarted:
+    case EventKind::kJobSubmitted:
+    case EventKind::kJobDeploying:
+    case EventKind::kJobTakenOver:
+    case EventKind::kJobRunning:
+    case EventKind::kJobFailing:
+    case EventKind::kJobRestarting:
+    case EventKind::kWorkerRegistered:
+    case EventKind::kWorkerLost:
+    case EventKind::kCheckpointTriggered:
+    case EventKind::kCheckpointCompleted:
+    case EventKind::kCheckpointAborted:
+      return EventLevel::kDecision;
+    case EventKind::kJobFinished:
+    case EventKind::kJobFailed:
+    case EventKind::kDeploymentExpired:
+    case EventKind::kTaskFailed:
+    case EventKind::kCheckpointRolledBack:
+    case EventKind::kCheckpointUnreadable:
+    case EventKind::kTransactionAborted:
+    case EventKind::kCommitSkipped:
+    case EventKind::kProducerFenced:
+    case EventKind::kBrokerRecovered:
+    case EventKind::kStoreRecovered:
+    case EventKind::kJournalDamaged:
+    case EventKind::kLogDamaged:
+    case EventKind::kMemberAmnesia:
+    case EventKind::kStoreRefilled:
+    case EventKind::kReplicaTruncated:
+    case EventKind::kUncleanElection:
+    case EventKind::kInSyncChanged:
+    case EventKind::kVotersChanged:
+    case EventKind::kPartitionLed:
+    case EventKind::kCircuitChanged:
+    case EventKind::kTableRead:
+      return EventLevel::kNotable;
+    case EventKind::kSourceProgress:
+    case EventKind::kWatermarkAdvanced:
+    case EventKind::kIngestAcknowledged:
+    case EventKind::kIngestFinished:
+      return EventLevel::kProgress;
+    case EventKind::kHighWatermark:
+    case EventKind::kOffsetCommitted:
+    case EventKind::kSnapshotFlow:
+    case EventKind::kTaskBuffered:
+    case EventKind::kChannelFlow:
+    case EventKind::kChannelCredit:
+    case EventKind::kCheckpointUses:
+    case EventKind::kBarrierOvertaken:
+    case EventKind::kLookupsCheckpointed:
+      return EventLevel::kAccounting;
+    default:
+      return EventLevel::kStep;
+  }
+}
+
+constexpr std::array kFrequentEvents{
+    EventKind::kSourceProgress,  EventKind::kWatermarkAdvanced, EventKind::kIngestAcknowledged,
+    EventKind::kBarrierReceived, EventKind::kSnapshotFlow,      EventKind::kTaskBuffered,
+    EventKind::kChannelFlow,     EventKind::kChannelCredit,     EventKind::kEntryAppended,
+    EventKind::kEntryApplied,    EventKind::kMemberSaved,       EventKind::kHighWatermark};
+
+/// What brokers and their clients report.
+constexpr std::array kLogEvents{
+    EventKind::kElectionBegun,        EventKind::kLeaderElected,      EventKind::kEntryAppended,
+    EventKind::kEntryApplied,         EventKind::kSnapshotInstalled,  EventKind::kVotersChanged,
+    EventKind::kInSyncChanged,        EventKind::kReplicaTruncated,   EventKind::kHighWatermark,
+    EventKind::kMemberSaved,          EventKind::kMemberFound,        EventKind::kMemberRecovering,
+    EventKind::kMemberAmnesia,        EventKind::kUncleanElection,    EventKind::kJournalDamaged,
+    EventKind::kTransactionCommitted, EventKind::kTransactionAborted, EventKind::kProducerFenced,
+    EventKind::kBrokerRecovered,      EventKind::kPartitionLed,       EventKind::kIngestAcknowledged,
+    EventKind::kIngestFinished,       EventKind::kQueueGrown,         EventKind::kWriteRefused,
+    EventKind::kLogDamaged,           EventKind::kOffsetCommitted,    EventKind::kLogTrimmed,
+    EventKind::kMessageDamaged,       EventKind::kRetriesHeldBack};
+
+std::vector<InvariantName> output_invariant_names() {
+  std::vector<InvariantName> names{name_of(ingest_description())};
+  for (const oracle::Guarantee guarantee : oracle::kGuarantees)
+    names.push_back(name_of(guarantee_description(guarantee)));
+  for (const auto describe :
+       {stable_output_description, output_size_description, output_gap_description, latency_description})
+    names.push_back(name_of(describe()));
+  return names;
+}
 
 }  // namespace
 
-void add_shared_vocabulary(SystemKind& kind, const std::vector<std::string_view>& borrowed) {
-  const auto shared = [&](std::string_view name) {
-    const auto starts = [&](std::string_view prefix) { return name.starts_with(prefix); };
-    return std::ranges::any_of(kLogNames, starts) || std::ranges::any_of(borrowed, starts);
-  };
+std::vector<EventType> engine_event_types() {
+  std::vector<EventType> events;
+  for (const engine::EventDescription& event : engine::event_descriptions().subspan(1))
+    events.push_back({.name = event.name,
+                      .values = {event.values.begin(), event.values.end()},
+                      .summary = event.summary,
+                      .phases = {event.phases.begin(), event.phases.end()},
+                      .level = level_of(event.kind),
+                      .frequent = std::ranges::count(kFrequentEvents, event.kind) != 0,
+                      .kind = static_cast<uint16_t>(event.kind)});
+  return events;
+}
+
+bool carries_log_records(std::string_view message) {
+  return message == engine::ProduceRequest::kName || message == engine::ProduceReply::kName ||
+         message == engine::FetchRequest::kName || message == engine::FetchReply::kName;
+}
+
+void add_log_milestones(const Event& event, bool replicated, std::vector<Milestone>& out) {
+  namespace events = engine::events;
+  const EventKind kind = engine::kind_of(event);
+  if (kind == EventKind::kElectionBegun) {
+    out.push_back({.kind = Milestone::kElecting, .supporting = engine::read<events::ElectionBegun>(event).group != 0});
+  } else if (kind == EventKind::kPartitionLed) {
+    const auto led = engine::read<events::PartitionLed>(event);
+    out.push_back({.kind = Milestone::kLeads,
+                   .unit = partition_unit(led.topic, led.partition),
+                   .epoch = static_cast<uint32_t>(led.term),
+                   .supporting = true});
+  } else if (kind == EventKind::kBrokerRecovered && !replicated) {
+    const auto recovered = engine::read<events::BrokerRecovered>(event);
+    out.push_back(
+        {.kind = Milestone::kLeads, .unit = partition_unit(recovered.topic, recovered.partition), .supporting = true});
+  }
+}
+
+void add_shared_vocabulary(SystemKind& kind) {
   std::vector<EventType> events(kind.vocabulary.events().begin(), kind.vocabulary.events().end());
-  for (const EventType& type : barrier::barrier_vocabulary().events())
-    if (shared(type.name)) events.push_back(type);
+  for (EventType& type : engine_event_types())
+    if (std::ranges::count(kLogEvents, static_cast<EventKind>(type.kind)) != 0) events.push_back(std::move(type));
+  std::ranges::move(kafka::replication_events(), std::back_inserter(events));
+
   std::vector<MessageName> messages(kind.vocabulary.messages().begin(), kind.vocabulary.messages().end());
-  for (const MessageName& type : barrier::barrier_vocabulary().messages())
-    if (shared(type.name)) messages.push_back(type);
+  for (const std::string_view name : engine::kLogMessages)
+    messages.push_back({.name = name, .frequent = carries_log_records(name)});
+  for (const std::string_view name : engine::kConsensusMessages) messages.push_back({.name = name});
+  for (const std::string_view name : {EndInput::kName, ReadEverything::kName})
+    messages.push_back({.name = name, .internal = true});
+  std::ranges::move(kafka::replication_messages(), std::back_inserter(messages));
   kind.vocabulary = Vocabulary(std::move(events), std::move(messages));
-  for (const InvariantName& invariant : barrier::barrier_kind().invariants)
-    if (std::ranges::count(kOutputInvariants, invariant.name) != 0)
-      kind.invariants.push_back({invariant.name, invariant.sentence});
+  static const std::vector<InvariantName> kOfOutput = output_invariant_names();
+  kind.invariants.insert(kind.invariants.begin(), kOfOutput.begin(), kOfOutput.end());
   for (const InvariantName& invariant : kafka::log_invariant_names()) kind.invariants.push_back(invariant);
 }
 

@@ -8,21 +8,12 @@ namespace {
 
 using engine::EventKind;
 
-/// Source task 1 sends on channel 0 to sink task 2. A barrier may take 7 s.
-Evidence one_channel() {
-  Evidence evidence;
-  evidence.topology =
-      Topology{.chain_of_task = {0, 0, 1}, .channels = {{1, 2}}, .task_names = {"", "events/0", "totals/0"}};
-  evidence.channel_limits = ChannelLimits{.drain = 7_s, .external_writers = {2}};
-  evidence.observed_until = Time{} + 60_s;
-  return evidence;
-}
-
 /// Checkpoint 4 is triggered at 10 s, and then `steps` follow.
-faults::Finding progress_after(const std::vector<Step>& steps, const Evidence& evidence = one_channel()) {
+faults::Finding progress_after(const std::vector<Step>& steps, const Availability& availability = timeline(60)) {
   std::vector<Step> all{{EventKind::kJobDeploying, 1, {}, 1}, {EventKind::kCheckpointTriggered, 1, {4}, 10}};
   all.insert(all.end(), steps.begin(), steps.end());
-  return judged("channel-progress", all, evidence);
+  return judged(check_channel_progress(kTwoTasks, {.limits = {.drain = 7_s, .external_writers = {2}}}), all,
+                availability);
 }
 
 const Step kBarrierSent{EventKind::kChannelFlow, 1, {4, 0}, 10};
@@ -61,9 +52,8 @@ TEST(ChannelProgress, ignores_an_attempt_whose_tasks_have_ended) {
 }
 
 TEST(ChannelProgress, is_waived_if_the_checkpoint_times_out_before_the_clock_reaches_the_limit) {
-  Evidence evidence = one_channel();
-  evidence.availability = with_outages({{Time{} + 9_s, Time{} + 35_s}}, service::kChannels);
-  const faults::Finding finding = progress_after({kBarrierSent, expiry_at(40)}, evidence);
+  const Availability availability = timeline(60, {{Time{} + 9_s, Time{} + 35_s}}, service::kChannels);
+  const faults::Finding finding = progress_after({kBarrierSent, expiry_at(40)}, availability);
   EXPECT_EQ(finding.verdict, faults::Verdict::kWaived);
   EXPECT_EQ(finding.summary,
             "undelivered barriers not checked: the checkpoint timed out before the limit was reached (1 case)");

@@ -18,26 +18,16 @@ constexpr auto kCompleted = EventKind::kCheckpointCompleted;
 constexpr auto kAborted = EventKind::kCheckpointAborted;
 
 // Liveness. Interval 2 s, timeout 8 s, no failure tolerated: 30 s for a completion, 14 s for a beginning, 20 s to read.
-
-Evidence until(int64_t second, const std::vector<Interval>& outages = {}) {
-  Evidence evidence;
-  evidence.pace = CheckpointPace{2_s, 8_s, 0_s, 0};
-  evidence.observed_until = Time{} + 1_s * second;
-  evidence.retries_expected = true;
-  evidence.availability = with_outages(outages);
-  return evidence;
-}
-
-faults::Finding lived(const Steps& steps, const Evidence& evidence) {
-  return judged("checkpoint-liveness", steps, evidence);
+faults::Finding lived(const Steps& steps, const Availability& availability, bool retries_expected = true) {
+  return judged(check_checkpoint_liveness({{2_s, 8_s, 0_s, 0}, retries_expected}), steps, availability);
 }
 
 TEST(CheckpointLiveness, holds_while_checkpoints_complete_in_time) {
   const Steps steps = {{kRunning, 1, {}, 1}, {kTriggered, 1, {1}, 4}, {kCompleted, 1, {1}, 5}, {kTriggered, 1, {2}, 8}};
-  const faults::Finding finding = lived(steps, until(30));
+  const faults::Finding finding = lived(steps, timeline(30));
   EXPECT_EQ(finding.verdict, faults::Verdict::kHolds);
   EXPECT_EQ(finding.summary, "1 checkpoint completed, at most 25.0 s apart");
-  EXPECT_EQ(lived({{kRunning, 1, {}, 1}}, until(9)).verdict, faults::Verdict::kNotExercised);
+  EXPECT_EQ(lived({{kRunning, 1, {}, 1}}, timeline(9)).verdict, faults::Verdict::kNotExercised);
 }
 
 TEST(CheckpointLiveness, tells_of_checkpoints_that_never_complete_and_never_fail) {
@@ -46,11 +36,11 @@ TEST(CheckpointLiveness, tells_of_checkpoints_that_never_complete_and_never_fail
     steps.push_back({kTriggered, 1, {n}, 10 * n});
     steps.push_back({kAborted, 1, {n, 0}, 10 * n + 8});
   }
-  EXPECT_EQ(lived(steps, until(60)).witnesses,
+  EXPECT_EQ(lived(steps, timeline(60)).witnesses,
             Words{"from 1 s, no checkpoint completed for 59.0 s of healthy time, although the job was running"});
   steps.push_back({kFailing, 1, {}, 25});
   std::sort(steps.begin(), steps.end(), [](const Step& a, const Step& b) { return a.second < b.second; });
-  EXPECT_EQ(lived(steps, until(60)).violations, 0u) << "a visible failure is enough";
+  EXPECT_EQ(lived(steps, timeline(60)).violations, 0u) << "a visible failure is enough";
 }
 
 TEST(CheckpointLiveness, allows_more_time_after_checkpoints_that_expired_and_not_after_restarts) {
@@ -64,7 +54,7 @@ TEST(CheckpointLiveness, allows_more_time_after_checkpoints_that_expired_and_not
     }
     steps.push_back({kRunning, 1, {}, 30});
     steps.push_back({kTriggered, 1, {7}, 32});
-    return lived(steps, until(90)).witnesses.size();
+    return lived(steps, timeline(90)).witnesses.size();
   };
   EXPECT_EQ(witnesses(engine::AbortReason::kExpired), 0u);
   EXPECT_EQ(witnesses(engine::AbortReason::kJobRestarted), 1u);
@@ -72,21 +62,20 @@ TEST(CheckpointLiveness, allows_more_time_after_checkpoints_that_expired_and_not
 
 TEST(CheckpointLiveness, tells_of_checkpoints_that_are_not_even_begun) {
   const Steps steps = {{kRunning, 1, {}, 1}, {kTriggered, 1, {1}, 2}, {kCompleted, 1, {1}, 3}};
-  EXPECT_EQ(lived(steps, until(20)).witnesses,
+  EXPECT_EQ(lived(steps, timeline(20)).witnesses,
             Words{"from 3 s, no checkpoint was triggered for 17.0 s of healthy time, although the job was running"});
 }
 
 TEST(CheckpointLiveness, allows_no_time_for_retries_unless_they_occur_without_faults) {
   const Steps steps = {{kRunning, 1, {}, 1}, {kTriggered, 1, {1}, 2}, {kCompleted, 1, {1}, 3}};
-  Evidence evidence = until(12);
-  EXPECT_EQ(lived(steps, evidence).verdict, faults::Verdict::kHolds);
-  evidence.retries_expected = false;
-  EXPECT_EQ(lived(steps, evidence).verdict, faults::Verdict::kViolated);
+  EXPECT_EQ(lived(steps, timeline(12)).verdict, faults::Verdict::kHolds);
+  EXPECT_EQ(lived(steps, timeline(12), false).verdict, faults::Verdict::kViolated);
 }
 
 TEST(CheckpointLiveness, nothing_is_due_after_the_checkpoint_that_holds_all_input) {
-  EXPECT_EQ(lived({{kRunning, 1, {}, 1}, {kTriggered, 1, {1}, 2}, {kCompleted, 1, {1, 0, 0, 1}, 3}}, until(99)).verdict,
-            faults::Verdict::kHolds);
+  EXPECT_EQ(
+      lived({{kRunning, 1, {}, 1}, {kTriggered, 1, {1}, 2}, {kCompleted, 1, {1, 0, 0, 1}, 3}}, timeline(99)).verdict,
+      faults::Verdict::kHolds);
 }
 
 TEST(CheckpointLiveness, tells_of_input_that_nobody_reads) {
@@ -97,10 +86,11 @@ TEST(CheckpointLiveness, tells_of_input_that_nobody_reads) {
     steps.push_back({kTriggered, 1, {second}, second});
     steps.push_back({kCompleted, 1, {second}, second + 1});
   }
-  EXPECT_EQ(lived(steps, until(60)).verdict, faults::Verdict::kHolds) << "there is nothing to read";
+  EXPECT_EQ(lived(steps, timeline(60)).verdict, faults::Verdict::kHolds) << "there is nothing to read";
   steps.insert(steps.begin() + 3, {arrived, 0, {0, 2, 200}, 4});
-  EXPECT_EQ(lived(steps, until(60)).witnesses, Words{"from 4 s, the sources read none of the available input for 56.0 "
-                                                     "s of healthy time, although the job was running"});
+  EXPECT_EQ(lived(steps, timeline(60)).witnesses,
+            Words{"from 4 s, the sources read none of the available input for 56.0 "
+                  "s of healthy time, although the job was running"});
 }
 
 TEST(CheckpointLiveness, does_not_take_a_zombies_word_for_what_was_read) {
@@ -112,25 +102,25 @@ TEST(CheckpointLiveness, does_not_take_a_zombies_word_for_what_was_read) {
     steps.push_back({kTriggered, 2, {second}, second});
     steps.push_back({kCompleted, 2, {second}, second + 1});
   }
-  EXPECT_EQ(lived(steps, until(60)).verdict, faults::Verdict::kHolds);
+  EXPECT_EQ(lived(steps, timeline(60)).verdict, faults::Verdict::kHolds);
 }
 
 TEST(CheckpointLiveness, does_not_count_the_time_of_faults) {
   const Steps steps = {{kRunning, 1, {}, 1}, {kTriggered, 1, {1}, 4}, {kCompleted, 1, {1}, 5}};
   const Time begun = Time{} + 10_s;
-  EXPECT_EQ(lived(steps, until(45, {{begun, Time{} + 35_s}})).violations, 0U);
-  EXPECT_EQ(lived(steps, until(99, {{begun, Time::never()}})).verdict, faults::Verdict::kWaived);
-  EXPECT_EQ(lived(steps, until(60, {{begun, Time{} + 35_s}})).violations, 1u);
+  EXPECT_EQ(lived(steps, timeline(45, {{begun, Time{} + 35_s}})).violations, 0U);
+  EXPECT_EQ(lived(steps, timeline(99, {{begun, Time::never()}})).verdict, faults::Verdict::kWaived);
+  EXPECT_EQ(lived(steps, timeline(60, {{begun, Time{} + 35_s}})).violations, 1u);
 }
 
 TEST(CheckpointLiveness, is_waived_where_a_fault_excuses_everything) {
   const Steps steps = {{kRunning, 1, {}, 1}, {kTriggered, 1, {1}, 4}, {kCompleted, 1, {1}, 5}};
-  EXPECT_EQ(lived(steps, until(99, {{Time{} + 2_s, Time::never()}})).verdict, faults::Verdict::kWaived);
+  EXPECT_EQ(lived(steps, timeline(99, {{Time{} + 2_s, Time::never()}})).verdict, faults::Verdict::kWaived);
 }
 
 // The checkpoint that an attempt starts from.
 
-faults::Finding restored(const Steps& steps) { return judged("newest-checkpoint", steps, {.stores_sound = true}); }
+faults::Finding restored(const Steps& steps) { return judged(check_newest_checkpoint({.stores_sound = true}), steps); }
 
 TEST(NewestCheckpoint, is_restored) {
   EXPECT_EQ(restored({{kDeploying, 1, {0}}, {kTriggered, 1, {1}}, {kCompleted, 1, {1}}, {kDeploying, 2, {1}}}).verdict,
@@ -151,10 +141,8 @@ TEST(NewestCheckpoint, is_passed_over_only_when_it_cannot_be_read) {
             Words{"5 s: attempt 2 started from checkpoint 1, although checkpoint 2 had completed"});
   older.insert(older.end() - 1, {EventKind::kCheckpointUnreadable, 1, {2}});
   EXPECT_EQ(restored(older).verdict, faults::Verdict::kViolated) << "no disk has failed";
-  EXPECT_EQ(judged("newest-checkpoint", older).verdict, faults::Verdict::kWaived) << "a disk may have failed";
-  Evidence without_rollback;
-  without_rollback.pace.emplace().rollback = false;
-  EXPECT_EQ(judged("newest-checkpoint", older, without_rollback).verdict, faults::Verdict::kViolated);
+  EXPECT_EQ(judged(check_newest_checkpoint({}), older).verdict, faults::Verdict::kWaived) << "a disk may have failed";
+  EXPECT_EQ(judged(check_newest_checkpoint({.rollback = false}), older).verdict, faults::Verdict::kViolated);
   Steps scratch = two;
   scratch.push_back({kDeploying, 2, {0}});
   EXPECT_EQ(restored(scratch).witnesses,
@@ -180,21 +168,16 @@ int64_t records(int64_t from, int64_t to) {
   return sum;
 }
 
-Evidence pipeline() {
-  Evidence evidence;
-  evidence.topology = Topology{.chain_of_task = {0, 0, 1},
-                               .edges = {{0, 1}},
-                               .channels = {{1, 2}},
-                               .task_names = {"", "events/0", "totals/0"},
-                               .topic_names = {"events"}};
-  evidence.input_fingerprint = [](uint32_t, uint32_t, uint64_t offset) -> std::optional<uint64_t> {
+InputLog fifty_records() {
+  InputLog log;
+  log.input_fingerprint = [](uint32_t, uint32_t, uint64_t offset) -> std::optional<uint64_t> {
     if (offset > 50) return {};
     return records(0, static_cast<int64_t>(offset));
   };
-  evidence.name_record = [](uint64_t fingerprint) {
+  log.name_record = [](uint64_t fingerprint) {
     return fingerprint >= 100 && fingerprint < 200 ? fmt::format("events/0 record {}", fingerprint - 100) : "";
   };
-  return evidence;
+  return log;
 }
 
 /// Checkpoint 1 after ten records, of which record 3 was dropped and the first six went out; a second attempt from it
@@ -219,15 +202,13 @@ Steps two_attempts() {
           {kCompleted, 2, {2}}};
 }
 
-faults::Finding cut(const Steps& steps, const Evidence& evidence = pipeline()) {
-  return judged("consistent-cut", steps, evidence);
-}
+faults::Finding cut(const Steps& steps) { return judged(check_consistent_cut(kTwoTasks, fifty_records()), steps); }
 
 TEST(ConsistentCut, balances_over_tasks_and_attempts) {
   const faults::Finding finding = cut(two_attempts());
   EXPECT_EQ(finding.verdict, faults::Verdict::kHolds) << testing::PrintToString(finding.witnesses);
   EXPECT_EQ(finding.summary, "2 completed checkpoints, 0 inconsistent");
-  EXPECT_EQ(cut(two_attempts(), {}).verdict, faults::Verdict::kNotExercised);
+  EXPECT_EQ(cut({}).verdict, faults::Verdict::kNotExercised);
 }
 
 TEST(ConsistentCut, names_a_record_that_came_after_the_barrier_and_is_in_the_state) {

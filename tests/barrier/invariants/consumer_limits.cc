@@ -2,34 +2,28 @@
 #include <gtest/gtest.h>
 
 #include "faults/limit_text.h"
-#include "systems/barrier/evidence/invariant.h"
 #include "systems/pipeline/checks/consumer_evidence.h"
+#include "systems/pipeline/invariants/invariants.h"
 
 namespace wavetank::barrier {
 namespace {
 
-faults::Finding judged_consumer(std::string_view invariant, const pipeline::ConsumerEvidence& consumer) {
-  Evidence evidence;
-  evidence.consumer = &consumer;
-  return judge(*find_invariant(invariant), faults::History(), evidence);
-}
-
 TEST(OutputGapLimit, a_gap_that_never_ended_meets_no_limit_even_beside_a_longer_one) {
   pipeline::ConsumerEvidence consumer{.gap_limit = 10_s};
-  EXPECT_EQ(judged_consumer("output-gap", consumer).verdict, faults::Verdict::kNotExercised);
+  EXPECT_EQ(pipeline::judge_alone(pipeline::check_output_gap(consumer)).verdict, faults::Verdict::kNotExercised);
   consumer.view.longest_gap = {Time{} + 1_s, 10_s, false, "", "out"};
-  EXPECT_EQ(judged_consumer("output-gap", consumer).verdict, faults::Verdict::kHolds);
+  EXPECT_EQ(pipeline::judge_alone(pipeline::check_output_gap(consumer)).verdict, faults::Verdict::kHolds);
   consumer.open_gap = {Time{} + 20_s, 3_s, true, "a cause", "out"};
-  EXPECT_EQ(judged_consumer("output-gap", consumer).witnesses,
+  EXPECT_EQ(pipeline::judge_alone(pipeline::check_output_gap(consumer)).witnesses,
             std::vector<std::string>{"sink out committed nothing for at least 3.00 s from 20 s: a cause"});
 }
 
 TEST(LatencyLimit, each_figure_is_checked_against_its_own_limit) {
   pipeline::ConsumerEvidence consumer{.latency_limits = {.p50 = 1_s, .p99 = 2_s}};
   consumer.view.latency = {.results = 200, .p50 = 1_s, .p99 = 2_s, .max = 9_s, .censored = 1};
-  EXPECT_EQ(judged_consumer("latency", consumer).verdict, faults::Verdict::kHolds);
+  EXPECT_EQ(pipeline::judge_alone(pipeline::check_latency(consumer)).verdict, faults::Verdict::kHolds);
   consumer.latency_limits.max = 60_s;
-  const faults::Finding finding = judged_consumer("latency", consumer);
+  const faults::Finding finding = pipeline::judge_alone(pipeline::check_latency(consumer));
   EXPECT_EQ(finding.verdict, faults::Verdict::kViolated);
   EXPECT_EQ(finding.summary, "max > 9.00 s (limit 60.0 s)");
 }

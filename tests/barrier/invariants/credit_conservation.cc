@@ -14,17 +14,6 @@ constexpr auto kCredit = engine::EventKind::kChannelCredit;
 constexpr uint16_t kSender = 0;
 constexpr uint16_t kReceiver = 1;
 
-Evidence four_credits() {
-  Evidence evidence;
-  evidence.buffers = BufferLimits{4, 16};
-  evidence.topology = Topology{.chain_of_task = {0, 0, 1},
-                               .edges = {{0, 1}},
-                               .channels = {{1, 2}},
-                               .task_names = {"", "events/0", "totals/0"},
-                               .topic_names = {"events"}};
-  return evidence;
-}
-
 /// Checkpoint 1 after five frames, of which the sender has heard that three arrived; checkpoint 2 after nine, of which
 /// two lie at the receiver beside the nine that it took.
 Steps two_snapshots() {
@@ -34,16 +23,13 @@ Steps two_snapshots() {
           {kChannelFlow, 1, {2, 0, 9, 70, 1900}, 0, kReceiver}, {kCredit, 1, {0, 13, 11, 9, 2}, 0, kReceiver}};
 }
 
-faults::Finding credit(const Steps& steps, const Evidence& evidence = four_credits()) {
-  return judged("credit-conservation", steps, evidence);
-}
+faults::Finding credit(const Steps& steps) { return judged(check_credit_conservation(kTwoTasks, 4), steps); }
 
 TEST(CreditConservation, holds_while_both_ends_add_up) {
   const faults::Finding finding = credit(two_snapshots());
   EXPECT_EQ(finding.verdict, faults::Verdict::kHolds) << testing::PrintToString(finding.witnesses);
   EXPECT_EQ(finding.summary, "4 channel reports, 0 inconsistent");
   EXPECT_EQ(credit({}).verdict, faults::Verdict::kNotExercised);
-  EXPECT_EQ(credit(two_snapshots(), {}).verdict, faults::Verdict::kNotExercised) << "the credits are not known";
 }
 
 TEST(CreditConservation, a_credit_that_is_not_given_back_is_told_once_and_again_when_it_is_more) {

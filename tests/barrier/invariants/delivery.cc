@@ -11,18 +11,13 @@ using engine::EventKind;
 constexpr Time at(int64_t second) { return Time{} + 1_s * second; }
 
 /// Checkpoint 3 was complete at 10 s; what it covers was seen at `seen`.
-Evidence delivered(int64_t seen) {
-  Evidence evidence;
-  evidence.deliveries = {{"totals/0", 3, at(10), at(seen)}};
-  evidence.delivery_limit = 8_s;
-  evidence.observed_until = at(60);
-  return evidence;
-}
+DeliveryInputs delivered(int64_t seen) { return {{{"totals/0", 3, at(10), at(seen)}}, 8_s}; }
 
-faults::Finding delivery(const Evidence& evidence, const std::vector<Step>& more = {}) {
+faults::Finding delivery(const DeliveryInputs& inputs, const std::vector<Step>& more = {},
+                         const Availability& availability = timeline(60)) {
   std::vector<Step> steps = {{EventKind::kJobRunning, 1, {}, 1}};
   steps.insert(steps.end(), more.begin(), more.end());
-  return judged("delivery", steps, evidence);
+  return judged(check_delivery(inputs), steps, availability);
 }
 
 TEST(Delivery, holds_when_covered_output_is_seen_soon) {
@@ -38,10 +33,10 @@ TEST(Delivery, tells_of_output_that_comes_late) {
 }
 
 TEST(Delivery, tells_of_output_that_never_came) {
-  Evidence evidence = delivered(19);
-  evidence.deliveries[0].missing = true;
-  EXPECT_EQ(delivery(evidence).summary, "checkpointed output was still missing after 9.00 s, limit 8.00 s");
-  EXPECT_EQ(delivery(evidence).witnesses,
+  DeliveryInputs inputs = delivered(19);
+  inputs.deliveries[0].missing = true;
+  EXPECT_EQ(delivery(inputs).summary, "checkpointed output was still missing after 9.00 s, limit 8.00 s");
+  EXPECT_EQ(delivery(inputs).witnesses,
             std::vector<std::string>{"totals/0: checkpoint 3 completed at 10 s, but its output was still not readable "
                                      "at 19 s, after 9.00 s of healthy time"});
 }
@@ -59,15 +54,16 @@ TEST(Delivery, waits_as_long_as_barriers_do_where_tasks_are_behind) {
 }
 
 TEST(Delivery, counts_only_time_in_which_nothing_delays_it) {
-  Evidence excused = delivered(30);
-  excused.availability = with_outages({{at(15), at(24)}});
-  EXPECT_EQ(delivery(excused).verdict, faults::Verdict::kHolds) << "5 s before the fault, and 6 s after it";
-  excused.availability = with_outages({{at(15), at(20)}});
-  EXPECT_EQ(delivery(excused).violations, 1u);
-  excused.availability = with_outages({{at(15), at(24)}}, service::kConsumer);
-  EXPECT_EQ(delivery(excused).verdict, faults::Verdict::kHolds) << "nobody could see it";
-  excused.availability = with_outages({{at(5), Time::never()}});
-  EXPECT_EQ(delivery(excused).verdict, faults::Verdict::kWaived);
+  Availability excused;
+  excused = timeline(60, {{at(15), at(24)}});
+  EXPECT_EQ(delivery(delivered(30), {}, excused).verdict, faults::Verdict::kHolds)
+      << "5 s before the fault, and 6 s after it";
+  excused = timeline(60, {{at(15), at(20)}});
+  EXPECT_EQ(delivery(delivered(30), {}, excused).violations, 1u);
+  excused = timeline(60, {{at(15), at(24)}}, service::kConsumer);
+  EXPECT_EQ(delivery(delivered(30), {}, excused).verdict, faults::Verdict::kHolds) << "nobody could see it";
+  excused = timeline(60, {{at(5), Time::never()}});
+  EXPECT_EQ(delivery(delivered(30), {}, excused).verdict, faults::Verdict::kWaived);
   const std::vector<Step> restart = {{EventKind::kJobFailing, 1, {}, 16}, {EventKind::kJobRunning, 2, {}, 23}};
   EXPECT_EQ(delivery(delivered(30), restart).verdict, faults::Verdict::kHolds);
 }

@@ -22,22 +22,14 @@ oracle::OutputRow row(uint64_t key, int64_t seconds, const std::vector<uint64_t>
 }
 
 faults::Finding judged_as(oracle::Guarantee guarantee, Rows expected, Rows committed) {
-  static const std::map<oracle::Guarantee, std::string_view> kNames{{oracle::Guarantee::kExactlyOnce, "exactly-once"},
-                                                                    {oracle::Guarantee::kUpsert, "upsert"},
-                                                                    {oracle::Guarantee::kAtLeastOnce, "at-least-once"},
-                                                                    {oracle::Guarantee::kAtMostOnce, "at-most-once"}};
   oracle::OutputEvidence output;
   output.expected = std::move(expected);
   output.committed = std::move(committed);
   output.name_record = name_of_record;
   output.guarantee = guarantee;
-  Evidence evidence;
-  evidence.output = &output;
-  for (const auto& [other, name] : kNames) {
-    if (other == guarantee) continue;
-    EXPECT_EQ(judged(name, {}, evidence).verdict, faults::Verdict::kNotExercised) << name;
-  }
-  return judged(kNames.at(guarantee), {}, evidence);
+  Finding finding = judged(pipeline::check_guarantee(output));
+  EXPECT_EQ(finding.invariant, oracle::invariant_of(guarantee));
+  return finding;
 }
 
 const Rows kRight = {row(7, 10, {1, 2, 3}), row(8, 10, {5, 6})};
@@ -159,9 +151,7 @@ faults::Finding ordered(oracle::KeyOrder order, Rows committed, std::vector<size
     const uint64_t id = unmix64(fingerprint);
     return oracle::RecordPlace{id < 50 ? 0u : 1u, id % 50};
   };
-  Evidence evidence;
-  evidence.output = &output;
-  return judged("key-order", {}, evidence);
+  return judged(pipeline::check_key_order(output));
 }
 
 TEST(OrderOfKeys, windows_of_one_key_end_one_after_the_other) {

@@ -9,7 +9,8 @@
 #include <vector>
 
 #include "engine/events/events.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
+#include "systems/pipeline/invariants/invariants.h"
 #include "wavetank/hash.h"
 
 namespace wavetank::barrier {
@@ -23,19 +24,19 @@ struct Step {
   NodeId node = Event{}.node;
 };
 
-/// A timeline in which the service `name`, or every service if it is empty, has these outages.
-inline Availability with_outages(const std::vector<Interval>& outages, std::string_view name = {},
-                                 std::vector<Disruption> disruptions = {}) {
+/// A run of `seconds` in which the service `name`, or every service if it is empty, has these outages.
+inline Availability timeline(int64_t seconds, const std::vector<Interval>& outages = {}, std::string_view name = {},
+                             std::vector<Disruption> disruptions = {}) {
   std::vector<Service> services;
   for (const ServiceDescription& each : service_descriptions()) {
     services.push_back({.name = std::string(each.name), .needs = 0});
     if (name.empty() || each.name == name) services.back().outages = outages;
   }
-  return {std::move(services), std::move(disruptions), Time::never()};
+  return {std::move(services), std::move(disruptions), Time{} + 1_s * seconds};
 }
 
-inline faults::Finding judged(std::string_view invariant, const std::vector<Step>& steps,
-                              const Evidence& evidence = {}) {
+inline faults::Finding judged(const NamedInvariant& invariant, const std::vector<Step>& steps = {},
+                              const Availability& availability = timeline(60)) {
   faults::History history;
   int64_t second = 0;
   for (const Step& step : steps) {
@@ -45,7 +46,7 @@ inline faults::Finding judged(std::string_view invariant, const std::vector<Step
     event.node = step.node;
     history.append(event);
   }
-  return judge(*find_invariant(invariant), history, evidence);
+  return pipeline::judge_alone(invariant, history, availability);
 }
 
 /// Records 1–99 have ids; a fingerprint is the mixed id.
@@ -53,5 +54,12 @@ inline std::string name_of_record(uint64_t fingerprint) {
   const uint64_t id = unmix64(fingerprint);
   return id >= 1 && id < 100 ? fmt::format("events/0 record {}", id) : "";
 }
+
+/// Task 1 reads the partition events/0 and sends to task 2.
+inline const Topology kTwoTasks{.chain_of_task = {0, 0, 1},
+                                .edges = {{0, 1}},
+                                .channels = {{1, 2}},
+                                .task_names = {"", "events/0", "totals/0"},
+                                .topic_names = {"events"}};
 
 }  // namespace wavetank::barrier

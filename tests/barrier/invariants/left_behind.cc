@@ -27,9 +27,7 @@ TEST(StoredObjects, are_on_most_stores_before_they_count) {
     steps.push_back({kStore, 0, {1, 77}, 0, 0, 0});
     steps.insert(steps.end(), meanwhile.begin(), meanwhile.end());
     steps.push_back({EventKind::kSnapshotStored, 1, {5, 1, 100, 77}, 9});
-    Evidence evidence;
-    evidence.stores = 3;
-    return judged("stored-objects", steps, evidence).witnesses;
+    return judged(check_stored_objects(kTwoTasks, {.stores = 3}), steps).witnesses;
   };
   EXPECT_EQ(witnesses({{kStore, 0, {1, 77}, 0, 0, 1}}), Words{});
   EXPECT_EQ(witnesses({{EventKind::kStoreRecovered, 0, {1}, 0, 0, 1}}), Words{}) << "it may have had no time to tell";
@@ -43,28 +41,19 @@ TEST(WorkerLives, follow_each_other) {
                        {kRegistered, 0, {2, 1, 1, 2}},
                        {kLost, 0, {2, kDied, 1, 2}},
                        {kRegistered, 0, {2, 1, 2, 1}}};
-  Evidence evidence;
-  evidence.heard_within = 1_s;
-  evidence.availability = with_outages({{Time{} + 1_s, Time{} + 3_s}});
-  EXPECT_EQ(judged("worker-lives", steps, evidence).verdict, faults::Verdict::kHolds);
+  const Availability availability = timeline(60, {{Time{} + 1_s, Time{} + 3_s}});
+  EXPECT_EQ(judged(check_worker_lives({1_s}), steps, availability).verdict, faults::Verdict::kHolds);
 }
 
 TEST(WorkerLives, tell_of_a_registration_that_was_over) {
-  EXPECT_EQ(judged("worker-lives", {{kRegistered, 0, {2, 1, 1, 2}}, {kRegistered, 0, {2, 1, 1, 1}}}).witnesses,
+  EXPECT_EQ(judged(check_worker_lives({}), {{kRegistered, 0, {2, 1, 1, 2}}, {kRegistered, 0, {2, 1, 1, 1}}}).witnesses,
             Words{"2 s: worker 2 was registered as incarnation 1.1 after incarnation 1.2"});
 }
 
 TEST(WorkerLives, tell_of_a_worker_that_was_not_dead) {
   const Steps steps = {{kRegistered, 0, {2, 1, 3, 1}}, {kLost, 0, {2, kDied, 3, 1}}, {kRegistered, 0, {2, 1, 3, 2}}};
-  EXPECT_EQ(judged("worker-lives", steps).witnesses,
+  EXPECT_EQ(judged(check_worker_lives({}), steps).witnesses,
             Words{"3 s: worker 2 registered with process 3, which was declared dead at 2 s"});
-}
-
-Evidence patient(int64_t until) {
-  Evidence evidence;
-  evidence.silence = 3_s;
-  evidence.observed_until = Time{} + 1_s * until;
-  return evidence;
 }
 
 TEST(OlderAttempts, end_when_a_newer_one_is_deployed_or_soon_after) {
@@ -72,7 +61,7 @@ TEST(OlderAttempts, end_when_a_newer_one_is_deployed_or_soon_after) {
                        {kTaskDeployed, 1, {4}, 2},
                        {EventKind::kJobDeploying, 2, {}, 10},
                        {kTaskCancelled, 1, {4}, 15}};
-  EXPECT_EQ(judged("older-attempts", steps, patient(60)).verdict, faults::Verdict::kHolds);
+  EXPECT_EQ(judged(check_older_attempts(3_s), steps).verdict, faults::Verdict::kHolds);
 }
 
 TEST(OlderAttempts, tell_of_a_task_that_lives_on) {
@@ -80,58 +69,54 @@ TEST(OlderAttempts, tell_of_a_task_that_lives_on) {
                        {EventKind::kJobDeploying, 2, {}, 10},
                        {kTaskDeployed, 1, {4}, 12},
                        {kTaskDeployed, 2, {4}, 13}};
-  EXPECT_EQ(judged("older-attempts", steps, patient(60)).witnesses,
+  EXPECT_EQ(judged(check_older_attempts(3_s), steps).witnesses,
             Words{"task 4 of attempt 1 ran until 60 s, although attempt 2 was deployed at 10 s"});
-  Evidence away = patient(60);
-  away.availability = with_outages({}, {}, {{Disruption::Kind::kDown, {kNoNode}, {Time{} + 5_s, Time{} + 55_s}}});
-  EXPECT_EQ(judged("older-attempts", steps, away).verdict, faults::Verdict::kHolds) << "nobody could tell it";
+  const Availability away = timeline(60, {}, {}, {{Disruption::Kind::kDown, {kNoNode}, {Time{} + 5_s, Time{} + 55_s}}});
+  EXPECT_EQ(judged(check_older_attempts(3_s), steps, away).verdict, faults::Verdict::kHolds) << "nobody could tell it";
 }
 
 TEST(HeldChannels, open_when_their_checkpoint_is_given_up) {
   const Steps steps = {{kBarrier, 1, {7, 4, 1}, 1},
                        {EventKind::kCheckpointAborted, 1, {7, 0}, 10},
                        {EventKind::kBarrierAbandoned, 1, {7, 4}, 12}};
-  EXPECT_EQ(judged("held-channels", steps, patient(60)).verdict, faults::Verdict::kHolds);
+  EXPECT_EQ(judged(check_held_channels(0_s), steps).verdict, faults::Verdict::kHolds);
   const Steps longer = {steps[0], steps[1], {kBarrier, 1, {8, 4, 2}, 30}};
-  EXPECT_EQ(judged("held-channels", longer, patient(60)).witnesses,
+  EXPECT_EQ(judged(check_held_channels(0_s), longer).witnesses,
             Words{"task 4 blocked channels for aborted checkpoint 7 from 10 s to 30 s"});
-  Evidence busy = patient(60);
-  busy.longest_work = 16_s;
-  EXPECT_EQ(judged("held-channels", longer, busy).verdict, faults::Verdict::kHolds)
+  EXPECT_EQ(judged(check_held_channels(16_s), longer).verdict, faults::Verdict::kHolds)
       << "it may not have read the news before";
   const Steps aligned = {steps[0], {EventKind::kBarrierAligned, 1, {7, 4}, 2}, steps[1]};
-  EXPECT_EQ(judged("held-channels", aligned, patient(60)).verdict, faults::Verdict::kNotExercised);
+  EXPECT_EQ(judged(check_held_channels(0_s), aligned).verdict, faults::Verdict::kNotExercised);
 }
 
 TEST(HeldChannels, are_excused_only_by_outages_of_the_services_that_the_check_needs) {
   const Steps steps = {{kBarrier, 1, {7, 4, 1}, 1}, {EventKind::kCheckpointAborted, 1, {7, 0}, 10}};
-  Evidence evidence = patient(60);
-  evidence.availability = with_outages({{Time{} + 5_s}}, service::kLog);
-  EXPECT_EQ(judged("held-channels", steps, evidence).verdict, faults::Verdict::kViolated);
-  evidence.availability = with_outages({{Time{} + 5_s}}, service::kCoordinator);
-  const faults::Finding finding = judged("held-channels", steps, evidence);
+  Availability availability;
+  availability = timeline(60, {{Time{} + 5_s}}, service::kLog);
+  EXPECT_EQ(judged(check_held_channels(0_s), steps, availability).verdict, faults::Verdict::kViolated);
+  availability = timeline(60, {{Time{} + 5_s}}, service::kCoordinator);
+  const faults::Finding finding = judged(check_held_channels(0_s), steps, availability);
   EXPECT_EQ(finding.verdict, faults::Verdict::kWaived);
   EXPECT_EQ(finding.waivers, Words{"long alignments not checked: a required service was unavailable (1 case)"});
 }
 
 TEST(StoredObjects, are_those_that_the_retained_checkpoints_need) {
-  Evidence evidence = patient(60);
-  evidence.topology.emplace().chain_of_task = {0, 0, 1};
-  evidence.pace = CheckpointPace{2_s, 8_s, 0_s, 0, 2};
-  evidence.stores_sound = true;
+  const StoredObjectsInputs inputs{.stores_sound = true, .pace = {2_s, 8_s, 0_s, 0, 2}};
+  Availability availability = timeline(60);
   Steps steps = {{EventKind::kCheckpointCompleted, 1, {1}},
                  {EventKind::kCheckpointCompleted, 1, {2}},
                  {kStore, 0, {15}},
                  {EventKind::kJobFinished, 1, {}}};
-  EXPECT_EQ(judged("stored-objects", steps, evidence).verdict, faults::Verdict::kHolds);
+  EXPECT_EQ(judged(check_stored_objects(kTwoTasks, inputs), steps, availability).verdict, faults::Verdict::kHolds);
   steps.push_back({kStore, 0, {16}});
-  EXPECT_EQ(judged("stored-objects", steps, evidence).verdict, faults::Verdict::kHolds)
+  EXPECT_EQ(judged(check_stored_objects(kTwoTasks, inputs), steps, availability).verdict, faults::Verdict::kHolds)
       << "it came when the job was over";
   steps[2] = steps.back();
-  EXPECT_EQ(judged("stored-objects", steps, evidence).witnesses,
+  EXPECT_EQ(judged(check_stored_objects(kTwoTasks, inputs), steps, availability).witnesses,
             Words{"the store ends with 16 objects, but the retained checkpoints need only 6"});
-  evidence.availability = with_outages({{Time{} + 1_s, Time{} + 2_s}});
-  EXPECT_EQ(judged("stored-objects", steps, evidence).verdict, faults::Verdict::kWaived) << "a round is not enough";
+  availability = timeline(60, {{Time{} + 1_s, Time{} + 2_s}});
+  EXPECT_EQ(judged(check_stored_objects(kTwoTasks, inputs), steps, availability).verdict, faults::Verdict::kWaived)
+      << "a round is not enough";
 }
 
 }  // namespace

@@ -6,7 +6,7 @@
 #include <map>
 
 #include "oracle/rows/row_difference.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/pipeline/checks/output_findings.h"
 #include "tests/barrier/invariants/judging.h"
 #include "wavetank/hash.h"
 
@@ -23,9 +23,7 @@ oracle::OutputRow row(uint64_t key, int64_t seconds, int64_t value, std::vector<
 
 faults::Finding judged_rows(std::vector<oracle::OutputRow> expected, std::vector<oracle::OutputRow> committed) {
   const oracle::OutputEvidence output{std::move(expected), std::move(committed), name_of_record};
-  Evidence evidence;
-  evidence.output = &output;
-  return judge(*find_invariant("exactly-once"), faults::History(), evidence);
+  return judged(pipeline::check_guarantee(output));
 }
 
 const std::vector<oracle::OutputRow> kExpected = {row(7, 10, 3, {1, 2, 3}), row(7, 20, 1, {4}), row(8, 10, 2, {5, 6})};
@@ -39,7 +37,9 @@ TEST(ExactlyOnce, holds_for_the_same_rows_in_any_order) {
 
 TEST(ExactlyOnce, is_not_exercised_without_output) {
   EXPECT_EQ(judged_rows({}, {}).verdict, faults::Verdict::kNotExercised);
-  EXPECT_EQ(judge(*find_invariant("exactly-once"), faults::History(), Evidence()).verdict,
+  EXPECT_EQ(pipeline::judge_sinks(pipeline::guarantee_description(oracle::Guarantee::kExactlyOnce),
+                                  pipeline::check_guarantee, {})
+                .verdict,
             faults::Verdict::kNotExercised);
 }
 
@@ -114,10 +114,8 @@ TEST(ExactlyOnce, finds_a_violation_exactly_when_the_sorted_rows_differ) {
 }
 
 faults::Finding ingest(pipeline::IngestEvidence partition) {
-  Evidence evidence;
   partition.partition = "events/0";
-  evidence.ingest = {std::move(partition)};
-  return judge(*find_invariant("ingest"), faults::History(), evidence);
+  return judged(pipeline::check_ingest({std::move(partition)}));
 }
 
 /// Records 100, 101, …: so many attempted, so many acknowledged.
@@ -128,17 +126,16 @@ pipeline::IngestEvidence sent(uint64_t attempted, uint64_t acknowledged, std::ve
 TEST(Ingest, holds_when_unacknowledged_records_are_there_or_not) {
   EXPECT_EQ(ingest(sent(4, 3, {100, 101, 102})).verdict, faults::Verdict::kHolds);
   EXPECT_EQ(ingest(sent(4, 3, {100, 101, 102, 103})).verdict, faults::Verdict::kHolds);
-  EXPECT_EQ(judge(*find_invariant("ingest"), faults::History(), Evidence()).verdict, faults::Verdict::kNotExercised);
+  EXPECT_EQ(judged(pipeline::check_ingest({})).verdict, faults::Verdict::kNotExercised);
 }
 
 TEST(Ingest, judges_the_partitions_that_could_be_read) {
-  Evidence evidence;
-  evidence.ingest = {sent(4, 3, {100, 101, 102}), sent(4, 3, {})};
-  evidence.ingest[1].read = false;
-  EXPECT_EQ(judge(*find_invariant("ingest"), faults::History(), evidence).summary,
+  std::vector<pipeline::IngestEvidence> partitions = {sent(4, 3, {100, 101, 102}), sent(4, 3, {})};
+  partitions[1].read = false;
+  EXPECT_EQ(judged(pipeline::check_ingest(partitions)).summary,
             "unread partitions not checked: the log could not be read back");
-  evidence.ingest.erase(evidence.ingest.begin());
-  EXPECT_EQ(judge(*find_invariant("ingest"), faults::History(), evidence).verdict, faults::Verdict::kWaived);
+  partitions.erase(partitions.begin());
+  EXPECT_EQ(judged(pipeline::check_ingest(partitions)).verdict, faults::Verdict::kWaived);
 }
 
 TEST(Ingest, tells_lost_doubled_reordered_unsent_and_altered_records) {

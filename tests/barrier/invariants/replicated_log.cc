@@ -20,13 +20,13 @@ const Story kTerm1 = {{kElected, 0, {1, 0, 0}},  {kAppended, 0, {1, 1, 0, 70}}, 
 std::string witness(const Story& more) {
   Story story = kTerm1;
   story.insert(story.end(), more.begin(), more.end());
-  const faults::Finding finding = judged("replicated-log", story);
+  const faults::Finding finding = judged(check_replicated_log({}), story);
   EXPECT_EQ(finding.verdict == faults::Verdict::kViolated, !finding.witnesses.empty());
   return finding.witnesses.empty() ? "" : finding.witnesses.front();
 }
 
 TEST(ReplicatedLog, may_lose_what_was_not_committed) {
-  EXPECT_EQ(judged("replicated-log", {}).verdict, faults::Verdict::kNotExercised);
+  EXPECT_EQ(judged(check_replicated_log({}), {}).verdict, faults::Verdict::kNotExercised);
   EXPECT_EQ(witness({{kElected, 0, {2, 2, 1}}, {kAppended, 0, {3, 2, 1, 80}}, {kApplied, 0, {3, 2, 80}}}), "");
 }
 
@@ -66,9 +66,7 @@ TEST(ReplicatedLog, copies_are_counted_where_replicas_do_not_sync) {
       story.push_back({engine::EventKind::kMemberFound, 0, {0, 0, 0, kGroup}, 0, 0, node});
     for (NodeId node = 0; node < takers; ++node) story.push_back({kAppended, 0, {1, 1, 0, 70, kGroup}, 0, 0, node});
     story.push_back({kApplied, 0, {1, 1, 70, kGroup}, 0, 0, 0});
-    Evidence evidence;
-    evidence.disks_keep = true;
-    return judged("replicated-log", story, evidence).verdict;
+    return judged(check_replicated_log({.damage = {.disks_keep = true}}), story).verdict;
   };
   EXPECT_EQ(verdict(2), faults::Verdict::kHolds);
   EXPECT_EQ(verdict(1), faults::Verdict::kViolated);

@@ -5,7 +5,7 @@
 #include <fstream>
 #include <iterator>
 
-#include "systems/barrier/evidence/invariant_page.h"
+#include "systems/barrier/invariants/manual_page.h"
 #include "tests/barrier/invariants/judging.h"
 #include "tests/where.h"
 
@@ -16,7 +16,7 @@ using WaiverTexts = std::vector<std::string>;
 
 faults::Finding after_waiver(faults::Verdict verdict, std::string_view part) {
   faults::Finding finding{.verdict = verdict, .summary = "as judged"};
-  pipeline::apply({pipeline::WaiverReason::kLogUnreadable, part}, finding);
+  pipeline::apply(pipeline::waiver(pipeline::WaiverReason::kLogUnreadable, part), finding);
   return finding;
 }
 
@@ -40,79 +40,66 @@ TEST(Waivers, replace_not_exercised_only_if_they_cover_the_whole_check) {
 }
 
 TEST(Waivers, of_a_run_apply_only_to_the_invariants_that_list_them) {
-  Evidence evidence;
-  evidence.setbacks.emplace();
-  EXPECT_EQ(judged("undisturbed", {}, evidence).verdict, faults::Verdict::kHolds);
-  evidence.waivers = {pipeline::WaiverReason::kSlowCheckpoints};
-  for (const faults::Finding& finding : judge(faults::History(), evidence))
-    EXPECT_EQ(finding.verdict,
-              finding.invariant == "undisturbed" ? faults::Verdict::kWaived : faults::Verdict::kNotExercised)
+  const UndisturbedInputs inputs{.setbacks = std::vector<Setback>()};
+  EXPECT_EQ(judged(check_undisturbed(inputs)).verdict, Verdict::kHolds);
+  EXPECT_EQ(judged(check_undisturbed(inputs, {pipeline::WaiverReason::kSlowCheckpoints})).verdict, Verdict::kWaived);
+  EXPECT_EQ(judged(check_undisturbed(inputs, {pipeline::WaiverReason::kLogUnreadable})).verdict, Verdict::kHolds);
+
+  std::vector<Finding> findings;
+  for (const scenarios::InvariantDescription& description : invariant_descriptions())
+    findings.push_back({.invariant = std::string(description.name), .verdict = Verdict::kHolds});
+  waive_all(pipeline::WaiverReason::kSlowCheckpoints, findings);
+  for (const Finding& finding : findings)
+    EXPECT_EQ(finding.verdict, finding.invariant == "undisturbed" ? Verdict::kWaived : Verdict::kHolds)
         << finding.invariant;
 }
 
 TEST(Waivers, a_lossy_network_waives_false_suspicion_and_relapses) {
-  Evidence evidence;
-  evidence.lossy = true;
-  EXPECT_EQ(judged("worker-lives", {{engine::EventKind::kWorkerLost, 0, {2}}}, evidence).waivers,
+  EXPECT_EQ(judged(check_worker_lives({.lossy = true}), {{engine::EventKind::kWorkerLost, 0, {2}}}).waivers,
             WaiverTexts{"heartbeat timeouts not checked: cluster.network.loss is set (1 case)"});
-  evidence.setbacks.emplace();
-  evidence.pace.emplace();
-  EXPECT_EQ(judged("undisturbed", {}, evidence).verdict, faults::Verdict::kHolds)
+  UndisturbedInputs inputs{.setbacks = std::vector<Setback>(), .heartbeats = {.lossy = true}};
+  EXPECT_EQ(judged(check_undisturbed(inputs)).verdict, faults::Verdict::kHolds)
       << "relapses are checked only with calm";
-  evidence.recovery_limits.calm = 10_s;
-  EXPECT_EQ(judged("undisturbed", {}, evidence).waivers,
+  inputs.calm = 10_s;
+  EXPECT_EQ(judged(check_undisturbed(inputs)).waivers,
             WaiverTexts{"failures after recovery not checked: cluster.network.loss is set"});
 }
 
 TEST(Waivers, disk_faults_and_second_instances_waive_parts_of_the_replicated_log) {
   constexpr int64_t kGroup = engine::events::group_of(0, 0);
   const std::vector<Step> steps{{engine::EventKind::kEntryApplied, 0, {1, 1, 70, kGroup}}};
-  Evidence evidence;
-  evidence.disks_keep = true;
-  EXPECT_EQ(judged("replicated-log", steps, evidence).verdict, faults::Verdict::kHolds);
-  evidence.disks_keep = false;
-  evidence.displaced = true;
-  EXPECT_EQ(judged("replicated-log", steps, evidence).waivers,
+  EXPECT_EQ(judged(check_replicated_log({.damage = {.disks_keep = true}}), steps).verdict, faults::Verdict::kHolds);
+  EXPECT_EQ(judged(check_replicated_log({.damage = {.displaced = true}}), steps).waivers,
             (WaiverTexts{"log readability not checked: a disk was corrupted or replaced",
                          "client offsets not checked: a second instance replaced a process"}));
 }
 
 TEST(Waivers, a_coordinator_failover_waives_early_deletion_of_stored_objects) {
-  Evidence evidence;
-  evidence.topology.emplace().chain_of_task = {0, 0};
-  evidence.pace.emplace();
-  evidence.stores_sound = true;
   std::vector<Step> steps{{engine::EventKind::kCheckpointCompleted, 1, {1}},
                           {engine::EventKind::kCheckpointCompleted, 1, {2}},
                           {engine::EventKind::kJobFinished, 1, {}}};
-  EXPECT_EQ(judged("stored-objects", steps, evidence).verdict, faults::Verdict::kHolds);
+  EXPECT_EQ(judged(check_stored_objects(kTwoTasks, {.stores_sound = true}), steps).verdict, faults::Verdict::kHolds);
   steps.insert(steps.begin() + 1, {engine::EventKind::kCoordinatorStarted, 0, {2}});
-  EXPECT_EQ(judged("stored-objects", steps, evidence).waivers,
+  EXPECT_EQ(judged(check_stored_objects(kTwoTasks, {.stores_sound = true}), steps).waivers,
             WaiverTexts{"early deletion not checked: the coordinator failed over"});
 }
 
 TEST(FlinkSettings, a_fixed_checkpoint_timeout_does_not_extend_the_liveness_limit) {
-  Evidence evidence;
-  evidence.pace = CheckpointPace{.interval = 1_s, .timeout = 10_s};
-  evidence.retries_expected = true;
-  evidence.observed_until = Time{} + 50_s;
+  LivenessInputs inputs{.pace = {.interval = 1_s, .timeout = 10_s}, .retries_expected = true};
   const std::vector<Step> steps{{engine::EventKind::kCheckpointAborted, 1, {1}},
                                 {engine::EventKind::kJobRunning, 2, {}},
                                 {engine::EventKind::kCheckpointTriggered, 2, {2}}};
-  EXPECT_EQ(judged("checkpoint-liveness", steps, evidence).violations, 0U);
-  evidence.pace->timeout_grows = false;
-  EXPECT_EQ(judged("checkpoint-liveness", steps, evidence).violations, 1U);
+  EXPECT_EQ(judged(check_checkpoint_liveness(inputs), steps, timeline(50)).violations, 0U);
+  inputs.pace.timeout_grows = false;
+  EXPECT_EQ(judged(check_checkpoint_liveness(inputs), steps, timeline(50)).violations, 1U);
 }
 
 TEST(FlinkSettings, a_slot_request_may_fail_only_if_slots_are_missing) {
   const std::vector<Step> steps{
       {engine::EventKind::kWorkerRegistered, 0, {1, 2}},
       {engine::EventKind::kJobFailing, 1, {0, static_cast<int64_t>(engine::FailureReason::kNoSlots)}}};
-  Evidence evidence;
-  evidence.slots_needed = 3;
-  EXPECT_EQ(judged("prompt-restart", steps, evidence).violations, 0U);
-  evidence.slots_needed = 2;
-  EXPECT_EQ(judged("prompt-restart", steps, evidence).violations, 1U);
+  EXPECT_EQ(judged(check_prompt_restart({.slots_needed = 3}), steps).violations, 0U);
+  EXPECT_EQ(judged(check_prompt_restart({.slots_needed = 2}), steps).violations, 1U);
 }
 
 TEST(Manual, the_checks_page_is_up_to_date) {

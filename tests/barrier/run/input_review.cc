@@ -32,7 +32,7 @@ std::string overflows(const std::string& operators, const std::string& workload)
 const std::string kSumOfTenSeconds = "last: {from: in, window: {tumbling: 10s, aggregate: sum}}";
 const std::string kWindowOverflows = "last: the aggregate of one window can overflow";
 
-TEST(pipeline::InputReview, a_map_may_reach_the_limit_of_64_bits_but_not_pass_it) {
+TEST(InputReview, a_map_may_reach_the_limit_of_64_bits_but_not_pass_it) {
   EXPECT_EQ(overflows("last: {from: in, map: {multiply: 92233720368547758, add: 7}}", "value_max: 100"), "");
   EXPECT_EQ(overflows("last: {from: in, map: {multiply: 92233720368547758, add: 8}}", "value_max: 100"),
             "last: the result can overflow");
@@ -40,20 +40,20 @@ TEST(pipeline::InputReview, a_map_may_reach_the_limit_of_64_bits_but_not_pass_it
             "last: the result can overflow");
 }
 
-TEST(pipeline::InputReview, a_filter_narrows_the_bounds_and_only_the_first_overflow_is_reported) {
+TEST(InputReview, a_filter_narrows_the_bounds_and_only_the_first_overflow_is_reported) {
   const std::string large = "map: {multiply: 1000000000000000000}}";
   EXPECT_EQ(overflows("f: {from: in, filter: {at_most: 9}}, last: {from: f, " + large, ""), "");
   EXPECT_EQ(overflows("m: {from: in, " + large + ", last: {from: m, " + large, ""), "m: the result can overflow");
 }
 
-TEST(pipeline::InputReview, a_sum_is_bounded_by_the_records_of_one_window) {
+TEST(InputReview, a_sum_is_bounded_by_the_records_of_one_window) {
   EXPECT_EQ(overflows(kSumOfTenSeconds, "rate: 1k/s, duration: 1h, value_max: 900000000000000"), "");
   EXPECT_EQ(overflows(kSumOfTenSeconds, "rate: 1k/s, duration: 1h, value_max: 930000000000000"), kWindowOverflows);
   EXPECT_EQ(overflows("last: {from: in, window: {tumbling: 10s, aggregate: max}}", "value_max: 9223372036854775807"),
             "");
 }
 
-TEST(pipeline::InputReview, the_sums_of_a_file_are_bounded_by_key_and_window) {
+TEST(InputReview, the_sums_of_a_file_are_bounded_by_key_and_window) {
   const std::string file = testing::TempDir() + "wavetank_review_" + std::to_string(::getpid()) + ".csv";
   const auto of_events = [&](const char* rows) {
     std::ofstream(file) << "key,time,value\n" << rows;

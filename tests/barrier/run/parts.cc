@@ -43,7 +43,7 @@ struct RunApart {
   RunContext context;
 };
 
-TEST(scenarios::RunDriver, leads_through_its_acts_one_after_the_other) {
+TEST(RunDriver, leads_through_its_acts_one_after_the_other) {
   using Act = scenarios::RunDriver::Act;
   RunApart run(false);
   scenarios::RunDriver& driver = *run.context.driver;
@@ -123,8 +123,8 @@ TEST(Rows, are_all_that_the_sinks_hold_a_line_each) {
   while (std::getline(file, line)) ++(line.ends_with(",per_key") ? late : results);
   const pipeline::Gathered gathered = pipeline::gather(run.context.deployment);
   EXPECT_GT(late, 0u);
-  EXPECT_EQ(late, gathered.late_records);
-  EXPECT_EQ(results, gathered.output_records);
+  EXPECT_EQ(late, gathered.totals.late_records);
+  EXPECT_EQ(results, gathered.totals.output_records);
   EXPECT_NE(pipeline::write_rows(run.context.deployment, "/no/such/folder/rows.csv"), "");
 }
 

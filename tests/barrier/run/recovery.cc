@@ -453,7 +453,7 @@ TEST(Recovery, phases_sum_to_the_total_and_episodes_are_in_order_whatever_happen
   }));
 }
 
-TEST(faults::RecoverySpan, says_where_its_history_begins_and_whether_the_job_was_restarted) {
+TEST(RecoverySpan, says_where_its_history_begins_and_whether_the_job_was_restarted) {
   faults::RecoveryOptions options;
   options.observed_until = Time{} + 60_s;
   const Script script = crash_and_recovery();

@@ -33,7 +33,7 @@ Result<scenarios::StopPoint> place_of(std::string_view text) {
   return scenarios::parse_place(text, barrier_vocabulary());
 }
 
-TEST(scenarios::StopPoint, a_time_or_an_event_with_its_number) {
+TEST(StopPoint, a_time_or_an_event_with_its_number) {
   EXPECT_EQ(place_of("12.5s")->at, Time{} + 12500_ms);
   EXPECT_EQ(place_of("3.735 s")->at, Time{} + 3735_ms) << "as replay prints times itself";
   EXPECT_EQ(place_of("12.000345678 s")->at, Time{12'000'345'678}) << "as traces are told";
@@ -44,7 +44,7 @@ TEST(scenarios::StopPoint, a_time_or_an_event_with_its_number) {
   EXPECT_EQ(place_of("job.running")->nth, 1u);
 }
 
-TEST(scenarios::StopPoint, mistakes_are_answered_with_what_would_be_right) {
+TEST(StopPoint, mistakes_are_answered_with_what_would_be_right) {
   EXPECT_NE(place_of("checkpoint.complete").error().message.find("did you mean 'checkpoint.completed'?"),
             std::string::npos);
   EXPECT_NE(place_of("job.running/early").error().message.find("has no phases"), std::string::npos);
@@ -53,7 +53,7 @@ TEST(scenarios::StopPoint, mistakes_are_answered_with_what_would_be_right) {
     EXPECT_FALSE(place_of(text)) << text;
 }
 
-TEST(scenarios::Replay, it_stops_at_the_nth_event_and_shows_every_node) {
+TEST(Replay, it_stops_at_the_nth_event_and_shows_every_node) {
   const scenarios::Scenario scenario = small_scenario();
   scenarios::Replay replay(scenario, 1);
   ASSERT_TRUE(replay.go_to(*place_of("checkpoint.completed:1")));
@@ -71,7 +71,7 @@ TEST(scenarios::Replay, it_stops_at_the_nth_event_and_shows_every_node) {
   EXPECT_FALSE(replay.over()) << "and asking for it does not run on";
 }
 
-TEST(scenarios::Replay, events_name_tasks_nodes_and_reasons) {
+TEST(Replay, events_name_tasks_nodes_and_reasons) {
   const scenarios::Scenario scenario = small_scenario();
   scenarios::Replay replay(scenario, 1);
   ASSERT_TRUE(replay.go_to(*place_of("job.restarting")));
@@ -82,7 +82,7 @@ TEST(scenarios::Replay, events_name_tasks_nodes_and_reasons) {
   EXPECT_NE(news.find("job.restarting delay="), std::string::npos) << news;
 }
 
-TEST(scenarios::Replay, nodes_name_tasks_and_partitions_as_events_do) {
+TEST(Replay, nodes_name_tasks_and_partitions_as_events_do) {
   const scenarios::Scenario scenario = small_scenario();
   scenarios::Replay replay(scenario, 1);
   ASSERT_TRUE(replay.go_to(*place_of("1500ms")));
@@ -92,7 +92,7 @@ TEST(scenarios::Replay, nodes_name_tasks_and_partitions_as_events_do) {
     EXPECT_NE(nodes.find(text), std::string::npos) << text << "\n" << nodes;
 }
 
-TEST(scenarios::Replay, at_a_time_a_killed_node_is_down) {
+TEST(Replay, at_a_time_a_killed_node_is_down) {
   const scenarios::Scenario scenario = small_scenario();
   scenarios::Replay replay(scenario, 1);
   ASSERT_TRUE(replay.go_to(*place_of("2500ms")));
@@ -101,7 +101,7 @@ TEST(scenarios::Replay, at_a_time_a_killed_node_is_down) {
   EXPECT_FALSE(replay.go_to(*place_of("1s")));
 }
 
-TEST(scenarios::Replay, steps_end_where_the_run_ends_with_its_digest) {
+TEST(Replay, steps_end_where_the_run_ends_with_its_digest) {
   const scenarios::Scenario scenario = small_scenario();
   scenarios::Replay replay(scenario, 3);
   EXPECT_TRUE(replay.go_on(1));

@@ -53,7 +53,9 @@ TEST(Run, a_world_that_is_stopped_during_an_outage_owes_its_overdue_results) {
   context.driver->begin(true);
   const Time until = Time{} + 20_s;
   context.world->cluster().run_until(until);
-  const scenarios::ConsumerView view = pipeline::measure_consumer(context.deployment, context.history, until).view;
+  const scenarios::ConsumerView view = pipeline::measure_consumer(context.deployment, context.history,
+                                                                  course_of(context.deployment, context.history), until)
+                                           .view;
   EXPECT_TRUE(view.longest_gap.censored);
   EXPECT_EQ(view.longest_gap.began + view.longest_gap.length, until);
   EXPECT_GT(view.latency.censored, 0u);

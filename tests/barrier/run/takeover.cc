@@ -25,7 +25,7 @@ faults:
   return scenarios::run(*read.scenario, seed, {});
 }
 
-TEST(scenarios::Takeover, of_a_job_that_runs_restarts_nothing) {
+TEST(Takeover, of_a_job_that_runs_restarts_nothing) {
   for (uint64_t seed = 1; seed <= 5; ++seed) {
     const scenarios::RunResult result =
         run_with("  - {at: 6s, power_off: leader-of(coordinators), permanent: true}\n", seed);
@@ -35,7 +35,7 @@ TEST(scenarios::Takeover, of_a_job_that_runs_restarts_nothing) {
   }
 }
 
-TEST(scenarios::Takeover, is_given_up_where_a_worker_is_gone_with_the_leader) {
+TEST(Takeover, is_given_up_where_a_worker_is_gone_with_the_leader) {
   const scenarios::RunResult result = run_with(
       "  - {at: 6s, power_off: leader-of(coordinators), permanent: true}\n"
       "  - {at: 6s, power_off: owner-of(sums/0), permanent: true}\n",

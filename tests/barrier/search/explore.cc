@@ -178,7 +178,7 @@ TEST(Generator, a_mutation_is_another_plan_of_which_most_is_the_same) {
   EXPECT_GE(changed, 95u);
 }
 
-TEST(scenarios::search::Coverage, only_what_was_not_there_before_is_new) {
+TEST(Coverage, only_what_was_not_there_before_is_new) {
   scenarios::search::Coverage coverage;
   scenarios::RunResult run;
   run.event_kinds = {"job.running"};
@@ -200,7 +200,7 @@ TEST(scenarios::search::Coverage, only_what_was_not_there_before_is_new) {
   EXPECT_EQ(throttled->setting, "engine.store.requests_per_second: 50");
 }
 
-TEST(scenarios::search::Coverage, aims_at_what_a_run_had_and_most_at_what_few_others_had) {
+TEST(Coverage, aims_at_what_a_run_had_and_most_at_what_few_others_had) {
   scenarios::search::Coverage coverage;
   scenarios::RunResult run;
   run.event_kinds = {"job.running"};

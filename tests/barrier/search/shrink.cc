@@ -204,7 +204,7 @@ TEST(Shrink, when_no_run_is_left_the_best_so_far_is_the_answer) {
 TEST(Reductions, each_is_another_scenario) {
   const scenarios::Scenario scenario = troubled();
   const std::string text = scenarios::write_scenario(scenario);
-  for (const auto make : {fault_reductions, course_reductions})
+  for (const auto make : {scenarios::search::fault_reductions, scenarios::search::course_reductions})
     for (const scenarios::search::Reduction& reduction : make(scenario)) {
       EXPECT_NE(scenarios::write_scenario(reduction.scenario), text) << reduction.what;
       EXPECT_NE(reduction.before, reduction.after) << reduction.what;

@@ -71,7 +71,7 @@ TEST(Places, lie_before_messages_and_disk_operations_too) {
   EXPECT_NE(scenarios::search::complaint_about_places("every:thing", barrier_kind().vocabulary), "");
 }
 
-TEST(scenarios::Sweep, strikes_each_place_once_with_each_fault) {
+TEST(Sweep, strikes_each_place_once_with_each_fault) {
   const scenarios::Scenario base = swept_scenario();
   scenarios::search::SweepOptions options;
   options.places = {"job.running", "checkpoint.triggered"};
@@ -87,7 +87,7 @@ TEST(scenarios::Sweep, strikes_each_place_once_with_each_fault) {
   EXPECT_EQ(runs, 2 * places->places.size());
 }
 
-TEST(scenarios::Sweep, a_fault_before_an_effect_comes_at_the_same_one_as_in_the_calm_run) {
+TEST(Sweep, a_fault_before_an_effect_comes_at_the_same_one_as_in_the_calm_run) {
   scenarios::search::SweepOptions options;
   options.places = {"disk:sync"};
   options.faults = {{"power_off", 500_ms}};

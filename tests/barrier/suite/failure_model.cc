@@ -20,19 +20,19 @@ scenarios::Scenario scenario_with(Duration mtbf, const std::string& distribution
   return scenario;
 }
 
-TEST(scenarios::FailureModel, nothing_fails_unless_the_scenario_says_how_often) {
+TEST(FailureModel, nothing_fails_unless_the_scenario_says_how_often) {
   EXPECT_TRUE(scenarios::FailureModel(barrier_scenario()).never());
   EXPECT_EQ(scenarios::FailureModel(barrier_scenario()).words(), "no failures");
   EXPECT_FALSE(scenarios::FailureModel(scenario_with(3600_s)).never());
 }
 
-TEST(scenarios::FailureModel, four_nodes_fail_four_times_as_often_as_one) {
+TEST(FailureModel, four_nodes_fail_four_times_as_often_as_one) {
   EXPECT_DOUBLE_EQ(scenarios::FailureModel(scenario_with(3600_s)).mtbf(), 3600);
   EXPECT_DOUBLE_EQ(scenarios::FailureModel(scenario_with(3600_s, "exponential", "node")).mtbf(), 900);
   EXPECT_NEAR(scenarios::FailureModel(scenario_with(3600_s)).failures_per_year(), 8766, 1e-6);
 }
 
-TEST(scenarios::FailureModel, the_chance_of_a_further_failure_is_that_of_the_distribution) {
+TEST(FailureModel, the_chance_of_a_further_failure_is_that_of_the_distribution) {
   EXPECT_NEAR(scenarios::FailureModel(scenario_with(1000_s)).further_within(100), 1 - std::exp(-0.1), 1e-12);
   const double scale = 1000 / std::tgamma(1 + 1 / 0.7);
   EXPECT_NEAR(scenarios::FailureModel(scenario_with(1000_s, "weibull(shape: 0.7)")).further_within(100),
@@ -43,7 +43,7 @@ TEST(scenarios::FailureModel, the_chance_of_a_further_failure_is_that_of_the_dis
 }
 
 /// A truncated exponential distribution: failures soon after a trigger are the likelier ones.
-TEST(scenarios::FailureModel, phases_of_poisson_failures_are_those_of_a_truncated_exponential) {
+TEST(FailureModel, phases_of_poisson_failures_are_those_of_a_truncated_exponential) {
   const scenarios::FailureModel model(scenario_with(100_s));
   for (const double share : {0.1, 0.5, 0.9}) {
     const double expected = -std::log(1 - share * (1 - std::exp(-0.5))) / 0.5;
@@ -51,14 +51,14 @@ TEST(scenarios::FailureModel, phases_of_poisson_failures_are_those_of_a_truncate
   }
 }
 
-TEST(scenarios::FailureModel, rare_failures_strike_at_any_phase_alike) {
+TEST(FailureModel, rare_failures_strike_at_any_phase_alike) {
   for (const char* distribution : {"exponential", "weibull(shape: 0.7)"})
     for (const double share : {0.05, 0.5, 0.95})
       EXPECT_NEAR(scenarios::FailureModel(scenario_with(86'400_s, distribution)).phase(share, 10), share, 0.01)
           << distribution;
 }
 
-TEST(scenarios::FailureModel, kinds_come_in_their_shares) {
+TEST(FailureModel, kinds_come_in_their_shares) {
   scenarios::Scenario scenario = scenario_with(3600_s);
   scenario.failures.kinds = {{700'000'000}, {200'000'000}, {100'000'000}, {0}};
   const scenarios::FailureModel model(scenario);
@@ -67,7 +67,7 @@ TEST(scenarios::FailureModel, kinds_come_in_their_shares) {
   EXPECT_EQ(kinds, (std::map<std::string, int>{{"kill", 70}, {"power_off", 20}, {"partition", 10}}));
 }
 
-TEST(scenarios::FailureModel, the_same_seed_draws_the_same_failures) {
+TEST(FailureModel, the_same_seed_draws_the_same_failures) {
   const scenarios::FailureModel model(scenario_with(50_s));
   const auto first = model.draw({}, 7, true, 500_s);
   const auto again = model.draw({}, 7, true, 500_s);
@@ -78,7 +78,7 @@ TEST(scenarios::FailureModel, the_same_seed_draws_the_same_failures) {
   EXPECT_NE(first.back().after, other.back().after);
 }
 
-TEST(scenarios::FailureModel, further_failures_come_at_the_model_s_rate) {
+TEST(FailureModel, further_failures_come_at_the_model_s_rate) {
   for (const char* of : {"cluster", "node"})
     for (const char* distribution : {"exponential", "weibull(shape: 2)"}) {
       const scenarios::FailureModel model(scenario_with(200_s, distribution, of));
@@ -90,7 +90,7 @@ TEST(scenarios::FailureModel, further_failures_come_at_the_model_s_rate) {
     }
 }
 
-TEST(scenarios::FailureModel, a_correlated_failure_takes_another_node_along_soon) {
+TEST(FailureModel, a_correlated_failure_takes_another_node_along_soon) {
   scenarios::Scenario scenario = scenario_with(86'400_s);
   scenario.failures.correlated = Probability::always();
   scenario.failures.correlated_within = 4_s;
@@ -102,7 +102,7 @@ TEST(scenarios::FailureModel, a_correlated_failure_takes_another_node_along_soon
   EXPECT_LE(failures[1].after, 4_s);
 }
 
-TEST(scenarios::FailureModel, it_says_in_words_what_it_is) {
+TEST(FailureModel, it_says_in_words_what_it_is) {
   scenarios::Scenario scenario = scenario_with(21'600_s, "weibull(shape: 0.7)", "node");
   scenario.failures.kinds.kill = Probability::always();
   EXPECT_EQ(scenarios::FailureModel(scenario).words(),

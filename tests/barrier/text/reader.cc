@@ -12,7 +12,7 @@
 #include "scenarios/text/roster.h"
 #include "scenarios/text/scenario_table.h"
 #include "scenarios/text/vocabulary.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 #include "systems/built_in.h"
 #include "tests/scenarios/golden.h"
 
@@ -296,7 +296,7 @@ TEST(Reader, an_owner_may_be_named_by_any_vertex_of_its_task) {
 }
 
 TEST(Vocabulary, every_invariant_says_what_it_compares_what_its_witness_means_and_what_breaks_it) {
-  for (const InvariantKind& kind : invariant_kinds()) {
+  for (const scenarios::InvariantDescription& kind : invariant_descriptions()) {
     for (const std::string_view text : {kind.sentence, kind.checks, kind.witness, kind.causes})
       EXPECT_TRUE(text.ends_with('.')) << kind.name;
     EXPECT_NE(scenarios::explain_invariant(systems::built_in_systems(), kind.name).find(kind.sentence.substr(0, 30)),

@@ -42,7 +42,7 @@ job:
   return problems;
 }
 
-TEST(pipeline::Inputs, a_column_that_is_not_there_is_told_where_the_scenario_names_it) {
+TEST(Inputs, a_column_that_is_not_there_is_told_where_the_scenario_names_it) {
   const std::string events = "driver,finished_at,fare\nann,1,4.20\n";
   EXPECT_EQ(input_problems(events, "workload:\n  file: TRIPS\n  key: drivr\n  time: finished_at\n"),
             "trips.yaml:9:8: key: trips.csv has no column 'drivr'\n"
@@ -58,7 +58,7 @@ TEST(pipeline::Inputs, a_column_that_is_not_there_is_told_where_the_scenario_nam
             "  available columns: driver, finished_at, fare\n");
 }
 
-TEST(pipeline::Inputs, a_value_that_does_not_fit_beside_finer_ones_is_told_with_its_line) {
+TEST(Inputs, a_value_that_does_not_fit_beside_finer_ones_is_told_with_its_line) {
   EXPECT_EQ(input_problems("key,time,fare\na,1,4\nb,2,-9223372036854775807\nc,3,5\n",
                            "workload: {file: TRIPS, value: fare}\n"),
             "trips.csv:3: fare: -9223372036854775807 does not fit in 64 bits with the 3 decimal places that other "

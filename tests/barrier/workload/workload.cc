@@ -26,7 +26,7 @@ pipeline::Workload generated(const pipeline::WorkloadSpec& spec, uint32_t partit
   return *pipeline::make_workload(spec, {2, partitions}, Random(seed)).workload;
 }
 
-TEST(pipeline::Workload, a_record_is_the_same_alone_and_in_bulk_and_in_any_order) {
+TEST(Workload, a_record_is_the_same_alone_and_in_bulk_and_in_any_order) {
   ASSERT_TRUE(rc::check([](uint64_t seed) {
     const pipeline::Workload workload = generated(small_spec(), 3, seed);
     const auto partition = *rc::gen::inRange<uint32_t>(0, 3);
@@ -38,7 +38,7 @@ TEST(pipeline::Workload, a_record_is_the_same_alone_and_in_bulk_and_in_any_order
   }));
 }
 
-TEST(pipeline::Workload, has_rate_times_duration_records_dealt_evenly) {
+TEST(Workload, has_rate_times_duration_records_dealt_evenly) {
   pipeline::WorkloadSpec spec = small_spec();
   spec.duration = 1001_ms;
   const pipeline::Workload workload = generated(spec, 4);
@@ -47,7 +47,7 @@ TEST(pipeline::Workload, has_rate_times_duration_records_dealt_evenly) {
   EXPECT_EQ(workload.count(3), 250u);
 }
 
-TEST(pipeline::Workload, the_last_partitions_fall_silent) {
+TEST(Workload, the_last_partitions_fall_silent) {
   pipeline::WorkloadSpec spec = small_spec();
   spec.silent = {2, 1_s};
   const pipeline::Workload workload = generated(spec, 4);
@@ -57,7 +57,7 @@ TEST(pipeline::Workload, the_last_partitions_fall_silent) {
   EXPECT_EQ(workload.total(), 5500u);
 }
 
-TEST(pipeline::Workload, arrivals_never_decrease_and_are_counted_at_every_instant) {
+TEST(Workload, arrivals_never_decrease_and_are_counted_at_every_instant) {
   const pipeline::Workload workload = generated(small_spec(), 3);
   Time before;
   for (uint64_t i = 0; i < workload.count(1); ++i) {
@@ -71,7 +71,7 @@ TEST(pipeline::Workload, arrivals_never_decrease_and_are_counted_at_every_instan
   EXPECT_LE(workload.end(), Time{} + 10_s + 3_ms);
 }
 
-TEST(pipeline::Workload, values_keys_and_lateness_fill_their_ranges) {
+TEST(Workload, values_keys_and_lateness_fill_their_ranges) {
   const pipeline::Workload workload = generated(small_spec(), 1);
   int64_t least = 0, most = 0, latest = 0;
   uint64_t key_most = 0;
@@ -91,7 +91,7 @@ TEST(pipeline::Workload, values_keys_and_lateness_fill_their_ranges) {
   EXPECT_GT(latest, (490_ms).ns);
 }
 
-TEST(pipeline::Workload, another_seed_draws_other_records) {
+TEST(Workload, another_seed_draws_other_records) {
   const pipeline::Workload a = generated(small_spec(), 1, 1);
   const pipeline::Workload b = generated(small_spec(), 1, 2);
   uint64_t same = 0;
@@ -99,7 +99,7 @@ TEST(pipeline::Workload, another_seed_draws_other_records) {
   EXPECT_LT(same, 50u);
 }
 
-TEST(pipeline::Workload, a_changed_key_count_leaves_values_and_times_alone) {
+TEST(Workload, a_changed_key_count_leaves_values_and_times_alone) {
   pipeline::WorkloadSpec more = small_spec();
   more.keys.count = 5000;
   const pipeline::Workload a = generated(small_spec(), 1);
@@ -110,7 +110,7 @@ TEST(pipeline::Workload, a_changed_key_count_leaves_values_and_times_alone) {
   }
 }
 
-TEST(pipeline::Zipf, frequencies_follow_the_power_of_the_rank) {
+TEST(Zipf, frequencies_follow_the_power_of_the_rank) {
   const pipeline::Zipf zipf(1000, 1000);
   std::vector<uint64_t> counts(1000);
   constexpr uint64_t kDraws = 1'000'000;
@@ -123,7 +123,7 @@ TEST(pipeline::Zipf, frequencies_follow_the_power_of_the_rank) {
   EXPECT_GT(counts[999], 0u);
 }
 
-TEST(pipeline::Zipf, ranks_stay_in_range_for_any_size_and_exponent) {
+TEST(Zipf, ranks_stay_in_range_for_any_size_and_exponent) {
   ASSERT_TRUE(rc::check([](uint64_t draw) {
     const auto count = *rc::gen::inRange<uint64_t>(1, 3'000'000'000);
     const pipeline::Zipf zipf(count, *rc::gen::inRange<uint32_t>(0, 10'001));
@@ -133,14 +133,14 @@ TEST(pipeline::Zipf, ranks_stay_in_range_for_any_size_and_exponent) {
   }));
 }
 
-TEST(pipeline::Zipf, the_table_is_the_same_on_every_machine) {
+TEST(Zipf, the_table_is_the_same_on_every_machine) {
   const pipeline::Zipf zipf(100'000, 1100);
   uint64_t hash = 0;
   for (uint64_t i = 0; i < 10'000; ++i) hash = mix64(hash ^ zipf.rank(mix64(i)));
   EXPECT_EQ(hash, 16979595601841675178u);
 }
 
-TEST(pipeline::Zipf, exponents_are_decimals_up_to_ten) {
+TEST(Zipf, exponents_are_decimals_up_to_ten) {
   EXPECT_EQ(pipeline::parse_skew("zipf(1.1)")->exponent_thousandths, 1100u);
   EXPECT_EQ(pipeline::parse_skew("zipf(0.75)")->exponent_thousandths, 750u);
   EXPECT_TRUE(pipeline::parse_skew("uniform")->uniform);

@@ -1,4 +1,4 @@
-// What the diagnoses of this folder share: recording a cause in findings, and the diagnoses themselves.
+// What the diagnoses of this folder share: recording causes, and the diagnoses themselves.
 #pragma once
 
 #include <string>
@@ -17,24 +17,28 @@ struct SettingCause {
   std::string note;     ///< a sentence that follows the advice; may be empty
 };
 
-/// The findings of one run, seen as violations that do or do not have a cause yet.
+/// The violations of one run, and the causes that are known so far.
 class Blame {
  public:
-  explicit Blame(std::vector<faults::Finding>& findings) : findings_(findings) {}
+  explicit Blame(std::vector<std::string> violated) : violated_(std::move(violated)) {}
 
-  /// The finding of `invariant` if it is violated and names no setting; else nullptr.
-  faults::Finding* unexplained(std::string_view invariant) const;
+  /// Whether `invariant` is violated and has no cause yet.
+  bool unexplained(std::string_view invariant) const;
   /// Records `cause` for `invariant`, if that is unexplained.
   void assign(std::string_view invariant, const SettingCause& cause);
   /// Records `cause` for `convergence`, and for the time limits that no job can meet without recovering.
   void assign_outage(const SettingCause& cause);
 
+  const Causes& causes() const { return causes_; }
+
  private:
-  std::vector<faults::Finding>& findings_;
+  std::vector<std::string> violated_;
+  Causes causes_;
 };
 
-/// True if `invariant` is violated in `history` with `evidence`.
-bool is_violated(std::string_view invariant, const faults::History& history, const Evidence& evidence);
+/// Whether `invariant` is violated in `history`.
+bool is_violated(const NamedInvariant& invariant, const faults::History& history = {},
+                 const Availability& availability = {});
 /// Twice `needed`, rounded up to whole seconds or minutes.
 Duration with_margin(Duration needed);
 /// The advice for transactions that stayed open for up to `needed`.

@@ -1,4 +1,4 @@
-// Running the diagnoses, and recording their causes in findings.
+// Running the diagnoses, and recording their causes.
 #include "systems/barrier/checks/causes/causes.h"
 
 #include <fmt/format.h>
@@ -7,37 +7,31 @@
 #include <utility>
 
 #include "systems/barrier/checks/causes/blame.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 #include "systems/barrier/spec.h"
 #include "systems/barrier/text/lints.h"
 
 namespace wavetank::barrier {
 
-faults::Finding* Blame::unexplained(std::string_view invariant) const {
-  const auto finding = std::ranges::find(findings_, invariant, &faults::Finding::invariant);
-  const bool open =
-      finding != findings_.end() && finding->verdict == faults::Verdict::kViolated && finding->setting.empty();
-  return open ? &*finding : nullptr;
+bool Blame::unexplained(std::string_view invariant) const {
+  return std::ranges::count(violated_, invariant) != 0 && !causes_.contains(invariant);
 }
 
 void Blame::assign(std::string_view invariant, const SettingCause& cause) {
-  faults::Finding* const finding = unexplained(invariant);
-  if (finding == nullptr) return;
-  if (invariant == "convergence" && !cause.symptom.empty()) finding->summary = cause.symptom;
-  finding->setting = cause.setting;
-  finding->summary += fmt::format("; set {} to {}", cause.setting, cause.value);
-  finding->advice = fmt::format("{} Set {} to {}.", cause.reason, cause.setting, cause.value);
-  if (!cause.note.empty()) finding->advice += " " + cause.note;
+  if (!unexplained(invariant)) return;
+  std::string advice = fmt::format("{} Set {} to {}.", cause.reason, cause.setting, cause.value);
+  if (!cause.note.empty()) advice += " " + cause.note;
+  causes_.emplace(invariant, Cause{cause.setting, std::move(advice), cause.value, cause.symptom});
 }
 
 void Blame::assign_outage(const SettingCause& cause) {
-  if (unexplained("convergence") == nullptr) return;
+  if (!unexplained("convergence")) return;
   for (const std::string_view invariant : {"convergence", "recovery-time", "output-gap", "latency"})
     assign(invariant, cause);
 }
 
-bool is_violated(std::string_view invariant, const faults::History& history, const Evidence& evidence) {
-  return judge(*find_invariant(invariant), history, evidence).verdict == faults::Verdict::kViolated;
+bool is_violated(const NamedInvariant& invariant, const faults::History& history, const Availability& availability) {
+  return pipeline::judge_alone(invariant, history, availability).verdict == Verdict::kViolated;
 }
 
 Duration with_margin(Duration needed) {
@@ -59,13 +53,13 @@ SettingCause transaction_timeout_cause(const scenarios::Scenario& scenario, Dura
                               safe > kBrokerDefault ? "; also raise the brokers' transaction.max.timeout.ms" : "")};
 }
 
-void attribute_to_settings(const JudgedRun& run, std::vector<faults::Finding>& findings) {
-  if (std::ranges::count(findings, faults::Verdict::kViolated, &faults::Finding::verdict) == 0) return;
-  Blame blame(findings);
+Causes attribute_to_settings(const JudgedRun& run, std::vector<std::string> violated) {
+  Blame blame(std::move(violated));
   blame_replication(run, blame);
   blame_expired_transactions(run, blame);
   blame_failing_records(run, blame);
   blame_outage(run, blame);
+  return blame.causes();
 }
 
 }  // namespace wavetank::barrier

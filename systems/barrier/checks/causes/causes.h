@@ -2,11 +2,15 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <optional>
 #include <vector>
 
-#include "systems/barrier/evidence/evidence.h"
+#include "systems/barrier/invariants/inputs.h"
 #include "systems/barrier/world/run_context.h"
+#include "systems/pipeline/checks/consumer_evidence.h"
 #include "systems/pipeline/checks/gathering.h"
+#include "wavetank/instance.h"
 
 namespace wavetank::barrier {
 
@@ -15,13 +19,22 @@ struct JudgedRun {
   const scenarios::Scenario& scenario;
   uint64_t seed;
   const RunContext& context;
-  const Evidence& evidence;
+  const Availability& availability;
   const pipeline::Gathered& gathered;
   int64_t settled;  ///< the checkpoint up to which the output of an unfinished job was judged; 0 for all output
+  DeliveryInputs delivery;
+  UndisturbedInputs undisturbed;
 };
 
-/// Fills in `setting` and `advice`, and extends `summary`, of each violated finding that the evidence traces to a
-/// setting. Verdicts do not change. Some causes are confirmed by simulating the same seed with a safe value.
-void attribute_to_settings(const JudgedRun& run, std::vector<faults::Finding>& findings);
+/// By invariant.
+using Causes = std::map<std::string, Cause, std::less<>>;
+
+/// The causes of those `violated` invariants that the run traces to a setting. Some are confirmed by simulating the
+/// same seed with a safe value.
+Causes attribute_to_settings(const JudgedRun& run, std::vector<std::string> violated);
+
+/// As StreamEngine::explain_wait().
+std::optional<Cause> explain_commit_wait(const Finding& violation, const pipeline::ConsumerEvidence& consumer,
+                                         const scenarios::Scenario& scenario);
 
 }  // namespace wavetank::barrier

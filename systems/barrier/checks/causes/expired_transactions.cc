@@ -11,10 +11,11 @@
 #include "systems/barrier/checks/causes/blame.h"
 #include "systems/barrier/checks/covered_input.h"
 #include "systems/barrier/checks/newer_output.h"
-#include "systems/barrier/evidence/invariant.h"
 #include "systems/barrier/evidence/transaction_history.h"
+#include "systems/barrier/invariants/invariants.h"
 #include "systems/barrier/spec.h"
 #include "systems/pipeline/guarantee.h"
+#include "systems/pipeline/invariants/invariants.h"
 
 namespace wavetank::barrier {
 namespace {
@@ -147,9 +148,8 @@ class ExpirySearch {
       return false;
     const auto covering = std::ranges::lower_bound(covered_, transaction.checkpoint, {}, &CoveredInput::checkpoint);
     if (covering == covered_.end() || covering->completed >= aborted) return true;
-    const Uptime able =
-        uptime_of(run_.evidence.availability, std::array{service::kRequests}, {.except = contents_.downtime});
-    return able.longest({covering->completed, aborted}) <= run_.evidence.delivery_limit + contents_.longest_checkpoint;
+    const Uptime able = uptime_of(run_.availability, std::array{service::kRequests}, {.except = contents_.downtime});
+    return able.longest({covering->completed, aborted}) <= run_.delivery.delivery_limit + contents_.longest_checkpoint;
   }
 
   const std::string& sink_of(int64_t task) const {
@@ -187,13 +187,12 @@ bool has_late_records(const faults::History& history) {
 /// True if the same seed keeps its guarantee when no transaction expires.
 bool holds_without_expiry(const JudgedRun& run) {
   scenarios::Scenario changed = run.scenario;
-  pipeline::engine_of(changed).transaction_timeout += 2 * (run.evidence.observed_until - Time{});
+  pipeline::engine_of(changed).transaction_timeout += 2 * (run.availability.end() - Time{});
   const RunContext context(changed, run.seed, {}, true, nullptr, run.context.deployment.copy);
   context.driver->run(true);
   if (context.driver->gave_up()) return false;
-  return std::ranges::none_of(pipeline::gather(context.deployment).outputs, [&](const auto& sink) {
-    return is_violated(pipeline::guarantee_invariant(changed), faults::History(), {.output = &sink.second});
-  });
+  return std::ranges::none_of(pipeline::gather(context.deployment).outputs,
+                              [&](const auto& sink) { return is_violated(pipeline::check_guarantee(sink.second)); });
 }
 
 bool explains_output(const JudgedRun& run, ExpiredOutput expired) {
@@ -217,17 +216,17 @@ bool explains_sizes(const JudgedRun& run) {
   uint64_t lost = 0;
   for (const auto& [sink, output] : run.gathered.outputs)
     lost += output.expected.size() - std::min(output.expected.size(), output.committed.size());
-  return std::ranges::all_of(run.evidence.sizes, [&](const pipeline::SizeEvidence& size) {
+  return std::ranges::all_of(run.gathered.totals.sizes, [&](const pipeline::SizeEvidence& size) {
     return size.count <= size.expected.most && size.count + lost >= size.expected.least;
   });
 }
 
 bool explains_deliveries(const JudgedRun& run, const ExpiredOutput& expired) {
-  Evidence rest = run.evidence;
+  DeliveryInputs rest = run.delivery;
   std::erase_if(rest.deliveries, [&](const DeliveryEvidence& delivery) {
     return delivery.missing && delivery.checkpoint <= expired.last_checkpoint;
   });
-  return !is_violated("delivery", run.context.history, rest);
+  return !is_violated(check_delivery(std::move(rest)), run.context.history, run.availability);
 }
 
 }  // namespace

@@ -10,7 +10,7 @@
 #include "engine/external/lookup.h"
 #include "systems/barrier/checks/causes/blame.h"
 #include "systems/barrier/checks/external_limits.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 #include "systems/barrier/spec.h"
 
 namespace wavetank::barrier {
@@ -104,7 +104,8 @@ void blame_failing_records(const JudgedRun& run, Blame& blame) {
   if (loop.blocked_last && !loop.blocking.empty()) blame.assign_outage(cause);
   // The fault-free run fails too if its read cannot finish before the first checkpoint expires.
   const engine::CheckpointConfig& checkpoint = pipeline::engine_of(run.scenario).checkpoint;
-  if (table_read_time(run.scenario) > checkpoint.timeout && run.evidence.setbacks && !run.evidence.setbacks->empty())
+  if (table_read_time(run.scenario) > checkpoint.timeout && run.undisturbed.setbacks &&
+      !run.undisturbed.setbacks->empty())
     blame.assign("undisturbed", cause);
 }
 

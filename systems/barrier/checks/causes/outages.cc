@@ -8,9 +8,10 @@
 
 #include "engine/events/events.h"
 #include "systems/barrier/checks/causes/blame.h"
+#include "systems/barrier/checks/circumstances.h"
 #include "systems/barrier/checks/declared_services.h"
 #include "systems/barrier/checks/setbacks.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 #include "systems/barrier/spec.h"
 
 namespace wavetank::barrier {
@@ -106,7 +107,7 @@ class OutageDiagnosis {
   void checkpoint_timeout() {
     const Duration timeout = config_.checkpoint.timeout;
     if (config_.growing_timeouts || symptoms_.expired_checkpoints == 0) return;
-    if (stuck() ? !symptoms_.last_checkpoint_expired : blame_.unexplained("undisturbed") == nullptr) return;
+    if (stuck() ? !symptoms_.last_checkpoint_expired : !blame_.unexplained("undisturbed")) return;
     scenarios::Scenario changed = run_.scenario;
     pipeline::engine_of(changed).checkpoint.timeout = std::max(4 * timeout, 10_min);
     changed.expect.converge_within += 4 * pipeline::engine_of(changed).checkpoint.timeout;
@@ -128,9 +129,9 @@ class OutageDiagnosis {
 
   void transaction_timeout() {
     if (config_.transaction_renewal || !symptoms_.sink_failed_after_abort) return;
-    if (!stuck() && blame_.unexplained("undisturbed") == nullptr) return;
+    if (!stuck() && !blame_.unexplained("undisturbed")) return;
     scenarios::Scenario changed = run_.scenario;
-    pipeline::engine_of(changed).transaction_timeout += 2 * (run_.evidence.observed_until - Time{});
+    pipeline::engine_of(changed).transaction_timeout += 2 * (run_.availability.end() - Time{});
     const std::optional<Recovered> recovered = simulate(changed);
     if (!recovered || recovered->symptoms.longest_cycle() < config_.transaction_timeout) return;
     SettingCause cause = transaction_timeout_cause(
@@ -164,7 +165,8 @@ class OutageDiagnosis {
   }
 
   void rollback() {
-    if (config_.checkpoint.rollback || run_.evidence.stores_sound || !stuck()) return;
+    if (config_.checkpoint.rollback || !stuck()) return;
+    if (damage_of(run_.context.deployment.layout, *run_.context.injector).stores_sound) return;
     if (symptoms_.last_failure != FailureReason::kUnreadable && symptoms_.last_failure != FailureReason::kReadRefused)
       return;
     scenarios::Scenario changed = run_.scenario;
@@ -196,7 +198,7 @@ class OutageDiagnosis {
   }
 
  private:
-  bool stuck() const { return blame_.unexplained("convergence") != nullptr; }
+  bool stuck() const { return blame_.unexplained("convergence"); }
 
   /// Nothing if the job does not recover with `changed` either. It gets the time for one more restart.
   std::optional<Recovered> simulate(scenarios::Scenario changed) const {
@@ -212,10 +214,10 @@ class OutageDiagnosis {
   /// Also for `undisturbed`, if only the fault-free run violates it and that run has no failure with `changed`.
   void assign(const scenarios::Scenario& changed, const SettingCause& cause) {
     blame_.assign_outage(cause);
-    if (blame_.unexplained("undisturbed") == nullptr) return;
-    Evidence rest = run_.evidence;
+    if (!blame_.unexplained("undisturbed")) return;
+    UndisturbedInputs rest = run_.undisturbed;
     rest.setbacks.emplace();
-    if (is_violated("undisturbed", run_.context.history, rest)) return;
+    if (is_violated(check_undisturbed(std::move(rest)), run_.context.history, run_.availability)) return;
     const RunContext context(changed, run_.seed, {}, false, nullptr, run_.context.deployment.copy);
     context.driver->run(false);
     if (setbacks_in(changed, context.history).failures.empty()) blame_.assign("undisturbed", cause);

@@ -8,8 +8,13 @@
 
 #include "engine/events/events.h"
 #include "systems/barrier/checks/causes/blame.h"
+#include "systems/barrier/checks/circumstances.h"
+#include "systems/barrier/invariants/invariants.h"
 #include "systems/barrier/spec.h"
+#include "systems/pipeline/checks/ingest_evidence.h"
+#include "systems/pipeline/checks/readings.h"
 #include "systems/pipeline/guarantee.h"
+#include "systems/pipeline/invariants/invariants.h"
 
 namespace wavetank::barrier {
 namespace {
@@ -17,7 +22,7 @@ namespace {
 /// What unclean elections truncated, and which replicas never recovered their unsynced writes.
 class ReplicaLosses {
  public:
-  explicit ReplicaLosses(const JudgedRun& run) : topics_(run.evidence.topology->topic_names) {
+  explicit ReplicaLosses(const JudgedRun& run) : topics_(topology_of(run.context.deployment).topic_names) {
     const faults::History& history = run.context.history;
     for (size_t i = 0; i < history.size(); ++i) observe(history[i], i);
   }
@@ -63,7 +68,7 @@ class ReplicaLosses {
     }
   }
 
-  const std::vector<std::string>& topics_;
+  std::vector<std::string> topics_;
   std::map<int64_t, int64_t> high_watermarks_;  ///< by group
   std::set<int64_t> unclean_;                   ///< groups whose unclean leader does not serve yet
 };
@@ -78,15 +83,23 @@ void blame_unclean_election(const JudgedRun& run, const ReplicaLosses& losses, B
       .note = "The partition then stays offline instead; engine.replication.fsync: each prevents both."};
   const faults::History& history = run.context.history;
   const auto truncated = [&](const auto& evidence) { return losses.truncated.contains(evidence.partition); };
-  Evidence rest = run.evidence;
-  std::erase_if(rest.ingest, truncated);
-  std::erase_if(rest.readings, truncated);
-  for (const std::string_view invariant : {"ingest", "stable-output"})
-    if (!is_violated(invariant, history, rest)) blame.assign(invariant, cause);
+  const pipeline::Deployment& deployment = run.context.deployment;
+  std::vector<pipeline::IngestEvidence> ingest = pipeline::gather_ingest(deployment);
+  std::erase_if(ingest, truncated);
+  if (!is_violated(pipeline::check_ingest(std::move(ingest)))) blame.assign("ingest", cause);
+  if (blame.unexplained("stable-output")) {
+    const scenarios::RunDriver& driver = *run.context.driver;
+    std::vector<pipeline::ReadingEvidence> readings =
+        pipeline::gather_readings(deployment, driver.gave_up() ? driver.reading_since() : Time::never());
+    std::erase_if(readings, truncated);
+    if (!is_violated(pipeline::check_stable_output(std::move(readings)))) blame.assign("stable-output", cause);
+  }
 
   faults::History before;
   for (size_t i = 0; i < losses.first_election.value_or(0); ++i) before.append(history[i]);
-  if (!is_violated("replicated-log", before, run.evidence)) blame.assign("replicated-log", cause);
+  const Damage damage = damage_of(deployment.layout, *run.context.injector);
+  if (!is_violated(check_replicated_log(replication_of(run.scenario, damage)), before))
+    blame.assign("replicated-log", cause);
 
   // These compare the job with the final log, which is no longer the log that the job read and wrote.
   blame.assign(pipeline::guarantee_invariant(run.scenario), cause);

@@ -10,6 +10,7 @@
 #include "scenarios/run/run.h"
 #include "scenarios/text/reader.h"
 #include "systems/barrier/checks/circumstances.h"
+#include "systems/barrier/checks/declared_services.h"
 #include "systems/built_in.h"
 
 namespace wavetank::barrier {
@@ -122,11 +123,12 @@ std::string setting_after(const std::function<void(std::vector<oracle::OutputRow
   context.driver->run(true);
   pipeline::Gathered gathered = pipeline::gather(context.deployment);
   tamper(gathered.outputs.at("out").committed);
-  const Evidence evidence =
-      circumstances_of(context.deployment, *context.injector, context.history, context.world->cluster().now());
-  std::vector<faults::Finding> findings{{.invariant = "exactly-once", .verdict = faults::Verdict::kViolated}};
-  attribute_to_settings({scenario, 1, context, evidence, gathered, 0}, findings);
-  return findings.front().setting;
+  const Availability availability =
+      availability_of(context.deployment, *context.injector, context.history, context.world->cluster().now());
+  Causes causes = attribute_to_settings(
+      {scenario, 1, context, availability, gathered, 0, {.delivery_limit = delivery_limit(scenario)}, {}},
+      {"exactly-once"});
+  return causes["exactly-once"].setting;
 }
 
 TEST(Causes, one_more_wrong_record_beside_an_expired_transaction_is_not_attributed) {

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "scenarios/text/reader.h"
+#include "systems/barrier/checks/declared_services.h"
 #include "systems/barrier/world/run_context.h"
 #include "systems/built_in.h"
 
@@ -34,9 +35,9 @@ std::vector<std::pair<int64_t, int64_t>> trouble_of(std::string_view fault,
   RunContext context(*read.scenario, 1, {}, true);
   context.driver->run(true);
   std::vector<std::pair<int64_t, int64_t>> spans;
-  const Evidence evidence =
-      circumstances_of(context.deployment, *context.injector, context.history, context.world->cluster().now());
-  const Uptime uptime = uptime_of(evidence.availability, needs);
+  const Availability availability =
+      availability_of(context.deployment, *context.injector, context.history, context.world->cluster().now());
+  const Uptime uptime = uptime_of(availability, needs);
   for (const Interval& span : uptime.outages())
     spans.emplace_back(span.began.ns / 1'000'000, span.ended == Time::never() ? -1 : span.ended.ns / 1'000'000);
   return spans;
@@ -202,8 +203,7 @@ TEST(Damage, to_the_disk_of_a_broker_leaves_the_checks_of_the_store_on) {
     const RunContext context(read.scenario.value(), 1, {}, true);
     context.driver->run(false);
     EXPECT_GT(context.injector->ledger().front().touched, 0U);
-    return circumstances_of(context.deployment, *context.injector, context.history, context.world->cluster().now())
-        .stores_sound;
+    return damage_of(context.deployment.layout, *context.injector).stores_sound;
   };
   EXPECT_TRUE(sound("broker-1"));
   EXPECT_FALSE(sound("store-1"));

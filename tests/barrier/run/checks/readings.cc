@@ -55,7 +55,7 @@ TEST(Readings, part_where_a_record_or_its_lane_differs) {
       0u);
 }
 
-TEST(pipeline::ReadPartition, knows_since_when_it_could_have_read_more_than_it_got) {
+TEST(ReadPartition, knows_since_when_it_could_have_read_more_than_it_got) {
   const auto at = [](int64_t second) { return Time{} + 1_s * second; };
   pipeline::ReadPartition partition;
   partition.next_offset = 10;
@@ -69,7 +69,7 @@ TEST(pipeline::ReadPartition, knows_since_when_it_could_have_read_more_than_it_g
   EXPECT_EQ(partition.readable_since(201, at(9)), at(9));
 }
 
-TEST(pipeline::InputFingerprints, are_sums_below_an_offset_whatever_was_asked_before) {
+TEST(InputFingerprints, are_sums_below_an_offset_whatever_was_asked_before) {
   pipeline::ClientLog log;
   log.partitions[{1, 0}] = partition({batch(0, {1, 2}), batch(5, {4, 8})});  // offsets 2 to 4 hold no records
   pipeline::InputFingerprints sums(log);

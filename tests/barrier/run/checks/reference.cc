@@ -153,7 +153,7 @@ TEST(Reference, windows_of_times_before_1970_begin_at_multiples_too) {
   EXPECT_EQ(oracle::window_end_ns(0, 10_ns), 10);
 }
 
-TEST(oracle::LateJudge, no_verdict_before_the_partitions_own_watermark_is_justified) {
+TEST(LateJudge, no_verdict_before_the_partitions_own_watermark_is_justified) {
   const Records partition{{0, 100, 0, 0}, {0, 150, 0, 0}, {0, 90, 0, 0}};
   const oracle::LateJudge judge(partition, 20_ns);
   EXPECT_FALSE(judge.may_be_late(0, 0));

@@ -22,11 +22,8 @@ class Story {
   /// Of node 0.
   std::vector<scenarios::Takeover> after_loss_at(Duration at, Time back = Time::never(),
                                                  Duration election_timeout = 1_s) const {
-    Evidence evidence;
-    evidence.away = {{0, {Time{} + at, back}}};
-    evidence.topology.emplace().task_names = {"", "sink/0"};
-    evidence.observed_until = Time{} + 60_s;
-    return find_takeovers(history_, evidence, {"a", "b", "c"}, election_timeout);
+    return find_takeovers(
+        history_, {{{0, {Time{} + at, back}}}, {"a", "b", "c"}, {"", "sink/0"}, election_timeout, Time{} + 60_s});
   }
 
  private:

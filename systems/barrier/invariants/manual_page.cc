@@ -1,12 +1,12 @@
 // docs/checks.md: an introduction, a table of all invariants, and a section on each.
-#include "systems/barrier/evidence/invariant_page.h"
+#include "systems/barrier/invariants/manual_page.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <string_view>
 
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/barrier/invariants/invariants.h"
 
 namespace wavetank::barrier {
 namespace {
@@ -69,14 +69,14 @@ Some violations are the correct behaviour of the configured system. The report t
 |---|---|
 )";
 
-std::string section_of(const InvariantKind& kind) {
+std::string section_of(const scenarios::InvariantDescription& kind) {
   std::string text = fmt::format("\n### {}\n\n{}\n\n- **Checked:** {}\n- **Reported:** {}\n- **Common causes:** {}\n",
                                  kind.name, kind.sentence, kind.checks, kind.witness, kind.causes);
   if (!kind.needs.empty()) text += fmt::format("- **Needs:** `{}`\n", fmt::join(kind.needs, "`, `"));
   if (kind.waivers.empty()) return text;
   text += "\n| Not checked | Reason |\n|---|---|\n";
-  for (const pipeline::Waiver& waiver : kind.waivers)
-    text += fmt::format("| {} | {} |\n", waiver.part.empty() ? "everything" : waiver.part, to_string(waiver.reason));
+  for (const scenarios::Waiver& waiver : kind.waivers)
+    text += fmt::format("| {} | {} |\n", waiver.part.empty() ? "everything" : waiver.part, waiver.reason);
   return text;
 }
 
@@ -87,9 +87,9 @@ std::string checks_page() {
   for (const ServiceDescription& each : service_descriptions())
     page += fmt::format("| `{}` | {} |\n", each.name, each.unavailable);
   page += kChecksSettings;
-  for (const InvariantKind& kind : invariant_kinds())
+  for (const scenarios::InvariantDescription& kind : invariant_descriptions())
     page += fmt::format("| [{0}](#{0}) | {1} |\n", kind.name, kind.sentence);
-  for (const InvariantKind& kind : invariant_kinds()) page += section_of(kind);
+  for (const scenarios::InvariantDescription& kind : invariant_descriptions()) page += section_of(kind);
   return page;
 }
 

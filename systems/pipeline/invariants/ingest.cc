@@ -4,21 +4,22 @@
 #include <algorithm>
 #include <utility>
 
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/pipeline/invariants/invariants.h"
 
-namespace wavetank::barrier {
-
-InvariantKind ingest_invariant();
+namespace wavetank::pipeline {
 
 namespace {
 
 class Ingest final : public Invariant {
  public:
-  faults::Finding finish(const Evidence& evidence) override {
+  Ingest(std::vector<IngestEvidence> partitions, Waivers& waivers)
+      : partitions_(std::move(partitions)), waivers_(waivers) {}
+
+  Finding finish(const Availability& /*availability*/) override {
     uint64_t acknowledged = 0;
     uint64_t attempted = 0;
     size_t unread = 0;
-    for (const pipeline::IngestEvidence& partition : evidence.ingest) {
+    for (const IngestEvidence& partition : partitions_) {
       if (!partition.read) {
         ++unread;
         continue;
@@ -27,13 +28,13 @@ class Ingest final : public Invariant {
       acknowledged += partition.acknowledged;
       attempted += partition.attempted;
     }
-    if (unread > 0) waive(pipeline::WaiverReason::kLogUnreadable);
-    if (unread == evidence.ingest.size()) return violations_.finding(unread > 0, "no input log could be read");
+    if (unread > 0) waivers_.add(WaiverReason::kLogUnreadable);
+    if (unread == partitions_.size()) return violations_.finding(unread > 0, "no input log could be read");
     std::string summary = violations_.count() == 0
                               ? fmt::format("{} of {} records acknowledged, all in the log", acknowledged, attempted)
                               : violation_counts();
-    if (unread > 0) summary += fmt::format("; {} of {} partitions could not be read", unread, evidence.ingest.size());
-    faults::Finding finding = violations_.finding(attempted > 0, std::move(summary));
+    if (unread > 0) summary += fmt::format("; {} of {} partitions could not be read", unread, partitions_.size());
+    Finding finding = violations_.finding(attempted > 0, std::move(summary));
     finding.lost = lost_;
     finding.doubled = doubled_;
     return finding;
@@ -52,7 +53,7 @@ class Ingest final : public Invariant {
     return text;
   }
 
-  void judge_partition(const pipeline::IngestEvidence& partition) {
+  void judge_partition(const IngestEvidence& partition) {
     std::vector<uint8_t> seen(partition.attempted);
     uint64_t highest = 0;  // one past the highest index so far
     for (size_t offset = 0; offset < partition.logged.size(); ++offset) {
@@ -86,6 +87,8 @@ class Ingest final : public Invariant {
     }
   }
 
+  std::vector<IngestEvidence> partitions_;
+  Waivers& waivers_;
   Violations violations_;
   uint64_t lost_ = 0;
   uint64_t doubled_ = 0;
@@ -96,18 +99,23 @@ class Ingest final : public Invariant {
 
 }  // namespace
 
-InvariantKind ingest_invariant() {
-  return {.name = "ingest",
-          .sentence = "Every acknowledged record is in the input log exactly once and in order.",
-          .checks =
-              "Each source partition is compared with the records that its producer sent. All acknowledged records "
-              "must be present, unaltered and in order, with no duplicates and no other records.",
-          .witness = "The partition and the records that are missing, duplicated, reordered or altered.",
-          .causes =
-              "An unclean leader election truncates the log, a broker acknowledges a batch before it is durable, or a "
-              "restarted broker forgets producer sequence numbers.",
-          .waivers = {{pipeline::WaiverReason::kLogUnreadable, "unread partitions"}},
-          .make = [] { return std::unique_ptr<Invariant>(new Ingest()); }};
+const scenarios::InvariantDescription& ingest_description() {
+  static const scenarios::InvariantDescription kDescription{
+      .name = "ingest",
+      .sentence = "Every acknowledged record is in the input log exactly once and in order.",
+      .checks =
+          "Each source partition is compared with the records that its producer sent. All acknowledged records "
+          "must be present, unaltered and in order, with no duplicates and no other records.",
+      .witness = "The partition and the records that are missing, duplicated, reordered or altered.",
+      .causes =
+          "An unclean leader election truncates the log, a broker acknowledges a batch before it is durable, or a "
+          "restarted broker forgets producer sequence numbers.",
+      .waivers = {waiver(WaiverReason::kLogUnreadable, "unread partitions")}};
+  return kDescription;
 }
 
-}  // namespace wavetank::barrier
+NamedInvariant check_ingest(std::vector<IngestEvidence> partitions, const WaiverReasons& of_run) {
+  return make_invariant<Ingest>(ingest_description(), of_run, std::move(partitions));
+}
+
+}  // namespace wavetank::pipeline

@@ -9,20 +9,19 @@
 #include <vector>
 
 #include "env/calendar.h"
-#include "systems/barrier/evidence/invariant.h"
+#include "systems/pipeline/invariants/invariants.h"
 
-namespace wavetank::barrier {
-
-InvariantKind key_order_invariant();
+namespace wavetank::pipeline {
 
 namespace {
 
 class KeyOrderKept final : public Invariant {
  public:
-  faults::Finding finish(const Evidence& evidence) override {
+  explicit KeyOrderKept(const oracle::OutputEvidence& output) : output_(output) {}
+
+  Finding finish(const Availability& /*availability*/) override {
     Violations violations;
-    if (evidence.output == nullptr) return violations.finding(false, "no output was compared");
-    const oracle::OutputEvidence& output = *evidence.output;
+    const oracle::OutputEvidence& output = output_;
     if (output.order == oracle::KeyOrder::kAny)
       return violations.finding(false, "the job graph does not preserve order");
     size_t first = 0;
@@ -95,25 +94,30 @@ class KeyOrderKept final : public Invariant {
     return fmt::format("the result of key {} at {}", row.key, to_iso8601(row.time_ns));
   }
 
+  const oracle::OutputEvidence& output_;
   uint64_t compared_ = 0;
 };
 
 }  // namespace
 
-InvariantKind key_order_invariant() {
-  return {.name = "key-order",
-          .sentence = "Results for one key keep the order of their input records or windows.",
-          .checks =
-              "Within an output partition, results for one key must follow the input order if the job has only forward "
-              "and hash edges. After a window operator, earlier windows must come first.",
-          .witness = "Two results that are in the wrong order.",
-          .causes =
-              "A retried batch lands behind later batches, a channel delivers frames out of order, or two tasks own "
-              "one key.",
-          .waivers = {{pipeline::WaiverReason::kLogUnreadable, ""},
-                      {pipeline::WaiverReason::kNothingCommitted, ""},
-                      {pipeline::WaiverReason::kUnfinished, "output after the last commit"}},
-          .make = [] { return std::unique_ptr<Invariant>(new KeyOrderKept()); }};
+const scenarios::InvariantDescription& key_order_description() {
+  static const scenarios::InvariantDescription kDescription{
+      .name = "key-order",
+      .sentence = "Results for one key keep the order of their input records or windows.",
+      .checks =
+          "Within an output partition, results for one key must follow the input order if the job has only forward "
+          "and hash edges. After a window operator, earlier windows must come first.",
+      .witness = "Two results that are in the wrong order.",
+      .causes =
+          "A retried batch lands behind later batches, a channel delivers frames out of order, or two tasks own "
+          "one key.",
+      .waivers = {waiver(WaiverReason::kLogUnreadable, ""), waiver(WaiverReason::kNothingCommitted, ""),
+                  waiver(WaiverReason::kUnfinished, "output after the last commit")}};
+  return kDescription;
 }
 
-}  // namespace wavetank::barrier
+NamedInvariant check_key_order(const oracle::OutputEvidence& output, const WaiverReasons& of_run) {
+  return make_invariant<KeyOrderKept>(key_order_description(), of_run, output);
+}
+
+}  // namespace wavetank::pipeline

@@ -1,4 +1,4 @@
-// Evidence: what a run leaves behind besides its events, for invariants to judge. Whoever runs it gathers this.
+// The inputs of the barrier engine's invariants. Each invariant takes only those that it reads.
 #pragma once
 
 #include <cstdint>
@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "faults/finding.h"
+#include "scenarios/run/world/run_driver.h"
 #include "systems/barrier/evidence/services.h"
-#include "systems/pipeline/checks/consumer_evidence.h"
 #include "systems/pipeline/checks/inputs.h"
 #include "systems/pipeline/checks/waiver.h"
 #include "wavetank/availability.h"
@@ -112,61 +112,81 @@ struct RestoreEvidence {
   std::vector<faults::Finding> findings;  ///< on the copy's output and input log
 };
 
-struct ConvergenceFacts {
-  Time healed;
-  Time converged = Time::never();
-  Duration limit;
-  std::string missing;  ///< if it did not converge: what was not so, "the job is restarting"
+/// When a healthy worker must have been heard.
+struct HeartbeatLimits {
+  Duration heard_within;  ///< the coordinator hears a healthy worker at least this often; 0s or less: no such bound
+  bool lossy = false;     ///< the network loses messages even without faults
 };
 
-/// What was not gathered stays empty: its invariants are then not exercised.
-struct Evidence {
-  std::vector<pipeline::WaiverReason>
-      waivers;  ///< circumstances of the run; each applies to the invariants that list it
-  const oracle::OutputEvidence* output = nullptr;
-  std::vector<pipeline::IngestEvidence> ingest;
-  std::vector<pipeline::ReadingEvidence> readings;
-  std::vector<pipeline::LateEvidence> late;
-  std::vector<pipeline::SizeEvidence> sizes;
-  std::function<std::string(uint64_t fingerprint)> name_record;  ///< as OutputEvidence's
-  std::optional<Topology> topology;
-  Availability availability = always_available();
-  std::vector<NodeAway> away;       ///< for reports; checks use `availability`
-  std::optional<Duration> silence;  ///< a worker that heard nothing for this long has ended its tasks
-  Duration heard_within;            ///< the coordinator hears a worker that is well at least so often
-  bool lossy = false;               ///< the network loses messages even without faults
-  bool retries_expected = false;    ///< requests are retried even without faults
-  std::vector<DeliveryEvidence> deliveries;
-  bool replicas_sync = false;  ///< those of partitions confirm only what is on their disks, as coordinators always do
-  uint32_t min_in_sync = 0;    ///< replicas that have what is committed; 0: most of them
-  std::optional<RetentionLimits> retention;
-  Duration delivery_limit;                          ///< for covered output to be seen, while the job runs undisturbed
-  std::vector<pipeline::ControlEvidence> controls;  ///< by partition and offset
-  Duration transaction_timeout;
-  std::optional<CheckpointPace> pace;
-  uint32_t stores = 1;
+/// The stored data that the faults of a run left intact.
+struct Damage {
   bool displaced = false;     ///< a second instance replaced a broker's process, which ran on unobserved
   bool disks_keep = false;    ///< no fault has damaged or replaced the disk of a coordinator or broker
-  bool stores_sound = false;  ///< no fault can have damaged, or taken away, what a snapshot store keeps
-  std::optional<std::vector<Setback>> setbacks;  ///< of the same scenario and seed without faults
-  uint32_t slots_needed = 0;                     ///< by the job
-  Duration restart_limit;                        ///< for a job to be deployed once it is due and has its slots
-  std::optional<BufferLimits> buffers;
-  std::optional<ChannelLimits> channel_limits;
-  Duration longest_work;  ///< before a task can read its mail: a whole buffer, while others have their turn on its core
-  /// The fingerprints of all records below `offset` in the final input log, added up; nothing if it was not read so
-  /// far.
+  bool stores_sound = false;  ///< no fault can have damaged or removed what a snapshot store keeps
+};
+
+/// Of the records in a source's partition at `offset` or later that are on time there, the one with the smallest event
+/// time; nothing if there is none.
+using OnTimeFrom = std::function<std::optional<LoggedRecord>(uint32_t topic, uint32_t partition, uint64_t offset)>;
+
+struct TransactionsEndedInputs {
+  std::vector<pipeline::ControlEvidence> controls;  ///< by partition and offset
+  scenarios::Convergence convergence;
+  Duration transaction_timeout;
+  Duration silence;  ///< a worker that heard nothing for this long has ended its tasks
+};
+
+struct DeliveryInputs {
+  std::vector<DeliveryEvidence> deliveries;
+  Duration delivery_limit;  ///< for covered output to become readable while the job runs undisturbed
+};
+
+struct LivenessInputs {
+  CheckpointPace pace;
+  bool retries_expected = false;  ///< requests are retried even without faults
+};
+
+struct UndisturbedInputs {
+  std::optional<std::vector<Setback>> setbacks;  ///< of the fault-free run, if there was one
+  std::optional<Duration> calm;                  ///< `expect.recovery_time.calm`
+  Duration checkpoint_timeout;
+  HeartbeatLimits heartbeats;
+};
+
+struct NewestCheckpointInputs {
+  bool rollback = true;       ///< an older checkpoint may replace the latest one
+  bool stores_sound = false;  ///< as in Damage
+};
+
+/// The final input log. Both are empty if it could not be read.
+struct InputLog {
+  std::function<std::string(uint64_t fingerprint)> name_record;  ///< as OutputEvidence's
+  /// The sum of the fingerprints of all records below `offset`; nothing if the log was not read that far.
   std::function<std::optional<uint64_t>(uint32_t topic, uint32_t partition, uint64_t offset)> input_fingerprint;
-  /// Of the records that stand in a source's partition at `offset` or later and are on time there, the one with the
-  /// smallest event time; nothing if there is none.
-  std::function<std::optional<LoggedRecord>(uint32_t topic, uint32_t partition, uint64_t offset)> on_time_from;
-  Time observed_until;
-  std::vector<RestoreEvidence> restores;
-  std::optional<ConvergenceFacts> convergence;
-  std::optional<std::vector<faults::Episode>> episodes;
-  faults::RecoveryLimits recovery_limits;
-  bool spare_lost = false;  ///< while input came, one of several coordinators, stores or replicas went away
-  const pipeline::ConsumerEvidence* consumer = nullptr;
+};
+
+struct ChannelProgressInputs {
+  ChannelLimits limits;
+  CheckpointPace pace;
+  bool lossy = false;  ///< as in HeartbeatLimits
+};
+
+struct ReplicatedLogInputs {
+  bool replicas_sync = false;  ///< replicas of partitions confirm only what is on disk, as coordinators always do
+  uint32_t min_in_sync = 0;    ///< replicas that have what is committed; 0: a majority
+  Damage damage;
+};
+
+struct PromptRestartInputs {
+  uint32_t slots_needed = 0;  ///< by the job
+  Duration restart_limit;     ///< for a job to be deployed once it is due and has its slots
+};
+
+struct StoredObjectsInputs {
+  uint32_t stores = 1;
+  bool stores_sound = false;  ///< as in Damage
+  CheckpointPace pace;
+  Duration retry_time;  ///< for a deletion on a network that loses messages even without faults; otherwise 0s
 };
 
 }  // namespace wavetank::barrier

@@ -1,0 +1,39 @@
+// Limits on the output that the checkpoint interval alone exceeds.
+#include <fmt/format.h>
+
+#include "systems/barrier/checks/causes/causes.h"
+
+namespace wavetank::barrier {
+namespace {
+
+std::string gap_advice(const pipeline::ConsumerEvidence& consumer, Duration interval) {
+  const std::string windows = consumer.longest_window > 0_s ? fmt::format(", and only after a window ({}) has closed",
+                                                                          for_people(consumer.longest_window))
+                                                            : "";
+  return fmt::format(
+      "Nothing stalled: results are committed once per checkpoint (engine.checkpoint.interval is {}){}. Commit more "
+      "often, or raise expect.output_gap.",
+      for_people(interval), windows);
+}
+
+std::string latency_advice(const pipeline::ConsumerEvidence& consumer, Duration interval) {
+  const bool watermarks = consumer.longest_window > 0_s && consumer.out_of_order > 0_s;
+  return fmt::format(
+      "Nothing stalled: a result waits {}for the next checkpoint (engine.checkpoint.interval is {}). Shorten the wait, "
+      "or raise expect.latency.",
+      watermarks ? fmt::format("for the watermark (out_of_order is {}) and then ", for_people(consumer.out_of_order))
+                 : "",
+      for_people(interval));
+}
+
+}  // namespace
+
+std::optional<Cause> explain_commit_wait(const Finding& violation, const pipeline::ConsumerEvidence& consumer,
+                                         const scenarios::Scenario& scenario) {
+  if (!consumer.waited_for_commit(violation.invariant)) return {};
+  const Duration interval = pipeline::engine_of(scenario).checkpoint.interval;
+  return Cause{.advice = violation.invariant == "latency" ? latency_advice(consumer, interval)
+                                                          : gap_advice(consumer, interval)};
+}
+
+}  // namespace wavetank::barrier

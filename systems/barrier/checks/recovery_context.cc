@@ -1,0 +1,53 @@
+// The barrier engine's healthy time, its wait for slots, and the settings that shorten a recovery.
+#include "systems/barrier/checks/recovery_context.h"
+
+#include <fmt/format.h>
+
+#include "engine/events/events.h"
+#include "systems/barrier/evidence/services.h"
+#include "systems/barrier/trace/slot_waits.h"
+
+namespace wavetank::barrier {
+namespace {
+
+constexpr scenarios::RecoveryRemedies kBarrierRemedies{
+    .detect = "lower the timeout that detects this fault (engine.heartbeat.timeout for a silent worker)",
+    .elect = "lower engine.consensus.election_timeout",
+    .restart = "shorten the restart delay (engine.restart.initial and engine.restart.max)",
+    .restore = "reduce the state, speed up the checkpoint store, or shorten task start-up (engine.startup)",
+    .replay = "lower engine.checkpoint.interval",
+    .no_commit = "fix what keeps checkpoints from completing between the failures"};
+
+/// The services are available, and no restart delay runs.
+Uptime healthy_time(const faults::History& outline, const Availability& availability) {
+  std::vector<Interval> pauses;
+  Time deployed = Time::never();
+  for (size_t i = 0; i < outline.size(); ++i) {
+    const Event& event = outline[i];
+    if (engine::kind_of(event) == engine::EventKind::kJobDeploying) deployed = std::min(deployed, event.at);
+    if (engine::kind_of(event) == engine::EventKind::kJobRestarting)
+      pauses.push_back({event.at, event.at + Duration{engine::read<engine::events::JobRestarting>(event).delay_ns}});
+  }
+  // A job that has never run has no phase in which it waits for slots.
+  const Uptime all_nodes = uptime_of(availability, std::array{service::kAllNodes});
+  for (const Interval& outage : all_nodes.outages())
+    if (outage.began < deployed) pauses.push_back({outage.began, std::min(outage.ended, deployed)});
+  return uptime_of(availability, service::kRecovery, {.except = std::move(pauses)});
+}
+
+}  // namespace
+
+scenarios::RecoveryContext recovery_context_of(const pipeline::Deployment& deployment, const faults::History& history,
+                                               const pipeline::ReadBack& run) {
+  scenarios::RecoveryContext context{.remedies = kBarrierRemedies};
+  context.calm.push_back(
+      {{run.episodes.begin(), run.episodes.end()}, healthy_time(history.outline(), run.availability)});
+  if (run.finished) return context;
+  if (const auto waits = slot_waits(history, deployment.plan.slots);
+      !waits.empty() && waits.back().until == Time::never())
+    context.obstacle = fmt::format("the job is waiting for slots ({} required, {} available)", waits.back().needed,
+                                   waits.back().slots);
+  return context;
+}
+
+}  // namespace wavetank::barrier

@@ -1,0 +1,11 @@
+// What the harness's checks of convergence and recovery time need to know about the barrier engine.
+#pragma once
+
+#include "systems/pipeline/run/stream_engine.h"
+
+namespace wavetank::barrier {
+
+scenarios::RecoveryContext recovery_context_of(const pipeline::Deployment& deployment, const faults::History& history,
+                                               const pipeline::ReadBack& run);
+
+}  // namespace wavetank::barrier

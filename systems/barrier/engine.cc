@@ -1,0 +1,182 @@
+// Booting the barrier engine's roles, and connecting its progress, checks and reports to the pipeline run.
+#include "systems/barrier/engine.h"
+
+#include <fmt/format.h>
+
+#include "engine/barrier/roles/roles.h"
+#include "engine/events/events.h"
+#include "env/check.h"
+#include "systems/barrier/checks/declared_services.h"
+#include "systems/barrier/checks/job_checks.h"
+#include "systems/barrier/checks/recovery_context.h"
+#include "systems/barrier/trace/event_text.h"
+#include "systems/barrier/trace/region_report.h"
+#include "systems/barrier/trace/rescales.h"
+#include "systems/barrier/trace/run_report.h"
+#include "systems/barrier/trace/slot_waits.h"
+#include "systems/barrier/trace/stall_cause.h"
+#include "systems/barrier/world/job_progress.h"
+#include "systems/barrier/world/rescale_client.h"
+#include "systems/barrier/world/vocabulary.h"
+
+namespace wavetank::barrier {
+namespace {
+
+using engine::EventKind;
+
+class BarrierEngine final : public pipeline::StreamEngine {
+ public:
+  explicit BarrierEngine(pipeline::PipelineContext& context)
+      : StreamEngine(context), progress_(context), checks_(context) {
+    deployment().layout.coordinator = roster().nodes_of("coordinator").front();
+  }
+
+  std::unique_ptr<Actor> boot(const NodePlace& node) override {
+    pipeline::Deployment& job = deployment();
+    const engine::EngineConfig& config = pipeline::engine_of(scenario());
+    const pipeline::WorkersSpec& workers = pipeline::machines_of(scenario()).workers;
+    if (node.role == "coordinator") return engine::barrier::make_coordinator(config, job.layout, job.variants);
+    if (node.role == "worker")
+      return engine::barrier::make_worker(workers.slots, config, job.layout, job.lineage, &job.arrivals,
+                                          {workers.memory, scenario().cluster.disk.bandwidth});
+    if (node.role == "store") return engine::barrier::make_store(config, job.layout);
+    CHECK(node.role == "service", "the barrier engine has no role `{}`", node.role);
+    return engine::barrier::make_service(job.job.vertices[std::next(job.layout.services.begin(), node.index)->first],
+                                         config);
+  }
+
+  std::vector<std::unique_ptr<Actor>> console_actors() override {
+    std::vector<std::unique_ptr<Actor>> actors;
+    actors.push_back(engine::barrier::make_console(deployment().job, deployment().layout));
+    if (auto client = make_rescale_client(pipeline::pipeline_of(scenario()).rescale, deployment().layout))
+      actors.push_back(std::move(client));
+    return actors;
+  }
+
+  void translate(const Event& event, std::vector<Milestone>& out) override {
+    progress_.observe(event);
+    milestones_(event, out);
+  }
+
+  Status load_status() override { return progress_.load_status(); }
+  std::string missing(Stage stage) override { return progress_.missing(stage); }
+  std::string permanent_failure() const override { return progress_.permanent_failure(); }
+
+  Duration duration() const override {
+    const std::vector<pipeline::RescaleStep>& steps = pipeline::pipeline_of(scenario()).rescale;
+    return std::max(StreamEngine::duration(), steps.empty() ? Duration{} : steps.back().at);
+  }
+
+  /// No timeout expires because of so short a delay.
+  Duration negligible_delay() const override {
+    // A task whose state is on disk waits for thousands of reads a second, so no added latency is negligible.
+    if (pipeline::machines_of(scenario()).workers.memory.bytes != 0) return {};
+    const engine::EngineConfig& config = pipeline::engine_of(scenario());
+    return std::min(config.request.timeout, config.heartbeat.timeout) / 10;
+  }
+
+  void prepare(const scenarios::RunOptions& options) override { checks_.prepare(options); }
+  Bytes summarize() override { return encode_setbacks(setbacks_in(scenario(), context().history)); }
+  void take_summary(const Bytes& fault_free) override { checks_.take_fault_free(decode_setbacks(fault_free)); }
+
+  void adjust(faults::RecoveryOptions& options) const override {
+    options.blocked = slot_wait_intervals(context().history, deployment().plan.slots);
+    options.lagging = lag_of_restarted_regions(context().history, options.slack);
+  }
+
+  std::optional<Availability> availability() const override {
+    return availability_of(deployment(), *context().simulation.injector(), context().history, cluster().now());
+  }
+
+  std::unique_ptr<pipeline::OutputModel> output_model(const pipeline::ReadBack& run) override {
+    return checks_.output_model(run);
+  }
+
+  pipeline::JobCourse course(const pipeline::ReadBack& /*run*/) const override {
+    return course_of(deployment(), context().history);
+  }
+
+  std::vector<NamedInvariant> invariants(const pipeline::ReadBack& run) override { return checks_.invariants(run); }
+
+  scenarios::RecoveryContext recovery_context(const pipeline::ReadBack& run) const override {
+    return recovery_context_of(deployment(), context().history, run);
+  }
+
+  void report(const pipeline::ReadBack& run, std::span<const Finding> findings, scenarios::RunReport& out) override {
+    out.story = checks_.record_stories(findings);
+    causes_ = checks_.find_causes(run, findings);
+    report_run(checks_.run_context(), progress_.plans(), run, out);
+  }
+
+  std::optional<Cause> explain(const Finding& violation) const override {
+    const auto cause = causes_.find(violation.invariant);
+    return cause == causes_.end() ? std::nullopt : std::optional(cause->second);
+  }
+
+  std::optional<Cause> explain_wait(const Finding& violation,
+                                    const pipeline::ConsumerEvidence& consumer) const override {
+    return explain_commit_wait(violation, consumer, scenario());
+  }
+
+  std::string event_text(const Event& event) const override { return barrier::event_text(event, deployment()); }
+
+  std::optional<scenarios::Prominence> prominence(const Event& event) const override {
+    const auto shown_if = [](bool shown) {
+      return shown ? scenarios::Prominence::kShown : scenarios::Prominence::kHidden;
+    };
+    switch (engine::kind_of(event)) {
+      case EventKind::kCheckpointTriggered:
+      case EventKind::kCheckpointCompleted:
+        return event.phase == 0 ? scenarios::Prominence::kRoutine : scenarios::Prominence::kHidden;
+      case EventKind::kJobFailing:
+        return shown_if(!stops_for_rescale(event));
+      case EventKind::kRecordFailed:
+        return shown_if(event.phase == engine::events::RecordFailed::kTaskFails);
+      case EventKind::kInSyncChanged:
+        return shown_if(event.phase == 0);
+      case EventKind::kVotersChanged:
+        return shown_if(event.phase == 1);
+      case EventKind::kPartitionLed:
+        return shown_if(engine::read<engine::events::PartitionLed>(event).term >
+                        (deployment().layout.kafka == nullptr ? 1 : 0));
+      default:
+        return shown_if(barrier_vocabulary().type_of(event).level <= EventLevel::kNotable);
+    }
+  }
+
+  std::vector<scenarios::TimelineNote> notes() const override {
+    const uint32_t needed = deployment().plan.slots;
+    std::vector<scenarios::TimelineNote> notes;
+    for (const SlotWait& wait : slot_waits(context().history, needed))
+      notes.push_back(
+          {wait.from, fmt::format("the job waits for slots: {} needed, {} available", wait.needed, wait.slots)});
+    add_rescale_notes(progress_.plans(), notes);
+    return notes;
+  }
+
+  void gauges(const Event& event, std::vector<scenarios::Gauge>& out) const override {
+    // The first value is the task.
+    if (engine::kind_of(event) == EventKind::kTaskBuffered)
+      for (size_t i = 1; i < event.values.size(); ++i) out.push_back({i, event.values[i]});
+    if (engine::kind_of(event) != EventKind::kQueueGrown) return;
+    const auto grown = engine::read<engine::events::QueueGrown>(event);
+    out.push_back({event.values.size() + static_cast<uint64_t>(grown.queue), grown.waiting});
+  }
+
+ private:
+  JobProgress progress_;
+  BarrierMilestones milestones_;
+  JobChecks checks_;
+  Causes causes_;
+};
+
+}  // namespace
+
+std::unique_ptr<pipeline::PipelineRun> deploy_barrier_job(scenarios::Simulation& simulation, const Roster& roster,
+                                                          const faults::History& history) {
+  return std::make_unique<pipeline::PipelineRun>(simulation, roster, history, [](pipeline::PipelineContext& context) {
+    return std::make_unique<BarrierEngine>(context);
+  });
+}
+
+}  // namespace wavetank::barrier

@@ -1,0 +1,81 @@
+// The invariants of the barrier engine, one file each. Their reference arguments must outlive them.
+#pragma once
+
+#include <fmt/format.h>
+
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "systems/barrier/invariants/inputs.h"
+#include "systems/pipeline/invariants/building.h"
+
+namespace wavetank::barrier {
+
+using pipeline::quantity;
+using pipeline::Violations;
+
+NamedInvariant check_transaction_outcome(std::vector<pipeline::ControlEvidence> controls,
+                                         const pipeline::WaiverReasons& of_run = {});
+NamedInvariant check_transactions_ended(TransactionsEndedInputs inputs, const pipeline::WaiverReasons& of_run = {});
+NamedInvariant check_commit_after_checkpoint();
+NamedInvariant check_fencing(std::vector<pipeline::ControlEvidence> controls,
+                             const pipeline::WaiverReasons& of_run = {});
+/// `on_time_from` is empty if the log could not be read.
+NamedInvariant check_watermark(const Topology& topology, OnTimeFrom on_time_from,
+                               const pipeline::WaiverReasons& of_run = {});
+NamedInvariant check_delivery(DeliveryInputs inputs, const pipeline::WaiverReasons& of_run = {});
+NamedInvariant check_checkpoint_liveness(const LivenessInputs& inputs);
+NamedInvariant check_undisturbed(UndisturbedInputs inputs, const pipeline::WaiverReasons& of_run = {});
+NamedInvariant check_newest_checkpoint(const NewestCheckpointInputs& inputs);
+NamedInvariant check_consistent_cut(const Topology& topology, InputLog log, const pipeline::WaiverReasons& of_run = {});
+NamedInvariant check_bounded_buffers(const BufferLimits& limits);
+NamedInvariant check_credit_conservation(const Topology& topology, uint32_t credits);
+NamedInvariant check_channel_progress(const Topology& topology, ChannelProgressInputs inputs);
+NamedInvariant check_worker_lives(const HeartbeatLimits& heartbeats);
+NamedInvariant check_replicated_log(const ReplicatedLogInputs& inputs);
+/// A worker that heard nothing for `silence` has ended its tasks.
+NamedInvariant check_older_attempts(Duration silence);
+NamedInvariant check_worker_slots(const Topology& topology);
+NamedInvariant check_prompt_restart(const PromptRestartInputs& inputs);
+/// `plans` is null unless the job can rescale.
+NamedInvariant check_rescaling(const PlanHistory* plans);
+/// A task may work for `longest_work` before it reads its mailbox.
+NamedInvariant check_held_channels(Duration longest_work);
+NamedInvariant check_stored_objects(const Topology& topology, const StoredObjectsInputs& inputs);
+/// `limits` is empty if logs are never trimmed. `availability` is needed while the events are read.
+NamedInvariant check_retention(const Topology& topology, const std::optional<RetentionLimits>& limits,
+                               const Availability& availability, const pipeline::WaiverReasons& of_run = {});
+NamedInvariant check_restorable(std::vector<RestoreEvidence> restores, const pipeline::WaiverReasons& of_run = {});
+
+const scenarios::InvariantDescription& transaction_outcome_description();
+const scenarios::InvariantDescription& transactions_ended_description();
+const scenarios::InvariantDescription& commit_after_checkpoint_description();
+const scenarios::InvariantDescription& fencing_description();
+const scenarios::InvariantDescription& watermark_description();
+const scenarios::InvariantDescription& delivery_description();
+const scenarios::InvariantDescription& checkpoint_liveness_description();
+const scenarios::InvariantDescription& undisturbed_description();
+const scenarios::InvariantDescription& newest_checkpoint_description();
+const scenarios::InvariantDescription& consistent_cut_description();
+const scenarios::InvariantDescription& bounded_buffers_description();
+const scenarios::InvariantDescription& credit_conservation_description();
+const scenarios::InvariantDescription& channel_progress_description();
+const scenarios::InvariantDescription& worker_lives_description();
+const scenarios::InvariantDescription& replicated_log_description();
+const scenarios::InvariantDescription& older_attempts_description();
+const scenarios::InvariantDescription& worker_slots_description();
+const scenarios::InvariantDescription& prompt_restart_description();
+const scenarios::InvariantDescription& rescaling_description();
+const scenarios::InvariantDescription& held_channels_description();
+const scenarios::InvariantDescription& stored_objects_description();
+const scenarios::InvariantDescription& retention_description();
+const scenarios::InvariantDescription& restorable_description();
+
+/// These, the pipeline's and the harness's, in the order of reports.
+std::span<const scenarios::InvariantDescription> invariant_descriptions();
+
+/// Applies `reason` to each of `findings` whose description lists it.
+void waive_all(pipeline::WaiverReason reason, std::span<Finding> findings);
+
+}  // namespace wavetank::barrier

@@ -1,0 +1,86 @@
+// Filling in the result from the events of a finished run.
+#include "systems/barrier/trace/run_report.h"
+
+#include "engine/events/events.h"
+#include "systems/barrier/checks/circumstances.h"
+#include "systems/barrier/trace/caveats.h"
+#include "systems/barrier/trace/chronicling.h"
+#include "systems/barrier/trace/region_report.h"
+#include "systems/barrier/trace/rescales.h"
+#include "systems/barrier/trace/takeovers.h"
+#include "systems/barrier/trace/unclean_losses.h"
+
+namespace wavetank::barrier {
+namespace {
+
+using engine::EventKind;
+
+void count_events(const faults::History& history, const engine::EngineConfig& config, scenarios::RunCounts& counts) {
+  uint64_t deployments = 0;
+  uint64_t announced = 0;
+  uint64_t rescales = 0;
+  for (size_t i = 0; i < history.size(); ++i) {
+    const Event& event = history[i];
+    rescales += stops_for_rescale(event);
+    switch (engine::kind_of(event)) {
+      case EventKind::kCheckpointCompleted:
+        counts.checkpoints += event.phase == 0;
+        break;
+      case EventKind::kCheckpointAborted:
+        ++counts.aborted_checkpoints;
+        break;
+      case EventKind::kJobDeploying:  // also by a coordinator that has come back, which announces no restart
+        ++deployments;
+        break;
+      case EventKind::kJobRestarting:
+        ++announced;
+        break;
+      case EventKind::kFrameResent:
+        ++counts.frames_resent;
+        break;
+      case EventKind::kFrameDiscarded:
+        ++counts.frames_discarded;
+        break;
+      default:
+        break;
+    }
+  }
+  counts.restarts = std::max<uint64_t>(deployments, 1) - 1;
+  // Flink also counts a restart that fails before its deployment, for example for lack of slots.
+  if (config.models_flink()) counts.restarts = std::max(counts.restarts, announced);
+  counts.restarts -= std::min(counts.restarts, rescales);
+}
+
+}  // namespace
+
+void report_run(const RunContext& context, const PlanHistory& plans, const scenarios::Measurements& measured,
+                scenarios::RunReport& out) {
+  const pipeline::Deployment& deployment = context.deployment;
+  const scenarios::Scenario& scenario = *deployment.scenario;
+  const engine::EngineConfig& config = pipeline::engine_of(scenario);
+  out.takeovers = find_takeovers(context.history.outline(), {.away = nodes_away(context.history),
+                                                             .node_names = deployment.node_names,
+                                                             .task_names = deployment.task_names(),
+                                                             .election_timeout = config.consensus.election_timeout,
+                                                             .end = measured.end});
+  const std::vector<std::string> caveats =
+      find_caveats(scenario, {deployment.plan, deployment.node_names, context.history, out.ledger});
+  out.caveats.insert(out.caveats.begin(), caveats.begin(), caveats.end());
+  if (config.replication.unclean_election)
+    name_unclean_losses(context.history, topology_of(deployment).topic_names, out.ledger);
+
+  add_rescale_caveats(context.history, deployment, measured.end, out.details);
+  describe_rescales(plans, deployment, measured.end, out.details);
+  describe_region_restarts(context.history, deployment, out.details);
+
+  const faults::History& outline = context.history.outline();
+  const auto tasks = static_cast<uint32_t>(deployment.plan.tasks.size());
+  out.progress = sample_progress(context, measured.progress, measured.baseline, measured.end);
+  out.chronicle.checkpoints = checkpoint_table(outline, tasks, measured.end);
+  out.chronicle.topology = topology_of_run(outline, deployment);
+  out.encounters = find_encounters(outline, out.ledger, tasks);
+  out.counts.of_checkpoints = true;
+  count_events(outline, config, out.counts);
+}
+
+}  // namespace wavetank::barrier

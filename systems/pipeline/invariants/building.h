@@ -1,0 +1,79 @@
+// Building the public Invariant from a description, typed inputs and waivers.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <type_traits>
+#include <utility>
+
+#include "faults/history.h"
+#include "scenarios/run/invariant_description.h"
+#include "systems/pipeline/checks/waiver.h"
+#include "wavetank/invariant.h"
+
+namespace wavetank::pipeline {
+
+/// "1 checkpoint", "3 checkpoints".
+std::string quantity(uint64_t count, std::string_view noun);
+
+/// A Checker for invariants that write their own summary.
+class Violations {
+ public:
+  static constexpr size_t kKept = 10;  ///< witnesses
+
+  void add(std::string witness) {
+    ++count_;
+    checker_.fail(std::move(witness));
+  }
+  uint64_t count() const { return count_; }
+  /// Not exercised unless `exercised` or something was violated.
+  Finding finding(bool exercised, std::string summary) const;
+
+ private:
+  Checker checker_;
+  uint64_t count_ = 0;
+};
+
+/// Constructs the invariant `Check` from `inputs`, followed by a `Waivers&` if it takes one, and applies the waivers to
+/// its finding. `description` must outlive the result.
+template <class Check, class... Inputs>
+NamedInvariant make_invariant(const scenarios::InvariantDescription& description, const WaiverReasons& of_run,
+                              Inputs&&... inputs) {
+  class Waivable final : public Invariant {
+   public:
+    Waivable(Waivers waivers, Inputs&&... given)
+        : waivers_(std::move(waivers)), check_(construct(std::forward<Inputs>(given)...)) {}
+
+    void observe(const Event& event) override { check_.observe(event); }
+
+    Finding finish(const Availability& availability) override {
+      Finding finding = check_.finish(availability);
+      waivers_.apply_to(finding);
+      return finding;
+    }
+
+   private:
+    Check construct(Inputs&&... given) {
+      if constexpr (std::is_constructible_v<Check, Inputs..., Waivers&>)
+        return Check(std::forward<Inputs>(given)..., waivers_);
+      else
+        return Check(std::forward<Inputs>(given)...);
+    }
+
+    Waivers waivers_;
+    Check check_;
+  };
+  return {std::string(description.name), std::string(description.sentence),
+          std::make_unique<Waivable>(Waivers(description, of_run), std::forward<Inputs>(inputs)...)};
+}
+
+/// An invariant that reads no events.
+NamedInvariant final_invariant(std::string_view name, std::string_view sentence, std::function<Finding()> judge);
+
+/// The finding of one invariant outside the judged run, such as in a test restore.
+Finding judge_alone(const NamedInvariant& invariant, const faults::History& history = {},
+                    const Availability& availability = {});
+
+}  // namespace wavetank::pipeline

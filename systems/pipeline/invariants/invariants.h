@@ -1,0 +1,41 @@
+// The invariants of a pipeline's input and output, which are the same for every stream engine.
+#pragma once
+
+#include <fmt/format.h>
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "oracle/guarantee.h"
+#include "systems/pipeline/checks/consumer_evidence.h"
+#include "systems/pipeline/checks/inputs.h"
+#include "systems/pipeline/invariants/building.h"
+
+namespace wavetank::pipeline {
+
+/// As OutputEvidence::name_record.
+using RecordNames = std::function<std::string(uint64_t fingerprint)>;
+
+/// `output.guarantee` for one sink. `output` must outlive the invariant.
+NamedInvariant check_guarantee(const oracle::OutputEvidence& output, const WaiverReasons& of_run = {});
+/// Of one sink. `output` must outlive the invariant.
+NamedInvariant check_key_order(const oracle::OutputEvidence& output, const WaiverReasons& of_run = {});
+NamedInvariant check_output_size(std::vector<SizeEvidence> sizes, const WaiverReasons& of_run = {});
+NamedInvariant check_ingest(std::vector<IngestEvidence> partitions, const WaiverReasons& of_run = {});
+NamedInvariant check_stable_output(std::vector<ReadingEvidence> readings, const WaiverReasons& of_run = {});
+NamedInvariant check_late_verdicts(std::vector<LateEvidence> late, RecordNames name_record,
+                                   const WaiverReasons& of_run = {});
+NamedInvariant check_output_gap(ConsumerEvidence consumer);
+NamedInvariant check_latency(ConsumerEvidence consumer);
+
+const scenarios::InvariantDescription& guarantee_description(oracle::Guarantee guarantee);
+const scenarios::InvariantDescription& key_order_description();
+const scenarios::InvariantDescription& output_size_description();
+const scenarios::InvariantDescription& ingest_description();
+const scenarios::InvariantDescription& stable_output_description();
+const scenarios::InvariantDescription& late_verdicts_description();
+const scenarios::InvariantDescription& output_gap_description();
+const scenarios::InvariantDescription& latency_description();
+
+}  // namespace wavetank::pipeline

@@ -1,0 +1,46 @@
+// OutputModel: what a stream engine's committed output is compared with.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "engine/operators/witness.h"
+#include "systems/pipeline/checks/gathering.h"
+#include "systems/pipeline/checks/waiver.h"
+
+namespace wavetank::pipeline {
+
+class OutputModel {
+ public:
+  virtual ~OutputModel() = default;
+
+  /// Compares the output of all sinks by the scenario's guarantee, which is `promised`. Called once.
+  virtual Finding judge(oracle::Guarantee promised) const = 0;
+  virtual const OutputTotals& totals() const = 0;
+  /// Why only a part of the output can be judged; empty if all of it can.
+  virtual WaiverReasons waivers() const { return {}; }
+  virtual std::vector<std::string> caveats() const { return {}; }
+};
+
+/// Which rows beyond the expected ones a recovery can write. Others violate a guarantee that allows duplicates.
+enum class ReplayedRows : uint8_t {
+  kOfFailedAttempts,  ///< those that Replays does not count as surviving
+  kOfAnyState,        ///< state may count records twice, so only a stateless path must repeat its rows exactly
+  kOfExactState,      ///< only copies of expected rows, and only in sinks without transactions
+};
+
+/// The part of an unfinished job's output that is compared.
+struct OutputScope {
+  WaiverReasons waivers = {};
+  std::string text = {};  ///< follows the summary of a violation: " up to checkpoint 3"
+};
+
+/// Compares each sink with the reference evaluator. `deployment` must outlive the model.
+std::unique_ptr<OutputModel> reference_model(const Deployment& deployment, std::shared_ptr<const Gathered> gathered,
+                                             ReplayedRows replayed, OutputScope scope = {});
+
+/// As gather(), for an engine whose tasks report to `witness`. Adds their arrival orders to `deployment`.
+std::shared_ptr<const Gathered> gather_witnessed(Deployment& deployment, engine::RunWitness& witness);
+
+}  // namespace wavetank::pipeline

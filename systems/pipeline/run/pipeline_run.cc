@@ -1,0 +1,100 @@
+// Deploying the log and its clients, and the stages of a run.
+#include "systems/pipeline/run/pipeline_run.h"
+
+#include <fmt/format.h>
+
+#include "engine/checksums.h"
+#include "engine/events/events.h"
+#include "engine/log/layout.h"
+#include "systems/pipeline/run/console_client.h"
+#include "systems/pipeline/run/ingest_client.h"
+#include "wavetank/time.h"
+
+namespace wavetank::pipeline {
+namespace {
+
+/// A deposed leader serves its own shorter log until it has reached the active controller, and it asks one controller
+/// after the other. The log must not be read back before that.
+Duration metadata_wait(const engine::Layout& layout) {
+  constexpr Duration kPerController = 2500_ms;
+  const bool can_be_stale = layout.kafka != nullptr && layout.replicas > 1;
+  return can_be_stale ? kPerController * static_cast<int64_t>(layout.controllers.size() + 1) : 0_s;
+}
+
+}  // namespace
+
+PipelineRun::PipelineRun(scenarios::Simulation& simulation, const Roster& roster, const faults::History& history,
+                         const MakeEngine& make_engine)
+    : context_{simulation, roster, history},
+      replicated_(machines_of(simulation.scenario()).replicas > 1 ||
+                  machines_of(simulation.scenario()).replicates_as_kafka()) {
+  deploy_job(context_.deployment, simulation.scenario(), roster, simulation.seed());
+  engine_ = make_engine(context_);
+}
+
+std::unique_ptr<Actor> PipelineRun::boot(const NodePlace& node) {
+  Deployment& deployed = context_.deployment;
+  if (node.role == "console")
+    return make_console_client(deployed.plan, engine_of(*deployed.scenario), deployed.layout,
+                               {deployed.tail, deployed.whole, deployed.archive}, engine_->console_actors());
+  std::unique_ptr<Actor> of_log = boot_log_role(deployed, node);
+  return of_log ? std::move(of_log) : engine_->boot(node);
+}
+
+void PipelineRun::translate(const Event& event, std::vector<Milestone>& out) {
+  if (engine::kind_of(event) == engine::EventKind::kIngestAcknowledged) {
+    const auto [topic, partition, records] = engine::read<engine::events::IngestAcknowledged>(event);
+    context_.acknowledged[{topic, partition}] = records;
+  }
+  add_log_milestones(event, replicated_, out);
+  engine_->translate(event, out);
+  for (const Milestone& milestone : out)
+    if (milestone.kind == Milestone::kServing || milestone.kind == Milestone::kRead)
+      context_.first_served = std::min(context_.first_served, event.at);
+}
+
+Status PipelineRun::status(Stage stage) {
+  if (stage == Stage::kLoad) return engine_->load_status();
+  if (stage != Stage::kReadBack) {
+    std::string lacking = missing(stage);
+    return lacking.empty() ? Status::done() : Status::waiting(std::move(lacking));
+  }
+  if (deployment().whole.complete()) return Status::done();
+  // A long log is slow to read on a slow link, which says nothing about the job.
+  const size_t growth = deployment().whole.growth.size();
+  return {Status::kWaiting, "the job finished, but the log could not be read back",
+          growth > std::exchange(growth_seen_, growth)};
+}
+
+std::string PipelineRun::missing(Stage stage) {
+  if (stage == Stage::kDrain) return engine_->missing(stage);
+  scenarios::Simulation& simulation = context_.simulation;
+  if (simulation.injector() != nullptr &&
+      simulation.cluster().now() < simulation.healed_at() + metadata_wait(deployment().layout))
+    return "the brokers may still have stale metadata";
+  if (std::string failure = engine_->permanent_failure(); !failure.empty()) return failure;
+  uint64_t acknowledged = 0;
+  for (const auto& [partition, records] : context_.acknowledged) acknowledged += static_cast<uint64_t>(records);
+  if (const uint64_t records = deployment().inputs.records(); acknowledged < records)
+    return fmt::format("brokers have acknowledged only {} of {} records", acknowledged, records);
+  return engine_->missing(stage);
+}
+
+void PipelineRun::advance(Stage stage) {
+  if (std::exchange(context_.stage, stage) != stage && stage == Stage::kReadBack)
+    deployment().ingest_before_reading = deployment().ingest;
+  engine_->advance(stage);
+  Cluster& cluster = context_.simulation.cluster();
+  if (stage == Stage::kDrain)
+    for (const NodeId client : deployment().clients)
+      cluster.post({client, kRoleActor}, engine::with_checksum(make_message(EndInput{})));
+  if (stage == Stage::kReadBack)
+    cluster.post({deployment().console, kRoleActor}, engine::with_checksum(make_message(ReadEverything{})));
+}
+
+void PipelineRun::prepare(const scenarios::RunOptions& options) {
+  rows_file_ = options.rows_file;
+  engine_->prepare(options);
+}
+
+}  // namespace wavetank::pipeline

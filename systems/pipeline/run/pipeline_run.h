@@ -1,0 +1,82 @@
+// PipelineRun: one run of a stream pipeline. It owns the log, the clients, the stages and the checks of input and
+// output.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+
+#include "systems/pipeline/run/stream_engine.h"
+
+namespace wavetank::pipeline {
+
+class PipelineRun final : public scenarios::ExtendedInstance {
+ public:
+  /// Called once, when the job and the log are laid out.
+  using MakeEngine = std::function<std::unique_ptr<StreamEngine>(PipelineContext&)>;
+
+  /// `roster` and `history` are the simulation's, or those of one copy of the pipeline. They must outlive the run.
+  PipelineRun(scenarios::Simulation& simulation, const Roster& roster, const faults::History& history,
+              const MakeEngine& make_engine);
+
+  Deployment& deployment() { return context_.deployment; }
+  const Deployment& deployment() const { return context_.deployment; }
+  /// The events of this job. Simulation::history() also has those of other copies.
+  const faults::History& history() const { return context_.history; }
+
+  // The stages: pipeline_run.cc.
+  std::unique_ptr<Actor> boot(const NodePlace& node) override;
+  void translate(const Event& event, std::vector<Milestone>& out) override;
+  Status status(Stage stage) override;
+  void advance(Stage stage) override;
+  void prepare(const scenarios::RunOptions& options) override;
+
+  // Judging: judging.cc.
+  void adjust(faults::RecoveryOptions& options) const override;
+  std::vector<Service> services() const override;
+  void read_back(const scenarios::Measurements& measured) override;
+  std::vector<NamedInvariant> invariants() override;
+  void complete(std::span<const Finding> findings, scenarios::RunReport& report) override;
+  std::optional<Cause> explain(const Finding& violation) const override;
+
+  // What only the engine knows.
+  std::optional<Duration> duration() const override { return engine_->duration(); }
+  Duration negligible_delay() const override { return engine_->negligible_delay(); }
+  Bytes summarize() override { return engine_->summarize(); }
+  void take_summary(const Bytes& fault_free) override { engine_->take_summary(fault_free); }
+  std::optional<Availability> availability() const override { return engine_->availability(); }
+  scenarios::RecoveryContext recovery_context() const override { return engine_->recovery_context(*read_back_); }
+  void describe(Details& details) const override { engine_->describe(details); }
+  std::string event_text(const Event& event) const override { return engine_->event_text(event); }
+  std::optional<scenarios::Prominence> prominence(const Event& event) const override {
+    return engine_->prominence(event);
+  }
+  std::vector<scenarios::TimelineNote> notes() const override { return engine_->notes(); }
+  void gauges(const Event& event, std::vector<scenarios::Gauge>& out) const override { engine_->gauges(event, out); }
+
+ private:
+  std::string missing(Stage stage);
+  Finding judge_guarantee() const;
+
+  PipelineContext context_;
+  bool replicated_;  // partitions have several replicas
+  std::unique_ptr<StreamEngine> engine_;
+  size_t growth_seen_ = 0;  // of the log that is read back
+  std::string rows_file_;
+
+  // Set by read_back().
+  std::optional<ReadBack> read_back_;
+  std::unique_ptr<OutputModel> model_;  // null: the output cannot be judged
+  ConsumerEvidence consumer_;
+};
+
+/// For System::deploy(): a run of the engine that is constructed from the PipelineContext and `settings`.
+template <class Engine, class... Settings>
+std::unique_ptr<Instance> deploy_pipeline(Run& run, const Settings&... settings) {
+  auto& simulation = dynamic_cast<scenarios::Simulation&>(run);
+  return std::make_unique<PipelineRun>(
+      simulation, simulation.roster(), simulation.history(),
+      [&](PipelineContext& context) { return std::make_unique<Engine>(context, settings...); });
+}
+
+}  // namespace wavetank::pipeline

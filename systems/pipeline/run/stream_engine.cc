@@ -1,0 +1,51 @@
+// The defaults of a stream engine.
+#include "systems/pipeline/run/stream_engine.h"
+
+#include <fmt/format.h>
+
+#include "systems/pipeline/stream_system.h"
+
+namespace wavetank::pipeline {
+namespace {
+
+/// For the messages and disk writes of a commit.
+constexpr Duration kCommitAllowance = 500_ms;
+
+const StreamSystem& stream_system_of(const scenarios::Scenario& scenario) {
+  return dynamic_cast<const StreamSystem&>(*scenario.system.get());
+}
+
+std::string cause_of_wait(const ResultWait& wait, std::span<const faults::Episode> episodes) {
+  if (wait.input.place.source != nullptr && wait.input.arrival == Time::never())
+    return fmt::format("idle partition {} held back the watermark", wait.input.place.partition_name());
+  for (const faults::Episode& episode : episodes)
+    if (episode.began < wait.until && episode.began + episode.total() > wait.from)
+      return fmt::format("the job was recovering from a fault at {}", to_string(episode.began));
+  return {};
+}
+
+}  // namespace
+
+std::unique_ptr<OutputModel> StreamEngine::output_model(const ReadBack& run) {
+  if (!run.finished) return nullptr;
+  return reference_model(deployment(), gather_witnessed(deployment(), witness()), ReplayedRows::kOfAnyState);
+}
+
+JobCourse StreamEngine::course(const ReadBack& run) const {
+  const StreamSystem& system = stream_system_of(scenario());
+  return {.running = context_.first_served,
+          .finished = run.finished,
+          .rewrites = system.guarantee() != oracle::Guarantee::kExactlyOnce,
+          .commit_wait = system.commit_interval() + kCommitAllowance,
+          .cause = [episodes = run.episodes](const ResultWait& wait) { return cause_of_wait(wait, episodes); }};
+}
+
+std::optional<Cause> StreamEngine::explain_wait(const Finding& violation, const ConsumerEvidence& consumer) const {
+  const StreamSystem& system = stream_system_of(scenario());
+  if (!consumer.waited_for_commit(violation.invariant) || system.commit_interval_key().empty()) return {};
+  return Cause{.advice = fmt::format(
+                   "No recovery was under way. A result waits for its window and then for the next commit ({} is {}).",
+                   system.commit_interval_key(), format_option(system.commit_interval()))};
+}
+
+}  // namespace wavetank::pipeline

@@ -1,0 +1,124 @@
+// StreamEngine: the part of a pipeline run that differs between engines. PipelineRun owns the rest.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "engine/operators/witness.h"
+#include "scenarios/run/extended_instance.h"
+#include "scenarios/run/simulation.h"
+#include "systems/pipeline/checks/consumer.h"
+#include "systems/pipeline/run/deployment.h"
+#include "systems/pipeline/run/output_model.h"
+#include "systems/pipeline/run/vocabulary.h"
+
+namespace wavetank::pipeline {
+
+/// What a PipelineRun shares with its engine. It outlives the engine and all actors.
+struct PipelineContext {
+  scenarios::Simulation& simulation;
+  const Roster& roster;            ///< the simulation's, or that of one copy of the pipeline
+  const faults::History& history;  ///< likewise
+  /// The bound job, its plan and topics, and the Layout. An engine adds to the Layout in its constructor.
+  Deployment deployment = {};
+  /// For the engine's tasks. Late records are either all noted here, or all written to the sinks' late lanes.
+  engine::RunWitness witness = {};
+  std::map<std::pair<int64_t, int64_t>, int64_t> acknowledged = {};  ///< input records, by topic and partition
+  Stage stage = Stage::kLoad;
+  Time first_served = Time::never();  ///< of the first milestone kServing or kRead
+};
+
+/// A run that is over, and whose log has been read back if that was possible.
+struct ReadBack : scenarios::Measurements {
+  bool finished = false;  ///< no stage exceeded its limit
+  bool log_read = false;  ///< Deployment::whole is complete
+  Time reading_since;     ///< when the read-back of an unfinished job began; never if it finished
+  WaiverReasons waivers;  ///< those of the log and of the output model
+};
+
+/// An engine supplies processes, milestones, invariants and causes. It cannot change a finding.
+///
+/// Its milestones: kRead with the unit input_unit() and the next offset to process (only data records should move it
+/// from 0), kServing and kCommitted, and for the phases of a recovery kDetected, kAssigned and kRestoring.
+/// In kDrain the clients seal each input partition (FetchReply::sealed). The engine then emits its open windows and
+/// commits everything.
+///
+/// Functions without a comment are those of Instance and ExtendedInstance.
+class StreamEngine {
+ public:
+  explicit StreamEngine(PipelineContext& context) : context_(context) {}
+  virtual ~StreamEngine() = default;
+
+  // Running.
+
+  /// The process of a node with one of the engine's own roles. Wrap it in engine::behind_checksums().
+  virtual std::unique_ptr<Actor> boot(const NodePlace& node) = 0;
+  /// Actors that the console spawns, such as a client that submits the job.
+  virtual std::vector<std::unique_ptr<Actor>> console_actors() { return {}; }
+  /// Sees every event, also those of the log, and appends the engine's milestones.
+  virtual void translate(const Event& event, std::vector<Milestone>& out) = 0;
+  /// The status of kLoad.
+  virtual Status load_status() { return Status::done(); }
+  /// What the engine still lacks, or "". kConverge, asked once all input is in the log: it runs and has processed it.
+  /// kDrain: it has passed the seals, and all of its output is readable, transaction markers included.
+  virtual std::string missing(Stage stage) = 0;
+  /// Why the engine will never run again, or "". It is reported in place of input that is not in the log.
+  virtual std::string permanent_failure() const { return {}; }
+  virtual void advance(Stage /*stage*/) {}
+  virtual Duration duration() const { return deployment().inputs.end() - Time{}; }
+  virtual Duration negligible_delay() const { return {}; }
+  virtual void prepare(const scenarios::RunOptions& /*options*/) {}
+  virtual Bytes summarize() { return {}; }
+  virtual void take_summary(const Bytes& /*fault_free*/) {}
+
+  // Judging, in the order of the calls.
+
+  virtual void adjust(faults::RecoveryOptions& /*options*/) const {}
+  /// Beside the service "log".
+  virtual std::vector<Service> services() const { return {}; }
+  virtual std::optional<Availability> availability() const { return {}; }
+  /// Called if the log was read. Null: the output of this unfinished job cannot be judged. The default is the
+  /// reference over what witness() has recorded.
+  virtual std::unique_ptr<OutputModel> output_model(const ReadBack& run);
+  /// For the output gap and the latency. The default suits a StreamSystem.
+  virtual JobCourse course(const ReadBack& run) const;
+  /// Beside those of the input, the output and the log.
+  virtual std::vector<NamedInvariant> invariants(const ReadBack& run) = 0;
+  virtual scenarios::RecoveryContext recovery_context(const ReadBack& /*run*/) const { return {}; }
+  /// Adds counts, caveats and other figures that depend on how the run ended.
+  virtual void report(const ReadBack& /*run*/, std::span<const Finding> /*findings*/, scenarios::RunReport& /*out*/) {}
+  /// Asked unless the log's settings explain the violation.
+  virtual std::optional<Cause> explain(const Finding& /*violation*/) const { return {}; }
+  /// Asked if nothing else explains it: advice for output that only waited for its commit. The default suits a
+  /// StreamSystem.
+  virtual std::optional<Cause> explain_wait(const Finding& violation, const ConsumerEvidence& consumer) const;
+
+  // Describing.
+
+  virtual void describe(Details& /*details*/) const {}
+  virtual std::string event_text(const Event& /*event*/) const { return {}; }
+  virtual std::optional<scenarios::Prominence> prominence(const Event& /*event*/) const { return {}; }
+  virtual std::vector<scenarios::TimelineNote> notes() const { return {}; }
+  virtual void gauges(const Event& /*event*/, std::vector<scenarios::Gauge>& /*out*/) const {}
+
+ protected:
+  PipelineContext& context() const { return context_; }
+  Deployment& deployment() { return context_.deployment; }
+  const Deployment& deployment() const { return context_.deployment; }
+  const scenarios::Scenario& scenario() const { return context_.simulation.scenario(); }
+  const Roster& roster() const { return context_.roster; }
+  Cluster& cluster() const { return context_.simulation.cluster(); }
+  engine::RunWitness& witness() { return context_.witness; }
+  /// The number of records that the workload has for all partitions.
+  uint64_t input_records() const { return deployment().inputs.records(); }
+
+ private:
+  PipelineContext& context_;
+};
+
+}  // namespace wavetank::pipeline
