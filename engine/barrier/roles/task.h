@@ -10,10 +10,14 @@
 #include "engine/barrier/channel/bundler.h"
 #include "engine/barrier/channel/inputs.h"
 #include "engine/barrier/channel/outputs.h"
-#include "engine/barrier/channel/unaligned_inputs.h"
-#include "engine/barrier/channel/unaligned_outputs.h"
 #include "engine/barrier/control/messages.h"
+#include "engine/barrier/roles/cdc_source.h"
+#include "engine/barrier/roles/external_calls.h"
+#include "engine/barrier/roles/output_peers.h"
 #include "engine/barrier/roles/state_memory.h"
+#include "engine/barrier/roles/state_restore.h"
+#include "engine/barrier/roles/task_context.h"
+#include "engine/barrier/roles/unaligned_checkpoints.h"
 #include "engine/barrier/roles/warmup.h"
 #include "engine/barrier/store/copies.h"
 #include "engine/checkpoint/commit_lease.h"
@@ -21,8 +25,6 @@
 #include "engine/checkpoint/task_state.h"
 #include "engine/config.h"
 #include "engine/events/events.h"
-#include "engine/external/fallible_operator.h"
-#include "engine/external/table_read.h"
 #include "engine/log/directory.h"
 #include "engine/operators/chain.h"
 #include "engine/operators/log_source.h"
@@ -36,15 +38,15 @@ class AdoptingSink;
 
 namespace wavetank::engine::barrier {
 
-/// Restores, waits for its peers, processes, snapshots; ends when its worker stops it.
+/// Restores its state, waits for its peers, and then processes records and takes snapshots until its worker stops it.
 class Task final : public Actor {
  public:
-  /// `config` outlives the task: there may be thousands, so that they share it.
+  /// `config` outlives the task. Thousands of tasks may share it.
   Task(DeployTask deployment, const EngineConfig& config, const Layout& layout, Lineage* lineage = nullptr,
        Duration startup = {}, ArrivalLog* arrivals = nullptr);
 
   /// Before start(), for each of DeployTask::restore in turn: the worker's copy, or empty if it must be downloaded.
-  void add_local_snapshot(Bytes object) { local_snapshots_.push_back(std::move(object)); }
+  void add_local_snapshot(Bytes object) { restore_->add_local_copy(std::move(object)); }
   /// Before start(): what the task shares with the other tasks of its process. Either may be null.
   void share(std::shared_ptr<Warmup> warmup, std::shared_ptr<StateMemory> memory);
 
@@ -57,84 +59,68 @@ class Task final : public Actor {
 
  private:
   enum class State : uint8_t { kRestoring, kOpening, kReady, kRunning, kFailed };
-  enum Timer : TimerId { kPoll, kRepeat, kWork, kStartup, kStateRead };
+  enum Timer : TimerId { kPoll, kStatus, kResume, kStartup, kStateRead };
 
-  /// Of `all` what has changed since the base snapshot, if that is worth it; else nothing.
-  std::optional<std::vector<Bytes>> changes(const std::vector<Bytes>& all);
-
-  // Life.
+  // Lifecycle.
+  void begin_restore();
   void open_sink();
-  void restore_next();
-  void restored();
+  void continue_restore();
+  bool download_progressed();
+  void finish_restore();
   void ready_when_opened();
-  void say_ready();
-  void say_running();
-  void begin(const StartTask& start);
+  void send_ready();
+  void send_running();
+  void start_running(const StartTask& start);
   void fail(FailureReason reason);
-  FailureReason restore_failure() const;
-  void repeat();
-  void tell_who_is_silent();
-  void arm_repeat();
-  bool keeps_its_output() const;
+  void resend_status();
+  void report_silent_peers();
+  void arm_status_timer();
+  bool lease_allows_ready() const;
   bool owes_commit() const;
-  bool came_too_late() const;
+  bool lease_expired() const;
 
-  // Work.
-  void go_on();
+  // Scheduling.
+  void resume();
   void begin_turn();
   bool turn_is_over() const;
-  void read_mail_first();
-  void pump();
-  void tell();
+  void yield();
+  void run_turn();
+  void send_pending();
+
+  // Processing.
   bool blocked() const;
+  bool waits_for_calls() const;
+  std::optional<SourceBatch> take_from_source();
   void take_from_channel(InputStep&& step);
-  void take_up(InputStep step);
-  void take_up(SourceBatch batch);
+  void begin_batch(InputStep step);
+  void begin_batch(SourceBatch batch);
   size_t records_per_step(uint32_t width) const;
-  void work_on();
+  void process_step();
   size_t process(Batch records);
-  void finish(const InputStep& step);
-  void finish(const SourceBatch& batch);
-  void hand_on();
-  void hand_on(Lane lane, Batch records);
+  size_t call(Batch records);
+  void release_calls();
+  void emit_call_results();
+  void finish_batch(const InputStep& step);
+  void finish_batch(const SourceBatch& batch);
+  void emit_chain_output();
+  void emit(Lane lane, Batch records);
   void advance(int64_t watermark_ns);
-  bool watermark_waits() const;
+  bool watermark_pending() const;
   void advance_source();
   void mark_idle_partitions();
   bool becomes_idle() const;
   void set_idle(bool idle);
   void emit_due();
-  void note_batches_waiting();
+  void sample_sink_backlog();
   CpuTime cost_of(size_t records, size_t bytes) const;
-  void spend_on_records(CpuTime work) { env_->spend(warmup_ ? warmup_->cost(work, env_->now()) : work); }
+  void spend_on_records(CpuTime work) { env().spend(warmup_ ? warmup_->cost(work, now()) : work); }
   bool waits_for_disk() const { return state_reads_ && state_reads_->waiting(); }
-  void report_part(const SourceBatch& batch);
+  void report_partial_progress(const SourceBatch& batch);
   void report_progress(const SourcePosition& position);
 
-  // Function, lookup and table read.
-  void make_external_parts();
-  size_t call(Batch records);
-  void release_calls();
-  void emit_called();
-  bool waits_for_calls() const;
-  void poll_calls();
-  Time external_wake() const;
-  std::optional<SourceBatch> take_from_source();
-  void start_table_read();
-  void report_table_read(uint16_t phase);
-  InFlight snapshot_external_parts(uint64_t checkpoint, TaskState& state);
-  Result<void> restore_external_parts();
-
-  // Rescaling.
-  void stop_for_savepoint(const Message& message);
-  void open_adopting_sink(const VertexSpec& vertex, SinkOptions options);
-  void report_adopted_commits();
-  Result<void> restore_redistributed(KeyGroupRange range);
-
   // Channels.
-  Address peer_of(uint32_t channel) const;
   bool take_frame(Address from, const Frame& frame, Bytes records, Time now);
-  bool acknowledgements_matter();
+  bool acknowledgements_need_flush();
   bool take_bundle(const Bundle& bundle, const Bytes& body);
   void send_frames();
   void send_acknowledgements(Time now);
@@ -144,6 +130,8 @@ class Task final : public Actor {
   void trigger(uint64_t checkpoint);
   void snapshot_when_emitted(uint64_t checkpoint);
   void take_snapshot(uint64_t checkpoint);
+  /// The changes in `all` since the base snapshot; nothing if a full snapshot is due.
+  std::optional<std::vector<Bytes>> incremental_changes(const std::vector<Bytes>& all);
   void report_channels(uint64_t checkpoint);
   void uploaded(const SnapshotUploaded& upload);
   void acknowledge_when_stored();
@@ -157,60 +145,53 @@ class Task final : public Actor {
   void abort(uint64_t checkpoint);
   void commit_offsets(uint64_t oldest);
 
-  // Unaligned checkpoints. All but the first two require `unaligned_`.
-  void make_unaligned();
-  bool dispatch_unaligned(Address from, const Message& message);
-  void serve_unaligned();
+  // When to take an unaligned snapshot. All but the first require `unaligned_`.
+  void enable_unaligned_checkpoints();
   uint64_t due_unaligned();
-  void overtake();
-  void note_taken(const Received& taken);
-  void hold_snapshot(uint64_t checkpoint, std::string object, TaskState state);
-  void exchange_barriers();
-  void upload_held_snapshot();
-  void abort_unaligned(uint64_t checkpoint);
-  bool restore_in_flight();
-  void report_hashed(Event event, uint16_t phase = 0);
+  void serve_unaligned();
+  void take_unaligned_snapshot();
 
-  // Talk.
+  // Messages.
   bool dispatch(Address from, const Message& message);
   bool dispatch_control(const Message& message);
+  void stop_for_savepoint(const Message& message);
   bool follow_coordinator(const Message& message);
   void flush();
   void arm();
   void arm_poll();
   template <MessageStruct T>
-  void tell_coordinator(const T& content) {
-    env_->send(directory_.coordinator(), make_message(content));
+  void send_to_coordinator(const T& content) {
+    env().send(directory_.coordinator(), make_message(content));
   }
   template <MessageStruct T>
-  void tell_worker(const T& content, Bytes body = {}) {
-    env_->send({env_->self().node, kRoleActor}, make_message(content, std::move(body)));
+  void send_to_worker(const T& content, Bytes body = {}) {
+    env().send({env().self().node, kRoleActor}, make_message(content, std::move(body)));
   }
   template <class Step>
   void report(const Step& step, uint16_t phase = 0) {
-    env_->report(make_event(step, deployment_.attempt, phase));
+    context_.report(step, phase);
   }
-  void look(Observation::Stage stage, Batch records, int64_t detail = 0) {
+  void trace_records(Observation::Stage stage, Batch records, int64_t detail = 0) {
     if (lineage_ != nullptr) [[unlikely]]
-      lineage_->look(records, {env_->now(), env_->self().node, number_, deployment_.attempt, stage, {}, detail});
+      lineage_->look(records, {now(), env().self().node, context_.number(), deployment_.attempt, stage, {}, detail});
   }
-  int64_t number() const { return number_; }
+  Env& env() const { return context_.env(); }
+  Time now() const { return context_.now(); }
+  int64_t number() const { return context_.number(); }
   int64_t restored_checkpoint() const { return static_cast<int64_t>(deployment_.restore_checkpoint); }
 
   DeployTask deployment_;
-  /// In events, where each plan of a job has its own numbers.
-  uint32_t number_ = deployment_.task + (deployment_.rescaled.value ? deployment_.rescaled.value->task_offset : 0);
+  TaskContext context_;
   const EngineConfig& config_;
   Directory directory_;
   Lineage* lineage_;
-  Duration startup_;  ///< before it reads its state
-  Env* env_ = nullptr;
+  Duration startup_;  ///< the delay before the restore begins
   State state_ = State::kRestoring;
   CheckpointParticipant participant_;
   CommitLease lease_;
   FailureReason failure_ = FailureReason::kNone;
 
-  RetryBudget budget_;  ///< of everything this task repeats
+  RetryBudget budget_;  ///< for all retries of this task
   uint64_t held_back_reported_ = 0;
   Chain chain_;
   Inputs inputs_;
@@ -218,68 +199,45 @@ class Task final : public Actor {
   std::shared_ptr<Warmup> warmup_;
   std::unique_ptr<StateReads> state_reads_;  ///< null if the worker's memory is unlimited
   std::optional<LogSource> source_;
-  std::optional<TableRead> table_;
-  std::unique_ptr<FallibleOperator> fallible_;  ///< runs before the chain
-  CpuTime fallible_cost_;                       ///< per record
-  Emitted called_;                              ///< by `fallible_`, just now
+  size_t source_batch_limit_ = SIZE_MAX;  ///< in records
+  std::unique_ptr<CdcSource> table_;      ///< null unless the source captures changes
+  std::unique_ptr<ExternalCalls> calls_;  ///< null without a function or lookup; runs before the chain
   std::unique_ptr<Sink> sink_;
   AdoptingSink* adopting_sink_ = nullptr;  ///< `sink_`, if it is transactional and the job can rescale
-  ReplayTrace* replays_ = nullptr;         ///< null in an exactly-once task, or if nobody asks
-  std::vector<PeerAddress> peers_;         ///< by output channel
-  ChannelIndex peer_index_;
+  ReplayTrace* replays_ = nullptr;         ///< null in an exactly-once task, or without an ArrivalLog
+  OutputPeers peers_;
+  std::unique_ptr<UnalignedCheckpoints> unaligned_;  ///< null if checkpoints are aligned
+  std::unique_ptr<StateRestore> restore_;            ///< null once the state is restored
 
-  /// What was taken last, as long as it is not finished: event time and checkpoints wait behind its records.
-  struct AtHand {
-    std::variant<InputStep, SourceBatch> from;
+  /// The batch that is being processed. Watermarks and aligned barriers wait behind its records.
+  struct CurrentBatch {
+    std::variant<InputStep, SourceBatch> origin;
     Lane lane = Lane::kResults;
-    Batch left;
+    Batch remaining;
     uint32_t input = 0;  ///< 1: the second input of a vertex with two
   };
-  std::optional<AtHand> at_hand_;
+  std::optional<CurrentBatch> current_;
 
-  struct Unaligned {
-    /// A snapshot that waits for its data in flight.
-    struct Held {
-      uint64_t checkpoint = 0;
-      std::string object;
-      TaskState state;
-    };
-    UnalignedInputs inputs;
-    UnalignedOutputs outputs;
-    size_t source_records = 0;  ///< that a source takes at once: a trigger waits until they are processed
-    std::optional<Held> held = {};
-    uint64_t triggered = 0;  ///< the latest checkpoint that was triggered at this source
-    Time triggered_at = {};
-    uint64_t overtaken = 0;  ///< the latest checkpoint whose snapshot did not wait for all barriers
-    uint32_t overdraft = 0;  ///< buffers emitted since the task became backpressured
-  };
-  std::unique_ptr<Unaligned> unaligned_;  ///< null if the protocol is aligned
-
-  std::optional<AnyCopy> download_;
-  size_t restoring_ = 0;
-  std::vector<Bytes> local_snapshots_;
-  std::vector<TaskState> restored_;
   int64_t watermark_ns_ = kNoWatermark;
-  Time watermark_at_;      ///< when the source may tell its next one
-  bool emitting_ = false;  ///< operators have not yet emitted all that the watermark asks for
+  Time watermark_at_;      ///< when the source may emit its next watermark
+  bool emitting_ = false;  ///< operators still hold results that the watermark has fired
   bool drained_reported_ = false;
-  bool was_blocked_ = false;
+  bool backpressured_ = false;
   bool stopping_ = false;  ///< the job stops with a savepoint
   Time turn_began_;
-  Time repeat_at_ = Time::never();
-  bool mail_first_ = false;           ///< before it goes on, and before it judges anybody's silence
-  bool stirred_ = true;               ///< since the last flush() more has happened than that frames were taken
-  Time others_wake_ = Time::never();  ///< when all but the inputs have something to say again
-  Time poll_at_ = Time::never();      ///< when kPoll is due
+  Time status_at_ = Time::never();
+  bool yielded_ = false;                      ///< no processing and no timeouts until the mailbox has been read
+  bool needs_flush_ = true;                   ///< more than input frames were handled since the last flush()
+  Time wake_without_inputs_ = Time::never();  ///< the next deadline of all cores except the inputs
+  Time poll_at_ = Time::never();              ///< when kPoll is due
   uint64_t resent_reported_ = 0;
-  uint64_t received_ = 0;       ///< fingerprints of all that came in
-  uint64_t emitted_ = 0;        ///< and of all that went out
-  size_t batches_at_work_ = 0;  ///< the most that waited for the broker when work went on
+  uint64_t received_ = 0;        ///< the sum of the fingerprints of all input records
+  uint64_t emitted_ = 0;         ///< the same for output records
+  size_t max_sink_backlog_ = 0;  ///< the most batches that waited for the broker when a step began
 
   std::vector<OutgoingFrame> channel_out_;
   std::vector<BrokerMessage> broker_out_;
   std::vector<StoreMessage> store_out_;
-  std::vector<Message> service_out_;
   std::vector<OutgoingAck> acknowledgements_;
   Bundler bundler_;
 };

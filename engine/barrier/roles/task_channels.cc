@@ -7,11 +7,7 @@
 
 namespace wavetank::engine::barrier {
 
-Address Task::peer_of(uint32_t channel) const {
-  return peers_.at(peer_index_.find(peers_, channel, &PeerAddress::channel)).address;
-}
-
-/// False: it is another attempt's.
+/// False if the frame belongs to another attempt.
 bool Task::take_frame(Address from, const Frame& frame, Bytes records, Time now) {
   if (frame.attempt != deployment_.attempt) return false;
   if (!inputs_.receive(from, frame, std::move(records), now))
@@ -19,16 +15,16 @@ bool Task::take_frame(Address from, const Frame& frame, Bytes records, Time now)
   return true;
 }
 
-/// False: they only say that all is well, as most do, and nobody has waited for that.
-bool Task::acknowledgements_matter() {
-  stirred_ |= was_blocked_ || outputs_.ready();
-  if (stirred_) return true;
-  others_wake_ = std::min(others_wake_, outputs_.next_wake());
+/// False for most acknowledgements: they end no backpressure and free no waiting frame, so only the timer changes.
+bool Task::acknowledgements_need_flush() {
+  needs_flush_ |= backpressured_ || outputs_.ready();
+  if (needs_flush_) return true;
+  wake_without_inputs_ = std::min(wake_without_inputs_, outputs_.next_wake());
   arm_poll();
   return false;
 }
 
-/// False: nothing in it makes work.
+/// False if nothing in the bundle needs processing.
 bool Task::take_bundle(const Bundle& bundle, const Bytes& body) {
   const auto acks = all_in<RoutedAck>(bundle.acks);
   const auto watermarks = all_in<RoutedWatermark>(bundle.watermarks);
@@ -37,11 +33,11 @@ bool Task::take_bundle(const Bundle& bundle, const Bytes& body) {
   for (const RoutedFrame& each : frames) inputs_.prefetch(each.frame);
   outputs_.prefetch(acks);
   // Each frame and acknowledgement is as much work as a message of its own.
-  env_->spend(config_.costs.per_message * (std::ssize(frames) + std::ssize(acks)));
-  const Time now = env_->now();
+  env().spend(config_.costs.per_message * (std::ssize(frames) + std::ssize(acks)));
+  const Time now = context_.now();
   for (const RoutedAck& each : acks)
     if (each.ack.attempt == deployment_.attempt) outputs_.acknowledged(each.ack, now);
-  bool work = !acks.empty() && acknowledgements_matter();
+  bool work = !acks.empty() && acknowledgements_need_flush();
   for (const RoutedWatermark& each : watermarks)
     work |= each.watermark.attempt == deployment_.attempt && inputs_.receive(each.watermark);
   for_each_frame(bundle, body, [&](const RoutedFrame& each, Bytes records) {
@@ -50,39 +46,39 @@ bool Task::take_bundle(const Bundle& bundle, const Bytes& body) {
   return work;
 }
 
-/// Those in channel_out_. What is bundled leaves with the acknowledgements. Repetitions and their answers travel
-/// alone: together they would be the same bundle again, which a path may have lost for its size.
+/// Sends channel_out_. Bundled frames leave with the acknowledgements. Retransmissions and their replies are not
+/// bundled: they would form the same bundle again, which the network may have dropped for its size.
 void Task::send_frames() {
-  const Address self = env_->self();
+  const Address self = env().self();
   for (OutgoingFrame& out : channel_out_) {
-    const Address to = peer_of(out.frame.channel);
+    const Address to = peers_.of(out.frame.channel);
     if (outputs_.shared() && !out.repeated)
       bundler_.add({self, to, out.frame}, out.records.span());
     else
-      env_->send(to, make_message(out.frame, std::move(out.records)));
+      env().send(to, make_message(out.frame, std::move(out.records)));
   }
   channel_out_.clear();
   for (const LooseWatermark& loose : outputs_.loose_watermarks())
-    bundler_.add(RoutedWatermark{peer_of(loose.channel), loose});
+    bundler_.add(RoutedWatermark{peers_.of(loose.channel), loose});
 }
 
 void Task::send_acknowledgements(Time now) {
   inputs_.acknowledge(now, acknowledgements_);
   if (acknowledgements_.empty() && bundler_.empty()) return;
-  const Address self = env_->self();
+  const Address self = env().self();
   for (const auto& [to, ack, asked] : acknowledgements_) {
     if (inputs_.shared() && !asked)
       bundler_.add(RoutedAck{self, to, ack});
     else
-      env_->send(to, make_message(ack));
+      env().send(to, make_message(ack));
   }
   acknowledgements_.clear();
-  if (!bundler_.empty()) env_->send({self.node, kRoleActor}, bundler_.take(config_.weight.record));
+  if (!bundler_.empty()) env().send({self.node, kRoleActor}, bundler_.take(config_.weight.record));
 }
 
-/// Nothing has come yet of the frames that were taken: only their senders are told.
+/// A cheaper flush() for frames whose processing has produced no output yet.
 void Task::acknowledge_frames() {
-  send_acknowledgements(env_->now());
+  send_acknowledgements(now());
   arm_poll();
 }
 

@@ -1,18 +1,20 @@
 // A task's part in checkpoints: trigger, snapshot, acknowledge, commit, abort.
+#include <algorithm>
 #include <utility>
 
 #include "engine/barrier/roles/task.h"
 #include "engine/barrier/store/catalogue.h"
 #include "engine/checkpoint/concurrent_messages.h"
 #include "engine/events/events.h"
+#include "engine/operators/adopting_sink.h"
+#include "engine/record/batch.h"
 #include "wavetank/hash.h"
 
 namespace wavetank::engine::barrier {
 
-/// Parts are merged when there are many, or when all changes would be half as much as the state itself: then a snapshot
-/// stores everything. So do the compactions of a log-structured merge tree, and for the same reason: what is stored and
-/// read back must not grow to many times the state.
-std::optional<std::vector<Bytes>> Task::changes(const std::vector<Bytes>& all) {
+/// A snapshot is full again when there are many parts, or when all changes would be half as large as the state. Like
+/// the compaction of a log-structured merge tree, this keeps a restore from reading many times the state.
+std::optional<std::vector<Bytes>> Task::incremental_changes(const std::vector<Bytes>& all) {
   const std::optional<CheckpointParticipant::Base>& base = participant_.base();
   if (!base || stopping_ || base->parts.size() >= kMostStateParts) return {};
   const auto size = [&](const std::vector<Bytes>& states) {
@@ -28,12 +30,9 @@ std::optional<std::vector<Bytes>> Task::changes(const std::vector<Bytes>& all) {
 
 void Task::trigger(uint64_t checkpoint) {
   if (!source_) return;
-  if (unaligned_ && checkpoint > unaligned_->triggered) {
-    unaligned_->triggered = checkpoint;
-    unaligned_->triggered_at = env_->now();
-  }
+  if (unaligned_) unaligned_->triggered(checkpoint);
   using Action = CheckpointParticipant::TriggerAction;
-  const bool busy = at_hand_ || (table_ && table_->blocks_checkpoints());
+  const bool busy = current_ || (table_ && table_->blocks_checkpoints());
   const Action action = participant_.trigger(checkpoint, state_ == State::kRunning, busy);
   if (action == Action::kDecline) decline(checkpoint);
   if (action != Action::kBegin) return;
@@ -50,9 +49,9 @@ void Task::snapshot_when_emitted(uint64_t checkpoint) {
     take_snapshot(checkpoint);
 }
 
-/// The barrier goes out before the snapshot is stored: what comes later is not in it, here or downstream.
+/// The barrier is emitted before the snapshot is stored. Later records are in no snapshot of this checkpoint.
 void Task::take_snapshot(uint64_t checkpoint) {
-  stirred_ = true;
+  needs_flush_ = true;
   participant_.begin_snapshot(checkpoint);
   outputs_.barrier(checkpoint);
   if (sink_) sink_->pre_commit(checkpoint);
@@ -63,34 +62,35 @@ void Task::take_snapshot(uint64_t checkpoint) {
   state.operators = chain_.snapshot();
   chain_.log_checkpoint(checkpoint);
   if (replays_ != nullptr) replays_->snapshot(checkpoint);
-  if (lineage_ != nullptr) lineage_->note_snapshot(number_, checkpoint);
+  if (lineage_ != nullptr) lineage_->note_snapshot(context_.number(), checkpoint);
   std::vector<Bytes> all;
   std::vector<StatePart> before;
   if (config_.checkpoint.incremental) {
     all = state.operators;
-    if (auto changed = changes(all)) {
+    if (auto changed = incremental_changes(all)) {
       state.operators = std::move(*changed);
       before = participant_.base()->parts;
     }
   }
-  const InFlight in_flight = snapshot_external_parts(checkpoint, state);
+  if (table_) state.operators.push_back(table_->snapshot());
+  const InFlight in_flight = calls_ ? calls_->snapshot(checkpoint, state.operators) : InFlight{};
   Bytes bytes = encode(state);
   bytes.weigh(config_.weight.state);
   const auto size = static_cast<int64_t>(bytes.weighted_size());
-  env_->spend(config_.costs.per_snapshot_byte * size);
+  env().spend(config_.costs.per_snapshot_byte * size);
   if (const Duration pause = config_.checkpoint.sync_time; pause != 0_s && (sink_ || chain_.measure_state() != 0))
-    env_->spend(CpuTime::of(pause));
+    env().spend(CpuTime::of(pause));
   const std::optional<Account> account = chain_.account();
   const auto kept = static_cast<int64_t>(account ? account->kept + in_flight.fingerprint : 0);
   const auto dropped = static_cast<int64_t>(account ? account->dropped : 0);
   report(events::SnapshotTaken{static_cast<int64_t>(checkpoint), number(), size, kept});
-  const bool overtaken = unaligned_ && unaligned_->overtaken == checkpoint;
-  const uint64_t processed = received_ - (overtaken && at_hand_ ? fingerprint_sum(at_hand_->left) : 0);
+  const bool overtaken = unaligned_ && unaligned_->overtook(checkpoint);
+  const uint64_t processed = received_ - (overtaken && current_ ? fingerprint_sum(current_->remaining) : 0);
   report(events::SnapshotFlow{static_cast<int64_t>(checkpoint), number(), static_cast<int64_t>(processed),
                               static_cast<int64_t>(emitted_), dropped},
          account ? 0 : 1);
   report(events::TaskBuffered{number(), static_cast<int64_t>(inputs_.most_held()),
-                              static_cast<int64_t>(outputs_.most_in_flight()), static_cast<int64_t>(batches_at_work_),
+                              static_cast<int64_t>(outputs_.most_in_flight()), static_cast<int64_t>(max_sink_backlog_),
                               static_cast<int64_t>(outputs_.most_waiting())});
   report_channels(checkpoint);
   const std::string object = object_of_snapshot({checkpoint, deployment_.task}, deployment_.attempt);
@@ -99,13 +99,50 @@ void Task::take_snapshot(uint64_t checkpoint) {
   const bool drained = source_ ? source_->drained() : in_flight.records == 0 && !overtaken;
   participant_.snapshot_taken({checkpoint, object, drained, std::move(pending), std::move(before), std::move(all),
                                sink_ ? sink_->covered() : 0});
-  if (unaligned_) return hold_snapshot(checkpoint, object, std::move(state));
-  tell_worker(UploadSnapshot{deployment_.task, object}, std::move(bytes));
+  if (!unaligned_) return send_to_worker(UploadSnapshot{deployment_.task, object}, std::move(bytes));
+  unaligned_->hold_snapshot(checkpoint, object, std::move(state), watermark_ns_ == kFinalWatermark);
+  needs_flush_ |= unaligned_->poll();
 }
 
-/// Of every channel: what went through this end before the barrier, and the credit as this end counts it.
+/// Flink never overtakes on a forward edge. It would chain a function or lookup to its input and have no edge there.
+void Task::enable_unaligned_checkpoints() {
+  const UnalignedCheckpoints::Channels channels{inputs_, outputs_, peers_, config_.models_flink() && !calls_};
+  unaligned_ = std::make_unique<UnalignedCheckpoints>(context_, deployment_, config_, channels);
+  // A trigger waits until the source's current batch is processed.
+  const uint32_t width = deployment_.vertices.front().schema.width();
+  const size_t buffer = config_.channel.buffer.bytes / config_.weight.record / row_bytes(width);
+  source_batch_limit_ = std::clamp<size_t>(buffer, 1, records_per_step(width));
+}
+
+/// A savepoint is always aligned.
+uint64_t Task::due_unaligned() {
+  const uint64_t checkpoint = unaligned_->due(blocked() || waits_for_calls());
+  return stopping_ || checkpoint <= participant_.latest() ? 0 : checkpoint;
+}
+
+/// Runs also under backpressure. As in Flink, a snapshot cannot interrupt operators that emit their due results.
+void Task::serve_unaligned() {
+  if (state_ != State::kRunning) return;
+  if (!blocked()) unaligned_->reset_overdraft();
+  while ((due_unaligned() != 0 || participant_.snapshot_postponed()) && emitting_ && blocked() &&
+         unaligned_->take_overdraft_buffer())
+    emit_due();
+  if (!emitting_ && due_unaligned() != 0) take_unaligned_snapshot();
+  needs_flush_ |= unaligned_->poll();
+}
+
+void Task::take_unaligned_snapshot() {
+  const uint64_t checkpoint = due_unaligned();
+  UnalignedCheckpoints::CurrentFrame frame;
+  if (current_) frame = {&std::get<InputStep>(current_->origin).frame, current_->remaining.size_bytes()};
+  unaligned_->overtake(checkpoint, participant_.overtaken(checkpoint, now()), frame);
+  inputs_.abort(checkpoint);
+  take_snapshot(checkpoint);
+}
+
+/// For each channel: the flow through this end before the barrier, and the credit as this end counts it.
 void Task::report_channels(uint64_t checkpoint) {
-  const auto tell = [&](const ChannelAccount& account, uint16_t end) {
+  const auto report_end = [&](const ChannelAccount& account, uint16_t end) {
     if (end == 0 || !unaligned_)
       report(
           events::ChannelFlow{static_cast<int64_t>(checkpoint), account.channel, static_cast<int64_t>(account.frames),
@@ -116,12 +153,12 @@ void Task::report_channels(uint64_t checkpoint) {
                                  static_cast<int64_t>(account.held)},
            end);
   };
-  for (const ChannelAccount& account : outputs_.accounts()) tell(account, 0);
+  for (const ChannelAccount& account : outputs_.accounts()) report_end(account, 0);
   events::BarrierOvertaken overtaken{static_cast<int64_t>(checkpoint), number()};
   uint64_t fingerprint = 0;
   for (const ChannelAccount& account : inputs_.accounts()) {
     const ChannelAccount before = inputs_.before_barrier(account);
-    tell(before, 1);
+    report_end(before, 1);
     overtaken.records += static_cast<int64_t>(account.records - before.records);
     fingerprint += account.fingerprint - before.fingerprint;
   }
@@ -134,16 +171,16 @@ void Task::uploaded(const SnapshotUploaded& upload) {
 }
 
 void Task::decline(uint64_t checkpoint) {
-  tell_coordinator(DeclineCheckpoint{deployment_.attempt, checkpoint, deployment_.task});
+  send_to_coordinator(DeclineCheckpoint{deployment_.attempt, checkpoint, deployment_.task});
 }
 
-/// Only when the state is stored and the broker has promised that the transactions can be committed may the coordinator
-/// count on this task. A sink that is doomed ends the attempt (flush).
+/// The coordinator may rely on this task only when its state is stored and the broker has prepared its transactions.
+/// If they cannot be prepared, flush() fails the task.
 void Task::acknowledge_when_stored() {
   if (!participant_.can_acknowledge()) return;
   if (sink_ && sink_->prepared() != Prepared::kReady) return;
-  // Nobody counts on this sink yet: it waits for a newer promise.
-  if (sink_ && lease_.expired(sink_->promise_age(env_->now()))) return;
+  // No other sink relies on this one yet, so it can wait for a renewal.
+  if (sink_ && lease_.expired(sink_->promise_age(now()))) return;
   while (participant_.can_acknowledge()) report_and_acknowledge(participant_.acknowledge(deployment_.attempt));
 }
 
@@ -165,24 +202,24 @@ void Task::report_and_acknowledge(const AcknowledgeCheckpoint& acknowledgement) 
 }
 
 void Task::acknowledge() {
-  // Nobody may count on a sink that fails: flush() says so next.
-  if (state_ == State::kFailed || came_too_late()) return;
-  lease_.vouched(env_->now());
-  for (const auto& message : participant_.acknowledgements(deployment_.attempt)) tell_coordinator(message);
+  // The coordinator must not rely on a sink that has failed, or that the next flush() fails.
+  if (state_ == State::kFailed || lease_expired()) return;
+  lease_.vouched(now());
+  for (const auto& message : participant_.acknowledgements(deployment_.attempt)) send_to_coordinator(message);
 }
 
 void Task::complete(uint64_t checkpoint) {
   const auto [abandon_upload, confirm, commit] = participant_.complete(checkpoint);
   if (abandon_upload) abandon_uploads(checkpoint);
-  if (confirm) tell_coordinator(ConfirmComplete{deployment_.attempt, *confirm, deployment_.task});
+  if (confirm) send_to_coordinator(ConfirmComplete{deployment_.attempt, *confirm, deployment_.task});
   if (commit && sink_) sink_->commit(*commit);
 }
 
 void Task::abandon_uploads(uint64_t up_to) {
   if (participant_.has_snapshots())
-    tell_worker(AbandonOlderUploads{deployment_.task, up_to});
+    send_to_worker(AbandonOlderUploads{deployment_.task, up_to});
   else
-    tell_worker(AbandonUpload{deployment_.task});
+    send_to_worker(AbandonUpload{deployment_.task});
 }
 
 void Task::report_commits(Sink& sink, int64_t writer) {
@@ -196,28 +233,29 @@ void Task::report_commits(Sink& sink, int64_t writer) {
 
 void Task::confirm_when_committed() {
   if (sink_) report_commits(*sink_, number());
-  if (adopting_sink_ != nullptr) report_adopted_commits();
+  if (adopting_sink_ != nullptr)
+    for (const AdoptingSink::Adopted& removed : adopting_sink_->adopted()) report_commits(*removed.sink, removed.task);
   if (const auto done = participant_.confirm(sink_ ? sink_->committed() : UINT64_MAX))
-    tell_coordinator(ConfirmComplete{deployment_.attempt, *done, deployment_.task});
+    send_to_coordinator(ConfirmComplete{deployment_.attempt, *done, deployment_.task});
 }
 
-/// Of the oldest checkpoint that is kept, not of the newest as in Flink: brokers remove what is below.
+/// Flink commits the newest checkpoint's offsets. These are the oldest retained one's, because brokers trim below them.
 void Task::commit_offsets(uint64_t oldest) {
   for (const SourcePosition& position : participant_.offsets_to_commit(oldest))
     directory_.route(
         {position.partition, make_message(CommitOffset{position.partition, Consumer::kJob, position.offset}), true},
-        env_->now(), [&](Address to, Message message) { env_->send(to, std::move(message)); });
+        now(), [&](Address to, Message message) { env().send(to, std::move(message)); });
 }
 
-/// Of that checkpoint and older ones nothing is to come from here any more, also if a trigger was late.
+/// Afterwards the task sends nothing for this checkpoint or an older one, even if its trigger arrives late.
 void Task::abort(uint64_t checkpoint) {
-  if (unaligned_) abort_unaligned(checkpoint);
+  if (unaligned_) unaligned_->abort(checkpoint);
   const uint64_t aligning = inputs_.aligning();
   inputs_.abort(checkpoint);
   const auto [abandon_upload, abandoned] = participant_.abort(checkpoint, aligning, inputs_.aligning());
   if (abandon_upload) abandon_uploads(checkpoint);
   if (abandoned != 0) report(events::BarrierAbandoned{static_cast<int64_t>(abandoned), number()});
-  tell_coordinator(ConfirmAborted{deployment_.attempt, checkpoint, deployment_.task});
+  send_to_coordinator(ConfirmAborted{deployment_.attempt, checkpoint, deployment_.task});
 }
 
 }  // namespace wavetank::engine::barrier

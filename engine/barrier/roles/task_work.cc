@@ -1,4 +1,4 @@
-// A task's work: what came in goes through its operators and on, in small steps.
+// A task's processing loop: input batches go through its operators to its outputs, in short steps.
 #include <algorithm>
 #include <utility>
 
@@ -9,56 +9,56 @@
 namespace wavetank::engine::barrier {
 namespace {
 
-/// Records are worked on for about so long at once.
+/// The approximate time for one step of processing.
 constexpr Duration kStep = 10_ms;
 
 }  // namespace
 
-void Task::pump() {
+void Task::run_turn() {
   ready_when_opened();
   while (state_ == State::kRunning && !blocked() && !turn_is_over() && !waits_for_calls() && !waits_for_disk()) {
-    note_batches_waiting();
+    sample_sink_backlog();
     if (emitting_)
       emit_due();
     else if (unaligned_ && due_unaligned() != 0)
-      overtake();
-    else if (fallible_ && fallible_->can_release())
+      take_unaligned_snapshot();
+    else if (calls_ && calls_->can_release())
       release_calls();
-    else if (at_hand_)
-      work_on();
-    else if (source_ && env_->now() >= source_->next_idle())
+    else if (current_)
+      process_step();
+    else if (source_ && now() >= source_->next_idle())
       mark_idle_partitions();
-    else if (env_->now() >= watermark_at_ && watermark_waits())
+    else if (now() >= watermark_at_ && watermark_pending())
       advance_source();
-    else if (unaligned_ && unaligned_->inputs.replaying())
-      take_up(InputStep{unaligned_->inputs.replay(), {}});
-    else if (auto step = inputs_.take(env_->now()))
+    else if (unaligned_ && unaligned_->replaying())
+      begin_batch(InputStep{unaligned_->replay(), {}});
+    else if (auto step = inputs_.take(now()))
       take_from_channel(std::move(*step));
     else if (auto batch = take_from_source())
-      take_up(std::move(*batch));
+      begin_batch(std::move(*batch));
     else if (becomes_idle())
       set_idle(true);
     else
       break;
   }
   if (unaligned_) serve_unaligned();
-  if (state_ == State::kRunning && (blocked() || waits_for_calls()) != was_blocked_) {
-    was_blocked_ = !was_blocked_;
-    report(events::Backpressured{number()}, was_blocked_ ? 0 : 1);
+  if (state_ == State::kRunning && (blocked() || waits_for_calls()) != backpressured_) {
+    backpressured_ = !backpressured_;
+    report(events::Backpressured{number()}, backpressured_ ? 0 : 1);
   }
-  if (!turn_is_over()) return tell();
-  read_mail_first();
+  if (!turn_is_over()) return send_pending();
+  yield();
 }
 
-void Task::tell() {
-  if (!stirred_) return acknowledge_frames();
+void Task::send_pending() {
+  if (!needs_flush_) return acknowledge_frames();
   acknowledge_when_stored();
   confirm_when_committed();
   flush();
 }
 
-void Task::note_batches_waiting() {
-  if (sink_) batches_at_work_ = std::max(batches_at_work_, sink_->waiting());
+void Task::sample_sink_backlog() {
+  if (sink_) max_sink_backlog_ = std::max(max_sink_backlog_, sink_->waiting());
 }
 
 bool Task::blocked() const { return outputs_.blocked() || (sink_ && sink_->blocked()); }
@@ -70,71 +70,106 @@ CpuTime Task::cost_of(size_t records, size_t bytes) const {
          config_.weight.record;
 }
 
-void Task::take_up(SourceBatch batch) {
-  stirred_ = true;
+/// The next record waits for a retry, or for capacity among the lookups in flight.
+bool Task::waits_for_calls() const {
+  return calls_ && current_ && current_->lane == Lane::kResults && !current_->remaining.empty() && !emitting_ &&
+         calls_->stalled();
+}
+
+std::optional<SourceBatch> Task::take_from_source() {
+  // A savepoint has to wait for the end of a blocking table read.
+  if (!source_ || (stopping_ && !(table_ && table_->blocks_checkpoints()))) return std::nullopt;
+  return table_ ? table_->take(*source_, source_batch_limit_) : source_->take(source_batch_limit_);
+}
+
+void Task::begin_batch(SourceBatch batch) {
+  needs_flush_ = true;
   const Batch records = batch.span();
   if (batch.resumes)
     report(events::WatermarkIdle{number(), batch.partition.topic, batch.partition.partition},
            events::WatermarkIdle::kActive);
   if (outputs_.idle()) set_idle(false);
-  look(Observation::Stage::kRead, records, static_cast<int64_t>(batch.next_offset));
+  trace_records(Observation::Stage::kRead, records, static_cast<int64_t>(batch.next_offset));
   received_ += fingerprint_sum(records);
-  at_hand_.emplace(AtHand{std::move(batch), Lane::kResults, records});
+  current_.emplace(CurrentBatch{std::move(batch), Lane::kResults, records});
 }
 
 void Task::take_from_channel(InputStep&& step) {
-  if (unaligned_) note_taken(step.frame);
-  take_up(std::move(step));
+  if (unaligned_) unaligned_->taken(step.frame);
+  begin_batch(std::move(step));
 }
 
-void Task::take_up(InputStep step) {
+void Task::begin_batch(InputStep step) {
   if (outputs_.idle() && !inputs_.idle()) set_idle(false);
   const Lane lane = step.frame.frame.lane;
   const Batch records = rows_in(step.frame.records.span(), step.frame.frame.width);
   const std::optional<uint32_t>& second = deployment_.second_input.value;
   const uint32_t input = second && step.frame.frame.channel >= *second ? 1 : 0;
   if (!records.empty()) {
-    look(Observation::Stage::kReceived, records, step.frame.frame.channel);
+    trace_records(Observation::Stage::kReceived, records, step.frame.frame.channel);
     received_ += step.frame.fingerprint;
     if (step.overtook != 0 && replays_ != nullptr) replays_->overtook(step.overtook, lane, input, records);
   }
-  at_hand_.emplace(AtHand{std::move(step), lane, records, input});
+  current_.emplace(CurrentBatch{std::move(step), lane, records, input});
 }
 
 size_t Task::records_per_step(uint32_t width) const {
-  CpuTime each = cost_of(1, row_bytes(width)) + chain_.own_cost() * config_.weight.record + fallible_cost_;
+  CpuTime each = cost_of(1, row_bytes(width)) + chain_.own_cost() * config_.weight.record;
+  if (calls_) each += calls_->cost_per_record();
   if (state_reads_) each += CpuTime::of(state_reads_->time_per_record());
   return static_cast<size_t>(std::max<int64_t>(CpuTime::of(kStep).ps / std::max<int64_t>(each.ps, 1), 1));
 }
 
-/// Works on what is at hand, in steps that end before others have waited long: for what comes of it, and for an answer.
-void Task::work_on() {
-  const size_t step = records_per_step(at_hand_->left.width());
-  const auto records = at_hand_->left.first(std::min(step, at_hand_->left.size()));
-  if (!records.empty()) at_hand_->left = at_hand_->left.subspan(process(records));
-  if (!at_hand_->left.empty()) {
-    if (const auto* batch = std::get_if<SourceBatch>(&at_hand_->from)) report_part(*batch);
+/// Processes a part of the current batch. Steps are short, so that neither results nor replies are delayed for long.
+void Task::process_step() {
+  const size_t step = records_per_step(current_->remaining.width());
+  const auto records = current_->remaining.first(std::min(step, current_->remaining.size()));
+  if (!records.empty()) current_->remaining = current_->remaining.subspan(process(records));
+  if (!current_->remaining.empty()) {
+    if (const auto* batch = std::get_if<SourceBatch>(&current_->origin)) report_partial_progress(*batch);
     return;
   }
-  const AtHand done = std::move(*at_hand_);
-  at_hand_.reset();
-  std::visit([&](const auto& from) { finish(from); }, done.from);
+  const CurrentBatch done = std::move(*current_);
+  current_.reset();
+  std::visit([&](const auto& from) { finish_batch(from); }, done.origin);
   if (participant_.has_deferred_triggers())
     for (const uint64_t checkpoint : participant_.take_deferred_triggers()) trigger(checkpoint);
 }
 
 /// Returns how many of `records` have been processed.
 size_t Task::process(Batch records) {
-  if (fallible_ && at_hand_->lane == Lane::kResults) return call(records);
+  if (calls_ && current_->lane == Lane::kResults) return call(records);
   spend_on_records(cost_of(records.size(), records.size_bytes()));
-  chain_.process(at_hand_->lane, records, at_hand_->input);
-  const uint64_t late = at_hand_->lane == Lane::kResults ? chain_.out().late_records() : 0;
+  chain_.process(current_->lane, records, current_->input);
+  const uint64_t late = current_->lane == Lane::kResults ? chain_.out().late_records() : 0;
   if (late > 0) report(events::LateRecords{number(), static_cast<int64_t>(late), inputs_.watermark()});
-  hand_on();
+  emit_chain_output();
   return records.size();
 }
 
-void Task::finish(const SourceBatch& batch) {
+/// Returns how many of `records` the function or lookup has taken.
+size_t Task::call(Batch records) {
+  const size_t taken = calls_->process(records);
+  spend_on_records(calls_->cost_per_record() * static_cast<int64_t>(taken) +
+                   cost_of(0, records.first(taken).size_bytes()));
+  emit_call_results();
+  return taken;
+}
+
+void Task::release_calls() {
+  const std::optional<int64_t> watermark_ns = calls_->release();
+  emit_call_results();
+  if (watermark_ns) advance(*watermark_ns);
+}
+
+void Task::emit_call_results() {
+  needs_flush_ = true;
+  if (chain_.length() != 0) spend_on_records(cost_of(calls_->buffered_results(), 0));
+  calls_->drain_into(chain_);
+  emit_chain_output();
+}
+
+void Task::finish_batch(const SourceBatch& batch) {
   report_progress(source_->position(batch.partition));
   if (!source_->drained() || drained_reported_) return;
   drained_reported_ = true;
@@ -142,108 +177,108 @@ void Task::finish(const SourceBatch& batch) {
   report(events::TaskDrained{number()});
 }
 
-/// An answer of a broker can be seconds of work.
-void Task::report_part(const SourceBatch& batch) {
+/// One fetched batch can take seconds to process.
+void Task::report_partial_progress(const SourceBatch& batch) {
   SourcePosition position = source_->position(batch.partition);
-  position.offset -= at_hand_->left.size() + (position.sealed ? 1 : 0);
+  position.offset -= current_->remaining.size() + (position.sealed ? 1 : 0);
   position.sealed = false;
   report_progress(position);
 }
 
 void Task::report_progress(const SourcePosition& position) {
-  source_->note_activity(position.partition, env_->now());
+  source_->note_activity(position.partition, now());
   // The seal has an offset, too, but is no record: reading it is no progress.
   const uint64_t end = position.offset - (position.sealed ? 1 : 0);
   report(events::SourceProgress{number(), position.partition.partition, static_cast<int64_t>(end), source_->watermark(),
                                 position.partition.topic});
 }
 
-void Task::finish(const InputStep& step) {
+void Task::finish_batch(const InputStep& step) {
   const Frame& frame = step.frame.frame;
-  if (step.watermark_ns && !(fallible_ && fallible_->hold(*step.watermark_ns))) advance(*step.watermark_ns);
-  if (step.barrier == Alignment::Step::kIgnored || !participant_.barrier(frame.barrier, env_->now())) return;
+  if (step.watermark_ns && !(calls_ && calls_->hold_watermark(*step.watermark_ns))) advance(*step.watermark_ns);
+  if (step.barrier == Alignment::Step::kIgnored || !participant_.barrier(frame.barrier, now())) return;
   const auto checkpoint = static_cast<int64_t>(frame.barrier);
   report(events::BarrierReceived{checkpoint, number(), frame.channel});
   if (step.barrier != Alignment::Step::kAligned) return;
-  stirred_ = true;
-  report(events::BarrierAligned{checkpoint, number(), participant_.aligned(env_->now()).ns});
+  needs_flush_ = true;
+  report(events::BarrierAligned{checkpoint, number(), participant_.aligned(now()).ns});
   snapshot_when_emitted(frame.barrier);
 }
 
 void Task::advance(int64_t watermark_ns) {
   if (watermark_ns <= watermark_ns_) return;
-  stirred_ = true;
+  needs_flush_ = true;
   watermark_ns_ = watermark_ns;
   emitting_ = true;
   if (!blocked()) emit_due();
 }
 
-/// The source knows a newer one than was told.
-bool Task::watermark_waits() const { return source_ && source_->watermark() > watermark_ns_; }
+/// The source has a newer watermark than the task has emitted.
+bool Task::watermark_pending() const { return source_ && source_->watermark() > watermark_ns_; }
 
 void Task::advance_source() {
-  watermark_at_ = env_->now() + config_.watermark_interval;
+  watermark_at_ = now() + config_.watermark_interval;
   advance(source_->watermark());
 }
 
 void Task::mark_idle_partitions() {
-  stirred_ = true;
-  for (const PartitionId partition : source_->mark_idle(env_->now()))
+  needs_flush_ = true;
+  for (const PartitionId partition : source_->mark_idle(now()))
     report(events::WatermarkIdle{number(), partition.topic, partition.partition, source_->idle_timeout().ns},
            events::WatermarkIdle::kIdle);
 }
 
 /// The idle mark follows the last watermark and all lookups in flight.
 bool Task::becomes_idle() const {
-  if (outputs_.idle() || !(source_ ? source_->idle() : inputs_.idle()) || watermark_waits()) return false;
-  return !fallible_ || fallible_->in_flight().records == 0;
+  if (outputs_.idle() || !(source_ ? source_->idle() : inputs_.idle()) || watermark_pending()) return false;
+  return !calls_ || !calls_->has_records_in_flight();
 }
 
 void Task::set_idle(bool idle) {
-  stirred_ = true;
+  needs_flush_ = true;
   outputs_.set_idle(idle);
   report(events::WatermarkIdle{number(), -1, -1}, idle ? events::WatermarkIdle::kIdle : events::WatermarkIdle::kActive);
 }
 
-/// What the watermark makes due may be more than channels have credit for. Then the rest stays with its operators, and
-/// the watermark, a barrier and all that has yet to come in wait behind it.
+/// A watermark may fire more results than the channels have credit for. The rest then stays in the operators, and the
+/// watermark, a barrier and all further input wait behind it.
 void Task::emit_due() {
   while (emitting_) {
     emitting_ = !chain_.advance(watermark_ns_);
-    hand_on();
+    emit_chain_output();
     if (!emitting_) break;
     if (blocked()) return;
-    note_batches_waiting();
+    sample_sink_backlog();
   }
-  outputs_.watermark(watermark_ns_, env_->now());
+  outputs_.watermark(watermark_ns_, now());
   report(events::WatermarkAdvanced{number(), watermark_ns_});
   if (const uint64_t checkpoint = participant_.take_postponed_snapshot()) take_snapshot(checkpoint);
 }
 
-void Task::hand_on() {
+void Task::emit_chain_output() {
   if (const CpuTime spent = chain_.take_spent(); spent.ps != 0) spend_on_records(spent * config_.weight.record);
   const ChainOutput& out = chain_.out();
   if (!out.empty()) {
-    stirred_ = true;
+    needs_flush_ = true;
     spend_on_records(cost_of(0, out.size_bytes()));
-    look(Observation::Stage::kEmitted, out.results);
-    hand_on(Lane::kResults, out.results);
+    trace_records(Observation::Stage::kEmitted, out.results);
+    emit(Lane::kResults, out.results);
     for (const ChainOutput::Late& late : out.late) {
-      look(Observation::Stage::kLate, late.records, watermark_ns_);
-      hand_on(late.lane, late.records);
+      trace_records(Observation::Stage::kLate, late.records, watermark_ns_);
+      emit(late.lane, late.records);
     }
   }
   chain_.clear();
-  if (state_reads_) state_reads_->account(*env_, chain_);
+  if (state_reads_) state_reads_->account(env(), chain_);
 }
 
-void Task::hand_on(Lane lane, Batch records) {
+void Task::emit(Lane lane, Batch records) {
   emitted_ += fingerprint_sum(records);
-  outputs_.emit(lane, records, env_->now());
+  outputs_.emit(lane, records, now());
   if (!sink_) return;
   sink_->write(lane, records);
   if (replays_ != nullptr) replays_->wrote(records.size());
-  look(Observation::Stage::kWritten, records, static_cast<int64_t>(sink_->transaction()));
+  trace_records(Observation::Stage::kWritten, records, static_cast<int64_t>(sink_->transaction()));
 }
 
 }  // namespace wavetank::engine::barrier
