@@ -1,157 +1,195 @@
 #!/usr/bin/env python3
-"""Runs clang-tidy over sources, joined so that what they all include is read once, and remembers what was clean.
+"""Runs clang-tidy over sources in large groups, and caches clean results.
 
 usage: .ci/tidy.py BUILD_FOLDER JOBS FILE.cc...
 
-The flags are those of BUILD_FOLDER/compile_commands.json. A group of files is clean as long as its text, all headers that
-it includes from this tree, the flags, .clang-tidy and clang-tidy itself stay the same; that is kept in the user's cache.
+clang-tidy matches every check against all included headers, precompiled or not, which takes several seconds even for an
+empty source. So sources are joined, across folders. The flags are those of BUILD_FOLDER/compile_commands.json. A file
+stays clean while its text, its headers from this tree, its flags, .clang-tidy and clang-tidy itself stay the same.
 """
+
 import concurrent.futures
+import functools
 import hashlib
 import json
+import math
 import os
-import pathlib
 import re
 import shlex
 import shutil
 import subprocess
 import sys
+import tempfile
+from dataclasses import dataclass
+from pathlib import Path
 
-LINES = 4500  # of a group: what their headers cost outweighs them, and two cores have enough groups to share
-REMEMBERED = pathlib.Path(os.environ.get("XDG_CACHE_HOME", pathlib.Path.home() / ".cache")) / "wavetank" / "tidy"
+GROUP_LINES = 16000  # the headers are then a small part of the time, and two cores still get equal shares
+CACHE = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")) / "wavetank" / "tidy"
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
-FINDING = re.compile(r"^(?P<file>/[^:]+):(?P<line>\d+):(?P<rest>\d+: .*)$")
+MAIN = re.compile(r"^(int main\(|BENCHMARK_MAIN\()", re.MULTILINE)
+DIAGNOSTIC = re.compile(r"^(?=(?:\S+:\d+:\d+: )?(?:error|warning): )", re.MULTILINE)
 
 
-def flags_of(build):
-    """The flags of each source, without what names the source itself and its outputs."""
-    flags = {}
+@dataclass(frozen=True)
+class Settings:
+    """What sources must have in common to be joined."""
+
+    directory: str
+    flags: tuple[str, ...]
+    rules: tuple[Path, ...]  # the .clang-tidy files that apply, innermost first
+
+
+@dataclass(frozen=True)
+class Finding:
+    file: str | None  # the source that it is in; None for a header
+    text: str
+
+    @property
+    def is_compile_error(self) -> bool:
+        return "[clang-diagnostic-error]" in self.text
+
+
+def settings_by_source(build: Path) -> dict[str, Settings]:
+    settings = {}
     for entry in json.loads((build / "compile_commands.json").read_text()):
         words = shlex.split(entry["command"])
         while not words[0].endswith("clang++"):
-            del words[0]  # ccache and what it is told
-        words = words[1 : words.index("-o")]
-        flags[os.path.relpath(entry["file"])] = (entry["directory"], tuple(words))
-    return flags
+            del words[0]  # ccache and its environment
+        # -Og only overrides -O2, and makes no difference to clang-tidy.
+        flags = tuple(word for word in words[1 : words.index("-o")] if word != "-Og")
+        file = os.path.relpath(entry["file"])
+        rules = tuple(folder / ".clang-tidy" for folder in Path(file).parents if (folder / ".clang-tidy").exists())
+        settings[file] = Settings(entry["directory"], flags, rules)
+    return settings
 
 
-def groups_of(files, flags):
-    """Neighbours that are compiled alike and held to the same rules, many at a time."""
-    def key(file):
-        own = file if file.startswith("tests/bench/") else ""  # each benchmark has a main
-        # A group stays within one module, so that a new file elsewhere leaves it as it is.
-        module = file.split("/")[: 2 if file.startswith(("engine/", "systems/", "tests/")) else 1]
-        return own, [part for part in module if not part.endswith(".cc")], rules_for(file), flags[file]
-
-    groups = []
-    for file in sorted(files):
-        lines = pathlib.Path(file).read_text().count("\n")
-        for group in groups[-4:]:  # those of a folder differ in their flags now and then
-            if key(group["files"][0]) == key(file) and group["lines"] + lines <= LINES:
-                group["files"].append(file)
-                group["lines"] += lines
-                break
-        else:
-            groups.append({"files": [file], "lines": lines})
-    return [group["files"] for group in sorted(groups, key=lambda group: -group["lines"])]
+@functools.cache
+def text_of(file: str) -> str:
+    return Path(file).read_text()
 
 
-def headers_of(files):
-    """All headers of this tree that the files include, also through others."""
-    seen, waiting = set(), list(files)
+def lines_in(files: list[str]) -> int:
+    return sum(text_of(file).count("\n") for file in files)
+
+
+@functools.cache
+def includes_of(file: str) -> list[str]:
+    """The headers of this tree that the file includes directly."""
+    folders = ("", "include", os.path.dirname(file))
+    candidates = (os.path.join(folder, name) for name in INCLUDE.findall(text_of(file)) for folder in folders)
+    return [os.path.normpath(header) for header in candidates if os.path.exists(header)]
+
+
+def cache_entry(file: str, settings: Settings, version: str) -> Path:
+    """The file that exists if the source was found clean. Another clone has the same name for it."""
+    inputs, waiting = {file}, [file]
     while waiting:
-        file = pathlib.Path(waiting.pop())
-        for name in INCLUDE.findall(file.read_text()):
-            for header in (name, f"include/{name}", str(file.parent / name)):
-                if header not in seen and os.path.exists(header):
-                    seen.add(header)
-                    waiting.append(header)
-    return sorted(seen)
+        headers = set(includes_of(waiting.pop())) - inputs
+        inputs |= headers
+        waiting += headers
+    flags = [flag.replace(os.getcwd(), "") for flag in settings.flags]
+    digest = hashlib.sha256(repr((version, flags, file)).encode())
+    for name in [*map(str, settings.rules), *sorted(inputs)]:
+        digest.update(text_of(name).encode())
+    return CACHE / digest.hexdigest()
 
 
-def rules_for(file):
-    """The .clang-tidy that hold for a file: that of its folder, and those above."""
-    return [str(folder / ".clang-tidy") for folder in pathlib.Path(file).parents if (folder / ".clang-tidy").exists()]
+def groups_of(files: list[str], settings: dict[str, Settings]) -> list[list[str]]:
+    """Neighbours with equal settings, in groups of about equal size; the largest first."""
+    alike: dict[Settings, list[str]] = {}
+    for file in sorted(files):
+        alike.setdefault(settings[file], []).append(file)
+    groups = []
+    for sources in alike.values():
+        total = lines_in(sources) + 1
+        parts: list[list[str]] = [[] for _ in range(math.ceil(total / GROUP_LINES))]
+        before = 0
+        for file in sources:
+            parts[before * len(parts) // total].append(file)
+            before += lines_in([file])
+        groups += [part for part in parts if part]
+    return sorted(groups, key=lines_in, reverse=True)
 
 
-def name_of(group, flags, version):
-    """What must stay the same for the group to stay clean."""
-    # Another clone is as clean as this one.
-    words = [word.replace(os.getcwd(), "") for word in flags[group[0]][1]]
-    digest = hashlib.sha256(repr((version, words, group)).encode())
-    for file in [*rules_for(group[0]), *group, *headers_of(group)]:
-        digest.update(pathlib.Path(file).read_bytes())
-    return digest.hexdigest()
+def join(group: list[str]) -> list[tuple[str, int, str]]:
+    """The lines of the group as one source, each as its file, its number there and its text."""
+    joined = []
+    included: set[str] = set()
+    for index, file in enumerate(group):
+        lines = text_of(file).split("\n")
+        own = [(file, number, "" if line in included else line) for number, line in enumerate(lines, 1)]
+        included |= {line for line in lines if line.startswith("#include ")}
+        if index > 0 and MAIN.search(text_of(file)):
+            own = [(file, 1, f"#define main main_{index}"), *own, (file, 1, "#undef main")]
+        joined += own
+    return joined
 
 
-def check(group, flags, build, number):
-    """Findings in the group, each at its own file and line; empty when it is clean."""
-    findings = check_joined(group, flags, build, number)
-    if len(group) == 1 or "[clang-diagnostic-error" not in findings:
-        return findings
-    # Two of them may give different things the same name, which is their right.
-    half = len(group) // 2
-    return check(group[:half], flags, build, f"{number}a") + check(group[half:], flags, build, f"{number}b")
-
-
-def check_joined(group, flags, build, number):
-    """What clang-tidy says of the group as one source."""
-    joined, places, included = [], [], set()
-    for file in group:
-        lines = pathlib.Path(file).read_text().split("\n")
-        own = {line for line in lines if line.startswith("#include ")}
-        lines = ["" if line in included else line for line in lines]  # or each would be a duplicate
-        included |= own
-        joined += lines
-        places += [(file, line + 1) for line in range(len(lines))]
-    # In a folder like their own, so that clang-tidy finds the rules that hold for them.
-    source = (build / "tidy" / os.path.dirname(group[0]) / f"{number}.cc").absolute()
-    source.parent.mkdir(parents=True, exist_ok=True)
-    source.write_text("\n".join(joined) + "\n")
-    for rules in rules_for(group[0])[:-1]:
-        (build / "tidy" / rules).parent.mkdir(parents=True, exist_ok=True)
-        shutil.copyfile(rules, build / "tidy" / rules)
-
-    directory, words = flags[group[0]]
-    run = subprocess.run(["clang-tidy", "--quiet", str(source), "--", *words], cwd=directory, capture_output=True, text=True)
+def run_tidy(group: list[str], settings: Settings, build: Path) -> list[Finding]:
+    joined = join(group)
+    with tempfile.TemporaryDirectory(prefix="tidy-", dir=build.absolute()) as root:
+        # In a folder like their own, so that clang-tidy finds the same rules.
+        source = Path(root, os.path.dirname(group[0]), "joined.cc")
+        source.parent.mkdir(parents=True, exist_ok=True)
+        source.write_text("".join(f"{line}\n" for _, _, line in joined))
+        for rules in settings.rules:
+            shutil.copyfile(rules, root / rules)
+        command = ["clang-tidy", "--quiet", str(source), "--", *settings.flags, "-ferror-limit=0"]
+        run = subprocess.run(command, cwd=settings.directory, capture_output=True, text=True, check=False)
     if run.returncode == 0:
-        return ""
-    told = []
-    for line in run.stdout.split("\n"):
-        finding = FINDING.match(line)
-        if finding and finding["file"] == str(source):
-            file, number = places[int(finding["line"]) - 1]
-            line = f"{file}:{number}:{finding['rest']}"
-        told.append(line)
-    return "\n".join(told) or run.stderr
+        return []
+    place = re.compile(re.escape(str(source)) + r":(\d+)")
+    findings = []
+    for text in filter(str.strip, DIAGNOSTIC.split(run.stdout)):
+        first = place.match(text)
+        located = place.sub(lambda match: "{}:{}".format(*joined[int(match[1]) - 1]), text)
+        findings.append(Finding(joined[int(first[1]) - 1][0] if first else None, located.rstrip()))
+    if run.returncode < 0 or not findings:
+        findings.append(Finding(None, f"clang-tidy exited with {run.returncode} on {group[0]}\n{run.stderr}"))
+    return findings
 
 
-def main():
-    build, jobs, files = pathlib.Path(sys.argv[1]), int(sys.argv[2]), sys.argv[3:]
-    flags = flags_of(build)
-    unknown = [file for file in files if file not in flags]
+def check(group: list[str], settings: Settings, build: Path) -> list[Finding]:
+    """The findings in a group. Joined sources may clash by using one name, and those are checked again separately."""
+    findings = run_tidy(group, settings, build)
+    clashing = {finding.file for finding in findings if finding.is_compile_error}
+    if not clashing or len(group) == 1:
+        return findings
+    if None not in clashing and len(clashing) < len(group):
+        others = [finding for finding in findings if finding.file not in clashing]
+        return others + check([file for file in group if file in clashing], settings, build)
+    half = len(group) // 2
+    findings = check(group[:half], settings, build)
+    if any(finding.is_compile_error for finding in findings):
+        return findings  # a real error, which may be in a header of all the others
+    return findings + check(group[half:], settings, build)
+
+
+def main(build: Path, jobs: int, files: list[str]) -> int:
+    settings = settings_by_source(build)
+    unknown = [file for file in files if file not in settings]
     if unknown:
         sys.exit(f"no flags for {' '.join(unknown)}: is it built?")
     version = subprocess.run(["clang-tidy", "--version"], capture_output=True, text=True, check=True).stdout
-    REMEMBERED.mkdir(parents=True, exist_ok=True)
-    waiting = []
-    for group in groups_of(files, flags):
-        clean = REMEMBERED / name_of(group, flags, version)
-        if clean.exists():
-            clean.touch()
-        else:
-            waiting.append((group, clean))
-    failed = False
+    CACHE.mkdir(parents=True, exist_ok=True)
+    entries = {file: cache_entry(file, settings[file], version) for file in files}
+    changed = [file for file in files if not entries[file].exists()]
+    groups = groups_of(changed, settings)
+    printed: set[str] = set()  # several groups report the same finding in a header
     with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
-        checks = [pool.submit(check, group, flags, build, number) for number, (group, _) in enumerate(waiting)]
-        for (group, clean), findings in zip(waiting, checks):
-            if findings.result():
-                failed = True
-                print(findings.result(), flush=True)
-            else:
-                clean.touch()
-    print(f"{len(files)} files, {sum(len(group) for group, _ in waiting)} of them changed since they were last found clean")
-    sys.exit(failed)
+        results = pool.map(lambda group: check(group, settings[group[0]], build), groups)
+        for group, findings in zip(groups, results, strict=True):
+            for finding in findings:
+                if finding.text not in printed:
+                    printed.add(finding.text)
+                    print(finding.text, flush=True)
+            # A compile error can hide findings in other files, and one in a header can concern them all.
+            if not any(finding.is_compile_error or finding.file is None for finding in findings):
+                for file in set(group) - {finding.file for finding in findings}:
+                    entries[file].touch()
+    print(f"{len(files)} files, {len(changed)} of them changed since they were last found clean")
+    return 1 if printed else 0
 
 
-main()
+if __name__ == "__main__":
+    sys.exit(main(Path(sys.argv[1]), int(sys.argv[2]), sys.argv[3:]))

@@ -16,14 +16,14 @@ function(wavetank_replaceable unit variable)
   endif()
   add_library(${target} OBJECT EXCLUDE_FROM_ALL ${unit})
   target_link_libraries(${target} main)
-  target_compile_options(${target} PRIVATE -fPIC -fsemantic-interposition -w)  # the first build has the warnings
+  target_compile_options(${target} PRIVATE -Og -fPIC -fsemantic-interposition -w)  # the first build has the warnings
   wavetank_compile(${target} REUSE_FROM replaceable_headers)
 endfunction()
 
 # A precompiled header is valid only with the same -fPIC.
 add_library(replaceable_headers OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/where.cc)
 target_link_libraries(replaceable_headers env)
-target_compile_options(replaceable_headers PRIVATE -fPIC -fsemantic-interposition)
+target_compile_options(replaceable_headers PRIVATE -Og -fPIC -fsemantic-interposition)
 wavetank_compile(replaceable_headers PRIVATE ${wavetank_precompiled_headers})
 
 add_custom_target(planted)

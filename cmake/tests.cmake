@@ -73,7 +73,7 @@ set_tests_properties(barrier.regressions PROPERTIES TIMEOUT 300 LABELS barrier)
 
 include(cmake/planted.cmake)
 
-# `./dev teeth` checks all planted defects; these are one of each kind.
+# One defect that violates an invariant and one that breaks determinism. `./dev teeth` checks all of them.
 foreach(name restored_commit_dropped address_sent)
   set_target_properties(wavetank-${name} PROPERTIES EXCLUDE_FROM_ALL FALSE)
   add_test(NAME planted.${name} COMMAND python3 tests/planted/teeth.py ${PROJECT_BINARY_DIR} ${name}

@@ -1,12 +1,15 @@
-# Runs what every change must pass. `.ci/run` installs what it needs and works the same on any machine.
+# Runs what every change must pass, and the slow checks weekly. Both install what they need and work on any machine.
 name: ci
 on:
   push: {branches: [main]}
   pull_request:
+  schedule: [{cron: "17 2 * * 0"}]
+  workflow_dispatch:
 jobs:
   ci:
+    if: github.event_name == 'push' || github.event_name == 'pull_request'
     runs-on: ubuntu-latest
-    container: {image: "debian:12", options: --privileged}  # a bare Debian 13 is made and tried inside
+    container: "debian:12"
     timeout-minutes: 90
     steps:
       - run: apt-get update && apt-get install --yes --no-install-recommends git ca-certificates
@@ -21,3 +24,13 @@ jobs:
           key: ci-${{ github.sha }}
           restore-keys: ci-
       - run: .ci/run
+  full:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    container: {image: "debian:12", options: --privileged}  # bare Debian systems are created inside
+    timeout-minutes: 360
+    steps:
+      - run: apt-get update && apt-get install --yes --no-install-recommends git ca-certificates
+      - uses: actions/checkout@v4
+      - run: git config --global --add safe.directory "$PWD"
+      - run: ./dev ci --full </dev/null

@@ -1,6 +1,6 @@
 # Proves that every planted defect is caught: runs wavetank-NAME on the scenario that its patch names, and demands
 # that the invariants it names are violated there (or that the run is not deterministic) while the healthy program holds. teeth.py BUILD [NAME…].
-# teeth.py --choose LOT only names some of them.
+# teeth.py --sample prints the names of those that CI checks.
 import concurrent.futures
 import json
 import os
@@ -10,6 +10,9 @@ import sys
 import tempfile
 
 HERE = pathlib.Path(__file__).parent
+# The test suite builds the first two anyway. The others are in small units of three other systems.
+SAMPLE = ("restored_commit_dropped", "address_sent", "kafka_markers_not_resent", "spark_ignore_batch_id",
+          "zookeeper_missed_watch")
 
 
 def header(patch):
@@ -91,16 +94,8 @@ def verdict(build, name, fields):
     return ""
 
 
-def choose(lot):
-    """Every twelfth defect of those that the same invariants catch, and one at least."""
-    alike = {}
-    for patch in sorted(HERE.glob("*.patch")):
-        alike.setdefault(header(patch)["Caught by"], []).append(patch.stem)
-    return sorted(name for names in alike.values() for name in names[lot % min(len(names), 12) :: 12])
-
-
 def main(build, *names):
-    patches = [patch for patch in sorted(HERE.glob("*.patch")) if not names or patch.stem in names]
+    patches = [HERE / f"{name}.patch" for name in names] or sorted(HERE.glob("*.patch"))
     headers = [header(patch) for patch in patches]
     failed = []
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
@@ -115,7 +110,7 @@ def main(build, *names):
 
 
 if __name__ == "__main__":
-    if sys.argv[1] == "--choose":
-        print(*choose(int(sys.argv[2])), sep="\n")
+    if sys.argv[1] == "--sample":
+        print(*SAMPLE, sep="\n")
     else:
         sys.exit(main(*sys.argv[1:]))
