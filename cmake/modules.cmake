@@ -60,6 +60,7 @@ endif()
 
 find_package(CURL REQUIRED)
 find_package(Threads REQUIRED)
+find_path(WAVETANK_LIBPQ_HEADERS libpq-fe.h PATH_SUFFIXES postgresql REQUIRED)
 
 wavetank_module(engine BUSY engine/*.cc
                 EXCEPT "^engine/(config|profiles|job/|events/|barrier/control/|barrier/roles/(coordinator|vocabulary|roles|.*journal)|kafka/(config|groups/|transactions/))"
@@ -81,8 +82,13 @@ wavetank_module(tuning WITHOUT tuning/result USES tuning_result systems LINK mup
                 HEADERS_OF systems_pipeline)
 wavetank_module(verify WITHOUT verify/result verify/job BUSY verify/ids/*.cc verify/rows/*.cc verify/spill/*.cc
                 verify/sources/source.cc verify/sources/cells.cc verify/sources/*_dump.cc verify/sources/value_fields.cc
+                verify/sources/partitions.cc verify/sources/json_tree.cc verify/sources/json_splitter.cc
+                verify/sources/avro_schema.cc
                 USES verify_result oracle_events
-                LINK $<LINK_ONLY:simdjson::simdjson> rdkafka Threads::Threads)
+                LINK $<LINK_ONLY:simdjson::simdjson> rdkafka avro SQLite::SQLite3 OpenSSL::Crypto Threads::Threads
+                     ${CMAKE_DL_LIBS})
+# Both libraries are loaded at run time.
+target_include_directories(${wavetank_prefix}verify SYSTEM PRIVATE ${CURL_INCLUDE_DIRS} ${WAVETANK_LIBPQ_HEADERS})
 wavetank_module(verify/job BUSY verify/job/job_input.cc USES verify systems_pipeline HEADERS_OF systems_pipeline)
 wavetank_module(import APART import/job_manager.cc USES systems LINK nlohmann_json::nlohmann_json ${CMAKE_DL_LIBS}
                 HEADERS_OF systems_pipeline)

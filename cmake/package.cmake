@@ -18,11 +18,11 @@ set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE
                                                 WORLD_READ WORLD_EXECUTE)
 
-# What find_package(wavetank) looks for, what its static libraries are linked with, and what `import` loads at run time.
+# What find_package(wavetank) looks for, what its static libraries are linked with, and what is loaded at run time.
 string(JOIN ", " CPACK_DEBIAN_PACKAGE_DEPENDS
        "libboost1.81-dev | libboost1.83-dev | libboost1.88-dev | libboost1.90-dev" libexpected-dev libfmt-dev
        libmuparser-dev libpugixml-dev librapidcheck-dev libsimdjson-dev libsqlite3-dev libssl-dev libxxhash-dev
-       libyaml-cpp-dev libzstd-dev nlohmann-json3-dev zlib1g-dev "libcurl4 | libcurl4t64")
+       libyaml-cpp-dev libzstd-dev nlohmann-json3-dev zlib1g-dev "libcurl4 | libcurl4t64" libpq5)
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "g++, cmake (>= 3.25)")
 
 # dpkg-shlibdeps finds the packages that the program needs, but only on a machine of the program's own kind. Elsewhere

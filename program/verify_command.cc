@@ -14,9 +14,10 @@
 #include "cli/output.h"
 #include "env/calendar.h"
 #include "env/escape.h"
+#include "io/inputs.h"
 #include "program/commands.h"
 #include "program/verify_progress.h"
-#include "program/verify_request.h"
+#include "program/verify_sources.h"
 #include "reports/formats/json.h"
 #include "reports/verdict.h"
 #include "reports/verification/text.h"
@@ -56,14 +57,24 @@ scenarios::ReadResult read_verified_job(const VerifyRequest& own, std::vector<st
   return best;
 }
 
+/// Kafka Streams adds `streams.grace` to the `out_of_order` of the sources.
+Duration grace_in(scenarios::Scenario& scenario) {
+  Duration grace;
+  for (const Section& section : scenario.system.get()->sections())
+    if (section.key == "streams") (void)parse_option(section.options->find("grace")->get(section.values), grace);
+  return grace;
+}
+
 /// Also takes the guarantee and the limits from the scenario's `expect`.
-verify::Job job_in(const scenarios::Scenario& scenario, VerifyRequest& own, verify::Limits& limits) {
+verify::Job job_in(scenarios::Scenario& scenario, VerifyRequest& own, verify::Limits& limits) {
   verify::Job job{pipeline::job_of(scenario)};
   for (const engine::VertexSpec& vertex : job.spec.vertices)
     if (vertex.kind == engine::VertexKind::kSource)
       job.workloads[vertex.name] = pipeline::workload_of(scenario, vertex.name);
   const pipeline::ExpectedOutput& expected = pipeline::expected_output(scenario);
   if (!own.options.guarantee) own.options.guarantee = oracle::guarantee_of_setting(expected.guarantee);
+  verify::add_grace(job, grace_in(scenario));
+  if (expected.late && expected.late->most == 0) own.options.allow_late = false;
   limits = {own.faults.empty() ? std::nullopt : scenario.expect.recovery_time.max, expected.output_gap,
             expected.latency.p50, expected.latency.p99, expected.latency.max};
   return job;
@@ -128,12 +139,14 @@ int run_verify(VerifyRequest& own, Request request) {
   if (own.format == "json" || own.format == "github")
     request.format = own.format == "json" ? OutputFormat::kJson : OutputFormat::kGithub;
   const verify::Options& options = own.options;
+  for (const std::string& file : files_read_by(options)) io::protect_input(file);
+  if (!spares_inputs()) return kUsageError;
   if (own.job.empty() && !request.settings.empty())
     return verify_failure({ErrorCode::kInvalid, "--set needs a job file"});
   verify::Job job;
   verify::Limits job_limits;
   if (!own.job.empty()) {
-    const scenarios::ReadResult read = read_verified_job(own, request.settings);
+    scenarios::ReadResult read = read_verified_job(own, request.settings);
     if (!read.scenario) {
       fmt::print(stderr, "{}", scenarios::render(read.problems));
       return kUsageError;

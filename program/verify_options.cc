@@ -4,6 +4,7 @@
 #include "cli/options.h"
 #include "env/escape.h"
 #include "program/verify_request.h"
+#include "verify/sources/url.h"
 
 namespace wavetank::cli {
 namespace {
@@ -37,16 +38,24 @@ void describe_verify_data(CLI::App& command, VerifyRequest& own) {
   verify::Options& options = own.options;
   VerifyOptions data(command, kDataGroup);
   data.list("--input", own.inputs, "[NAME=]SOURCE",
-            "What the pipeline read: a file, a pipe, - or kafka://HOST:PORT/TOPIC; may be repeated");
+            "What the pipeline read: a file, a folder, a pattern, a pipe, -, kafka://HOST:PORT/TOPIC, "
+            "postgresql://USER@HOST/DATABASE or a SQLite file; may be repeated");
   data.list("--output", own.outputs, "[NAME=]SOURCE", "What the pipeline wrote; may be repeated");
+  data.list("--query", own.queries, "[SIDE=]SQL",
+            "A table or a SELECT statement for a database. SIDE is input, output, expected or a NAME");
+  data.text("--schema-registry", options.kafka.schema_registry, "URL", "Decode Avro with the schemas of this registry");
+  data.list("--avro-schema", own.avro_schemas, "[SIDE=|ID=]FILE", "Decode Avro with this schema");
   data.text("--kafka-config", options.kafka.properties_file, "FILE", "Client properties for TLS and SASL");
-  data.text("--kafka-timeout", own.timeout, "DURATION", "Give up on a broker after this time (default: 15s)");
+  data.text("--kafka-timeout", own.timeout, "DURATION",
+            "Retry a broker, a registry or a database for this long (default: 15s)");
   VerifyOptions scope(command, "What must be there");
   scope.text("--guarantee", own.guarantee, "NAME", "exactly-once (default), at-least-once, at-most-once or upsert");
   scope.text("--group", options.kafka.group, "NAME", "Input beyond the offsets of this consumer group may be absent");
   scope.text("--committed", options.committed, "FILE|LIST",
              "The same for dumps: the output of kafka-consumer-groups --describe, or 0:120,1:97");
   scope.text("--time", options.time, "FIELD", "Event time of the input (default: the Kafka timestamp)");
+  scope.list("--order-by", own.orders, "[SIDE=]FIELD|read",
+             "What shows the last update of a key (default: offsets, or the lines of a file)");
   scope.text("--from", own.from, "TIME", "Ignore input, or windows that end, before this time");
   scope.text("--until", own.until, "TIME", "Ignore input, or windows that end, after this time");
 }
@@ -61,7 +70,7 @@ void describe_verify_ways(CLI::App& command, VerifyRequest& own) {
   VerifyOptions rows(command, "By job, query or expected rows");
   rows.text("--sql", options.sql_file, "FILE",
             "Compute the expected rows with DuckDB; each input is a view of its NAME");
-  rows.list("--expected", options.expected.locations, "FILE", "Expected rows that another engine computed");
+  rows.list("--expected", own.expected, "FILE", "Expected rows that another engine computed");
   rows.list("--key", options.key, "COLUMN,…", "The columns that identify a row (default: the job's, or all)")
       ->delimiter(',');
   rows.list("--column", own.columns, "COLUMN=FIELD,…", "The output's field for an expected column")->delimiter(',');
@@ -78,11 +87,13 @@ void describe_verify_reading(CLI::App& command, VerifyRequest& own) {
   verify::Reading& reading = own.options.reading;
   VerifyOptions files(command, kReadingGroup);
   files.text("--separator", reading.separator, "NAME", "comma, semicolon, tab or bar (default: detected)");
-  files.text("--header", reading.header, "LINE|none", "The line of a CSV header (default: detected)");
+  files.list("--header", own.headers, "[SIDE=]LINE|none", "The line of a CSV header (default: detected)");
   files.text("--encoding", reading.encoding, "NAME", "An encoding that iconv knows (default: detected)");
   files.text("--decimal-mark", reading.decimal_mark, "NAME", "point or comma (default: detected)");
   files.text("--time-format", reading.time_format, "NAME",
              "s, ms, us, ns, iso8601, dmy, mdy, yyyymmdd or spreadsheet (default: detected)");
+  files.list("--type", own.types, "FIELD=TYPE,…", "Compare a field as text, number or time (default: by its values)")
+      ->delimiter(',');
   files.text("--bad-lines", own.bad_lines, "fail|skip", "What to do with a line that cannot be read (default: fail)");
 }
 
@@ -101,7 +112,8 @@ std::string verify_command_line(const CLI::App& command, const VerifyRequest& ow
     else if (option->get_delimiter() == ',')
       line += " " + name + " " + escape::shell(CLI::detail::join(option->results(), ","));
     else
-      for (const std::string& value : option->results()) line += " " + name + " " + escape::shell(value);
+      for (const std::string& value : option->results())
+        line += " " + name + " " + escape::shell(name == "--query" ? value : verify::without_password(value));
   }
   return line;
 }
@@ -114,6 +126,7 @@ void describe_verify(CLI::App& command, VerifyRequest& own, Request& request) {
     own.settings = verify_command_line(command, own, false);
   });
   command.add_option("job", own.job, "A scenario whose job computes the expected rows")->type_name("FILE");
+  command.add_option("surplus", own.surplus)->group("");
   add_settings(command, request);
   describe_verify_data(command, own);
   describe_verify_ways(command, own);
@@ -121,8 +134,9 @@ void describe_verify(CLI::App& command, VerifyRequest& own, Request& request) {
   timing.text("--written-at", own.options.written_at, "FIELD", "The output's time of writing, such as kafka.timestamp");
   timing.list("--fault-at", own.faults, "TIME",
               "Measure the recovery from a fault at this time (UTC); may be repeated");
-  timing.list("--expect", own.limits, "NAME=DURATION",
-              "A limit on recovery_time, output_gap, latency.p50, latency.p99 or latency.max; may be repeated");
+  timing.list(
+      "--expect", own.limits, "NAME=DURATION",
+      "A limit on recovery_time, output_gap, latency.p50, latency.p99 or latency.max, or late=0; may be repeated");
   describe_verify_reading(command, own);
   VerifyOptions resources(command, kResourcesGroup);
   resources.text("--memory", own.memory, "SIZE", "Spill to disk beyond this much memory (default: 1GB)");

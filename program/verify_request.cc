@@ -5,14 +5,15 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cmath>
 #include <cstdlib>
 #include <filesystem>
 
 #include "env/calendar.h"
 #include "oracle/events/byte_stream.h"
 #include "oracle/events/columns.h"
+#include "program/verify_sources.h"
 #include "verify/sources/cells.h"
-#include "verify/sources/kafka.h"
 #include "wavetank/option.h"
 
 namespace wavetank::cli {
@@ -37,32 +38,15 @@ Result<void> check_choice(std::string_view option, const std::string& text,
   return invalid(fmt::format("{} must be one of {}, not '{}'", option, fmt::join(choices, ", "), text));
 }
 
-/// Locations with the same name form one dataset.
-Result<void> parse_datasets(const std::vector<std::string>& texts, std::vector<verify::Dataset>& datasets) {
-  for (const std::string& text : texts) {
-    const size_t equals = text.find('=');
-    std::error_code ignored;
-    // A path may contain "=" too: date=2024-05-03/part-0.csv.
-    const bool named =
-        equals != std::string::npos && equals < text.find_first_of("/:") && !std::filesystem::exists(text, ignored);
-    const std::string name = named ? text.substr(0, equals) : "";
-    const std::string location = named ? text.substr(equals + 1) : text;
-    if (verify::is_kafka_address(location)) {
-      if (const auto address = verify::parse_kafka_address(location); !address) return tl::unexpected(address.error());
-    } else if (text.find("://") != std::string::npos) {
-      return invalid("only kafka:// addresses are supported", "download other data first, or pass it through a pipe");
-    }
-    auto dataset = std::ranges::find(datasets, name, &verify::Dataset::name);
-    if (dataset == datasets.end()) dataset = datasets.insert(dataset, {name, {}});
-    dataset->locations.push_back(location);
-  }
-  return {};
-}
-
 Result<void> check_way(const VerifyRequest& own) {
   const verify::Options& options = own.options;
   const bool by_id = !options.id.empty();
-  const bool expected = !options.expected.locations.empty();
+  const bool expected = !own.expected.empty();
+  const bool other_way = by_id || expected || !options.sql_file.empty();
+  const bool scenario = own.job.ends_with(".yaml") || own.job.ends_with(".yml");
+  if (!own.surplus.empty() || own.job.find("://") != std::string::npos || (other_way && !own.job.empty() && !scenario))
+    return invalid("an argument has no option: repeat --input or --output for each file",
+                   "or pass the folder, or a pattern in quotes, such as --output 'out/*.json'");
   if (std::ranges::count(std::vector{by_id, !own.job.empty(), !options.sql_file.empty(), expected}, true) != 1)
     return invalid("choose one way to say what is right: --id FIELD, a job file, --sql FILE or --expected FILE",
                    "for example: wavetank verify --input in.jsonl --output out.jsonl --id payload.id");
@@ -82,26 +66,6 @@ Result<void> check_way(const VerifyRequest& own) {
   return {};
 }
 
-/// Comparing data with itself always passes.
-Result<void> check_distinct(const verify::Options& options) {
-  std::vector<std::string> seen = options.expected.locations;
-  for (const auto* side : {&options.inputs, &options.outputs}) {
-    const size_t others = seen.size();
-    for (const verify::Dataset& dataset : *side)
-      for (const std::string& location : dataset.locations) {
-        const auto same = [&](const std::string& other) {
-          std::error_code ignored;
-          return other == location || std::filesystem::equivalent(other, location, ignored);
-        };
-        const size_t checked = location == "-" ? seen.size() : side == &options.outputs ? others : 0;
-        if (std::ranges::any_of(std::span(seen).first(checked), same))
-          return invalid(fmt::format("{} is given twice; the output must be compared with other data", location));
-        seen.push_back(location);
-      }
-  }
-  return {};
-}
-
 Result<void> parse_tolerance(std::string text, verify::Tolerance& tolerance) {
   if (text.empty()) return {};
   const bool relative = text.ends_with('%');
@@ -109,6 +73,7 @@ Result<void> parse_tolerance(std::string text, verify::Tolerance& tolerance) {
   if (!verify::is_plain_number(text) || text.starts_with('-'))
     return invalid("--tolerance must be a number such as 0.005, or a percentage such as 0.01%");
   const double value = std::strtod(text.c_str(), nullptr);
+  if (!std::isfinite(value)) return invalid("--tolerance is too large to be a number");
   tolerance = relative ? verify::Tolerance{0, value / 100} : verify::Tolerance{value, 0};
   return {};
 }
@@ -141,6 +106,22 @@ Result<void> parse_choices(VerifyRequest& own) {
   return {};
 }
 
+Result<void> parse_types(VerifyRequest& own) {
+  verify::Options& options = own.options;
+  const std::vector<std::string_view> names{"text", "number", "time"};
+  for (const std::string& pair : own.types) {
+    const size_t equals = pair.rfind('=');
+    const auto type = std::ranges::find(names, pair.substr(equals + 1));
+    if (equals == 0 || equals == std::string::npos || type == names.end())
+      return invalid(fmt::format("--type {}: write FIELD=text, FIELD=number or FIELD=time", pair));
+    const std::string field = pair.substr(0, equals);
+    if (!options.id.empty() && std::ranges::count(options.compare, field) == 0)
+      return invalid(fmt::format("--type {}: with --id, it must name a field of --compare", pair));
+    options.types[field] = static_cast<verify::ValueType>(type - names.begin());
+  }
+  return {};
+}
+
 Result<void> parse_quantities(VerifyRequest& own) {
   verify::Options& options = own.options;
   ByteSize memory{options.memory};
@@ -153,6 +134,8 @@ Result<void> parse_quantities(VerifyRequest& own) {
   if (memory.bytes < kLeastVerifyMemory) return invalid("--memory must be at least 32MB");
   options.memory = memory.bytes;
   if (!own.window.empty() && window <= 0_s) return invalid("--window must be longer than 0s");
+  if (options.grace < 0_s) return invalid("--grace must not be negative");
+  if (options.kafka.timeout <= 0_s) return invalid("--kafka-timeout must be longer than 0s");
   if (!own.window.empty()) options.window = window;
   for (const auto& [option, text, bound] :
        {std::tuple("--from", own.from, &options.from), std::tuple("--until", own.until, &options.until)}) {
@@ -161,6 +144,7 @@ Result<void> parse_quantities(VerifyRequest& own) {
     if (!time) return tl::unexpected(time.error());
     *bound = *time;
   }
+  if (options.from && options.until && *options.from > *options.until) return invalid("--from is later than --until");
   if (own.shard.empty()) return {};
   const Result<Shard> shard = parse_shard(own.shard, [](const char* name) { return std::getenv(name); });
   if (!shard) return invalid("--shard: " + shard.error().message);
@@ -179,10 +163,10 @@ Result<void> resolve_verify_request(VerifyRequest& own) {
   if (!std::filesystem::is_directory(options.temp_dir, ignored))
     return invalid(fmt::format("the folder for temporary data, {}, does not exist", options.temp_dir),
                    "pass another as --temp-dir");
+  if (std::erase(own.limits, "late=0") > 0) options.allow_late = false;
   return check_way(own)
-      .and_then([&] { return parse_datasets(own.inputs, options.inputs); })
-      .and_then([&] { return parse_datasets(own.outputs, options.outputs); })
-      .and_then([&] { return check_distinct(options); })
+      .and_then([&] { return resolve_verify_sources(own); })
+      .and_then([&] { return parse_types(own); })
       .and_then([&] { return parse_choices(own); })
       .and_then([&] { return parse_quantities(own); });
 }
@@ -196,8 +180,9 @@ Result<verify::Limits> verify_limits(const VerifyRequest& own, verify::Limits li
     const size_t equals = text.find('=');
     const auto limit = by_name.find(std::string_view(text).substr(0, equals));
     if (limit == by_name.end() || equals == std::string::npos || equals + 1 == text.size())
-      return invalid(fmt::format("--expect {}: write NAME=DURATION, such as recovery_time=30s", text),
-                     "the names are recovery_time, output_gap, latency.p50, latency.p99 and latency.max");
+      return invalid(
+          fmt::format("--expect {}: write NAME=DURATION, such as recovery_time=30s", text),
+          "the names are recovery_time, output_gap, latency.p50, latency.p99 and latency.max; late takes only 0");
     if (const auto parsed = parse_verify_option("--expect", text.substr(equals + 1), limit->second->emplace()); !parsed)
       return tl::unexpected(parsed.error());
     if (**limit->second < 0_s) return invalid(fmt::format("--expect {}: a limit cannot be negative", text));

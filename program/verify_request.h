@@ -18,6 +18,13 @@ struct VerifyRequest {
   std::string job;
   std::vector<std::string> inputs;
   std::vector<std::string> outputs;
+  std::vector<std::string> expected;
+  std::vector<std::string> surplus;  ///< further arguments without an option
+  std::vector<std::string> queries;
+  std::vector<std::string> headers;
+  std::vector<std::string> orders;
+  std::vector<std::string> avro_schemas;
+  std::vector<std::string> types;
   std::vector<std::string> columns;
   std::vector<std::string> faults;
   std::vector<std::string> limits;

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "verify/result/verification.h"
@@ -12,10 +13,22 @@
 
 namespace wavetank::verify {
 
-/// Files, pipes ("-" is standard input) or kafka:// addresses that are read one after the other.
+/// Where records are, with the settings that may differ between the two sides. An empty setting is the default.
+struct Address {
+  /// A file, a folder, a pattern, a pipe ("-" is standard input), or the URL of a topic or a database. It may hold a
+  /// password: print only without_password(location).
+  std::string location;
+  std::string query;        ///< of a database: a SELECT statement, or the name of a table
+  std::string header;       ///< in place of Reading::header
+  std::string order;        ///< the field that orders the updates of a key, or kReadingOrder
+  std::string avro_schema;  ///< a file
+};
+inline constexpr std::string_view kReadingOrder = "read";
+
+/// Addresses that are read one after the other.
 struct Dataset {
   std::string name;  ///< "": named after its topic or first file
-  std::vector<std::string> locations;
+  std::vector<Address> addresses;
 };
 
 /// The settings of the shared event reader.
@@ -34,10 +47,14 @@ struct Tolerance {
   double relative = 1e-9;
 };
 
+enum class ValueType : uint8_t { kText, kNumber, kTime };
+
 struct KafkaOptions {
   std::string properties_file;
-  std::string group;  ///< whose committed offsets limit the input; it is never joined
-  Duration timeout = 15_s;
+  std::string group;                             ///< whose committed offsets limit the input; it is never joined
+  Duration timeout = 15_s;                       ///< also for a schema registry and a database
+  std::string schema_registry;                   ///< a URL, which may hold a password
+  std::map<uint32_t, std::string> avro_schemas;  ///< files, by schema id
 };
 
 struct Options {
@@ -60,11 +77,13 @@ struct Options {
   std::string window_end;                      ///< an expected column; "": `window_end`, if there is one
   std::optional<Duration> window;              ///< the distance between two window ends
   Duration grace;                              ///< how long after its end a window closes
+  bool allow_late = true;                      ///< a record that may be late need not count
   Tolerance tolerance;
   std::string duckdb = "duckdb";
 
-  std::string time;        ///< the input's event time; "": its Kafka timestamp
-  std::string written_at;  ///< the output's time of writing
+  std::map<std::string, ValueType> types;  ///< of compared fields or columns, where their values must not decide
+  std::string time;                        ///< the input's event time; "": its Kafka timestamp
+  std::string written_at;                  ///< the output's time of writing
   std::optional<Time> from;
   std::optional<Time> until;
   std::string committed;  ///< a file with a consumer group's offsets, or "0:120,1:97"

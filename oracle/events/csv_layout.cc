@@ -3,12 +3,14 @@
 
 #include <algorithm>
 #include <charconv>
+#include <functional>
 #include <map>
 #include <optional>
 #include <tuple>
 
 #include "env/escape.h"
 #include "env/limits.h"
+#include "oracle/events/columns.h"
 #include "oracle/events/csv_records.h"
 #include "wavetank/decimal.h"
 
@@ -66,6 +68,35 @@ std::vector<size_t> columns_named(const std::vector<std::string>& cells, std::st
   return exact.empty() ? similar : exact;
 }
 
+bool starts_like_number(std::string_view text) {
+  return !text.empty() && (is_digit(text[0]) || (text.size() > 1 && text[0] == '-' && is_digit(text[1])));
+}
+
+/// The selected columns, from 0; empty if a field that is not optional is selected by name.
+std::vector<size_t> numbered_columns(const ReaderOptions& options) {
+  std::vector<size_t> columns;
+  for (size_t i = 0; i < options.fields.size(); ++i) {
+    const std::optional<size_t> number = positive_number(options.fields[i]);
+    if (!number && !options.is_optional(i)) return {};
+    if (number) columns.push_back(*number - 1);
+  }
+  return columns;
+}
+
+/// A spreadsheet pads its title rows with empty cells. The header is then the first of the fullest rows.
+size_t row_below_titles(const Sample& sample) {
+  const auto filled = [](const SampleRow& row) {
+    return std::ranges::find_if(row.cells.rbegin(), row.cells.rend(), std::not_fn(&std::string::empty)).base() -
+           row.cells.begin();
+  };
+  const std::span<const SampleRow> rows = std::span(sample.rows).subspan(sample.header);
+  const auto fullest = std::ranges::max_element(rows, {}, filled);
+  if (fullest == rows.end() || fullest->cells.size() != sample.width ||
+      std::ranges::any_of(fullest->cells, starts_like_number))
+    return sample.header;
+  return sample.header + static_cast<size_t>(fullest - rows.begin());
+}
+
 std::vector<SampleRow> first_rows(const Text& text, char separator) {
   std::vector<SampleRow> rows;
   const std::string_view data = text.buffer.data();
@@ -101,6 +132,7 @@ Sample sample_with(const Text& text, Separator separator) {
   const size_t candidates =
       text.options.header == "auto" ? sample.rows.size() : std::min<size_t>(sample.rows.size(), 1);
   while (sample.header + 1 < candidates && sample.rows[sample.header].cells.size() != sample.width) ++sample.header;
+  if (candidates > 1 && numbered_columns(text.options).empty()) sample.header = row_below_titles(sample);
   for (size_t i = 0; i < candidates; ++i) {
     const auto names = static_cast<size_t>(std::ranges::count_if(text.options.fields, [&](const std::string& name) {
       return !positive_number(name) && !columns_named(sample.rows[i].cells, name).empty();
@@ -166,30 +198,49 @@ Result<Sample> take_sample(Text& text) {
   }
 }
 
-bool starts_like_number(std::string_view text) {
-  return !text.empty() && (is_digit(text[0]) || (text.size() > 1 && text[0] == '-' && is_digit(text[1])));
-}
-
 /// For columns that are all selected by number: whether the row `sample.header` holds labels above numbers.
-bool has_labels(const Sample& sample, const std::vector<std::string>& fields) {
+bool has_labels(const Sample& sample, const std::vector<size_t>& columns) {
   if (sample.header + 1 >= sample.rows.size()) return false;
   const auto numeric = [&](const SampleRow& row) {
-    return std::ranges::any_of(fields, [&](const std::string& field) {
-      const size_t column = *positive_number(field) - 1;
-      return column < row.cells.size() && starts_like_number(row.cells[column]);
-    });
+    return std::ranges::any_of(
+        columns, [&](size_t column) { return column < row.cells.size() && starts_like_number(row.cells[column]); });
   };
   return !numeric(sample.rows[sample.header]) && numeric(sample.rows[sample.header + 1]);
 }
 
+/// Whether the cells count up, as in the header that pandas writes for unnamed columns.
+bool numbers_its_columns(const SampleRow& row) {
+  const size_t first = row.cells.front() == "0" ? 0 : 1;
+  for (size_t i = 0; i < row.cells.size(); ++i)
+    if (row.cells[i] != std::to_string(first + i)) return false;
+  return row.cells.size() >= 2 + first;
+}
+
+/// Whether the row `sample.header` has no number or date, and no cell such as order-1 above order-2.
+bool may_be_header(const Sample& sample) {
+  const std::vector<std::string>& cells = sample.rows[sample.header].cells;
+  const std::vector<std::string>& below = sample.rows[std::min(sample.header + 1, sample.rows.size() - 1)].cells;
+  const auto stem = [](std::string_view text) { return text.substr(0, text.find_first_of("0123456789")); };
+  for (size_t i = 0; i < cells.size(); ++i) {
+    if (starts_like_number(cells[i])) return false;
+    if (stem(cells[i]) == cells[i] || i >= below.size() || parse_number(below[i])) continue;
+    if (cells[i].size() == below[i].size() || stem(cells[i]) == stem(below[i])) return false;
+  }
+  return true;
+}
+
 bool has_header(Text& text, const Sample& sample) {
-  const std::vector<std::string>& fields = text.options.fields;
   if (text.options.header != "auto") return text.options.header != "none";
-  if (!std::ranges::all_of(fields, [](const std::string& field) { return positive_number(field).has_value(); }))
-    return true;
+  const std::vector<size_t> columns = numbered_columns(text.options);
+  if (columns.empty() || sample.names > 0) return true;
   const SampleRow& row = sample.rows[sample.header];
-  const auto names_a_column = [&](const std::string& field) { return !columns_named(row.cells, field).empty(); };
-  if (!std::ranges::all_of(fields, names_a_column)) return has_labels(sample, fields);
+  if (text.options.keep_possible_header) {
+    text.info.numbered_header = numbers_its_columns(row);
+    if (text.info.numbered_header || may_be_header(sample)) text.info.possible_header = row.line;
+    return false;
+  }
+  const auto is_named = [&](size_t column) { return !columns_named(row.cells, std::to_string(column + 1)).empty(); };
+  if (!std::ranges::all_of(columns, is_named)) return has_labels(sample, columns);
   text.info.warnings.push_back(
       {row.line, "this line was read as the header, because it contains the selected column numbers as names",
        fmt::format("set {0} to none if it is an event, or to {1} to confirm", text.setting("header"), row.line)});
@@ -197,12 +248,15 @@ bool has_header(Text& text, const Sample& sample) {
 }
 
 /// Rows above the header are taken for titles, unless several have the shape of records.
-Result<void> check_titles(const Text& text, const Sample& sample) {
+Result<void> check_titles(Text& text, const Sample& sample) {
   const SampleRow& header = sample.rows[sample.header];
-  const auto records = std::ranges::count_if(std::span(sample.rows).first(sample.header), [&](const SampleRow& row) {
-    return row.cells.size() == header.cells.size() && std::ranges::count(row.cells, "") == 0 &&
-           std::ranges::any_of(row.cells, starts_like_number);
-  });
+  size_t records = 0;
+  for (const SampleRow& row : std::span(sample.rows).first(sample.header)) {
+    if (row.cells.size() != header.cells.size() || std::ranges::count(row.cells, "") > 0) continue;
+    const bool numeric = std::ranges::any_of(row.cells, starts_like_number);
+    records += numeric ? 1 : 0;
+    if (numeric || row.cells.size() > 1 || sample.header > 1) text.info.possible_record = row.line;
+  }
   if (records < 2) return {};
   return invalid(
       fmt::format("the header is in line {}, below {} rows that look like events", header.line, records),
@@ -220,6 +274,7 @@ Result<void> find_columns(Text& text, CsvLayout& layout) {
                       columns[1] + 1));
     if (const auto number = positive_number(field); columns.empty() && number && *number <= layout.width)
       columns = {*number - 1};
+    if (columns.empty() && text.options.is_optional(i)) layout.columns.push_back(CsvLayout::kAbsent);
     if (columns.empty()) continue;
     text.info.found[i] = true;
     layout.columns.push_back(columns.front());
@@ -246,10 +301,15 @@ Result<CsvLayout> read_csv_layout(Text& text) {
   for (size_t i = 1; !header && i <= layout.width; ++i) info.columns.push_back(std::to_string(i));
   if (const Result<void> found = find_columns(text, layout); !found) return tl::unexpected(found.error());
   if (!header) {
-    info.detected.emplace_back("no header");
+    if (info.possible_header == 0) info.detected.emplace_back("no header");
+    if (info.possible_header != 0 && sample->header > 0) {
+      const SampleRow& title = sample->rows[sample->header - 1];
+      text.consume(title.end, title.next_line - text.line);
+    }
     return layout;
   }
-  if (sample->names == 0 && layout.columns.empty() && std::ranges::any_of(first.cells, starts_like_number))
+  if (text.options.header == "auto" && sample->names == 0 && layout.columns.empty() &&
+      std::ranges::any_of(first.cells, starts_like_number))
     return invalid(
         fmt::format("the file seems to have no header: line {} contains none of the column names '{}'", first.line,
                     escape::excerpt(fmt::format("{}", fmt::join(text.options.fields, "', '")), 200)),

@@ -153,8 +153,10 @@ Result<bool> CsvRecords::next_row() {
 }
 
 /// Files that were concatenated have a header each.
-bool CsvRecords::repeats_header() const {
-  return !layout_.header.empty() && std::ranges::equal(row_.cells, layout_.header, {}, &CsvCell::text);
+bool CsvRecords::repeats_header() {
+  if (layout_.header.empty() || !std::ranges::equal(row_.cells, layout_.header, {}, &CsvCell::text)) return false;
+  if (text_.options.header == "auto") ++text_.info.repeated_headers;
+  return true;
 }
 
 void CsvRecords::check_width() {
@@ -169,6 +171,7 @@ void CsvRecords::check_width() {
 
 void CsvRecords::select_fields(uint64_t line) {
   for (size_t i = 0; i < fields_.size(); ++i) {
+    if (layout_.columns[i] == CsvLayout::kAbsent) continue;
     const CsvCell& cell = row_.cells[layout_.columns[i]];
     std::string_view text = cell.text;
     if (cell.escaped) {

@@ -32,10 +32,12 @@ bool split_row(std::string_view text, bool complete, char separator, CsvRow& row
 void unescape(std::string_view text, std::string& out);
 
 struct CsvLayout {
+  static constexpr size_t kAbsent = SIZE_MAX;
+
   char separator = ',';
   size_t width = 0;                 ///< cells of the header, or of the first row
   size_t least_width = 0;           ///< the same without unnamed columns at the end
-  std::vector<size_t> columns;      ///< of each selected field; empty if one is missing
+  std::vector<size_t> columns;      ///< of each selected field, or kAbsent; empty if a required one is missing
   std::vector<std::string> header;  ///< empty if there is none
 };
 
@@ -49,7 +51,7 @@ class CsvRecords {
 
  private:
   Result<bool> next_row();
-  bool repeats_header() const;
+  bool repeats_header();
   void check_width();
   void select_fields(uint64_t line);
 

@@ -10,6 +10,7 @@
 
 #include "env/escape.h"
 #include "env/limits.h"
+#include "oracle/events/json_text.h"
 #include "wavetank/decimal.h"
 
 namespace wavetank::event_files {
@@ -18,6 +19,8 @@ namespace {
 namespace ondemand = simdjson::ondemand;
 static_assert(Buffer::kPadding >= simdjson::SIMDJSON_PADDING);
 
+/// A set of paths is one word, with two bits for each field.
+constexpr size_t kFieldsOfWalker = 32;
 /// Field names are collected for messages, from this many records.
 constexpr uint64_t kListedRecords = 20;
 constexpr size_t kListedFields = 100;
@@ -47,8 +50,11 @@ bool is_utf8(std::string_view text) { return simdjson::validate_utf8(text.data()
 /// Visits every value of a line, so that a malformed line is never half read.
 class JsonRecords::Walker {
  public:
-  explicit Walker(Text& text) : text_(text), paths_(text.options.fields), selected_(paths_.size()) {
-    for (size_t i = 0; i < selected_; ++i) paths_.push_back(path_before(text.options.fields[i]));
+  /// Selects the fields from `first`.
+  Walker(Text& text, size_t first)
+      : text_(text), first_(first), selected_(std::min(kFieldsOfWalker, text.options.fields.size() - first)) {
+    for (size_t i = 0; i < selected_; ++i) paths_.push_back(text.options.fields[first + i]);
+    for (size_t i = 0; i < selected_; ++i) paths_.push_back(path_before(text.options.fields[first + i]));
     for (size_t i = 0; i < paths_.size(); ++i)
       if (!paths_[i].empty()) all_ |= uint64_t{1} << i;
     fields_.resize(paths_.size());
@@ -74,8 +80,9 @@ class JsonRecords::Walker {
         fields_[i] = before;
         record.deleted = true;
       }
-      if (fields_[i].kind != Field::Kind::kMissing && ((below_null_ >> i) & 1) == 0) text_.info.found[i] = true;
-      if (record.deleted && before.kind != Field::Kind::kMissing) text_.info.found[i] = true;
+      if (fields_[i].kind != Field::Kind::kMissing && ((below_null_ >> i) & 1) == 0)
+        text_.info.found[first_ + i] = true;
+      if (record.deleted && before.kind != Field::Kind::kMissing) text_.info.found[first_ + i] = true;
     }
   }
 
@@ -157,8 +164,10 @@ class JsonRecords::Walker {
     if (token.front() == '{' || token.front() == '[') {
       if (place.depth >= limits::kNesting)
         return fail(fmt::format("the JSON is nested deeper than the limit of {} levels", limits::kNesting));
-      store(member.ending, place, {Field::Kind::kNested, {}});
-      if (token.front() == '[') return walk_array(value, place.depth + 1, json);
+      const std::string_view rest(token.data(), json.data() + json.size());
+      if (token.front() == '{' && is_union(rest, place, member)) return walk_union(value, place, member, json);
+      if (member.ending != 0) store(member.ending, place, {Field::Kind::kNested, rest.substr(0, json_length(rest))});
+      if (token.front() == '[') return list(place), walk_array(value, place.depth + 1, json);
       ondemand::object object;
       enter(place, member.name);
       return ok(value.get_object().get(object)) && walk_object(object, place, json);
@@ -176,6 +185,32 @@ class JsonRecords::Walker {
     return true;
   }
 
+  /// Whether `object` is the wrapper of an Avro union that no path names.
+  bool is_union(std::string_view object, const Place& place, const Member& member) const {
+    if ((member.ending | place.live) == 0 && !place.listed) return false;
+    const UnionBranch branch = union_branch(object);
+    if (branch.name.empty()) return false;
+    for (uint64_t rest = place.live; rest != 0; rest &= rest - 1) {
+      const std::string_view path = std::string_view(paths_[std::countr_zero(rest)]).substr(place.offset);
+      const bool whole = path.size() <= branch.name.size() || path[branch.name.size()] == '.';
+      if (whole && equal_ignoring_case(path.substr(0, branch.name.size()), branch.name)) return false;
+    }
+    // The name of a record may be data, such as the type of an event, so it is skipped only on the way to a field.
+    return is_avro_type(branch.name) || (place.live != 0 && branch.value.starts_with('{')) ||
+           (branch.value.starts_with('"') && branch.name.find('.') != std::string_view::npos);
+  }
+
+  bool walk_union(ondemand::value& value, Place place, const Member& member, std::string_view json) {
+    ondemand::object object;
+    if (!ok(value.get_object().get(object))) return false;
+    ++place.depth;
+    for (auto branch : object) {
+      ondemand::value inner;
+      if (!ok(branch.value().get(inner)) || !walk_value(inner, place, member, json)) return false;
+    }
+    return true;
+  }
+
   bool walk_array(ondemand::value& value, uint64_t depth, std::string_view json) {
     ondemand::array array;
     if (!ok(value.get_array().get(array))) return false;
@@ -190,7 +225,7 @@ class JsonRecords::Walker {
     if ((member.ending | place.live) == 0) return list(place), true;
     std::string_view text;
     if (!ok(value.get_string().get(text))) return false;
-    store(member.ending, place, {Field::Kind::kText, text});
+    store(member.ending, place, {Field::Kind::kText, text, true});
     const size_t first = place.live == 0 ? std::string_view::npos : text.find_first_not_of(" \t\r\n");
     if (first == std::string_view::npos || text[first] != '{') return list(place), true;
     enter(place, member.name);
@@ -242,6 +277,7 @@ class JsonRecords::Walker {
 
   Text& text_;
   std::vector<std::string> paths_;  // the selected ones, then path_before() of each
+  size_t first_;
   size_t selected_;
   uint64_t all_ = 0;
   std::deque<ondemand::parser> parsers_;
@@ -261,10 +297,25 @@ class JsonRecords::Walker {
   std::string recoded_;
 };
 
-JsonRecords::JsonRecords(Text& text) : text_(text), walker_(std::make_unique<Walker>(text)) {}
+JsonRecords::JsonRecords(Text& text) : text_(text) {
+  for (size_t first = 0; first == 0 || first < text.options.fields.size(); first += kFieldsOfWalker)
+    walkers_.push_back(std::make_unique<Walker>(text, first));
+}
 JsonRecords::~JsonRecords() = default;
 
-void JsonRecords::read(std::string_view json, Record& record) { walker_->read(json, record); }
+void JsonRecords::read(std::string_view json, Record& record) {
+  if (walkers_.size() == 1) return walkers_.front()->read(json, record);
+  fields_.clear();
+  bool tombstone = false;
+  for (const std::unique_ptr<Walker>& walker : walkers_) {
+    walker->read(json, record);
+    if (!record.problem.empty()) return;
+    tombstone |= record.tombstone;
+    fields_.insert(fields_.end(), record.fields.begin(), record.fields.end());
+  }
+  record.tombstone = tombstone;
+  record.fields = fields_;
+}
 
 Result<bool> JsonRecords::next(Record& record) {
   while (true) {
@@ -274,7 +325,7 @@ Result<bool> JsonRecords::next(Record& record) {
     if (!*line) return false;
     const std::string_view json = strip(**line);
     if (json.empty()) continue;
-    walker_->read(json, record);
+    read(json, record);
     return true;
   }
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <vector>
 
 #include "oracle/events/text.h"
 
@@ -18,7 +19,8 @@ class JsonRecords {
  private:
   class Walker;
   Text& text_;
-  std::unique_ptr<Walker> walker_;
+  std::vector<std::unique_ptr<Walker>> walkers_;  // each selects a part of the fields
+  std::vector<Field> fields_;                     // of all walkers, if there are several
 };
 
 }  // namespace wavetank::event_files

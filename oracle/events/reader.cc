@@ -17,6 +17,8 @@ bool has_ending(std::string_view name, std::string_view ending) {
   return name.size() >= ending.size() && equal_ignoring_case(name.substr(name.size() - ending.size()), ending);
 }
 
+}  // namespace
+
 bool is_json(const ReaderOptions& options, std::string_view start) {
   if (!options.format.empty()) return options.format == "jsonl";
   std::string_view name = options.name;
@@ -26,8 +28,6 @@ bool is_json(const ReaderOptions& options, std::string_view start) {
   if (has_ending(name, ".csv") || has_ending(name, ".tsv")) return false;
   return start.starts_with('{') || start.starts_with("[{");
 }
-
-}  // namespace
 
 Result<StreamPointer> as_text(StreamPointer source, const ReaderOptions& options, std::vector<std::string>& detected) {
   Result<StreamPointer> plain = decompressed(std::move(source), detected);
@@ -68,8 +68,6 @@ Result<std::unique_ptr<Reader>> Reader::open(StreamPointer source, ReaderOptions
     if (first_line == "{" || first_line == "[" || first_line.starts_with("[{"))
       return invalid("the file is a JSON array or pretty-printed JSON; one object per line is required",
                      fmt::format("convert it with: jq -c '{}' FILE", first_line == "{" ? "." : ".[]"));
-    if (text.options.fields.size() > kMostJsonFields)
-      return invalid(fmt::format("more than the limit of {} JSON fields are selected", kMostJsonFields));
     reader->json_ = std::make_unique<JsonRecords>(text);
     return reader;
   }

@@ -13,11 +13,9 @@
 
 namespace wavetank::event_files {
 
-inline constexpr size_t kMostJsonFields = 32;
-
 struct ReaderOptions {
-  /// CSV: a column's name, or its number from 1. JSON: a dotted path, which may lead into a string that holds JSON; at
-  /// most kMostJsonFields. An exact name is preferred to one that differs in letter case.
+  /// CSV: a column's name, or its number from 1. JSON: a dotted path, which may lead into a string that holds JSON
+  /// and through the wrapper of an Avro union. An exact name is preferred to one that differs in letter case.
   std::vector<std::string> fields;
   std::string name;                ///< of the file; its ending suggests the format
   std::string format;              ///< csv, jsonl; "": detected
@@ -25,6 +23,11 @@ struct ReaderOptions {
   std::string header = "auto";     ///< a line number, or none
   std::string encoding = "auto";   ///< a name that iconv knows
   std::string setting_prefix;      ///< written before an option's name in hints: "workload."
+  std::vector<bool> optional;      ///< of the first fields: a CSV file may lack it
+  /// With columns selected by number, the first row is always a record; FileInfo::possible_header may point to it.
+  bool keep_possible_header = false;
+
+  bool is_optional(size_t field) const { return field < optional.size() && optional[field]; }
 };
 
 struct Field {
@@ -35,7 +38,8 @@ struct Field {
     kText,
   };
   Kind kind = Kind::kMissing;
-  std::string_view text;  ///< UTF-8, unquoted; numbers as they were written
+  std::string_view text;  ///< UTF-8, unquoted; numbers, objects and arrays as they were written
+  bool quoted = false;    ///< a JSON string
 };
 
 /// Valid until the next call of Reader::next.
@@ -60,14 +64,23 @@ struct FileInfo {
   std::vector<std::string> detected;  ///< differences from plain CSV in UTF-8: "gzip", "header in line 3"
   std::vector<Warning> warnings;
   std::vector<std::string> columns;  ///< CSV: the header. JSON: the paths in the first records
-  /// For each field: the header has it, or some JSON record had it. A CSV file that lacks a field yields no records.
+  /// For each field: the header has it, or some JSON record had it. A CSV file that lacks a field yields no records,
+  /// unless the field is optional.
   std::vector<bool> found;
   char separator = '\0';  ///< '\0' for JSON lines
   uint64_t bytes = 0;     ///< of text consumed
+  // Guesses about a CSV file with `header: auto`. Each is a line number, or 0.
+  uint64_t possible_header = 0;   ///< read as a record, but looks like a header
+  bool numbered_header = false;   ///< that line is 0,1,… or 1,2,3,…, so it can equal a record
+  uint64_t possible_record = 0;   ///< skipped as a title, but looks like a record
+  uint64_t repeated_headers = 0;  ///< the number of lines that were skipped because they equal the header
 };
 
 /// `source`, decompressed and converted to UTF-8 as `options.encoding` says. Adds what was done to `detected`.
 Result<StreamPointer> as_text(StreamPointer source, const ReaderOptions& options, std::vector<std::string>& detected);
+
+/// Whether a text that begins with `start`, after its white space, is read as JSON lines and not as CSV.
+bool is_json(const ReaderOptions& options, std::string_view start);
 
 class CsvRecords;
 class JsonRecords;

@@ -36,6 +36,12 @@ std::string_view guarantee_sentence(Guarantee guarantee) {
   return "";
 }
 
+std::string empty_source_text(std::string_view side, const verify::SourceSummary& source) {
+  std::string text = fmt::format("Nothing to compare: the {} {} is empty.", side, source.name);
+  for (const std::string& note : source.notes) text += fmt::format(" {}.", note);
+  return text;
+}
+
 class OutputVerdict {
  public:
   OutputVerdict(const verify::Verification& verification, const verify::OutputResult& output)
@@ -64,7 +70,7 @@ class OutputVerdict {
   bool nothing_matches() const { return whole() && counts_.matched == 0; }
 
   std::string nothing_to_compare() const {
-    if (output_.source.records == 0) return fmt::format("Nothing to compare: the output {} is empty.", scenario_.name);
+    if (output_.source.records == 0) return empty_source_text("output", output_.source);
     if (!nothing_matches() || counts_.lost + counts_.unexpected > 0) return "";
     const std::vector<std::string> apart = counted_apart(verification_, output_);
     return fmt::format("Nothing to compare: nothing is expected in {}{}.", scenario_.name,
@@ -112,10 +118,43 @@ class OutputVerdict {
     if (guarantee != Guarantee::kAtLeastOnce) finding.doubled = counts_.extra_copies + counts_.too_large;
     finding.violations = finding.lost + finding.doubled + counts_.unexpected + counts_.different;
     finding.witnesses = witnesses_of(output_, Clock(verification_), kWitnessesOfEachKind);
+    if (counts_.undecided > 0) finding.summary += fmt::format(", {} undecided", grouped(counts_.undecided));
+    if (add_guesses(finding.violations > 0) || (finding.violations == 0 && counts_.undecided > 0)) {
+      finding.verdict = Verdict::kNotExercised;
+      finding.violations = finding.lost = finding.doubled = 0;
+    }
     if (finding.violations == 0) return finding;
     finding.verdict = Verdict::kViolated;
     finding.advice = fmt::format("{}", fmt::join(advice(finding), " "));
     return finding;
+  }
+
+  /// Whether a reader has made a guess on which this verdict depends. Each becomes a reason.
+  bool add_guesses(bool violated) {
+    const size_t before = scenario_.reasons.size();
+    const auto add = [&](const verify::SourceSummary& source) {
+      for (const std::string& guess : violated ? source.may_cause : source.may_hide)
+        scenario_.reasons.push_back(fmt::format("The verdict depends on a guess about {}: {}.", source.name, guess));
+    };
+    std::ranges::for_each(verification_.inputs, add);
+    add(output_.source);
+    return scenario_.reasons.size() > before;
+  }
+
+  /// "" unless rows of closed windows are missing or too small.
+  std::string late_records_text() const {
+    uint64_t rows = 0;
+    for (const verify::WindowTally& window : output_.windows) rows += window.missing + window.too_small;
+    if (rows == 0) return "";
+    return fmt::format(
+        "{} missing from closed windows, and {} probably dropped as late: after a fault, a job reads its partitions "
+        "unevenly, and one that is ahead closes the windows. Check the job's metric of dropped records (Flink: "
+        "numLateRecordsDropped; Kafka Streams: dropped-records-total), and raise its grace period above the recovery "
+        "time.",
+        counts_.missing_records == 0
+            ? "Records of " + counted(rows, "row") + " are"
+            : counted(counts_.missing_records, "record") + (counts_.missing_records == 1 ? " is" : " are"),
+        counts_.missing_records == 1 ? "was" : "were");
   }
 
   std::string mismatch_reason() const {
@@ -148,6 +187,7 @@ class OutputVerdict {
   std::vector<std::string> advice(const Finding& finding) const {
     std::vector<std::string> hints;
     if (looks_uncommitted()) hints.push_back(uncommitted_text());
+    if (std::string late = late_records_text(); finding.lost > 0 && !late.empty()) hints.push_back(std::move(late));
     hints.insert(hints.end(), output_.hints.begin(), output_.hints.end());
     if (finding.lost > 0 && by_id_ && counts_.lost_at_end > 0)
       hints.push_back(fmt::format(
@@ -313,7 +353,7 @@ scenarios::SuiteResult suite_of(const verify::Verification& verification) {
   if (empty != verification.inputs.end()) {
     suite.scenarios.push_back({.name = empty->name,
                                .conclusion = Conclusion::kInconclusive,
-                               .reasons = {fmt::format("Nothing to compare: the input {} is empty.", empty->name)}});
+                               .reasons = {empty_source_text("input", *empty)}});
     return suite;
   }
   for (const verify::OutputResult& output : verification.outputs) OutputVerdict(verification, output).add_to(suite);

@@ -125,6 +125,7 @@ std::vector<std::string> counted_apart(const verify::Verification& verification,
   add(counts.removed, fmt::format("output {}", unit), "from input that retention removed");
   add(counts.outside, unit, "outside --from and --until");
   add(counts.late_records, "input record", "that may have been dropped as late");
+  add(counts.dropped_as_late, "record", "missing from closed windows, probably dropped as late");
   add(counts.uncertain, "row", "within the bounds that late or unconsumed input allows");
   std::vector<const verify::SourceSummary*> sources;
   for (const verify::SourceSummary& input : verification.inputs) sources.push_back(&input);
@@ -143,10 +144,12 @@ std::string range_text(const verify::Range& range, const Clock& clock) {
   const auto span = [](const std::string& first, const std::string& last) {
     return first == last ? first : first + "–" + last;
   };
-  std::string text = fmt::format("{}{}, {}{} {}: {}", range.source,
-                                 range.partition < 0 ? "" : fmt::format(", partition {}", range.partition),
-                                 range.lines ? "line" : "offset", range.first == range.last ? "" : "s",
-                                 span(number(range.first), number(range.last)), name_of(range.kind));
+  std::string text = fmt::format(
+      "{}{}, {}{} {}: {}", range.source, range.partition < 0 ? "" : fmt::format(", partition {}", range.partition),
+      range.rows    ? "row"
+      : range.lines ? "line"
+                    : "offset",
+      range.first == range.last ? "" : "s", span(number(range.first), number(range.last)), name_of(range.kind));
   if (range.from != Time::never()) text += fmt::format(" ({})", span(clock.text(range.from), clock.text(range.until)));
   if (range.records != static_cast<uint64_t>(range.last - range.first + 1))
     text += fmt::format(", {} of them", grouped(range.records));

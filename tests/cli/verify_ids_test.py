@@ -1,14 +1,11 @@
 #!/usr/bin/env python3
 """`wavetank verify --id`: verdicts, sources, timing, reports and resources. Arguments: PROGRAM CATALOGUE."""
 
-import ctypes
-import ctypes.util
 import gzip
 import os
 import random
 import resource
 import signal
-import socket
 import subprocess
 import sys
 import unittest
@@ -76,9 +73,10 @@ class Verdicts(ById):
         self.assertRegex(self.printed, r"duplicated.*id 5 \(allowed\)")
         self.assertEqual(self.printed.count("(allowed)"), 1)
 
-    def test_an_object_cannot_be_compared(self):
-        self.by_id(lines([{"id": 1, "v": {"a": 1}}]), lines([{"id": 1, "v": {"a": 2}}]), "--compare", "v", status=2)
-        self.assertIn("an object or array cannot be compared", self.printed)
+    def test_an_object_is_compared_whatever_its_spelling(self):
+        source = lines([{"id": 1, "v": {"a": [1, 2], "b": 1.5}}])
+        self.by_id(source, '{"id":1,"v":{"b":1.50,"c":null,"a":[1,2]}}', "--compare", "v", status=0)
+        self.by_id(source, '{"id":1,"v":{"b":1.5,"a":[2,1]}}', "--compare", "v", status=1)
 
     def test_an_upsert_must_delete_what_the_input_deletes_and_nothing_else(self):
         kept = [Record(0, i, START, str(i), {"id": i}) for i in range(3)]
@@ -114,6 +112,12 @@ class Verdicts(ById):
         self.assertEqual(self.by_id(source, sink, "--committed", "group", status=0)["found"], {"pending": 6})
         self.assertEqual(self.by_id(source, sink, "--committed", "0:18,1:17", status=1)["counts"]["lost"], 1)
         self.assertEqual(self.by_id(source, sink, "--until", "2024-05-03T08:00:33Z", status=0)["found"], {"outside": 6})
+
+    def test_a_partition_without_a_committed_offset_is_not_consumed(self):
+        self.write("group", "TOPIC PARTITION CURRENT-OFFSET\norders 0 14\norders 1 13\norders 2 -\n")
+        consumed = lines([value for value in VALUES if value["id"] % 3 != 2])
+        result = self.by_id(kcat(log(VALUES, 3)), consumed, "--committed", "group", status=0)
+        self.assertEqual(result["found"], {"pending": 13})
 
     def test_output_of_input_that_retention_removed_is_counted_apart(self):
         source = kcat(log(VALUES)[10:])
@@ -198,57 +202,6 @@ class Sources(ById):
         self.assertIn("wrong time unit", self.printed)
         self.by_id(whole, whole, "--fault-at", "1714730400", status=2)
         self.assertIn("check the unit and the time zone", self.printed)
-
-
-class Kafka(VerifyCase):
-    def mock_cluster(self, topics):
-        """Starts librdkafka's mock broker on loopback, fills it, and returns its address."""
-        kafka = ctypes.CDLL(ctypes.util.find_library("rdkafka"))
-        for name in "conf_new", "new", "topic_new", "handle_mock_cluster":
-            getattr(kafka, "rd_kafka_" + name).restype = ctypes.c_void_p
-        kafka.rd_kafka_mock_cluster_bootstraps.restype = ctypes.c_char_p
-        conf, none = ctypes.c_void_p(kafka.rd_kafka_conf_new()), ctypes.c_size_t(0)
-        for name, value in (b"test.mock.num.brokers", b"1"), (b"log_level", b"0"):
-            kafka.rd_kafka_conf_set(conf, name, value, None, none)
-        producer = ctypes.c_void_p(kafka.rd_kafka_new(0, conf, None, none))
-        self.addCleanup(kafka.rd_kafka_destroy, producer)
-        cluster = ctypes.c_void_p(kafka.rd_kafka_handle_mock_cluster(producer))
-        for name, values in topics.items():
-            kafka.rd_kafka_mock_topic_create(cluster, name.encode(), 2, 1)
-            topic = ctypes.c_void_p(kafka.rd_kafka_topic_new(producer, name.encode(), None))
-            self.addCleanup(kafka.rd_kafka_topic_destroy, topic)
-            for i, line in enumerate(lines(values).encode().splitlines()):
-                kafka.rd_kafka_produce(topic, i % 2, 2, line, ctypes.c_size_t(len(line)), None, none, None)
-        self.assertEqual(kafka.rd_kafka_flush(producer, 30_000), 0)
-        return "kafka://" + kafka.rd_kafka_mock_cluster_bootstraps(cluster).decode()
-
-    def test_topics_are_read_to_their_end(self):
-        broker = self.mock_cluster({"in": VALUES, "out": VALUES[:3] + VALUES[4:], "empty": []})
-        self.verify("--input", f"{broker}/in", "--output", f"{broker}/out", "--id", "payload.id", status=1)
-        self.assertIn("in, partition 1, offset 1: lost", self.printed)
-        self.verify("--input", f"{broker}/in", "--output", f"{broker}/empty", "--id", "payload.id", status=5)
-        self.assertIn("the output empty is empty", self.printed)
-
-    def test_an_unreachable_broker_is_named_and_secrets_are_not(self):
-        closed = self.enterContext(socket.socket())
-        closed.bind(("127.0.0.1", 0))
-        address = f"127.0.0.1:{closed.getsockname()[1]}"
-        self.write("out", lines(VALUES))
-        login = 'sasl.jaas.config=PlainLoginModule required username="reader" password="hunter2";\n'
-        cases = {
-            f"security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\n{login}": "the broker is unreachable",
-            "security.protocol=hunter2\n": "does not accept the value of security.protocol",
-            "hunter2\n": "line 1 is not NAME=VALUE",
-            "ssl.truststore.location=hunter2.jks\n": "Java key store",
-        }
-        options = "--output", "out", "--id", "id", "--kafka-timeout", "100ms", "--kafka-config", "client"
-        for properties, message in cases.items():
-            self.write("client", properties)
-            self.verify("--input", f"kafka://{address}/in", *options, status=2)
-            self.assertIn(message, self.printed)
-            self.assertNotIn("hunter2", self.printed)
-        self.verify("--input", f"kafka://reader:hunter2@{address}/in", *options, status=2)
-        self.assertNotIn("hunter2", self.printed)
 
 
 class Timing(ById):

@@ -47,14 +47,16 @@ class Windows:
 
     def test_open_windows_are_no_loss_but_closed_ones_are(self):
         self.assertEqual(self.check(ORDERS, totals(ORDERS), status=0), {"open": 4})
-        self.assertEqual(self.check(ORDERS, totals(ORDERS)[:-1], status=1), {"open": 4, "lost": 1})
+        self.assertEqual(
+            self.check(ORDERS, totals(ORDERS)[:-1], status=1), {"open": 4, "lost": 1, "missing_records": 5}
+        )
         self.assertIn("window ending 08:00:30: 1 missing", self.printed)
 
     def test_wrong_windows_are_named_with_their_difference(self):
         rows = totals(ORDERS[:4] + ORDERS[5:] + ORDERS[11:12])
         self.assertEqual(
             self.check(ORDERS, rows + rows[-1:], status=1),
-            {"open": 4, "too_small": 1, "too_large": 1, "duplicated": 1, "extra_copies": 1},
+            {"open": 4, "too_small": 1, "too_large": 1, "duplicated": 1, "extra_copies": 1, "missing_records": 1},
         )
         self.assertIn("key=a, window_end=2024-05-03T08:00:10Z: too small: sum 56, expected 70 (-14)", self.printed)
         self.assertIn("key=b, window_end=2024-05-03T08:00:30Z: emitted twice", self.printed)
@@ -77,6 +79,14 @@ class Windows:
         for counted, status in ([], 0), ([late], 0), ([{**late, "amount": 50}], 1), ([late, late], 1):
             self.check([*ORDERS[:13], late, *ORDERS[13:]], totals(ORDERS + counted), status=status)
         self.check([*ORDERS[:12], late, *ORDERS[12:]], totals(ORDERS), status=1)  # within the grace period
+
+    def test_records_that_closed_windows_lack_are_counted(self):
+        self.check(ORDERS, totals(ORDERS[3:]), status=1)
+        self.assertIn("3 records are missing from closed windows, and were probably dropped as late", self.printed)
+        late = [*ORDERS[:13], {"key": "a", "amount": 100, "ts": START + 5000}, *ORDERS[13:]]
+        self.check(late, totals(ORDERS), status=0)
+        self.assertIn("1 record missing from closed windows, probably dropped as late", self.printed)
+        self.check(late, totals(ORDERS), "--expect", "late=0", status=1)
 
     def test_windows_of_unconsumed_or_removed_input_are_counted_apart(self):
         self.assertEqual(
@@ -119,6 +129,19 @@ class ByJob(Windows, VerifyCase):
         self.assertEqual(
             self.verify("job.yaml", *FILES, "--column", "value=payload.sum", status=0)["counts"]["matched"], 6
         )
+
+    def test_the_grace_period_of_kafka_streams_keeps_windows_open(self):
+        job = (
+            JOB.replace(", out_of_order: 2s", "")
+            .replace("sum: sum(amount), ", "")
+            .replace(", columns: {amount: integer}", "")
+        )
+        self.write("job.yaml", job + "system: kafka-streams\nstreams: {grace: 15s}\n")
+        self.write("in", lines([*ORDERS[1:15], ORDERS[0], *ORDERS[15:]]))
+        for orders, status in (ORDERS, 0), (ORDERS[1:], 1):
+            self.write("out", lines(totals(orders, 20)))
+            self.verify("job.yaml", *FILES, status=status)
+        self.assertNotIn("names no `value`", self.printed)
 
     def test_a_join_and_a_filter_feed_two_outputs(self):
         self.write(

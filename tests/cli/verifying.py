@@ -1,5 +1,6 @@
 """What the tests of `wavetank verify` share: a folder, the program, and Kafka's dump formats."""
 
+import base64
 import json
 import os
 import subprocess
@@ -8,6 +9,7 @@ import tempfile
 import unittest
 from pathlib import Path
 from typing import Any, NamedTuple
+from urllib.parse import quote
 
 PROGRAM = os.path.abspath(sys.argv[1])
 START = 1_714_723_200_000  # 2024-05-03T08:00:00Z
@@ -92,6 +94,47 @@ def lines(values: list[Any]) -> str:
     return "".join(json.dumps(value) + "\n" for value in values)
 
 
+def kinesis(values: list[Any]) -> str:
+    """The output of `aws kinesis get-records`."""
+    records = [
+        {
+            "SequenceNumber": str(10**55 + i),
+            "Data": base64.b64encode(json.dumps(value).encode()).decode(),
+            "PartitionKey": "k",
+        }
+        for i, value in enumerate(values)
+    ]
+    return json.dumps({"Records": records, "NextShardIterator": "AAAA", "MillisBehindLatest": 0}, indent=4)
+
+
+def spark_batch(*names: str, action: str = "add") -> str:
+    """A file of `_spark_metadata`."""
+    return "\n".join(
+        ["v1", *(json.dumps({"path": "s3a://bucket/out/" + quote(n, "/="), "action": action}) for n in names)]
+    )
+
+
+def avro_long(number: int) -> bytes:
+    rest, encoded = (number << 1) ^ (number >> 63), b""
+    while rest >= 0x80:
+        encoded += bytes([rest & 0x7F | 0x80])
+        rest >>= 7
+    return encoded + bytes([rest])
+
+
+def avro_bytes(data: bytes) -> bytes:
+    return avro_long(len(data)) + data
+
+
+def framed(schema_id: int, datum: bytes) -> bytes:
+    return b"\0" + schema_id.to_bytes(4, "big") + datum
+
+
+def binary_kcat(records: list[Record]) -> bytes:
+    """kcat -J escapes only what JSON requires, and copies all other bytes of a value."""
+    return kcat([r._replace(value=r.value.decode("latin-1")) for r in records]).encode("latin-1")
+
+
 class VerifyCase(unittest.TestCase):
     def setUp(self) -> None:
         folder = tempfile.TemporaryDirectory()
@@ -100,6 +143,7 @@ class VerifyCase(unittest.TestCase):
         self.printed = ""
 
     def write(self, name: str, content: str | bytes) -> None:
+        (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
         (self.folder / name).write_bytes(content.encode() if isinstance(content, str) else content)
 
     def wavetank(self, *arguments: str, status: int, **options: Any) -> str:

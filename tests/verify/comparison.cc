@@ -55,7 +55,7 @@ TEST_F(Comparing, ids_are_joined_in_many_passes_from_disk) {
 
 TEST_F(Comparing, rows_are_judged_in_many_passes_but_one_key_must_fit) {
   options.memory = 500'000;
-  const RowLayout layout = RowLayout::of({"k"}, {"k"}, options).value();
+  const RowLayout layout = RowLayout::of({{{"k"}}}, {"k"}, options).value();
   const RowRules rules;
   const Source output = source_of("");
   const auto missing_rows = [&](uint64_t keys) {
@@ -76,8 +76,10 @@ TEST_F(Comparing, rows_are_judged_in_many_passes_but_one_key_must_fit) {
 }
 
 TEST_F(Comparing, a_count_between_the_bounds_allows_any_sum_and_a_count_at_a_bound_does_not) {
-  RowLayout layout = RowLayout::of({"k", "sum", "count"}, {"k"}, options).value();
-  layout.learn_types({}, {});
+  Source source = source_of("k,sum,count\na,1,1\n");
+  const Survey columns = survey(source, {}, {}).value();
+  RowLayout layout = RowLayout::of(columns, {"k"}, options).value();
+  layout.learn_types(columns, {});
   const auto row = [](std::string_view sum, std::string_view count) {
     std::string cells;
     append_cell(sum, cells);

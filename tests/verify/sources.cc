@@ -3,7 +3,6 @@
 
 #include "verify/sources/committed.h"
 #include "verify/sources/kafka_properties.h"
-#include "verify/sources/location.h"
 #include "verify/sources/offset_set.h"
 #include "verify/sources/value_fields.h"
 
@@ -46,16 +45,18 @@ TEST(KafkaProperties, a_java_file_is_translated_and_cannot_make_the_client_write
   EXPECT_EQ(properties.scrubbed("ada used ada;b=c"), "*** used ***");
 }
 
-TEST(GroupOffsets, the_table_of_rpk_is_read_without_partitions_that_have_no_offset) {
+TEST(GroupOffsets, the_table_of_rpk_is_read_with_partitions_that_have_no_offset) {
   EXPECT_EQ(parse_group_offsets("GROUP shop\nSTATE Empty\n\nTOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET\n"
                                 "orders 0 12 20\norders 1 - 20\n"),
-            (GroupOffsets{{{"orders", 0}, 12}}));
+            (GroupOffsets{{{"orders", 0}, 12}, {{"orders", 1}, kNotCommitted}}));
   EXPECT_FALSE(parse_group_offsets("0:x"));
 }
 
-TEST(Location, the_rows_of_a_query_are_a_table_even_if_they_look_like_a_dump) {
-  const auto location = Location::open_query(event_files::memory_stream("Offset:1,b\n2,3\n"), Options{}).value();
-  EXPECT_EQ(location->columns({"b"}), (std::vector<std::string>{"Offset:1", "b"}));
+TEST(Source, the_rows_of_a_query_are_a_table_even_if_they_look_like_a_dump) {
+  const Options options;
+  Control control;
+  Source source("rows", event_files::memory_stream("Offset:1,b\n2,3\n"), options, control);
+  EXPECT_EQ(source.columns({"b"}), (std::vector<std::string>{"Offset:1", "b"}));
 }
 
 }  // namespace

@@ -24,6 +24,7 @@ class RangeBuilder {
       const Partition& partition = source_.partitions()[entry.partition];
       range = {kind, partition.source, partition.number, partition.lines, entry.position};
       range->first_id = entry.id;
+      range->rows = partition.rows;
     }
     range->last = entry.position;
     range->last_id = entry.id;
@@ -128,7 +129,7 @@ Result<void> add_in_parallel(OutputResult& sum, Control& control, const std::fun
 Dataset all_of_them(const std::vector<Dataset>& datasets) {
   Dataset all{datasets.size() == 1 ? datasets.front().name : "", {}};
   for (const Dataset& dataset : datasets)
-    all.locations.insert(all.locations.end(), dataset.locations.begin(), dataset.locations.end());
+    all.addresses.insert(all.addresses.end(), dataset.addresses.begin(), dataset.addresses.end());
   return all;
 }
 
@@ -137,6 +138,7 @@ Dataset all_of_them(const std::vector<Dataset>& datasets) {
 Result<Verification> verify_by_id(const Options& options, Control& control) {
   Source input_source(all_of_them(options.inputs), options, control);
   Source output_source(all_of_them(options.outputs), options, control);
+  for (Source* source : {&input_source, &output_source}) source->keep_possible_headers();
   const Result<GroupOffsets> committed = take_snapshot({&input_source}, {&output_source}, options, control);
   if (!committed) return tl::unexpected(committed.error());
   SpillStore store(options, control);
@@ -168,6 +170,15 @@ Result<Verification> verify_by_id(const Options& options, Control& control) {
   done = add_in_parallel(
       result, control, [&] { return input_ranges(input); }, [&] { return output_ranges(output, retained, options); });
   if (!done) return tl::unexpected(done.error());
+  if (input_source.has_numbered_header() != output_source.has_numbered_header())
+    result.doubts.emplace_back(
+        "The first row of a file counts up from 0 or 1. It was read as a record, but it may be a header. Pass --header "
+        "[input=|output=]1 or --header [input=|output=]none.");
+  const Counts& counts = result.counts;
+  const uint64_t miscounted = counts.unexpected + (result.guarantee == Guarantee::kAtMostOnce ? 0 : counts.lost) +
+                              (result.guarantee == Guarantee::kAtLeastOnce ? 0 : counts.extra_copies);
+  if (std::string doubt = input.hasher().doubt_beside(output.hasher()); !doubt.empty() && miscounted == 0)
+    result.source.may_cause.push_back(std::move(doubt));
   join_ranges(result.ranges, kMostRanges);
   if (options.deduplicated || result.guarantee == Guarantee::kUpsert) result.counts.repeated_ids = 0;
   verification.outputs.push_back(std::move(result));

@@ -23,7 +23,28 @@ struct IdDetail {
   Time due = Time::never();
   uint64_t input_content = 0;
   uint64_t output_content = 0;
+  uint32_t input_spelling = 0;  ///< of the last record read
+  uint32_t output_spelling = 0;
 };
+
+/// If an id is expected once. Of the input of a deduplication, the first record counts, and else the last.
+struct IdUpdates {
+  LastContent input;
+  LastContent output;
+};
+
+constexpr const char* kHeaderDoubt =
+    "The verdict depends on whether the first row of a file is a header or a record. Pass --header "
+    "[input=|output=]1 or --header [input=|output=]none.";
+constexpr const char* kSpellingDoubt =
+    "The verdict depends on whether a compared string is a number: the two sides have equal numbers in different "
+    "spellings. Pass --type FIELD=number or --type FIELD=text.";
+
+Order reversed(Order order) {
+  order.position = -order.position;
+  if (order.hint != Order::kNoHint) order.hint = -order.hint;
+  return order;
+}
 
 class IdJoin {
  public:
@@ -34,16 +55,22 @@ class IdJoin {
         upsert_(settings.options.guarantee == Guarantee::kUpsert),
         distinct_(upsert_ || settings.options.deduplicated),
         compared_(upsert_ || !settings.options.compare.empty()),
-        detailed_(compared_ || !input.timeline.timeline().buckets.empty()) {}
+        ordered_(distinct_ && compared_),
+        detailed_(compared_ || !input.timeline.timeline().buckets.empty()),
+        content_bits_(kValueBits |
+                      (input.hasher().saw_bare_blank() || output.hasher().saw_bare_blank() ? 0 : kBlankBits)) {}
 
   void join(size_t partition) {
     // Twice the sizes, for the growth of vectors; the index has up to four slots for each id.
-    const uint64_t bytes_per_id = 2 * (sizeof(IdTally) + (detailed_ ? sizeof(IdDetail) : 0)) + 4 * sizeof(uint32_t);
+    const uint64_t bytes_per_id =
+        2 * (sizeof(IdTally) + (detailed_ ? sizeof(IdDetail) : 0) + (ordered_ ? sizeof(IdUpdates) : 0)) +
+        4 * sizeof(uint32_t);
     const uint64_t ids = std::max(input_.entries(partition), output_.entries(partition));
     passes_ = ids * bytes_per_id / settings_.memory + 1;
     for (pass_ = 0; pass_ < passes_; ++pass_) {
       tallies_.clear();
       details_.clear();
+      updates_.clear();
       index_.assign(std::bit_ceil(2 * ids / passes_ + 16), 0);
       for_each(input_, partition, [&](const IdEntry& entry, size_t id) { add_input(entry, id); });
       for_each(output_, partition, [&](const IdEntry& entry, size_t id) { add_output(entry, id); });
@@ -62,7 +89,8 @@ class IdJoin {
   template <class Visit>
   void for_each(const Side& side, size_t partition, Visit visit) {
     constexpr size_t kAhead = 16;
-    side.for_each_batch(partition, scratch_, batch_, [&](const std::vector<IdEntry>& batch) {
+    side.for_each_batch(partition, scratch_, batch_, [&](const IdBatch& block) {
+      const std::vector<IdEntry>& batch = block.entries;
       for (size_t i = 0; i < batch.size(); ++i) {
         if (i + kAhead < batch.size()) __builtin_prefetch(&index_[batch[i + kAhead].hash & (index_.size() - 1)]);
         if (pass_of(batch[i].hash, passes_) == pass_) visit(batch[i], find_or_add(batch[i].hash));
@@ -79,6 +107,7 @@ class IdJoin {
       if (tallies_[index_[slot] - 1].hash == hash) return (expected_next_ = index_[slot]) - 1;
     tallies_.push_back({hash});
     if (detailed_) details_.emplace_back();
+    if (ordered_) updates_.emplace_back();
     index_[slot] = static_cast<uint32_t>(expected_next_ = tallies_.size());
     if (4 * tallies_.size() > 3 * index_.size()) grow_index();
     return tallies_.size() - 1;
@@ -93,6 +122,11 @@ class IdJoin {
     }
   }
 
+  /// `entry` is in the current batch.
+  const Order& order_of(const IdEntry& entry) const {
+    return batch_.orders[static_cast<size_t>(&entry - batch_.entries.data())];
+  }
+
   void add_input(const IdEntry& entry, size_t id) {
     IdTally& tally = tallies_[id];
     const bool first = tally.required + tally.pending == 0;
@@ -101,20 +135,27 @@ class IdJoin {
     if (!detailed_) return;
     IdDetail& detail = details_[id];
     detail.due = first ? entry.time : Time::never();
-    if (first || !distinct_ || upsert_) detail.input_content = entry.content + (distinct_ ? 0 : detail.input_content);
+    detail.input_content += entry.content & content_bits_;
+    detail.input_spelling = entry.content & kSpellingBits;
+    if (ordered_)
+      updates_[id].input.add(upsert_ ? order_of(entry) : reversed(order_of(entry)), entry.content & content_bits_);
   }
 
   void add_output(const IdEntry& entry, size_t id) {
     IdTally& tally = tallies_[id];
     ++tally.output;
     if (tally.required + tally.pending == 0) {
-      if (tally.output == 1 || !upsert_)
+      if (tally.output <= output_.possible_headers(entry.hash))
+        undecided(kHeaderDoubt);
+      else if (tally.output == 1 || !upsert_)
         output_.marks.set(entry.ordinal(), tally.output == 1 ? Marks::kUnmatched : Marks::kDuplicated);
       return;
     }
     if (!detailed_) return;
     IdDetail& detail = details_[id];
-    detail.output_content = entry.content + (distinct_ ? 0 : detail.output_content);
+    detail.output_content += entry.content & content_bits_;
+    detail.output_spelling = entry.content & kSpellingBits;
+    if (ordered_) updates_[id].output.add(order_of(entry), entry.content & content_bits_);
     if (tally.output == 1 && tally.outside == 0) add_latency(detail.due, entry.time, result_.latencies, timeline_);
   }
 
@@ -133,6 +174,37 @@ class IdJoin {
     return input == tally.output && detail.input_content != detail.output_content;
   }
 
+  void undecided(const char* doubt) {
+    ++result_.counts.undecided;
+    if (std::ranges::count(result_.doubts, doubt) == 0) result_.doubts.emplace_back(doubt);
+  }
+
+  /// Sets the contents that count. If only some orders make them equal, the id is undecided and not changed.
+  void settle_order(size_t id) {
+    const auto& [input, output] = updates_[id];
+    IdDetail& detail = details_[id];
+    detail.input_content = input.content();
+    detail.output_content = output.content();
+    if ((input.is_certain() && output.is_certain()) || !input.may_equal(output)) return;
+    if (upsert_ ? tallies_[id].pending > 0 : tallies_[id].output == 0) return;
+    detail.output_content = detail.input_content;
+    if (!input.is_copy_of(output)) undecided(kOrderDoubt);
+  }
+
+  /// Whether the guarantee allows the number of copies that the output has too few or too many.
+  bool allows(const IdTally& tally) const {
+    return settings_.options.guarantee ==
+           (tally.output < least(tally) ? Guarantee::kAtMostOnce : Guarantee::kAtLeastOnce);
+  }
+
+  /// Whether the id is right if its possible headers are no records.
+  bool is_right_without_headers(const IdTally& tally, bool changed) const {
+    const uint32_t of_input = input_.possible_headers(tally.hash);
+    const uint32_t of_output = output_.possible_headers(tally.hash);
+    if (changed) return of_input == tally.required && of_output == tally.output;
+    return tally.output + of_input >= least(tally) && tally.output - of_output <= most(tally);
+  }
+
   /// Whether an input record of this id must be marked.
   bool count(size_t id) {
     IdTally& tally = tallies_[id];
@@ -140,6 +212,7 @@ class IdJoin {
     const uint32_t input = tally.required + tally.pending;
     if (input == 0) return false;
     if (tally.outside != 0) return counts.outside += input, false;
+    if (ordered_) settle_order(id);
     // The content of a deletion is 0. An id that the output lacks or deletes is right only if the input deletes it too.
     if (upsert_ && details_[id].output_content == 0) tally.output = details_[id].input_content == 0 ? 1 : 0;
     const uint32_t matched = std::min(tally.output, distinct_ ? 1 : input);
@@ -148,6 +221,16 @@ class IdJoin {
     counts.repeated_ids += input > 1 ? 1 : 0;
     counts.pending += (distinct_ ? 1 : input) - std::max(matched, least(tally));
     const bool changed = is_changed(id);
+    if (!changed && tally.output >= least(tally) && tally.output <= most(tally)) {
+      if (compared_ && input == 1 && details_[id].input_spelling != 0 && details_[id].output_spelling != 0 &&
+          details_[id].input_spelling != details_[id].output_spelling)
+        undecided(kSpellingDoubt);
+      return false;
+    }
+    if (is_right_without_headers(tally, changed)) {
+      if (changed || !allows(tally)) undecided(kHeaderDoubt);
+      return false;
+    }
     counts.different += changed ? 1 : 0;
     if (tally.output < least(tally)) return counts.lost += least(tally) - tally.output, true;
     if (tally.output <= most(tally)) return changed;
@@ -164,8 +247,13 @@ class IdJoin {
       input_.marks.set(entry.ordinal(), Marks::kUnmatched);
     else if (copy == 0 && tally.output > most(tally))
       input_.marks.set(entry.ordinal(), Marks::kDuplicated);
-    else if (copy == (upsert_ ? tally.required - 1 : 0) && is_changed(id))
+    else if (is_changed(id) && (upsert_ ? is_last(entry, id) : copy == 0))
       input_.marks.set(entry.ordinal(), Marks::kChanged);
+  }
+
+  bool is_last(const IdEntry& entry, size_t id) const {
+    const Order& last = updates_[id].input.order();
+    return order_of(entry).partition == last.partition && order_of(entry).position == last.position;
   }
 
   Side& input_;
@@ -174,15 +262,18 @@ class IdJoin {
   bool upsert_;
   bool distinct_;  // an id is expected once, however often the input has it
   bool compared_;
+  bool ordered_;
   bool detailed_;
+  uint64_t content_bits_;
   uint64_t passes_ = 1;
   uint64_t pass_ = 0;
   std::vector<uint32_t> index_;  // open addressing; 0 is free, else 1 + an index into `tallies_`
   std::vector<IdTally> tallies_;
   std::vector<IdDetail> details_;
+  std::vector<IdUpdates> updates_;
   size_t expected_next_ = 0;
   std::vector<char> scratch_;
-  std::vector<IdEntry> batch_;
+  IdBatch batch_;
   TimelineRecorder timeline_;
   OutputResult result_;
 };

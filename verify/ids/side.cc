@@ -2,8 +2,6 @@
 #include "verify/ids/side.h"
 
 #include <algorithm>
-#include <array>
-#include <charconv>
 #include <new>
 
 #include "env/escape.h"
@@ -26,18 +24,6 @@ char* put_change(char* at, int64_t before, int64_t now) {
   return put_varint(at, (change << 1) ^ (0 - (change >> 63)));
 }
 
-/// Equal for 12.50, 12.5 and 1.25E1: Java prints large and small doubles with an exponent.
-uint64_t hash_value(std::string_view text) {
-  constexpr size_t kLongestMantissa = 19;  // a sign, a point and the 17 digits of a double
-  std::array<char, 400> digits;
-  double value = 0;
-  if (text.find_first_of("eE") <= kLongestMantissa && is_plain_number(text) &&
-      std::from_chars(text.begin(), text.end(), value).ec == std::errc{})
-    return hash_text(
-        {digits.begin(), std::to_chars(digits.begin(), digits.end(), value, std::chars_format::fixed).ptr});
-  return hash_text(without_trailing_zeros(text));
-}
-
 }  // namespace
 
 void Marks::reset(uint64_t records) {
@@ -46,7 +32,15 @@ void Marks::reset(uint64_t records) {
 }
 
 Side::Side(Role role, Source& source, SpillStore& store, const Options& options)
-    : role_(role), source_(source), store_(store), options_(options), id_fields_(options.id.size()) {
+    : role_(role),
+      source_(source),
+      store_(store),
+      options_(options),
+      id_fields_(options.id.size()),
+      compared_(!options.compare.empty() || options.guarantee == Guarantee::kUpsert),
+      ordered_(options.guarantee == Guarantee::kUpsert || (options.deduplicated && compared_)),
+      entry_bytes_(sizeof(IdEntry) + (ordered_ ? sizeof(Order) : 0)),
+      hasher_(source, id_fields_, options) {
   const bool output = role == Role::kOutput;
   std::vector<std::string> fields = output && !options.output_id.empty() ? options.output_id : options.id;
   for (const std::string& field : options.compare) {
@@ -56,7 +50,11 @@ Side::Side(Role role, Source& source, SpillStore& store, const Options& options)
   const std::string& time = output ? options.written_at : options.time;
   has_time_field_ = !time.empty();
   if (has_time_field_) fields.push_back(time);
-  source.select({std::move(fields), id_fields_, options.guarantee == Guarantee::kUpsert});
+  source.select({.fields = std::move(fields),
+                 .required = id_fields_,
+                 .tombstones = options.guarantee == Guarantee::kUpsert,
+                 .ordered = ordered_,
+                 .time = has_time_field_ ? time : options.time});
 }
 
 Result<void> Side::read(const GroupOffsets& committed) {
@@ -83,7 +81,7 @@ Result<void> Side::add(const SourceRecord& record, PendingInput& pending) {
   const std::string_view id = id_of(record);
   IdEntry entry{hash_text(id), records_ << 2, record.timestamp};
   Time event_time = record.timestamp;
-  if (has_time_field_) {
+  if (has_time_field_ && !record.may_be_header) {
     const Result<Time> time = source_.time_in(record.fields.size() - 1);
     if (!time) return tl::unexpected(time.error());
     event_time = *time;
@@ -102,16 +100,20 @@ Result<void> Side::add(const SourceRecord& record, PendingInput& pending) {
     entry.tagged |= static_cast<uint64_t>(Exemption::kOutside);
   else if (is_pending)
     entry.tagged |= static_cast<uint64_t>(Exemption::kPending);
-  entry.content = record.deleted ? 0 : 1;
-  for (size_t i = id_fields_; i < id_fields_ + options_.compare.size() && !record.deleted; ++i) {
-    if (record.fields[i].kind == event_files::Field::Kind::kNested)
-      return source_.error_in(i, {ErrorCode::kInvalid, "an object or array cannot be compared",
-                                  "name the fields within it, or compare the whole value as `payload`"});
-    entry.content = mix64(entry.content) + hash_value(record.fields[i].text);
+  if (record.may_be_header) ++possible_headers_[entry.hash];
+  if (compared_) {
+    const Result<uint64_t> content = hasher_.content_of(record);
+    if (!content) return tl::unexpected(content.error());
+    entry.content = *content;
+  }
+  if (ordered_) {
+    const Result<Order> order = source_.order(record);
+    if (!order) return tl::unexpected(order.error());
+    order_ = *order;
   }
   if (entry.time != Time::never() && input) ++timeline.at(entry.time).input;
   if (entry.time != Time::never() && !input) timeline.add_output(entry.time);
-  if (records_ == 0 && options_.compare.empty() && options_.guarantee != Guarantee::kUpsert) {
+  if (records_ == 0 && !compared_) {
     const bool timed = has_time_field_ || source_.message() != nullptr;
     entry_bytes_ = timed ? offsetof(IdEntry, content) : offsetof(IdEntry, time);
   }
@@ -121,8 +123,9 @@ Result<void> Side::add(const SourceRecord& record, PendingInput& pending) {
 
 void Side::store(const IdEntry& entry, const JournalEntry& place) {
   SpillStream& stream = streams_[spill_partition(entry.hash)];
-  char* at = stream.reserve(sizeof entry, store_);
+  char* at = stream.reserve(std::max(sizeof entry, entry_bytes_), store_);
   std::memcpy(at, &entry, sizeof entry);
+  if (ordered_) std::memcpy(at + sizeof entry, &order_, sizeof order_);
   stream.commit(at + entry_bytes_);
   __builtin_prefetch(at + 128, 1);  // 256 streams are more than the processor follows by itself
 
@@ -137,10 +140,13 @@ void Side::store(const IdEntry& entry, const JournalEntry& place) {
   ++records_;
 }
 
-void Side::decode(std::string_view block, std::vector<IdEntry>& batch) const {
-  batch.resize(block.size() / entry_bytes_);
+void Side::decode(std::string_view block, IdBatch& batch) const {
+  batch.entries.resize(block.size() / entry_bytes_);
+  batch.orders.resize(ordered_ ? batch.entries.size() : 0);
+  for (size_t i = 0; i < batch.orders.size(); ++i)
+    std::memcpy(&batch.orders[i], block.data() + i * entry_bytes_ + sizeof(IdEntry), sizeof(Order));
   const char* at = block.data();
-  for (IdEntry& entry : batch) {
+  for (IdEntry& entry : batch.entries) {
     entry = {};
     std::memcpy(&entry.hash, at, sizeof entry.hash);
     std::memcpy(&entry.tagged, at + offsetof(IdEntry, tagged), sizeof entry.tagged);

@@ -5,11 +5,13 @@
 #include <cstdint>
 #include <cstdlib>
 #include <cstring>
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "verify/ids/content.h"
 #include "verify/result/timeline.h"
 #include "verify/sources/committed.h"
 #include "verify/spill/spill.h"
@@ -28,6 +30,12 @@ struct IdEntry {
 
   uint64_t ordinal() const { return tagged >> 2; }
   Exemption exemption() const { return static_cast<Exemption>(tagged & 3); }
+};
+
+/// The entries of one block. `orders` is parallel to them if the last record of each id counts, and else empty.
+struct IdBatch {
+  std::vector<IdEntry> entries;
+  std::vector<Order> orders;
 };
 
 /// Where a record was, in the order of reading.
@@ -70,7 +78,7 @@ class Side {
   uint64_t entries(size_t partition) const { return streams_[partition].bytes() / entry_bytes_; }
   /// Calls `visit` with the entries of one spill partition, block by block, in the order of reading.
   template <class Visit>
-  void for_each_batch(size_t partition, std::vector<char>& scratch, std::vector<IdEntry>& batch, Visit visit) const {
+  void for_each_batch(size_t partition, std::vector<char>& scratch, IdBatch& batch, Visit visit) const {
     streams_[partition].for_each_block(store_, scratch, [&](std::string_view block) {
       decode(block, batch);
       visit(batch);
@@ -96,6 +104,12 @@ class Side {
 
   const Source& source() const { return source_; }
   uint64_t records() const { return records_; }
+  const ContentHasher& hasher() const { return hasher_; }
+  /// How many records with this hash may be the header of their file.
+  uint32_t possible_headers(uint64_t hash) const {
+    const auto found = possible_headers_.find(hash);
+    return found == possible_headers_.end() ? 0 : found->second;
+  }
 
   Marks marks;
   TimelineRecorder timeline;
@@ -120,7 +134,7 @@ class Side {
   std::string_view id_of(const SourceRecord& record);
   Result<void> add(const SourceRecord& record, PendingInput& pending);
   void store(const IdEntry& entry, const JournalEntry& place);
-  void decode(std::string_view block, std::vector<IdEntry>& batch) const;
+  void decode(std::string_view block, IdBatch& batch) const;
 
   Role role_;
   Source& source_;
@@ -128,7 +142,12 @@ class Side {
   const Options& options_;
   size_t id_fields_;
   bool has_time_field_;
-  size_t entry_bytes_ = sizeof(IdEntry);
+  bool compared_;
+  bool ordered_;  // an Order follows each entry
+  size_t entry_bytes_;
+  ContentHasher hasher_;
+  Order order_;  // of the record that is being added
+  std::map<uint64_t, uint32_t> possible_headers_;
   std::vector<SpillStream> streams_{kSpillPartitions};
   SpillStream journal_;
   JournalEntry previous_{.time = {}};

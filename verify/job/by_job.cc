@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <deque>
 
@@ -21,11 +22,14 @@ using engine::VertexKind;
 using event_files::invalid;
 using oracle::ExpectedSink;
 
-/// The rows of a sink as CSV.
+/// The first columns of the file that `run --rows` writes. It has all sinks, and the late records too.
+constexpr std::array<std::string_view, 6> kSimulatedColumns = {"sink", "partition", "key", "time", "value", "late"};
+
+/// The rows of a sink as CSV. With `ended`, the input has ended, so no window is open.
 class SinkRows final : public event_files::ByteStream {
  public:
-  SinkRows(const oracle::ExpectedRows& rows, std::vector<engine::ColumnRef> columns, const JobInput& input)
-      : rows_(rows), columns_(std::move(columns)), input_(input) {
+  SinkRows(const oracle::ExpectedRows& rows, std::vector<engine::ColumnRef> columns, const JobInput& input, bool ended)
+      : rows_(rows), columns_(std::move(columns)), input_(input), ended_(ended) {
     for (const engine::ColumnRef& column : columns_) text_ += column.column.name + ",";
     text_.append(kOpenColumn).push_back('\n');
   }
@@ -34,7 +38,7 @@ class SinkRows final : public event_files::ByteStream {
     for (; text_.size() < out.size() && next_ < rows_.rows.size(); ++next_) {
       for (const engine::ColumnRef& column : columns_)
         text_.append(cell(column.column, engine::slots_of(rows_.rows[next_])[column.slot])).push_back(',');
-      text_ += rows_.about[next_].open ? "true\n" : "false\n";
+      text_ += rows_.about[next_].open && !ended_ ? "true\n" : "false\n";
     }
     const size_t count = text_.copy(out.data(), out.size());
     text_.erase(0, count);
@@ -54,6 +58,7 @@ class SinkRows final : public event_files::ByteStream {
   const oracle::ExpectedRows& rows_;
   std::vector<engine::ColumnRef> columns_;
   const JobInput& input_;
+  bool ended_;
   size_t next_ = 0;
   std::string text_;
 };
@@ -83,6 +88,7 @@ Result<std::vector<Dataset>> named_after(const engine::JobSpec& job, VertexKind 
 struct SinkMapping {
   std::vector<engine::ColumnRef> columns;
   Options options;
+  bool simulated = false;  ///< the output is from `run --rows`
 };
 
 /// Keeps "SINK.COLUMN" as "COLUMN". With several outputs, a plain name applies to those that have the column.
@@ -92,8 +98,12 @@ std::optional<std::string> name_for_sink(const std::string& name, const std::str
   return known || mapping.options.outputs.size() == 1 ? std::optional(name) : std::nullopt;
 }
 
-SinkMapping map_sink(const std::string& name, const ExpectedSink& sink, const Job& job, const Options& options) {
+/// `fields` are those of the first records of the output.
+SinkMapping map_sink(const std::string& name, const ExpectedSink& sink, const Job& job, const Options& options,
+                     const std::vector<std::string>& fields) {
   SinkMapping mapping{{}, options};
+  mapping.simulated = fields.size() >= kSimulatedColumns.size() &&
+                      std::ranges::equal(std::span(fields).first(kSimulatedColumns.size()), kSimulatedColumns);
   Options& own = mapping.options;
   own.columns.clear();
   own.ignore.clear();
@@ -112,6 +122,10 @@ SinkMapping map_sink(const std::string& name, const ExpectedSink& sink, const Jo
   if (plain_stream)
     own.columns = {{"key", workload.key}, {"time", options.time.empty() ? workload.time : options.time}};
   if (plain_stream && !workload.value.empty()) own.columns["value"] = workload.value;
+  if (mapping.simulated) own.columns.clear();
+  for (const engine::ColumnRef& ref : mapping.columns)
+    if (mapping.simulated && std::ranges::count(fields, "column." + ref.column.name) > 0)
+      own.columns[ref.column.name] = "column." + ref.column.name;
   for (const auto& [column, field] : options.columns)
     if (const auto own_name = name_for_sink(column, name, mapping)) own.columns[*own_name] = field;
   for (const auto list : {&Options::ignore, &Options::key})
@@ -121,10 +135,34 @@ SinkMapping map_sink(const std::string& name, const ExpectedSink& sink, const Jo
   if (std::ranges::count(sink.identity, "time") > 0) {
     // The result of a window without columns has the window's end as its time.
     own.window_end = "time";
-    own.columns.try_emplace("time", options.window_end.empty() ? "window_end" : options.window_end);
+    const bool as_time = std::ranges::count(fields, "time") > 0 && std::ranges::count(fields, "window_end") == 0;
+    own.columns.try_emplace("time", !options.window_end.empty() ? options.window_end : as_time ? "time" : "window_end");
   }
   if (!own.window) own.window = only_tumbling_window(job.spec);
   return mapping;
+}
+
+std::vector<engine::AggregateSettings> aggregations_of(const engine::JobSpec& job) {
+  std::vector<engine::AggregateSettings> all;
+  for (const engine::VertexSpec& vertex : job.vertices)
+    if (vertex.kind == VertexKind::kOperator && engine::type_of_vertex(vertex).options->find("aggregates") != nullptr)
+      all.push_back(engine::settings_from<engine::AggregateSettings>(vertex));
+  return all;
+}
+
+bool aggregates_values(const engine::AggregateSettings& settings) {
+  const auto of_value = [](const std::string& call) { return call.find("value", call.find('(')) != std::string::npos; };
+  return settings.aggregates.empty() ? settings.aggregate != "count"
+                                     : std::ranges::any_of(settings.aggregates, of_value);
+}
+
+/// The column that counts the input records; "" unless the job has a single aggregation, with a count.
+std::string count_column_of(const engine::JobSpec& job) {
+  const std::vector<engine::AggregateSettings> all = aggregations_of(job);
+  if (all.size() != 1) return "";
+  for (const std::string& call : all.front().aggregates)
+    if (call.ends_with("count()")) return call.substr(0, call.find_first_of(":= "));
+  return all.front().aggregates.empty() && all.front().aggregate == "count" ? "value" : "";
 }
 
 class JobVerification {
@@ -149,10 +187,17 @@ class JobVerification {
 
   Result<void> compare(const std::string& name, Source& output, Verification& verification) const {
     const ExpectedSink& sink = all_.at(name);
-    const oracle::ExpectedRows& certain = (committed_.empty() ? sink : committed_.at(name)).with_drops;
-    const SinkMapping mapping = map_sink(name, sink, job_, options_);
+    const ExpectedSink& consumed = committed_.empty() ? sink : committed_.at(name);
+    const oracle::ExpectedRows& certain = options_.allow_late ? consumed.with_drops : consumed.without_drops;
+    std::vector<std::string> likely{"key", "time", "value", "window_end"};
+    for (const engine::Column& column : sink.schema.columns) likely.push_back(column.name);
+    for (const auto& [column, field] : options_.columns) likely.push_back(field);
+    const Result<std::vector<std::string>> fields = output.columns(likely);
+    if (!fields) return tl::unexpected(fields.error());
+    const SinkMapping mapping = map_sink(name, sink, job_, options_, *fields);
     const auto rows_of = [&](const oracle::ExpectedRows& rows) {
-      return std::make_unique<Source>("the job's result", std::make_unique<SinkRows>(rows, mapping.columns, input_),
+      return std::make_unique<Source>("the job's result",
+                                      std::make_unique<SinkRows>(rows, mapping.columns, input_, mapping.simulated),
                                       mapping.options, control_);
     };
     const std::unique_ptr<Source> rows = rows_of(sink.without_drops);
@@ -162,12 +207,14 @@ class JobVerification {
                             mapping.options.key,
                             options_.guarantee.value_or(sink.updates ? Guarantee::kUpsert : Guarantee::kExactlyOnce)};
     expectation.marks_open = true;
+    expectation.count_column = count_column_of(job_.spec);
+    if (mapping.simulated) expectation.output_where = {{"sink", name}, {"late", ""}};
     for (const engine::VertexSpec& vertex : job_.spec.vertices)
       if (vertex.kind == VertexKind::kSource)
         expectation.grace =
             std::max(expectation.grace, engine::settings_from<engine::LogSourceSettings>(vertex).out_of_order);
     if (!committed_.empty() || certain.rows.size() != sink.without_drops.rows.size() ||
-        !std::ranges::all_of(certain.about, &oracle::ExpectedRow::required))
+        (options_.allow_late && !std::ranges::all_of(certain.about, &oracle::ExpectedRow::required)))
       expectation.certain_rows = [&]() -> Result<std::unique_ptr<Source>> { return rows_of(certain); };
     for (const engine::ColumnRef& ref : mapping.columns) {
       if (ref.slot == engine::kValueSlot) expectation.slack[ref.column.name] = input_.rounding_error();
@@ -184,9 +231,10 @@ class JobVerification {
                       "rows can be right "
                       "too; --ignore leaves out the columns that depend on it.",
                       fmt::join(sink.order_dependent, ", ")));
-    if (input_.lacks_values() && result.counts.wrong() > 0)
+    if (input_.lacks_values() && result.counts.wrong() > 0 &&
+        std::ranges::any_of(aggregations_of(job_.spec), aggregates_values))
       result.hints.emplace_back("The workload names no `value`, so every input record has the value 1.");
-    if (result.counts.lost_at_end > 0)
+    if (result.counts.lost_at_end > 0 && !mapping.simulated)
       result.hints.emplace_back("If the last windows are still open, check `out_of_order` of the job's sources.");
     return {};
   }
@@ -217,6 +265,15 @@ Options with_reading_of(const pipeline::WorkloadSpec& workload, Options options)
 }
 
 }  // namespace
+
+void add_grace(Job& job, Duration grace) {
+  for (engine::VertexSpec& vertex : job.spec.vertices) {
+    if (vertex.kind != VertexKind::kSource) continue;
+    const Duration own = engine::settings_from<engine::LogSourceSettings>(vertex).out_of_order;
+    std::erase_if(vertex.settings, [](const Setting& setting) { return setting.key == "out_of_order"; });
+    vertex.settings.push_back({"out_of_order", {format_option(own + grace)}});
+  }
+}
 
 Result<Verification> verify_by_job(const Job& job, const Options& options, Control& control) {
   const Result<std::vector<Dataset>> inputs = named_after(job.spec, VertexKind::kSource, options.inputs);

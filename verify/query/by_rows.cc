@@ -1,6 +1,5 @@
 // Verification against rows from a query or from a file.
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <deque>
@@ -27,6 +26,8 @@ struct RowSources {
     output = std::make_unique<Source>(options.outputs.front(), options, control);
     std::vector<Source*> all;
     for (const Dataset& dataset : options.inputs) all.push_back(&inputs.emplace_back(dataset, options, control));
+    for (Source& input : inputs)
+      if (!options.sql_file.empty()) input.prepare_rewind(Source::Copy::kTables);
     return take_snapshot(all, {output.get()}, options, control).map([&](GroupOffsets offsets) {
       committed = std::move(offsets);
     });
@@ -37,13 +38,14 @@ struct RowSources {
   }
 };
 
-Result<StagedInput> stage_input(const Dataset& dataset, InputReader& reader) {
-  if (!std::ranges::all_of(dataset.locations, is_parquet_file)) return reader.stage();
+Result<StagedInput> stage_input(const Source& source, InputReader& reader) {
   std::vector<std::string> paths;
-  for (const std::string& path : dataset.locations) paths.push_back(sql_text(path));
+  for (const Part& part : source.parts()) {
+    if (!part.columns.empty() || !is_parquet_file(part.address.location)) return reader.stage();
+    paths.push_back(part.address.location);
+  }
   if (const Result<void> scanned = reader.scan(); !scanned) return tl::unexpected(scanned.error());
-  const std::string all =
-      fmt::format("SELECT *, staged AS payload FROM read_parquet([{}]) staged", fmt::join(paths, ", "));
+  const std::string all = fmt::format("SELECT *, staged AS payload FROM {} staged", read_parquet(paths));
   return StagedInput{Descriptor(), all, all};
 }
 
@@ -83,7 +85,7 @@ Result<Verification> verify_by_query(const Options& options, Control& control) {
   for (size_t i = 0; i < options.inputs.size(); ++i) {
     const Dataset& dataset = options.inputs[i];
     InputReader reader(sources.inputs[i], sources.committed, sources.extent, options);
-    Result<StagedInput> input = stage_input(dataset, reader);
+    Result<StagedInput> input = stage_input(sources.inputs[i], reader);
     if (!input) return tl::unexpected(input.error());
     verification.inputs.push_back(sources.inputs[i].summary());
     if (verification.inputs.back().records == 0) return verification;
@@ -95,14 +97,15 @@ Result<Verification> verify_by_query(const Options& options, Control& control) {
   }
   certain.shared = all.shared;
   const auto rows_of = [&](const DuckDbScript& script) {
-    return run_duckdb(script, options, control).map([&](event_files::StreamPointer csv) {
-      return std::make_unique<Source>(options.sql_file, std::move(csv), options, control);
+    return run_duckdb(script, options, control).map([&](event_files::StreamPointer rows) {
+      return std::make_unique<Source>(options.sql_file, std::move(rows), options, control);
     });
   };
   control.begin(Control::Phase::kQuerying, 0);
   const Result<std::unique_ptr<Source>> rows = rows_of(all);
   if (!rows) return tl::unexpected(rows.error());
   Expectation expectation = sources.expectation(**rows, options);
+  expectation.from_csv = std::ranges::any_of(sources.inputs, &Source::is_table);
   if (sources.extent.late + sources.extent.pending > 0) expectation.certain_rows = [&] { return rows_of(certain); };
   if (const Result<void> compared = compare_rows(expectation, *sources.output, options, control, verification);
       !compared)

@@ -1,10 +1,11 @@
-// CSV stays CSV and everything else becomes JSON lines, so that DuckDB infers the types as it would from the original.
+// CSV stays CSV and everything else becomes JSON lines, so that DuckDB infers the types that the values allow.
 #include "verify/query/staging.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
+#include "env/calendar.h"
 #include "env/escape.h"
 #include "verify/sources/duckdb.h"
 
@@ -23,7 +24,7 @@ Result<bool> InputReader::observe(const SourceRecord& record) {
   if (!time) return tl::unexpected(time.error());
   const bool pending = pending_.contains(record);
   const std::optional<Time> latest = extent_.add(source_, record, {*time, pending});
-  if (pending || !latest || !options_.window || options_.time.empty()) return !pending;
+  if (pending || !latest || !options_.allow_late || !options_.window || options_.time.empty()) return !pending;
   const bool late = tumbling_end(*time, *options_.window) + options_.grace <= *latest;
   extent_.late += late ? 1 : 0;
   return !late;
@@ -43,7 +44,13 @@ Result<void> InputReader::append_csv(const SourceRecord& record, bool certain) {
   if (source_.message() != nullptr || !record.json.empty())
     return event_files::invalid(fmt::format("{}: CSV and JSON files cannot be parts of one input", source_.name()));
   for (size_t i = 0; i < numbers_.size(); ++i) {
-    const Result<std::string_view> cell = numbers_[i].rewrite(record.fields[i].text);
+    Result<std::string_view> cell = record.fields[i].text;
+    if (types_[i] == ValueType::kNumber) cell = numbers_[i].rewrite(*cell);
+    if (types_[i] == ValueType::kTime && !cell->empty()) {
+      const Result<Time> time = source_.time_in(i);
+      if (!time) return tl::unexpected(time.error());
+      cell = time_ = to_iso8601(time->ns);
+    }
     if (!cell) return source_.error_in(i, cell.error());
     if (cell->find_first_of(",\"\r\n") == std::string_view::npos)
       text_ += *cell;
@@ -53,6 +60,43 @@ Result<void> InputReader::append_csv(const SourceRecord& record, bool certain) {
   }
   text_ += certain ? "true\n" : "false\n";
   return {};
+}
+
+void InputReader::append_with_folders(std::string_view json) {
+  const std::vector<FolderColumn>& columns = source_.part().columns;
+  const JsonNode* const root = columns.empty() ? nullptr : tree_.parse(json);
+  if (root == nullptr) return void(text_ += json);
+  text_ += json.substr(0, json.size() - 1);
+  bool first = root->nodes == 1;
+  for (const FolderColumn& column : columns) {
+    if (!(*root)[column.name].name.empty()) continue;
+    const std::string value = column.value.value_or("null");
+    fmt::format_to(std::back_inserter(text_), "{}{}:{}", std::exchange(first, false) ? "" : ",",
+                   escape::json(column.name), !column.value || is_plain_number(value) ? value : escape::json(value));
+  }
+  text_ += '}';
+}
+
+/// DuckDB would take yes and NO for booleans, and would guess the order of day and month.
+std::string InputReader::choose_types(const Survey& columns) {
+  std::string declared;
+  for (const ColumnSurvey& column : columns.columns) {
+    const bool numbers = column.values > 0 && column.numbers == column.values;
+    const bool dates = column.values > 0 && column.dates == column.values && column.ambiguity.empty();
+    const bool text = options_.types.contains(column.name) && options_.types.at(column.name) == ValueType::kText;
+    const bool local_dates = dates && column.iso_dates < column.dates;
+    types_.push_back(text          ? ValueType::kText
+                     : numbers     ? ValueType::kNumber
+                     : local_dates ? ValueType::kTime
+                                   : ValueType::kText);
+    const bool detected = !text && (numbers || dates || column.booleans == column.values);
+    // Larger integers would become doubles.
+    const bool huge = detected && numbers && column.fractions == 0 && column.longest > 18;
+    if (!detected || huge)
+      declared += fmt::format("{}{}: '{}'", declared.empty() ? "" : ", ", sql_text(column.name),
+                              huge && column.longest <= 38 ? "HUGEINT" : "VARCHAR");
+  }
+  return declared.empty() ? "" : ", types={" + declared + "}";
 }
 
 Result<void> InputReader::append_json(const SourceRecord& record, bool certain) {
@@ -66,7 +110,7 @@ Result<void> InputReader::append_json(const SourceRecord& record, bool certain) 
   if (record.json.empty())
     text_ += escape::json(kafka->value.value_or(""));
   else
-    text_ += record.json;
+    append_with_folders(record.json);
   std::replace_if(
       text_.begin() + static_cast<ptrdiff_t>(begin), text_.end(), [](char c) { return c == '\n' || c == '\r'; }, ' ');
   if (kafka != nullptr)
@@ -79,21 +123,29 @@ Result<void> InputReader::append_json(const SourceRecord& record, bool certain) 
 }
 
 Result<StagedInput> InputReader::stage() {
-  Result<std::vector<std::string>> columns =
-      source_.columns(options_.time.empty() ? std::vector<std::string>{} : std::vector{options_.time});
+  const std::vector<std::string> known =
+      options_.time.empty() ? std::vector<std::string>{} : std::vector{options_.time};
+  Result<std::vector<std::string>> columns = source_.columns(known);
   if (!columns) return tl::unexpected(columns.error());
   const bool csv = source_.is_table();
-  if (!csv) columns->clear();
-  std::erase(*columns, "");
+  std::string types;
+  columns->clear();
+  if (csv) {
+    const Result<Survey> found = survey(source_, known, {});
+    if (!found) return tl::unexpected(found.error());
+    *columns = found->names();
+    types = choose_types(*found);
+  }
   for (const std::string& column : *columns) text_ += sql_name(column) + ",";
   if (csv) text_ += "_certain\n";
-  Selection selection{*columns};
+  Selection selection{.fields = *columns, .optional = std::vector(columns->size(), source_.parts().size() > 1)};
   if (!options_.time.empty()) selection.fields.push_back(options_.time);
   source_.select(std::move(selection));
   Result<Descriptor> file = temporary_file(options_.temp_dir);
   if (!file) return tl::unexpected(file.error());
   std::string selected;
   uint64_t size = 0;
+  const Part* part = nullptr;
   for (SourceRecord record;;) {
     const Result<bool> more = source_.next(record);
     if (!more) return tl::unexpected(more.error());
@@ -104,8 +156,9 @@ Result<StagedInput> InputReader::stage() {
       text_.clear();
     }
     if (!*more) break;
+    if (part != &source_.part()) numbers_.assign(columns->size(), PlainNumbers(source_.column_options()));
+    part = &source_.part();
     if (selected.empty()) {
-      numbers_.assign(columns->size(), PlainNumbers(source_.column_options()));
       selected = csv ? "* EXCLUDE (_certain), staged AS payload"
                      : fmt::format("{}{}", record.json.empty() ? "" : "payload.*, ",
                                    source_.message() == nullptr ? "payload" : "kafka.*, payload, kafka");
@@ -118,7 +171,7 @@ Result<StagedInput> InputReader::stage() {
   const std::string all = fmt::format(
       "SELECT {} FROM {}('/dev/fd/{}', sample_size=-1, {}) staged", selected, csv ? "read_csv" : "read_json",
       file->number(),
-      csv ? R"(header=true, delim=',', quote='"', escape='"', comment='', skip=0)"
+      csv ? R"(header=true, delim=',', quote='"', escape='"', comment='', skip=0)" + types
           : "format='newline_delimited', records=true, map_inference_threshold=-1, field_appearance_threshold=0");
   return StagedInput{std::move(*file), all, all + " WHERE _certain"};
 }

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "verify/rows/input_extent.h"
+#include "verify/rows/survey.h"
 #include "verify/sources/cells.h"
 #include "verify/sources/committed.h"
 #include "verify/sources/descriptor.h"
@@ -33,13 +34,19 @@ class InputReader {
   /// Whether the record must count in the results.
   Result<bool> observe(const SourceRecord& record);
   Result<void> append_csv(const SourceRecord& record, bool certain);
+  void append_with_folders(std::string_view json);
+  /// Sets `types_`, and returns the argument of read_csv that declares the columns whose type must not be detected.
+  std::string choose_types(const Survey& columns);
   Result<void> append_json(const SourceRecord& record, bool certain);
 
   Source& source_;
   PendingInput pending_;
   InputExtent& extent_;
   const Options& options_;
+  std::vector<ValueType> types_;  // kText: the cells stay as they are
   std::vector<PlainNumbers> numbers_;
+  JsonTree tree_;
+  std::string time_;
   JsonPaths validator_{std::vector<std::string>{}};
   std::string text_;
 };

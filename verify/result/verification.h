@@ -33,6 +33,9 @@ struct SourceSummary {
   uint64_t longest_skip = 0;
   uint64_t removed = 0;  ///< offsets before the first record of each partition
   std::vector<std::string> notes;
+  /// How a reader settled an ambiguity, and the option that settles it. If it was wrong,
+  std::vector<std::string> may_hide;   ///< a violation may go unseen
+  std::vector<std::string> may_cause;  ///< a violation may be seen where there is none
 };
 
 /// Consecutive records of one partition or file that share a problem.
@@ -50,6 +53,7 @@ struct Range {
   Time until = Time::never();
   std::string first_id;
   std::string last_id;
+  bool rows = false;  ///< with `lines`: they number the rows of a table or a list
 };
 
 struct ColumnDifference {
@@ -102,6 +106,10 @@ struct Counts {
   uint64_t uncertain = 0;     ///< rows that depend on late or pending input, and lie within their bounds
   uint64_t repeated_ids = 0;  ///< ids that the input has more than once
   uint64_t lost_at_end = 0;   ///< of `lost`, those that nothing delivered follows
+  uint64_t undecided = 0;     ///< right or wrong, depending on a header, an order or a type that is not known
+  /// Input records that the counts of closed windows lack: in rows that are too small or lost, and in uncertain ones.
+  uint64_t missing_records = 0;
+  uint64_t dropped_as_late = 0;
 
   uint64_t wrong() const { return too_small + too_large + different; }
 };
@@ -200,14 +208,16 @@ Result<Verification> merge(const std::vector<Verification>& shards);
 
 BOOST_DESCRIBE_STRUCT(SourceSummary, (),
                       (name, format, live, records, partitions, tombstones, bad_lines, reread, reread_in_file,
-                       skipped_offsets, longest_skip, removed, notes))
-BOOST_DESCRIBE_STRUCT(Range, (), (kind, source, partition, lines, first, last, records, from, until, first_id, last_id))
+                       skipped_offsets, longest_skip, removed, notes, may_hide, may_cause))
+BOOST_DESCRIBE_STRUCT(Range, (),
+                      (kind, source, partition, lines, first, last, records, from, until, first_id, last_id, rows))
 BOOST_DESCRIBE_STRUCT(ColumnDifference, (), (column, expected, actual, difference))
 BOOST_DESCRIBE_STRUCT(RowDifference, (), (kind, key, window_end, emitted, columns, place))
 BOOST_DESCRIBE_STRUCT(WindowTally, (), (end, missing, too_small, too_large, different, unexpected, duplicated))
 BOOST_DESCRIBE_STRUCT(Counts, (),
                       (expected, matched, lost, duplicated, extra_copies, unexpected, too_small, too_large, different,
-                       open, pending, removed, outside, late_records, uncertain, repeated_ids, lost_at_end))
+                       open, pending, removed, outside, late_records, uncertain, repeated_ids, lost_at_end, undecided,
+                       missing_records, dropped_as_late))
 BOOST_DESCRIBE_STRUCT(Bucket, (), (start, input, output, lost, duplicated, first_output, last_output, latency))
 BOOST_DESCRIBE_STRUCT(Timeline, (), (width, buckets))
 BOOST_DESCRIBE_STRUCT(Latencies, (), (bins, negative, max))

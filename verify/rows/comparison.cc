@@ -2,12 +2,14 @@
 #include "verify/rows/comparison.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
 #include <cstring>
 #include <mutex>
 
+#include "env/escape.h"
 #include "verify/rows/grouping.h"
 
 namespace wavetank::verify {
@@ -42,6 +44,7 @@ class RowComparison {
         control_(control),
         store_(options, control) {
     rules_.upsert = expectation.guarantee == Guarantee::kUpsert;
+    rules_.ordered = rules_.upsert || expectation.guarantee == Guarantee::kAtLeastOnce;
     rules_.has_certain = static_cast<bool>(expectation.certain_rows);
     rules_.one_uncertain = expectation.input.late == 1 && expectation.input.pending == 0;
     rules_.marks_open = expectation.marks_open;
@@ -56,9 +59,12 @@ class RowComparison {
 
   Result<OutputResult> run() {
     result_.guarantee = expectation_.guarantee;
-    const Result<std::vector<std::string>> names = expected_.source.columns(expectation_.key);
-    if (!names) return tl::unexpected(names.error());
-    Result<void> done = names->empty() ? count_output() : compare(*names);
+    expected_.source.prepare_rewind(Source::Copy::kEverything);
+    expected_.source.keep_possible_headers();
+    Result<Survey> found = survey(expected_.source, expectation_.key, options_.ignore);
+    if (!found) return tl::unexpected(found.error());
+    survey_ = std::move(*found);
+    Result<void> done = survey_.columns.empty() ? count_output() : compare();
     if (!done) return tl::unexpected(done.error());
     result_.source = output_.source.summary();
     result_.clock = options_.written_at.empty() ? output_.source.clock() : OutputClock::kWritten;
@@ -76,17 +82,21 @@ class RowComparison {
  private:
   /// Without expected rows there are no columns to select.
   Result<void> count_output() {
+    output_.source.keep_possible_headers();
     do {
       if (Result<void> read = output_.advance(); !read) return read;
     } while (output_.has_record);
     return {};
   }
 
-  Result<void> compare(const std::vector<std::string>& names) {
-    Result<void> done = prepare(names);
+  Result<void> compare() {
+    Result<void> done = prepare();
     if (done)
       done = control_.in_parallel([&] { return read_expected(); }, [&] { return read(output_, Version::kOutput); });
     if (!done) return done;
+    for (const size_t i : dated_numbers_)
+      layout_.columns[i].doubt =
+          fmt::format("It has numbers, and the output has dates; pass --type {}=time.", layout_.columns[i].name);
     if (first_complete_end_ != Time::never()) rules_.incomplete_end = first_complete_end_;
     control_.begin(Control::Phase::kComparing, kSpillPartitions);
     std::array<OutputResult, 2> parts;
@@ -96,30 +106,45 @@ class RowComparison {
     return done;
   }
 
-  Result<void> prepare(const std::vector<std::string>& names) {
-    Result<RowLayout> layout = RowLayout::of(names, expectation_.key, options_);
+  Result<void> prepare() {
+    Result<RowLayout> layout = RowLayout::of(survey_, expectation_.key, options_);
     if (!layout) return tl::unexpected(layout.error());
     layout_ = std::move(*layout);
     result_.keyed = layout_.keyed;
     if (rules_.upsert && !layout_.keyed)
       return event_files::invalid("--guarantee upsert needs the columns that identify a row", "name them with --key");
-    Selection of_output{.tombstones = rules_.upsert};
+    Selection of_output{.tombstones = rules_.upsert,
+                        .ordered = rules_.ordered,
+                        .time = options_.written_at.empty() ? options_.time : options_.written_at,
+                        .where = expectation_.output_where};
+    of_expected_ = {.ordered = rules_.ordered, .time = options_.time};
     for (RowColumn& column : layout_.columns) {
       if (const auto slack = expectation_.slack.find(column.name); slack != expectation_.slack.end())
         column.slack = slack->second;
-      (column.in_key ? result_.key : result_.compared).push_back(column.name);
-      of_expected_.fields.push_back(column.name);
+      const bool members = column.type == RowColumn::Type::kMembers;
+      if (!members) (column.in_key ? result_.key : result_.compared).push_back(column.name);
+      of_expected_.fields.push_back(column.expected_field());
+      of_expected_.optional.push_back(!column.in_key);
       of_output.fields.push_back(column.field);
+      // A field that some expected rows lack may be absent from the whole output: then those rows are wrong.
+      of_output.optional.push_back(members || (!column.in_key && survey_[column.name].values < survey_.records &&
+                                               !(expected_.source.is_table() && survey_[column.name].values > 0)));
     }
     of_output.required = result_.key.size();
     of_output.hint = "map the column with --column NAME=FIELD, or leave it out with --ignore";
-    if (std::ranges::count(names, kOpenColumn) > 0) of_expected_.fields.emplace_back(kOpenColumn);
+    if (!survey_[kOpenColumn].name.empty()) of_expected_.fields.emplace_back(kOpenColumn);
     if (!options_.written_at.empty()) of_output.fields.push_back(options_.written_at);
     expected_.source.select(of_expected_);
+    output_.source.keep_possible_headers();
     output_.source.select(std::move(of_output));
     for (PeekedSource* side : {&expected_, &output_})
       if (Result<void> read = side->advance(); !read) return read;
-    layout_.learn_types(expected_.fields(), output_.fields());
+    layout_.exact_strings = !expectation_.from_csv && !expected_.source.is_table() && !output_.source.is_table();
+    layout_.count_column = expectation_.count_column;
+    // DuckDB writes decimals as strings.
+    for (ColumnSurvey& column : survey_.columns)
+      if (expected_.source.is_computed()) column.quoted = 0;
+    layout_.learn_types(survey_, output_.fields());
     if ((options_.from || options_.until) && !layout_.window_end && !(layout_.window_start && layout_.window))
       return event_files::invalid("--from and --until need a column with the end of each window",
                                   "name it with --window-end");
@@ -160,10 +185,18 @@ class RowComparison {
         if (!written) return tl::unexpected(written.error());
         stored.written = *written;
       }
+      if (rules_.ordered) {
+        const Result<Order> order = side.source.order(record);
+        if (!order) return tl::unexpected(order.error());
+        stored.order_kind = order->kind;
+        stored.order_hint = order->hint;
+      }
+      if (output) output_may_have_header_ |= record.may_be_header;
       if (row.window_end != Time::never()) note_window(row, output);
       if (options_.owns(stored.hash)) store(stored, row);
       if (Result<void> next = side.advance(); !next) return next;
     }
+    if (output) dated_numbers_ = encoder.dated_numbers();
     return {};
   }
 
@@ -206,7 +239,48 @@ class RowComparison {
     return {};
   }
 
+  /// A guess about a header or a key makes rows lost or unexpected, so it cannot be pinned on single ones.
+  void add_guesses() {
+    const Counts& counts = result_.counts;
+    std::vector<std::string>& may_cause = result_.source.may_cause;
+    const uint64_t headers = expected_.source.parts().size() + output_.source.parts().size();
+    if ((survey_.possible_header || output_may_have_header_) &&
+        counts.lost + counts.unexpected + counts.extra_copies + counts.wrong() <= headers)
+      may_cause.emplace_back(
+          "a first row was read as a record, but it may be a header. Pass --header "
+          "[output=|expected=]1 or --header [output=|expected=]none");
+    if (!layout_.keyed && output_.source.repeated_headers() != expected_.source.repeated_headers())
+      result_.source.may_hide.emplace_back(
+          "lines that equal the first were skipped as repeated headers. Pass --header 1 or --header none");
+    for (const RowColumn& column : layout_.columns)
+      if (column.in_key && !column.doubt.empty() && counts.lost > 0 && counts.unexpected > 0)
+        may_cause.push_back(fmt::format("the rows may differ only in the spelling of the column {}. {}", column.name,
+                                        column.doubt.substr(0, column.doubt.size() - 1)));
+  }
+
+  void note_uncompared_fields() {
+    std::vector<std::string> others;
+    for (const std::string& field : output_.source.sampled_fields()) {
+      const auto names = [&](const std::string& name) {
+        return event_files::equal_ignoring_case(name, field) || field == "payload." + name ||
+               name == "payload." + field || field.starts_with(name + ".");
+      };
+      if (!field.empty() && !field.starts_with("key.") && !names(options_.written_at) &&
+          std::ranges::none_of(options_.ignore, names) &&
+          std::ranges::none_of(layout_.columns, names, &RowColumn::field))
+        others.push_back(field);
+    }
+    if (!others.empty() && !options_.redact && !survey_.columns.empty() && expectation_.output_where.empty())
+      result_.notes.push_back(
+          fmt::format("The expected rows lack these fields of the output, so they were not compared: {}.",
+                      escape::excerpt(fmt::format("{}", fmt::join(others, ", ")), 200)));
+  }
+
   void add_remarks() {
+    add_guesses();
+    note_uncompared_fields();
+    // Unconsumed input makes rows smaller too.
+    if (expectation_.input.pending > 0) result_.counts.dropped_as_late = 0;
     const Counts& counts = result_.counts;
     if (expected_.source.summary().records == 0) result_.doubts.push_back(expected_.source.name() + " has no rows.");
     const auto [partition, lag] = expectation_.input.slowest();
@@ -232,7 +306,10 @@ class RowComparison {
   const Options& options_;
   Control& control_;
   SpillStore store_;
+  Survey survey_;
   RowLayout layout_;
+  std::set<size_t> dated_numbers_;
+  bool output_may_have_header_ = false;
   RowRules rules_;
   Selection of_expected_;
   Time first_complete_end_ = Time::never();

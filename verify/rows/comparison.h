@@ -13,7 +13,7 @@
 namespace wavetank::verify {
 
 struct Expectation {
-  Source& rows;  ///< computed from all input
+  Source& rows;  ///< computed from all input; read twice, so nothing may have been read yet
   /// Opens the same rows computed without the input that may be late or unread; empty if there is no such input. Either
   /// version is right, and so is what lies between them.
   std::function<Result<std::unique_ptr<Source>>()> certain_rows;
@@ -23,6 +23,9 @@ struct Expectation {
   Duration grace;                       ///< a window closes this long after its end
   std::map<std::string, double> slack;  ///< absolute tolerances of single columns
   bool marks_open = false;              ///< the column `_open` alone says which windows are open
+  bool from_csv = false;                ///< the rows were computed from CSV, in which "" is null
+  std::string count_column = {};        ///< counts records, whatever its name is
+  std::vector<std::pair<std::string, std::string>> output_where = {};  ///< as Selection::where
 };
 
 /// Adds the result for `output`, and the bytes that were spilled, to `verification`.

@@ -19,7 +19,7 @@ class RowArena {
   }
   uint64_t bytes() const { return words_.size() * sizeof(uint64_t); }
 
-  /// By key, then by version, then in the order of writing.
+  /// By key, then by version, then in the order of reading.
   std::vector<const StoredRow*> sorted() const {
     std::vector<std::pair<uint64_t, const StoredRow*>> hashed;
     for (size_t at = 0; at < words_.size(); at += hashed.back().second->bytes() / sizeof(uint64_t))
@@ -31,25 +31,22 @@ class RowArena {
     });
     std::vector<const StoredRow*> rows;
     rows.reserve(hashed.size());
-    for (const auto& [hash, row] : hashed) {
-      rows.push_back(row);
-      // Files may be read out of order, and a key may have moved to another partition.
-      const StoredRow* const before = rows.size() > 1 ? rows[rows.size() - 2] : row;
-      if (before->hash == hash && before->version == row->version && before->key() == row->key() &&
-          (before->partition == row->partition ? before->position > row->position
-                                               : before->written != Time::never() && before->written > row->written))
-        std::swap(rows[rows.size() - 2], rows.back());
-    }
+    for (const auto& [hash, row] : hashed) rows.push_back(row);
     return rows;
   }
 
-  /// Keeps the last row of each key and version.
+  /// Keeps the rows that may be the last of their key and version.
   void compact() {
-    const std::vector<const StoredRow*> rows = sorted();
+    std::vector<const StoredRow*> rows = sorted();
+    std::vector<const StoredRow*> last;
     RowArena kept(0);
-    for (size_t i = 0; i < rows.size(); ++i)
-      if (i + 1 == rows.size() || rows[i + 1]->version != rows[i]->version || rows[i + 1]->key() != rows[i]->key())
-        kept.add({reinterpret_cast<const char*>(rows[i]), rows[i]->bytes()});
+    for (size_t first = 0, i = 0; i < rows.size(); ++i) {
+      if (i + 1 < rows.size() && rows[i + 1]->version == rows[i]->version && rows[i + 1]->key() == rows[i]->key())
+        continue;
+      find_last_rows(RowList(rows).subspan(first, i + 1 - first), last);
+      for (const StoredRow* row : last) kept.add({reinterpret_cast<const char*>(row), row->bytes()});
+      first = i + 1;
+    }
     words_.assign(kept.words_.begin(), kept.words_.end());
   }
 

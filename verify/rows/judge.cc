@@ -19,6 +19,17 @@ void remember(Time window_end, std::set<Time>& ends) {
 
 }  // namespace
 
+void find_last_rows(RowList rows, std::vector<const StoredRow*>& last) {
+  last.clear();
+  for (const StoredRow* row : rows) {
+    if (std::ranges::any_of(last, [&](const StoredRow* other) { return precedes(row->order(), other->order()); }))
+      continue;
+    std::erase_if(last, [&](const StoredRow* other) { return precedes(other->order(), row->order()); });
+    if (last.size() == kMostLastRows) last.erase(std::ranges::min_element(last, {}, &StoredRow::order_hint));
+    last.push_back(row);
+  }
+}
+
 RowJudge::RowJudge(const RowLayout& layout, const RowRules& rules, const Source& output, const Options& options)
     : layout_(layout), rules_(rules), output_(output), options_(options), values_(layout) {}
 
@@ -29,12 +40,53 @@ void RowJudge::judge(RowList expected, RowList certain, RowList output) {
     return;
   }
   const auto last = [](RowList rows) { return rows.empty() || rows.back()->deleted ? nullptr : rows.back(); };
-  if (rules_.upsert)
-    judge_one(last(expected), last(certain), output.last(last(output) == nullptr ? 0 : 1));
-  else if (layout_.keyed && expected.size() <= 1 && certain.size() <= 1)
-    judge_one(last(expected), last(certain), output);
-  else
-    judge_many(expected, certain, output);
+  if (!rules_.upsert && !(layout_.keyed && expected.size() <= 1 && certain.size() <= 1))
+    return judge_many(expected, certain, output);
+  if (rules_.ordered && !settle_order(expected, certain, output)) {
+    if (!rules_.upsert) duplicated(*output.back(), output.size() - 1);
+    ++result_.counts.expected;
+    ++result_.counts.matched;
+    return undecided(kOrderDoubt);
+  }
+  judge_one(last(expected), last(certain), rules_.upsert ? output.last(last(output) == nullptr ? 0 : 1) : output);
+}
+
+bool RowJudge::is_same(const StoredRow* a, const StoredRow* b) const {
+  const auto absent = [](const StoredRow* row) { return row == nullptr || row->deleted; };
+  return absent(a) || absent(b) ? absent(a) == absent(b) : values_.equal(a->values(), b->values());
+}
+
+/// Moves the last row of each list to its end. False if several may be the last, and only some of them are right.
+bool RowJudge::settle_order(RowList expected, RowList certain, RowList output) {
+  if (expected.size() <= 1 && certain.size() <= 1 && output.size() <= 1) return true;
+  const auto settle = [&](RowList rows, std::vector<const StoredRow*>& last) {
+    find_last_rows(rows, last);
+    if (last.empty()) return last.push_back(nullptr), true;
+    std::swap(*std::ranges::find(rows, last.back()), rows.back());
+    return std::ranges::all_of(last, [&](const StoredRow* row) { return is_same(row, last.back()); });
+  };
+  settle(certain, last_expected_);
+  const bool expected_is_known = settle(expected, last_expected_);
+  if (settle(output, last_output_) && expected_is_known) return true;
+  const auto is_copy = [&](const StoredRow* a, const StoredRow* b) {
+    return is_same(a, b) && a->order_hint == b->order_hint;
+  };
+  if (last_expected_.size() > 1 && std::ranges::equal(last_expected_, last_output_, is_copy)) return true;
+  if (std::max(last_expected_.size(), last_output_.size()) == kMostLastRows) return false;
+  return std::ranges::none_of(last_expected_, [&](const StoredRow* one) {
+    return std::ranges::any_of(last_output_, [&](const StoredRow* other) { return is_same(one, other); });
+  });
+}
+
+void RowJudge::undecided(const std::string& doubt) {
+  ++result_.counts.undecided;
+  if (std::ranges::count(result_.doubts, doubt) == 0) result_.doubts.push_back(doubt);
+}
+
+/// By the column that counts records; 0 if there is none, or if the row has no window.
+uint64_t RowJudge::records_missing(const StoredRow& expected, const StoredRow* actual) const {
+  const uint64_t wanted = expected.window_end == Time::never() ? 0 : values_.records_in(expected.values());
+  return wanted - std::min(wanted, actual == nullptr ? 0 : values_.records_in(actual->values()));
 }
 
 bool RowJudge::is_open(const StoredRow& row) const {
@@ -73,6 +125,9 @@ void RowJudge::judge_one(const StoredRow* expected, const StoredRow* certain, Ro
     const Kind kind = values_.direction(actual.values(), reference->values());
     if (is_uncertain()) {
       ++counts.uncertain;
+      counts.dropped_as_late += open ? 0 : records_missing(*reference, &actual);
+    } else if (const RowColumn* column = values_.undecided_column(actual.values(), reference->values())) {
+      undecided(doubt_about(*column));
     } else if (lacks_input(*reference) && kind != Kind::kTooSmall) {
       ++counts.removed;
       remember(reference->window_end, excused_.incomplete);
@@ -81,6 +136,7 @@ void RowJudge::judge_one(const StoredRow* expected, const StoredRow* certain, Ro
       ++counts.open;
     } else {
       ++(kind == Kind::kTooSmall ? counts.too_small : kind == Kind::kTooLarge ? counts.too_large : counts.different);
+      counts.missing_records += records_missing(*reference, &actual);
       tally(kind, *reference);
       return list(kind, reference, &actual, output.size());
     }
@@ -131,11 +187,13 @@ void RowJudge::missing(const StoredRow& expected, bool certain, bool open) {
   open |= !certain && expected.window_end != Time::never() && expected.window_end > rules_.open_after;
   if (open || !certain) {
     ++(open ? counts.open : counts.uncertain);
+    counts.dropped_as_late += open ? 0 : records_missing(expected, nullptr);
     if (open && expected.window_end <= rules_.held_until) remember(expected.window_end, excused_.held_open);
     return;
   }
   ++counts.expected;
   ++counts.lost;
+  counts.missing_records += records_missing(expected, nullptr);
   if (expected.window_end != Time::never() && expected.window_end > rules_.latest_output) ++counts.lost_at_end;
   tally(Kind::kMissing, expected);
   list(Kind::kMissing, &expected, nullptr, 0);

@@ -31,7 +31,10 @@ struct StoredRow {
   Version version = Version::kExpected;
   bool open = false;
   bool deleted = false;
+  Order::Kind order_kind = Order::Kind::kOffset;
+  int64_t order_hint = Order::kNoHint;
 
+  Order order() const { return {position, order_hint, partition, order_kind}; }
   std::string_view key() const { return {reinterpret_cast<const char*>(this + 1), key_size}; }
   std::string_view values() const { return {key().end(), values_size}; }
   /// With padding, so that the next header is aligned.
@@ -39,9 +42,15 @@ struct StoredRow {
 };
 using RowList = std::span<const StoredRow*>;
 
+/// Sets `last` to those of `rows` that no other is known to follow, in the order of reading. It keeps at most
+/// kMostLastRows.
+void find_last_rows(RowList rows, std::vector<const StoredRow*>& last);
+inline constexpr size_t kMostLastRows = 32;
+
 /// What is known of the whole input and output before any key is judged.
 struct RowRules {
   bool upsert = false;
+  bool ordered = false;             ///< the verdict depends on which row of a key is the last
   bool has_certain = false;         ///< there are rows of Version::kCertain
   bool one_uncertain = false;       ///< the two versions differ by a single record, so nothing lies between them
   bool marks_open = false;          ///< only expected rows that are marked are open
@@ -74,6 +83,10 @@ class RowJudge {
   const ExcusedWindows& excused() const { return excused_; }
 
  private:
+  bool settle_order(RowList expected, RowList certain, RowList output);
+  bool is_same(const StoredRow* a, const StoredRow* b) const;
+  void undecided(const std::string& doubt);
+  uint64_t records_missing(const StoredRow& expected, const StoredRow* actual) const;
   void judge_one(const StoredRow* expected, const StoredRow* certain, RowList output);
   void judge_many(RowList expected, RowList certain, RowList output);
   bool is_open(const StoredRow& row) const;
@@ -91,6 +104,8 @@ class RowJudge {
   ValueComparer values_;
   OutputResult result_;
   ExcusedWindows excused_;
+  std::vector<const StoredRow*> last_expected_;
+  std::vector<const StoredRow*> last_output_;
   TimelineRecorder timeline_;
   std::map<Time, WindowTally> windows_;
   Time listed_until_ = Time::never();  // later windows cannot be among the first kMostRowDifferences

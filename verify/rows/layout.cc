@@ -18,6 +18,8 @@ using event_files::equal_ignoring_case;
 using event_files::Field;
 using event_files::invalid;
 
+constexpr std::string_view kEmptyString = "\"\"";
+
 std::string_view bare_name(std::string_view name) {
   constexpr std::string_view kPayload = "payload.";
   return name.substr(name.starts_with(kPayload) ? kPayload.size() : 0);
@@ -37,10 +39,32 @@ bool counts_records(std::string_view name) {
          name.starts_with("num_") || folded == "count" || name.ends_with("_count") || name.ends_with("Count");
 }
 
-bool is_date(const Field& field) {
-  return field.text.size() >= 8 && !event_files::parse_number(field.text) &&
-         event_files::parse_date(field.text, event_files::DateOrder::kDayFirst, false).status ==
-             event_files::Date::Status::kValid;
+/// Whether `name` lies in the object `object`.
+bool is_below(std::string_view name, std::string_view object) {
+  return name.size() > object.size() && name.starts_with(object) && name[object.size()] == '.';
+}
+
+/// An option that treats one member of an object specially ends the comparison of the object's member names. The
+/// output may add members to `payload`, as to the record itself.
+bool compares_members(std::string_view object, const Options& options) {
+  const auto inside = [&](const std::string& name) { return is_below(name, object); };
+  return object != "payload" && std::ranges::none_of(options.ignore, inside) &&
+         std::ranges::none_of(options.columns, [&](const auto& entry) { return inside(entry.first); });
+}
+
+void learn_type(RowColumn& column, const ColumnSurvey& expected, const Field& output) {
+  using Type = RowColumn::Type;
+  const bool numbers = expected.numbers > 0 && expected.numbers == expected.values;
+  const bool dates = expected.dates > 0 && expected.numbers == 0;
+  if ((numbers || dates) && !expected.ambiguity.empty())
+    column.doubt = fmt::format("Its values are ambiguous; pass {}.", expected.ambiguity);
+  else if (dates || (numbers && is_date(output.text)))
+    column.type = Type::kTime;
+  else if (numbers && (expected.quoted < expected.values || !output.quoted))
+    column.type = Type::kNumber;
+  else if (expected.dates > 0)
+    column.doubt = fmt::format("It has both dates and numbers; pass --type {0}=time or --type {0}=text.", column.name);
+  column.may_be_number = column.type == Type::kText && expected.numbers > 0;
 }
 
 Result<std::string> column_named(std::string_view option, const std::string& name,
@@ -54,8 +78,8 @@ Result<std::string> column_named(std::string_view option, const std::string& nam
 
 }  // namespace
 
-Result<RowLayout> RowLayout::of(const std::vector<std::string>& names, const std::vector<std::string>& key,
-                                const Options& options) {
+Result<RowLayout> RowLayout::of(const Survey& expected, const std::vector<std::string>& key, const Options& options) {
+  const std::vector<std::string> names = expected.names();
   RowLayout layout{.keyed = !key.empty(), .window = options.window, .tolerance = options.tolerance};
   std::vector<std::string> taken{std::string(kOpenColumn), ""};
   const auto take = [&](const std::string& name, const std::string& field, bool in_key) {
@@ -69,11 +93,26 @@ Result<RowLayout> RowLayout::of(const std::vector<std::string>& names, const std
   }
   for (const std::string& name : options.ignore) {
     const Result<std::string> column = column_named("--ignore", name, names);
-    if (!column) return tl::unexpected(column.error());
-    taken.push_back(*column);
+    // A member of an expected object may be in the output only.
+    const auto holds_it = [&](const std::string& known) { return known == name.substr(0, name.rfind('.')) + ".*"; };
+    if (!column && std::ranges::none_of(names, holds_it)) return tl::unexpected(column.error());
+    taken.push_back(column.value_or(name));
   }
-  for (const std::string& name : names) take(name, name, false);
+  for (const std::string& name : names)
+    if (!expected[name].members) take(name, name, false);
   if (layout.columns.empty()) return invalid("there is no column to compare");
+  for (const ColumnSurvey& survey : expected.columns) {
+    if (!survey.members) continue;
+    RowColumn members{survey.name, "", RowColumn::Type::kMembers};
+    members.field = members.expected_field();
+    if (compares_members(members.field, options)) layout.columns.push_back(std::move(members));
+  }
+  for (const auto& [name, type] : options.types) {
+    const Result<std::string> column = column_named("--type", name, names);
+    if (!column) return tl::unexpected(column.error());
+    for (RowColumn& each : layout.columns)
+      if (each.name == *column) each.type = static_cast<RowColumn::Type>(type), each.declared = true;
+  }
   for (const auto& [name, field] : options.columns) {
     const Result<std::string> column = column_named("--column", name, names);
     if (!column) return tl::unexpected(column.error());
@@ -85,36 +124,44 @@ Result<RowLayout> RowLayout::of(const std::vector<std::string>& names, const std
       return tl::unexpected(column.error());
   const std::string end = options.window_end.empty() ? "windowend" : folded_name(options.window_end);
   for (size_t i = 0; i < layout.columns.size(); ++i) {
+    if (layout.columns[i].type == RowColumn::Type::kMembers) continue;
     if (folded_name(layout.columns[i].name) == end) layout.window_end = i;
     if (folded_name(layout.columns[i].name) == "windowstart") layout.window_start = i;
   }
   return layout;
 }
 
-void RowLayout::learn_types(std::span<const Field> expected, std::span<const Field> output) {
+void RowLayout::learn_types(const Survey& expected, std::span<const Field> output) {
   size_t values = 0;
   for (size_t i = 0; i < columns.size(); ++i) {
     RowColumn& column = columns[i];
-    const Field sample = expected.empty() ? Field{} : expected[i];
-    if (i == window_start || i == window_end || is_date(sample) || (!output.empty() && is_date(output[i])))
+    const ColumnSurvey& survey = expected[column.name];
+    if (i == window_start || i == window_end)
       column.type = RowColumn::Type::kTime;
-    else if (sample.text.empty() || event_files::parse_number(sample.text))
-      column.type = RowColumn::Type::kNumber;
-    const bool exact =
-        column.type != RowColumn::Type::kNumber ||
-        (column.slack == 0 && !sample.text.empty() && sample.text.find_first_of(".,eE") == sample.text.npos);
+    else if (!column.declared && column.type != RowColumn::Type::kMembers)
+      learn_type(column, survey, output.empty() ? Field{} : output[i]);
+    const bool exact = column.type == RowColumn::Type::kNumber ? column.slack == 0 && survey.fractions == 0
+                                                               : column.type != RowColumn::Type::kMembers;
     if (!keyed) column.in_key = exact;
     if (column.in_key) continue;
-    if (!count && column.type == RowColumn::Type::kNumber && counts_records(column.name)) count = values;
+    if (!count && column.type == RowColumn::Type::kNumber &&
+        (column.name == count_column || counts_records(column.name)))
+      count = values;
     ++values;
   }
+}
+
+std::string doubt_about(const RowColumn& column) {
+  return fmt::format(
+      "The verdict depends on how the column {} is read. {}", column.name,
+      column.doubt.empty() ? fmt::format("Pass --type {0}=number or --type {0}=text.", column.name) : column.doubt);
 }
 
 std::string cell_text(const RowColumn& column, std::string_view cell) {
   if (cell.empty()) return "null";
   int64_t ns = 0;
-  if (column.type == RowColumn::Type::kTime && std::from_chars(cell.begin(), cell.end(), ns).ec == std::errc{})
-    return to_iso8601(ns);
+  const auto [end, error] = std::from_chars(cell.begin(), cell.end(), ns);
+  if (column.type == RowColumn::Type::kTime && error == std::errc{} && end == cell.end()) return to_iso8601(ns);
   return escape::excerpt(cell);
 }
 
@@ -136,34 +183,50 @@ uint64_t RowLayout::series_of(std::string_view key) const {
   return hash;
 }
 
+Result<std::string_view> RowEncoder::time_cell(size_t column, std::string_view text, EncodedRow& row) {
+  const bool bound = column == layout_.window_start || column == layout_.window_end;
+  const bool must = bound || layout_.columns[column].declared;
+  // Text that is no time differs from every time.
+  if (!must && !event_files::parse_number(text) && !is_date(text)) return text;
+  const Result<Time> time = source_.time_in(column);
+  if (!time) return must || is_date(text) ? tl::unexpected(time.error()) : Result<std::string_view>(text);
+  if (!bound && !text.empty() && !source_.time_doubt(column).message.empty())
+    return source_.error_in(column, source_.time_doubt(column));
+  if (column == layout_.window_start) row.window_start = *time;
+  if (column == layout_.window_end) row.window_end = *time;
+  return time_ = *time == Time::never() ? "" : fmt::format_int(time->ns).c_str();
+}
+
+Result<std::string_view> RowEncoder::cell(size_t i, const SourceRecord& record, EncodedRow& row) {
+  const RowColumn& column = layout_.columns[i];
+  const Field& field = record.fields[i];
+  const bool exact = field.quoted && layout_.exact_strings && column.type == RowColumn::Type::kText;
+  const std::string_view text = exact ? field.text : event_files::strip(field.text);
+  if (column.type == RowColumn::Type::kMembers) return speller_.member_names(text);
+  if (text.empty()) return exact ? kEmptyString : text;
+  if (column.declared && column.type == RowColumn::Type::kText) return text;
+  if (text.front() == '{' || text.front() == '[') return speller_.nested(text);
+  if (column.type == RowColumn::Type::kTime) return record.may_be_header ? text : time_cell(i, text, row);
+  if (column.type == RowColumn::Type::kText)
+    return exact || (column.in_key && layout_.keyed) || boolean_in(text).empty() ? text : boolean_in(text);
+  Result<std::string_view> plain = numbers_[i].rewrite(text);
+  if (!plain) return source_.error_in(i, plain.error());
+  if (is_plain_number(*plain)) return column.in_key ? speller_.number(*plain) : *plain;
+  if (!column.declared && is_date(text)) dated_numbers_.insert(i);
+  return speller_.number(*plain);
+}
+
 Result<void> RowEncoder::encode(const SourceRecord& record, EncodedRow& row) {
   // Each file has its own decimal mark.
-  if (numbers_.empty() || (source_.message() == nullptr && partition_ != record.partition))
-    numbers_.assign(layout_.columns.size(), PlainNumbers(source_.column_options()));
-  partition_ = record.partition;
+  if (part_ != &source_.part()) numbers_.assign(layout_.columns.size(), PlainNumbers(source_.column_options()));
+  part_ = &source_.part();
   row.key.clear();
   row.values.clear();
   row.window_start = row.window_end = Time::never();
   for (size_t i = 0; i < layout_.columns.size(); ++i) {
-    const RowColumn& column = layout_.columns[i];
-    std::string& cells = column.in_key ? row.key : row.values;
-    if (record.fields[i].kind == Field::Kind::kNested)
-      return source_.error_in(i,
-                              invalid("an object or array cannot be compared", "leave it out with --ignore").value());
-    Result<std::string_view> text = event_files::strip(record.fields[i].text);
-    if (column.type == RowColumn::Type::kTime && !text->empty()) {
-      const Result<Time> time = source_.time_in(i);
-      if (!time) return tl::unexpected(time.error());
-      if (i == layout_.window_start) row.window_start = *time;
-      if (i == layout_.window_end) row.window_end = *time;
-      append_cell(*time == Time::never() ? "" : fmt::format_int(time->ns).c_str(), cells);
-      continue;
-    }
-    if (column.type == RowColumn::Type::kNumber) text = numbers_[i].rewrite(*text);
-    if (!text) return source_.error_in(i, text.error());
-    for (const std::string_view word : {"true", "false"})
-      if (!column.in_key && equal_ignoring_case(*text, word)) text = word;
-    append_cell(column.in_key ? without_trailing_zeros(*text) : *text, cells);
+    const Result<std::string_view> text = cell(i, record, row);
+    if (!text) return tl::unexpected(text.error());
+    append_cell(*text, layout_.columns[i].in_key ? row.key : row.values);
   }
   if (layout_.window && row.window_start == Time::never() && row.window_end != Time::never())
     row.window_start = row.window_end - *layout_.window;

@@ -2,12 +2,13 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "verify/rows/survey.h"
 #include "verify/sources/cells.h"
-#include "verify/sources/source.h"
 
 namespace wavetank::verify {
 
@@ -15,12 +16,21 @@ namespace wavetank::verify {
 inline constexpr std::string_view kOpenColumn = "_open";
 
 struct RowColumn {
-  enum class Type : uint8_t { kText, kNumber, kTime };
-  std::string name;   ///< in the expected rows
-  std::string field;  ///< in the output
+  enum class Type : uint8_t { kText, kNumber, kTime, kMembers };  ///< the first as ValueType
+  std::string name;                                               ///< in the expected rows
+  std::string field;                                              ///< in the output
   Type type = Type::kText;
   bool in_key = false;
-  double slack = 0;  ///< an absolute tolerance of its own
+  double slack = 0;            ///< an absolute tolerance of its own
+  bool declared = false;       ///< --type gave the type
+  bool may_be_number = false;  ///< text, some of which is written as numbers are
+  /// Not empty: the column could not be read as what it may be, so only equal text proves anything. Names the option.
+  std::string doubt = {};
+
+  /// The field of the expected rows.
+  std::string expected_field() const {
+    return name.substr(0, name.size() - (type == Type::kMembers ? kMembersSuffix.size() : 0));
+  }
 };
 
 struct RowLayout {
@@ -30,13 +40,15 @@ struct RowLayout {
   std::optional<size_t> window_end;
   std::optional<Duration> window;
   std::optional<size_t> count;  ///< among the columns that are not in the key: one that counts records
+  std::string count_column;     ///< is known to count records, whatever its name suggests
   Tolerance tolerance;
+  bool exact_strings = false;  ///< neither side is CSV, so "" is not null, and spaces count
 
-  /// Chooses the columns among `names`, key first. Fails if an option names one that is not there.
-  static Result<RowLayout> of(const std::vector<std::string>& names, const std::vector<std::string>& key,
-                              const Options& options);
-  /// Decides the types from the first row of each side; either may be empty.
-  void learn_types(std::span<const event_files::Field> expected, std::span<const event_files::Field> output);
+  /// Chooses the columns among the expected ones, key first. Fails if an option names one that is not there.
+  static Result<RowLayout> of(const Survey& expected, const std::vector<std::string>& key, const Options& options);
+  /// Decides the types from all expected rows. The first row of the output, which may be empty, shows whether it has
+  /// dates or strings for expected numbers.
+  void learn_types(const Survey& expected, std::span<const event_files::Field> output);
 
   /// "customer=7, window_end=2024-05-03T08:00:10Z".
   std::string key_text(std::string_view key) const;
@@ -44,6 +56,8 @@ struct RowLayout {
   uint64_t series_of(std::string_view key) const;
 };
 
+/// Why a difference in `column` may be none, and the option that settles it.
+std::string doubt_about(const RowColumn& column);
 /// A cell as reports show it.
 std::string cell_text(const RowColumn& column, std::string_view cell);
 
@@ -59,12 +73,20 @@ class RowEncoder {
  public:
   RowEncoder(const RowLayout& layout, Source& source) : layout_(layout), source_(source) {}
   Result<void> encode(const SourceRecord& record, EncodedRow& row);
+  /// The columns of numbers in which there was a date.
+  const std::set<size_t>& dated_numbers() const { return dated_numbers_; }
 
  private:
+  Result<std::string_view> time_cell(size_t column, std::string_view text, EncodedRow& row);
+  Result<std::string_view> cell(size_t column, const SourceRecord& record, EncodedRow& row);
+
   const RowLayout& layout_;
   Source& source_;
   std::vector<PlainNumbers> numbers_;
-  uint32_t partition_ = 0;  // for which `numbers_` were made
+  const Part* part_ = nullptr;  // for which `numbers_` were made
+  Speller speller_;
+  std::string time_;
+  std::set<size_t> dated_numbers_;
 };
 
 }  // namespace wavetank::verify

@@ -4,8 +4,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <cmath>
+
+#include "oracle/events/json_text.h"
 
 namespace wavetank::verify {
 namespace {
@@ -17,6 +20,25 @@ std::optional<double> double_in(std::string_view cell) {
 }
 
 bool is_integer(std::string_view number) { return number.find_first_of(".eE") == std::string_view::npos; }
+
+bool is_ordered(const RowColumn& column) {
+  return column.type == RowColumn::Type::kNumber || column.type == RowColumn::Type::kTime;
+}
+
+/// Whether two different texts may be one time, or one number with another decimal mark.
+bool may_be_respelled(std::string_view a, std::string_view b) {
+  constexpr size_t kShortestEpochTime = 9;
+  const auto is_time = [](std::string_view text) {
+    return is_date(text) || (is_plain_number(text) && text.size() >= kShortestEpochTime);
+  };
+  if (is_date(a) || is_date(b)) return is_time(a) && is_time(b);
+  const auto digits_of = [](std::string_view text) {
+    std::string digits;
+    std::ranges::copy_if(text, std::back_inserter(digits), is_digit);
+    return digits.erase(digits.find_last_not_of('0') + 1);
+  };
+  return event_files::parse_number(a) && event_files::parse_number(b) && digits_of(a) == digits_of(b);
+}
 
 int order_integers(std::string_view a, std::string_view b) {
   const bool negative = a.starts_with('-');
@@ -51,17 +73,76 @@ ValueComparer::ValueComparer(const RowLayout& layout) : layout_(layout) {
     if (!column.in_key) columns_.push_back(&column);
 }
 
+bool ValueComparer::is_close(double x, double y, double slack) const {
+  const double allowed =
+      std::max({slack, layout_.tolerance.absolute, layout_.tolerance.relative * std::max(std::abs(x), std::abs(y))});
+  // A float column has 0.1 in one format and 0.10000000149011612 in another.
+  const auto widens = [](double narrow, double wide) {
+    constexpr double kShortFloats = 16'777'216;
+    if (std::abs(narrow) >= kShortFloats || static_cast<float>(narrow) != wide) return false;
+    std::array<char, 32> digits;
+    double shortest = 0;
+    std::from_chars(digits.begin(), std::to_chars(digits.begin(), digits.end(), static_cast<float>(wide)).ptr,
+                    shortest);
+    return shortest == narrow && std::to_chars(digits.begin(), digits.end(), wide).ptr - digits.begin() >= 13;
+  };
+  return std::abs(x - y) <= allowed || widens(x, y) || widens(y, x);
+}
+
+/// Both are as Speller::nested writes them, so only their numbers may differ.
+bool ValueComparer::nested_equal(std::string_view a, std::string_view b) const {
+  const auto take_token = [](std::string_view& text) {
+    const bool bracket = text.find_first_of("[]{},:") == 0;
+    const std::string_view token = text.substr(0, bracket ? 1 : std::max<size_t>(event_files::json_length(text), 1));
+    text.remove_prefix(token.size());
+    return token;
+  };
+  while (!a.empty() && !b.empty()) {
+    const std::string_view of_a = take_token(a);
+    const std::string_view of_b = take_token(b);
+    if (of_a == of_b) continue;
+    const std::optional<double> x = double_in(of_a);
+    const std::optional<double> y = double_in(of_b);
+    if (!x || !y || (is_integer(of_a) && is_integer(of_b)) || !is_close(*x, *y, 0)) return false;
+  }
+  return a.empty() && b.empty();
+}
+
 int ValueComparer::order_cells(size_t column, std::string_view a, std::string_view b, bool tolerant) const {
   if (a == b) return 0;
-  if (columns_[column]->type == RowColumn::Type::kText) return a.compare(b);
+  const RowColumn& own = *columns_[column];
+  // Where an object is absent, the columns of its members show that.
+  if (own.type == RowColumn::Type::kMembers) return tolerant && (a.empty() || b.empty()) ? 0 : a.compare(b);
+  if (own.type == RowColumn::Type::kText)
+    return tolerant && !own.declared && a.starts_with('[') && nested_equal(a, b) ? 0 : a.compare(b);
   const std::optional<double> x = double_in(a);
   const std::optional<double> y = double_in(b);
   if (!x || !y) return x ? 1 : y ? -1 : a.compare(b);
-  if (is_integer(a) && is_integer(b) && (columns_[column]->slack == 0 || !tolerant)) return order_integers(a, b);
-  const double allowed = std::max({columns_[column]->slack, layout_.tolerance.absolute,
-                                   layout_.tolerance.relative * std::max(std::abs(*x), std::abs(*y))});
-  if (std::abs(*x - *y) <= (tolerant ? allowed : 0)) return 0;
+  if (is_integer(a) && is_integer(b) && (own.slack == 0 || !tolerant)) return order_integers(a, b);
+  if (tolerant ? is_close(*x, *y, own.slack) : *x == *y) return 0;
   return *x < *y ? -1 : 1;
+}
+
+const RowColumn* ValueComparer::undecided_column(std::string_view a, std::string_view b) const {
+  const RowColumn* undecided = nullptr;
+  for (size_t i = 0; i < columns_.size(); ++i) {
+    const std::string_view of_a = take_cell(a);
+    const std::string_view of_b = take_cell(b);
+    if (order_cells(i, of_a, of_b) == 0) continue;
+    const std::optional<double> x = double_in(of_a);
+    const std::optional<double> y = double_in(of_b);
+    const bool as_numbers =
+        columns_[i]->may_be_number && x && y && !(is_integer(of_a) && is_integer(of_b)) && is_close(*x, *y, 0);
+    if (!as_numbers && (columns_[i]->doubt.empty() || !may_be_respelled(of_a, of_b))) return nullptr;
+    undecided = columns_[i];
+  }
+  return undecided;
+}
+
+uint64_t ValueComparer::records_in(std::string_view values) const {
+  if (!layout_.count) return 0;
+  for (size_t i = 0; i < *layout_.count; ++i) take_cell(values);
+  return event_files::plain_integer(take_cell(values)).value_or(0);
 }
 
 int ValueComparer::order(std::string_view a, std::string_view b, bool tolerant) const {
@@ -75,7 +156,7 @@ bool ValueComparer::between(std::string_view actual, std::optional<std::string_v
   bool within = true;
   for (size_t i = 0; i < columns_.size(); ++i) {
     const std::string_view cell = take_cell(actual);
-    const bool numeric = columns_[i]->type != RowColumn::Type::kText;
+    const bool numeric = is_ordered(*columns_[i]);
     const int from_none = order_cells(i, cell, none || !numeric ? take_cell(lower) : "0");
     const int from_all = order_cells(i, cell, take_cell(all));
     const bool strictly = numeric && from_none != 0 && from_all != 0 && (from_none < 0) != (from_all < 0);
@@ -108,8 +189,7 @@ RowDifference::Kind ValueComparer::direction(std::string_view actual, std::strin
 bool ValueComparer::any_smaller(std::string_view actual, std::string_view expected) const {
   if (layout_.count) return direction(actual, expected) == RowDifference::Kind::kTooSmall;
   for (size_t i = 0; i < columns_.size(); ++i)
-    if (order_cells(i, take_cell(actual), take_cell(expected)) < 0 && columns_[i]->type != RowColumn::Type::kText)
-      return true;
+    if (order_cells(i, take_cell(actual), take_cell(expected)) < 0 && is_ordered(*columns_[i])) return true;
   return false;
 }
 

@@ -17,6 +17,10 @@ class ValueComparer {
   /// Negative, zero or positive; numbers are compared by size, and are equal within the tolerance if `tolerant`.
   int order(std::string_view a, std::string_view b, bool tolerant = true) const;
   bool equal(std::string_view a, std::string_view b) const { return a == b || order(a, b) == 0; }
+  /// If the rows differ only where a type or a spelling is not known: a column in which they do. Else nullptr.
+  const RowColumn* undecided_column(std::string_view a, std::string_view b) const;
+  /// The value of the column that counts records; 0 if there is none.
+  uint64_t records_in(std::string_view values) const;
   /// Whether `actual` can result from some of the uncertain records. `none` is the row without any of them, which may
   /// not exist, and `all` the row with all.
   bool between(std::string_view actual, std::optional<std::string_view> none, std::string_view all) const;
@@ -30,6 +34,8 @@ class ValueComparer {
 
  private:
   int order_cells(size_t column, std::string_view a, std::string_view b, bool tolerant = true) const;
+  bool is_close(double x, double y, double slack) const;
+  bool nested_equal(std::string_view a, std::string_view b) const;
 
   const RowLayout& layout_;
   std::vector<const RowColumn*> columns_;

@@ -1,9 +1,16 @@
-// Lists of cells, and the spellings of numbers.
+// Lists of cells, and the spellings of numbers, times and nested values.
 #include "verify/sources/cells.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
+#include <charconv>
+#include <cmath>
+
+#include "env/calendar.h"
+#include "oracle/events/json_text.h"
+#include "oracle/events/text.h"
 
 namespace wavetank::verify {
 namespace {
@@ -53,12 +60,133 @@ bool is_plain_number(std::string_view text) {
   return take_digits(text) && text.empty();
 }
 
-std::string_view without_trailing_zeros(std::string_view text) {
-  if (!text.ends_with('0') || text.find('.') == std::string_view::npos ||
-      text.find_first_of("eE") != std::string_view::npos || !is_plain_number(text))
+std::string_view special_number(std::string_view text) {
+  using event_files::equal_ignoring_case;
+  const bool negative = take_one_of(text, "-");
+  if (equal_ignoring_case(text, "nan")) return "NaN";
+  if (equal_ignoring_case(text, "inf") || equal_ignoring_case(text, "infinity"))
+    return negative ? "-Infinity" : "Infinity";
+  return {};
+}
+
+std::string_view boolean_in(std::string_view text) {
+  for (const std::string_view word : {"true", "false"})
+    if (event_files::equal_ignoring_case(text, word)) return word;
+  return {};
+}
+
+bool is_date(std::string_view text) {
+  using event_files::DateOrder;
+  const auto valid = [&](DateOrder order) {
+    return event_files::parse_date(text, order, true).status == event_files::Date::Status::kValid;
+  };
+  return text.size() >= 8 && !event_files::parse_number(text) &&
+         (valid(DateOrder::kDayFirst) || valid(DateOrder::kMonthFirst));
+}
+
+std::string_view Speller::number(std::string_view text) {
+  constexpr size_t kLongestMantissa = 19;  // a sign, a point and the 17 digits of a double
+  if (!is_plain_number(text)) return special_number(text).empty() ? text : special_number(text);
+  // Java prints large and small doubles with an exponent.
+  if (const size_t exponent = text.find_first_of("eE"); exponent != std::string_view::npos) {
+    std::array<char, 400> digits;
+    double value = 0;
+    if (exponent > kLongestMantissa || std::from_chars(text.begin(), text.end(), value).ec != std::errc{}) return text;
+    return scalar_.assign(digits.data(),
+                          std::to_chars(digits.begin(), digits.end(), value, std::chars_format::fixed).ptr);
+  }
+  if (text.find('.') != std::string_view::npos) {
+    text = text.substr(0, text.find_last_not_of('0') + 1);
+    text.remove_suffix(text.ends_with('.') ? 1 : 0);
+  }
+  return text == "-0" ? "0" : text;
+}
+
+std::string_view Speller::narrowed(std::string_view text) {
+  constexpr size_t kShortestWidened = 13;
+  text = number(text);
+  double value = 0;
+  if (text.size() < kShortestWidened || text.find('.') == std::string_view::npos || !is_plain_number(text) ||
+      std::from_chars(text.begin(), text.end(), value).ec != std::errc{} || std::abs(value) > 1e30 ||
+      static_cast<double>(static_cast<float>(value)) != value)
     return text;
-  text = text.substr(0, text.find_last_not_of('0') + 1);
-  return text.substr(0, text.size() - (text.ends_with('.') ? 1 : 0));
+  std::array<char, 100> digits;
+  return scalar_.assign(
+      digits.data(),
+      std::to_chars(digits.begin(), digits.end(), static_cast<float>(value), std::chars_format::fixed).ptr);
+}
+
+std::string_view Speller::iso_time(std::string_view text) {
+  if (text.size() < 10 || text[4] != '-' || text[7] != '-' || !is_digit(text[0])) return text;
+  const event_files::Date date = event_files::parse_date(text, event_files::DateOrder::kUnknown, false);
+  if (date.status != event_files::Date::Status::kValid) return text;
+  return scalar_ = to_iso8601(date.ns);
+}
+
+std::string_view Speller::nested(std::string_view text) {
+  const JsonNode* const root = text.starts_with('{') || text.starts_with('[') ? tree_.parse(text) : nullptr;
+  if (root == nullptr) return text;
+  const JsonNode& value = root->unwrapped();
+  if (value.kind == JsonNode::Kind::kString || value.kind == JsonNode::Kind::kLiteral) return value.text;
+  nested_.clear();
+  append(value);
+  return nested_;
+}
+
+std::string_view Speller::member_names(std::string_view text) {
+  const JsonNode* object = text.starts_with('{') ? tree_.parse(text) : nullptr;
+  nested_.clear();
+  if (object == nullptr) return nested_;
+  object = &object->unwrapped();
+  if (const JsonNode* only = object->only_member();
+      only != nullptr && only->kind == JsonNode::Kind::kObject && event_files::is_avro_name(only->name))
+    object = only;
+  members_.clear();
+  push_members(*object);
+  for (const JsonNode* member : members_) nested_.append(nested_.empty() ? "" : " ").append(member->name);
+  return nested_;
+}
+
+size_t Speller::push_members(const JsonNode& object) {
+  const size_t first = members_.size();
+  for (const JsonNode& member : object)
+    if (member.kind != JsonNode::Kind::kNull) members_.push_back(&member);
+  std::ranges::sort(std::span(members_).subspan(first), {},
+                    [](const JsonNode* member) { return std::pair(member->name, member); });
+  return first;
+}
+
+void Speller::append(const JsonNode& wrapped) {
+  const auto append_string = [&](std::string_view text) {
+    nested_ += '"';
+    for (const char c : text) nested_.append(c == '"' || c == '\\' ? "\\" : "").push_back(c);
+    nested_ += '"';
+  };
+  const JsonNode& node = wrapped.unwrapped();
+  if (node.kind == JsonNode::Kind::kString) return append_string(iso_time(node.text));
+  if (node.kind == JsonNode::Kind::kNull || node.kind == JsonNode::Kind::kLiteral) {
+    nested_ += node.kind == JsonNode::Kind::kNull ? "null" : narrowed(node.text);
+    return;
+  }
+  if (node.kind == JsonNode::Kind::kArray) {
+    nested_ += '[';
+    for (const JsonNode& element : node) {
+      if (&element != &node + 1) nested_ += ',';
+      append(element);
+    }
+    nested_ += ']';
+    return;
+  }
+  nested_ += '{';
+  const size_t first = push_members(node);
+  for (size_t i = first; i < members_.size(); ++i) {
+    if (i > first) nested_ += ',';
+    append_string(members_[i]->name);
+    nested_ += ':';
+    append(*members_[i]);
+  }
+  members_.resize(first);
+  nested_ += '}';
 }
 
 PlainNumbers::PlainNumbers(const event_files::ColumnOptions& options)

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "oracle/events/columns.h"
+#include "verify/sources/json_tree.h"
 #include "wavetank/hash.h"
 
 namespace wavetank::verify {
@@ -22,8 +23,38 @@ std::string joined_cells(std::string_view cells);
 
 /// Whether `text` is a number as JSON writes it.
 bool is_plain_number(std::string_view text);
-/// "12.5" for "12.50" and "12" for "12.0". Any other text stays as it is.
-std::string_view without_trailing_zeros(std::string_view text);
+/// "NaN", "Infinity" or "-Infinity" for the spellings that programs have for them; else "".
+std::string_view special_number(std::string_view text);
+/// "true" or "false", whatever the letter case of `text`; else "".
+std::string_view boolean_in(std::string_view text);
+/// Whether `text` is a date, even if its day and month or its century are ambiguous.
+bool is_date(std::string_view text);
+
+/// Gives equal values equal spellings. Each result is valid until the next call.
+class Speller {
+ public:
+  /// 12.5 for 12.50 and 1.25E1, and NaN for nan. Any other text stays as it is.
+  std::string_view number(std::string_view text);
+  /// The same, and 0.1 for 0.10000000149011612, which is that float written as a double.
+  std::string_view narrowed(std::string_view text);
+  /// A JSON object or array without white space, null members and Avro's wrappers, with sorted members, and with
+  /// numbers and ISO times in one spelling. Any other text stays as it is.
+  std::string_view nested(std::string_view text);
+  /// The sorted names of the members that are not null, if `text` is a JSON object; else "".
+  std::string_view member_names(std::string_view text);
+
+ private:
+  /// An ISO 8601 time in UTC. Any other text stays as it is.
+  std::string_view iso_time(std::string_view text);
+  void append(const JsonNode& wrapped);
+  /// Appends the members of `object` that are not null to `members_`, sorted, and returns the index of the first.
+  size_t push_members(const JsonNode& object);
+
+  JsonTree tree_;
+  std::vector<const JsonNode*> members_;
+  std::string scalar_;
+  std::string nested_;
+};
 
 /// Rewrites the numbers of one CSV column that have a decimal comma or thousands separators.
 class PlainNumbers {

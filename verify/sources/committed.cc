@@ -36,10 +36,12 @@ Result<GroupOffsets> parse_offset_table(std::string_view text) {
     };
     const std::optional<uint64_t> partition = plain_integer(cell("PARTITION"));
     const std::optional<uint64_t> offset = plain_integer(cell("CURRENT-OFFSET"));
-    if (partition && offset && !offsets.try_emplace({std::string(cell("TOPIC")), *partition}, *offset).second)
+    if (!partition || (!offset && cell("CURRENT-OFFSET") != "-")) continue;
+    const int64_t next = offset ? static_cast<int64_t>(*offset) : kNotCommitted;
+    if (!offsets.try_emplace({std::string(cell("TOPIC")), *partition}, next).second)
       return invalid(fmt::format("partition {} is listed twice", *partition), "describe only one group");
   }
-  if (offsets.empty()) return invalid("the table lists no committed offset");
+  if (!has_commit(offsets)) return invalid("the table lists no committed offset");
   return offsets;
 }
 
@@ -75,7 +77,8 @@ Result<GroupOffsets> committed_offsets(const Options& options, Control& control)
   GroupOffsets all;
   if (options.kafka.group.empty()) return all;
   for (const Dataset& input : options.inputs)
-    for (const std::string& location : input.locations) {
+    for (const Address& each : input.addresses) {
+      const std::string& location = each.location;
       if (!is_kafka_address(location)) continue;
       const Result<KafkaAddress> address = parse_kafka_address(location);
       if (!address) return tl::unexpected(address.error());

@@ -24,7 +24,7 @@ class PendingInput {
   /// Both arguments must outlive this object.
   PendingInput(const GroupOffsets& offsets, const Source& source) : offsets_(offsets), source_(source) {}
 
-  /// A partition without a committed offset has no pending input: nothing shows that it was not consumed.
+  /// A partition that the offsets do not list has no pending input: nothing shows that it was not consumed.
   bool contains(const SourceRecord& record) {
     if (offsets_.empty()) return false;
     while (ends_.size() <= record.partition) ends_.push_back(end_of(source_.partitions()[ends_.size()]));

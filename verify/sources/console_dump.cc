@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "oracle/events/json_text.h"
 #include "verify/sources/messages.h"
 #include "wavetank/decimal.h"
 
@@ -36,30 +37,13 @@ bool take_labelled(std::string_view& text, KafkaRecord& record) {
   return error == std::errc{};
 }
 
-/// The length of the JSON object that `text` starts with; kNowhere if it does not end.
-size_t object_length(std::string_view text) {
-  size_t depth = 0;
-  bool quoted = false;
-  for (size_t i = 0; i < text.size(); ++i) {
-    if (quoted && text[i] == '\\')
-      ++i;
-    else if (text[i] == '"')
-      quoted = !quoted;
-    else if (!quoted && text[i] == '{')
-      ++depth;
-    else if (!quoted && text[i] == '}' && --depth == 0)
-      return i + 1;
-  }
-  return kNowhere;
-}
-
 /// Where the value starts in headers, key and value, any of which may contain the separator.
 size_t start_of_value(std::string_view text, std::string_view separator) {
   const size_t last = text.rfind(separator);
   if (last == kNowhere) return 0;
   if (separator == "\t" && text.find('\t') == last && !text.starts_with('{')) return last + 1;
   for (size_t at = 0; text.ends_with('}') && at <= last;) {
-    if (text[at] == '{' && object_length(text.substr(at)) == text.size() - at) return at;
+    if (text[at] == '{' && event_files::json_length(text.substr(at)) == text.size() - at) return at;
     at = text.find(separator, at) + separator.size();
   }
   return last + separator.size();
@@ -119,7 +103,8 @@ class ConsoleDump final : public Messages {
     if (!labelled_ || after.empty() || !label_of(after).empty() || label_of(before).empty()) return false;
     // What follows a complete JSON value is damage, which must be reported for its own line.
     const bool ended = before.ends_with('}') || before.ends_with("}\r");
-    if (ended && object_length(before.substr(std::min(before.find("{\""), before.size()))) != kNowhere) return false;
+    if (ended && event_files::json_length(before.substr(std::min(before.find("{\""), before.size()))) != kNowhere)
+      return false;
     return !is_tool_message(after);
   }
 

@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <array>
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
@@ -81,6 +82,14 @@ std::optional<uint64_t> file_size(const std::string& path) {
   return status.st_size;
 }
 
+bool file_starts_with(const std::string& path, std::string_view magic) {
+  if (!file_size(path)) return false;
+  std::array<char, 16> start{};
+  const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  return ::pread(file.number(), start.data(), start.size(), 0) > 0 &&
+         std::string_view(start.data(), start.size()).starts_with(magic);
+}
+
 Result<std::string> read_settings_file(std::string_view option, const std::string& path) {
   const auto failure = [&](const std::string& cause) {
     return event_files::invalid(fmt::format("{} {}: {}", option, path, cause));
@@ -103,6 +112,20 @@ Result<Descriptor> temporary_file(const std::string& directory) {
   Descriptor file(::mkostemp(path.data(), O_CLOEXEC));
   if (!file) return temporary_failure(directory);
   ::unlink(path.c_str());
+  return file;
+}
+
+Result<Descriptor> temporary_copy(event_files::ByteStream& stream, const std::string& directory) {
+  Result<Descriptor> file = temporary_file(directory);
+  std::vector<char> block(kPipeBytes);
+  for (uint64_t size = 0; file;) {
+    const Result<size_t> count = stream.read(block);
+    if (!count) return tl::unexpected(count.error());
+    if (*count == 0) break;
+    if (const Result<void> written = write_temporary(*file, {block.data(), *count}, size, directory); !written)
+      return tl::unexpected(written.error());
+    size += *count;
+  }
   return file;
 }
 

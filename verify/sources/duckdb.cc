@@ -1,8 +1,9 @@
-// DuckDB as a child process: the script on its standard input, CSV on its standard output.
+// DuckDB as a child process: the script on its standard input, JSON lines on its standard output.
 #include "verify/sources/duckdb.h"
 
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -54,7 +55,7 @@ class DuckDbProcess final : public event_files::ByteStream {
         "SET autoinstall_known_extensions=false; SET memory_limit='{}B'; SET temp_directory={}; {}\n{}\n;\n",
         std::max(options_.memory / 2, kLeastMemory), sql_text(directory_), script.setup, script.sql);
     if (Result<void> written = write_temporary(*input, text, 0, options_.temp_dir); !written) return written;
-    return spawn({input->number(), write_end.number(), errors_.number()}, script.shared);
+    return spawn({input->number(), write_end.number(), errors_.number()}, script);
   }
 
   Result<size_t> read(std::span<char> out) override {
@@ -83,15 +84,16 @@ class DuckDbProcess final : public event_files::ByteStream {
                       fmt::format("cannot start {}: {}", options_.duckdb, std::strerror(error)));
   }
 
-  Result<void> spawn(const std::array<int, 3>& standard, const std::vector<int>& shared) {
+  Result<void> spawn(const std::array<int, 3>& standard, const DuckDbScript& script) {
     posix_spawn_file_actions_t actions;
     posix_spawn_file_actions_init(&actions);
     for (size_t i = 0; i < standard.size(); ++i)
       posix_spawn_file_actions_adddup2(&actions, standard[i], static_cast<int>(i));
-    for (const int descriptor : shared) posix_spawn_file_actions_adddup2(&actions, descriptor, descriptor);
+    for (const int descriptor : script.shared) posix_spawn_file_actions_adddup2(&actions, descriptor, descriptor);
     // Times without a zone are UTC, whatever the machine's zone is.
-    std::vector<std::string> words{"env",   "TZ=UTC", options_.duckdb, "-init",      "/dev/null", "-batch",
-                                   "-bail", "-csv",   "-header",       "-nullvalue", ""};
+    std::vector<std::string> words{"env",       "TZ=UTC", options_.duckdb, "-init",
+                                   "/dev/null", "-batch", "-bail",         script.selects_json ? "-list" : "-jsonlines",
+                                   "-noheader"};
     std::vector<char*> arguments;
     for (std::string& word : words) arguments.push_back(word.data());
     arguments.push_back(nullptr);
@@ -122,6 +124,16 @@ class DuckDbProcess final : public event_files::ByteStream {
 
 std::string sql_text(std::string_view text) { return sql_quoted(text, '\''); }
 std::string sql_name(std::string_view name) { return sql_quoted(name, '"'); }
+
+std::string read_parquet(const std::vector<std::string>& paths) {
+  std::vector<std::string> literals;
+  for (const std::string& path : paths) {
+    std::string pattern = path.starts_with('/') ? "" : "./";
+    for (const char c : path) pattern += c == '*' || c == '?' || c == '[' ? fmt::format("[{}]", c) : std::string(1, c);
+    literals.push_back(sql_text(pattern));
+  }
+  return fmt::format("read_parquet([{}], hive_partitioning=false, union_by_name=true)", fmt::join(literals, ", "));
+}
 
 Result<void> find_duckdb(const Options& options) {
   const char* const variable = std::getenv("PATH");

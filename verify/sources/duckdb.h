@@ -12,18 +12,21 @@
 namespace wavetank::verify {
 
 struct DuckDbScript {
-  std::string setup;        ///< statements without results
-  std::string sql;          ///< its result is the output
-  std::vector<int> shared;  ///< descriptors that the statements read as /dev/fd/N
+  std::string setup;          ///< statements without results
+  std::string sql;            ///< its result is the output
+  std::vector<int> shared;    ///< descriptors that the statements read as /dev/fd/N
+  bool selects_json = false;  ///< the result has one column, with a JSON object for each row
 };
 
 /// Fails, with installation instructions, if the program is not there.
 Result<void> find_duckdb(const Options& options);
 
-/// The result of `script` as CSV with a header. The stream fails with DuckDB's message if the script does. Destroying
-/// it ends the program and removes its temporary files. `options` and `control` must outlive it.
+/// The result of `script` as one JSON object for each row. The stream fails with DuckDB's message if the script does.
+/// Destroying it ends the program and removes its temporary files. `options` and `control` must outlive it.
 Result<event_files::StreamPointer> run_duckdb(const DuckDbScript& script, const Options& options, Control& control);
 
+/// A table function that reads exactly these files: no name is a pattern, and no folder's name becomes a column.
+std::string read_parquet(const std::vector<std::string>& paths);
 /// A string literal.
 std::string sql_text(std::string_view text);
 /// A quoted identifier.

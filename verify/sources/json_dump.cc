@@ -50,12 +50,16 @@ class JsonDump final : public Messages {
       if (parse(json, record) == simdjson::UTF8_ERROR) {
         joined_ = json;
         parse_joined(record);
+        if (record.value.value_or("").starts_with('\0') || record.key.value_or("").starts_with('\0'))
+          restore_bytes(json, record);
       }
       return true;
     }
   }
 
   void describe(SourceSummary& summary) const override { summary.format = kcat_ ? "kcat dump" : "rpk dump"; }
+  /// rpk replaces the bytes that are not UTF-8.
+  bool keeps_bytes() const override { return kcat_; }
 
  private:
   Result<bool> read_pretty(KafkaRecord& record) {
@@ -68,6 +72,30 @@ class JsonDump final : public Messages {
       return true;
     }
     return event_files::record_too_long();
+  }
+
+  /// Avro needs the exact bytes. The line is parsed again as Latin-1, which can be undone.
+  void restore_bytes(std::string_view json, KafkaRecord& record) {
+    constexpr size_t kFraming = 5;
+    const std::string_view value = record.value.value_or("");
+    if (value.starts_with('\0') && value.find("{\"") <= 3 * kFraming && value.ends_with('}')) return;
+    joined_.clear();
+    for (const char c : json) {
+      const auto byte = static_cast<unsigned char>(c);
+      if (byte >= 0x80) joined_ += static_cast<char>(0xC0 | (byte >> 6));
+      joined_ += static_cast<char>(byte >= 0x80 ? byte & 0xBF : byte);
+    }
+    parse_joined(record);
+    for (const auto& [field, bytes] : {std::pair(&record.key, &key_), std::pair(&record.value, &value_)}) {
+      const std::string_view text = field->value_or("");
+      bytes->clear();
+      for (size_t i = 0; i < text.size(); ++i) {
+        const bool widened = (text[i] == '\xC2' || text[i] == '\xC3') && i + 1 < text.size();
+        *bytes += widened ? static_cast<char>(text[i + 1] | (text[i] == '\xC3' ? 0x40 : 0)) : text[i];
+        i += widened ? 1 : 0;
+      }
+      if (*field) *field = *bytes;
+    }
   }
 
   void parse_joined(KafkaRecord& record) {
@@ -145,6 +173,8 @@ class JsonDump final : public Messages {
   event_files::Text& text_;
   ondemand::parser parser_;
   std::string joined_;
+  std::string key_;
+  std::string value_;
   bool kcat_ = false;
   bool has_payload_ = false;
   bool foreign_members_ = false;

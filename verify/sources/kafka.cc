@@ -6,9 +6,9 @@
 
 #include <algorithm>
 #include <array>
-#include <chrono>
 #include <mutex>
 
+#include "verify/sources/deadline.h"
 #include "verify/sources/descriptor.h"
 #include "verify/sources/kafka_properties.h"
 
@@ -27,27 +27,60 @@ struct KafkaDeleter {
 template <class T, auto kDestroy>
 using Handle = std::unique_ptr<T, KafkaDeleter<kDestroy>>;
 using Queue = Handle<rd_kafka_queue_t, rd_kafka_queue_destroy>;
+using PartitionList = Handle<rd_kafka_topic_partition_list_t, rd_kafka_topic_partition_list_destroy>;
 
 constexpr int kWaitMilliseconds = 100;
 /// Progress counts bytes, which a topic does not reveal in advance.
 constexpr uint64_t kAssumedRecordBytes = 100;
 
-class Deadline {
- public:
-  explicit Deadline(Duration timeout) : end_(std::chrono::steady_clock::now() + std::chrono::nanoseconds(timeout.ns)) {}
-  bool passed() const { return std::chrono::steady_clock::now() >= end_; }
+/// The errors that Kafka's protocol calls retriable and that a reader can get, and the client's own while a broker is
+/// away. A broker that is starting may not know the topic yet.
+bool is_retriable(rd_kafka_resp_err_t error) {
+  constexpr rd_kafka_resp_err_t kRetriable[] = {RD_KAFKA_RESP_ERR_INVALID_MSG,
+                                                RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART,
+                                                RD_KAFKA_RESP_ERR_LEADER_NOT_AVAILABLE,
+                                                RD_KAFKA_RESP_ERR_NOT_LEADER_FOR_PARTITION,
+                                                RD_KAFKA_RESP_ERR_REQUEST_TIMED_OUT,
+                                                RD_KAFKA_RESP_ERR_BROKER_NOT_AVAILABLE,
+                                                RD_KAFKA_RESP_ERR_REPLICA_NOT_AVAILABLE,
+                                                RD_KAFKA_RESP_ERR_NETWORK_EXCEPTION,
+                                                RD_KAFKA_RESP_ERR_COORDINATOR_LOAD_IN_PROGRESS,
+                                                RD_KAFKA_RESP_ERR_COORDINATOR_NOT_AVAILABLE,
+                                                RD_KAFKA_RESP_ERR_NOT_COORDINATOR,
+                                                RD_KAFKA_RESP_ERR_KAFKA_STORAGE_ERROR,
+                                                RD_KAFKA_RESP_ERR_FETCH_SESSION_ID_NOT_FOUND,
+                                                RD_KAFKA_RESP_ERR_INVALID_FETCH_SESSION_EPOCH,
+                                                RD_KAFKA_RESP_ERR_LISTENER_NOT_FOUND,
+                                                RD_KAFKA_RESP_ERR_FENCED_LEADER_EPOCH,
+                                                RD_KAFKA_RESP_ERR_UNKNOWN_LEADER_EPOCH,
+                                                RD_KAFKA_RESP_ERR_OFFSET_NOT_AVAILABLE,
+                                                RD_KAFKA_RESP_ERR_UNSTABLE_OFFSET_COMMIT,
+                                                RD_KAFKA_RESP_ERR__TRANSPORT,
+                                                RD_KAFKA_RESP_ERR__RESOLVE,
+                                                RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN,
+                                                RD_KAFKA_RESP_ERR__TIMED_OUT,
+                                                RD_KAFKA_RESP_ERR__TIMED_OUT_QUEUE,
+                                                RD_KAFKA_RESP_ERR__WAIT_COORD,
+                                                RD_KAFKA_RESP_ERR__UNKNOWN_TOPIC,
+                                                RD_KAFKA_RESP_ERR__UNKNOWN_PARTITION,
+                                                RD_KAFKA_RESP_ERR__AUTO_OFFSET_RESET};
+  // UNKNOWN_TOPIC_ID, INCONSISTENT_TOPIC_ID and FETCH_SESSION_TOPIC_ID_ERROR have no names in librdkafka 2.0.
+  const int code = error;
+  return std::ranges::count(kRetriable, error) > 0 || code == 100 || code == 103 || code == 106;
+}
 
- private:
-  std::chrono::steady_clock::time_point end_;
-};
+void destroy_client(rd_kafka_t* kafka) { rd_kafka_destroy_flags(kafka, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE); }
 
 /// A client whose log is never printed; its last error explains a failure, with the secrets removed.
 class Client {
  public:
-  Result<void> connect(const KafkaAddress& address, const KafkaOptions& options) {
+  /// A client that asks for a group's offsets must have a group itself, or librdkafka crashes on NOT_COORDINATOR. It
+  /// never subscribes, so it does not join.
+  Result<void> connect(const KafkaAddress& address, const KafkaOptions& options, bool with_group = false) {
     if (Result<void> read = read_properties(options.properties_file); !read) return read;
     std::map<std::string, std::string> settings = properties_.settings;
     settings.try_emplace("client.id", "wavetank-verify");
+    if (with_group) settings.insert({{"group.id", options.group}, {"enable.auto.commit", "false"}});
     settings.insert({{"bootstrap.servers", address.brokers},
                      {"isolation.level", "read_committed"},
                      {"enable.partition.eof", "true"},
@@ -56,6 +89,8 @@ class Client {
                      {"auto.offset.reset", "error"},
                      {"allow.auto.create.topics", "false"},
                      {"fetch.wait.max.ms", "50"},
+                     {"fetch.error.backoff.ms", "100"},
+                     {"reconnect.backoff.max.ms", "1000"},
                      {"queued.max.messages.kbytes", "16384"}});
     Handle<rd_kafka_conf_t, rd_kafka_conf_destroy> conf(rd_kafka_conf_new());
     std::array<char, 512> message{};
@@ -87,6 +122,14 @@ class Client {
                    "check the address and the broker's advertised.listeners; TLS and SASL need --kafka-config");
   }
 
+  /// The error for a request that has got `error` for the last time.
+  tl::unexpected<Error> gave_up(const std::string& what, rd_kafka_resp_err_t error) const {
+    if (error < RD_KAFKA_RESP_ERR_UNKNOWN) return failure(what, rd_kafka_err2str(error));
+    return invalid(
+        fmt::format("{}: {}", what, rd_kafka_err2str(error)),
+        is_retriable(error) ? "this was retried until --kafka-timeout; raise it if Kafka is still recovering" : "");
+  }
+
  private:
   Result<void> read_properties(const std::string& path) {
     if (path.empty()) return {};
@@ -111,30 +154,40 @@ class Client {
   KafkaProperties properties_;
   mutable std::mutex mutex_;
   std::string last_error_;
-  Handle<rd_kafka_t, rd_kafka_destroy> kafka_;  // last: its threads log until it is destroyed
+  Handle<rd_kafka_t, destroy_client> kafka_;  // last: its threads log until it is destroyed
 };
 
 using Topic = Handle<rd_kafka_topic_t, rd_kafka_topic_destroy>;
 
 /// The number of partitions. This is the first request, so it is where a bad address or password shows.
-Result<int> count_partitions(const Client& client, const Topic& topic, Duration timeout, const Control& control) {
-  const Deadline deadline(timeout);
-  for (int wait = 5 * kWaitMilliseconds; !control.stopped(); wait = std::min(2 * wait, 20 * kWaitMilliseconds)) {
+Result<int> count_partitions(const Client& client, const Topic& topic, Deadline& deadline, const Control& control) {
+  for (int wait = 5 * kWaitMilliseconds;; wait = std::min(2 * wait, 20 * kWaitMilliseconds)) {
     const rd_kafka_metadata_t* answer = nullptr;
     const rd_kafka_resp_err_t error = rd_kafka_metadata(client.get(), 0, topic.get(), &answer, wait);
     if (error != RD_KAFKA_RESP_ERR_NO_ERROR) {
       if (client.refused()) return client.failure("the broker refused the credentials", rd_kafka_err2str(error));
-      if (deadline.passed()) return client.failure("the broker is unreachable", rd_kafka_err2str(error));
-      continue;
+      if (deadline.wait_for_retry(control)) continue;
+      return client.failure("the broker is unreachable", rd_kafka_err2str(error));
     }
     const Handle<const rd_kafka_metadata_t, rd_kafka_metadata_destroy> metadata(answer);
-    const auto problem = metadata->topic_cnt == 1 ? metadata->topics->err : RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART;
+    auto problem = metadata->topic_cnt == 1 ? metadata->topics->err : RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART;
+    if (problem == RD_KAFKA_RESP_ERR_NO_ERROR && metadata->topics->partition_cnt == 0)
+      problem = RD_KAFKA_RESP_ERR_LEADER_NOT_AVAILABLE;
+    if (problem == RD_KAFKA_RESP_ERR_NO_ERROR) return metadata->topics->partition_cnt;
+    if (is_retriable(problem) && deadline.wait_for_retry(control)) continue;
     if (problem == RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART) return invalid("the topic does not exist");
-    if (problem != RD_KAFKA_RESP_ERR_NO_ERROR)
-      return invalid(fmt::format("cannot read the topic: {}", rd_kafka_err2str(problem)));
-    return metadata->topics->partition_cnt;
+    return client.gave_up("cannot read the topic", problem);
   }
-  return cancelled();
+}
+
+PartitionList all_partitions(const std::string& topic, int count) {
+  PartitionList list(rd_kafka_topic_partition_list_new(count));
+  rd_kafka_topic_partition_list_add_range(list.get(), topic.c_str(), 0, count - 1);
+  return list;
+}
+
+std::span<rd_kafka_topic_partition_t> entries_of(const rd_kafka_topic_partition_list_t& list) {
+  return {list.elems, static_cast<size_t>(list.cnt)};
 }
 
 class TopicReader final : public Messages {
@@ -145,7 +198,7 @@ class TopicReader final : public Messages {
   TopicReader& operator=(const TopicReader&) = delete;
   ~TopicReader() override {
     message_.reset();
-    for (size_t i = 0; started_ && i < partitions_.size(); ++i)
+    for (size_t i = 0; queue_ && i < partitions_.size(); ++i)
       rd_kafka_consume_stop(topic_.get(), static_cast<int32_t>(i));
   }
 
@@ -153,43 +206,48 @@ class TopicReader final : public Messages {
     if (Result<void> connected = client_.connect(address_, options_); !connected) return connected;
     topic_.reset(rd_kafka_topic_new(client_.get(), address_.topic.c_str(), nullptr));
     if (!topic_) return invalid("the topic's name is not valid");
-    const Result<int> count = count_partitions(client_, topic_, options_.timeout, control_);
+    Deadline deadline(options_.timeout);
+    const Result<int> count = count_partitions(client_, topic_, deadline, control_);
     if (!count) return tl::unexpected(count.error());
-    for (int32_t number = 0; number < *count && !control_.stopped(); ++number) {
-      Partition& partition = partitions_.emplace_back();
-      // With read_committed, the end is the last stable offset.
-      const rd_kafka_resp_err_t error =
-          rd_kafka_query_watermark_offsets(client_.get(), address_.topic.c_str(), number, &partition.begin,
-                                           &partition.end, static_cast<int>(options_.timeout / 1_ms));
-      if (error != RD_KAFKA_RESP_ERR_NO_ERROR)
-        return client_.failure(fmt::format("the leader of partition {} is unreachable", number),
-                               rd_kafka_err2str(error));
+    partitions_.resize(unfinished_ = static_cast<size_t>(*count));
+    if (Result<void> found = find_offsets(RD_KAFKA_OFFSET_BEGINNING, &Partition::begin); !found) return found;
+    // With read_committed, the end is the last stable offset.
+    if (Result<void> found = find_offsets(RD_KAFKA_OFFSET_END, &Partition::end); !found) return found;
+    for (const Partition& partition : partitions_)
       control_.total += static_cast<uint64_t>(partition.end - partition.begin) * kAssumedRecordBytes;
-    }
-    unfinished_ = partitions_.size();
     return {};
   }
 
   Result<bool> next(KafkaRecord& record) override {
-    if (!std::exchange(started_, true)) start();
+    if (!queue_) start();
+    rd_kafka_resp_err_t last_error = RD_KAFKA_RESP_ERR__TIMED_OUT;
     for (Deadline deadline(options_.timeout); unfinished_ > 0;) {
       message_.reset(rd_kafka_consume_queue(queue_.get(), kWaitMilliseconds));
       if (control_.stopped()) return cancelled();
-      if (!message_ && deadline.passed()) return client_.failure("the broker stopped answering", "timed out");
-      if (!message_ || static_cast<size_t>(message_->partition) >= partitions_.size()) continue;
+      const bool known = message_ && static_cast<size_t>(message_->partition) < partitions_.size();
+      if (!known && deadline.passed()) return client_.gave_up("the broker stopped answering", last_error);
+      if (!known) continue;
       Partition& partition = partitions_[static_cast<size_t>(message_->partition)];
-      const bool at_end = message_->err == RD_KAFKA_RESP_ERR__PARTITION_EOF;
       if (partition.finished) continue;
-      if (message_->err != RD_KAFKA_RESP_ERR_NO_ERROR && !at_end)
-        return invalid(
-            fmt::format("cannot read partition {}: {}", message_->partition, rd_kafka_err2str(message_->err)));
-      if (at_end || message_->offset + 1 >= partition.end) finish(partition);
-      if (at_end || message_->offset >= partition.end) continue;
-      fill(record);
-      return true;
+      if (message_->err == RD_KAFKA_RESP_ERR__PARTITION_EOF) {
+        // A new leader may report an earlier end until its followers have caught up.
+        if (message_->offset >= partition.end) finish(partition);
+      } else if (message_->err != RD_KAFKA_RESP_ERR_NO_ERROR) {
+        last_error = message_->err;
+        if (!is_retriable(last_error) || !deadline.wait_for_retry(control_))
+          return client_.gave_up(fmt::format("cannot read partition {}", message_->partition), last_error);
+        rd_kafka_consume_stop(topic_.get(), message_->partition);
+        rd_kafka_consume_start_queue(topic_.get(), message_->partition, partition.next, queue_.get());
+      } else if (message_->offset >= partition.next) {
+        partition.next = message_->offset + 1;
+        if (partition.next >= partition.end) finish(partition);
+        if (message_->offset < partition.end) return fill(record), true;
+      }
     }
     return false;
   }
+
+  bool keeps_bytes() const override { return true; }
 
   void describe(SourceSummary& summary) const override {
     summary.format = "Kafka topic";
@@ -204,8 +262,29 @@ class TopicReader final : public Messages {
   struct Partition {
     int64_t begin = 0;
     int64_t end = 0;
+    int64_t next = RD_KAFKA_OFFSET_BEGINNING;
     bool finished = false;
   };
+
+  /// rd_kafka_query_watermark_offsets asks for both ends at once, and can report success when only one has come.
+  Result<void> find_offsets(int64_t logical, int64_t Partition::*member) {
+    for (Deadline deadline(options_.timeout);;) {
+      const PartitionList list = all_partitions(address_.topic, static_cast<int>(partitions_.size()));
+      for (rd_kafka_topic_partition_t& entry : entries_of(*list)) entry.offset = logical;
+      rd_kafka_resp_err_t error = rd_kafka_offsets_for_times(client_.get(), list.get(), deadline.milliseconds());
+      for (const rd_kafka_topic_partition_t& entry : entries_of(*list)) {
+        if (error == RD_KAFKA_RESP_ERR_NO_ERROR) error = entry.err;
+        if (error == RD_KAFKA_RESP_ERR_NO_ERROR && entry.offset < 0) error = RD_KAFKA_RESP_ERR_OFFSET_NOT_AVAILABLE;
+        partitions_[static_cast<size_t>(entry.partition)].*member = entry.offset;
+      }
+      if (error == RD_KAFKA_RESP_ERR_NO_ERROR) return {};
+      if (!is_retriable(error) || !deadline.wait_for_retry(control_))
+        return client_.gave_up("cannot get the offsets from the leaders of the partitions", error);
+      // The leader may have changed.
+      if (const Result<int> count = count_partitions(client_, topic_, deadline, control_); !count)
+        return tl::unexpected(count.error());
+    }
+  }
 
   void start() {
     queue_.reset(rd_kafka_queue_new(client_.get()));
@@ -242,26 +321,37 @@ class TopicReader final : public Messages {
   std::vector<Partition> partitions_;
   size_t unfinished_ = 0;
   int64_t held_back_ = 0;
-  bool started_ = false;
 };
 
-Result<GroupOffsets> offsets_in(rd_kafka_event_t* event) {
-  if (rd_kafka_event_error(event) != RD_KAFKA_RESP_ERR_NO_ERROR)
-    return invalid(rd_kafka_err2str(rd_kafka_event_error(event)));
+rd_kafka_resp_err_t read_offsets(rd_kafka_event_t* event, GroupOffsets& offsets) {
+  if (rd_kafka_event_error(event) != RD_KAFKA_RESP_ERR_NO_ERROR) return rd_kafka_event_error(event);
   size_t count = 0;
   const rd_kafka_group_result_t** groups =
       rd_kafka_ListConsumerGroupOffsets_result_groups(rd_kafka_event_ListConsumerGroupOffsets_result(event), &count);
-  GroupOffsets offsets;
   for (const rd_kafka_group_result_t* group : std::span(groups, count)) {
-    if (const rd_kafka_error_t* error = rd_kafka_group_result_error(group))
-      return invalid(rd_kafka_err2str(rd_kafka_error_code(error)));
+    if (const rd_kafka_error_t* error = rd_kafka_group_result_error(group)) return rd_kafka_error_code(error);
     const rd_kafka_topic_partition_list_t* list = rd_kafka_group_result_partitions(group);
     if (list == nullptr) continue;
-    for (const rd_kafka_topic_partition_t& entry : std::span(list->elems, static_cast<size_t>(list->cnt)))
-      if (entry.offset >= 0) offsets[{entry.topic, entry.partition}] = entry.offset;
+    for (const rd_kafka_topic_partition_t& entry : entries_of(*list)) {
+      if (entry.err != RD_KAFKA_RESP_ERR_NO_ERROR) return entry.err;
+      offsets[{entry.topic, entry.partition}] = entry.offset < 0 ? kNotCommitted : entry.offset;
+    }
   }
-  if (offsets.empty()) return invalid("it has committed no offsets for this topic", "check the group's name");
-  return offsets;
+  return RD_KAFKA_RESP_ERR_NO_ERROR;
+}
+
+rd_kafka_resp_err_t ask_coordinator(const Client& client, rd_kafka_ListConsumerGroupOffsets_t* request,
+                                    const Deadline& deadline, GroupOffsets& offsets) {
+  constexpr int kLongestAttemptMilliseconds = 5000;
+  const Handle<rd_kafka_AdminOptions_t, rd_kafka_AdminOptions_destroy> options(
+      rd_kafka_AdminOptions_new(client.get(), RD_KAFKA_ADMIN_OP_LISTCONSUMERGROUPOFFSETS));
+  rd_kafka_AdminOptions_set_request_timeout(options.get(),
+                                            std::min(deadline.milliseconds(), kLongestAttemptMilliseconds), nullptr, 0);
+  const Queue queue(rd_kafka_queue_new(client.get()));
+  rd_kafka_ListConsumerGroupOffsets(client.get(), &request, 1, options.get(), queue.get());
+  const Handle<rd_kafka_event_t, rd_kafka_event_destroy> event(
+      rd_kafka_queue_poll(queue.get(), 2 * kLongestAttemptMilliseconds));
+  return event ? read_offsets(event.get(), offsets) : RD_KAFKA_RESP_ERR__TIMED_OUT;
 }
 
 }  // namespace
@@ -285,27 +375,25 @@ Result<std::unique_ptr<Messages>> open_topic(const KafkaAddress& address, const 
 }
 
 Result<GroupOffsets> fetch_group_offsets(const KafkaAddress& address, const KafkaOptions& options, Control& control) {
-  Client client;
-  if (const Result<void> connected = client.connect(address, options); !connected)
-    return tl::unexpected(connected.error());
-  const Topic topic(rd_kafka_topic_new(client.get(), address.topic.c_str(), nullptr));
-  if (!topic) return invalid("the topic's name is not valid");
-  const Result<int> count = count_partitions(client, topic, options.timeout, control);
-  if (!count) return tl::unexpected(count.error());
-  const Handle<rd_kafka_topic_partition_list_t, rd_kafka_topic_partition_list_destroy> partitions(
-      rd_kafka_topic_partition_list_new(*count));
-  rd_kafka_topic_partition_list_add_range(partitions.get(), address.topic.c_str(), 0, *count - 1);
-  const Handle<rd_kafka_ListConsumerGroupOffsets_t, rd_kafka_ListConsumerGroupOffsets_destroy> request(
-      rd_kafka_ListConsumerGroupOffsets_new(options.group.c_str(), partitions.get()));
-  const Queue queue(rd_kafka_queue_new(client.get()));
-  rd_kafka_ListConsumerGroupOffsets_t* requests = request.get();
-  rd_kafka_ListConsumerGroupOffsets(client.get(), &requests, 1, nullptr, queue.get());
-  for (const Deadline deadline(options.timeout); !control.stopped();) {
-    const Handle<rd_kafka_event_t, rd_kafka_event_destroy> event(rd_kafka_queue_poll(queue.get(), kWaitMilliseconds));
-    if (event) return offsets_in(event.get());
-    if (deadline.passed()) return client.failure("the group's coordinator is unreachable", "timed out");
+  // A client remembers the coordinator even after NOT_COORDINATOR, so each attempt has a new one.
+  for (Deadline deadline(options.timeout);;) {
+    Client client;
+    if (const Result<void> connected = client.connect(address, options, true); !connected)
+      return tl::unexpected(connected.error());
+    const Topic topic(rd_kafka_topic_new(client.get(), address.topic.c_str(), nullptr));
+    if (!topic) return invalid("the topic's name is not valid");
+    const Result<int> count = count_partitions(client, topic, deadline, control);
+    if (!count) return tl::unexpected(count.error());
+    const Handle<rd_kafka_ListConsumerGroupOffsets_t, rd_kafka_ListConsumerGroupOffsets_destroy> request(
+        rd_kafka_ListConsumerGroupOffsets_new(options.group.c_str(), all_partitions(address.topic, *count).get()));
+    GroupOffsets offsets;
+    const rd_kafka_resp_err_t error = ask_coordinator(client, request.get(), deadline, offsets);
+    if (error == RD_KAFKA_RESP_ERR_NO_ERROR && has_commit(offsets)) return offsets;
+    if (error == RD_KAFKA_RESP_ERR_NO_ERROR)
+      return invalid("it has committed no offsets for this topic", "check the group's name");
+    if (!is_retriable(error) || !deadline.wait_for_retry(control))
+      return client.gave_up("cannot get the offsets from the group's coordinator", error);
   }
-  return cancelled();
 }
 
 }  // namespace wavetank::verify

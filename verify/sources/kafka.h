@@ -1,6 +1,8 @@
 // Topics of a running Kafka, read with librdkafka. Nothing is written, and no consumer group is joined.
+// Retriable errors are retried until KafkaOptions::timeout.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -29,6 +31,11 @@ Result<std::unique_ptr<Messages>> open_topic(const KafkaAddress& address, const 
 
 /// The next offset to consume, by topic and partition. The topic "" stands for any.
 using GroupOffsets = std::map<std::pair<std::string, int64_t>, int64_t>;
+/// The offset of a partition for which the group has committed none, so that all its records are pending.
+inline constexpr int64_t kNotCommitted = -1;
+inline bool has_commit(const GroupOffsets& offsets) {
+  return std::ranges::any_of(offsets, [](const auto& entry) { return entry.second != kNotCommitted; });
+}
 /// What `options.group` has committed. Fails if that is nothing for this topic.
 Result<GroupOffsets> fetch_group_offsets(const KafkaAddress& address, const KafkaOptions& options, Control& control);
 

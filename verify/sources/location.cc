@@ -4,10 +4,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 
-#include "verify/sources/descriptor.h"
+#include "oracle/events/json_text.h"
+#include "verify/sources/database.h"
 #include "verify/sources/duckdb.h"
+#include "verify/sources/json_splitter.h"
 #include "verify/sources/kafka.h"
 
 namespace wavetank::verify {
@@ -43,59 +44,86 @@ class BorrowedStream final : public event_files::ByteStream {
   ByteStream& source_;
 };
 
-void add_once(std::vector<std::string>& list, std::string item) {
-  if (std::ranges::find(list, item) == list.end()) list.push_back(std::move(item));
+tl::unexpected<Error> unknown_format(std::string_view what) {
+  return event_files::invalid(
+      fmt::format("the format is not recognised: {}", what),
+      "verify reads CSV, JSON, Parquet, SQLite, records of Kinesis, and dumps of kcat, rpk and kafka-console-consumer; "
+      "convert the data to one JSON object on each line");
+}
+
+/// Whether no CSV file has this header: it holds markup or JSON, or is a sentence of a log.
+bool is_foreign(const std::vector<std::string>& header) {
+  return std::ranges::any_of(header, [&](const std::string& cell) {
+    return cell.find_first_of("{<") != std::string::npos || cell.find("---") != std::string::npos ||
+           (header.size() == 1 && (std::ranges::count(cell, ' ') > 3 || cell.find_first_of(":=") != std::string::npos));
+  });
+}
+
+bool has_order_by(std::string query) {
+  for (char& c : query) c = c == '\n' || c == '\t' ? ' ' : event_files::lower_case(c);
+  return query.find(" order by ") != std::string::npos;
 }
 
 }  // namespace
 
-bool is_parquet_file(const std::string& path) {
-  if (!file_size(path)) return false;
-  std::array<char, 16> start{};
-  const Result<StreamPointer> stream = event_files::open_file(path);
-  return stream && (*stream)->read(start) && std::string_view(start.data(), start.size()).starts_with("PAR1\x15");
-}
-
-Location::Location(const Options& options)
-    : reading_{.separator = options.reading.separator,
-               .header = options.reading.header,
+Location::Location(const Address& address, const Options& options, Control& control)
+    : address_(address),
+      options_(options),
+      control_(control),
+      reading_{.name = address.location,
+               .separator = options.reading.separator,
+               .header = address.header.empty() ? options.reading.header : address.header,
                .encoding = options.reading.encoding,
                .setting_prefix = "--"} {}
 
-Result<std::unique_ptr<Location>> Location::open(const std::string& location, const Options& options,
-                                                 Control& control) {
-  if (is_parquet_file(location)) {
-    control.unbounded = true;
-    Result<StreamPointer> csv =
-        run_duckdb({.sql = fmt::format("SELECT * FROM read_parquet({});", sql_text(location))}, options, control);
-    if (!csv) return tl::unexpected(csv.error());
-    Result<std::unique_ptr<Location>> opened = open_query(std::move(*csv), options);
-    if (opened) (*opened)->parquet_ = true;
-    return opened;
-  }
-  auto opened = std::make_unique<Location>(options);
-  if (is_kafka_address(location)) {
-    Result<std::unique_ptr<Messages>> topic = parse_kafka_address(location).and_then(
-        [&](const KafkaAddress& address) { return open_topic(address, options.kafka, control); });
-    if (!topic) return tl::unexpected(topic.error());
-    opened->messages_ = std::move(*topic);
-    return opened;
-  }
-  Result<StreamPointer> stream = open_path(location, control);
-  if (!stream) return tl::unexpected(stream.error());
-  opened->reading_.name = location;
-  if (const Result<void> started = opened->start(std::move(*stream)); !started) return tl::unexpected(started.error());
-  if (!opened->empty_) opened->messages_ = json_dump(*opened->text_);
-  if (!opened->empty_ && !opened->messages_) opened->messages_ = console_dump(*opened->text_);
-  return opened;
+Result<StreamPointer> Location::open_stream() {
+  const std::string& location = address_.location;
+  if (format_ == "Parquet")
+    return run_duckdb(
+        {.sql = fmt::format("SELECT to_json(wavetank_row) FROM {} wavetank_row", read_parquet({location})),
+         .selects_json = true},
+        options_, control_);
+  if (format_ == "PostgreSQL") return query_postgres(address_, options_, control_);
+  if (format_ == "SQLite") return query_sqlite(address_, options_, control_);
+  return open_path(location, control_);
 }
 
-Result<std::unique_ptr<Location>> Location::open_query(StreamPointer csv, const Options& options) {
-  auto opened = std::make_unique<Location>(options);
-  opened->reading_ = {.format = "csv", .separator = "comma", .header = "1", .encoding = "utf-8"};
-  if (const Result<void> started = opened->start(std::move(csv)); !started) return tl::unexpected(started.error());
-  return opened;
+Result<void> Location::open(const Descriptor& copy) {
+  const std::string& location = address_.location;
+  if (!address_.avro_schema.empty() || !options_.kafka.avro_schemas.empty() || !options_.kafka.schema_registry.empty())
+    avro_ = std::make_unique<AvroDecoder>(address_.avro_schema, options_.kafka, control_);
+  if (is_kafka_address(location))
+    return parse_kafka_address(location)
+        .and_then([&](const KafkaAddress& address) { return open_topic(address, options_.kafka, control_); })
+        .map([&](std::unique_ptr<Messages> topic) { messages_ = std::move(topic); });
+  const bool database = is_database(location);
+  format_ = is_postgres_address(location) ? "PostgreSQL"
+            : database                    ? "SQLite"
+            : is_parquet_file(location)   ? "Parquet"
+                                          : "";
+  ordered_ = !database || has_order_by(address_.query);
+  repeatable_ = copy || (!database && file_size(location));
+  if (!format_.empty()) control_.unbounded = true;
+  if (copy && reading_.encoding != "auto") reading_.encoding = "utf-8";
+  Result<StreamPointer> stream = copy ? open_path(fmt::format("/dev/fd/{}", copy.number()), control_) : open_stream();
+  if (!stream) return tl::unexpected(stream.error());
+  if (format_.empty()) return start(std::move(*stream)).and_then([&] { return recognise(); });
+  reading_ = {.format = "jsonl", .encoding = "utf-8"};
+  rows_ = true;
+  return start(std::move(*stream));
 }
+
+Result<void> Location::open_rows(StreamPointer rows) {
+  reading_ = {.format = "csv", .separator = "comma", .header = "1", .encoding = "utf-8"};
+  repeatable_ = false;
+  if (Result<void> started = start(std::move(rows)); !started || empty_) return started;
+  table_ = !from_first_record(text_->buffer.data()).starts_with('{');
+  if (table_) return {};
+  reading_.format = "jsonl";
+  return split();  // a column of type JSON keeps its line breaks
+}
+
+Result<Descriptor> Location::copy() { return temporary_copy(text_->buffer, options_.temp_dir); }
 
 Result<void> Location::start(StreamPointer stream) {
   Result<StreamPointer> text = event_files::as_text(std::move(stream), reading_, detected_);
@@ -103,15 +131,45 @@ Result<void> Location::start(StreamPointer stream) {
   if (reading_.encoding != "auto") reading_.encoding = "utf-8";
   text_ =
       std::make_unique<event_files::Text>(std::make_unique<LineEndWatcher>(std::move(*text), unterminated_), reading_);
-  // The first record must be whole, however long it is.
+  return read_first_record();
+}
+
+/// The first record must be whole, however long it is.
+Result<void> Location::read_first_record() {
   const auto has_line = [&] {
     const std::string_view first = from_first_record(text_->buffer.data());
-    return first.starts_with("{\n") ? first.find("\n}") != std::string_view::npos
-                                    : event_files::find_line_end(first) < first.size();
+    if (first.starts_with("{\n")) return event_files::json_length(first) != std::string_view::npos;
+    return event_files::find_line_end(first) < first.size() || needs_splitting(first);
   };
   while (!text_->buffer.complete() && !has_line())
     if (Result<void> more = text_->read_more(); !more) return more;
   empty_ = from_first_record(text_->buffer.data()).empty();
+  return {};
+}
+
+Result<void> Location::split() {
+  const std::string_view data = text_->buffer.data();
+  text_->buffer.consume(data.size() - from_first_record(data).size());
+  unsplit_ = std::move(text_);
+  text_ = std::make_unique<event_files::Text>(split_json(std::make_unique<BorrowedStream>(unsplit_->buffer)), reading_);
+  reading_.format = "jsonl";
+  rows_ = true;
+  return read_first_record();
+}
+
+Result<void> Location::recognise() {
+  if (empty_ || (messages_ = json_dump(*text_))) return {};
+  if (needs_splitting(from_first_record(text_->buffer.data()))) {
+    format_ = "JSON";
+    if (Result<void> done = split(); !done || empty_ || (messages_ = json_dump(*text_))) return done;
+  }
+  if ((messages_ = kinesis_dump(*text_))) return rows_ = true, Result<void>();
+  if (rows_ || (messages_ = console_dump(*text_))) return {};
+  const std::string_view start = from_first_record(text_->buffer.data());
+  constexpr std::string_view kPulsar = "\n----- got message -----";
+  if (start.starts_with(kPulsar.substr(1)) || start.find(kPulsar) != std::string_view::npos)
+    return unknown_format("this is the output of pulsar-client");
+  table_ = !event_files::is_json(reading_, event_files::skip_json_blanks(start));
   return {};
 }
 
@@ -121,6 +179,7 @@ Result<FileInfo> Location::probe(const std::vector<std::string>& fields) const {
   if (!text_->buffer.complete()) sample = sample.substr(0, sample.find_last_of("\r\n") + 1);
   event_files::ReaderOptions options = reading_;
   options.fields = fields;
+  if (fields != reading_.fields) options.optional.clear();
   const auto reader = event_files::Reader::open(event_files::memory_stream(sample), options);
   if (!reader) return tl::unexpected(reader.error());
   event_files::Record record;
@@ -133,9 +192,13 @@ Result<std::vector<std::string>> Location::columns(const std::vector<std::string
   if (empty_) return {};
   if (!messages_) {
     Result<FileInfo> info = probe(known.empty() ? std::vector<std::string>{"(any name)"} : known);
-    if (!info) return tl::unexpected(info.error());
-    table_ = info->separator != '\0';
-    return std::move(info->columns);
+    if (!info && known.empty() && info.error().message.starts_with("the file seems to have no header")) {
+      if (!reading_.keep_possible_header)
+        return event_files::invalid("the first row has numbers, so it may be a header or a record",
+                                    "pass --header none, or the header's line as --header");
+      info = probe({"1"});
+    }
+    return info.map(&FileInfo::columns);
   }
   const Result<bool> more = read_message();
   if (!more) return tl::unexpected(more.error());
@@ -145,12 +208,13 @@ Result<std::vector<std::string>> Location::columns(const std::vector<std::string
   return paths.info().columns;
 }
 
-Result<void> Location::select(const std::vector<std::string>& fields) {
+Result<void> Location::select(const std::vector<std::string>& fields, const std::vector<bool>& optional) {
   constexpr std::string_view kPayload = "payload.";
   reading_.fields = fields;
-  if (messages_ && fields.size() > event_files::kMostJsonFields)
-    return event_files::invalid(
-        fmt::format("more than the limit of {} JSON fields are selected", event_files::kMostJsonFields));
+  reading_.optional = optional;
+  reads_key_ = std::ranges::any_of(fields, [](const std::string& field) {
+    return field == "key" || field == "kafka.key" || field.starts_with("key.");
+  });
   if (messages_ || empty_) return {};
   if (fields.empty()) {
     const Result<std::vector<std::string>> names = columns({});
@@ -167,10 +231,21 @@ Result<void> Location::select(const std::vector<std::string>& fields) {
   auto reader = event_files::Reader::open(std::make_unique<BorrowedStream>(text_->buffer), reading_);
   if (!reader) return tl::unexpected(reader.error());
   reader_ = std::move(*reader);
+  if (missing_column() && is_foreign(reader_->info().columns))
+    return unknown_format("the first line is neither JSON nor the header of a CSV file");
   return {};
 }
 
-Result<bool> Location::read_message() { return std::exchange(peeked_, false) ? true : messages_->next(message_); }
+Result<bool> Location::read_message() {
+  if (std::exchange(peeked_, false)) return true;
+  Result<bool> more = messages_->next(message_);
+  if (!avro_ || !more.value_or(false) || !message_.problem.empty()) return more;
+  if (messages_->keeps_bytes())
+    return avro_->decode(message_, reads_key_ || reading_.fields.empty()).map([] { return true; });
+  if (!message_.value.value_or("").starts_with('\0') || !json_object_in(*message_.value).empty()) return more;
+  return event_files::invalid("this kind of dump does not keep the bytes of an Avro value",
+                              "read the topic as kafka://HOST:PORT/TOPIC, or dump it with kcat -J");
+}
 
 Result<const event_files::Record*> Location::next_message() {
   if (!messages_) return nullptr;
@@ -183,14 +258,19 @@ Result<const event_files::Record*> Location::next_message() {
   }
   if (!resolved_) value_fields_ = std::make_unique<ValueFields>(reading_.fields, message_);
   resolved_ |= message_.value.has_value();
-  return &value_fields_->read(message_);
+  const event_files::Record& record = value_fields_->read(message_);
+  if (const std::string& name = value_fields_->ambiguous(); !name.empty())
+    return event_files::invalid(
+        fmt::format("'{}' is ambiguous: only some values have such a field, and every Kafka record has one", name),
+        fmt::format("write payload.{0} or kafka.{0}; for an expected column, pass --column {0}=payload.{0}", name));
+  return &record;
 }
 
 std::optional<size_t> Location::missing_column() const {
   if (separator() == '\0') return std::nullopt;
   const std::vector<bool>& found = reader_->info().found;
   for (size_t i = 0; i < found.size(); ++i)
-    if (!found[i]) return i;
+    if (!found[i] && !reading_.is_optional(i)) return i;
   return std::nullopt;
 }
 
@@ -201,14 +281,22 @@ std::vector<std::string> Location::available() const {
 
 void Location::describe(SourceSummary& summary) const {
   if (messages_) messages_->describe(summary);
-  if (!messages_) summary.format = parquet_ ? "Parquet" : empty_ ? "empty" : separator() == '\0' ? "JSON lines" : "CSV";
+  if (!messages_) summary.format = !format_.empty() ? format_ : empty_ ? "empty" : table_ ? "CSV" : "JSON lines";
+  if (avro_) avro_->describe(summary);
   for (const std::string& detail : detected_) summary.format += ", " + detail;
   if (!reader_) return;
   for (const std::string& detail : reader_->info().detected) summary.format += ", " + detail;
   for (const event_files::Warning& warning : reader_->info().warnings)
-    add_once(summary.notes, fmt::format("line {}: {}; {}", warning.line, warning.message, warning.hint));
+    summary.notes.push_back(fmt::format("line {}: {}; {}", warning.line, warning.message, warning.hint));
   if (unterminated_ && separator() != '\0')
-    add_once(summary.notes, "the last line has no line end, so it may be truncated");
+    summary.notes.emplace_back("the last line has no line end, so it may be truncated");
+  if (const uint64_t line = reader_->info().possible_record; line > 0) {
+    summary.may_hide.push_back(fmt::format(
+        "line {} is above the header and was skipped as a title, but it may be a record. Pass the header's line as "
+        "--header [input=|output=|expected=]LINE, or move the header to the top",
+        line));
+    summary.may_cause.push_back(summary.may_hide.back());
+  }
 }
 
 }  // namespace wavetank::verify

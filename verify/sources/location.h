@@ -1,4 +1,4 @@
-// Location: one file, pipe or topic, recognised by its content and read as records with selected fields.
+// Location: one file, pipe, topic or query, recognised by its content and read as records with selected fields.
 #pragma once
 
 #include <memory>
@@ -7,22 +7,33 @@
 
 #include "verify/control.h"
 #include "verify/options.h"
+#include "verify/sources/avro_decoder.h"
+#include "verify/sources/descriptor.h"
 #include "verify/sources/value_fields.h"
 
 namespace wavetank::verify {
 
 class Location {
  public:
-  /// Opens a topic, a file or "-". `options` and `control` must outlive the result.
-  static Result<std::unique_ptr<Location>> open(const std::string& location, const Options& options, Control& control);
-  /// Reads the CSV that DuckDB prints.
-  static Result<std::unique_ptr<Location>> open_query(event_files::StreamPointer csv, const Options& options);
-  explicit Location(const Options& options);
+  /// All arguments must outlive the location.
+  Location(const Address& address, const Options& options, Control& control);
+
+  /// Connects, or reads the start. With `copy`, reads that file, which copy() has made, in place of the address.
+  Result<void> open(const Descriptor& copy);
+  /// In place of open(): reads computed rows, which are CSV with a header or JSON objects.
+  Result<void> open_rows(event_files::StreamPointer rows);
+  /// Whether open() would read the same records again.
+  bool is_repeatable() const { return repeatable_; }
+  /// Writes all records to a temporary file. The location is then used up.
+  Result<Descriptor> copy();
+  /// As ReaderOptions::keep_possible_header.
+  void keep_possible_header() { reading_.keep_possible_header = true; }
 
   /// The columns of a table, or the paths in the first JSON records. `known` helps to find a header below titles.
   Result<std::vector<std::string>> columns(const std::vector<std::string>& known);
-  /// Must precede next(). `payload.` before a name is ignored if the file has no such field.
-  Result<void> select(const std::vector<std::string>& fields);
+  /// Must precede next(). `payload.` before a name is ignored if the file has no such field. A CSV file may lack the
+  /// fields that are `optional`.
+  Result<void> select(const std::vector<std::string>& fields, const std::vector<bool>& optional);
   /// The next record, valid until the next call; nullptr at the end.
   Result<const event_files::Record*> next() {
     if (!reader_) return next_message();
@@ -35,9 +46,17 @@ class Location {
   const KafkaRecord* message() const { return messages_ ? &message_ : nullptr; }
   /// '\0' unless the file is CSV.
   char separator() const { return reader_ ? reader_->info().separator : '\0'; }
-  /// Whether columns() found a CSV file.
+  bool is_empty() const { return empty_; }
+  /// Whether the text is CSV.
   bool is_table() const { return table_; }
-  /// A selected field that a CSV file lacks; nothing if there is none.
+  /// Whether the records are numbered, because they are not the lines of a file.
+  bool has_rows() const { return rows_; }
+  /// Whether the records come in the order of their writing, or in one that the user chose.
+  bool is_ordered() const { return ordered_; }
+  /// The line of a record that may be a header; 0 if there is none.
+  uint64_t possible_header() const { return reader_ ? reader_->info().possible_header : 0; }
+  const event_files::FileInfo* info() const { return reader_ ? &reader_->info() : nullptr; }
+  /// A selected field that a CSV file lacks and that is not optional; nothing if there is none.
   std::optional<size_t> missing_column() const;
   /// The names that could have been selected.
   std::vector<std::string> available() const;
@@ -47,28 +66,38 @@ class Location {
   void describe(SourceSummary& summary) const;
 
  private:
+  Result<event_files::StreamPointer> open_stream();
   Result<void> start(event_files::StreamPointer stream);
+  Result<void> read_first_record();
+  Result<void> split();
+  Result<void> recognise();
   Result<event_files::FileInfo> probe(const std::vector<std::string>& fields) const;
   Result<const event_files::Record*> next_message();
   Result<bool> read_message();
 
+  const Address& address_;
+  const Options& options_;
+  Control& control_;
   event_files::ReaderOptions reading_;
+  std::string format_;  // unless the text or its messages show it
   std::vector<std::string> detected_;
-  bool parquet_ = false;
+  bool repeatable_ = true;
   bool table_ = false;
+  bool rows_ = false;
+  bool ordered_ = true;
   bool unterminated_ = false;
   bool empty_ = false;
+  std::unique_ptr<event_files::Text> unsplit_;
   std::unique_ptr<event_files::Text> text_;
   std::unique_ptr<event_files::Reader> reader_;
   event_files::Record record_;
   std::unique_ptr<Messages> messages_;
+  std::unique_ptr<AvroDecoder> avro_;
+  bool reads_key_ = false;
   KafkaRecord message_;
   bool peeked_ = false;
   std::unique_ptr<ValueFields> value_fields_;
   bool resolved_ = false;  // `value_fields_` has seen a record with a value
 };
-
-/// Whether `path` is a regular file in Parquet format.
-bool is_parquet_file(const std::string& path);
 
 }  // namespace wavetank::verify

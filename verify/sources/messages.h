@@ -1,4 +1,4 @@
-// Kafka records, from a broker or from the dump of a command-line consumer.
+// Kafka records, from a broker or from the dump of a command-line consumer. Those of Kinesis have the same form.
 #pragma once
 
 #include <cstdint>
@@ -33,6 +33,8 @@ class Messages {
   virtual Result<bool> next(KafkaRecord& record) = 0;
   /// Adds to `summary` what is known once everything has been read.
   virtual void describe(SourceSummary& summary) const = 0;
+  /// Whether a binary value is returned byte for byte.
+  virtual bool keeps_bytes() const { return false; }
 };
 
 /// A reader for the output of `kcat -J` or `rpk topic consume`; nullptr if `text` starts like neither. Reads from
@@ -40,6 +42,9 @@ class Messages {
 std::unique_ptr<Messages> json_dump(event_files::Text& text);
 /// The same for kafka-console-consumer with at least one `print.…` property. Its plain output is JSON lines.
 std::unique_ptr<Messages> console_dump(event_files::Text& text);
+
+/// The same for Kinesis: each line of `text` is a record with its data in base64, or has a list of them as `Records`.
+std::unique_ptr<Messages> kinesis_dump(event_files::Text& text);
 
 /// Whether `line` is one that these tools print besides records, such as "% Reached end of topic".
 bool is_tool_message(std::string_view line);

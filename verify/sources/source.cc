@@ -10,8 +10,9 @@
 #include "env/escape.h"
 #include "env/nearest.h"
 #include "verify/sources/cells.h"
-#include "verify/sources/descriptor.h"
+#include "verify/sources/database.h"
 #include "verify/sources/kafka.h"
+#include "verify/sources/url.h"
 
 namespace wavetank::verify {
 namespace {
@@ -21,14 +22,18 @@ using event_files::invalid;
 
 constexpr uint64_t kProgressStep = 4096;
 constexpr size_t kListedNames = 20;
-/// Overlapping dumps are compared at the first offsets of each partition, and then at intervals.
-constexpr size_t kDenseSamples = 1024;
-constexpr int64_t kSampleStep = 1024;
 
-std::string short_name(const std::string& location) {
-  return location == "-"                 ? "standard input"
-         : location.starts_with("/dev/") ? location
-                                         : location.substr(location.rfind('/') + 1);
+void remove_repeats(std::vector<std::string>& texts) {
+  constexpr size_t kMostRemarks = 20;
+  std::vector<std::string> kept;
+  for (std::string& text : texts)
+    if (kept.size() < kMostRemarks && std::ranges::count(kept, text) == 0) kept.push_back(std::move(text));
+  texts = std::move(kept);
+}
+
+bool is_same_name(std::string_view field, std::string_view column) {
+  constexpr std::string_view kPayload = "payload.";
+  return event_files::equal_ignoring_case(field.substr(field.starts_with(kPayload) ? kPayload.size() : 0), column);
 }
 
 /// Messages of the readers put data between single quotes.
@@ -47,84 +52,195 @@ std::string with_option_names(std::string text) {
 
 }  // namespace
 
-std::string place_text(const Partition& partition, int64_t position) {
-  if (partition.lines) return fmt::format("line {}", position);
-  if (partition.number < 0) return fmt::format("offset {}", position);
-  return fmt::format("partition {}, offset {}", partition.number, position);
-}
-
 Source::Source(Dataset dataset, const Options& options, Control& control)
-    : dataset_(std::move(dataset)), options_(options), control_(control), locations_(dataset_.locations.size()) {
-  summary_.name = dataset_.name.empty() ? short_name(dataset_.locations.front()) : dataset_.name;
-  for (const std::string& location : dataset_.locations) {
-    const std::optional<uint64_t> size = file_size(location);
-    control_.total += size.value_or(0);
-    if (!size && !is_kafka_address(location)) control_.unbounded = true;
-  }
+    : dataset_(std::move(dataset)), options_(options), control_(control) {
+  summary_.name = dataset_.name.empty() ? short_name(dataset_.addresses.front().location) : dataset_.name;
 }
 
-Source::Source(std::string name, event_files::StreamPointer csv, const Options& options, Control& control)
-    : dataset_{name, {name}},
+Source::Source(std::string name, event_files::StreamPointer rows, const Options& options, Control& control)
+    : dataset_{name, {}},
       options_(options),
       control_(control),
-      query_(std::move(csv)),
-      query_rows_(true),
+      rows_(std::move(rows)),
+      computed_(true),
+      listed_(true),
+      parts_{Part{{name}, name}},
+      copies_(1),
       locations_(1) {
   summary_.name = std::move(name);
 }
 
+Result<void> Source::list() {
+  if (std::exchange(listed_, true)) return {};
+  Result<Listing> listing = list_parts(dataset_);
+  if (!listing) return tl::unexpected(listing.error());
+  parts_ = std::move(listing->parts);
+  listing_notes_ = std::move(listing->notes);
+  copies_.resize(parts_.size());
+  locations_.resize(parts_.size());
+  if (parts_.empty()) summary_.format = "no files";
+  for (const Part& part : parts_) {
+    const std::optional<uint64_t> size = file_size(part.address.location);
+    control_.total += size.value_or(0) * (copy_ == Copy::kEverything ? 2 : 1);
+    if (!size && !is_kafka_address(part.address.location)) control_.unbounded = true;
+  }
+  return {};
+}
+
 Result<void> Source::connect() {
-  for (index_ = 0; index_ < locations_.size(); ++index_)
-    if (is_kafka_address(dataset_.locations[index_]))
+  if (Result<void> listed = list(); !listed) return listed;
+  for (index_ = 0; index_ < parts_.size(); ++index_)
+    if (const std::string& location = part().address.location;
+        is_kafka_address(location) || (!part().found && is_database(location)))
       if (Result<void> opened = open_current(); !opened) return opened;
   index_ = 0;
   return {};
 }
 
+Result<void> Source::open_location(const Descriptor& copy) {
+  auto location = std::make_unique<Location>(part().address, options_, control_);
+  if (computed_ && copy) rows_ = open_path(fmt::format("/dev/fd/{}", copy.number()), control_).value_or(nullptr);
+  if (computed_ && !rows_) return make_error(ErrorCode::kInputOutput, "cannot read the rows again");
+  if (Result<void> opened = computed_ ? location->open_rows(std::move(rows_)) : location->open(copy); !opened)
+    return opened;
+  locations_[index_] = std::move(location);
+  return {};
+}
+
 Result<void> Source::open_current() {
-  const std::string& location = dataset_.locations[index_];
-  if (is_kafka_address(location))
-    if (const Result<KafkaAddress> address = parse_kafka_address(location); !address)
-      return tl::unexpected(address.error());
   if (!locations_[index_]) {
-    Result<std::unique_ptr<Location>> opened =
-        query_ ? Location::open_query(std::move(query_), options_) : Location::open(location, options_, control_);
+    Descriptor& copy = copies_[index_];
+    Result<void> opened = open_location(copy);
+    if (opened && !copy && !locations_[index_]->is_repeatable() &&
+        (copy_ == Copy::kEverything || (copy_ == Copy::kTables && locations_[index_]->is_table())))
+      opened =
+          locations_[index_]->copy().and_then([&](Descriptor file) { return open_location(copy = std::move(file)); });
     if (!opened) return located(opened.error(), false);
-    locations_[index_] = std::move(*opened);
   }
   current_ = locations_[index_].get();
+  if (keep_possible_headers_) current_->keep_possible_header();
+  table_ |= current_->is_table();
   return {};
 }
 
 Result<std::vector<std::string>> Source::columns(const std::vector<std::string>& known) {
-  if (const Result<void> opened = open_current(); !opened) return tl::unexpected(opened.error());
-  Result<std::vector<std::string>> names = current_->columns(known);
-  if (!names) return located(names.error(), false);
-  return names;
+  if (const Result<void> listed = list(); !listed) return tl::unexpected(listed.error());
+  for (; index_ < parts_.size(); finish_current()) {
+    if (const Result<void> opened = open_current(); !opened) return tl::unexpected(opened.error());
+    if (current_->is_empty()) continue;
+    std::vector<std::string> in_file = known;
+    for (const FolderColumn& column : part().columns)
+      std::erase_if(in_file, [&](const std::string& name) { return is_same_name(name, column.name); });
+    Result<std::vector<std::string>> names = current_->columns(in_file);
+    if (!names) return located(names.error(), false);
+    for (const FolderColumn& column : part().columns)
+      if (std::ranges::none_of(*names, [&](const std::string& name) { return is_same_name(name, column.name); }))
+        names->push_back(column.name);
+    return names;
+  }
+  return {};
 }
 
-void Source::select(Selection selection) { selection_ = std::move(selection); }
-
-/// Finishes the current location and starts the next; false if there is none.
-Result<bool> Source::advance() {
-  if (selected_) {
-    if (!unseen_.empty() && summary_.records > records_before_) return missing_field(unseen_.front());
-    if (summary_.records == records_before_ && locations_.size() > 1)
-      summary_.notes.push_back(short_name(dataset_.locations[index_]) + " has no records");
-    current_->describe(summary_);
-    last_ = nullptr;
-    current_ = nullptr;
-    locations_[index_++].reset();
-    selected_ = false;
-  }
-  if (index_ == locations_.size()) return false;
-  if (const Result<void> opened = open_current(); !opened) return tl::unexpected(opened.error());
-  if (const Result<void> chosen = current_->select(selection_.fields); !chosen) return located(chosen.error(), false);
-  if (const std::optional<size_t> missing = current_->missing_column(); missing && !selection_.fields.empty())
-    return missing_field(*missing);
-  if (current_->message() == nullptr) file_partition_ = partition_for({}, -1, true);
+void Source::select(Selection selection) {
+  selection_ = std::move(selection);
+  selection_.optional.resize(selection_.fields.size());
   unseen_.clear();
-  for (size_t i = 0; i < selection_.fields.size(); ++i) unseen_.push_back(i);
+  for (size_t i = 0; i < selection_.fields.size() && !selection_.everything; ++i)
+    if (!selection_.optional[i]) unseen_.push_back(i);
+}
+
+void Source::rewind() {
+  index_ = 0;
+  partitions_ = {};
+  repeated_headers_ = records_before_ = 0;
+  summary_ = {.name = summary_.name, .format = summary_.format};
+}
+
+size_t Source::add_hidden_field(const std::string& name, bool optional) {
+  fields_.push_back(name);
+  optional_.push_back(optional);
+  return fields_.size() - 1;
+}
+
+/// Without --order-by, an export of a topic has its offsets, and other files may have times.
+void Source::choose_order_field() {
+  const std::string& chosen = part().address.order;
+  if (!chosen.empty() && chosen != kReadingOrder) order_field_ = add_hidden_field(chosen, false);
+  if (!chosen.empty() || computed_ || current_->message() != nullptr) return;
+  const Result<std::vector<std::string>> names = current_->columns(fields_);
+  const auto has = [&](std::string_view name) {
+    return names && std::ranges::any_of(*names, [&](const std::string& known) { return is_same_name(known, name); });
+  };
+  if (has("offset") && (has("partition") || has("partitionID") || has("partition_id")))
+    order_field_ = add_hidden_field("offset", true);
+  else if (!selection_.time.empty())
+    order_field_ = add_hidden_field(selection_.time, true);
+}
+
+Result<void> Source::select_current() {
+  fields_ = selection_.fields;
+  optional_ = selection_.optional;
+  if (selection_.everything) {
+    Result<std::vector<std::string>> names = current_->is_table() ? columns(fields_) : std::vector<std::string>{};
+    if (!names) return tl::unexpected(names.error());
+    fields_ = std::move(*names);
+    std::erase(fields_, "");
+    for (const FolderColumn& column : part().columns)
+      if (!current_->is_table()) fields_.push_back(column.name);
+    optional_.assign(fields_.size(), false);
+  }
+  visible_ = fields_.size();
+  for (const auto& [name, value] : selection_.where) add_hidden_field(name, false);
+  order_field_.reset();
+  if (selection_.ordered) choose_order_field();
+  from_folder_.clear();
+  for (size_t i = 0; i < fields_.size(); ++i)
+    for (const FolderColumn& column : part().columns) {
+      if (!is_same_name(fields_[i], column.name)) continue;
+      from_folder_.emplace_back(i, &column);
+      optional_[i] = true;
+    }
+  plain_ = from_folder_.empty() && fields_.size() == visible_;
+  if (const Result<void> chosen = current_->select(fields_, optional_); !chosen) return located(chosen.error(), false);
+  if (const std::optional<size_t> missing = current_->missing_column(); missing && !fields_.empty())
+    return missing_field(*missing);
+  possible_header_ = current_->possible_header();
+  if (current_->message() == nullptr) file_partition_ = partition_for({}, -1, true);
+  return {};
+}
+
+void Source::finish_current() {
+  const bool empty = summary_.records == records_before_;
+  if (empty && parts_.size() > 1 && !part().found) summary_.notes.push_back(part().name + " has no records");
+  SourceSummary own;
+  current_->describe(own);
+  if (!empty || summary_.records == 0) summary_.format = own.format;
+  summary_.live |= own.live;
+  for (const auto list : {&SourceSummary::notes, &SourceSummary::may_hide, &SourceSummary::may_cause}) {
+    for (const std::string& text : own.*list)
+      (summary_.*list).push_back(parts_.size() > 1 ? fmt::format("{}: {}", part().name, text) : text);
+    remove_repeats(summary_.*list);
+  }
+  if (!empty) sampled_ = current_->available();
+  if (const event_files::FileInfo* info = current_->info()) {
+    repeated_headers_ += info->repeated_headers;
+    numbered_header_ |= info->numbered_header;
+  }
+  last_ = nullptr;
+  current_ = nullptr;
+  locations_[index_++].reset();
+  selected_ = false;
+}
+
+/// Finishes the current part and starts the next; false if there is none.
+Result<bool> Source::advance() {
+  if (const Result<void> listed = list(); !listed) return tl::unexpected(listed.error());
+  if (selected_) finish_current();
+  // One file of many may lack a field: Spark, for one, leaves nulls out.
+  if (index_ == parts_.size() && !unseen_.empty() && summary_.records > 0) return missing_field(unseen_.front());
+  if (index_ == parts_.size()) return false;
+  if (const Result<void> ready = open_current().and_then([&] { return select_current(); }); !ready)
+    return tl::unexpected(ready.error());
   records_before_ = summary_.records;
   times_.clear();
   selected_ = true;
@@ -154,16 +270,54 @@ Result<bool> Source::accept(const event_files::Record& read, SourceRecord& recor
   if (!read.problem.empty())
     return bad_record(
         {ErrorCode::kInvalid, options_.redact ? without_quoted(std::string(read.problem)) : std::string(read.problem)});
-  record = {
-      read.fields, file_partition_, static_cast<int64_t>(read.line), Time::never(), read.deleted || read.tombstone,
-      read.json};
+  record = {read.fields,
+            file_partition_,
+            static_cast<int64_t>(read.line),
+            Time::never(),
+            read.deleted || read.tombstone,
+            read.json,
+            read.line == possible_header_ && read.line != 0};
+  if (!plain_ && !complete_fields(record)) return false;
   if (const KafkaRecord* kafka = current_->message(); kafka != nullptr)
     if (Result<bool> fresh = place_message(*kafka, record); !fresh || !*fresh) return fresh;
   const auto has_value = [](const Field& field) { return field.kind == Field::Kind::kText && !field.text.empty(); };
-  if (read.tombstone || !unseen_.empty() || !std::ranges::all_of(read.fields.first(selection_.required), has_value))
+  if (read.tombstone || !unseen_.empty() || !std::ranges::all_of(record.fields.first(selection_.required), has_value))
     if (Result<bool> usable = check_fields(record, read.tombstone); !usable || !*usable) return usable;
   if (++summary_.records % kProgressStep == 0) control_.records += kProgressStep;
   return true;
+}
+
+/// Adds the columns of the folders and removes the hidden fields. False if Selection::where excludes the record.
+bool Source::complete_fields(SourceRecord& record) {
+  completed_.assign(record.fields.begin(), record.fields.end());
+  for (const auto& [field, column] : from_folder_)
+    if (completed_[field].kind == Field::Kind::kMissing)
+      completed_[field] = column->value ? Field{Field::Kind::kText, *column->value} : Field{Field::Kind::kNull, {}};
+  record.fields = std::span(completed_).first(visible_);
+  for (size_t i = 0; i < selection_.where.size(); ++i)
+    if (completed_[visible_ + i].text != selection_.where[i].second) return false;
+  return true;
+}
+
+const Field& Source::field_at(size_t field) const { return plain_ ? last_->fields[field] : completed_[field]; }
+
+Result<Order> Source::order(const SourceRecord& record) {
+  const std::string& chosen = part().address.order;
+  Order order{record.position, Order::kNoHint, record.partition, Order::Kind::kHint};
+  if (chosen == kReadingOrder) order.hint = static_cast<int64_t>(summary_.records);
+  if (chosen.empty()) {
+    order.kind = current_->is_ordered() ? Order::Kind::kLine : Order::Kind::kNone;
+    if (!partitions()[record.partition].lines) order.kind = Order::Kind::kOffset;
+    if (record.timestamp != Time::never()) order.hint = record.timestamp.ns;
+  }
+  if (!order_field_ || record.may_be_header) return order;
+  const std::string_view text = field_at(*order_field_).text;
+  if (text.empty() && (chosen.empty() || record.deleted)) return order;
+  if (!order_column_) order_column_.emplace(column_options());
+  const Result<int64_t> hint = order_column_->parse(text);
+  if (!hint && !chosen.empty()) return error_in(*order_field_, hint.error());
+  order.hint = hint.value_or(Order::kNoHint);
+  return order;
 }
 
 Result<bool> Source::check_fields(SourceRecord& record, bool tombstone) {
@@ -185,7 +339,8 @@ Result<bool> Source::check_fields(SourceRecord& record, bool tombstone) {
   if (lacking == required.end()) return true;
   const auto field = static_cast<size_t>(lacking - required.begin());
   // A key may be null, as a group of SQL may. An id may not.
-  if (options_.id.empty() && lacking->kind != Field::Kind::kNested) return true;
+  if (options_.id.empty()) return true;
+  if (record.may_be_header) return false;
   if (std::ranges::count(unseen_, field) > 0 &&
       (!options_.reading.skip_bad_lines || summary_.bad_lines >= kProgressStep))
     return missing_field(field);
@@ -209,36 +364,22 @@ Result<bool> Source::place_message(const KafkaRecord& message, SourceRecord& rec
   if (message.offset < 0) return true;
   record.position = message.offset;
   if (message.partition < 0) return true;
-  PartitionState& state = states_[record.partition];
-  const bool rising = state.location != index_ || message.offset > state.last;
-  state.last = rising ? message.offset : state.last;
-  state.location = index_;
-  const bool fresh = state.offsets.insert(message.offset);
-  if (locations_.size() > 1 && (!fresh || state.samples.size() < kDenseSamples || message.offset % kSampleStep == 0)) {
-    const uint64_t hash = hash_text(message.value.value_or("")) + static_cast<uint64_t>(message.timestamp_ms);
-    if (fresh) state.samples[message.offset] = hash;
-    if (const auto sample = state.samples.find(message.offset); sample != state.samples.end() && sample->second != hash)
-      return error_at_record({ErrorCode::kInvalid, "another record was read with the same topic, partition and offset",
-                              "the dumps are of different clusters, or of a recreated topic; rename the topic in one"});
-  }
-  if (fresh) return true;
-  ++summary_.reread;
-  summary_.reread_in_file += rising ? 0 : 1;
-  return false;
+  const Partitions::Offset offset = partitions_.add(record.partition, message, index_, parts_.size() > 1);
+  if (offset == Partitions::Offset::kConflicting)
+    return error_at_record({ErrorCode::kInvalid, "another record was read with the same topic, partition and offset",
+                            "the dumps are of different clusters, or of a recreated topic; rename the topic in one"});
+  summary_.reread += offset == Partitions::Offset::kNew ? 0 : 1;
+  summary_.reread_in_file += offset == Partitions::Offset::kRepeatedInFile ? 1 : 0;
+  return offset == Partitions::Offset::kNew;
 }
 
 uint32_t Source::partition_for(std::string_view topic, int64_t number, bool lines) {
-  // Two files without topic names may be dumps of different topics.
-  const size_t scope = topic.empty() ? index_ : 0;
-  partition_key_ = std::tie(topic, number, scope);
-  if (const auto found = partition_index_.find(partition_key_); found != partition_index_.end()) return found->second;
-  if (dataset_.name.empty() && partitions_.empty() && !topic.empty()) summary_.name = topic;
-  const std::string source = !topic.empty()           ? std::string(topic)
-                             : locations_.size() == 1 ? summary_.name
-                                                      : short_name(dataset_.locations[index_]);
-  partitions_.push_back({source, std::string(topic), number, lines});
-  states_.emplace_back();
-  return partition_index_[partition_key_] = static_cast<uint32_t>(partitions_.size() - 1);
+  return partitions_.find(topic, number, index_, [&] {
+    if (dataset_.name.empty() && partitions().empty() && !topic.empty()) summary_.name = topic;
+    const std::string& file = parts_.size() == 1 && !part().found ? summary_.name : part().name;
+    return Partition{topic.empty() ? file : std::string(topic), std::string(topic), number, lines,
+                     lines && current_->has_rows()};
+  });
 }
 
 Result<bool> Source::bad_record(Error error) {
@@ -247,15 +388,18 @@ Result<bool> Source::bad_record(Error error) {
     return false;
   }
   Error whole = located(std::move(error), true).value();
-  const bool last = current_->ends_without_newline() && current_->next().value_or(last_) == nullptr;
+  const bool last =
+      !current_->has_rows() && current_->ends_without_newline() && current_->next().value_or(last_) == nullptr;
   whole.hint = last ? "the file ends in the middle of this line, so it is truncated: dump it again"
                     : "correct the data, or pass --bad-lines skip";
   return tl::unexpected(std::move(whole));
 }
 
 tl::unexpected<Error> Source::missing_field(size_t field) const {
-  const std::string& wanted = selection_.fields[field];
-  std::vector<std::string> names = current_->available();
+  const std::string& wanted = fields_[field];
+  std::vector<std::string> names = current_ != nullptr ? current_->available() : sampled_;
+  for (const FolderColumn& column : part().columns) names.push_back(column.name);
+  const std::string place = current_ == nullptr && parts_.size() > 1 ? summary_.name : shown_location();
   std::optional<std::string> near = nearest(wanted, names);
   if (!near) near = nearest("payload." + wanted, names);
   std::string hint = near ? fmt::format("did you mean '{}'? ", escape::excerpt(*near)) : "";
@@ -263,22 +407,24 @@ tl::unexpected<Error> Source::missing_field(size_t field) const {
   if (!names.empty() && !options_.redact)
     hint += "The fields are: " + escape::excerpt(fmt::format("{}", fmt::join(names, ", ")), 400);
   if (!selection_.hint.empty()) hint += (hint.empty() ? "" : "\n") + selection_.hint;
-  return invalid(fmt::format("{}: there is no field '{}'", dataset_.locations[index_], escape::excerpt(wanted)), hint);
+  return invalid(fmt::format("{}: there is no field '{}'", place, escape::excerpt(wanted)), hint);
 }
 
+std::string Source::shown_location() const { return without_password(part().address.location); }
+
 tl::unexpected<Error> Source::located(Error error, bool at_record) const {
-  std::string place = dataset_.locations[index_];
+  std::string place = shown_location();
   const KafkaRecord* const kafka = at_record ? current_->message() : nullptr;
   if (kafka != nullptr && kafka->line == 0)
     place += fmt::format(", partition {}, offset {}", kafka->partition, kafka->offset);
   else if (at_record)
-    place += fmt::format(":{}", last_->line);
+    place += fmt::format("{}{}", current_->has_rows() ? ", row " : ":", last_->line);
   return tl::unexpected(Error{error.code, fmt::format("{}: {}", place, error.message), with_option_names(error.hint)});
 }
 
 tl::unexpected<Error> Source::error_in(size_t field, const Error& error) const {
   return located({error.code,
-                  fmt::format("{}: {}", escape::excerpt(selection_.fields[field]),
+                  fmt::format("{}: {}", escape::excerpt(fields_[field]),
                               options_.redact ? without_quoted(error.message) : error.message),
                   error.hint},
                  true);
@@ -286,19 +432,22 @@ tl::unexpected<Error> Source::error_in(size_t field, const Error& error) const {
 
 event_files::ColumnOptions Source::column_options() const {
   const char separator = current_->separator();
-  return {separator == '\0' || query_rows_ ? "point" : options_.reading.decimal_mark, options_.reading.time_format,
+  return {separator == '\0' || computed_ ? "point" : options_.reading.decimal_mark, options_.reading.time_format,
           separator, "--"};
 }
 
 Result<Time> Source::time_in(size_t field) {
-  const Field& cell = last_->fields[field];
+  const Field& cell = field_at(field);
   if (cell.kind != Field::Kind::kText || cell.text.empty()) return Time::never();
   auto column = times_.find(field);
   const bool first = column == times_.end();
   if (first) {
     event_files::ColumnOptions options = column_options();
     // --time-format describes the user's own fields.
-    if (selection_.fields[field].starts_with("kafka.") || query_rows_) options.time_format = "auto";
+    if (fields_[field].starts_with("kafka.") || computed_) options.time_format = "auto";
+    // A unit is for the side that has numbers.
+    if (options.time_format != "dmy" && options.time_format != "mdy" && is_date(cell.text))
+      options.time_format = "auto";
     column = times_.try_emplace(field, options).first;
   }
   const Result<int64_t> ns = column->second.parse(cell.text);
@@ -316,7 +465,10 @@ Result<Time> Source::time_in(size_t field) {
 
 SourceSummary Source::summary() const {
   SourceSummary summary = summary_;
-  for (const PartitionState& state : states_) state.offsets.describe(summary);
+  summary.notes.insert(summary.notes.begin(), listing_notes_.begin(), listing_notes_.end());
+  if (parts_.size() > 1 && std::ranges::any_of(parts_, &Part::found))
+    summary.format = fmt::format("{} files, {}", parts_.size(), summary.format);
+  partitions_.describe(summary);
   return summary;
 }
 

@@ -1,27 +1,19 @@
 // Source: the records of an input or output, over all its files or topics, each with its place.
 #pragma once
 
-#include <deque>
 #include <map>
 #include <memory>
 #include <span>
 #include <string>
-#include <tuple>
 #include <vector>
 
 #include "oracle/events/columns.h"
+#include "verify/sources/listing.h"
 #include "verify/sources/location.h"
-#include "verify/sources/offset_set.h"
+#include "verify/sources/order.h"
+#include "verify/sources/partitions.h"
 
 namespace wavetank::verify {
-
-/// A partition of a topic, or a file without partitions.
-struct Partition {
-  std::string source;   ///< what messages call it: the topic, else the dataset's name, else the file
-  std::string topic;    ///< "": unknown
-  int64_t number = -1;  ///< -1: unknown
-  bool lines = true;    ///< positions are line numbers, not offsets
-};
 
 /// Valid until the next call of Source::next.
 struct SourceRecord {
@@ -31,13 +23,20 @@ struct SourceRecord {
   Time timestamp = Time::never();  ///< Kafka's
   bool deleted = false;            ///< a tombstone, or a Debezium delete
   std::string_view json;           ///< the whole value or line, if it is a JSON object
+  bool may_be_header = false;      ///< the first row of a CSV file whose columns are selected by number
 };
 
 struct Selection {
   std::vector<std::string> fields;
-  size_t required = 0;      ///< every record must have a value in this many of the first fields
-  bool tombstones = false;  ///< return those whose required fields are known, from the key if necessary
-  std::string hint = {};    ///< for a field that no record has
+  size_t required = 0;              ///< every record must have a value in this many of the first fields
+  bool tombstones = false;          ///< return those whose required fields are known, from the key if necessary
+  std::string hint = {};            ///< for a field that no record has
+  std::vector<bool> optional = {};  ///< of the first fields: no record needs to have it
+  bool everything = false;          ///< select all columns of each file; `fields` only helps to find the header
+  bool ordered = false;             ///< Source::order() is needed
+  std::string time = {};            ///< with `ordered`: a field that shows the order, if a file has it
+  /// Only records with these values of these fields are returned and counted.
+  std::vector<std::pair<std::string, std::string>> where = {};
 };
 
 /// Errors name the file or topic and the line or offset, and quote no data under --redact.
@@ -45,19 +44,36 @@ class Source {
  public:
   /// `options` and `control` must outlive the source.
   Source(Dataset dataset, const Options& options, Control& control);
-  /// The rows that a query prints.
-  Source(std::string name, event_files::StreamPointer csv, const Options& options, Control& control);
+  /// Rows that a query or a job has computed, as for Location::open_rows.
+  Source(std::string name, event_files::StreamPointer rows, const Options& options, Control& control);
 
-  /// Fixes the end offsets of all topics now. Otherwise each is fixed when its reading starts.
+  /// Which pipes and query results are copied to a temporary file, so that rewind() can read them again.
+  enum class Copy : uint8_t { kNothing, kTables, kEverything };
+  /// Must be called before a part is opened.
+  void prepare_rewind(Copy copy) { copy_ = copy; }
+  /// As ReaderOptions::keep_possible_header.
+  void keep_possible_headers() { keep_possible_headers_ = true; }
+
+  /// Fixes now which files, rows and offsets are read. Otherwise that happens when the reading starts.
   Result<void> connect();
-  /// As Location::columns, of the first location.
+  /// As Location::columns, of the first part that has any, and those of its folders.
   Result<std::vector<std::string>> columns(const std::vector<std::string>& known);
   void select(Selection selection);
+  /// Starts again at the first record. The source must have been read to its end.
+  void rewind();
   /// False at the end. Fails if a selected field occurs in no record.
   Result<bool> next(SourceRecord& record);
 
+  /// The place of the last record among those of its key.
+  Result<Order> order(const SourceRecord& record);
+  /// The names of the last record's fields.
+  const std::vector<std::string>& fields() const { return fields_; }
+  /// The names that the first records had.
+  const std::vector<std::string>& sampled_fields() const { return sampled_; }
   /// A field of the last record as a time; Time::never() if it is null or missing.
   Result<Time> time_in(size_t field);
+  /// As TimeColumn::doubt, of a field that time_in() has parsed.
+  const Error& time_doubt(size_t field) const { return times_.at(field).doubt(); }
   /// The options for parsing numbers in the current file.
   event_files::ColumnOptions column_options() const;
   /// `error`, said of a field of the last record.
@@ -65,13 +81,21 @@ class Source {
   tl::unexpected<Error> error_at_record(Error error) const { return located(std::move(error), true); }
   /// The error for a selected field that the current file does not have.
   tl::unexpected<Error> missing_field(size_t field) const;
-  /// Whether columns() found a CSV file.
-  bool is_table() const { return current_->is_table(); }
+  /// Whether a part that has been opened is CSV.
+  bool is_table() const { return table_; }
+  /// Whether the rows were computed by a query or a job.
+  bool is_computed() const { return computed_; }
+  /// What is being read. All parts are known after connect().
+  const Part& part() const { return parts_[std::min(index_, parts_.size() - 1)]; }
+  const std::vector<Part>& parts() const { return parts_; }
+  /// Of all CSV files so far, as in FileInfo.
+  uint64_t repeated_headers() const { return repeated_headers_; }
+  bool has_numbered_header() const { return numbered_header_; }
 
   const std::string& name() const { return summary_.name; }
-  const std::vector<Partition>& partitions() const { return partitions_; }
+  const std::vector<Partition>& partitions() const { return partitions_.all(); }
   /// Whether a partition starts after offset 0.
-  bool is_trimmed(uint32_t partition) const { return states_[partition].offsets.first() > 0; }
+  bool is_trimmed(uint32_t partition) const { return partitions_.is_trimmed(partition); }
   /// The Kafka record behind the last record; nullptr for CSV and JSON lines.
   const KafkaRecord* message() const { return current_->message(); }
   OutputClock clock() const { return clock_; }
@@ -79,15 +103,17 @@ class Source {
   SourceSummary summary() const;
 
  private:
-  struct PartitionState {
-    OffsetSet offsets;
-    size_t location = 0;  ///< in which `last` was read
-    int64_t last = -1;
-    std::map<int64_t, uint64_t> samples;  ///< hashes of records by offset, if there are several locations
-  };
-
+  Result<void> list();
   Result<void> open_current();
+  Result<void> open_location(const Descriptor& copy);
+  Result<void> select_current();
+  void choose_order_field();
+  size_t add_hidden_field(const std::string& name, bool optional);
+  void finish_current();
   Result<bool> advance();
+  bool complete_fields(SourceRecord& record);
+  const event_files::Field& field_at(size_t field) const;
+  std::string shown_location() const;
   Result<bool> accept(const event_files::Record& read, SourceRecord& record);
   Result<bool> place_message(const KafkaRecord& message, SourceRecord& record);
   uint32_t partition_for(std::string_view topic, int64_t number, bool lines);
@@ -99,28 +125,41 @@ class Source {
   const Options& options_;
   Control& control_;
   Selection selection_;
-  event_files::StreamPointer query_;
-  bool query_rows_ = false;
+  event_files::StreamPointer rows_;
+  bool computed_ = false;
+  Copy copy_ = Copy::kNothing;
+  bool keep_possible_headers_ = false;
+  bool listed_ = false;
+  std::vector<Part> parts_;
+  std::vector<std::string> listing_notes_;
+  std::vector<Descriptor> copies_;  // of each part
   std::vector<std::unique_ptr<Location>> locations_;
   size_t index_ = 0;
   Location* current_ = nullptr;
   bool selected_ = false;
-  std::vector<Partition> partitions_;
-  std::deque<PartitionState> states_;
-  using PartitionKey = std::tuple<std::string, int64_t, size_t>;  ///< topic, number and file
-  std::map<PartitionKey, uint32_t> partition_index_;
-  PartitionKey partition_key_;  ///< reused, so that a lookup does not allocate
+  Partitions partitions_;
   uint32_t file_partition_ = 0;
   const event_files::Record* last_ = nullptr;
+  std::vector<event_files::Field> completed_;
   std::vector<event_files::Field> patched_;
-  std::vector<size_t> unseen_;  // optional fields that no record of the current location had yet
+  std::optional<OrderColumn> order_column_;
+  std::vector<size_t> unseen_;  // selected fields that no record had yet
+  bool table_ = false;
+  bool numbered_header_ = false;
+  uint64_t repeated_headers_ = 0;
+  std::vector<std::string> sampled_;
+  // Of the current part:
+  std::vector<std::string> fields_;  // the selected ones, and then those that only this class needs
+  std::vector<bool> optional_;
+  size_t visible_ = 0;                                               // the number of selected ones
+  std::vector<std::pair<size_t, const FolderColumn*>> from_folder_;  // by field
+  std::optional<size_t> order_field_;
+  bool plain_ = true;  // complete_fields() has nothing to do
+  uint64_t possible_header_ = 0;
   uint64_t records_before_ = 0;
   std::map<size_t, event_files::TimeColumn> times_;
   OutputClock clock_ = OutputClock::kNone;
   SourceSummary summary_;
 };
-
-/// "partition 2, offset 17" or "line 18".
-std::string place_text(const Partition& partition, int64_t position);
 
 }  // namespace wavetank::verify

@@ -93,7 +93,11 @@ ValueFields::Selection ValueFields::select(const std::string& name, std::string_
   if (const auto origin = metadata_named(path); origin && prefix == "kafka") return {*origin};
   // Kafka Connect wraps a value in a `payload` of its own.
   const bool in_value = !(prefix == "payload" && has_path(json, path)) && has_path(json, name);
-  if (const auto origin = metadata_named(name); origin && !in_value) return {*origin};
+  if (const auto origin = metadata_named(name); origin && !in_value) {
+    if (json.empty()) return {*origin};
+    value_paths_.push_back(name);
+    return {*origin, value_paths_.size() - 1, true};
+  }
   if (prefix == "key" && !in_value) {
     key_paths_.push_back(path);
     return {Origin::kKeyPath, key_paths_.size() - 1};
@@ -101,6 +105,7 @@ ValueFields::Selection ValueFields::select(const std::string& name, std::string_
   if (in_value || (prefix != "payload" && prefix != "value")) path = name;
   if (const uint64_t part = event_files::plain_integer(path).value_or(0); part > 0 && json.empty())
     return {Origin::kPart, part - 1};
+  needs_json_ = true;
   value_paths_.push_back(path);
   return {Origin::kValuePath, value_paths_.size() - 1};
 }
@@ -113,19 +118,24 @@ const event_files::Record& ValueFields::read(const KafkaRecord& record) {
   if (!json.empty() && !value_paths_.empty()) {
     const event_files::Record& parsed = value_->read(json);
     if (parsed.problem.empty()) in_value_ = parsed.fields;
-    if (record.value) record_.problem = parsed.problem;
+    if (record.value && needs_json_) record_.problem = parsed.problem;
     record_.deleted = parsed.deleted;
     record_.tombstone |= parsed.tombstone;
-  } else if (record.value && !value_paths_.empty()) {
+  } else if (record.value && needs_json_) {
     record_.problem = record.value->starts_with('\0')
-                          ? "the value is Avro or Protobuf, not JSON; dump the topic with `kcat -J -s value=avro` or "
-                            "`rpk topic consume --use-schema-registry`"
+                          ? "the value is Avro or Protobuf, not JSON; for Avro, pass --schema-registry or --avro-schema"
                           : "the value is not a JSON object; select all of it as `payload`, or a part of a delimited "
                             "text as `payload.1`";
   }
   if (const std::string_view key = key_paths_.empty() ? "" : json_object_in(record.key.value_or("")); !key.empty())
     if (const event_files::Record& parsed = key_->read(key); parsed.problem.empty()) in_key_ = parsed.fields;
-  for (size_t i = 0; i < fields_.size(); ++i) fields_[i] = field_of(selections_[i], record);
+  for (size_t i = 0; i < fields_.size(); ++i) {
+    const Selection& selection = selections_[i];
+    fields_[i] = field_of(selections_[i], record);
+    if (selection.assumed && record.value && !in_value_.empty() &&
+        in_value_[selection.index].kind != Field::Kind::kMissing)
+      ambiguous_ = value_paths_[selection.index];
+  }
   return record_;
 }
 

@@ -40,12 +40,15 @@ class ValueFields {
   const event_files::Record& read(const KafkaRecord& record);
   /// The names that could have been selected in the first records.
   std::vector<std::string> available() const;
+  /// A name that was taken for metadata, although a later value has such a field; "" if there is none.
+  const std::string& ambiguous() const { return ambiguous_; }
 
  private:
   enum class Origin : uint8_t { kValuePath, kKeyPath, kPart, kValue, kKey, kTopic, kPartition, kOffset, kTimestamp };
   struct Selection {
     Origin origin = Origin::kValuePath;
-    size_t index = 0;  ///< of the path or part
+    size_t index = 0;      ///< of the path or part
+    bool assumed = false;  ///< to be metadata, because the first value lacks the path
     std::array<char, 24> digits{};
   };
 
@@ -59,6 +62,8 @@ class ValueFields {
   std::unique_ptr<JsonPaths> value_;
   std::unique_ptr<JsonPaths> key_;
   char delimiter_ = ',';
+  bool needs_json_ = false;
+  std::string ambiguous_;
   // Of the current record:
   std::span<const event_files::Field> in_value_;
   std::span<const event_files::Field> in_key_;

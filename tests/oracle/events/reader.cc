@@ -92,7 +92,7 @@ TEST(EventReader, compressed_streams_are_read_through_all_frames_and_truncation_
 TEST(EventReader, json_fields_are_found_by_path_also_inside_strings) {
   EXPECT_EQ(read_all(R"({"key":"{\"id\":\"a\\n\"}","x":[{"v":1}],"payload":"{\"v\":12.30 }","a.b":1e400})",
                      {{"key.id", "payload.v", "a.b", "x", "y"}}),
-            "1:a\n|12.30|1e400|<nested>|<missing>;");
+            "1:a\n|12.30|1e400|<nested>[{\"v\":1}]|<missing>;");
   EXPECT_EQ(read_all("{\"K\":1,\"k\":null,\"T\":18446744073709551616,\"n\":NaN}\r\r{\"k\":true}"),
             "1:<null>|18446744073709551616;3:true|<missing>;");
 }
@@ -102,7 +102,7 @@ TEST(EventReader, json_paths_are_listed_so_that_a_missing_one_can_be_explained) 
   text.info.found.resize(3);
   Record record;
   ASSERT_TRUE(JsonRecords(text).next(record).value());
-  EXPECT_EQ(text.info.columns, (std::vector<std::string>{"a.b", "p.v", "n"}));
+  EXPECT_EQ(text.info.columns, (std::vector<std::string>{"a.b", "a.c", "p.v", "n"}));
   EXPECT_EQ(text.info.found, (std::vector<bool>{true, false, false}));
 }
 

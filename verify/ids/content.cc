@@ -1,0 +1,120 @@
+// Values are hashed in the spelling that Speller gives them, so that formats do not matter.
+#include "verify/ids/content.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace wavetank::verify {
+
+using event_files::DateOrder;
+
+ContentHasher::ContentHasher(Source& source, size_t first, const Options& options)
+    : source_(source),
+      first_(first),
+      options_(options),
+      date_order_(options.reading.time_format == "dmy"   ? DateOrder::kDayFirst
+                  : options.reading.time_format == "mdy" ? DateOrder::kMonthFirst
+                                                         : DateOrder::kUnknown),
+      forms_(options.compare.size()),
+      numbers_(options.compare.size()) {
+  for (const std::string& field : options.compare)
+    types_.push_back(options.types.contains(field) ? std::optional(options.types.at(field)) : std::nullopt);
+}
+
+Result<uint64_t> ContentHasher::hash_typed(size_t field, const SourceRecord& record) {
+  const std::string_view text = record.fields[first_ + field].text;
+  if (types_[field] == ValueType::kText || text.empty() || record.may_be_header) return hash_text(text);
+  if (types_[field] == ValueType::kTime)
+    return source_.time_in(first_ + field).map([](Time time) { return mix64(static_cast<uint64_t>(time.ns)); });
+  if (!numbers_[field]) numbers_[field].emplace(source_.column_options());
+  const Result<std::string_view> plain = numbers_[field]->rewrite(text);
+  if (!plain) return source_.error_in(first_ + field, plain.error());
+  return hash_text(speller_.narrowed(*plain));
+}
+
+uint64_t ContentHasher::hash_untyped(std::string_view text, uint8_t& forms) {
+  using Status = event_files::Date::Status;
+  constexpr size_t kShortestDate = 8;
+  if (text.empty()) return hash_text(text);
+  if (is_plain_number(text) || !special_number(text).empty())
+    return forms |= kNumber, hash_text(speller_.narrowed(text));
+  if (event_files::parse_number(text)) {
+    forms |= std::ranges::all_of(text, is_digit) ? kOther : kLocalNumber;
+    return hash_text(text);
+  }
+  const event_files::Date date = text.size() < kShortestDate
+                                     ? event_files::Date{}
+                                     : event_files::parse_date(text, date_order_, date_order_ != DateOrder::kUnknown);
+  if (date.status == Status::kValid) return forms |= kDate, mix64(static_cast<uint64_t>(date.ns));
+  forms |= date.status == Status::kAmbiguous || date.status == Status::kShortYear ? kAmbiguousDate : kOther;
+  return hash_text(boolean_in(text).empty() ? text : boolean_in(text));
+}
+
+std::string ContentHasher::doubt_beside(const ContentHasher& other) const {
+  for (size_t i = 0; i < forms_.size(); ++i) {
+    const unsigned any = forms_[i] | other.forms_[i];
+    const unsigned one_side = forms_[i] ^ other.forms_[i];
+    const bool numbers = (any & (kNumber | kLocalNumber)) != 0;
+    const bool dates = (any & (kDate | kAmbiguousDate)) != 0;
+    if ((any & kOther) != 0 || forms_[i] == 0 || other.forms_[i] == 0) continue;
+    const std::string& name = options_.compare[i];
+    if (numbers && dates && (one_side & kNumber) != 0 && (one_side & kDate) != 0)
+      return fmt::format("{0} has dates on one side and numbers on the other. Pass --type {0}=time or {0}=text", name);
+    if (!numbers && (one_side & kAmbiguousDate) != 0)
+      return fmt::format("{0} has ambiguous dates on one side. Pass --time-format, or --type {0}=text", name);
+    if (!dates && (one_side & kLocalNumber) != 0)
+      return fmt::format("{0} has numbers such as 1,5 on one side. Pass --type {0}=number or {0}=text", name);
+  }
+  return {};
+}
+
+Result<uint64_t> ContentHasher::content_of(const SourceRecord& record) {
+  if (record.deleted) return 0;
+  uint64_t values = 1;
+  uint64_t spelling = 0;
+  uint64_t blanks = 0;
+  for (size_t i = 0; i < types_.size(); ++i) {
+    const event_files::Field& field = record.fields[first_ + i];
+    if (field.kind == event_files::Field::Kind::kText && field.text.empty()) {
+      blanks ^= uint64_t{1} << (i % 4);
+      saw_bare_blank_ |= !field.quoted;
+    }
+    if (types_[i]) {
+      const Result<uint64_t> hash = hash_typed(i, record);
+      if (!hash) return hash;
+      values = mix64(values) + *hash;
+      continue;
+    }
+    if (field.quoted && is_plain_number(field.text)) spelling = mix64(spelling) + hash_text(field.text);
+    values = mix64(values) + hash_untyped(speller_.nested(field.text), forms_[i]);
+  }
+  constexpr uint64_t kTopBit = uint64_t{1} << 63;
+  return ((values | kTopBit) & kValueBits) | (spelling == 0 ? 0 : (spelling | 0x10) & kSpellingBits) | blanks;
+}
+
+void LastContent::add(const Order& order, uint64_t content) {
+  const bool first = sequence_ == 0;
+  sequence_ = mix64(mix64(sequence_ + content) + static_cast<uint64_t>(order.hint)) | 1;
+  if (!first && precedes(order, last_.order)) return;
+  if (rival_ && precedes(rival_->order, order)) rival_.reset();
+  const Candidate before = std::exchange(last_, {order, content});
+  if (first || precedes(before.order, order)) return;
+  if (!rival_) return void(rival_ = before);
+  // Only what follows both follows the merged rival.
+  Order& merged = rival_->order;
+  const bool hinted = merged.hint != Order::kNoHint && before.order.hint != Order::kNoHint;
+  merged.hint = hinted ? std::max(merged.hint, before.order.hint) : Order::kNoHint;
+  merged.position = std::max(merged.position, before.order.position);
+  if (merged.partition != before.order.partition) merged.partition = UINT32_MAX;
+  if (rival_->content != before.content) rival_->content = kSeveral;
+}
+
+bool LastContent::may_equal(const LastContent& other) const {
+  for (const uint64_t own : {last_.content, rival_.value_or(last_).content})
+    for (const uint64_t others : {other.last_.content, other.rival_.value_or(other.last_).content})
+      if (own == others || own == kSeveral || others == kSeveral) return true;
+  return false;
+}
+
+}  // namespace wavetank::verify

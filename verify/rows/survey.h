@@ -1,0 +1,43 @@
+// Survey: the columns of all records of a source and what they hold, so that no first record decides about the rest.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "verify/sources/source.h"
+
+namespace wavetank::verify {
+
+/// "a.*" stands for the names of the members of the object `a`.
+inline constexpr std::string_view kMembersSuffix = ".*";
+
+struct ColumnSurvey {
+  std::string name;
+  bool members = false;  ///< the name ends in kMembersSuffix
+  uint64_t values = 0;   ///< that are not null, empty or missing. Of them:
+  uint64_t numbers = 0;
+  uint64_t fractions = 0;  ///< numbers that are not written as integers
+  uint64_t dates = 0;
+  uint64_t iso_dates = 0;  ///< that start as 2024-05-03 does
+  uint64_t booleans = 0;
+  uint64_t quoted = 0;         ///< JSON strings
+  size_t longest = 0;          ///< in bytes
+  std::string_view ambiguity;  ///< the option that its numbers or dates need; "" if they need none
+};
+
+struct Survey {
+  std::vector<ColumnSurvey> columns;  ///< in the order of their first occurrence
+  uint64_t records = 0;
+  bool possible_header = false;  ///< a record may be a header
+
+  std::vector<std::string> names() const;
+  /// An empty column if there is none of this name.
+  const ColumnSurvey& operator[](std::string_view name) const;
+};
+
+/// Reads `source`, for which prepare_rewind() was called, to its end and rewinds it. The members of a nested object are
+/// columns with dotted names; an array is one value. `known` helps to find a header below titles. Nothing is collected
+/// below the names in `ignored`.
+Result<Survey> survey(Source& source, const std::vector<std::string>& known, const std::vector<std::string>& ignored);
+
+}  // namespace wavetank::verify

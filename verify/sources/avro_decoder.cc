@@ -1,0 +1,104 @@
+// Each schema id is looked up once: among the files for single ids, then in the registry, else it has the one file.
+#include "verify/sources/avro_decoder.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "verify/sources/descriptor.h"
+#include "verify/sources/json_tree.h"
+#include "verify/sources/schema_registry.h"
+#include "verify/sources/value_fields.h"
+
+namespace wavetank::verify {
+namespace {
+
+constexpr size_t kFramingBytes = 5;
+
+std::optional<uint32_t> schema_id_of(std::optional<std::string_view> bytes) {
+  if (!bytes || bytes->size() < kFramingBytes || bytes->front() != '\0') return std::nullopt;
+  uint32_t id = 0;
+  for (const char byte : bytes->substr(1, kFramingBytes - 1)) id = id << 8 | static_cast<unsigned char>(byte);
+  return id;
+}
+
+/// An .avsc file, or a saved response of the registry.
+Result<std::string> read_schema_file(const std::string& path) {
+  Result<std::string> text = read_settings_file("--avro-schema", path);
+  if (const std::string encoding(event_files::wide_encoding_of(text.value_or(""))); !encoding.empty())
+    text = event_files::to_utf8(*text, encoding);
+  if (!text) return text;
+  const std::string_view json = event_files::strip(*text);
+  JsonTree tree;
+  const JsonNode* const root = tree.parse(json);
+  const bool response =
+      root != nullptr && (*root)["type"].kind == JsonNode::Kind::kNull && !(*root)["schema"].text.empty();
+  return std::string(response ? (*root)["schema"].text : json);
+}
+
+}  // namespace
+
+AvroDecoder::AvroDecoder(std::string schema_file, const KafkaOptions& options, const Control& control)
+    : schema_file_(std::move(schema_file)), options_(options), control_(control) {}
+
+Result<const AvroDecoder::Entry*> AvroDecoder::find(uint32_t id, bool for_value) {
+  const auto [entry, fresh] = entries_.try_emplace({id, for_value});
+  if (!fresh) return &entry->second;
+  Result<RegisteredSchema> found;
+  std::string file = options_.avro_schemas.contains(id) ? options_.avro_schemas.at(id) : "";
+  if (file.empty() && !options_.schema_registry.empty()) found = fetch_schema(id, options_, control_);
+  if (found && found->type.empty() && file.empty() && for_value && !schema_file_.empty()) {
+    file = schema_file_;
+    ids_of_file_.insert(id);
+  }
+  if (!file.empty())
+    found = read_schema_file(file).map([](std::string text) { return RegisteredSchema{"AVRO", {std::move(text)}}; });
+  if (!found) return tl::unexpected(found.error());
+  entry->second.type = found->type;
+  if (found->type != "AVRO") return &entry->second;
+  Result<std::unique_ptr<AvroSchema>> schema = AvroSchema::parse(found->texts);
+  if (!schema)
+    return event_files::invalid(
+        fmt::format("{}: {}", file.empty() ? fmt::format("schema {}", id) : file, schema.error().message));
+  entry->second.schema = std::move(*schema);
+  return &entry->second;
+}
+
+Result<void> AvroDecoder::decode(KafkaRecord& record, bool with_key) {
+  // An integer key starts with a zero byte too, so a key that does not fit stays as it is.
+  if (const auto id = with_key || !record.value ? schema_id_of(record.key) : std::nullopt; id.value_or(0) != 0) {
+    const Result<const Entry*> entry = find(*id, false);
+    if (!entry) return tl::unexpected(entry.error());
+    if ((*entry)->schema && (*entry)->schema->decode(record.key->substr(kFramingBytes), key_)) record.key = key_;
+  }
+  const std::optional<uint32_t> id = schema_id_of(record.value);
+  if (!id || json_object_in(*record.value).starts_with("{\"")) return {};
+  const Result<const Entry*> entry = find(*id, true);
+  if (!entry) return tl::unexpected(entry.error());
+  if ((*entry)->type == "JSON") return {};
+  if ((*entry)->type.empty())
+    return event_files::invalid(fmt::format("a value has the schema id {}, which is not known", *id),
+                                fmt::format("check --schema-registry, or pass --avro-schema {}=FILE", *id));
+  if (!(*entry)->schema)
+    return event_files::invalid(fmt::format("the format is not recognised: schema {} is not Avro or JSON", *id),
+                                "dump the topic as JSON, such as with `rpk topic consume --use-schema-registry`");
+  if (!(*entry)->schema->decode(record.value->substr(kFramingBytes), value_)) {
+    record.problem = problem_ = fmt::format("the value, which has the schema id {}, does not fit the Avro schema", *id);
+    return {};
+  }
+  record.value = value_;
+  decoded_ = true;
+  return {};
+}
+
+void AvroDecoder::describe(SourceSummary& summary) const {
+  if (decoded_) summary.format += ", Avro";
+  if (ids_of_file_.size() < 2) return;
+  const std::string guess = fmt::format(
+      "its values have the schema ids {}, and all were decoded with one schema. Pass --schema-registry, or "
+      "--avro-schema ID=FILE for each",
+      fmt::join(ids_of_file_, ", "));
+  summary.may_hide.push_back(guess);
+  summary.may_cause.push_back(guess);
+}
+
+}  // namespace wavetank::verify

@@ -1,0 +1,116 @@
+// Records of Kinesis, as `aws kinesis get-records` prints them and as Lambda and Firehose pass them on.
+#include <openssl/evp.h>
+
+#include <algorithm>
+
+#include "oracle/events/columns.h"
+#include "verify/sources/json_tree.h"
+#include "verify/sources/messages.h"
+
+namespace wavetank::verify {
+namespace {
+
+/// The API writes `Data` where Lambda's events have `data`.
+const JsonNode& member_of(const JsonNode& object, std::string_view name) {
+  for (const JsonNode& member : object)
+    if (event_files::equal_ignoring_case(member.name, name)) return member;
+  return object[name];
+}
+
+const JsonNode& body_of(const JsonNode& record) {
+  return record["kinesis"].kind == JsonNode::Kind::kObject ? record["kinesis"] : record;
+}
+
+bool is_kinesis_record(const JsonNode& record) {
+  const JsonNode& body = body_of(record);
+  const auto has = [&](std::string_view name) { return member_of(body, name).kind == JsonNode::Kind::kString; };
+  return has("data") && (has("sequenceNumber") || has("partitionKey") || has("recordId"));
+}
+
+bool decode_base64(std::string_view text, std::string& bytes) {
+  bytes.resize(text.size() / 4 * 3 + 3);
+  const int size = EVP_DecodeBlock(reinterpret_cast<unsigned char*>(bytes.data()),
+                                   reinterpret_cast<const unsigned char*>(text.data()), static_cast<int>(text.size()));
+  const size_t padding = text.size() - std::min(text.find('='), text.size());
+  if (size < 0 || text.size() % 4 != 0 || padding > 2) return false;
+  bytes.resize(text.size() / 4 * 3 - padding);
+  return true;
+}
+
+class KinesisDump final : public Messages {
+ public:
+  explicit KinesisDump(event_files::Text& text) : text_(text) {}
+
+  bool recognises(std::string_view json) {
+    const JsonNode* const root = tree_.parse(json);
+    if (root == nullptr) return false;
+    const JsonNode& list = member_of(*root, "Records");
+    if (list.kind == JsonNode::Kind::kArray)
+      return list.nodes == 1 ? list.name == "Records" : is_kinesis_record(*list.begin());
+    // Without the list, a user's own record may have the same names.
+    return is_kinesis_record(*root) && member_of(body_of(*root), "sequenceNumber").kind == JsonNode::Kind::kString &&
+           decode_base64(member_of(body_of(*root), "data").text, data_);
+  }
+
+  Result<bool> next(KafkaRecord& record) override {
+    while (at_ == end_) {
+      const auto line = text_.next_line();
+      if (!line) return tl::unexpected(line.error());
+      if (!*line) return false;
+      const std::string_view json = event_files::strip(**line);
+      if (json.empty()) continue;
+      const JsonNode* const root = tree_.parse(json);
+      if (root == nullptr) {
+        record = {.line = ++records_, .problem = "the JSON is truncated or malformed"};
+        return true;
+      }
+      const JsonNode& list = member_of(*root, "Records");
+      at_ = list.kind == JsonNode::Kind::kArray ? list.begin() : JsonNode::Iterator{root};
+      end_ = list.kind == JsonNode::Kind::kArray ? list.end() : root->end();
+    }
+    record = {.line = ++records_};
+    read_record(*at_, record);
+    ++at_;
+    return true;
+  }
+
+  void describe(SourceSummary& summary) const override { summary.format = "Kinesis records"; }
+  bool keeps_bytes() const override { return true; }
+
+ private:
+  void read_record(const JsonNode& node, KafkaRecord& record) {
+    const JsonNode& body = body_of(node);
+    if (!is_kinesis_record(node))
+      record.problem = "it is not a record of Kinesis: JSON with Data and SequenceNumber";
+    else if (!decode_base64(member_of(body, "data").text, data_))
+      record.problem = "its Data is not base64";
+    else if (data_.starts_with("\xF3\x89\x9A\xC2"))
+      record.problem = "the format is not recognised: the Kinesis Producer Library has aggregated this record";
+    record.value = data_;
+    if (const JsonNode& key = member_of(body, "partitionKey"); key.kind == JsonNode::Kind::kString)
+      record.key = key.text;
+    const std::string_view arrival = member_of(body, "approximateArrivalTimestamp").text;
+    if (arrival.empty()) return;
+    record.timestamp_ms = times_.parse(arrival).value_or(0) / 1'000'000;
+    record.log_append_time = true;
+  }
+
+  event_files::Text& text_;
+  JsonTree tree_;
+  JsonNode::Iterator at_{};
+  JsonNode::Iterator end_{};
+  event_files::TimeColumn times_{event_files::ColumnOptions{}};
+  std::string data_;
+  uint64_t records_ = 0;
+};
+
+}  // namespace
+
+std::unique_ptr<Messages> kinesis_dump(event_files::Text& text) {
+  const std::string_view start = from_first_record(text.buffer.data());
+  auto dump = std::make_unique<KinesisDump>(text);
+  if (!dump->recognises(event_files::strip(start.substr(0, event_files::find_line_end(start))))) return nullptr;
+  return dump;
+}
+
+}  // namespace wavetank::verify

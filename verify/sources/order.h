@@ -1,0 +1,51 @@
+// The order of the records of one key, as far as it is known.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "oracle/events/columns.h"
+
+namespace wavetank::verify {
+
+struct Order {
+  static constexpr int64_t kNoHint = INT64_MIN;
+  /// What orders the records of one partition or file. Between two of them, only `hint` does.
+  enum class Kind : uint8_t {
+    kOffset,  ///< `position`
+    kLine,    ///< `position`, unless `hint` contradicts it: some tools export the newest record first
+    kHint,    ///< `hint`, and then `position`
+    kNone,    ///< `hint` alone: a table has no order
+  };
+  int64_t position = 0;
+  int64_t hint = kNoHint;  ///< a time, or the value of the field that orders the records
+  uint32_t partition = 0;
+  Kind kind = Kind::kOffset;
+};
+
+/// Whether `a` is known to be older than `b`. Often neither is.
+constexpr bool precedes(const Order& a, const Order& b) {
+  const bool hinted = a.hint != Order::kNoHint && b.hint != Order::kNoHint;
+  if (a.partition != b.partition || a.kind == Order::Kind::kNone) return hinted && a.hint < b.hint;
+  if (a.kind == Order::Kind::kHint && hinted && a.hint != b.hint) return a.hint < b.hint;
+  return a.position < b.position && (a.kind == Order::Kind::kOffset || !hinted || a.hint <= b.hint);
+}
+
+/// The values of a field that orders records: integers, such as versions or times in any unit, or else times.
+class OrderColumn {
+ public:
+  explicit OrderColumn(const event_files::ColumnOptions& options) : times_(options) {}
+  Result<int64_t> parse(std::string_view text);
+
+ private:
+  event_files::TimeColumn times_;
+  std::optional<bool> integers_;
+};
+
+inline constexpr const char* kOrderDoubt =
+    "The verdict depends on which record of a key is the last, and that is not known: its times or offsets run "
+    "backwards, or its records are in several files, in several partitions or in a table. Name the field that orders "
+    "them with --order-by [input=|output=|expected=]FIELD, or pass --order-by read to trust the order of reading.";
+
+}  // namespace wavetank::verify
