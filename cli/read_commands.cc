@@ -65,6 +65,7 @@ int explain_key(const Request& request) {
   for (const std::string& other :
        {scenarios::explain_event(program().systems, request.key),
         scenarios::explain_invariant(program().systems, request.key),
+        scenarios::explain_difference(program().systems, request.key),
         program().explain ? program().explain(request.key) : std::string(), reports::explain_word(request.key)})
     text += (text.empty() || other.empty() ? "" : "\n") + other;
   if (!text.empty()) {

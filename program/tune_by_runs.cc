@@ -13,6 +13,7 @@
 #include "cli/output.h"
 #include "env/escape.h"
 #include "program/variant_runs.h"
+#include "scenarios/suite/doubts.h"
 #include "systems/pipeline/stream_system.h"
 #include "systems/pipeline/tunable.h"
 #include "tuning/parameter.h"
@@ -180,7 +181,8 @@ class RunTuner {
   }
 
   std::string obstacle_of(const reports::VariantRuns& runs, const tuning::Values& values) const {
-    if (scenarios::exit_code(runs.with_faults) != kHeld) return "its runs did not pass";
+    // The recommendation lists the differences from the real system that its runs reached.
+    if (!scenarios::passes_except_for_differences(runs.with_faults.scenarios.front())) return "its runs did not pass";
     if (const std::string missed = goal_.missed_limit(values); !missed.empty()) return "misses " + missed;
     return std::isfinite(goal_.objective.evaluate(values)) ? "" : "did not recover before the input ended";
   }

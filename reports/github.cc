@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "reports/annotation.h"
+#include "reports/drops.h"
 #include "reports/format_remarks.h"
 #include "reports/ink.h"
-#include "reports/late_records.h"
 #include "reports/words.h"
 
 namespace wavetank::reports {
@@ -76,9 +76,10 @@ std::string to_annotations(const Contents& contents, const std::string& root) {
     if (scenario.conclusion == Conclusion::kInconclusive)
       warnings.push_back(
           {"warning", scenario.path, 1, 0, scenario.name + " is inconclusive", joined(scenario.reasons)});
-    if (const scenarios::RunResult* late = most_late(contents.suite, &scenario))
-      warnings.push_back({"warning", scenario.path, 1, 0, fmt::format("{}: {}", scenario.name, late_share(*late)),
-                          late_advice(*late)});
+    if (const scenarios::RunResult* dropped = most_dropped(contents.suite, &scenario))
+      warnings.push_back({"warning", scenario.path, 1, 0,
+                          fmt::format("{}: {}", scenario.name, drops_text(contents.suite, *dropped)),
+                          drops_advice(contents.suite, *dropped)});
     if (!scenario.caveats.empty())
       warnings.push_back({"warning", scenario.path, 1, 0, scenario.name + " depends on behaviour that is not simulated",
                           joined(scenario.caveats)});

@@ -13,7 +13,7 @@ constexpr size_t kMostAnnotations = 10;
 constexpr size_t kMostSummaryBytes = 1024 * 1024;
 
 /// Workflow commands for a step's output. Each scenario gets an error if it failed or regressed; a warning if it is
-/// inconclusive, has caveats, or dropped late records unexpectedly; and a notice if checks were waived. Of more than
+/// inconclusive, has caveats, or dropped input unexpectedly; and a notice if checks were waived. Of more than
 /// ten of a level, the last names the rest. Paths below `root` are made relative to it.
 std::string to_annotations(const Contents& contents, const std::string& root);
 

@@ -11,6 +11,9 @@ namespace {
 
 constexpr Word kWords[] = {
     {"aborted", "The coordinator cancelled the checkpoint. The report shows the cause next to it."},
+    {"accounting",
+     "What became of every input record or task: it was delivered, filtered out by the job, lost, dropped for a named "
+     "cause, or still pending when the run ended."},
     {"alignment",
      "The time between a task's first and last barrier of a checkpoint. Channels whose barrier has arrived are blocked "
      "meanwhile."},
@@ -36,10 +39,16 @@ constexpr Word kWords[] = {
     {"detect",
      "The first recovery phase: the time until the system reacts to the fault. In a failover: the time until another "
      "node starts an election."},
+    {"difference|differences",
+     "A caveat which says that a check of this run could get another verdict on the real system. It makes a passing "
+     "run "
+     "inconclusive, unless expect.accept names it."},
     {"digest", "A hash of everything that happened in a run. The same build, scenario and seed give the same digest."},
     {"disturbance", "A recovery without a restart or an election: the system fell behind and caught up again."},
     {"down", "The node's process is dead, or its machine is powered off."},
     {"dropped", "In tuning: the setting was clearly worse than another one, so it was not measured further."},
+    {"drops",
+     "Input that was not delivered, for a named cause: it was late, refused, timed out, dead-lettered or deleted."},
     {"duplicates|duplicated|doubled",
      "Records or results that count more than once in the committed output or in the input log."},
     {"elect", "A recovery or failover phase: the time from the start of an election until a new leader is elected."},
@@ -59,7 +68,8 @@ constexpr Word kWords[] = {
      "The records in channels that the barriers of an unaligned checkpoint overtook. They are part of its size."},
     {"inconclusive",
      "Nothing failed, but the runs prove less than the scenario requires: a fault had no effect, an expectation was "
-     "not checked, or there are too few recoveries for a percentile."},
+     "not checked, nothing was delivered, a guarantee was waived, the real system differs, or there are too few "
+     "recoveries for a percentile."},
     {"ineffective faults|ineffective|vacuous",
      "A fault that was required to take effect and never did in any run. The scenario tests less than it claims."},
     {"interrupted", "The command was stopped before all runs were done. The report covers the finished runs."},

@@ -3,11 +3,13 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
+#include "reports/caveats.h"
 #include "reports/changes.h"
 #include "reports/consumer_text.h"
+#include "reports/drops.h"
 #include "reports/ink.h"
-#include "reports/late_records.h"
 #include "reports/over_limit.h"
 #include "reports/takeover_kinds.h"
 #include "reports/verification/verification.h"
@@ -135,12 +137,18 @@ std::string first_failure_sentence(const SuiteResult& suite) {
   return fmt::format("{}: {}.", which, printable(headline(*run)));
 }
 
-/// Each caveat once, and the number of those that there is no room for.
-void add_caveats(const SuiteResult& suite, std::vector<std::string>& sentences) {
-  std::vector<std::string> caveats;
+/// Each difference once, unless it is among a scenario's reasons.
+void add_differences(const SuiteResult& suite, std::vector<std::string>& sentences) {
+  std::set<std::pair<std::string, bool>> seen;
   for (const ScenarioResult& scenario : suite.scenarios)
-    for (const std::string& caveat : scenario.caveats)
-      if (std::ranges::find(caveats, caveat) == caveats.end()) caveats.push_back(caveat);
+    for (const scenarios::ReachedDifference& difference : scenario.differences)
+      if (!is_a_reason(difference, scenario) && seen.emplace(difference.name, difference.accepted).second)
+        sentences.push_back("Difference " + difference_text(difference));
+}
+
+/// Each note once, and the number of those that there is no room for.
+void add_notes(const SuiteResult& suite, std::vector<std::string>& sentences) {
+  const std::vector<std::string> caveats = notes_of(suite);
   for (size_t i = 0; i < std::min(caveats.size(), kMostCaveats); ++i) sentences.push_back("Caveat: " + caveats[i]);
   if (caveats.size() > kMostCaveats)
     sentences.push_back(fmt::format("`--verbose` lists {}.", counted(caveats.size() - kMostCaveats, "more caveat")));
@@ -158,8 +166,9 @@ std::string nothing_lost_sentence(const SuiteResult& suite) {
     return judged(run, "exactly-once", faults::Verdict::kHolds) && judged(run, "convergence", faults::Verdict::kHolds);
   });
   const bool failing = std::ranges::any_of(suite.scenarios, [](const ScenarioResult& one) { return one.failing > 0; });
-  const bool late = std::ranges::any_of(suite.runs, [](const auto& run) { return run.counts.late_records > 0; });
-  return known && failing && !late ? "No record was lost or duplicated in any run." : "";
+  const bool dropped = std::ranges::any_of(
+      suite.runs, [](const auto& run) { return run.counts.late_records > 0 || accounting_of(run).dropped() > 0; });
+  return known && failing && !dropped ? "No record was lost or duplicated in any run." : "";
 }
 
 /// Runs whose faults came when all input had long been read, which a file does not tell beforehand: nothing was left to
@@ -274,7 +283,7 @@ std::vector<std::string> summary_of(const Contents& contents) {
   add(first_failure_sentence(suite));
   for (std::string& change : changes_of(contents)) add(std::move(change));
   if (worse) add(failures_sentence(suite));
-  if (const scenarios::RunResult* late = most_late(suite)) add(late_advice(*late));
+  if (const scenarios::RunResult* dropped = most_dropped(suite)) add(drops_advice(suite, *dropped));
   add(nothing_lost_sentence(suite));
   add(recovery_sentence(suite));
   for (std::string& sentence : consumer_sentences(suite)) add(std::move(sentence));
@@ -282,7 +291,8 @@ std::vector<std::string> summary_of(const Contents& contents) {
   add(idle_sentence(suite));
   add(after_input_sentence(suite));
   add_year(contents, sentences);
-  add_caveats(suite, sentences);
+  add_differences(suite, sentences);
+  add_notes(suite, sentences);
   return sentences;
 }
 

@@ -17,6 +17,7 @@
 #include "reports/verdict.h"
 #include "reports/words.h"
 #include "reports/wrapped.h"
+#include "scenarios/accounting.h"
 
 namespace wavetank::reports {
 namespace {
@@ -65,6 +66,8 @@ std::string check_tallies(const SuiteResult& suite, const ScenarioResult& scenar
     }
     for (const std::string& waiver : waivers) text += fmt::format("    {:<23}  {}\n", "", escape::terminal(waiver));
   }
+  if (scenario.accounting)
+    text += fmt::format("    {}\n", escape::terminal(scenarios::input_text(*scenario.accounting)));
   if (!scenario.counters.empty())
     text += fmt::format("    in all runs: {}\n", escape::terminal(counters_text(scenario.counters)));
   for (const std::string& caveat : scenario.caveats) text += fmt::format("    caveat: {}\n", escape::terminal(caveat));

@@ -7,10 +7,11 @@
 #include <vector>
 
 #include "env/escape.h"
+#include "reports/caveats.h"
 #include "reports/changes.h"
 #include "reports/consumer_text.h"
 #include "reports/copies_table.h"
-#include "reports/late_records.h"
+#include "reports/drops.h"
 #include "reports/measures.h"
 #include "reports/shrunk_text.h"
 #include "reports/terminal.h"
@@ -18,6 +19,7 @@
 #include "reports/verdict.h"
 #include "reports/words.h"
 #include "reports/wrapped.h"
+#include "scenarios/accounting.h"
 
 namespace wavetank::reports {
 namespace {
@@ -157,6 +159,10 @@ class RunReport {
       if (latency.censored > 0 && !gap.censored) text += labelled("", "cause: " + escape::terminal(latency.cause));
     }
     if (const std::string records = counts_text(counts, ""); !records.empty()) text += labelled("Records", records);
+    // The line above is enough for a job that has delivered everything.
+    if (run_.accounting && (!counts.of_records || options_.verbose ||
+                            run_.accounting->delivered + run_.accounting->filtered != run_.accounting->input))
+      text += labelled("Input", escape::terminal(scenarios::input_text(*run_.accounting)));
     // Duplicates that the guarantee allows are in no violation, which would show them.
     for (const faults::Finding& finding : run_.findings)
       if (finding.verdict != faults::Verdict::kViolated && finding.doubled > 0)
@@ -177,11 +183,21 @@ class RunReport {
                                                for_people(run_.wall_time), counted(counts.wakeups, "wake-up")));
   }
 
-  std::string caveats(const RunDetail& detail) const {
+  /// Those that explain the verdict are among the remarks.
+  std::string differences() const {
     std::string text;
-    const size_t shown = std::min(run_.caveats.size(), detail.caveats);
-    for (size_t i = 0; i < shown; ++i) text += labelled(i == 0 ? "Caveats" : "", escape::terminal(run_.caveats[i]));
-    if (const size_t more = run_.caveats.size() - shown; more > 0)
+    for (const scenarios::ReachedDifference& difference : run_.differences)
+      if (scenario_ == nullptr || !is_a_reason(difference, *scenario_))
+        text += labelled("Difference", escape::terminal(difference_text(difference)));
+    return text;
+  }
+
+  std::string caveats(const RunDetail& detail) const {
+    std::string text = differences();
+    const std::vector<std::string> notes = notes_of(run_);
+    const size_t shown = std::min(notes.size(), detail.caveats);
+    for (size_t i = 0; i < shown; ++i) text += labelled(i == 0 ? "Caveats" : "", escape::terminal(notes[i]));
+    if (const size_t more = notes.size() - shown; more > 0)
       text += labelled(shown == 0 ? "Caveats" : "",
                        fmt::format("{}{} (--verbose lists all)", more, shown == 0 ? "" : " more"));
     return text;
@@ -200,7 +216,8 @@ class RunReport {
   /// What explains the verdict, beyond the violated checks.
   std::string remarks() const {
     std::string text;
-    if (most_late(contents_.suite) != nullptr) text += ink_.doubt(escape::terminal(late_advice(run_))) + "\n";
+    if (has_unexpected_drops(contents_.suite, run_))
+      text += ink_.doubt(escape::terminal(drops_advice(contents_.suite, run_))) + "\n";
     for (const std::string& change : changes_of(contents_)) text += escape::terminal(change) + "\n";
     if (scenario_ != nullptr)
       for (const std::string& reason : scenario_->reasons)

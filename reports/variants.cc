@@ -9,6 +9,7 @@
 #include <cmath>
 #include <numeric>
 
+#include "reports/drops.h"
 #include "reports/ink.h"
 #include "reports/verdict.h"
 #include "reports/words.h"
@@ -81,7 +82,7 @@ constexpr FigureKind kFigureKinds[] = {
     {"duplicated", "Duplicated records", FigureUnit::kCount, deviations_of<&faults::Finding::doubled>},
     {"late", "Late records", FigureUnit::kCount,
      [](const RunResult& run) {
-       return run.counts.unread || !run.counts.of_records ? std::nullopt : as_count(run.counts.late_inputs);
+       return run.counts.unread || !run.counts.of_records ? std::nullopt : as_count(accounting_of(run).late);
      }},
     {"reread", "Records read again", FigureUnit::kCount,
      [](const RunResult& run) { return run.counts.of_records ? as_count(run.counts.reread_records) : std::nullopt; }},
@@ -172,6 +173,13 @@ Variant describe_variant(const VariantRuns& runs, size_t number) {
 }
 
 }  // namespace
+
+std::vector<std::string> Variant::other_caveats() const {
+  std::vector<std::string> others = caveats;
+  for (const std::string& reason : reasons)
+    std::erase_if(others, [&](const std::string& caveat) { return reason.find(caveat) != std::string::npos; });
+  return others;
+}
 
 MeanEstimate estimate_mean(const std::vector<double>& values) {
   MeanEstimate estimate{.runs = values.size()};

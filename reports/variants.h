@@ -54,6 +54,9 @@ struct Variant {
   std::vector<RecoveryPart> phases;  ///< of the mean recovery
   std::vector<std::string> notes;
   std::string guarantee;
+
+  /// Those that `reasons` do not already contain.
+  std::vector<std::string> other_caveats() const;
 };
 
 /// What `tune` concludes from the variants.

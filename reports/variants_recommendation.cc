@@ -86,7 +86,7 @@ std::string render_recommendation(const VariantTable& table, bool color, size_t 
                          escape::terminal(fmt::format("{}", fmt::join(chosen.varied, " "))));
     prose += "Of the candidates within 5 % of the best objective, it has the least traffic.\n";
     for (const std::string& reason : chosen.reasons) prose += escape::terminal(reason) + "\n";
-    for (const std::string& caveat : chosen.caveats) prose += "Caveat: " + escape::terminal(caveat) + "\n";
+    for (const std::string& caveat : chosen.other_caveats()) prose += "Caveat: " + escape::terminal(caveat) + "\n";
   }
   for (const std::string& sentence : recommendation.sentences) prose += escape::terminal(sentence) + "\n";
   text += wrapped(prose, columns);

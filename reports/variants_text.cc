@@ -83,7 +83,7 @@ std::string variant_caveats(const VariantTable& table) {
   std::vector<std::string> seen;
   std::string text;
   for (const Variant& variant : table.variants)
-    for (const std::string& caveat : variant.caveats) {
+    for (const std::string& caveat : variant.other_caveats()) {
       if (std::ranges::count(seen, caveat) != 0) continue;
       seen.push_back(caveat);
       std::vector<std::string> names;

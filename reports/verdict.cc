@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "reports/late_records.h"
+#include "reports/drops.h"
 #include "reports/words.h"
 
 namespace wavetank::reports {
@@ -56,9 +56,9 @@ SuiteVerdict verdict_of(const Contents& contents) {
   if (worse && (verdict.exit_code == codes::kHeld || verdict.exit_code == codes::kInconclusive))
     return {"Worse than before", "bad", codes::kDifferent};
   if (verdict.exit_code != codes::kHeld) return verdict;
-  if (const scenarios::RunResult* late = most_late(contents.suite)) {
+  if (const scenarios::RunResult* dropped = most_dropped(contents.suite)) {
     verdict.tone = "doubt";
-    verdict.but = "but " + late_share(*late);
+    verdict.but = "but " + drops_text(contents.suite, *dropped);
   }
   return verdict;
 }

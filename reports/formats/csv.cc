@@ -4,10 +4,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <vector>
 
 #include "env/escape.h"
 #include "reports/recovery_parts.h"
+#include "scenarios/accounting.h"
 
 namespace wavetank::reports {
 namespace {
@@ -17,7 +19,10 @@ constexpr std::string_view kCsvHeader =
     "scenario,path,seed,episode,restart,finished,faults,attempts,began_s,ended_s,total_s,detect_s,elect_s,restart_s,"
     "wait_for_slots_s,restore_s,replay_s,while_fault_lasts_s,catch_up_s,kind,"
     "output_gap_s,output_gap_finished,output_gap_cause,latency_p50_s,latency_p99_s,latency_max_s,"
-    "latency_unfinished_results,waived_checks,caveats\r\n";
+    "latency_unfinished_results,waived_checks,caveats,differences,"
+    "input,delivered,filtered,pending,lost,late,refused,timed_out,dead_letters,deleted,started_twice\r\n";
+/// The columns from `episode` to `kind` of a run without a recovery.
+constexpr std::string_view kNoRecoveryCells = ",,,,,,,,,,,,,,,,none";
 
 std::string exact_seconds(Duration length) {
   const int64_t whole = length.ns / 1'000'000'000;
@@ -52,21 +57,43 @@ std::string consumer_cells(const std::optional<scenarios::ConsumerView>& consume
                      latency.censored);
 }
 
+std::string accounting_cells(const std::optional<Accounting>& accounting) {
+  std::string cells = accounting ? std::to_string(accounting->input) : "";
+  for (const scenarios::AccountedCount& each : scenarios::accounted_counts())
+    cells += "," + (accounting ? std::to_string((*accounting).*each.count) : "");
+  return cells;
+}
+
 std::string run_cells(const scenarios::RunResult& run) {
   std::vector<std::string> waived;
   for (const faults::Finding& finding : run.findings)
     if (finding.verdict == faults::Verdict::kWaived) waived.push_back(finding.invariant);
-  return fmt::format("{},{},{}", consumer_cells(run.consumer), joined_cell(waived), joined_cell(run.caveats));
+  std::vector<std::string> differences;
+  for (const scenarios::ReachedDifference& difference : run.differences)
+    if (std::ranges::count(differences, difference.name) == 0) differences.push_back(difference.name);
+  return fmt::format("{},{},{},{},{}", consumer_cells(run.consumer), joined_cell(waived), joined_cell(run.caveats),
+                     joined_cell(differences), accounting_cells(run.accounting));
+}
+
+/// Whether a run needs a row even without a recovery.
+bool is_notable(const scenarios::RunResult& run) {
+  return !run.differences.empty() ||
+         (run.accounting && run.accounting->dropped() + run.accounting->lost + run.accounting->started_twice != 0);
 }
 
 }  // namespace
 
 std::string to_csv(const scenarios::SuiteResult& suite) {
   std::string text(kCsvHeader);
-  for (const scenarios::RunResult& run : suite.runs)
+  for (const scenarios::RunResult& run : suite.runs) {
+    const auto add_row = [&](std::string_view recovery) {
+      text += fmt::format("{},{},{},{},{}\r\n", escape::csv(run.scenario), escape::csv(run.path), run.seed, recovery,
+                          run_cells(run));
+    };
     for (size_t i = 0; i < run.episodes.size(); ++i)
-      text += fmt::format("{},{},{},{},{},{}\r\n", escape::csv(run.scenario), escape::csv(run.path), run.seed, i + 1,
-                          recovery_cells(run, run.episodes[i]), run_cells(run));
+      add_row(fmt::format("{},{}", i + 1, recovery_cells(run, run.episodes[i])));
+    if (run.episodes.empty() && is_notable(run)) add_row(kNoRecoveryCells);
+  }
   return text;
 }
 

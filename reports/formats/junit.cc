@@ -10,8 +10,8 @@
 
 #include "env/escape.h"
 #include "reports/consumer_text.h"
+#include "reports/drops.h"
 #include "reports/format_remarks.h"
-#include "reports/late_records.h"
 #include "reports/shrunk_text.h"
 #include "reports/summary.h"
 #include "reports/verdict.h"
@@ -83,7 +83,7 @@ std::string remarks_on(const scenarios::SuiteResult& suite, const scenarios::Run
   for (const std::string& caveat : run.caveats) text += fmt::format("caveat: {}\n", caveat);
   if (const faults::LedgerEntry* idle = struck_in_vain(run))
     text += fmt::format("fault {} hit a worker without tasks, so no recovery was tested\n", idle->id);
-  if (lacks_late(suite, run)) text += late_advice(run) + "\n";
+  if (has_unexpected_drops(suite, run)) text += drops_advice(suite, run) + "\n";
   return text;
 }
 

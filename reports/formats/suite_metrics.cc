@@ -8,6 +8,7 @@
 #include "reports/format_remarks.h"
 #include "reports/verdict.h"
 #include "reports/words.h"
+#include "scenarios/accounting.h"
 
 namespace wavetank::reports {
 namespace {
@@ -40,6 +41,7 @@ class SuiteMetrics {
   void write() {
     verdicts();
     checks();
+    accounting();
     if (records_) records();
     recoveries();
     phases();
@@ -82,6 +84,23 @@ class SuiteMetrics {
     });
     gauge("wavetank_caveats", "Behaviours of the real system that the runs depended on but did not simulate.",
           [&](Scenario one) { text_.add(one.key, uint64_t{one.result.caveats.size()}); });
+  }
+
+  void accounting() {
+    if (std::ranges::any_of(scenarios_, [](Scenario one) { return !one.result.differences.empty(); }))
+      gauge("wavetank_difference", "1 for each difference from the real system that a run reached.", [&](Scenario one) {
+        for (const scenarios::ReachedDifference& each : one.result.differences)
+          text_.add(one.key.with("name", each.name).with("accepted", each.accepted ? "true" : "false"), "1");
+      });
+    if (std::ranges::none_of(scenarios_, [](Scenario one) { return one.result.accounting.has_value(); })) return;
+    gauge("wavetank_inputs", "Input records or tasks by what became of them, summed over all runs.", [&](Scenario one) {
+      for (const scenarios::AccountedCount& each : scenarios::accounted_counts())
+        if (one.result.accounting && each.kind != scenarios::AccountedCount::Kind::kOther)
+          text_.add(one.key.with("outcome", each.key), (*one.result.accounting).*each.count);
+    });
+    gauge("wavetank_started_twice", "Tasks that started a second time, summed over all runs.", [&](Scenario one) {
+      if (one.result.accounting) text_.add(one.key, one.result.accounting->started_twice);
+    });
   }
 
   /// Zero is reported only if a check that can find such records ran: exactly-once, upsert, or `weaker_check`.

@@ -152,7 +152,7 @@ void write_reasons(Html& html, const Contents& page) {
       for (const std::string& reason : scenario->reasons)
         html.in("li", {}, [&] {
           html.element("strong", scenario->name);
-          html.text(": " + reason);
+          html.prose(": " + reason);
         });
   });
 }

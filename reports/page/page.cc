@@ -184,6 +184,7 @@ std::string html_page(const Contents& page) {
     write_failures(html, page);
     write_comparison(html, page);
     write_scenarios(html, page);
+    write_accounting(html, page);
     write_checks(html, page);
     write_depths(html, depth);
     write_recovery(html, page);

@@ -14,6 +14,7 @@ namespace wavetank::reports {
 void write_verdict(Html& html, const Contents& page);
 void write_failure_kinds(Html& html, const Contents& page);
 void write_consumer_view(Html& html, const Contents& page);
+void write_accounting(Html& html, const Contents& page);
 void write_takeovers(Html& html, const Contents& page);
 void write_year(Html& html, const Contents& page);
 void write_failures(Html& html, const Contents& page);

@@ -47,7 +47,7 @@ void write_variant_verdicts(Html& html, const VariantTable& table, const std::st
           html.element("p", {{"class", "remark"}}, "Not recommended: " + obstacle);
       for (const std::string& reason : variant.reasons) html.element("p", {{"class", "remark"}}, reason);
       if (!variant.reproduce.empty()) write_copyable(html, variant.reproduce);
-      for (const std::string& caveat : variant.caveats)
+      for (const std::string& caveat : variant.other_caveats())
         html.element("p", {{"class", "remark quiet"}}, "Caveat: " + caveat);
     }
     html.element("p", {{"class", "remark quiet"}}, build);

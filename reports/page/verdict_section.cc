@@ -5,14 +5,15 @@
 #include <set>
 
 #include "reports/consumer_text.h"
+#include "reports/drops.h"
 #include "reports/ink.h"
-#include "reports/late_records.h"
 #include "reports/over_limit.h"
 #include "reports/page/recovery_share.h"
 #include "reports/page/sections.h"
 #include "reports/summary.h"
 #include "reports/verdict.h"
 #include "reports/words.h"
+#include "scenarios/accounting.h"
 
 namespace wavetank::reports {
 namespace {
@@ -151,7 +152,8 @@ std::vector<Tile> tiles_of(const SuiteResult& suite) {
       doubled += finding.doubled;
       duplicates_allowed &= finding.doubled == 0 || finding.verdict != faults::Verdict::kViolated;
     }
-  const RunResult* late = most_late(suite);
+  Accounting input;
+  for (const RunResult& run : suite.runs) scenarios::add_accounting(accounting_of(run), input);
   const auto unread = static_cast<uint64_t>(std::ranges::count_if(suite.runs, output_is_unverified));
   // Where nothing could be compared, to have found nothing says nothing.
   const auto found = [&](const char* name, uint64_t records, std::string what, const char* tone) {
@@ -169,15 +171,15 @@ std::vector<Tile> tiles_of(const SuiteResult& suite) {
                       : fmt::format("of {} never took effect", counted(faults, "fault")),
        vacuous > 0 ? "doubt" : ""},
       worst_tile(suite)};
+  if (input.dropped() > 0)
+    tiles.push_back({"Drops", grouped(input.dropped()), "of " + counted(input.input, "input") + " in all runs",
+                     most_dropped(suite) != nullptr ? "doubt" : ""});
   if (!processes_records(suite)) return tiles;
-  tiles.insert(
-      tiles.end(),
-      {gap_tile(suite), latency_tile(suite),
-       doubled > 0 && duplicates_allowed ? Tile{"Duplicates", grouped(doubled), "allowed by the guarantee", ""}
-                                         : found("Duplicates", doubled, "records or results duplicated", ""),
-       found("Losses", lost,
-             late ? fmt::format("plus {} late records", grouped(late->counts.late_inputs)) : "records or results lost",
-             late ? "doubt" : "")});
+  tiles.insert(tiles.end(),
+               {gap_tile(suite), latency_tile(suite),
+                doubled > 0 && duplicates_allowed ? Tile{"Duplicates", grouped(doubled), "allowed by the guarantee", ""}
+                                                  : found("Duplicates", doubled, "records or results duplicated", ""),
+                found("Losses", lost, "records or results lost", "")});
   return tiles;
 }
 

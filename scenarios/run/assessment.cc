@@ -10,6 +10,8 @@
 #include "faults/commit_gaps.h"
 #include "faults/judge.h"
 #include "faults/recovery_outage.h"
+#include "scenarios/run/accounting_check.h"
+#include "scenarios/run/caveats.h"
 #include "scenarios/run/explanation.h"
 #include "scenarios/run/extended_instance.h"
 #include "scenarios/run/simulation.h"
@@ -119,17 +121,20 @@ class Assessment {
     check_invariants(availability);
     check_recovery(availability, disruptions);
     sort_findings();
-    result_.outcome = outcome_of(result_.findings);
 
     result_.takeovers = find_failovers(history_, simulation_.cluster().nodes(), availability,
                                        kTimeoutsToBeMissed * scenario_.system->hints().timeout);
     if (RunReport report(result_); extension_ != nullptr) extension_->complete(result_.findings, report);
+    instance.describe(result_.details);
+    classify_caveats(scenario_, simulation_.driver().convergence(), result_);
+    result_.accounting = std::exchange(result_.details.accounting, {});
+    if (std::optional<Finding> finding = check_accounting(result_.accounting, scenario_.expect.accounting))
+      add_standard(std::move(*finding));
+    result_.outcome = outcome_of(result_.findings);
     explain_violations(instance, result_.findings);
   }
 
   void describe(const RunOptions& options, std::vector<EventOccurrence>& reached_at) {
-    simulation_.instance().describe(result_.details);
-    for (std::string& caveat : std::exchange(result_.details.caveats, {})) result_.caveats.push_back(std::move(caveat));
     const Narrator narrator{*history_.vocabulary(), simulation_.roster(), simulation_.instance()};
     TimelineOptions timeline;
     Gauges gauges;

@@ -8,6 +8,7 @@
 #include <array>
 
 #include "faults/limit_text.h"
+#include "scenarios/run/accounting_check.h"
 #include "wavetank/invariant.h"
 
 namespace wavetank::scenarios {
@@ -116,7 +117,8 @@ const InvariantDescription& recovery_time_description() {
 }
 
 std::span<const InvariantName> standard_invariants() {
-  static const std::array kAll{name_of(convergence_description()), name_of(recovery_time_description())};
+  static const std::array kAll{name_of(convergence_description()), name_of(recovery_time_description()),
+                               kAccountingCheck};
   return kAll;
 }
 

@@ -206,7 +206,7 @@ class Exploring {
     if (runs.empty()) return;
     std::vector<const RunResult*> judged;
     for (const RunResult& run : runs) judged.push_back(&run);
-    suite.scenarios.push_back(judge(scenario, judged, false));
+    suite.scenarios.push_back(judge_searched(scenario, judged));
     // The question is what faults do. Late records are the jobs' own affair, and jobs by chance have many.
     suite.scenarios.back().late_expected = true;
     for (RunResult& run : runs) suite.runs.push_back(std::move(run));
@@ -237,6 +237,7 @@ Scenario with_plan(const Scenario& base, const faults::FaultPlan& plan, const st
   scenario.reproduces = {};
   scenario.expect.recovery_time = {};
   scenario.expect.violated.clear();
+  scenario.expect.accounting = {};
   if (const auto* const extension = dynamic_cast<const RelaxExtension*>(scenario.system.get()))
     extension->relax(scenario);
   return scenario;

@@ -146,7 +146,7 @@ class Sweeping {
   static void add(SuiteResult& suite, const Scenario& scenario, std::vector<RunResult> runs) {
     std::vector<const RunResult*> judged;
     for (const RunResult& run : runs) judged.push_back(&run);
-    suite.scenarios.push_back(judge(scenario, judged, false));
+    suite.scenarios.push_back(judge_searched(scenario, judged));
     std::ranges::move(runs, std::back_inserter(suite.runs));
   }
 

@@ -3,10 +3,13 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 #include <optional>
 
-#include "faults/waiver.h"
+#include "scenarios/accounting.h"
+#include "scenarios/run/accounting_check.h"
 #include "scenarios/run/standard_checks.h"
+#include "scenarios/suite/doubts.h"
 #include "scenarios/suite/failure_model.h"
 #include "scenarios/suite/order_statistics.h"
 #include "scenarios/text/review.h"
@@ -162,13 +165,15 @@ std::string why_unchecked(const ScenarioResult& result, const InvariantTally& ta
   for (const RunResult* run : runs) {
     const auto finding = std::ranges::find(run->findings, tally.invariant, &faults::Finding::invariant);
     if (finding == run->findings.end() || finding->verdict != faults::Verdict::kWaived) continue;
-    // A job that is expected never to finish can only be checked up to its last checkpoint.
-    if (contains(result.expected_violations, "convergence") && !faults::waived_in_full(*finding)) return {};
+    // The output of a job that is expected never to finish cannot be checked in full.
+    if (contains(result.expected_violations, "convergence")) return {};
     if (waiver.empty() && !finding->waivers.empty()) waiver = finding->waivers.front();
   }
   if (tally.waived > 0) return fmt::format("{} was waived ({})", tally.invariant, waiver);
+  if (result.no_delivery_expected && contains(result.guarantees, tally.invariant)) return {};
   std::string reason;
   if (tally.invariant == "recovery-time") reason = why_no_recovery(runs);
+  if (tally.invariant == kAccountingCheck.name) reason = ": the system does not account for its input";
   if (tally.not_exercised > 0 && (tally.invariant == "latency" || tally.invariant == "output-gap"))
     reason = ": no result was due while input arrived; a filter may drop all records, or a window outlast the input";
   return fmt::format("{} was never exercised{}", tally.invariant, reason);
@@ -206,7 +211,8 @@ std::vector<std::string> unchecked_own_invariants(const ScenarioResult& result, 
     if (std::ranges::count(standard_invariants(), tally.invariant, &InvariantName::name) != 0) continue;
     any_own = true;
     own_judged |= judged;
-    if (!judged && tally.waived > 0)
+    const bool excused = contains(result.guarantees, tally.invariant) && !result.expected_violations.empty();
+    if (!judged && tally.waived > 0 && !excused)
       questions.push_back(
           fmt::format("{} was waived and never held in any run (--verbose gives the reason)", tally.invariant));
   }
@@ -243,6 +249,30 @@ bool give_reasons(ScenarioResult& result, const Runs& runs, bool complete) {
   return failed;
 }
 
+/// What the rules on drops, undelivered input and waived guarantees need to know of the scenario.
+void ask_of_accounting(const Scenario& scenario, const SystemExpectations& own, ScenarioResult& asked) {
+  const AccountingLimits& limits = scenario.expect.accounting;
+  asked.limited_counts = limit_texts(limits);
+  std::ranges::move(limit_texts(own.limits), std::back_inserter(asked.limited_counts));
+  asked.late_expected = limits.late || own.limits.late;
+  asked.no_delivery_expected = own.no_delivery_expected || (limits.delivered && limits.delivered->contains(0));
+  asked.guarantees = own.guarantees;
+  if (scenario.system.get() == nullptr) return;
+  for (const InvariantName& invariant : scenario.system.kind().invariants)
+    if (invariant.guarantee) asked.guarantees.emplace_back(invariant.name);
+}
+
+void add_run_figures(const RunResult& run, ScenarioResult& result) {
+  if (run.consumer) add_consumer(*run.consumer, result.consumer ? *result.consumer : result.consumer.emplace());
+  if (run.accounting)
+    add_accounting(*run.accounting, result.accounting ? *result.accounting : result.accounting.emplace());
+  for (const std::string& caveat : run.caveats)
+    if (!contains(result.caveats, caveat)) result.caveats.push_back(caveat);
+  for (const ReachedDifference& difference : run.differences)
+    if (std::ranges::count(result.differences, difference.name, &ReachedDifference::name) == 0)
+      result.differences.push_back(difference);
+}
+
 std::optional<StatedFailures> stated_failures(const Scenario& scenario) {
   const FailureModel model(scenario);
   if (model.never()) return std::nullopt;
@@ -262,7 +292,8 @@ ScenarioResult asked_of(const Scenario& scenario) {
   asked.stated_failures = stated_failures(scenario);
   const ReviewExtension* const review = review_extension_of(scenario);
   SystemExpectations own = review != nullptr ? review->expectations() : SystemExpectations();
-  asked.late_expected = own.late_expected;
+  ask_of_accounting(scenario, own, asked);
+  if (scenario.expect.accounting != AccountingLimits{}) own.required_invariants.emplace_back(kAccountingCheck.name);
   if (scenario.expect.recovery_time.max) own.required_invariants.emplace_back("recovery-time");
   for (const std::string& name : own.required_invariants) {
     InvariantTally& invariant = asked.invariants.emplace_back();
@@ -305,6 +336,10 @@ ScenarioResult judge(const ScenarioResult& asked, const Runs& runs, bool complet
   result.stated_failures = asked.stated_failures;
   result.text = asked.text;
   result.late_expected = asked.late_expected;
+  result.limited_counts = asked.limited_counts;
+  result.no_delivery_expected = asked.no_delivery_expected;
+  result.guarantees = asked.guarantees;
+  result.searched = asked.searched;
   result.runs = runs.size();
   result.complete = complete;
   for (const RunResult* run : runs)
@@ -317,17 +352,15 @@ ScenarioResult judge(const ScenarioResult& asked, const Runs& runs, bool complet
   for (const RunResult* run : runs)
     if (is_failure(*run, asked.expected_violations)) result.failing_seeds.push_back(run->seed);
   result.failing = result.failing_seeds.size();
-  for (const RunResult* run : runs) {
-    if (run->consumer) add_consumer(*run->consumer, result.consumer ? *result.consumer : result.consumer.emplace());
-    for (const std::string& caveat : run->caveats)
-      if (!contains(result.caveats, caveat)) result.caveats.push_back(caveat);
-  }
+  for (const RunResult* run : runs) add_run_figures(*run, result);
   result.invariants = tally_invariants(asked, runs);
   result.faults = tally_faults(asked, runs, complete);
   const Sample sample = recoveries(runs);
   result.recovery = statistics_of(sample, runs);
   result.limits = judge_limits(asked.limits, sample, runs.size());
   result.failed_over_suite = give_reasons(result, runs, complete);
+  if (result.failing == 0 && !result.searched)
+    std::ranges::move(doubts_about(result, runs), std::back_inserter(result.reasons));
   using Conclusion = ScenarioResult::Conclusion;
   result.conclusion = Conclusion::kPassed;
   if (!result.reasons.empty()) result.conclusion = Conclusion::kInconclusive;

@@ -22,4 +22,11 @@ inline ScenarioResult judge(const Scenario& scenario, const std::vector<const Ru
   return judge(asked_of(scenario), runs, complete);
 }
 
+/// For runs whose faults a search chose. Some of them are bound to prove nothing, which raises no doubt.
+inline ScenarioResult judge_searched(const Scenario& scenario, const std::vector<const RunResult*>& runs) {
+  ScenarioResult asked = asked_of(scenario);
+  asked.searched = true;
+  return judge(asked, runs, false);
+}
+
 }  // namespace wavetank::scenarios

@@ -52,6 +52,26 @@ std::string cell(std::string text) {
   return text;
 }
 
+/// Each name once, with the systems that declare it.
+std::string differences_section(std::span<const SystemKind> systems) {
+  std::vector<std::pair<DifferenceName, std::vector<std::string_view>>> rows;
+  for (const SystemKind& kind : systems)
+    for (const DifferenceName& difference : kind.differences) {
+      auto row = std::ranges::find(rows, difference.name, [](const auto& each) { return each.first.name; });
+      if (row == rows.end()) row = rows.insert(row, {difference, {}});
+      row->second.push_back(kind.name);
+    }
+  if (rows.empty()) return {};
+  std::string text =
+      "\n## Differences\n\nThe names for `expect.accept`. [Results](results.md#caveats) explains when a difference "
+      "makes "
+      "a run inconclusive.\n\n| name | systems | description |\n|---|---|---|\n";
+  for (const auto& [difference, names] : rows)
+    text += fmt::format("| `{}` | {} | {} |\n", difference.name, fmt::join(names, ", "),
+                        cell(std::string(difference.sentence)));
+  return text;
+}
+
 }  // namespace
 
 Result<std::string> explain(std::span<const SystemKind> systems, std::string_view key) {
@@ -71,6 +91,7 @@ Result<std::string> explain(std::span<const SystemKind> systems, std::string_vie
     for (const SystemKind& kind : systems) {
       for (const EventType& event : kind.vocabulary.events()) known.emplace_back(event.name);
       for (const InvariantName& invariant : invariants_of(kind)) known.emplace_back(invariant.name);
+      for (const DifferenceName& difference : kind.differences) known.emplace_back(difference.name);
     }
     std::string hint = did_you_mean(key, known);
     const auto longer = std::find_if(known.begin(), known.end(), [&](const std::string& each) {
@@ -108,7 +129,7 @@ std::string reference_page(std::span<const SystemKind> systems) {
                                                      : "`" + cell(field.default_text) + "`",
                         cell(field.summary));
   }
-  return page;
+  return page + differences_section(systems);
 }
 
 }  // namespace wavetank::scenarios

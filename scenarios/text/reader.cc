@@ -89,7 +89,9 @@ ReadResult read_scenario_text(std::span<const SystemKind> systems, const std::st
     scenario.text = sources.files.size() == 1 ? std::string(text) : yaml_of(root);
     reader.suggest_keys_of(*kind);
     prepare_tree(root, scenario, overrides, reader, result);
-    const bool knows_inputs = Reading(root, reader, std::filesystem::path(path).parent_path(), scenario).read();
+    Reading reading(root, reader, std::filesystem::path(path).parent_path(), scenario);
+    const bool knows_inputs = reading.read();
+    reading.check_accepted(systems);
     if (result.problems.empty() && reader.reported() == 0)
       result.scenario = std::move(scenario);
     else if (knows_inputs)

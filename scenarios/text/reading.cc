@@ -118,6 +118,26 @@ void Reading::check_failures(const faults::Roster& roster) {
   }
 }
 
+void Reading::check_accepted(std::span<const SystemKind> systems) {
+  const Node* const accept = find("expect.accept");
+  if (accept == nullptr) return;
+  std::vector<std::string> known;
+  for (const SystemKind& kind : systems)
+    for (const DifferenceName& difference : kind.differences) known.emplace_back(difference.name);
+  std::vector<std::string_view> own;
+  for (const DifferenceName& difference : scenario_.system.kind().differences) own.push_back(difference.name);
+  for (size_t i = 0; i < scenario_.expect.accept.size(); ++i) {
+    const std::string& name = scenario_.expect.accept[i];
+    if (std::ranges::count(known, name) != 0) continue;
+    std::string hint = did_you_mean(name, known);
+    if (hint.empty())
+      hint = own.empty() ? "this system has no named differences"
+                         : fmt::format("known differences: {}", fmt::join(own, ", "));
+    reader_.report(place_of(accept->kind == Node::Kind::kList ? accept->items[i] : *accept),
+                   fmt::format("unknown difference '{}'", name), std::move(hint));
+  }
+}
+
 void Reading::check_violated() {
   const Node* violated = find("expect.violated");
   if (violated == nullptr || scenario_.system.kind().invariants.empty()) return;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -19,6 +20,10 @@ class Reading {
 
   /// Reads and checks everything. Returns whether the input files can be checked even if there are problems.
   bool read();
+
+  /// Reports the names in `expect.accept` that none of `systems` declares. Those of other systems are allowed, so that
+  /// one file can run under several.
+  void check_accepted(std::span<const SystemKind> systems);
 
   /// Reads all top-level keys but `faults`; those that `special` accepts are left to it.
   void read_keys(const SectionReader::Special& special = {});

@@ -20,7 +20,11 @@ struct InputCheck {
 /// What the system's own `expect` keys demand of all runs together.
 struct SystemExpectations {
   std::vector<std::string> required_invariants;  ///< inconclusive if no run exercises them
-  bool late_expected = false;
+  std::vector<std::string> guarantees = {};      ///< inconclusive if a passing run waives one
+  AccountingLimits limits = {};                  ///< those that the system's own invariants check
+  bool no_delivery_expected = false;
+  faults::LatencyLimits latency = {};
+  std::optional<Duration> output_gap = {};
 };
 
 /// A System may derive from this class too, if its review depends on the faults, the cluster or files.

@@ -17,6 +17,7 @@ using Locate = std::function<void*(void*)>;
 
 void* cluster_in(void* scenario) { return &static_cast<Scenario*>(scenario)->cluster; }
 void* expectations_in(void* scenario) { return &static_cast<Scenario*>(scenario)->expect; }
+void* accounting_limits_in(void* scenario) { return &static_cast<Scenario*>(scenario)->expect.accounting; }
 
 /// Makes `access`, which takes the located struct, take the Scenario.
 template <class Value, class Object, class... Arguments>
@@ -167,6 +168,38 @@ std::vector<Option> common_expect_options() {
   };
 }
 
+std::vector<Option> accounting_options() {
+  using Limits = AccountingLimits;
+  return {
+      option("delivered", &Limits::delivered,
+             "Expected number of delivered input records or tasks in each run. A run that delivers nothing is "
+             "inconclusive unless this includes 0."),
+      option("lost", &Limits::lost,
+             "Expected number of lost input records or tasks in each run. It does not relax the guarantee."),
+      option("late", &Limits::late, "Expected number of late records in each run."),
+      option("refused", &Limits::refused,
+             "Expected number of inputs in each run whose sender got an error, such as a refused publish."),
+      option("timed_out", &Limits::timed_out,
+             "Expected number of undelivered inputs in each run whose sender gave up waiting."),
+      option("dead_letters", &Limits::dead_letters, "Expected number of dead letters in each run."),
+      option("deleted", &Limits::deleted,
+             "Expected number of inputs in each run that were deleted unread, as by retention."),
+      option("started_twice", &Limits::started_twice,
+             "Expected number of tasks in each run that started a second time, not counting retries."),
+  };
+}
+
+Option accept_option() {
+  return option("accept", &Expectations::accept,
+                "Names of differences from the real system that do not make a passing run inconclusive.");
+}
+
+/// A system's own key of the same name takes precedence.
+void append_unless_defined(std::vector<Option>& to, std::vector<Option> options, const Locate& locate) {
+  std::erase_if(options, [&](const Option& each) { return std::ranges::count(to, each.name, &Option::name) != 0; });
+  append_relocated(to, options, locate);
+}
+
 }  // namespace
 
 ScenarioTable::ScenarioTable(const SystemKind& kind) {
@@ -190,7 +223,9 @@ ScenarioTable::ScenarioTable(const SystemKind& kind) {
       own.push_back(section_option(section, values));
   }
   append_relocated(cluster, hardware_options(), &cluster_in);
+  append_unless_defined(expect, accounting_options(), &accounting_limits_in);
   append_relocated(expect, common_expect_options(), &expectations_in);
+  append_unless_defined(expect, {accept_option()}, &expectations_in);
 
   top.push_back(shared_section("cluster", std::move(cluster), "The machines, their disks and the network."));
   std::ranges::move(own, std::back_inserter(top));

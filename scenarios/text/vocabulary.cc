@@ -119,6 +119,15 @@ std::string explain_invariant(std::span<const SystemKind> systems, std::string_v
   return {};
 }
 
+std::string explain_difference(std::span<const SystemKind> systems, std::string_view name) {
+  for (const SystemKind& kind : systems)
+    for (const DifferenceName& difference : kind.differences)
+      if (difference.name == name)
+        return fmt::format("Difference {}\n{}  Accept it with `expect: {{accept: [{}]}}`.\n", name,
+                           paragraph(difference.sentence, "  "), name);
+  return {};
+}
+
 std::string message_list(std::span<const SystemKind> systems) {
   std::vector<std::string_view> names;
   for (const SystemKind& kind : systems)

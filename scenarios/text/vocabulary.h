@@ -26,6 +26,9 @@ std::string invariant_list(std::span<const SystemKind> systems);
 /// What an invariant checks, what its witness means, what usually breaks it; "" when there is none of that name.
 std::string explain_invariant(std::span<const SystemKind> systems, std::string_view name);
 
+/// When a run reaches a difference from the real system; "" if there is none of that name.
+std::string explain_difference(std::span<const SystemKind> systems, std::string_view name);
+
 /// The types of messages, one a line, as a fault's `type` takes them.
 std::string message_list(std::span<const SystemKind> systems);
 

@@ -9,6 +9,7 @@
 #include "systems/active_replicas/instance.h"
 #include "systems/active_replicas/invariants.h"
 #include "systems/active_replicas/kind.h"
+#include "systems/kafka/replication/caveats.h"
 #include "systems/pipeline/invariants/invariants.h"
 #include "systems/pipeline/stream_system.h"
 #include "systems/pipeline/task_names.h"
@@ -122,6 +123,7 @@ const SystemKind& active_replicas_kind() {
     kind.summary = "Two or three copies of each task process the same input, so losing one causes no output gap.";
     kind.fidelity = "Models no particular product, and was not compared with a real system.";
     kind.example = kReplicasExample;
+    kind.differences = kafka::log_difference_names();
     kind.invariants = {
         {kCopiesAgree, kCopiesAgreeSentence,
          "Each copy reports a hash of its output, sequence numbers and watermark after every round, and of its "

@@ -15,11 +15,14 @@
 #include "systems/barrier/copies/instance.h"
 #include "systems/barrier/copies/invariants.h"
 #include "systems/barrier/copies/roster.h"
+#include "systems/barrier/difference_names.h"
 #include "systems/barrier/engine.h"
 #include "systems/barrier/invariants/invariants.h"
 #include "systems/barrier/text/fields.h"
 #include "systems/barrier/world/vocabulary.h"
+#include "systems/kafka/replication/caveats.h"
 #include "systems/kafka/replication/log.h"
+#include "systems/pipeline/caveats.h"
 #include "systems/pipeline/guarantee.h"
 #include "systems/pipeline/plan_variants.h"
 #include "systems/pipeline/worker_speed.h"
@@ -137,6 +140,9 @@ const SystemKind& barrier_kind() {
     kind.vocabulary = barrier_vocabulary();
     kind.vocabulary_version = engine::kEventVocabularyVersion;
     kind.summary = "A stream engine that checkpoints by barriers, as Flink does.";
+    kind.differences = kafka::log_difference_names();
+    kind.differences.insert(kind.differences.end(), {pipeline::kKafkaTimeoutLimits, pipeline::kRocksDbDiskError});
+    std::ranges::copy(kDifferenceNames, std::back_inserter(kind.differences));
     kind.invariants = barrier_invariant_names();
     kind.example = kStarterScenario;
     return kind;

@@ -277,13 +277,22 @@ Outcomes Audit::conclude(const ServiceDatabase& database, std::span<const NodeIn
     if (task.finishes != 0) {
       out.latencies.push_back(task.finished - config_.workload.arrival(number));
       if (effects == 0) out.lost.push_back({number, Cause::kUnexplained});
+      out.accounting.delivered += effects != 0;
     } else if (dead_lettered(task)) {
       out.dead_lettered.push_back(number);
     } else if (task.published && !task.refused) {
       if (drained) out.lost.push_back({number, cause_of_loss(task, absences)});
       out.pending += !drained;
+    } else {
+      ++(task.refused ? out.accounting.refused : out.accounting.pending);
     }
   }
+  out.accounting.unit = "task";
+  out.accounting.input = config_.workload.tasks();
+  out.accounting.pending += out.pending;
+  out.accounting.lost = out.lost.size();
+  out.accounting.dead_letters = out.dead_lettered.size();
+  out.accounting.started_twice = out.started_twice.size();
   for (const Redelivery& each : redeliveries_)
     if (each.started != Time::never()) out.redelivery_times.push_back(each.started - lost_at(each, absences));
   std::ranges::sort(out.latencies);

@@ -9,6 +9,7 @@
 #include "engine/celery/events.h"
 #include "engine/celery/roles.h"
 #include "systems/celery/causes.h"
+#include "wavetank/accounting.h"
 #include "wavetank/availability.h"
 
 namespace wavetank::celery {
@@ -20,6 +21,7 @@ struct AffectedTask {
 
 /// What became of the tasks. The lists ascend by task.
 struct Outcomes {
+  Accounting accounting = {};
   uint64_t published = 0;
   uint64_t refused = 0;  ///< publishing raised an error, so the application knows
   uint64_t finished = 0;

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "engine/celery/protocol.h"
+#include "systems/celery/differences.h"
 #include "systems/celery/verdict.h"
 
 namespace wavetank::celery {
@@ -57,6 +58,7 @@ class CeleryInstance final : public Instance {
       : config_(config),
         run_(run),
         audit_(config),
+        differences_(config, run.cluster()),
         standstill_(longest_standstill(config)),
         saw_empty_(run.roster().nodes.size()) {
     database_.effects.resize(config.workload.tasks() + 1);
@@ -71,16 +73,13 @@ class CeleryInstance final : public Instance {
 
   void observe(const Event& event) override {
     audit_.observe(event);
+    differences_.observe(event);
     if (event.kind == kTaskStarted) activity_ = token_;
     if (event.kind == kQueueBlocked || event.kind == kQueueUnblocked) blocked_ = event.kind == kQueueBlocked;
     if (event.kind == kConnectionClosed && static_cast<Reason>(event.values[1]) == Reason::kConsumerTimeout)
       consumer_timeout_ = event.at;
     if (event.kind == kMessageRequeued && static_cast<Reason>(event.values[4]) == Reason::kVisibilityTimeout)
       visibility_timeout_ = event.at;
-    disconnected_ |= event.kind == kConnectionClosed || event.kind == kConnectionLost;
-    if (event.kind == kMessageDropped || event.kind == kMessageDeadLettered)
-      discarded_ |= static_cast<Reason>(event.values[4]) == Reason::kRejected;
-    elections_ += election_milestone(event) == Milestone::kLeads;
     if (event.kind == kQueueInspected && event.values[1] != 0) activity_ = token_;
     if (event.kind == kQueueInspected) saw_empty_[event.node] = static_cast<uint32_t>(event.values[0]);
     if (event.kind != kQueueLength) return;
@@ -129,6 +128,7 @@ class CeleryInstance final : public Instance {
       const InvariantName& name = invariant_names()[all.size()];
       all.push_back({std::string(name.name), std::string(name.sentence),
                      std::make_unique<FinalCheck>([this, judge](const Availability& availability) {
+                       availability_ = availability;
                        if (!outcomes_) outcomes_ = audit_.conclude(database_, availability.absences(), drained_);
                        return judge(*outcomes_, config_.celery);
                      })});
@@ -190,7 +190,7 @@ class CeleryInstance final : public Instance {
     details.counters.push_back({"tasks in the longest queue", longest_});
     details.series.push_back({"queue length", "tasks", thin_out(ready_)});
     details.series.push_back({"unacknowledged", "tasks", thin_out(unacknowledged_)});
-    add_caveats(details.caveats);
+    if (outcomes_) differences_.describe(*outcomes_, availability_.absences(), details);
   }
 
  private:
@@ -208,50 +208,20 @@ class CeleryInstance final : public Instance {
     return nodes.empty() ? std::optional(config_.cluster.producer_node()) : std::nullopt;
   }
 
-  void add_caveats(std::vector<std::string>& caveats) const {
-    const BrokerConfig& broker = config_.celery.broker;
-    const bool restarted = run_.cluster().incarnation(0) > 1;
-    if (elections_ > 1)
-      caveats.emplace_back(
-          "The quorum queue elected a leader after a timeout of 1 to 2 s. RabbitMQ notices a crashed "
-          "leader sooner, and a silent one later.");
-    if (broker.quorum() && (config_.workload.countdown != Duration{} || (outcomes_ && outcomes_->retries != 0)))
-      caveats.emplace_back(
-          "Delayed tasks waited in the workers and used their prefetch limit. Celery's native delayed "
-          "delivery for quorum queues is not simulated.");
-    if (broker.rabbitmq() && !broker.quorum() && config_.celery.confirm_publish && restarted)
-      caveats.emplace_back(
-          "The classic queue synced before each confirm. RabbitMQ 4 does not, so a power failure can lose confirmed "
-          "tasks. A quorum queue does sync first.");
-    if (broker.redis() && disconnected_)
-      caveats.emplace_back(
-          "Redis delivered each task and recorded it as unacknowledged in one step. A real worker needs two, and "
-          "loses the task if it stops or is disconnected between them, even with acks_late.");
-    if (broker.sqs() && discarded_)
-      caveats.emplace_back(
-          "A rejected task left the queue at once. In real SQS it returns after the visibility timeout and runs "
-          "again.");
-    if (broker.redis() && restarted)
-      caveats.emplace_back("Redis restarted from an append-only file. With its default snapshots it loses more.");
-    if (broker.sqs() && restarted)
-      caveats.emplace_back("SQS was simulated as one durable node. The real service is replicated.");
-  }
-
   const Config& config_;
   Run& run_;
   ServiceDatabase database_;
   Audit audit_;
+  Differences differences_;
+  Availability availability_;
   std::optional<Outcomes> outcomes_;
   Duration standstill_;
   std::vector<uint32_t> saw_empty_;  // by node: the token of the latest probe that it has answered
   uint32_t token_ = 0;
   uint32_t activity_ = 0;  // the token when a task last started, or the queue was last seen with messages
   uint32_t polls_ = 0;
-  uint32_t elections_ = 0;
   bool drained_ = false;
   bool blocked_ = false;
-  bool disconnected_ = false;  // a connection has ended
-  bool discarded_ = false;     // a message was rejected without requeueing
   Time healed_ = Time::never();
   Time consumer_timeout_;
   Time visibility_timeout_;
@@ -269,10 +239,12 @@ const std::vector<InvariantName>& invariant_names() {
        "Compares the tasks whose publishing returned without an error with those that a child process completed and "
        "the "
        "service applied, once the queue is empty and all workers are idle.\n\nUsual causes\nEarly acknowledgement, a "
-       "child's death without `reject_on_worker_lost`, publishing without confirms, or too few retries."},
+       "child's death without `reject_on_worker_lost`, publishing without confirms, or too few retries.",
+       true},
       {"applied-once", "The external service applies no task's side effect twice.",
        "Counts the effects of each task in the service's database.\n\nUsual causes\nA redelivery or a retry of a task "
-       "that has no idempotency key."},
+       "that has no idempotency key.",
+       true},
       {"delivery-guarantee", "A task is lost, redelivered or applied twice only where the settings allow it.",
        "Follows each message through the broker and the workers, and requires a cause that the settings allow for each "
        "loss, each requeueing and each repeated effect.\n\nUsual causes\nA bug in the broker, the worker or the "

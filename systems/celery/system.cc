@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "engine/celery/events.h"
+#include "systems/celery/differences.h"
 #include "systems/celery/instance.h"
 #include "systems/celery/options.h"
 
@@ -227,6 +228,7 @@ SystemKind celery_kind() {
   SystemKind kind = system_kind<Celery>("celery", event_types(), message_types());
   kind.summary = "Celery workers on RabbitMQ, Redis or SQS, with tasks that call an external service.";
   kind.invariants = invariant_names();
+  kind.differences = difference_names();
   kind.example = kExampleScenario;
   kind.fidelity =
       "Compared with Celery 5.7 on a classic queue of RabbitMQ 3.10: killed workers and child processes, a frozen "

@@ -115,6 +115,7 @@ void describe_outcomes(const Outcomes& outcomes, const CeleryConfig& config, Det
   const auto count = [&](const char* name, uint64_t value) {
     details.counters.push_back({name, static_cast<int64_t>(value)});
   };
+  details.accounting = outcomes.accounting;
   count("tasks published", outcomes.published);
   count("tasks lost", outcomes.lost.size());
   count("tasks started twice", outcomes.started_twice.size());

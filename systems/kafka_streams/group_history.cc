@@ -51,7 +51,7 @@ void GroupHistory::follow(const Event& event, std::vector<Milestone>& out) {
     ++counters_["wiped stores"];
   } else {
     preloaded_ |= kPreloaded.matches(event);
-    directory_failed_ |= kDirectoryFailed.matches(event);
+    if (kDirectoryFailed.matches(event)) failed_directories_.insert(event.node);
     follow_brokers(event, out);
   }
 }
@@ -134,6 +134,14 @@ std::string GroupHistory::not_finished() const {
   return {};
 }
 
+Duration GroupHistory::longest_restore() const {
+  Duration longest;
+  for (const Task& task : tasks_)
+    for (const Details::Span& span : task.spans)
+      if (span.label == "restoring") longest = std::max(longest, std::min(span.to, last_event_) - span.from);
+  return longest;
+}
+
 void GroupHistory::describe(Details& details) const {
   for (const auto& [name, value] : counters_) details.counters.push_back({name, value});
   for (TaskId id = 1; id < tasks_.size() && id <= kMostLanes; ++id) {
@@ -141,14 +149,6 @@ void GroupHistory::describe(Details& details) const {
     begin_span(task, nullptr, last_event_);
     details.lanes.push_back({"task " + application_.topology.name_of(id), std::move(task.spans)});
   }
-  if (directory_failed_)
-    details.caveats.emplace_back(
-        "A file in a state directory could not be read or written. The instance went on without it; a real RocksDB "
-        "error stops the instance.");
-  if (restarts_ != 0 && application_.weight.state != application_.weight.record)
-    details.caveats.emplace_back(
-        "Changelog records that tasks write take network and disk by engine.weight.record; engine.weight.state scales "
-        "only the CPU time to write and restore them.");
 }
 
 }  // namespace wavetank::kafka_streams

@@ -32,6 +32,9 @@ class GroupHistory {
   /// Whether a task wrote its changelog after its successor had been assigned.
   bool zombie_wrote() const { return zombie_wrote_; }
 
+  /// The number of instances whose state directory had an error.
+  size_t failed_directories() const { return failed_directories_.size(); }
+  Duration longest_restore() const;
   void describe(Details& details) const;
 
  private:
@@ -61,7 +64,7 @@ class GroupHistory {
   bool preloaded_;
   uint64_t restarts_ = 0;
   bool zombie_wrote_ = false;
-  bool directory_failed_ = false;
+  std::set<NodeId> failed_directories_;
 };
 
 }  // namespace wavetank::kafka_streams

@@ -8,6 +8,7 @@
 #include "engine/kafka_streams/events.h"
 #include "engine/kafka_streams/process.h"
 #include "systems/kafka/coordinators/invariants.h"
+#include "systems/kafka_streams/caveats.h"
 #include "systems/kafka_streams/duplicates.h"
 #include "systems/kafka_streams/group_history.h"
 #include "systems/kafka_streams/invariants.h"
@@ -166,19 +167,7 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
           "task, so a backlog misses its windows: that of a recovery, and that of the first rebalance, also without "
           "faults. Raise streams.grace above the recovery time; kafka.initial_rebalance_delay: 0s shortens the first "
           "rebalance. An input topic that is partitioned by key needs no repartition topic, but is not simulated.");
-    add_broker_limits(out.caveats);
-  }
-
-  void add_broker_limits(std::vector<std::string>& caveats) const {
-    const StreamsConfig& config = application_.config;
-    if (config.session_timeout < 6_s || config.session_timeout > 1800_s)
-      caveats.emplace_back(
-          "By default, Kafka's brokers reject a session timeout below 6 s or above 30 min "
-          "(group.min.session.timeout.ms, group.max.session.timeout.ms). The simulated brokers accept it.");
-    if (config.exactly_once() && config.transaction_timeout > 900_s)
-      caveats.emplace_back(
-          "By default, Kafka's brokers reject a transaction timeout above 15 min (transaction.max.timeout.ms). The "
-          "simulated brokers accept it.");
+    add_caveats(application_, history_, roster().nodes_of("worker").size(), out.details);
   }
 
   std::optional<Cause> explain(const Finding& violation) const override {

@@ -11,7 +11,10 @@
 #include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "systems/kafka/coordinators/invariants.h"
+#include "systems/kafka/replication/caveats.h"
+#include "systems/kafka_streams/caveats.h"
 #include "systems/kafka_streams/invariants.h"
+#include "systems/pipeline/caveats.h"
 #include "systems/pipeline/stream_system.h"
 #include "systems/pipeline/tunable.h"
 
@@ -181,6 +184,9 @@ const SystemKind& kafka_streams_kind() {
     std::ranges::copy(kafka::coordinator_messages(), std::back_inserter(messages));
     SystemKind kind = system_kind<KafkaStreamsSystem>("kafka-streams", std::move(events), std::move(messages));
     kind.summary = "Kafka Streams: a consumer group of instances whose stores are backed by changelogs.";
+    kind.differences = kafka::log_difference_names();
+    kind.differences.insert(kind.differences.end(),
+                            {pipeline::kKafkaTimeoutLimits, pipeline::kRocksDbDiskError, kChangelogWeight});
     kind.invariants = invariant_names();
     std::ranges::copy(kafka::coordinator_invariant_names(), std::back_inserter(kind.invariants));
     kind.example = kExample;

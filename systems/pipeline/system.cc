@@ -34,13 +34,28 @@ scenarios::SystemExpectations PipelineSystem::expectations() const {
   const ExpectedOutput& output = pipeline.expect;
   scenarios::SystemExpectations asked;
   if (output.guarantee != "none")
-    asked.required_invariants.emplace_back(
+    asked.guarantees.emplace_back(
         oracle::invariant_of(oracle::guarantee_of_setting(output.guarantee).value_or(guarantee())));
+  asked.required_invariants = asked.guarantees;
   if (!pipeline.rescale.empty()) asked.required_invariants.emplace_back("rescaling");
   if (output.output_gap) asked.required_invariants.emplace_back("output-gap");
   if (output.latency != faults::LatencyLimits{}) asked.required_invariants.emplace_back("latency");
-  asked.late_expected =
-      output.late || std::ranges::any_of(output.sinks, [](const auto& sink) { return sink.late.has_value(); });
+  asked.latency = output.latency;
+  asked.output_gap = output.output_gap;
+  asked.limits.late = output.late;
+  asked.limits.dead_letters = output.dead_letters;
+  const CountRange nothing{0, 0};
+  ptrdiff_t empty_sinks = 0;
+  for (const SinkExpectation& sink : output.sinks) {
+    if (sink.late && !asked.limits.late) asked.limits.late = CountRange{sink.late->least};
+    if (sink.dead_letters && !asked.limits.dead_letters)
+      asked.limits.dead_letters = CountRange{sink.dead_letters->least};
+    empty_sinks += sink.results == nothing;
+  }
+  asked.no_delivery_expected =
+      output.guarantee == "none" || output.results == nothing ||
+      (empty_sinks > 0 &&
+       empty_sinks == std::ranges::count(pipeline.job.vertices, engine::VertexKind::kSink, &engine::VertexSpec::kind));
   return asked;
 }
 

@@ -90,16 +90,33 @@ Finding Accounts::acknowledged_entries(const Availability& availability) const {
   return with_losses(check.finding(availability), lost, "no longer readable");
 }
 
+bool Accounts::passed_over(const History::Batch& batch) const {
+  return batch.receipt != Position{} && batch.receipt < partitions_[batch.partition].highest;
+}
+
+Accounting Accounts::accounting(bool drained) const {
+  Accounting messages{.unit = "message", .delivered = delivered_messages_};
+  for (size_t id = 0; id < history_.batches.size(); ++id) {
+    const History::Batch& batch = history_.batches[id];
+    messages.input += batch.messages;
+    if (delivered(id)) continue;
+    if (batch.acknowledged != Time::never())
+      (drained || passed_over(batch) ? messages.lost : messages.pending) += batch.messages;
+    else
+      (batch.timed_out ? messages.timed_out : messages.pending) += batch.messages;
+  }
+  return messages;
+}
+
 Finding Accounts::at_least_once(const Availability& availability, bool drained) const {
   Checker check;
   uint64_t lost = 0;
   for (size_t id = 0; id < history_.batches.size(); ++id) {
     const History::Batch& batch = history_.batches[id];
     if (batch.acknowledged == Time::never()) continue;
-    const bool passed_over = batch.receipt != Position{} && batch.receipt < partitions_[batch.partition].highest;
     if (delivered(id)) {
       check.pass();
-    } else if (drained || passed_over) {
+    } else if (drained || passed_over(batch)) {
       lost += batch.messages;
       check.fail(name_of(id) + " was never delivered");
     } else {

@@ -29,6 +29,8 @@ class Accounts {
   Finding at_least_once(const Availability& availability, bool drained) const;
   Finding exactly_once(const Availability& availability) const;
   Finding deduplication(const Availability& availability) const;
+  /// `drained` as for at_least_once().
+  Accounting accounting(bool drained) const;
   void describe(Details& details) const;
 
  private:
@@ -47,6 +49,7 @@ class Accounts {
   };
 
   bool delivered(size_t batch) const { return batch < delivered_.size() && delivered_[batch].first != Time::never(); }
+  bool passed_over(const History::Batch& batch) const;
   std::string name_of(uint64_t batch) const;
   uint64_t duplicated_messages(bool resent) const;
 

@@ -117,6 +117,7 @@ class PulsarInstance final : public Instance {
 
   void describe(Details& details) const override {
     accounts_.describe(details);
+    const Accounting& messages = details.accounting.emplace(accounts_.accounting(stuck_.empty()));
     details.counters.insert(details.counters.end(), {{"deduplicated batches", count(kDuplicateDropped)},
                                                      {"ensemble changes", count(kEnsembleChanged)},
                                                      {"ledger recoveries", count(kLedgerRecovering)},
@@ -129,10 +130,14 @@ class PulsarInstance final : public Instance {
     }
     const auto is_damaged = [&](NodeId node) { return damaged_.contains(node); };
     zookeeper::add_ensemble_caveats(std::ranges::any_of(ensemble_.servers, is_damaged), details);
-    if (working_bookies().size() < bookies_.size())
-      details.caveats.emplace_back(
-          "A bookie was lost. BookKeeper's AutoRecovery, which would copy its entries to other bookies, is not "
-          "simulated.");
+    const size_t lost_bookies = bookies_.size() - working_bookies().size();
+    const std::string no_recovery =
+        "A bookie was lost. BookKeeper's AutoRecovery, which would copy its entries to other bookies, is not "
+        "simulated.";
+    if (lost_bookies > 1 && messages.lost != 0)
+      details.differences.push_back({std::string(kAutoRecovery.name), no_recovery});
+    else if (lost_bookies != 0)
+      details.caveats.push_back(no_recovery);
   }
 
  private:

@@ -22,11 +22,13 @@ constexpr InvariantName kFencing{
 constexpr InvariantName kStoredCursor{"stored-cursor",
                                       "A new owner resumes the subscription at or after its last stored position."};
 constexpr InvariantName kDeduplication{"deduplication", "With deduplication, no batch is stored twice."};
-constexpr InvariantName kAtLeastOnce{"at-least-once", "Every acknowledged message is delivered to the consumer."};
+constexpr InvariantName kAtLeastOnce{
+    "at-least-once", "Every acknowledged message is delivered to the consumer.", {}, true};
 constexpr InvariantName kExactlyOnce{
     "exactly-once", "No message is delivered to the consumer twice.",
     "Pulsar does not promise this, so a violation names the setting that allows it. `expect.guarantee: at_least_once` "
-    "turns the check off."};
+    "turns the check off.",
+    true};
 
 class ClosedLedgers final : public Invariant {
  public:

@@ -8,6 +8,10 @@
 
 namespace wavetank::pulsar {
 
+inline constexpr DifferenceName kAutoRecovery{
+    "bookkeeper-autorecovery",
+    "Messages were lost after several bookies were. BookKeeper's AutoRecovery can copy them between the failures."};
+
 std::vector<InvariantName> invariant_names();
 
 /// The references outlive the invariants. `drained`: the consumer has received the whole topic.

@@ -68,6 +68,7 @@ SystemKind pulsar_kind() {
   SystemKind kind = system_kind<Pulsar>("pulsar", pulsar_events(), pulsar_messages());
   kind.summary = "Pulsar brokers that store a topic in BookKeeper ledgers and own its partitions through ZooKeeper.";
   kind.invariants = invariant_names();
+  kind.differences = {kAutoRecovery, zookeeper::kDamagedLog};
   kind.example = kExample;
   kind.fidelity =
       "Modelled on the source code and defaults of Pulsar and BookKeeper; not compared with a real cluster.";

@@ -12,6 +12,7 @@
 #include "engine/spark/file_store.h"
 #include "systems/pipeline/checks/gathering.h"
 #include "systems/pipeline/run/pipeline_run.h"
+#include "systems/spark/caveats.h"
 #include "systems/spark/invariants.h"
 #include "systems/spark/query_history.h"
 #include "systems/spark/system.h"
@@ -128,11 +129,7 @@ class SparkEngine final : public pipeline::StreamEngine {
     if (out.counts.late_records != 0)
       out.caveats.emplace_back(
           "Spark drops late rows, and has no side output for them. Its watermark follows the fastest partition.");
-    for (const engine::VertexSpec& vertex : deployment().job.vertices)
-      if (vertex.type == "deduplicate" && engine::settings_from<engine::DeduplicateSettings>(vertex).within != 0_s)
-        out.caveats.push_back(fmt::format(
-            "{} also emits rows that are behind the watermark. Spark's dropDuplicatesWithinWatermark drops them.",
-            vertex.name));
+    add_operator_caveats(deployment(), !out.counts.unread, out.details);
   }
 
   /// Spark's state is exact, so a repeated batch writes the same rows again.

@@ -7,6 +7,8 @@
 #include <array>
 
 #include "engine/spark/events.h"
+#include "systems/pipeline/caveats.h"
+#include "systems/spark/caveats.h"
 
 namespace wavetank::spark {
 namespace {
@@ -200,11 +202,6 @@ void QueryHistory::add_caveats(Details& details) const {
   for (const Stage& stage : application_.stages.all) {
     sinks += stage.sink ? 1 : 0;
     idempotent = idempotent || (stage.sink && stage.sink->idempotent);
-    if (stage.vertices.front().type == "running_aggregate")
-      details.caveats.push_back(
-          fmt::format("{} emits a row for each record, as flatMapGroupsWithState can. Spark's own aggregates emit one "
-                      "row per key and batch.",
-                      stage.vertices.front().name));
   }
   if (sinks > 1)
     details.caveats.emplace_back(
@@ -219,8 +216,10 @@ void QueryHistory::add_caveats(Details& details) const {
         "The query failed and was restarted. Spark does that only under a supervisor (spark.supervise).");
   const StartupTimes& startup = application_.config.startup;
   if (restarts_ != 0 && (startup.driver == StartupTimes().driver || startup.first_batch == StartupTimes().first_batch))
-    details.caveats.emplace_back(
-        "The driver's start-up times are those of an overloaded test machine. Set spark.startup to your own.");
+    pipeline::add_timing_caveat(
+        kSparkStartup,
+        "The driver's start-up times are those of an overloaded test machine. Set spark.startup to your own.",
+        {.faster = startup.driver + startup.first_batch}, details);
 }
 
 }  // namespace wavetank::spark

@@ -10,9 +10,11 @@
 #include "engine/spark/config.h"
 #include "engine/spark/events.h"
 #include "engine/spark/stages.h"
+#include "systems/kafka/replication/caveats.h"
 #include "systems/pipeline/guarantee.h"
 #include "systems/pipeline/stream_system.h"
 #include "systems/pipeline/tunable.h"
+#include "systems/spark/caveats.h"
 #include "systems/spark/invariants.h"
 
 namespace wavetank::spark {
@@ -174,6 +176,8 @@ const SystemKind& spark_kind() {
   static const SystemKind kKind = [] {
     SystemKind kind = system_kind<SparkSystem>("spark", event_types(), message_types());
     kind.summary = "Spark Structured Streaming: micro-batches between an offset log and a commit log.";
+    kind.differences = kafka::log_difference_names();
+    std::ranges::copy(difference_names(), std::back_inserter(kind.differences));
     kind.invariants = invariant_names();
     kind.example = kExample;
     kind.fidelity =

@@ -8,6 +8,7 @@
 #include "engine/checksums.h"
 #include "engine/storm/events.h"
 #include "engine/storm/scheduler.h"
+#include "systems/pipeline/caveats.h"
 #include "systems/pipeline/checks/output_counts.h"
 #include "systems/pipeline/guarantee.h"
 #include "systems/pipeline/invariants/building.h"
@@ -19,19 +20,31 @@
 namespace wavetank::storm {
 namespace {
 
+/// The measured worker was down for 36 s.
+constexpr Duration kLongestWorkerStartup = 40_s;
+
 /// Partial and repeated results cannot be compared with one expected output, so each input record is tallied.
 class TallyModel final : public pipeline::OutputModel {
  public:
-  TallyModel(const OutputFacts& facts, const StormConfig& config, pipeline::OutputTotals totals)
-      : facts_(facts), config_(config), totals_(std::move(totals)) {}
+  TallyModel(const OutputFacts& facts, const StormConfig& config, pipeline::OutputTotals totals,
+             std::set<uint64_t> late)
+      : facts_(facts), config_(config), totals_(std::move(totals)), late_(std::move(late)) {}
 
   Finding judge(oracle::Guarantee promised) const override { return judge_guarantee(facts_, config_, promised); }
   const pipeline::OutputTotals& totals() const override { return totals_; }
+  pipeline::AbsentRows absent_rows(bool /*may_lack*/) const override {
+    pipeline::AbsentRows absent;
+    for (const uint64_t fingerprint : late_) absent.late.push_back({.fingerprint = fingerprint});
+    for (const auto& [sink, tally] : facts_.sinks)
+      for (const auto& [fingerprint, loss] : tally.lost) absent.missing.push_back({.fingerprint = fingerprint});
+    return absent;
+  }
 
  private:
   const OutputFacts& facts_;
   const StormConfig& config_;
   pipeline::OutputTotals totals_;
+  std::set<uint64_t> late_;  // fingerprints
 };
 
 class StormEngine final : public pipeline::StreamEngine {
@@ -186,14 +199,14 @@ class StormEngine final : public pipeline::StreamEngine {
   }
 
   /// The records that a window refused, and that were late in their own partition too.
-  static uint64_t late_inputs(const Derivation& derivation) {
+  static std::set<uint64_t> late_inputs(const Derivation& derivation) {
     std::set<uint64_t> fingerprints;
     for (const RowStage& stage : derivation.stages)
       for (size_t row = 0; row < stage.refused.size(); ++row)
         if (const RowStage& from = derivation.stages[stage.inputs.front().stage];
             stage.refused[row] && from.behind[row])
           fingerprints.insert(from.set.rows()[row].fingerprint);
-    return fingerprints.size();
+    return fingerprints;
   }
 
   void tally_sink(const Derivation& derivation, uint32_t sink, pipeline::OutputTotals& totals) {
@@ -228,11 +241,12 @@ class StormEngine final : public pipeline::StreamEngine {
     const Derivation derivation = derive(setup_.job, setup_.topology, input, log_);
     facts_.invalid = derivation.invalid;
     pipeline::OutputTotals totals;
-    totals.late_inputs = late_inputs(derivation);
+    std::set<uint64_t> late = late_inputs(derivation);
+    totals.late_inputs = late.size();
     totals.sizes = pipeline::expected_sizes(deployment());
     for (const uint32_t vertex : setup_.topology.order)
       if (setup_.topology.components[vertex].kind == ComponentKind::kSink) tally_sink(derivation, vertex, totals);
-    return std::make_unique<TallyModel>(facts_, setup_.config, std::move(totals));
+    return std::make_unique<TallyModel>(facts_, setup_.config, std::move(totals), std::move(late));
   }
 
   /// Names the setting if the run ended while timeouts alone kept the topology from finishing.
@@ -258,7 +272,9 @@ class StormEngine final : public pipeline::StreamEngine {
     out.counts.reread_records = std::max<uint64_t>(emitted_, input_records()) - input_records();
     const auto restarted = [](const WorkerState& worker) { return worker.generation > 1 || worker.incarnation > 1; };
     if (setup_.config.worker.startup == 0_s && std::ranges::any_of(workers_, restarted))
-      out.caveats.emplace_back("A worker's JVM starts in no time here. Set storm.worker.startup to your own.");
+      pipeline::add_timing_caveat(kStormWorkerStartup,
+                                  "A worker's JVM starts in no time here. Set storm.worker.startup to your own.",
+                                  {.slower = kLongestWorkerStartup}, out.details);
     if (out.counts.unread) return;
     const Finding& guarantee =
         *std::ranges::find(findings, pipeline::guarantee_invariant(scenario()), &Finding::invariant);

@@ -8,6 +8,9 @@
 
 namespace wavetank::storm {
 
+inline constexpr DifferenceName kStormWorkerStartup{
+    "storm-worker-startup", "A worker restarted in no time, because storm.worker.startup is not set."};
+
 inline constexpr InvariantName kValidResults{
     "valid-results", "Every output row follows from input records, and only tuples behind the watermark are late.",
     "Recomputes each result from the tuples that its bolt received, and checks these against the input. A result may "

@@ -8,6 +8,7 @@
 #include "engine/operators/keyed_types.h"
 #include "engine/storm/events.h"
 #include "engine/storm/topology.h"
+#include "systems/kafka/replication/caveats.h"
 #include "systems/pipeline/stream_system.h"
 #include "systems/storm/invariants.h"
 
@@ -162,6 +163,8 @@ class StormSystem final : public pipeline::StreamSystem {
 SystemKind storm_kind() {
   SystemKind kind = system_kind<StormSystem>("storm", storm_events(), storm_messages());
   kind.summary = "Apache Storm: tuple trees tracked by ackers, and replay of single records.";
+  kind.differences = kafka::log_difference_names();
+  kind.differences.push_back(kStormWorkerStartup);
   kind.invariants = invariant_names();
   kind.example = kStormExample;
   kind.fidelity =

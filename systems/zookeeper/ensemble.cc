@@ -82,10 +82,10 @@ Service ensemble_service(const Ensemble& ensemble, Duration session_timeout) {
 
 void add_ensemble_caveats(bool damaged, Details& details) {
   if (damaged)
-    details.caveats.emplace_back(
-        "A ZooKeeper server lost or damaged its log, and copied it from the others before it voted again. A real "
-        "server "
-        "refuses to start with a corrupt log, and votes at once with an empty one, which can lose writes.");
+    details.differences.push_back(
+        {std::string(kDamagedLog.name),
+         "A ZooKeeper server lost or damaged its log, and copied it from the others before it voted again. A real "
+         "server refuses to start with a corrupt log, and votes at once with an empty one, which can lose writes."});
 }
 
 NamedInvariant final_invariant(const InvariantName& name, std::function<Finding(const Availability&)> check) {

@@ -46,6 +46,7 @@ class ZooKeeperInstance final : public Instance {
   void observe(const Event& event) override {
     holders_.observe(event);
     stale_reads_ += staleness_.missed_by(event) != 0;
+    counter_writes_ += kCounterWritten.matches(event);
     elections_ += kElected.matches(event);
     damaged_ |= kJournalDamaged.matches(event);
     if (kApplied.matches(event) || kRegisterRead.matches(event)) active_[event.node] = event.at;
@@ -90,10 +91,30 @@ class ZooKeeperInstance final : public Instance {
                         {"stale reads", stale_reads_}};
     add_percentiles(details, "write latency", write_latencies_);
     holders_.describe(details);
+    details.accounting = accounting();
     add_ensemble_caveats(damaged_, details);
   }
 
  private:
+  /// Of the writes to the registers or, without registers, to the counters. A client sends one write at a time, so it
+  /// has given up an unanswered one if it has sent another.
+  Accounting accounting() const {
+    Accounting writes{.unit = "write"};
+    if (settings_.workload.registers == 0) writes.input = writes.delivered = counter_writes_;
+    std::set<std::string_view> waiting;  // clients
+    for (const ClientHistory::Entry& entry : history_.entries()) {
+      if (entry.operation.kind == Operation::kRead) continue;
+      ++writes.input;
+      writes.timed_out += waiting.erase(entry.operation.client);
+      writes.delivered += entry.outcome == ClientHistory::Outcome::kSucceeded;
+      writes.filtered += entry.outcome == ClientHistory::Outcome::kMismatch;
+      writes.refused += entry.outcome == ClientHistory::Outcome::kFailed;
+      if (entry.outcome == ClientHistory::Outcome::kUnknown) waiting.insert(entry.operation.client);
+    }
+    writes.pending = waiting.size();
+    return writes;
+  }
+
   std::string missing_progress() {
     const Settings::Workload& workload = settings_.workload;
     if (workload.registers > 0 && last_write_ <= healed_) return "no write to a register was acknowledged";
@@ -120,6 +141,7 @@ class ZooKeeperInstance final : public Instance {
   Time healed_ = Time::never();
   std::vector<Duration> write_latencies_;
   std::set<int64_t> expired_;
+  uint64_t counter_writes_ = 0;
   int64_t elections_ = 0;
   int64_t connection_losses_ = 0;
   int64_t stale_reads_ = 0;

@@ -11,7 +11,7 @@ namespace {
 
 constexpr InvariantName kLinearizability{
     "linearizability", "Writes, versioned writes and reads after a sync are linearizable.",
-    "A write whose connection was lost has an unknown outcome: it may take effect later, or never."};
+    "A write whose connection was lost has an unknown outcome: it may take effect later, or never.", true};
 constexpr InvariantName kSessionOrder{"session-order",
                                       "A session never reads an older version than it has read or written before."};
 constexpr InvariantName kFreshReads{
@@ -23,10 +23,11 @@ constexpr InvariantName kSessionExpiry{
 constexpr InvariantName kMutualExclusion{
     "mutual-exclusion", "At most one client acts as the lock holder, and at most one as the leader.",
     "ZooKeeper promises this only among open sessions. A client can outlast its session, for example in a pause; the "
-    "violation then names the setting that allows it."};
+    "violation then names the setting that allows it.",
+    true};
 constexpr InvariantName kNoLostUpdate{
     "no-lost-update", "Every write to a protected counter increments its current value.",
-    "A former holder's late write overwrites newer data, unless the store checks fencing tokens."};
+    "A former holder's late write overwrites newer data, unless the store checks fencing tokens.", true};
 
 NamedInvariant named(const InvariantName& name, std::function<void(const Event&, Checker&)> observe) {
   return invariant(std::string(name.name), std::string(name.sentence), std::move(observe));

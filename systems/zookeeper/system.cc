@@ -129,6 +129,7 @@ SystemKind zookeeper_kind() {
   SystemKind kind = system_kind<ZooKeeper>("zookeeper", std::move(events), std::move(messages));
   kind.summary = "A ZooKeeper ensemble whose clients run a lock, a leader election and versioned writes.";
   kind.invariants = invariant_names();
+  kind.differences = {kDamagedLog};
   kind.example = kExample;
   kind.fidelity =
       "Modelled on ZooKeeper's documented protocol and defaults, with Raft in place of Zab; not compared "

@@ -30,7 +30,7 @@ class Celery(unittest.TestCase):
         """The settings of the violated invariants, and the counters."""
         overrides = [word for setting in settings for word in ("--set", setting)]
         ran = self.wavetank("run", HEADER + text, "--failures", "", "--json", "run.json", *overrides)
-        self.assertIn(ran.returncode, (0, 1), ran.stdout + ran.stderr)
+        self.assertIn(ran.returncode, (0, 1, 6), ran.stdout + ran.stderr)
         run = json.loads((self.folder / "run.json").read_text())["runs"][0]
         violated = {each["invariant"]: each["setting"] for each in run["findings"] if each["verdict"] == "violated"}
         return violated, {counter["name"]: counter["value"] for counter in run["details"]["counters"]}
@@ -115,8 +115,8 @@ class Celery(unittest.TestCase):
 
     def test_a_run_that_is_safer_than_the_real_system_has_a_caveat(self):
         for text, caveat in [
-            ("celery: {confirm_publish: true}\nfaults: [{at: 1s, power_off: broker-1, restart_after: 1s}]",
-             "The classic queue synced"),
+            ("celery: {confirm_publish: true, task: {duration: 2s}}\n"
+             "faults: [{at: 1s, power_off: broker-1, restart_after: 1s}]", "The classic queue synced"),
             ("celery: {broker: {transport: redis}}\nfaults: [{at: 1s, kill: worker-1}]", "Redis delivered each task"),
             ("celery: {acks_late: true, acks_on_failure: false, task: {max_retries: 0}, service: {errors: 50%}, "
              "broker: {transport: sqs}}", "A rejected task left"),

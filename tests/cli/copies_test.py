@@ -113,7 +113,7 @@ class Copies(unittest.TestCase):
         ):
             with self.subTest(operators):
                 self.validate(job(operators, more="faults: [{at: 2s, kill: client-1, restart_after: 1s}]"), 0)
-                run, verdicts, _ = self.run_scenario("job.yaml")
+                run, verdicts, _ = self.run_scenario("job.yaml", "expect.accept=load-balancer-state")
                 self.assertEqual(verdicts["copy-union"], "holds")
                 self.assertTrue(all(copy["output_records"] > 0 for copy in run["copies"]))
 

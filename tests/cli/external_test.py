@@ -97,7 +97,8 @@ class External(unittest.TestCase):
         run("op: {from: in, window: {tumbling: 1s, allowed_lateness: 1s, aggregates: {n: count()}}}", "key", 0)
 
     def test_a_flink_profile_reports_the_differences_that_a_run_reached(self):
-        run, _, _ = self.run_scenario("cdc-mirror", "engine.profile=flink-2", "expect.converge_within=5min")
+        run, _, _ = self.run_scenario("cdc-mirror", "engine.profile=flink-2", "expect.converge_within=5min",
+                                      "expect.accept=flink-table-read")
         self.assertIn("A table read was restarted", " ".join(run["caveats"]))
         self.assertNotIn("lookup", " ".join(run["caveats"]))
 

@@ -58,7 +58,7 @@ class Rescale(unittest.TestCase):
     def test_a_failure_between_savepoint_and_stop_is_a_caveat_for_flink(self):
         kill = "faults=[{on: {event: savepoint.completed}, kill: worker-1, restart_after: 1s}]"
         for settings, expected in (((), False), ((kill,), True)):
-            run, _ = self.run_scenario("rescale-up", "engine.profile=flink-2", *settings)
+            run, _ = self.run_scenario("rescale-up", "engine.profile=flink-2", *settings, code=6 if expected else 0)
             self.assertEqual(any("between its savepoint and its stop" in text for text in run["caveats"]), expected)
 
     def test_overload_is_judged_at_the_final_parallelism(self):

@@ -5,3 +5,4 @@ system: celery
 workload: {backlog: 20, rate: 0/s, duration: 4s}
 celery: {acks_late: true, reject_on_worker_lost: true, task: {duration: 400ms}}
 faults: [{at: 1s, stop: {nodes: worker-1, grace: 1s}, restart_after: 2s}]
+expect: {started_twice: 0}

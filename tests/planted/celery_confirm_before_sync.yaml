@@ -8,3 +8,4 @@ faults:
   - {at: 100ms, kill: workers, restart_after: 3s}
   - {at: 500ms, slow_disk: {nodes: broker-1, operation: sync, add: 300ms}, for: 1500ms}
   - {at: 1500ms, power_off: broker-1, restart_after: 1s}
+expect: {accept: [classic-queue-sync]}

@@ -16,3 +16,4 @@ streams:
   heartbeat_interval: 1s
 faults:
   - {at: 10s, duplicate: {type: transaction.end, after: 600ms}, for: 2s}
+expect: {accept: [kafka-timeout-limits]}

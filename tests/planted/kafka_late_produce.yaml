@@ -16,3 +16,4 @@ streams:
   heartbeat_interval: 1s
 faults:
   - {at: 10s, duplicate: {type: producer.produce, after: 'uniform(0s, 1s)'}, for: 3s}
+expect: {accept: [kafka-timeout-limits]}

@@ -16,3 +16,4 @@ streams:
   heartbeat_interval: 1s
 faults:
   - {on: {event: transaction.decided, nth: 5}, kill: here, restart_after: 1s}
+expect: {accept: [kafka-timeout-limits]}

@@ -17,3 +17,4 @@ streams:
 faults:
   - {at: 12500ms, kill: worker-1, permanent: true}
   - {at: 13500ms, kill: broker-1, restart_after: 1s}
+expect: {accept: [kafka-timeout-limits]}

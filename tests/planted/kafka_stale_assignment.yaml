@@ -17,3 +17,4 @@ streams:
 faults:
   - {at: 0s, delay: {type: group.sync, add: 'uniform(0s, 200ms)'}, for: 30s}
   - {at: 12s, kill: worker-2, restart_after: 5s}
+expect: {accept: [kafka-timeout-limits]}

@@ -16,3 +16,4 @@ streams:
   heartbeat_interval: 1s
 faults:
   - {at: 12500ms, pause: worker-1, for: 6s}
+expect: {accept: [kafka-timeout-limits]}

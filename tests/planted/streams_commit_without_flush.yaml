@@ -15,3 +15,4 @@ streams:
   heartbeat_interval: 1s
 faults:
   - {on: {event: streams.commit, phase: done, nth: 5}, kill: here, restart_after: 5s}
+expect: {accept: [kafka-timeout-limits]}

@@ -14,3 +14,4 @@ streams:
   commit_interval: 1s
   session_timeout: 3s
   heartbeat_interval: 1s
+expect: {accept: [kafka-timeout-limits]}

@@ -16,3 +16,4 @@ streams:
   heartbeat_interval: 1s
 faults:
   - {at: 10s, kill: worker-1, restart_after: 5s}
+expect: {accept: [kafka-timeout-limits]}

@@ -15,3 +15,4 @@ streams:
   heartbeat_interval: 1s
 faults:
   - {at: 10s, pause: worker-1, for: 8s}
+expect: {accept: [kafka-timeout-limits]}

@@ -43,7 +43,7 @@ TEST(Integrations, csv_has_kind_after_the_released_columns_and_then_the_run) {
   expect_parts(to_csv(qualified_suite()),
                {",catch_up_s,kind,output_gap_s,", ",disturbance,9.0",
                 ",recovery,9.000000000,no,partition clicks/3 held back the watermark,1.000000000,8.000000000,"
-                "9.000000000,2,recovery-time,Timers are not simulated.\r\n"});
+                "9.000000000,2,recovery-time,Timers are not simulated.,,,,,,,,,,,,\r\n"});
   std::istringstream lines(to_csv(suite_of_one_good_run()));
   std::set<std::ptrdiff_t> commas;
   for (std::string line; std::getline(lines, line);) commas.insert(std::ranges::count(line, ','));

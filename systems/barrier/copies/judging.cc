@@ -15,6 +15,8 @@
 #include "systems/barrier/copies/recoveries.h"
 #include "systems/barrier/copies/roster.h"
 #include "systems/barrier/copies/whole_output.h"
+#include "systems/barrier/difference_names.h"
+#include "systems/pipeline/caveats.h"
 #include "systems/pipeline/checks/output_counts.h"
 #include "systems/pipeline/checks/rows.h"
 #include "systems/pipeline/guarantee.h"
@@ -307,9 +309,11 @@ void JudgedCopies::add_caveats(scenarios::RunReport& result) const {
   if (std::ranges::any_of(simulation().history().node_marks(), [&](const faults::NodeMark& mark) {
         return mark.state == NodeState::kDown && roster.nodes[mark.node].role == kBalancerRole;
       }))
-    result.caveats.emplace_back(
+    pipeline::add_caveat(
+        kLoadBalancerState,
         "The load balancer's choice of a copy for each record survives its crash. A balancer that does not store it "
-        "can lose or duplicate the records in flight.");
+        "can lose or duplicate the records in flight.",
+        true, result.details);
 }
 
 void JudgedCopies::complete(std::span<const Finding> /*findings*/, scenarios::RunReport& result) {
@@ -324,6 +328,10 @@ void JudgedCopies::complete(std::span<const Finding> /*findings*/, scenarios::Ru
   }
   merge_results(results_, result);
   result.counts.input_records = whole().inputs.records();
+  if (std::optional<Accounting>& accounting = result.details.accounting) {
+    accounting->input = result.counts.input_records;
+    accounting->pending += unassigned_records();
+  }
   result.consumer = consumer_.view;
   take_encounters(results_, result);
   add_caveats(result);

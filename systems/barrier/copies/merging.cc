@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "scenarios/accounting.h"
 #include "systems/barrier/invariants/invariants.h"
 #include "systems/pipeline/checks/output_findings.h"
 
@@ -146,6 +147,10 @@ void merge_details(const Details& own, uint32_t copy, Details& whole) {
   }
   for (const Details::Lane& lane : own.lanes) whole.lanes.emplace_back(lane).name = of_copy(copy, lane.name);
   for (const Details::Series& series : own.series) whole.series.emplace_back(series).name = of_copy(copy, series.name);
+  std::ranges::copy(own.differences, std::back_inserter(whole.differences));
+  std::ranges::copy(own.timing_caveats, std::back_inserter(whole.timing_caveats));
+  if (own.accounting)
+    scenarios::add_accounting(*own.accounting, whole.accounting ? *whole.accounting : whole.accounting.emplace());
   add_new_texts(own.caveats, whole.caveats);
 }
 

@@ -1,6 +1,7 @@
 // Caveats: what a run depended on that the simulation does not model.
 #pragma once
 
+#include <span>
 #include <string>
 #include <vector>
 
@@ -8,6 +9,7 @@
 #include "faults/finding.h"
 #include "faults/history.h"
 #include "systems/barrier/spec.h"
+#include "wavetank/details.h"
 
 namespace wavetank::barrier {
 
@@ -17,10 +19,12 @@ struct FinishedRun {
   const std::vector<std::string>& node_names;  ///< by NodeId
   const faults::History& history;
   const std::vector<faults::LedgerEntry>& ledger;
+  std::span<const faults::Episode> episodes = {};
+  bool finished = true;  ///< no stage exceeded its limit
 };
 
-/// One sentence for each entry of the scenario's `not_simulated` and, under a Flink profile, for each difference from
-/// Flink and Kafka that this run reached. A sentence does not vary with the seed, so a suite can list each one once.
-std::vector<std::string> find_caveats(const scenarios::Scenario& scenario, const FinishedRun& run);
+/// Adds notes on the input and the load and, under a Flink profile, each difference from Flink and Kafka that this run
+/// reached. A sentence does not vary with the seed, so a suite can list each one once.
+void add_caveats(const scenarios::Scenario& scenario, const FinishedRun& run, Details& details);
 
 }  // namespace wavetank::barrier

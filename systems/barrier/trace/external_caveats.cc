@@ -9,8 +9,11 @@
 
 #include "engine/events/events.h"
 #include "engine/external/fallible_operator.h"
+#include "engine/operators/log_sink.h"
 #include "engine/operators/log_source.h"
 #include "engine/operators/registry.h"
+#include "systems/barrier/difference_names.h"
+#include "systems/pipeline/caveats.h"
 
 namespace wavetank::barrier {
 namespace {
@@ -34,20 +37,24 @@ const engine::VertexSpec* changes_into(const engine::JobSpec& job, const engine:
 
 }  // namespace
 
-void add_change_caveats(const engine::JobSpec& job, std::vector<std::string>& caveats) {
+void add_change_caveats(const scenarios::Scenario& scenario, Details& details) {
+  const engine::JobSpec& job = pipeline::job_of(scenario);
+  const bool decides = pipeline::engine_of(scenario).models_flink() && pipeline::expects_results(scenario);
   for (const engine::VertexSpec& vertex : job.vertices) {
     if (vertex.kind != engine::VertexKind::kOperator || !engine::type_of_vertex(vertex).keyed) continue;
     std::set<std::string> seen;
     if (const engine::VertexSpec* source = changes_into(job, vertex, seen))
-      caveats.push_back(
+      pipeline::add_caveat(
+          kFlinkRetractions,
           fmt::format("Operator '{}' treats the updates and deletes of source '{}' as inserts. Flink SQL would retract "
                       "the old rows.",
-                      vertex.name, source->name));
+                      vertex.name, source->name),
+          decides, details);
   }
 }
 
-void add_external_caveats(const engine::JobSpec& job, const faults::History& outline,
-                          std::vector<std::string>& caveats) {
+void add_external_caveats(const scenarios::Scenario& scenario, const faults::History& outline, Details& details) {
+  const engine::JobSpec& job = pipeline::job_of(scenario);
   using engine::EventKind;
   std::set<int64_t> overtaken;  // checkpoints
   std::set<int64_t> readers;    // tasks that have started a table read
@@ -65,21 +72,33 @@ void add_external_caveats(const engine::JobSpec& job, const faults::History& out
                       (kind == EventKind::kRecordFailed && event.phase == engine::events::RecordFailed::kDeadLetter);
   }
   const auto add = [&](bool reached, std::string_view sentence) {
-    if (reached) caveats.emplace_back(sentence);
+    if (reached) details.caveats.emplace_back(sentence);
   };
   const auto keyed = [](const engine::VertexSpec& vertex) { return engine::type_of_vertex(vertex).keyed; };
-  add(restored_overtaken && std::ranges::any_of(job.vertices, keyed),
-      "An at-least-once checkpoint was restored. Watermarks did not overtake its barriers; in Flink they do, so a "
-      "window can fire a second time with only the replayed records.");
+  const auto windowed = [](const engine::VertexSpec& vertex) { return engine::window_length(vertex) > 0_s; };
+  const auto upserts = [](const engine::VertexSpec& vertex) {
+    return vertex.kind == engine::VertexKind::kSink && engine::sink_settings(vertex).mode == "upsert";
+  };
+  const bool counted = pipeline::expects_results(scenario);
+  if (restored_overtaken && std::ranges::any_of(job.vertices, keyed))
+    pipeline::add_caveat(
+        kFlinkOvertakingWatermarks,
+        "An at-least-once checkpoint was restored. Watermarks did not overtake its barriers; in Flink they do, so a "
+        "window can fire a second time with only the replayed records.",
+        std::ranges::any_of(job.vertices, windowed) && (counted || std::ranges::any_of(job.vertices, upserts)),
+        details);
   add(std::ranges::any_of(job.vertices, engine::is_fallible),
       "Each lookup and function ran at the head of its own task. Flink chains it to its input where it can, which "
       "saves a network hop and its buffers.");
   add(handled_errors,
       "Records were retried or became dead letters. In Flink, dead letters, circuit breakers and the retries of a "
       "synchronous function are user code, and an asynchronous lookup stops retrying at the end of its input.");
-  add(table_read_again,
-      "A table read was restarted, and saw the table as it was when the job was submitted. Flink CDC reads the current "
-      "rows and skips the changes that they already include, so it can emit fewer changes.");
+  if (table_read_again)
+    pipeline::add_caveat(kFlinkTableRead,
+                         "A table read was restarted, and saw the table as it was when the job was submitted. Flink "
+                         "CDC reads the current "
+                         "rows and skips the changes that they already include, so it can emit fewer changes.",
+                         counted, details);
 }
 
 }  // namespace wavetank::barrier

@@ -1,19 +1,16 @@
 // The differences from Flink in at-least-once checkpoints, lookups, functions and change data capture.
 #pragma once
 
-#include <string>
-#include <vector>
-
-#include "engine/job/graph.h"
 #include "faults/history.h"
+#include "scenarios/scenario.h"
+#include "wavetank/details.h"
 
 namespace wavetank::barrier {
 
 /// Appends a sentence for each difference that the run reached.
-void add_external_caveats(const engine::JobSpec& job, const faults::History& outline,
-                          std::vector<std::string>& caveats);
+void add_external_caveats(const scenarios::Scenario& scenario, const faults::History& outline, Details& details);
 
 /// Appends a sentence for each stateful operator that treats the updates and deletes of a table as inserts.
-void add_change_caveats(const engine::JobSpec& job, std::vector<std::string>& caveats);
+void add_change_caveats(const scenarios::Scenario& scenario, Details& details);
 
 }  // namespace wavetank::barrier

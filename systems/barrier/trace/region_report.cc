@@ -16,8 +16,10 @@
 #include "engine/events/events.h"
 #include "engine/job/variants.h"
 #include "faults/timeline.h"
+#include "systems/barrier/difference_names.h"
 #include "systems/barrier/evidence/plan_history.h"
 #include "systems/barrier/spec.h"
+#include "systems/pipeline/caveats.h"
 
 namespace wavetank::barrier {
 namespace {
@@ -144,9 +146,11 @@ void describe_region_restarts(const faults::History& history, const pipeline::De
   }
   if (!restarts.table().rows.empty()) details.tables.push_back(restarts.table());
   if (restarts.widened() && config.models_flink())
-    details.caveats.emplace_back(
+    pipeline::add_timing_caveat(
+        kFlinkRegionDeployment,
         "All regions restarted because the job failed while it was being deployed, or because the checkpoint metadata "
-        "could not be read. Flink deploys each region separately, and would have restarted only the failed ones.");
+        "could not be read. Flink deploys each region separately, and would have restarted only the failed ones.",
+        {.faster = pipeline::kUnbounded}, details);
 }
 
 std::vector<Interval> lag_of_restarted_regions(const faults::History& history, Duration slack) {

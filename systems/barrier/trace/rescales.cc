@@ -10,7 +10,9 @@
 
 #include "engine/barrier/control/rescale_events.h"
 #include "engine/events/events.h"
+#include "systems/barrier/difference_names.h"
 #include "systems/barrier/trace/slot_waits.h"
+#include "systems/pipeline/caveats.h"
 
 namespace wavetank::barrier {
 namespace {
@@ -105,20 +107,26 @@ void add_rescale_caveats(const faults::History& history, const pipeline::Deploym
   const AfterSavepoints after =
       after_savepoints(history.outline(), pipeline::pipeline_of(*deployment.scenario).rescale);
   if (after.resubmitted_at_once)
-    details.caveats.emplace_back(
+    pipeline::add_timing_caveat(
+        kFlinkResubmission,
         "The job was submitted again as soon as it had stopped with its savepoint. With Flink, the client or the "
-        "Kubernetes operator takes time for that: set restart_after in the rescale step.");
+        "Kubernetes operator takes time for that: set restart_after in the rescale step.",
+        {.slower = pipeline::kUnbounded}, details);
   if (after.failed)
-    details.caveats.emplace_back(
+    pipeline::add_caveat(
+        kFlinkSavepointStop,
         "The job failed between its savepoint and its stop, and restarted from the savepoint at the new parallelism. "
-        "With Flink the stop command fails, and somebody has to find the savepoint and submit the job from it.");
+        "With Flink the stop command fails, and somebody has to find the savepoint and submit the job from it.",
+        true, details);
   const auto too_long = [&](const SlotWait& wait) {
     return std::min(wait.until, end) - wait.from > kResourceWaitTimeout;
   };
   if (config.scheduler.mode == "adaptive" && std::ranges::any_of(slot_waits(history, 1), too_long))
-    details.caveats.emplace_back(
+    pipeline::add_caveat(
+        kFlinkAdaptiveSlotTimeout,
         "The job had no slot for more than 5 min and kept waiting. Flink's adaptive scheduler fails it then, unless "
-        "jobmanager.adaptive-scheduler.submission.resource-wait-timeout is raised.");
+        "jobmanager.adaptive-scheduler.submission.resource-wait-timeout is raised.",
+        true, details);
 }
 
 void add_rescale_notes(const PlanHistory& plans, std::vector<scenarios::TimelineNote>& notes) {

@@ -63,9 +63,10 @@ void report_run(const RunContext& context, const PlanHistory& plans, const scena
                                                              .task_names = deployment.task_names(),
                                                              .election_timeout = config.consensus.election_timeout,
                                                              .end = measured.end});
-  const std::vector<std::string> caveats =
-      find_caveats(scenario, {deployment.plan, deployment.node_names, context.history, out.ledger});
-  out.caveats.insert(out.caveats.begin(), caveats.begin(), caveats.end());
+  add_caveats(scenario,
+              {deployment.plan, deployment.node_names, context.history, out.ledger, measured.episodes,
+               !context.driver->gave_up()},
+              out.details);
   if (config.replication.unclean_election)
     name_unclean_losses(context.history, topology_of(deployment).topic_names, out.ledger);
 

@@ -241,30 +241,6 @@ std::optional<Cause> explain_by_log(const LogRun& run, const Finding& violation)
   return outage ? std::optional(as_cause(*outage)) : std::nullopt;
 }
 
-std::vector<std::string> log_caveats(const LogRun& run) {
-  std::vector<std::string> caveats;
-  if (run.layout.kafka == nullptr) return caveats;
-  const auto happened = [&](const EventType& type) {
-    for (size_t i = 0; i < run.history.size(); ++i)
-      if (type.matches(run.history[i])) return true;
-    return false;
-  };
-  if (happened(kBrokerFenced) || happened(kInSyncShrunk)) {
-    caveats.emplace_back(
-        "A partition lost a replica. Clients retry by engine.request and ask other replicas for the leader; Kafka's "
-        "clients wait up to request.timeout.ms (30 s) for a silent broker, so they can recover later.");
-    if (run.layout.kafka->acks != "all")
-      caveats.emplace_back(
-          "Producers stay idempotent with acks=0 and acks=1. Kafka's do not, so their retries can also duplicate "
-          "records.");
-  }
-  if (happened(kLogDirectoryFailed))
-    caveats.emplace_back(
-        "A broker's disk failed, and the broker restarted after 5 s. Kafka exits and needs a supervisor to restart "
-        "it.");
-  return caveats;
-}
-
 std::vector<SettingProblem> config_problems(const engine::KafkaConfig& config) {
   std::vector<SettingProblem> problems;
   for (const auto& [key, value] : {std::pair{"broker_heartbeat_interval", config.broker_heartbeat_interval},

@@ -30,7 +30,6 @@ std::vector<Service> log_services(const LogRun& run, const engine::RequestConfig
 /// If the settings explain every loss of the log, or a partition that stayed offline, that setting is the cause
 /// of the violations that can follow from it.
 std::optional<Cause> explain_by_log(const LogRun& run, const Finding& violation);
-std::vector<std::string> log_caveats(const LogRun& run);
 
 /// The settings that cannot be run.
 std::vector<SettingProblem> config_problems(const engine::KafkaConfig& config);

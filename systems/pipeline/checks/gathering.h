@@ -30,6 +30,7 @@ struct Gathered {
   std::function<std::string(uint64_t fingerprint)> name_record;
   OutputTotals totals;
   std::vector<std::string> caveats;
+  std::vector<engine::Record> dropped_late;  ///< by an engine that has no side output for them
 };
 /// `checkpoint`: the one to which the logs were cut back; 0: none.
 Gathered gather(const Deployment& deployment, uint64_t checkpoint = 0);

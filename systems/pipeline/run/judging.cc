@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "systems/kafka/replication/caveats.h"
 #include "systems/kafka/replication/log.h"
 #include "systems/pipeline/checks/ingest_evidence.h"
 #include "systems/pipeline/checks/readings.h"
@@ -43,6 +44,17 @@ void count_records(const Deployment& deployment, const OutputModel* model, scena
   counts.late_inputs = totals.late_inputs;
   counts.late_by = totals.late_by;
   counts.dead_letters = totals.dead_letters;
+}
+
+/// `model` is null unless the job has finished.
+Accounting account(const Deployment& deployment, const faults::History& history, const OutputModel* model,
+                   std::span<const Finding> findings) {
+  if (model == nullptr) return account_for_input(deployment, history, nullptr);
+  const oracle::Guarantee promised = judged_guarantee(*deployment.scenario);
+  const auto finding = std::ranges::find(findings, oracle::invariant_of(promised), &Finding::invariant);
+  const AbsentRows absent = model->absent_rows(promised == oracle::Guarantee::kAtMostOnce ||
+                                               finding == findings.end() || finding->verdict != Verdict::kHolds);
+  return account_for_input(deployment, history, &absent);
 }
 
 }  // namespace
@@ -114,6 +126,7 @@ std::vector<NamedInvariant> PipelineRun::invariants() {
 void PipelineRun::complete(std::span<const Finding> findings, scenarios::RunReport& report) {
   report.consumer = consumer_.view;
   count_records(deployment(), model_.get(), report.counts);
+  report.details.accounting = account(deployment(), history(), read_back_->finished ? model_.get() : nullptr, findings);
   sample_records(deployment(), report.progress);
   if (model_) std::ranges::move(model_->caveats(), std::back_inserter(report.caveats));
   engine_->report(*read_back_, findings, report);
@@ -123,7 +136,7 @@ void PipelineRun::complete(std::span<const Finding> findings, scenarios::RunRepo
     left_out.push_back(
         fmt::format("The scenario leaves out part of the real job: {}{}", feature, feature.ends_with('.') ? "" : "."));
   report.caveats.insert(report.caveats.begin(), left_out.begin(), left_out.end());
-  std::ranges::move(kafka::log_caveats(log_of(context_)), std::back_inserter(report.caveats));
+  kafka::add_log_caveats(log_of(context_), report.ledger, findings, report.details);
   if (!rows_file_.empty()) report.trouble = write_rows(deployment(), rows_file_);
 }
 

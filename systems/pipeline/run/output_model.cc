@@ -81,6 +81,12 @@ class ReferenceModel final : public OutputModel {
   }
 
   const OutputTotals& totals() const override { return gathered_->totals; }
+  AbsentRows absent_rows(bool may_lack) const override {
+    AbsentRows absent{.late = gathered_->dropped_late};
+    for (const auto& [sink, output] : gathered_->outputs)
+      if (may_lack) absent.compare(output);
+    return absent;
+  }
   WaiverReasons waivers() const override { return scope_.waivers; }
   std::vector<std::string> caveats() const override { return gathered_->caveats; }
 
@@ -153,6 +159,8 @@ std::shared_ptr<const Gathered> gather_witnessed(Deployment& deployment, engine:
     output.rewrites = rewrites;
   }
   gathered.totals.late_inputs = dropped.size();
+  for (const engine::TaskAttempt::NotedRows* noted : surviving.late)
+    engine::append_folded(noted->rows, gathered.dropped_late);
   if (!side_outputs) gathered.totals.late_records = dropped_rows;
   for (SizeEvidence& size : gathered.totals.sizes)
     if (!side_outputs && size.what == "late records") size.count = late_before(job, size.where, surviving.late);

@@ -7,6 +7,7 @@
 
 #include "engine/operators/witness.h"
 #include "systems/pipeline/checks/gathering.h"
+#include "systems/pipeline/checks/input_fates.h"
 #include "systems/pipeline/checks/waiver.h"
 
 namespace wavetank::pipeline {
@@ -18,6 +19,8 @@ class OutputModel {
   /// Compares the output of all sinks by the scenario's guarantee, which is `promised`. Called once.
   virtual Finding judge(oracle::Guarantee promised) const = 0;
   virtual const OutputTotals& totals() const = 0;
+  /// What the results of a finished job lack. `may_lack` is false if judge() has shown that nothing is missing.
+  virtual AbsentRows absent_rows(bool may_lack) const = 0;
   /// Why only a part of the output can be judged; empty if all of it can.
   virtual WaiverReasons waivers() const { return {}; }
   virtual std::vector<std::string> caveats() const { return {}; }

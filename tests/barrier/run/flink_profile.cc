@@ -256,7 +256,7 @@ faults: [{at: 20s, kill: worker-1, restart_after: 80s}]
   EXPECT_EQ(scenarios::run(scenario, 1, {}).outcome, scenarios::Outcome::kHeld);
 }
 
-/// The caveats of a run whose only transaction begins at time zero and ends with `end` after `age`.
+/// The first difference of a run whose only transaction begins at time zero and ends with `end` after `age`.
 template <class End>
 std::string caveats_of_transaction(const End& end, Duration age) {
   const scenarios::Scenario scenario = flink_scenario(kCopyJob, "workload: {rate: 1/s, duration: 1s}\n");
@@ -265,8 +265,9 @@ std::string caveats_of_transaction(const End& end, Duration age) {
   Event event = engine::make_event(end);
   event.at = Time{} + age;
   history.append(event);
-  return fmt::format(
-      "{}", fmt::join(find_caveats(scenario, {engine::make_plan(pipeline::job_of(scenario)), {}, history, {}}), "\n"));
+  Details details;
+  add_caveats(scenario, {engine::make_plan(pipeline::job_of(scenario)), {}, history, {}}, details);
+  return details.differences.empty() ? "" : details.differences.front().text;
 }
 
 TEST(Caveats, name_kafkas_limits_only_for_a_transaction_that_reaches_them) {

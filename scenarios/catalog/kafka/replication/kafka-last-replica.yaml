@@ -18,4 +18,4 @@ engine: {checkpoint: {interval: 2s}}
 faults:
   - {id: followers, at: 28s, kill: [broker-2, broker-3], restart_after: 18s}
   - {id: power, at: 45s, power_off: broker-1, restart_after: 2s}
-expect: {guarantee: exactly_once, violated: [acknowledged-writes, ingest, exactly-once, consistent-cut], converge_within: 30s}
+expect: {guarantee: exactly_once, violated: [acknowledged-writes, ingest, exactly-once, consistent-cut]}

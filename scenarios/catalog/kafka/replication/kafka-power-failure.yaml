@@ -17,4 +17,4 @@ workload: {rate: 50/s, keys: {count: 20}, duration: 65s, out_of_order: 200ms}
 engine: {checkpoint: {interval: 2s}}
 faults:
   - {id: rack, at: 45s, power_off: broker-*, restart_after: 2s}
-expect: {guarantee: exactly_once, violated: [acknowledged-writes, ingest, exactly-once, consistent-cut], converge_within: 30s}
+expect: {guarantee: exactly_once, violated: [acknowledged-writes, ingest, exactly-once, consistent-cut]}

@@ -1,0 +1,22 @@
+// The two kinds of caveat in reports: notes, which may be cut, and differences, which are always printed in full.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "scenarios/result.h"
+
+namespace wavetank::reports {
+
+/// The caveats that are not differences.
+std::vector<std::string> notes_of(const scenarios::RunResult& run);
+/// The same of all scenarios, each text once.
+std::vector<std::string> notes_of(const scenarios::SuiteResult& suite);
+
+/// Whether one of the scenario's reasons, which reports print anyway, already contains the difference.
+bool is_a_reason(const scenarios::ReachedDifference& difference, const scenarios::ScenarioResult& scenario);
+
+/// "classic-queue-sync (accepted): The classic queue …".
+std::string difference_text(const scenarios::ReachedDifference& difference);
+
+}  // namespace wavetank::reports

@@ -1,0 +1,103 @@
+// From the accounting of runs, and the limits of their scenarios.
+#include "reports/drops.h"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "reports/ink.h"
+#include "reports/words.h"
+#include "scenarios/accounting.h"
+
+namespace wavetank::reports {
+namespace {
+
+using scenarios::AccountedCount;
+
+bool is_expected_drop(const AccountedCount& count, const scenarios::ScenarioResult* scenario,
+                      const scenarios::RunResult& run) {
+  // A violated invariant reports the losses itself.
+  if (count.count == &Accounting::lost && run.outcome != scenarios::Outcome::kHeld) return true;
+  if (scenario == nullptr) return false;
+  if (count.count != &Accounting::late) return scenario->searched || scenarios::limit_on(count, *scenario).has_value();
+  const bool wrong_size = std::ranges::any_of(run.findings, [](const faults::Finding& finding) {
+    return finding.invariant == "output-size" && finding.verdict == faults::Verdict::kViolated;
+  });
+  return scenario->late_expected && !wrong_size;
+}
+
+std::vector<const AccountedCount*> unexpected_drops(const scenarios::SuiteResult& suite,
+                                                    const scenarios::RunResult& run) {
+  const Accounting accounting = accounting_of(run);
+  std::vector<const AccountedCount*> drops;
+  for (const AccountedCount& each : scenarios::accounted_counts())
+    if ((each.kind == AccountedCount::Kind::kDrop || each.count == &Accounting::lost) && accounting.*each.count != 0 &&
+        !is_expected_drop(each, scenario_of(suite, run), run))
+      drops.push_back(&each);
+  return drops;
+}
+
+double dropped_share(const scenarios::SuiteResult& suite, const scenarios::RunResult& run) {
+  const Accounting accounting = accounting_of(run);
+  uint64_t dropped = 0;
+  for (const AccountedCount* each : unexpected_drops(suite, run)) dropped += accounting.*each->count;
+  return static_cast<double>(dropped) / static_cast<double>(std::max<uint64_t>(accounting.input, 1));
+}
+
+std::string late_advice(const scenarios::RunResult& run) {
+  const Duration late_by = run.counts.late_by;
+  return fmt::format(
+      "{} of {} arrived after their windows had closed and are missing from the results. Raise "
+      "`job.sources.NAME.out_of_order`{} to include them, or accept them with `expect: {{late: ..{}}}`.",
+      grouped(accounting_of(run).late), counted(accounting_of(run).input, "record"),
+      late_by > Duration{} ? " by " + for_people(late_by) : "", run.counts.late_records);
+}
+
+}  // namespace
+
+Accounting accounting_of(const scenarios::RunResult& run) {
+  return run.accounting.value_or(Accounting{.input = run.counts.input_records, .late = run.counts.late_inputs});
+}
+
+bool has_unexpected_drops(const scenarios::SuiteResult& suite, const scenarios::RunResult& run) {
+  return !unexpected_drops(suite, run).empty();
+}
+
+const scenarios::RunResult* most_dropped(const scenarios::SuiteResult& suite,
+                                         const scenarios::ScenarioResult* scenario) {
+  const scenarios::RunResult* most = nullptr;
+  double largest = 0;
+  for (const scenarios::RunResult& run : suite.runs) {
+    const double share = dropped_share(suite, run);
+    if (share <= largest || (scenario != nullptr && scenario_of(suite, run) != scenario)) continue;
+    most = &run;
+    largest = share;
+  }
+  return most;
+}
+
+std::string drops_text(const scenarios::SuiteResult& suite, const scenarios::RunResult& run) {
+  const Accounting accounting = accounting_of(run);
+  std::vector<std::string> parts;
+  for (const AccountedCount* each : unexpected_drops(suite, run))
+    parts.push_back(scenarios::share_text(*each, accounting, parts.empty()));
+  return fmt::format("{}", fmt::join(parts, ", and "));
+}
+
+std::string drops_advice(const scenarios::SuiteResult& suite, const scenarios::RunResult& run) {
+  const Accounting accounting = accounting_of(run);
+  std::vector<std::string> sentences;
+  for (const AccountedCount* each : unexpected_drops(suite, run)) {
+    // A stream engine's limits count the rows in its sinks, of which a record can have several.
+    const bool in_sinks = run.counts.of_records && each->count == &Accounting::dead_letters;
+    if (run.counts.of_records && each->count == &Accounting::late)
+      sentences.push_back(late_advice(run));
+    else
+      sentences.push_back(fmt::format("{}. Accept that with `expect: {{{}: ..{}}}`.",
+                                      scenarios::share_text(*each, accounting), each->key,
+                                      in_sinks ? run.counts.dead_letters : accounting.*each->count));
+  }
+  return fmt::format("In scenario `{}`, seed {}, {}", run.scenario, run.seed, fmt::join(sentences, " "));
+}
+
+}  // namespace wavetank::reports

@@ -1,0 +1,28 @@
+// Drops and losses that a scenario sets no limit for. No invariant is violated, because the system may drop them, and
+// yet the output lacks them.
+#pragma once
+
+#include <string>
+
+#include "scenarios/result.h"
+
+namespace wavetank::reports {
+
+/// The run's accounting. Results of earlier releases have only the input and the late records.
+Accounting accounting_of(const scenarios::RunResult& run);
+
+/// Whether `run` has such drops.
+bool has_unexpected_drops(const scenarios::SuiteResult& suite, const scenarios::RunResult& run);
+
+/// Of such runs, the one that dropped the largest share of its input; null if there is none. With `scenario`, only of
+/// its runs.
+const scenarios::RunResult* most_dropped(const scenarios::SuiteResult& suite,
+                                         const scenarios::ScenarioResult* scenario = nullptr);
+
+/// "118 of 3,000 records arrived too late for their windows, and 5 were dead-lettered".
+std::string drops_text(const scenarios::SuiteResult& suite, const scenarios::RunResult& run);
+
+/// What was dropped in `run`, and how to avoid or accept that; a few sentences.
+std::string drops_advice(const scenarios::SuiteResult& suite, const scenarios::RunResult& run);
+
+}  // namespace wavetank::reports

@@ -1,0 +1,40 @@
+// Comparing an accounting with its input and its limits.
+#include "scenarios/run/accounting_check.h"
+
+#include <fmt/format.h>
+
+#include "scenarios/accounting.h"
+#include "wavetank/invariant.h"
+
+namespace wavetank::scenarios {
+
+std::optional<Finding> check_accounting(const std::optional<Accounting>& accounting, const AccountingLimits& limits) {
+  const bool adds_up = !accounting || accounting->accounted() == accounting->input;
+  if (adds_up && limits == AccountingLimits{}) return std::nullopt;
+  Checker checker;
+  std::string summary = "the system does not account for its input (Details::accounting)";
+  if (accounting) {
+    summary = input_text(*accounting);
+    if (!adds_up)
+      checker.fail(
+          fmt::format("the counts add up to {}, but the input is {}", accounting->accounted(), accounting->input));
+    for (const AccountedCount& each : accounted_counts()) {
+      const std::optional<CountRange> range = each.limit != nullptr ? limits.*each.limit : std::nullopt;
+      if (!range) continue;
+      const uint64_t count = (*accounting).*each.count;
+      if (range->contains(count))
+        checker.pass();
+      else
+        checker.fail(
+            fmt::format("{}, but expect.{} is {}", share_text(each, *accounting), each.key, format_option(*range)));
+    }
+  }
+  Finding finding = checker.finding(Availability());
+  finding.invariant = kAccountingCheck.name;
+  finding.sentence = kAccountingCheck.sentence;
+  finding.summary = finding.violations == 1 ? finding.witnesses.front() : summary;
+  if (finding.violations == 1) finding.witnesses = {summary};
+  return finding;
+}
+
+}  // namespace wavetank::scenarios

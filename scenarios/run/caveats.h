@@ -1,0 +1,15 @@
+// Sorting a system's caveats into notes and differences that can change a verdict.
+#pragma once
+
+#include "scenarios/result.h"
+#include "scenarios/run/world/run_driver.h"
+#include "scenarios/scenario.h"
+
+namespace wavetank::scenarios {
+
+/// Moves the caveats of `result.details` to `result.caveats`, and lists in `result.differences` those that can change a
+/// verdict. The result must have its recoveries and its consumer's view. A name that the scenario's SystemKind does not
+/// declare fails a CHECK.
+void classify_caveats(const Scenario& scenario, const Convergence& convergence, RunResult& result);
+
+}  // namespace wavetank::scenarios

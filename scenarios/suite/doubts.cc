@@ -1,0 +1,103 @@
+// Each doubt names the first run that has it, and what the scenario can do about it.
+#include "scenarios/suite/doubts.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "scenarios/accounting.h"
+
+namespace wavetank::scenarios {
+namespace {
+
+constexpr std::string_view kDifferenceDoubt = "the real system may get another verdict";
+
+/// Some of a scenario's runs.
+struct DoubtedRuns {
+  std::vector<const RunResult*> runs;
+  size_t of = 0;
+
+  /// " in 2 of 8 runs (first: seed 3)"; "" if the scenario has one run.
+  std::string where() const {
+    if (of == 1) return {};
+    return fmt::format(" in {} of {} runs ({}seed {})", runs.size(), of,
+                       runs.size() == 1 ? "" : "first: ", runs.front()->seed);
+  }
+};
+
+template <class Predicate>
+DoubtedRuns runs_where(const std::vector<const RunResult*>& runs, Predicate has_doubt) {
+  DoubtedRuns doubted{.runs = {}, .of = runs.size()};
+  for (const RunResult* run : runs)
+    if (has_doubt(*run)) doubted.runs.push_back(run);
+  return doubted;
+}
+
+/// Also if the limits demand that the whole input is dropped or lost.
+bool expects_no_delivery(const ScenarioResult& scenario, const Accounting& accounting) {
+  uint64_t demanded = 0;
+  for (const AccountedCount& each : accounted_counts())
+    if (each.kind != AccountedCount::Kind::kOther)
+      demanded += std::min(limit_on(each, scenario).value_or(CountRange()).least, accounting.input);
+  return scenario.no_delivery_expected || (demanded != 0 && demanded >= accounting.input);
+}
+
+void add_undelivered(const ScenarioResult& scenario, const std::vector<const RunResult*>& runs,
+                     std::vector<std::string>& doubts) {
+  const DoubtedRuns doubted = runs_where(runs, [&](const RunResult& run) {
+    return run.outcome == Outcome::kHeld && run.accounting && run.accounting->delivered == 0 &&
+           !expects_no_delivery(scenario, *run.accounting);
+  });
+  if (doubted.runs.empty()) return;
+  doubts.push_back(fmt::format("nothing was delivered{}: {}; if that is intended, set `expect: {{delivered: 0}}`",
+                               doubted.where(), input_text(doubted.runs.front()->accounting.value_or(Accounting()))));
+}
+
+void add_waived(const ScenarioResult& scenario, const std::vector<const RunResult*>& runs,
+                std::vector<std::string>& doubts) {
+  if (!scenario.expected_violations.empty()) return;
+  for (const std::string& guarantee : scenario.guarantees) {
+    const std::string subject = guarantee + " was waived";
+    if (std::ranges::any_of(scenario.reasons, [&](const std::string& line) { return line.starts_with(subject); }))
+      continue;
+    std::string waiver;
+    const DoubtedRuns doubted = runs_where(runs, [&](const RunResult& run) {
+      const auto finding = std::ranges::find(run.findings, guarantee, &Finding::invariant);
+      if (finding == run.findings.end() || finding->verdict != Verdict::kWaived) return false;
+      if (waiver.empty()) waiver = finding->waivers.empty() ? finding->summary : finding->waivers.front();
+      return true;
+    });
+    if (!doubted.runs.empty()) doubts.push_back(fmt::format("{}{}: {}", subject, doubted.where(), waiver));
+  }
+}
+
+void add_unaccepted(const ScenarioResult& scenario, const std::vector<const RunResult*>& runs,
+                    std::vector<std::string>& doubts) {
+  for (const ReachedDifference& difference : scenario.differences) {
+    if (difference.accepted) continue;
+    const DoubtedRuns doubted = runs_where(runs, [&](const RunResult& run) {
+      return std::ranges::count(run.differences, difference.name, &ReachedDifference::name) != 0;
+    });
+    doubts.push_back(fmt::format("{}{}: {} To accept this difference, set `expect: {{accept: [{}]}}`.",
+                                 kDifferenceDoubt, doubted.where(), difference.text, difference.name));
+  }
+}
+
+}  // namespace
+
+std::vector<std::string> doubts_about(const ScenarioResult& judged, const std::vector<const RunResult*>& runs) {
+  std::vector<std::string> doubts;
+  add_undelivered(judged, runs, doubts);
+  add_waived(judged, runs, doubts);
+  add_unaccepted(judged, runs, doubts);
+  return doubts;
+}
+
+bool passes_except_for_differences(const ScenarioResult& scenario) {
+  using enum ScenarioResult::Conclusion;
+  return (scenario.conclusion == kPassed || scenario.conclusion == kInconclusive) &&
+         std::ranges::all_of(scenario.reasons,
+                             [](const std::string& line) { return line.starts_with(kDifferenceDoubt); });
+}
+
+}  // namespace wavetank::scenarios

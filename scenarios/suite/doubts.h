@@ -1,0 +1,19 @@
+// Doubts: why runs that did not fail still do not make a scenario pass.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "scenarios/result.h"
+
+namespace wavetank::scenarios {
+
+/// One line for each of these, if some run has it: nothing was delivered, a guarantee was waived, or a difference from
+/// the real system was reached that the scenario does not accept. `judged` holds what the scenario asks, its tallies
+/// and its reasons so far; none of `runs` failed.
+std::vector<std::string> doubts_about(const ScenarioResult& judged, const std::vector<const RunResult*>& runs);
+
+/// Whether the scenario passed, or would if it accepted the differences that its runs reached.
+bool passes_except_for_differences(const ScenarioResult& scenario);
+
+}  // namespace wavetank::scenarios

@@ -1,0 +1,80 @@
+// The differences from Flink and its surroundings that a run of the barrier engine can reach.
+#pragma once
+
+#include <array>
+
+#include "wavetank/system.h"
+
+namespace wavetank::barrier {
+
+inline constexpr DifferenceName kFlinkAdaptiveSlotTimeout{
+    "flink-adaptive-slot-timeout",
+    "The job had no slot for more than 5 min. Flink's adaptive scheduler then fails it, unless its "
+    "resource-wait-timeout is raised."};
+inline constexpr DifferenceName kFlinkCrashDetection{"flink-crash-detection",
+                                                     "The job used up its restarts after a crash that Flink notices "
+                                                     "only through heartbeats, and a worker was back within "
+                                                     "the heartbeat timeout."};
+inline constexpr DifferenceName kFlinkHangTimeouts{
+    "flink-hang-timeouts", "The job restarted because a deployment or a commit hung. Flink keeps waiting."};
+inline constexpr DifferenceName kFlinkHighAvailability{
+    "flink-high-availability",
+    "The job survived the loss of its only coordinator. Accept this if your cluster has high availability enabled."};
+inline constexpr DifferenceName kFlinkInFlightRestore{
+    "flink-in-flight-restore",
+    "Checkpoints resumed at once after a restore of in-flight data. Flink first processes that data."};
+inline constexpr DifferenceName kFlinkInlineState{
+    "flink-inline-state", "A restore could not read the snapshot store. Flink keeps small state in the JobManager."};
+inline constexpr DifferenceName kFlinkLeaderElection{"flink-leader-election",
+                                                     "A coordinator failed over, or was paused beyond its lease. "
+                                                     "Flink's lease can tolerate the first and restart the job "
+                                                     "after the second."};
+inline constexpr DifferenceName kFlinkOvertakingWatermarks{
+    "flink-overtaking-watermarks",
+    "A job with windows restored an at-least-once checkpoint, and an upsert sink or an expected count would show the "
+    "partial result that Flink can then emit."};
+inline constexpr DifferenceName kFlinkRegionDeployment{
+    "flink-region-deployment", "All regions restarted where Flink restarts only the failed ones."};
+inline constexpr DifferenceName kFlinkResubmission{
+    "flink-resubmission", "A job was submitted again in no time after its savepoint. Set restart_after in the step."};
+inline constexpr DifferenceName kFlinkRetractions{
+    "flink-retractions",
+    "A stateful operator treated updates and deletes as inserts, and the scenario expects a number of results."};
+inline constexpr DifferenceName kFlinkRpcTimeout{
+    "flink-rpc-timeout", "Messages were lost or delayed. Flink's 10 s RPC timeout can restart the job."};
+inline constexpr DifferenceName kFlinkSavepointStop{
+    "flink-savepoint-stop", "The job failed between its savepoint and its stop. Flink does not resume it by itself."};
+inline constexpr DifferenceName kFlinkSourceRetries{
+    "flink-source-retries",
+    "A source task failed. Flink's KafkaSource retries indefinitely, and can skip deleted input."};
+inline constexpr DifferenceName kFlinkStorageRetries{
+    "flink-storage-retries", "The snapshot store was unreachable. Flink's file system client can fail the job sooner."};
+inline constexpr DifferenceName kFlinkTableRead{
+    "flink-table-read",
+    "A table read was restarted, and the scenario expects a number of results. Flink CDC can emit fewer changes."};
+inline constexpr DifferenceName kFlinkWorkerReplacement{
+    "flink-worker-replacement",
+    "A restarted worker replaced its dead process at once. Accept this if yours have a fixed taskmanager.resource-id."};
+inline constexpr DifferenceName kKafkaExpiryCheck{
+    "kafka-expiry-check", "A commit was refused less than 10 s after the transaction timeout. Kafka may accept it."};
+inline constexpr DifferenceName kKafkaFailover{
+    "kafka-failover", "A broker failed under a Flink profile without `cluster.brokers.replication: kafka`."};
+inline constexpr DifferenceName kKafkaUnsyncedWrites{
+    "kafka-unsynced-writes",
+    "As many brokers as a partition has replicas were without power at once, and had synced their writes. Kafka's do "
+    "not, and lose them."};
+inline constexpr DifferenceName kLoadBalancerState{"load-balancer-state",
+                                                   "The load balancer crashed and kept its choice of a copy for each "
+                                                   "record. Accept this if yours stores that choice."};
+inline constexpr DifferenceName kRocksDbCache{
+    "rocksdb-cache", "State exceeded a worker's memory. RocksDB's cache does better with hot keys."};
+
+inline constexpr std::array kDifferenceNames{
+    kFlinkAdaptiveSlotTimeout, kFlinkCrashDetection, kFlinkHangTimeouts,   kFlinkHighAvailability,
+    kFlinkInFlightRestore,     kFlinkInlineState,    kFlinkLeaderElection, kFlinkOvertakingWatermarks,
+    kFlinkRegionDeployment,    kFlinkResubmission,   kFlinkRetractions,    kFlinkRpcTimeout,
+    kFlinkSavepointStop,       kFlinkSourceRetries,  kFlinkStorageRetries, kFlinkTableRead,
+    kFlinkWorkerReplacement,   kKafkaExpiryCheck,    kKafkaFailover,       kKafkaUnsyncedWrites,
+    kLoadBalancerState,        kRocksDbCache};
+
+}  // namespace wavetank::barrier

@@ -1,0 +1,382 @@
+// Each difference, with the condition under which a run reaches it and what it can change.
+#include "systems/barrier/trace/flink_caveats.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <optional>
+#include <set>
+#include <string_view>
+#include <utility>
+
+#include "engine/barrier/control/region_events.h"
+#include "engine/barrier/roles/unaligned_events.h"
+#include "engine/events/events.h"
+#include "systems/barrier/difference_names.h"
+#include "systems/barrier/trace/slot_waits.h"
+#include "systems/pipeline/caveats.h"
+
+namespace wavetank::barrier {
+namespace {
+
+/// Kafka's defaults for transaction.max.timeout.ms and transaction.abort.timed.out.transaction.cleanup.interval.ms.
+constexpr Duration kBrokerMaxTransactionTimeout = 900_s;
+constexpr Duration kBrokerExpiryCheckInterval = 10_s;
+/// Flink's default for pekko.ask.timeout.
+constexpr Duration kRpcTimeout = 10_s;
+/// Kafka's defaults for broker.session.timeout.ms and a client's request.timeout.ms, added up.
+constexpr Duration kLongestBrokerFailover = 39_s;
+
+/// What happened in a run, as far as a difference from Flink depends on it.
+struct Exposure {
+  std::set<engine::FailureReason> failures;  ///< of the job and its tasks
+  std::optional<engine::FailureReason> last_failure;
+  uint32_t failure_count = 0;
+  Time job_failed = Time::never();  ///< permanently
+  Time first_failover = Time::never();
+  bool in_flight_restored = false;
+  bool worker_replaced = false;   ///< a restarted worker registered before its old process was declared dead
+  bool isolated_crash = false;    ///< the job failed for a lost worker whose tasks had no peers on other workers
+  bool long_transaction = false;  ///< one was committed after more than a broker allows by default
+  bool marginal_expiry = false;   ///< a commit was refused so soon after the timeout that Kafka might accept it
+  bool early_slot_wait = false;   ///< during a standalone cluster's start-up time
+  bool broker_failed = false;
+  std::optional<Duration> messages_disturbed;  ///< the length of the longest such fault
+  bool store_unreachable = false;
+  bool lease_outlasted = false;  ///< a coordinator was paused for longer than its lease
+
+  bool failed_for(engine::FailureReason reason) const { return failures.contains(reason); }
+};
+
+class ExposureScan {
+ public:
+  ExposureScan(const engine::EngineConfig& config, const engine::Plan& plan)
+      : config_(config), plan_(plan), task_nodes_(plan.tasks.size() + 1, kNoNode) {}
+
+  void observe(const Event& event) {
+    using engine::EventKind;
+    namespace events = engine::events;
+    exposure_.in_flight_restored |= engine::barrier::kInFlightData.matches(event) && event.phase == 1;
+    switch (engine::kind_of(event)) {
+      case EventKind::kTaskDeployed:
+        task_nodes_.at(static_cast<size_t>(engine::task_of(event))) = event.node;
+        break;
+      case EventKind::kJobFailing:
+        job_failing(engine::read<events::JobFailing>(event), event.at, engine::barrier::is_regional(event));
+        break;
+      case EventKind::kJobFailed:
+        exposure_.job_failed = std::min(exposure_.job_failed, event.at);
+        break;
+      case EventKind::kWorkerLost:
+        replaced_ = engine::read<events::WorkerLost>(event);
+        break;
+      case EventKind::kWorkerRegistered: {
+        const auto worker = engine::read<events::WorkerRegistered>(event);
+        exposure_.worker_replaced |= replaced_.reason == static_cast<int64_t>(engine::LostReason::kRegisteredAnew) &&
+                                     replaced_.worker == worker.worker && replaced_.process < worker.process &&
+                                     std::ranges::count(task_nodes_, static_cast<NodeId>(worker.worker)) != 0;
+        break;
+      }
+      case EventKind::kCheckpointTriggered:
+        // A transaction begins at the previous barrier, or when the attempt starts.
+        transaction_starts_[engine::checkpoint_of(event)] = std::exchange(last_barrier_, event.at);
+        break;
+      case EventKind::kJobRunning:
+        last_barrier_ = event.at;
+        break;
+      case EventKind::kSinkCommitted:
+        exposure_.long_transaction |= first_end_age(event) > kBrokerMaxTransactionTimeout;
+        break;
+      case EventKind::kCommitSkipped: {
+        const Duration age = first_end_age(event);
+        exposure_.marginal_expiry |= age > Duration{} && age < config_.transaction_timeout + kBrokerExpiryCheckInterval;
+        break;
+      }
+      default:
+        break;
+    }
+  }
+
+  const Exposure& exposure() const { return exposure_; }
+
+ private:
+  void job_failing(const engine::events::JobFailing& failing, Time at, bool regional) {
+    const auto reason = static_cast<engine::FailureReason>(failing.reason);
+    exposure_.failures.insert(reason);
+    exposure_.last_failure = reason;
+    ++exposure_.failure_count;
+    if (reason == engine::FailureReason::kCoordinator)
+      exposure_.first_failover = std::min(exposure_.first_failover, at);
+    if (reason != engine::FailureReason::kWorkerLost || failing.task == 0 || regional) return;
+    const NodeId node = task_nodes_.at(static_cast<size_t>(failing.task));
+    exposure_.isolated_crash |= std::ranges::none_of(plan_.channels, [&](const engine::ChannelPlan& channel) {
+      return (task_nodes_[channel.from_task] == node) != (task_nodes_[channel.to_task] == node);
+    });
+  }
+
+  /// The age of the transaction that `event` ends; zero if a restored sink only repeats its commit.
+  Duration first_end_age(const Event& event) {
+    const int64_t checkpoint = engine::checkpoint_of(event);
+    const auto start = transaction_starts_.find(checkpoint);
+    const bool first = ended_.emplace(checkpoint, engine::task_of(event)).second;
+    return first && start != transaction_starts_.end() ? event.at - start->second : Duration{};
+  }
+
+  const engine::EngineConfig& config_;
+  const engine::Plan& plan_;
+  Exposure exposure_;
+  std::vector<NodeId> task_nodes_;  ///< by task number
+  engine::events::WorkerLost replaced_;
+  Time last_barrier_;
+  std::map<int64_t, Time> transaction_starts_;   ///< by the checkpoint that commits them
+  std::set<std::pair<int64_t, int64_t>> ended_;  ///< checkpoint and task
+};
+
+bool paused_beyond(Duration lease, const FinishedRun& run) {
+  std::map<NodeId, Time> paused;
+  for (const faults::NodeMark& mark : run.history.node_marks()) {
+    if (!run.node_names.at(mark.node).starts_with("coordinator")) continue;
+    if (mark.state == NodeState::kPaused)
+      paused.try_emplace(mark.node, mark.at);
+    else if (const auto pause = paused.extract(mark.node); pause && mark.at - pause.mapped() > lease)
+      return true;
+  }
+  return false;
+}
+
+/// Whether a `delay` fault that took effect can hold up a request and its response for Flink's RPC timeout.
+bool delayed_beyond_rpc_timeout(const scenarios::Scenario& scenario, const FinishedRun& run) {
+  constexpr uint64_t kP99 = UINT64_MAX / 100 * 99;
+  if (std::ranges::none_of(run.ledger, [](const auto& fault) { return fault.kind == "delay" && fault.touched > 0; }))
+    return false;
+  for (const faults::Fault& fault : scenario.faults.faults)
+    for (const Setting& argument : fault.arguments) {
+      if (fault.kind != "delay" || argument.key != "add" || argument.values.empty()) continue;
+      const Result<Distribution> delay = Distribution::parse(argument.values.front());
+      if (delay && 2 * delay->quantile(kP99) >= kRpcTimeout) return true;
+    }
+  return false;
+}
+
+size_t most_brokers_without_power(const FinishedRun& run) {
+  std::set<NodeId> off;
+  size_t most = 0;
+  for (const faults::NodeMark& mark : run.history.node_marks()) {
+    const auto cuts_power = [&](const auto& fault) { return fault.kind == "power_off" && fault.start == mark.at; };
+    if (!run.node_names.at(mark.node).starts_with("broker")) continue;
+    if (mark.state != NodeState::kDown)
+      off.erase(mark.node);
+    else if (std::ranges::any_of(run.ledger, cuts_power))
+      off.insert(mark.node);
+    most = std::max(most, off.size());
+  }
+  return most;
+}
+
+/// Whether a worker that had been down was up again by `deadline`.
+bool worker_returned(const FinishedRun& run, Time deadline) {
+  std::set<NodeId> down;
+  for (const faults::NodeMark& mark : run.history.node_marks()) {
+    if (mark.at > deadline || !run.node_names.at(mark.node).starts_with("worker")) continue;
+    if (mark.state == NodeState::kDown) down.insert(mark.node);
+    if (mark.state == NodeState::kUp && down.contains(mark.node)) return true;
+  }
+  return false;
+}
+
+Exposure exposure_of(const engine::EngineConfig& config, const FinishedRun& run) {
+  ExposureScan scan(config, run.plan);
+  const faults::History& outline = run.history.outline();
+  for (size_t i = 0; i < outline.size(); ++i) scan.observe(outline[i]);
+  Exposure exposure = scan.exposure();
+
+  const Time startup_end = std::min(Time{} + config.slots.startup_time, exposure.first_failover);
+  exposure.early_slot_wait = config.slots.provider == "standalone" &&
+                             std::ranges::any_of(slot_waits(run.history, run.plan.slots),
+                                                 [&](const SlotWait& wait) { return wait.from < startup_end; });
+  exposure.broker_failed = std::ranges::any_of(run.history.node_marks(), [&](const faults::NodeMark& mark) {
+    return run.node_names.at(mark.node).starts_with("broker") && mark.state != NodeState::kUp;
+  });
+  exposure.store_unreachable = std::ranges::any_of(run.history.node_marks(), [&](const faults::NodeMark& mark) {
+    return run.node_names.at(mark.node).starts_with("store") && (mark.state != NodeState::kUp || mark.partitions > 0);
+  });
+  exposure.lease_outlasted = !config.failover.takeover && paused_beyond(config.failover.lease, run);
+  static constexpr std::array<std::string_view, 7> kDatagramFaults{"partition", "clog",    "drop", "duplicate",
+                                                                   "reorder",   "corrupt", "echo"};
+  for (const faults::LedgerEntry& fault : run.ledger)
+    if (fault.touched > 0 && std::ranges::count(kDatagramFaults, fault.kind) != 0)
+      exposure.messages_disturbed =
+          std::max(exposure.messages_disturbed.value_or(0_s), fault.ended ? fault.end - fault.start : 0_s);
+  return exposure;
+}
+
+class FlinkCaveats {
+ public:
+  FlinkCaveats(const scenarios::Scenario& scenario, const FinishedRun& run, Details& details)
+      : scenario_(scenario),
+        run_(run),
+        details_(details),
+        config_(pipeline::engine_of(scenario)),
+        met_(exposure_of(config_, run)) {
+    for (const faults::Episode& episode : run.episodes)
+      longest_recovery_ = std::max(longest_recovery_, episode.total());
+  }
+
+  void add_workers() {
+    const engine::HeartbeatConfig& heartbeat = config_.heartbeat;
+    if (met_.isolated_crash && config_.restart.attempts > 0)
+      add(kFlinkCrashDetection,
+          "A crashed worker's tasks had no peers on other workers. Flink notices such a crash only through heartbeats, "
+          "so it fails later and spends fewer restart attempts.",
+          met_.job_failed != Time::never() && worker_returned(run_, met_.job_failed + heartbeat.timeout));
+    if (met_.in_flight_restored)
+      add_timing(kFlinkInFlightRestore,
+                 "The job restored in-flight data, and checkpoints resumed at once. Flink triggers none until its "
+                 "tasks have processed that data, so its first commit after a restart can be later.",
+                 {.slower = longest_recovery_});
+    const Duration detection = heartbeat.rpc_failures == 0
+                                   ? heartbeat.timeout
+                                   : std::min(heartbeat.timeout, heartbeat.interval * heartbeat.rpc_failures);
+    if (met_.worker_replaced)
+      add_timing(
+          kFlinkWorkerReplacement,
+          "A restarted worker replaced its dead process immediately. Flink does that only with a fixed "
+          "taskmanager.resource-id; otherwise the job keeps the dead slots until heartbeats fail, and recovers later.",
+          {.slower = detection});
+    if (met_.early_slot_wait)
+      details_.caveats.emplace_back(
+          "The job waited for slots during the cluster's start-up time. An older standalone cluster refuses the "
+          "request and spends restart attempts: set engine.slots.startup_time to 0s to simulate one.");
+  }
+
+  void add_coordinators() {
+    const bool single = pipeline::machines_of(scenario_).coordinators == 1;
+    const bool failover = met_.failed_for(Reason::kCoordinator);
+    if (failover && single)
+      add(kFlinkHighAvailability,
+          "The job survived the loss of its only coordinator. Flink does so only with high availability enabled.",
+          met_.job_failed == Time::never());
+    if (failover)
+      add_timing(kFlinkLeaderElection,
+                 "ZooKeeper and Kubernetes leader election are not simulated. Every leader change cost the full "
+                 "engine.failover.lease, even after an outage that Flink's lease would have tolerated or outlasted.",
+                 {.faster = config_.failover.lease});
+    if (met_.lease_outlasted && single)
+      add_missing_restart(kFlinkLeaderElection,
+                          "The only coordinator was paused for longer than engine.failover.lease and then continued. "
+                          "With high availability, Flink's JobManager loses its leadership and restarts the job.",
+                          0_s);
+  }
+
+  void add_timeouts() {
+    if (met_.store_unreachable)
+      add_missing_restart(
+          kFlinkStorageRetries,
+          "The snapshot store was unreachable, and writes were retried for engine.request.delivery_timeout. Flink's "
+          "file system client may fail sooner, which fails the checkpoint and by default restarts the job.",
+          0_s);
+    if (delayed_beyond_rpc_timeout(scenario_, run_))
+      add_missing_restart(kFlinkRpcTimeout,
+                          "Messages were delayed by 5 s or more. Flink fails an RPC whose round trip takes longer than "
+                          "10 s, so it may restart where this run did not.",
+                          kRpcTimeout);
+    // TCP's backoff can double an outage.
+    if (met_.messages_disturbed)
+      add_missing_restart(kFlinkRpcTimeout,
+                          "Messages were lost or altered, and the engine retransmitted them. Flink's TCP backoff and "
+                          "its 10 s RPC timeout are not simulated, so Flink may restart where this run did not.",
+                          *met_.messages_disturbed);
+    add_extra_failure({Reason::kSource}, kFlinkSourceRetries,
+                      "A source task failed. Flink's KafkaSource instead retries an unreachable broker indefinitely, "
+                      "and can skip input that retention has deleted.",
+                      0_s);
+    add_extra_failure(
+        {Reason::kRestore, Reason::kUnreadable, Reason::kReadRefused}, kFlinkInlineState,
+        "A restore could not read the snapshot store. Flink keeps checkpoint metadata and state below "
+        "execution.checkpointing.data-inline-threshold in the JobManager, so a small job may not need the store.",
+        0_s);
+    add_extra_failure({Reason::kDeployment, Reason::kCommits}, kFlinkHangTimeouts,
+                      "The job was restarted because a deployment or a commit hung. Flink has no such timeouts; it "
+                      "fails a deployment only if an RPC takes longer than 10 s.",
+                      pipeline::kUnbounded);
+  }
+
+  void add_brokers() {
+    const auto& machines = pipeline::machines_of(scenario_);
+    if (met_.long_transaction)
+      add(pipeline::kKafkaTimeoutLimits,
+          "A transaction was committed after more than 15 min. Kafka allows that only if the brokers' "
+          "transaction.max.timeout.ms has been raised.",
+          true);
+    if (met_.marginal_expiry)
+      add(kKafkaExpiryCheck,
+          "A commit was refused less than 10 s after the transaction timeout. Kafka checks for expired transactions "
+          "every 10 s, so it might have accepted the commit.",
+          true);
+    if (!met_.broker_failed || machines.replicates_as_kafka()) return;
+    add_timing(kKafkaFailover,
+               "A broker failed. Brokers follow engine.replication and engine.consensus, not Kafka's controller and "
+               "transaction coordinator, so Kafka's failover time and its loss of unsynced writes can differ.",
+               {.slower = kLongestBrokerFailover});
+    if ((machines.replicas == 1 || config_.replication.fsync == "each") &&
+        most_brokers_without_power(run_) >= machines.replicas)
+      add(kKafkaUnsyncedWrites,
+          "All replicas of a partition may have lost power together, and kept what they had acknowledged. Kafka does "
+          "not sync first, so it can lose those writes. Set cluster.brokers.replication: kafka to simulate that.",
+          true);
+  }
+
+ private:
+  using Reason = engine::FailureReason;
+
+  void add(const DifferenceName& name, std::string text, bool decides) {
+    pipeline::add_caveat(name, std::move(text), decides, details_);
+  }
+  void add_timing(const DifferenceName& name, std::string text, pipeline::TimingReach reach) {
+    pipeline::add_timing_caveat(name, std::move(text), reach, details_);
+  }
+
+  /// Flink may restart once more than this run did, after `delay`. Without an attempt left, that ends the job.
+  void add_missing_restart(const DifferenceName& name, std::string text, Duration delay) {
+    const engine::RestartConfig& restart = config_.restart;
+    const bool last_attempt =
+        restart.strategy == "none" || (restart.attempts > 0 && met_.failure_count >= restart.attempts);
+    if (last_attempt && met_.job_failed == Time::never())
+      add(name, std::move(text), true);
+    else
+      add_timing(name, std::move(text), {.slower = delay + restart_cost(config_)});
+  }
+
+  /// The job failed for one of `reasons`, and Flink's may not. That decides a run which never recovered from it.
+  void add_extra_failure(std::initializer_list<Reason> reasons, const DifferenceName& name, std::string text,
+                         Duration slower) {
+    if (std::ranges::none_of(reasons, [&](Reason reason) { return met_.failed_for(reason); })) return;
+    if (!run_.finished && std::ranges::any_of(reasons, [&](Reason reason) { return met_.last_failure == reason; }))
+      add(name, std::move(text), true);
+    else
+      add_timing(name, std::move(text), {.slower = slower, .faster = longest_recovery_});
+  }
+
+  const scenarios::Scenario& scenario_;
+  const FinishedRun& run_;
+  Details& details_;
+  const engine::EngineConfig& config_;
+  Exposure met_;
+  Duration longest_recovery_;
+};
+
+}  // namespace
+
+Duration restart_cost(const engine::EngineConfig& config) {
+  return config.restart.initial + config.startup.tasks + 2 * config.checkpoint.interval;
+}
+
+void add_flink_caveats(const scenarios::Scenario& scenario, const FinishedRun& run, Details& details) {
+  FlinkCaveats caveats(scenario, run, details);
+  caveats.add_workers();
+  caveats.add_coordinators();
+  caveats.add_timeouts();
+  caveats.add_brokers();
+}
+
+}  // namespace wavetank::barrier

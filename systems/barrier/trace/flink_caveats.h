@@ -1,0 +1,15 @@
+// The differences between the Flink profiles and Flink in how they fail and recover.
+#pragma once
+
+#include "engine/config.h"
+#include "systems/barrier/trace/caveats.h"
+
+namespace wavetank::barrier {
+
+/// About how long a restart holds back the output: its delay, the start of the tasks, and one checkpoint interval each
+/// to replay and to commit.
+Duration restart_cost(const engine::EngineConfig& config);
+
+void add_flink_caveats(const scenarios::Scenario& scenario, const FinishedRun& run, Details& details);
+
+}  // namespace wavetank::barrier

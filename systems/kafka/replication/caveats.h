@@ -1,0 +1,18 @@
+// Where Kafka's replication, as simulated, differs from Kafka, and whether a run got there.
+#pragma once
+
+#include <span>
+#include <vector>
+
+#include "faults/finding.h"
+#include "systems/kafka/replication/log.h"
+
+namespace wavetank::kafka {
+
+std::vector<DifferenceName> log_difference_names();
+
+/// Adds nothing unless the log replicates as Kafka does.
+void add_log_caveats(const LogRun& run, std::span<const faults::LedgerEntry> ledger, std::span<const Finding> findings,
+                     Details& details);
+
+}  // namespace wavetank::kafka
