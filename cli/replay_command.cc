@@ -9,7 +9,9 @@
 
 #include "cli/commands.h"
 #include "cli/output.h"
+#include "env/escape.h"
 #include "scenarios/run/replay.h"
+#include "scenarios/text/without_effect.h"
 #include "wavetank/system.h"
 
 namespace wavetank::cli {
@@ -100,6 +102,8 @@ int replay_run(const Request& request) {
 
   const uint64_t seed = request.seeds.front();
   fmt::print("seed {}\n", seed);
+  for (const std::string& sentence : scenarios::without_effect(loaded.scenarios.front()))
+    fmt::print("Ignored: {}\n", escape::terminal(sentence));
   scenarios::Replay replay(loaded.scenarios.front(), seed);
   const bool leads = !request.replay.until.empty() || !request.replay.step;
   const bool reached = !leads || replay.go_to(place) || request.replay.until.empty();

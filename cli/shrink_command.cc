@@ -16,6 +16,7 @@
 #include "env/escape.h"
 #include "io/inputs.h"
 #include "reports/shrunk_text.h"
+#include "reports/without_effect.h"
 #include "reports/words.h"
 #include "scenarios/suite/retrial.h"
 
@@ -104,6 +105,8 @@ int shrink_failures(const Request& request) {
   const bool seen_again = shrinker.shrink_all(scenarios, suite);
   for (const scenarios::RunResult& run : suite.runs)
     if (run.shrunk) say(reports::render_shrunk(run, {.color = colors(request)}), columns(request));
+  for (const std::string& sentence : reports::ignored_sentences(suite))
+    say(escape::terminal(sentence) + "\n", columns(request));
   const bool written = write_documents(request, {suite});
   if (suite.interrupted) {
     const bool saved = std::ranges::any_of(suite.runs, [](const auto& run) { return run.shrunk.has_value(); });

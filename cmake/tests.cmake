@@ -45,6 +45,7 @@ wavetank_tests(active_replicas USES systems)
 wavetank_tests(celery USES systems)
 wavetank_tests(zookeeper USES systems)
 wavetank_tests(pulsar USES systems)
+wavetank_tests(systems USES systems)
 wavetank_tests(tuning USES tuning)
 wavetank_tests(reports USES reports)
 wavetank_tests(import USES import)
@@ -65,6 +66,11 @@ foreach(script ${scripts})
   add_test(NAME cli.${stem} COMMAND bash ${script} $<TARGET_FILE:wavetank> WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   set_tests_properties(cli.${stem} PROPERTIES TIMEOUT 300 LABELS cli)
 endforeach()
+
+# The quick part of `./dev fidelity`.
+add_test(NAME systems.fidelity_claims COMMAND python3 tests/fidelity/claims.py $<TARGET_FILE:wavetank>
+         WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+set_tests_properties(systems.fidelity_claims PROPERTIES TIMEOUT 300 LABELS systems)
 
 # Reproducers of failures that exploring found.
 add_test(NAME barrier.regressions COMMAND wavetank run tests/regressions --failures ${PROJECT_BINARY_DIR}/failures

@@ -4,12 +4,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <optional>
 
 #include "env/check.h"
 #include "env/escape.h"
 #include "env/limits.h"
 #include "env/trimmed.h"
+#include "faults/possible_nodes.h"
 
 namespace wavetank::faults {
 
@@ -228,6 +230,18 @@ std::vector<NodeId> resolved(const Term& term, const Population& population, Ran
   return in_order(std::move(nodes));
 }
 
+std::vector<NodeId> possible(const Term& term, const Roster& roster) {
+  std::vector<NodeId> nodes;
+  for (const Term& part : term.parts) std::ranges::copy(possible(part, roster), std::back_inserter(nodes));
+  if (term.kind == Kind::kName) nodes = named(roster, term.text);
+  if (term.kind == Kind::kZone) nodes = placed(roster, &NodePlace::zone, term.text);
+  if (term.kind == Kind::kOwner)
+    for (const NodePlace& node : roster.nodes)
+      if (roster.role_of(node.id).redundancy == Redundancy::kInterchangeable) nodes.push_back(node.id);
+  // A bound name can be any node, and so can an owner where no role says that it hosts units.
+  return nodes.empty() ? named(roster, "all") : in_order(std::move(nodes));
+}
+
 std::vector<std::string> distinct(const Roster& roster, std::string NodePlace::*what) {
   std::vector<std::string> names;
   for (const NodePlace& place : roster.nodes)
@@ -310,6 +324,11 @@ std::vector<NodeId> Selector::resolve(const Population& population, Random& rand
 
 Result<void> Selector::validate(const Roster& roster, std::span<const std::string> bound) const {
   return validate_term(*root_, roster, bound);
+}
+
+std::vector<NodeId> possible_nodes(std::string_view text, const Roster& roster) {
+  const Result<Term> term = parse_union(trimmed(text), 0);
+  return term ? possible(*term, roster) : named(roster, "all");
 }
 
 Result<void> validate_selector(std::string_view text, const Roster& roster, std::span<const std::string> bound) {

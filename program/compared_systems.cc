@@ -19,19 +19,16 @@ namespace {
 struct SystemChoice {
   std::string_view name;
   std::string_view kind;
-  std::string_view section;        ///< of its own settings
-  std::string_view fidelity = {};  ///< default: that of the kind
+  std::string_view section;  ///< of its own settings
 };
 
-constexpr std::string_view kOwnDesign = "This is Wavetank's own design, with no real system to check it against.";
-
 constexpr SystemChoice kSystemChoices[] = {
-    {"flink", "barrier", "engine", "Checked against a real Flink, on worker and JobManager failures."},
+    {"flink", "barrier", "engine"},
     {"kafka-streams", "kafka-streams", "streams"},
     {"spark", "spark", "spark"},
     {"storm", "storm", "storm"},
-    {"barrier", "barrier", "engine", kOwnDesign},
-    {"active-passive", "barrier", "engine", kOwnDesign},
+    {"barrier", "barrier", "engine"},
+    {"active-passive", "barrier", "engine"},
     {"active-replicas", "active-replicas", "replicas"},
 };
 
@@ -84,8 +81,6 @@ ComparedSystem set_up(const SystemChoice& choice, const scenarios::Scenario& sce
                                          ? fmt::format("Settings from `{}`", choice.section)
                                          : fmt::format("Default settings (no `{}` section)", choice.section),
                                      chosen.empty() ? "" : fmt::format(", with {}", fmt::join(chosen, " and "))));
-  const std::string_view fidelity = choice.fidelity.empty() ? kind_named(choice.kind).fidelity : choice.fidelity;
-  system.notes.emplace_back(fidelity.empty() ? "Not checked against a real system." : fidelity);
   return system;
 }
 

@@ -23,6 +23,7 @@
 #include "reports/tune_json.h"
 #include "reports/tune_terminal.h"
 #include "scenarios/text/find.h"
+#include "scenarios/text/without_effect.h"
 #include "systems/barrier/text/lints.h"
 #include "systems/built_in.h"
 #include "systems/pipeline/plan_variants.h"
@@ -159,6 +160,7 @@ std::vector<std::string> advice(const std::string& file, const std::vector<std::
   if (read.scenario)
     for (const scenarios::Problem& problem : barrier::job_lints(*read.scenario, durations))
       sentences.push_back(fmt::format("{}; {}.", problem.message, problem.hint));
+  if (read.scenario) std::ranges::move(scenarios::without_effect(*read.scenario), std::back_inserter(sentences));
   if (read.scenario && !read.scenario->not_simulated.empty())
     sentences.push_back(
         fmt::format("The simulation leaves out parts of the real job ({} listed under not_simulated in the scenario).",

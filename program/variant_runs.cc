@@ -10,7 +10,8 @@
 #include "cli/run_one.h"
 #include "env/escape.h"
 #include "reports/page/page.h"
-#include "systems/pipeline/ignored_keys.h"
+#include "scenarios/text/without_effect.h"
+#include "systems/fidelity.h"
 #include "systems/pipeline/system.h"
 
 namespace wavetank::cli {
@@ -26,11 +27,11 @@ scenarios::SuiteOptions variant_options(const Request& request, std::vector<uint
 bool varies_something(const std::vector<PlannedVariant>& variants) {
   for (const std::string& setting : variants.front().varied) {
     const std::string key = setting.substr(0, setting.find('='));
-    const auto ignores = [&](const PlannedVariant& variant) { return pipeline::ignores_key(variant.scenario, key); };
+    const auto ignores = [&](const PlannedVariant& variant) {
+      return !scenarios::why_ignored(variant.scenario, key).empty();
+    };
     if (key == setting || !std::ranges::all_of(variants, ignores)) continue;
-    print_error("{} has no effect under the system {}{}", escape::terminal(key),
-                variants.front().scenario.system.kind().name,
-                key.starts_with("kafka.") ? " without cluster.brokers.replication: kafka" : "");
+    print_error("{}", escape::terminal(scenarios::why_ignored(variants.front().scenario, key)));
     return false;
   }
   return true;
@@ -41,6 +42,7 @@ reports::VariantRuns run_variant(PlannedVariant variant, scenarios::SuiteOptions
   options.settings = variant.settings;
   scenarios::SuiteObserver silent;
   reports::VariantRuns runs{.varied = variant.varied, .notes = variant.notes};
+  runs.fidelity = systems::fidelity_text(variant.scenario);
   if (const auto* const pipeline = dynamic_cast<const pipeline::PipelineSystem*>(variant.scenario.system.get()))
     runs.guarantee = oracle::setting_of(pipeline->guarantee());
   runs.with_faults = scenarios::run_suite({variant.scenario}, options, run_one_with({.fault_free = extent}), silent);

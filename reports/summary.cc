@@ -13,6 +13,7 @@
 #include "reports/over_limit.h"
 #include "reports/takeover_kinds.h"
 #include "reports/verification/verification.h"
+#include "reports/without_effect.h"
 #include "reports/words.h"
 #include "wavetank/option.h"
 
@@ -288,6 +289,7 @@ std::vector<std::string> summary_of(const Contents& contents) {
   add(recovery_sentence(suite));
   for (std::string& sentence : consumer_sentences(suite)) add(std::move(sentence));
   for (std::string& sentence : takeover_sentences(suite)) add(std::move(sentence));
+  for (std::string& sentence : ignored_sentences(suite)) add(std::move(sentence));
   add(idle_sentence(suite));
   add(after_input_sentence(suite));
   add_year(contents, sentences);

@@ -110,6 +110,7 @@ class RunReport {
       add(copies());
       add(fitted(figures() + caveats(detail) + checks_line() + labelled("Digest", to_string(run_.digest))));
     }
+    add(fitted(ignored()));
     add(indented_lines(run_.trouble, 2));
     if (fails_ || options_.verbose) add(violations_text(run_, options_, 0));
     text += changes_text(contents_, options_);
@@ -119,6 +120,14 @@ class RunReport {
   std::string copies() const {
     std::string text;
     for (const std::string& line : copies_lines(run_)) text += labelled(text.empty() ? "Copies" : "", line);
+    return text;
+  }
+
+  std::string ignored() const {
+    if (scenario_ == nullptr) return {};
+    std::string text;
+    for (const std::string& sentence : scenario_->without_effect)
+      text += labelled(text.empty() ? "Ignored" : "", escape::terminal(sentence));
     return text;
   }
 

@@ -157,7 +157,9 @@ Variant describe_variant(const VariantRuns& runs, size_t number) {
                   .caveats = scenario.caveats,
                   .phases = parts_of(suite),
                   .notes = runs.notes,
-                  .guarantee = runs.guarantee};
+                  .guarantee = runs.guarantee,
+                  .without_effect = scenario.without_effect,
+                  .fidelity = runs.fidelity};
   if (!verdict.but.empty()) variant.reasons.push_back(verdict.but);
   const auto failed = std::ranges::find_if(suite.runs, [&](const RunResult& run) { return failing(suite, run); });
   if (failed != suite.runs.end()) {

@@ -17,6 +17,7 @@ struct VariantRuns {
   std::vector<std::string> varied;  ///< the name of a system, and "KEY=VALUE"
   std::vector<std::string> notes;   ///< sentences on how it was set up
   std::string guarantee;            ///< that a stream engine claims with these settings; "" for other systems
+  std::string fidelity;             ///< what its system was compared with
   scenarios::SuiteResult with_faults;
   scenarios::SuiteResult fault_free;
 
@@ -54,6 +55,8 @@ struct Variant {
   std::vector<RecoveryPart> phases;  ///< of the mean recovery
   std::vector<std::string> notes;
   std::string guarantee;
+  std::vector<std::string> without_effect;
+  std::string fidelity;
 
   /// Those that `reasons` do not already contain.
   std::vector<std::string> other_caveats() const;
@@ -98,6 +101,9 @@ std::string column_title(const Variant& variant);
 std::string estimate_text(const MeanEstimate& estimate, VariantFigure::Unit unit, uint64_t seeds);
 /// Explains the notation of estimate_text().
 std::string estimate_legend(uint64_t seeds);
+
+/// Each sentence on fidelity and on ignored settings once, with the variants that have it: "Ignored (A, B): …".
+std::vector<std::string> shared_remarks(const VariantTable& table);
 
 std::string render_variants(const VariantTable& table, bool color, size_t columns);
 /// "minimise latency.p99, subject to output_gap < 1min".

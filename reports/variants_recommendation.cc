@@ -88,6 +88,8 @@ std::string render_recommendation(const VariantTable& table, bool color, size_t 
     for (const std::string& reason : chosen.reasons) prose += escape::terminal(reason) + "\n";
     for (const std::string& caveat : chosen.other_caveats()) prose += "Caveat: " + escape::terminal(caveat) + "\n";
   }
+  for (const std::string& sentence : table.variants[recommendation.chosen.value_or(0)].without_effect)
+    prose += "Ignored: " + escape::terminal(sentence) + "\n";
   for (const std::string& sentence : recommendation.sentences) prose += escape::terminal(sentence) + "\n";
   text += wrapped(prose, columns);
   for (size_t i = 0; i < recommendation.configuration.size(); ++i)

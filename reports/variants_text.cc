@@ -78,19 +78,27 @@ std::string variant_blocks(std::vector<TextColumn> columns, size_t width) {
   return text;
 }
 
-/// Each caveat once, with the variants that have it.
-std::string variant_caveats(const VariantTable& table) {
+/// Each of the variants' texts once, with the variants that have it: "LABEL (A, B): TEXT".
+template <class TextsOf>
+void add_grouped(const VariantTable& table, std::string_view label, TextsOf texts_of, std::vector<std::string>& lines) {
   std::vector<std::string> seen;
-  std::string text;
   for (const Variant& variant : table.variants)
-    for (const std::string& caveat : variant.other_caveats()) {
-      if (std::ranges::count(seen, caveat) != 0) continue;
-      seen.push_back(caveat);
+    for (const std::string& text : texts_of(variant)) {
+      if (text.empty() || std::ranges::count(seen, text) != 0) continue;
+      seen.push_back(text);
       std::vector<std::string> names;
       for (const Variant& other : table.variants)
-        if (std::ranges::count(other.caveats, caveat) != 0) names.push_back(other.name);
-      text += fmt::format("Caveat ({}): {}\n", fmt::join(names, ", "), escape::terminal(caveat));
+        if (std::ranges::count(texts_of(other), text) != 0) names.push_back(other.name);
+      lines.push_back(fmt::format("{} ({}): {}", label, fmt::join(names, ", "), text));
     }
+}
+
+std::string variant_remarks(const VariantTable& table) {
+  std::vector<std::string> lines = shared_remarks(table);
+  add_grouped(
+      table, "Caveat", [](const Variant& variant) { return variant.other_caveats(); }, lines);
+  std::string text;
+  for (const std::string& line : lines) text += escape::terminal(line) + "\n";
   return text;
 }
 
@@ -116,6 +124,8 @@ JsonValue variant_json(const VariantTable& table, size_t number) {
                             {"reasons", as_json(variant.reasons)},
                             {"reproduce", as_json(variant.reproduce)},
                             {"caveats", as_json(variant.caveats)},
+                            {"without_effect", as_json(variant.without_effect)},
+                            {"fidelity", as_json(variant.fidelity)},
                             {"notes", as_json(variant.notes)},
                             {"guarantee", as_json(variant.guarantee)},
                             {"figures", {std::move(figures)}},
@@ -165,6 +175,15 @@ std::string interruption_text(const VariantTable& table) {
                      counted(table.planned, "variant"));
 }
 
+std::vector<std::string> shared_remarks(const VariantTable& table) {
+  std::vector<std::string> lines;
+  add_grouped(
+      table, "Fidelity", [](const Variant& variant) { return std::vector{variant.fidelity}; }, lines);
+  add_grouped(
+      table, "Ignored", [](const Variant& variant) { return variant.without_effect; }, lines);
+  return lines;
+}
+
 std::string render_variants(const VariantTable& table, bool color, size_t columns) {
   const Ink ink(color);
   std::string head = fmt::format("{}: {}\n\n", table.scenario, counted(table.variants.size(), "variant"));
@@ -178,7 +197,7 @@ std::string render_variants(const VariantTable& table, bool color, size_t column
     if (!variant.reproduce.empty()) head += fmt::format("   Reproduce: {}\n", escape::terminal(variant.reproduce));
   }
   return wrapped(head, columns) + variant_blocks(variant_columns(table), columns) +
-         wrapped("\n" + estimate_legend(table.seeds) + "\n" + variant_caveats(table) +
+         wrapped("\n" + estimate_legend(table.seeds) + "\n" + variant_remarks(table) +
                      (table.interrupted ? interruption_text(table) + "\n" : ""),
                  columns);
 }

@@ -5,6 +5,7 @@
 
 #include "systems/active_replicas/kind.h"
 #include "systems/celery/system.h"
+#include "systems/fidelity.h"
 #include "systems/kafka_streams/system.h"
 #include "systems/pulsar/system.h"
 #include "systems/spark/system.h"
@@ -12,9 +13,17 @@
 #include "systems/zookeeper/system.h"
 
 namespace wavetank::systems {
+namespace {
+
+std::vector<SystemKind> with_fidelity(std::vector<SystemKind> kinds) {
+  for (SystemKind& kind : kinds) kind.fidelity = fidelity_text(kind.name);
+  return kinds;
+}
+
+}  // namespace
 
 std::span<const SystemKind> built_in_systems() {
-  static const std::vector<SystemKind> kSystems{
+  static const std::vector<SystemKind> kSystems = with_fidelity({
       barrier::barrier_kind(),
       kafka_streams::kafka_streams_kind(),
       spark::spark_kind(),
@@ -23,7 +32,7 @@ std::span<const SystemKind> built_in_systems() {
       zookeeper::zookeeper_kind(),
       pulsar::pulsar_kind(),
       celery::celery_kind(),
-  };
+  });
   return kSystems;
 }
 

@@ -50,6 +50,7 @@ void write_variant_verdicts(Html& html, const VariantTable& table, const std::st
       for (const std::string& caveat : variant.other_caveats())
         html.element("p", {{"class", "remark quiet"}}, "Caveat: " + caveat);
     }
+    for (const std::string& remark : shared_remarks(table)) html.element("p", {{"class", "remark"}}, remark);
     html.element("p", {{"class", "remark quiet"}}, build);
   });
 }

@@ -19,6 +19,7 @@
 #include "scenarios/run/trace/anchor.h"
 #include "scenarios/run/trace/engine_steps.h"
 #include "scenarios/run/trace/overview.h"
+#include "scenarios/text/without_effect.h"
 #include "wavetank/system.h"
 
 namespace wavetank::scenarios {
@@ -53,6 +54,21 @@ uint32_t machines_in(const Roster& roster) {
   uint32_t machines = 0;
   for (const Role& role : roster.roles) machines += role.client ? 0 : role.count;
   return machines;
+}
+
+/// A fault that the system does not simulate has hit nothing, whatever it did to the simulated machines.
+std::vector<faults::LedgerEntry> effective_ledger(Simulation& simulation) {
+  std::vector<faults::LedgerEntry> ledger = simulation.injector()->ledger();
+  for (const FaultWithoutEffect& fault : faults_without_effect(simulation.scenario())) {
+    if (fault.immune) continue;
+    const std::string& id = simulation.scenario().faults.faults[fault.index].id;
+    for (faults::LedgerEntry& entry : ledger) {
+      if (entry.id != id && !entry.id.starts_with(id + "#")) continue;
+      entry.touched = 0;
+      entry.first_effect = Time::never();
+    }
+  }
+  return ledger;
 }
 
 /// Whether recovery means catching up with the fault-free run's input. Otherwise it is a gap between commits.
@@ -100,7 +116,7 @@ class Assessment {
                       .of_checkpoints = false,
                       .reread_records = rolled_back(progress_),
                       .machines = machines_in(simulation_.roster())};
-    result_.ledger = simulation_.injector()->ledger();
+    result_.ledger = effective_ledger(simulation_);
     if (fault_free_.exists) measure_recovery();
     result_.progress = sample_milestones(history_, progress_,
                                          scenario_.faults.faults.empty() ? progress_ : fault_free_.progress, end_);

@@ -13,6 +13,7 @@
 #include "scenarios/suite/failure_model.h"
 #include "scenarios/suite/order_statistics.h"
 #include "scenarios/text/review.h"
+#include "scenarios/text/without_effect.h"
 #include "wavetank/check.h"
 #include "wavetank/system.h"
 
@@ -287,6 +288,7 @@ ScenarioResult asked_of(const Scenario& scenario) {
   if (scenario.system.get() != nullptr) asked.system = scenario.system.kind().name;
   asked.path = scenario.path;
   asked.summary = scenario.summary;
+  asked.without_effect = without_effect(scenario);
   asked.text = scenario.text;
   asked.expected_violations = scenario.expect.violated;
   asked.stated_failures = stated_failures(scenario);
@@ -328,6 +330,7 @@ ScenarioResult judge(const ScenarioResult& asked, const Runs& runs, bool complet
   result.system = asked.system;
   result.path = asked.path;
   result.summary = asked.summary;
+  result.without_effect = asked.without_effect;
   result.expected_violations = asked.expected_violations;
   result.invariants = asked.invariants;
   result.faults = asked.faults;

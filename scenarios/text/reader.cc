@@ -14,6 +14,7 @@
 #include "scenarios/text/retired_keys.h"
 #include "scenarios/text/syntax_extension.h"
 #include "scenarios/text/tree_writer.h"
+#include "scenarios/text/without_effect.h"
 #include "wavetank/system.h"
 
 namespace wavetank::scenarios {
@@ -92,10 +93,12 @@ ReadResult read_scenario_text(std::span<const SystemKind> systems, const std::st
     Reading reading(root, reader, std::filesystem::path(path).parent_path(), scenario);
     const bool knows_inputs = reading.read();
     reading.check_accepted(systems);
-    if (result.problems.empty() && reader.reported() == 0)
+    if (result.problems.empty() && reader.reported() == 0) {
+      record_ignored_settings(root, reader, scenario);
       result.scenario = std::move(scenario);
-    else if (knows_inputs)
+    } else if (knows_inputs) {
       result.draft = std::move(scenario);
+    }
   }
   result.problems.insert(result.problems.end(), reader.problems().begin(), reader.problems().end());
   sort_by_position(result.problems);

@@ -3,17 +3,18 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <iterator>
+
 #include "scenarios/text/extends.h"
 #include "scenarios/text/section_reader.h"
+#include "scenarios/text/without_effect.h"
 #include "wavetank/system.h"
 
 namespace wavetank::scenarios {
+namespace {
 
-const ReviewExtension* review_extension_of(const Scenario& scenario) {
-  return dynamic_cast<const ReviewExtension*>(scenario.system.get());
-}
-
-std::vector<Problem> advice_on(const Scenario& scenario) {
+std::vector<Problem> system_advice(const Scenario& scenario) {
   if (const ReviewExtension* const review = review_extension_of(scenario)) return review->all_advice(scenario);
   AdviceList advice(scenario);
   advice.problems = advice_on_faults(scenario);
@@ -22,6 +23,18 @@ std::vector<Problem> advice_on(const Scenario& scenario) {
                   one.hint);
   sort_by_position(advice.problems);
   return std::move(advice.problems);
+}
+
+}  // namespace
+
+const ReviewExtension* review_extension_of(const Scenario& scenario) {
+  return dynamic_cast<const ReviewExtension*>(scenario.system.get());
+}
+
+std::vector<Problem> advice_on(const Scenario& scenario) {
+  std::vector<Problem> advice = system_advice(scenario);
+  std::ranges::move(advice_on_effects(scenario), std::back_inserter(advice));
+  return advice;
 }
 
 std::vector<Problem> advice_on_faults(const Scenario& scenario) {

@@ -121,7 +121,6 @@ const SystemKind& active_replicas_kind() {
   static const SystemKind kKind = [] {
     SystemKind kind = system_kind<ReplicasSystem>("active-replicas", event_types(), message_types());
     kind.summary = "Two or three copies of each task process the same input, so losing one causes no output gap.";
-    kind.fidelity = "Models no particular product, and was not compared with a real system.";
     kind.example = kReplicasExample;
     kind.differences = kafka::log_difference_names();
     kind.invariants = {

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "engine/celery/events.h"
+#include "scenarios/text/protocol_model_effects.h"
 #include "systems/celery/differences.h"
 #include "systems/celery/instance.h"
 #include "systems/celery/options.h"
@@ -114,25 +115,21 @@ void advise_on_timeout(const Config& config, Problems& problems) {
     warn("the time to work off the prefetched tasks", prefetched);
 }
 
-void advise_on_unused(const CeleryConfig& celery, Problems& problems) {
+void add_unused_keys(const CeleryConfig& celery, std::vector<scenarios::IgnoredKey>& keys) {
   const BrokerConfig& broker = celery.broker;
-  const auto unused = [&](bool wrong, std::string key, std::string_view condition) {
-    problems.add_if(wrong, std::move(key), fmt::format("has no effect {}", condition));
+  const auto unused_if = [&](bool unused, const std::string& condition, std::initializer_list<const char*> names) {
+    if (!unused) return;
+    for (const char* name : names) keys.push_back({fmt::format("celery.{}", name), condition});
   };
   const std::string transport = fmt::format("with `transport: {}`", broker.transport);
-  unused(celery.reject_on_worker_lost && !celery.acks_late, "celery.reject_on_worker_lost",
-         "without `acks_late: true`");
-  unused(celery.cancel_on_connection_loss && !celery.acks_late, "celery.cancel_on_connection_loss",
-         "without `acks_late: true`");
-  unused(!celery.acks_on_failure && !celery.acks_late, "celery.acks_on_failure", "without `acks_late: true`");
-  unused(broker.rabbitmq() && broker.visibility_timeout != 0_s, "celery.broker.visibility_timeout", transport);
-  unused(!broker.rabbitmq() && broker.consumer_timeout != BrokerConfig().consumer_timeout,
-         "celery.broker.consumer_timeout", transport);
-  unused(!broker.redis() && broker.append_fsync != BrokerConfig().append_fsync, "celery.broker.append_fsync",
-         transport);
-  unused(broker.redis() && broker.dead_letter, "celery.broker.dead_letter", transport);
-  unused(broker.redeliveries() != broker.delivery_limit && broker.delivery_limit != BrokerConfig().delivery_limit,
-         "celery.broker.delivery_limit", "without a quorum queue, or SQS with `dead_letter: true`");
+  unused_if(!celery.acks_late, "without `acks_late: true`",
+            {"reject_on_worker_lost", "cancel_on_connection_loss", "acks_on_failure"});
+  unused_if(broker.rabbitmq(), transport, {"broker.visibility_timeout"});
+  unused_if(!broker.rabbitmq(), transport, {"broker.consumer_timeout", "confirm_publish"});
+  unused_if(!broker.redis(), transport, {"broker.append_fsync", "broker.restore_interval"});
+  unused_if(broker.redis(), transport, {"broker.dead_letter"});
+  unused_if(!broker.quorum() && (broker.rabbitmq() || !broker.keeps_dead_letters()),
+            "without a quorum queue, or SQS with `dead_letter: true`", {"broker.delivery_limit"});
 }
 
 /// Searches do not wait for these, and a fault that does is reported as a mistake.
@@ -155,7 +152,7 @@ std::map<std::string, std::string, std::less<>> unreachable_events(const CeleryC
   return events;
 }
 
-class Celery final : public System {
+class Celery final : public System, public scenarios::ProtocolModelEffects {
  public:
   std::vector<Section> sections() override { return sections_of(config_); }
   Duration duration() const override { return config_.workload.duration; }
@@ -189,7 +186,6 @@ class Celery final : public System {
     const CeleryConfig& celery = config_.celery;
     Problems problems;
     advise_on_timeout(config_, problems);
-    advise_on_unused(celery, problems);
     problems.add_if(celery.acks_late && !celery.reject_on_worker_lost, "celery.acks_late",
                     "late acknowledgement still loses a task when only its child process dies",
                     "set `celery.reject_on_worker_lost: true`");
@@ -201,6 +197,12 @@ class Celery final : public System {
     problems.add_if(long_task(celery.service.latency) >= celery.service.timeout, "celery.service.timeout",
                     "calls time out after the service has applied them", "set it above `celery.service.latency`");
     return problems.take();
+  }
+
+  std::vector<scenarios::IgnoredKey> ignored_keys(const scenarios::Scenario& scenario) const override {
+    std::vector<scenarios::IgnoredKey> keys = ProtocolModelEffects::ignored_keys(scenario);
+    add_unused_keys(config_.celery, keys);
+    return keys;
   }
 
   SearchHints hints() const override {
@@ -230,9 +232,6 @@ SystemKind celery_kind() {
   kind.invariants = invariant_names();
   kind.differences = difference_names();
   kind.example = kExampleScenario;
-  kind.fidelity =
-      "Compared with Celery 5.7 on a classic queue of RabbitMQ 3.10: killed workers and child processes, a frozen "
-      "worker and a broker restart. Quorum queues, Redis and SQS were not measured.";
   return kind;
 }
 

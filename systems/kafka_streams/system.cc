@@ -9,7 +9,6 @@
 #include "engine/kafka_streams/events.h"
 #include "engine/kafka_streams/topology.h"
 #include "engine/operators/keyed_types.h"
-#include "engine/operators/log_source.h"
 #include "systems/kafka/coordinators/invariants.h"
 #include "systems/kafka/replication/caveats.h"
 #include "systems/kafka_streams/caveats.h"
@@ -92,11 +91,6 @@ class KafkaStreamsSystem final : public pipeline::StreamSystem, public pipeline:
                           "use fewer standbys than cluster.workers.count"});
     if (config_.static_membership && config_.leave_on_close)
       problems.push_back({"streams.leave_on_close", "a static member does not leave its group when it closes"});
-    for (const engine::VertexSpec& vertex : pipeline.job.vertices)
-      if (vertex.kind == engine::VertexKind::kSource &&
-          engine::settings_from<engine::LogSourceSettings>(vertex).idle_timeout != 0_s)
-        problems.push_back({fmt::format("job.sources.{}.idle_timeout", vertex.name),
-                            "Kafka Streams ignores idle_timeout", "an idle partition does not hold back stream time"});
     return problems;
   }
 
@@ -190,9 +184,6 @@ const SystemKind& kafka_streams_kind() {
     kind.invariants = invariant_names();
     std::ranges::copy(kafka::coordinator_invariant_names(), std::back_inserter(kind.invariants));
     kind.example = kExample;
-    kind.fidelity =
-        "Recovery from eleven kills of an instance was compared with Kafka Streams 4.0.2; other faults follow its "
-        "source and were not measured.";
     pipeline::add_shared_vocabulary(kind);
     return kind;
   }();

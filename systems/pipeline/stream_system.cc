@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <iterator>
 
 #include "engine/external/fallible_operator.h"
 #include "engine/external/lookup.h"
@@ -12,9 +11,7 @@
 #include "engine/operators/log_source.h"
 #include "scenarios/text/reading.h"
 #include "scenarios/text/roster.h"
-#include "systems/pipeline/ignored_keys.h"
 #include "systems/pipeline/input_review.h"
-#include "systems/pipeline/text/foreign_sections.h"
 #include "systems/pipeline/text/machine_fields.h"
 #include "systems/pipeline/text/pipeline_reader.h"
 #include "systems/pipeline/worker_speed.h"
@@ -154,15 +151,6 @@ scenarios::InputCheck StreamSystem::check_inputs(const scenarios::Scenario& scen
 std::vector<scenarios::Problem> StreamSystem::all_advice(const scenarios::Scenario& scenario) const {
   scenarios::AdviceList list(scenario);
   list.problems = fault_advice(scenario);
-  std::ranges::move(advice_on_foreign_sections(scenario), std::back_inserter(list.problems));
-  std::vector<std::string> ignored;
-  for (const Option& option : engine::engine_options().options())
-    if (std::ranges::count(kSharedEngineKeys, option.name) == 0 && list.has_key("engine." + option.name))
-      ignored.push_back("engine." + option.name);
-  if (!ignored.empty())
-    list.at_key(ignored.front(),
-                fmt::format("the system {} ignores {}", scenario.system.kind().name, fmt::join(ignored, ", ")),
-                "only the barrier engine has such settings");
   for (const SettingProblem& one : advice())
     list.at_key(one.key, list.has_key(one.key) ? one.message : one.key + ": " + one.message, one.hint);
   scenarios::sort_by_position(list.problems);

@@ -7,12 +7,16 @@
 #include "oracle/guarantee.h"
 #include "scenarios/text/review.h"
 #include "scenarios/text/syntax_extension.h"
+#include "scenarios/text/without_effect.h"
 #include "systems/pipeline/machines.h"
 #include "wavetank/system.h"
 
 namespace wavetank::pipeline {
 
-class PipelineSystem : public System, public scenarios::SyntaxExtension, public scenarios::ReviewExtension {
+class PipelineSystem : public System,
+                       public scenarios::SyntaxExtension,
+                       public scenarios::ReviewExtension,
+                       public scenarios::EffectExtension {
  public:
   /// The top-level keys of a real job, `job`, `workload`, `engine`, `kafka`, and the keys of `cluster` and `expect`.
   std::vector<Section> sections() override;
@@ -28,6 +32,9 @@ class PipelineSystem : public System, public scenarios::SyntaxExtension, public 
 
   std::vector<std::string> input_files() const override;
   scenarios::SystemExpectations expectations() const override;
+
+  std::vector<scenarios::IgnoredKey> ignored_keys(const scenarios::Scenario& scenario) const override;
+  std::vector<scenarios::IgnoredFault> ignored_faults(const scenarios::Scenario& scenario) const override;
 
   /// What the engine promises with these settings.
   virtual oracle::Guarantee guarantee() const = 0;

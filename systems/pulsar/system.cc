@@ -2,6 +2,7 @@
 #include "systems/pulsar/system.h"
 
 #include "engine/pulsar/events.h"
+#include "scenarios/text/protocol_model_effects.h"
 #include "systems/pulsar/instance.h"
 #include "systems/pulsar/invariants.h"
 
@@ -18,7 +19,7 @@ faults:
 expect: {guarantee: at_least_once}
 )";
 
-class Pulsar final : public System {
+class Pulsar final : public System, public scenarios::ProtocolModelEffects {
  public:
   std::vector<Section> sections() override { return sections_of(settings_); }
   std::vector<SettingProblem> validate() const override { return problems_of(settings_); }
@@ -70,8 +71,6 @@ SystemKind pulsar_kind() {
   kind.invariants = invariant_names();
   kind.differences = {kAutoRecovery, zookeeper::kDamagedLog};
   kind.example = kExample;
-  kind.fidelity =
-      "Modelled on the source code and defaults of Pulsar and BookKeeper; not compared with a real cluster.";
   return kind;
 }
 

@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "engine/operators/keyed_types.h"
-#include "engine/operators/log_source.h"
 #include "engine/spark/config.h"
 #include "engine/spark/events.h"
 #include "engine/spark/stages.h"
@@ -119,15 +118,10 @@ class SparkSystem final : public pipeline::StreamSystem, public pipeline::Tunabl
     return problems;
   }
 
-  std::vector<SettingProblem> advice() const override {
-    std::vector<SettingProblem> problems;
-    for (const engine::VertexSpec& vertex : pipeline.job.vertices)
-      if (vertex.kind == engine::VertexKind::kSource &&
-          engine::settings_from<engine::LogSourceSettings>(vertex).idle_timeout != 0_s)
-        problems.push_back(
-            {fmt::format("job.sources.{}.idle_timeout", vertex.name), "Spark ignores idle_timeout",
-             "a source's watermark follows its fastest partition, so an idle one does not hold it back"});
-    return problems;
+  std::vector<scenarios::IgnoredKey> ignored_keys(const scenarios::Scenario& scenario) const override {
+    std::vector<scenarios::IgnoredKey> keys = StreamSystem::ignored_keys(scenario);
+    if (config_.shuffle.partitions != 0) keys.push_back({"job.*.*.parallelism", "with spark.shuffle.partitions"});
+    return keys;
   }
 
   SearchHints hints() const override {
@@ -180,9 +174,6 @@ const SystemKind& spark_kind() {
     std::ranges::copy(difference_names(), std::back_inserter(kind.differences));
     kind.invariants = invariant_names();
     kind.example = kExample;
-    kind.fidelity =
-        "Recovery from three driver kills was compared with Spark 4.0.0; executor loss follows Spark's source and "
-        "documentation and was not measured.";
     pipeline::add_shared_vocabulary(kind);
     return kind;
   }();

@@ -93,9 +93,6 @@ class StormSystem final : public pipeline::StreamSystem {
 
   std::vector<SettingProblem> advice() const override {
     std::vector<SettingProblem> problems;
-    for (const engine::VertexSpec& vertex : pipeline.job.vertices)
-      if (vertex.kind == engine::VertexKind::kSink && has_setting(vertex, "mode", "transactional"))
-        problems.push_back({"job.sinks." + vertex.name, "Storm's Kafka bolt has no transactions", "use mode: plain"});
     if (!config_.acking) return problems;
     for (const Component& bolt : topology().components)
       if (bolt.keyed() && holding_time(bolt) >= config_.message_timeout)
@@ -167,9 +164,6 @@ SystemKind storm_kind() {
   kind.differences.push_back(kStormWorkerStartup);
   kind.invariants = invariant_names();
   kind.example = kStormExample;
-  kind.fidelity =
-      "Timeouts and replays were compared with one worker kill on Storm 2.8.0; the Kafka spout, windows and state "
-      "follow its source.";
   pipeline::add_shared_vocabulary(kind);
   return kind;
 }

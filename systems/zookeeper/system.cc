@@ -2,6 +2,7 @@
 #include "systems/zookeeper/system.h"
 
 #include "engine/zookeeper/events.h"
+#include "scenarios/text/protocol_model_effects.h"
 #include "systems/zookeeper/instance.h"
 #include "systems/zookeeper/invariants.h"
 
@@ -46,7 +47,7 @@ const OptionTable& workload_options() {
   return table;
 }
 
-class ZooKeeper final : public System {
+class ZooKeeper final : public System, public scenarios::ProtocolModelEffects {
  public:
   std::vector<Section> sections() override {
     static const OptionTable cluster(
@@ -131,9 +132,6 @@ SystemKind zookeeper_kind() {
   kind.invariants = invariant_names();
   kind.differences = {kDamagedLog};
   kind.example = kExample;
-  kind.fidelity =
-      "Modelled on ZooKeeper's documented protocol and defaults, with Raft in place of Zab; not compared "
-      "with a real ensemble.";
   return kind;
 }
 

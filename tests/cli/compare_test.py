@@ -76,7 +76,7 @@ class Compare(unittest.TestCase):
         (self.folder / "job.yaml").write_text(JOB + "spark: {trigger: 7s}\n")
         flink, spark = self.wavetank("compare", "--systems", "flink,spark")["variants"]
         self.assertEqual((flink["settings"], spark["settings"]), (["flink"], ["spark"]))
-        self.assertIn("real Flink", " ".join(flink["notes"]))
+        self.assertIn("Compared with Flink 2.0.2", flink["fidelity"])
         self.assertGreater(flink["figures"]["reread"]["mean"], 0)
         self.assertLess(flink["figures"]["fault_free_latency_p99"]["mean"], 5)
         self.assertGreater(spark["figures"]["fault_free_latency_p99"]["mean"], 6)

@@ -2,8 +2,9 @@
 
 usage: fidelity.py PROGRAM [SEEDS]
 
-measured.csv holds medians in seconds; each of its scenarios is a file beside it. Exits with 1 if a total is more than
-20 % from what was measured, or if a job ends differently than endings.csv records.
+measured.csv holds medians in seconds from Flink 2.0.2; each of its scenarios is a file beside it. Exits with 1 if a total
+is more than 20 % from what was measured, or if a job ends differently than
+endings.csv records.
 """
 import csv
 import pathlib

@@ -3,8 +3,9 @@
 usage: published.py PROGRAM [--fit]
 
 published.csv holds them: a scenario, its records a second, and the seconds until a detector saw throughput and lag as
-normal again. They are those of Khaos (https://github.com/dos-group/khaos, data/50_iot and data/60_ad) with checkpoints
-every 60 s. Of each job one number is fitted, on every other row: its capacity, which is 1 / `engine.costs.per_record` a
+normal again. They are those of Khaos (https://github.com/dos-group/khaos, data/50_iot and data/60_ad), on Flink 1.12
+with checkpoints every 60 s.
+Of each job one number is fitted, on every other row: its capacity, which is 1 / `engine.costs.per_record` a
 task. `--fit` does that again, also with the rows between, and says how far off a formula with two fitted numbers is.
 Exits with 1 if half of the predicted rows are 9 % off or more.
 """

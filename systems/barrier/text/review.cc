@@ -9,7 +9,6 @@
 #include "systems/barrier/text/planned_load.h"
 #include "systems/barrier/text/utilisation.h"
 #include "systems/pipeline/input_review.h"
-#include "systems/pipeline/text/foreign_sections.h"
 
 namespace wavetank::barrier {
 namespace {
@@ -30,9 +29,7 @@ scenarios::InputCheck BarrierSystem::check_inputs(const scenarios::Scenario& sce
 }
 
 std::vector<scenarios::Problem> BarrierSystem::all_advice(const scenarios::Scenario& scenario) const {
-  std::vector<scenarios::Problem> advice = lints(scenario);
-  std::ranges::move(pipeline::advice_on_foreign_sections(scenario), std::back_inserter(advice));
-  return advice;
+  return lints(scenario);
 }
 
 std::vector<scenarios::Problem> BarrierSystem::fault_advice(const scenarios::Scenario& scenario) const {

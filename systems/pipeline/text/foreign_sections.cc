@@ -4,9 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <utility>
 
-#include "scenarios/text/review.h"
 #include "wavetank/system.h"
 
 namespace wavetank::pipeline {
@@ -34,13 +32,14 @@ bool is_foreign_section(const scenarios::Scenario& scenario, std::string_view ke
   });
 }
 
-std::vector<scenarios::Problem> advice_on_foreign_sections(const scenarios::Scenario& scenario) {
-  scenarios::AdviceList advice(scenario);
+std::vector<scenarios::IgnoredKey> foreign_sections(const scenarios::Scenario& scenario) {
+  std::vector<scenarios::IgnoredKey> sections;
   for (const auto& [key, system] : kOwnedSections)
-    if (advice.has_key(key) && is_foreign_section(scenario, key))
-      advice.at_key(key, fmt::format("the system {} ignores `{}`", scenario.system.kind().name, key),
-                    fmt::format("it applies with `system: {}`, and in `wavetank compare --systems`", system));
-  return std::move(advice.problems);
+    if (is_foreign_section(scenario, key))
+      sections.push_back(
+          {.key = std::string(key),
+           .hint = fmt::format("it applies with `system: {}`, and in `wavetank compare --systems`", system)});
+  return sections;
 }
 
 }  // namespace wavetank::pipeline

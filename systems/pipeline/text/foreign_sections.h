@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "scenarios/scenario.h"
-#include "scenarios/text/problem.h"
+#include "scenarios/text/without_effect.h"
 
 namespace wavetank::pipeline {
 
@@ -15,7 +15,7 @@ std::vector<std::string_view> engine_section_keys();
 /// Whether the top-level `key` holds the settings of a stream engine other than the scenario's.
 bool is_foreign_section(const scenarios::Scenario& scenario, std::string_view key);
 
-/// One warning for each such section, because the run ignores it.
-std::vector<scenarios::Problem> advice_on_foreign_sections(const scenarios::Scenario& scenario);
+/// All such sections.
+std::vector<scenarios::IgnoredKey> foreign_sections(const scenarios::Scenario& scenario);
 
 }  // namespace wavetank::pipeline

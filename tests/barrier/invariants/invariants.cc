@@ -4,7 +4,6 @@
 #include <set>
 
 #include "scenarios/run/standard_checks.h"
-#include "systems/barrier/invariants/manual_page.h"
 #include "tests/barrier/invariants/judging.h"
 
 namespace wavetank::barrier {
@@ -64,19 +63,6 @@ TEST(Invariants, have_distinct_names_and_sentences_and_are_not_exercised_by_noth
   EXPECT_EQ(names.size(), invariant_descriptions().size());
   for (const scenarios::InvariantDescription& description : invariant_descriptions())
     EXPECT_EQ(names.count(description.name), 1U) << description.name;
-}
-
-TEST(Invariants, each_has_a_section_with_its_waivers_in_the_manual) {
-  const std::string page = checks_page();
-  for (const scenarios::InvariantDescription& kind : invariant_descriptions()) {
-    const size_t begin = page.find(fmt::format("### {}\n", kind.name));
-    ASSERT_NE(begin, std::string::npos) << kind.name;
-    const std::string section = page.substr(begin, page.find("\n### ", begin) - begin);
-    for (const std::string_view name : kind.needs)
-      EXPECT_NE(section.find(fmt::format("`{}`", name)), std::string::npos) << kind.name;
-    for (const scenarios::Waiver& waiver : kind.waivers)
-      EXPECT_NE(section.find(waiver.reason), std::string::npos) << kind.name;
-  }
 }
 
 TEST(Invariants, a_watermark_may_fall_with_a_new_attempt_and_never_within_one) {

@@ -1,13 +1,7 @@
-// Waivers: a check that was switched off never reports "held", and the manual lists every waiver.
+// Waivers: a check that was switched off never reports "held".
 #include <gtest/gtest.h>
 
-#include <cstdlib>
-#include <fstream>
-#include <iterator>
-
-#include "systems/barrier/invariants/manual_page.h"
 #include "tests/barrier/invariants/judging.h"
-#include "tests/where.h"
 
 namespace wavetank::barrier {
 namespace {
@@ -100,15 +94,6 @@ TEST(FlinkSettings, a_slot_request_may_fail_only_if_slots_are_missing) {
       {engine::EventKind::kJobFailing, 1, {0, static_cast<int64_t>(engine::FailureReason::kNoSlots)}}};
   EXPECT_EQ(judged(check_prompt_restart({.slots_needed = 3}), steps).violations, 0U);
   EXPECT_EQ(judged(check_prompt_restart({.slots_needed = 2}), steps).violations, 1U);
-}
-
-TEST(Manual, the_checks_page_is_up_to_date) {
-  const std::string path = std::string(kSourceFolder) + "/docs/checks.md";
-  if (const char* renew = std::getenv("WAVETANK_RENEW_GOLDEN"); renew != nullptr && std::string_view(renew) == "1")
-    std::ofstream(path, std::ios::binary) << checks_page();
-  std::ifstream file(path, std::ios::binary);
-  EXPECT_EQ(std::string(std::istreambuf_iterator<char>(file), {}), checks_page())
-      << "renew with WAVETANK_RENEW_GOLDEN=1";
 }
 
 }  // namespace

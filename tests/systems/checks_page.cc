@@ -1,19 +1,22 @@
-// docs/checks.md: an introduction, a table of all invariants, and a section on each.
-#include "systems/barrier/invariants/manual_page.h"
-
+// Generates docs/checks.md: an introduction, a table of the invariants of all systems, and a section on each.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <gtest/gtest.h>
 
+#include <algorithm>
 #include <string_view>
 
+#include "scenarios/text/vocabulary.h"
 #include "systems/barrier/invariants/invariants.h"
+#include "systems/built_in.h"
+#include "tests/systems/generated_page.h"
 
-namespace wavetank::barrier {
+namespace wavetank::systems {
 namespace {
 
 constexpr std::string_view kChecksIntroduction = R"(# Checks
 
-<!-- Generated from the invariant registry. To update: WAVETANK_RENEW_GOLDEN=1 build/release/barrier_test -->
+<!-- Generated from the invariant registry. To update: WAVETANK_RENEW_GOLDEN=1 build/release/systems_test -->
 
 Wavetank checks every run against the invariants below. `wavetank run --verbose` lists each verdict, and
 `wavetank explain NAME` prints one section of this page.
@@ -41,7 +44,7 @@ of the run only because of outages. The check is then *waived*, with the reason 
 never reported as held.
 
 A service is unavailable while a fault such as a partition, message loss or a slow disk acts on one of its nodes, and
-also in the cases below. An isolated worker or coordinator counts as down.
+also in the cases below, which are the barrier engine's. An isolated worker or coordinator counts as down.
 
 | Service | Unavailable |
 |---|---|
@@ -52,6 +55,7 @@ constexpr std::string_view kChecksSettings = R"(
 
 Some violations are the correct behaviour of the configured system. The report then names the setting and a safe value
 (`setting` and `advice` in JSON), and the run still fails. Without the evidence below, no setting is named.
+The table has the barrier engine's settings; the [other systems](systems) name theirs.
 
 | Setting | Failure | Evidence required |
 |---|---|---|
@@ -65,13 +69,43 @@ Some violations are the correct behaviour of the configured system. The report t
 
 ## All checks
 
-| Check | Invariant |
-|---|---|
+| Check | Systems | Invariant |
+|---|---|---|
 )";
 
-std::string section_of(const scenarios::InvariantDescription& kind) {
-  std::string text = fmt::format("\n### {}\n\n{}\n\n- **Checked:** {}\n- **Reported:** {}\n- **Common causes:** {}\n",
-                                 kind.name, kind.sentence, kind.checks, kind.witness, kind.causes);
+/// One invariant, with the systems that list it under the same name and sentence.
+struct ListedCheck {
+  InvariantName invariant;
+  std::vector<std::string_view> systems;
+  std::string title;  ///< the name; with the system if an earlier check has the same name
+};
+
+std::vector<ListedCheck> listed_checks() {
+  std::vector<ListedCheck> checks;
+  for (const SystemKind& kind : built_in_systems())
+    for (const InvariantName& invariant : scenarios::invariants_of(kind)) {
+      const auto named = [&](const ListedCheck& check) { return check.invariant.name == invariant.name; };
+      const auto same = std::ranges::find_if(checks, [&](const ListedCheck& check) {
+        return named(check) && check.invariant.sentence == invariant.sentence;
+      });
+      if (same != checks.end())
+        same->systems.push_back(kind.name);
+      else
+        checks.push_back({invariant,
+                          {kind.name},
+                          std::ranges::any_of(checks, named) ? fmt::format("{} in {}", invariant.name, kind.name)
+                                                             : std::string(invariant.name)});
+    }
+  return checks;
+}
+
+std::string systems_text(const ListedCheck& check) {
+  return check.systems.size() == built_in_systems().size() ? "all" : fmt::to_string(fmt::join(check.systems, ", "));
+}
+
+std::string described_text(const scenarios::InvariantDescription& kind) {
+  std::string text = fmt::format("- **Checked:** {}\n- **Reported:** {}\n- **Common causes:** {}\n", kind.checks,
+                                 kind.witness, kind.causes);
   if (!kind.needs.empty()) text += fmt::format("- **Needs:** `{}`\n", fmt::join(kind.needs, "`, `"));
   if (kind.waivers.empty()) return text;
   text += "\n| Not checked | Reason |\n|---|---|\n";
@@ -80,17 +114,44 @@ std::string section_of(const scenarios::InvariantDescription& kind) {
   return text;
 }
 
-}  // namespace
-
-std::string checks_page() {
-  std::string page(kChecksIntroduction);
-  for (const ServiceDescription& each : service_descriptions())
-    page += fmt::format("| `{}` | {} |\n", each.name, each.unavailable);
-  page += kChecksSettings;
-  for (const scenarios::InvariantDescription& kind : invariant_descriptions())
-    page += fmt::format("| [{0}](#{0}) | {1} |\n", kind.name, kind.sentence);
-  for (const scenarios::InvariantDescription& kind : invariant_descriptions()) page += section_of(kind);
-  return page;
+/// InvariantName::explanation as list items.
+std::string explained_text(std::string_view explanation) {
+  std::string text;
+  while (!explanation.empty()) {
+    std::string paragraph(explanation.substr(0, explanation.find("\n\n")));
+    explanation.remove_prefix(std::min(explanation.size(), paragraph.size() + 2));
+    if (const size_t heading = paragraph.find('\n'); heading != std::string::npos)
+      paragraph.replace(heading, 1, ":** ").insert(0, "**");
+    for (size_t line = paragraph.find('\n'); line != std::string::npos; line = paragraph.find('\n'))
+      paragraph.replace(line, 1, "; ");
+    text += fmt::format("- {}\n", paragraph);
+  }
+  return text;
 }
 
-}  // namespace wavetank::barrier
+std::string section_of(const ListedCheck& check) {
+  const auto descriptions = barrier::invariant_descriptions();
+  const auto described = std::ranges::find(descriptions, check.title, &scenarios::InvariantDescription::name);
+  return fmt::format(
+      "\n### {}\n\n{}\n\n- **Systems:** {}\n{}", check.title, check.invariant.sentence, systems_text(check),
+      described != descriptions.end() ? described_text(*described) : explained_text(check.invariant.explanation));
+}
+
+TEST(Manual, the_checks_page_is_up_to_date) {
+  std::string page(kChecksIntroduction);
+  for (const barrier::ServiceDescription& each : barrier::service_descriptions())
+    page += fmt::format("| `{}` | {} |\n", each.name, each.unavailable);
+  page += kChecksSettings;
+  std::string sections;
+  for (const ListedCheck& check : listed_checks()) {
+    std::string anchor = check.title;
+    std::ranges::replace(anchor, ' ', '-');
+    page += fmt::format("| [{}](#{}) | {} | {} |\n", check.invariant.name, anchor, systems_text(check),
+                        check.invariant.sentence);
+    sections += section_of(check);
+  }
+  expect_up_to_date("docs/checks.md", page + sections);
+}
+
+}  // namespace
+}  // namespace wavetank::systems

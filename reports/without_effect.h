@@ -1,0 +1,33 @@
+// The settings and faults of a suite that had no effect under their systems.
+#pragma once
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "scenarios/result.h"
+
+namespace wavetank::reports {
+
+/// Each sentence once: "Ignored: …". Unless all scenarios have it, it names the first one that does.
+inline std::vector<std::string> ignored_sentences(const scenarios::SuiteResult& suite) {
+  std::set<std::string_view> seen;
+  std::vector<std::string> sentences;
+  for (const scenarios::ScenarioResult& scenario : suite.scenarios)
+    for (const std::string& text : scenario.without_effect) {
+      if (!seen.insert(text).second) continue;
+      const auto having = std::ranges::count_if(suite.scenarios, [&](const scenarios::ScenarioResult& other) {
+        return std::ranges::count(other.without_effect, text) != 0;
+      });
+      const std::string others = having > 1 ? fmt::format(" and {} more", having - 1) : "";
+      sentences.push_back(having == std::ssize(suite.scenarios)
+                              ? "Ignored: " + text
+                              : fmt::format("Ignored in `{}`{}: {}", scenario.name, others, text));
+    }
+  return sentences;
+}
+
+}  // namespace wavetank::reports

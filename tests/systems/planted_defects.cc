@@ -1,0 +1,74 @@
+// Every invariant of every built-in system has a planted defect. `./dev teeth` shows that each is caught.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <set>
+#include <sstream>
+
+#include "scenarios/text/find.h"
+#include "scenarios/text/vocabulary.h"
+#include "systems/built_in.h"
+#include "tests/systems/generated_page.h"
+
+namespace wavetank::systems {
+namespace {
+
+/// Storm judges these by its own tally of records, although it lists them with the shared descriptions.
+const std::set<std::pair<std::string_view, std::string_view>> kOwnImplementations{{"storm", "at-least-once"},
+                                                                                  {"storm", "at-most-once"}};
+
+std::string patch_field(const std::string& patch, const std::string& name) {
+  const size_t begin = patch.find("\n" + name + ": ") + name.size() + 3;
+  return patch.substr(begin, patch.find('\n', begin) - begin);
+}
+
+/// By the system of each patch's scenario.
+std::map<std::string_view, std::set<std::string, std::less<>>> catching_invariants() {
+  const std::filesystem::path root = kSourceFolder;
+  std::map<std::string_view, std::set<std::string, std::less<>>> catching;
+  for (const std::filesystem::path& path : std::filesystem::directory_iterator(root / "tests/planted")) {
+    if (path.extension() != ".patch") continue;
+    const std::string patch = source_text(path);
+    std::string scenario = patch_field(patch, "Scenario");
+    if (scenario.ends_with(".yaml"))
+      scenario = root / scenario;
+    else
+      scenario = scenarios::find_scenarios({scenario}, {root / "scenarios/catalog"}).files.at(0);
+    const scenarios::ReadResult read = read_scenario(scenario);
+    if (!read.scenario) {
+      ADD_FAILURE() << path << ": " << scenarios::render(read.problems);
+      continue;
+    }
+    std::istringstream names(patch_field(patch, "Caught by"));
+    for (std::string name; std::getline(names >> std::ws, name, ',');)
+      catching[read.scenario->system.kind().name].insert(name);
+  }
+  return catching;
+}
+
+bool lists_invariant(const SystemKind& kind, const InvariantName& invariant) {
+  return std::ranges::any_of(scenarios::invariants_of(kind), [&](const InvariantName& own) {
+    return own.name == invariant.name && own.sentence == invariant.sentence;
+  });
+}
+
+/// Systems that list an invariant with the same name and sentence share its code, so one defect serves them all.
+TEST(PlantedDefects, every_invariant_of_every_system_has_one) {
+  auto catching = catching_invariants();
+  for (const SystemKind& kind : built_in_systems())
+    for (const InvariantName& invariant : scenarios::invariants_of(kind)) {
+      const auto has_defect = [&](const SystemKind& other) {
+        const bool shared = !kOwnImplementations.contains({kind.name, invariant.name}) &&
+                            !kOwnImplementations.contains({other.name, invariant.name}) &&
+                            lists_invariant(other, invariant);
+        return (shared || other.name == kind.name) && catching[other.name].contains(invariant.name);
+      };
+      EXPECT_TRUE(std::ranges::any_of(built_in_systems(), has_defect))
+          << "no patch in tests/planted is caught by " << invariant.name << " of " << kind.name;
+    }
+}
+
+}  // namespace
+}  // namespace wavetank::systems
