@@ -147,6 +147,21 @@ bool censor_after_input(const ProgressCurve& progress, const RecoveryOptions& op
   return !episode->censored && adds_more_than(std::max(options.hold, total / 2));
 }
 
+std::vector<Episode> prolong(const std::vector<Episode>& episodes, const std::vector<Time>& resumed) {
+  std::vector<Episode> outages;
+  for (size_t next = 0; next < episodes.size();) {
+    Time until = resumed[next];
+    Episode outage = episodes[next++];
+    for (; next < episodes.size() && episodes[next].began < until; ++next) {
+      append_episode(outage, episodes[next]);
+      until = std::max(until, resumed[next]);
+    }
+    wait_for_commit(outage, until);
+    if (outage.counts()) outages.push_back(std::move(outage));
+  }
+  return outages;
+}
+
 std::vector<Episode> join_outages(const History& faulty, const RecoveryOptions& options,
                                   std::vector<Episode> episodes) {
   std::erase_if(episodes, [](const Episode& episode) { return !episode.counts(); });

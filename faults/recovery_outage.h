@@ -18,4 +18,8 @@ bool censor_after_input(const ProgressCurve& progress, const RecoveryOptions& op
 /// commit counts as a commit. If the first checkpoint after such an outage is late, the outage lasts until the commit.
 std::vector<Episode> join_outages(const History& faulty, const RecoveryOptions& options, std::vector<Episode> episodes);
 
+/// Lets each episode last at least until its entry of `resumed`, and joins those that then overlap. Episodes that
+/// still cost nothing are left out.
+std::vector<Episode> prolong(const std::vector<Episode>& episodes, const std::vector<Time>& resumed);
+
 }  // namespace wavetank::faults

@@ -165,7 +165,8 @@ class RunReport {
       text += labelled("Output gap", escape::terminal(gap_text(gap)));
       if (!cause.empty()) text += labelled("", "cause: " + escape::terminal(cause));
       text += labelled("Latency", latency_text(latency));
-      if (latency.censored > 0 && !gap.censored) text += labelled("", "cause: " + escape::terminal(latency.cause));
+      if (latency.censored > 0 && !gap.censored && !latency.cause.empty())
+        text += labelled("", "cause: " + escape::terminal(latency.cause));
     }
     if (const std::string records = counts_text(counts, ""); !records.empty()) text += labelled("Records", records);
     // The line above is enough for a job that has delivered everything.

@@ -85,8 +85,7 @@ void Processor::process(uint32_t input, engine::Lane lane, Batch rows) {
     forward(spec.edges, rows);
   } else {
     // Any of these rows may be a duplicate. The adapter removes those that the reference expects.
-    if (!application_.config.exactly_once())
-      nodes_[spec.edges.front().target].attempt->note_reprocessed(spec.vertex, spec.side, rows);
+    nodes_[spec.edges.front().target].attempt->note_reprocessed(spec.vertex, spec.side, rows);
     process_in_time_order(input, rows);
   }
   if (lane == kEndLane || !spec.is_source()) advance();

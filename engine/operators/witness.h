@@ -49,6 +49,7 @@ class TaskAttempt {
   Mark mark() const;
 
   Task* task_ = nullptr;
+  const TaskAttempt* previous_ = nullptr;  ///< of the same task
   Mark restored_;
   std::map<uint64_t, Mark> saves_;
   ArrivalLog arrivals_;
@@ -65,15 +66,20 @@ class RunWitness {
     ArrivalLog arrivals;
     std::vector<const TaskAttempt::NotedRows*> late;
     std::vector<const TaskAttempt::NotedRows*> reprocessed;
+    /// The most that one task has of saves which followed the save that a later attempt restored.
+    uint32_t interrupted_saves = 0;
   };
 
   /// Starts an attempt of `task` from its save `restored`, and makes `chain` log into it. The attempt lives as long as
   /// the witness.
   TaskAttempt& begin(uint32_t task, uint64_t restored, Chain& chain);
 
-  Surviving surviving() const;
+  /// Bit N of `interrupted` includes what each task's Nth interrupted save covers. Watermarks never decrease, whatever
+  /// the operators restored.
+  Surviving surviving(uint64_t interrupted = 0) const;
 
  private:
+  static std::vector<TaskAttempt::Mark> interrupted_before(const TaskAttempt& successor);
   static void append(const TaskAttempt::Mark& mark, Surviving& all);
 
   std::map<uint32_t, TaskAttempt::Task> tasks_;

@@ -9,6 +9,7 @@
 #include "engine/active_replicas/events.h"
 #include "engine/active_replicas/roles.h"
 #include "engine/checksums.h"
+#include "scenarios/run/spontaneous_failures.h"
 #include "systems/active_replicas/invariants.h"
 #include "systems/active_replicas/job_tracker.h"
 #include "systems/pipeline/checks/gathering.h"
@@ -27,10 +28,13 @@ class ReplicasEngine final : public pipeline::StreamEngine {
         job_(make_job(config)),
         facts_(make_facts()),
         tracker_(facts_, &pipeline::input_unit),
-        copies_(facts_) {}
+        copies_(facts_),
+        failures_(context.simulation, config.heartbeat_timeout + job_.request.timeout + job_.request.backoff_max) {}
 
   void describe(Details& details) const override { tracker_.describe(cluster().now(), details); }
   std::string event_text(const Event& event) const override { return tracker_.text_of(event); }
+
+  std::optional<Cause> explain(const Finding& violation) const override { return failures_.explain(violation); }
 
  private:
   Job make_job(const ReplicasConfig& config) {
@@ -69,6 +73,10 @@ class ReplicasEngine final : public pipeline::StreamEngine {
   void translate(const Event& event, std::vector<Milestone>& out) override {
     tracker_.follow(event, out);
     copies_.observe(event);
+    if (kWorkerLost.matches(event))
+      failures_.add(event.at,
+                    {"the coordinator declared a worker dead",
+                     {"replicas.heartbeat_timeout", "Heartbeats took too long. Raise replicas.heartbeat_timeout."}});
   }
 
   /// A run goes on until the lost copies are rebuilt, but the invariant decides whether they had to be.
@@ -85,6 +93,7 @@ class ReplicasEngine final : public pipeline::StreamEngine {
   std::vector<NamedInvariant> invariants(const pipeline::ReadBack& run) override {
     std::vector<NamedInvariant> all;
     all.push_back(copies_agree(facts_));
+    all.push_back(failures_.invariant());
     all.push_back(failure_masked(facts_));
     all.push_back(redundancy_restored(facts_));
     all.push_back(pipeline::check_late_verdicts(gathered_->late, gathered_->name_record, run.waivers));
@@ -116,6 +125,7 @@ class ReplicasEngine final : public pipeline::StreamEngine {
   JobFacts facts_;
   JobTracker tracker_;
   CopyTable copies_;
+  scenarios::SpontaneousFailures failures_;
   std::shared_ptr<pipeline::Gathered> gathered_ = std::make_shared<pipeline::Gathered>();
   Time converging_since_ = Time::never();
 };

@@ -6,6 +6,7 @@
 #include "engine/active_replicas/events.h"
 #include "engine/operators/log_sink.h"
 #include "engine/operators/log_source.h"
+#include "scenarios/run/spontaneous_failures.h"
 #include "systems/active_replicas/instance.h"
 #include "systems/active_replicas/invariants.h"
 #include "systems/active_replicas/kind.h"
@@ -137,6 +138,7 @@ const SystemKind& active_replicas_kind() {
          "At the end of the run, no free slot could give a task a missing copy or move one out of a shared zone. The "
          "check is not exercised if a coordinator had too little undisturbed time for that."},
         name_of(pipeline::late_verdicts_description())};
+    kind.invariants.push_back(scenarios::SpontaneousFailures::kInvariant);
     pipeline::add_shared_vocabulary(kind);
     return kind;
   }();

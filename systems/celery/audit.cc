@@ -143,6 +143,9 @@ void Audit::apply(const Step& step) {
   } else {
     copy.state = step.kind == Step::kDeadLettered ? State::kDead : State::kRemoved;
     const BrokerConfig& broker = config_.celery.broker;
+    if (step.kind == Step::kDeadLettered && step.reason == Reason::kRejected && copy.loss == Cause::kUnexplained &&
+        !copy.child_lost)
+      breach(step.at, copy, "was dead-lettered as rejected, although it had not failed");
     if (step.reason != Reason::kDeliveryLimit) return;
     if (broker.redeliveries() == 0 || copy.deliveries <= broker.redeliveries())
       breach(step.at, copy, "was discarded below the delivery limit");

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "engine/celery/protocol.h"
+#include "scenarios/run/spontaneous_failures.h"
 #include "systems/celery/differences.h"
 #include "systems/celery/verdict.h"
 
@@ -60,6 +61,8 @@ class CeleryInstance final : public Instance {
         audit_(config),
         differences_(config, run.cluster()),
         standstill_(longest_standstill(config)),
+        failures_(run, config.celery.heartbeat * 3 + config.celery.broker.visibility() +
+                           config.celery.broker.restore_interval),
         saw_empty_(run.roster().nodes.size()) {
     database_.effects.resize(config.workload.tasks() + 1);
   }
@@ -74,6 +77,7 @@ class CeleryInstance final : public Instance {
   void observe(const Event& event) override {
     audit_.observe(event);
     differences_.observe(event);
+    note_failure(event);
     if (event.kind == kTaskStarted) activity_ = token_;
     if (event.kind == kQueueBlocked || event.kind == kQueueUnblocked) blocked_ = event.kind == kQueueBlocked;
     if (event.kind == kConnectionClosed && static_cast<Reason>(event.values[1]) == Reason::kConsumerTimeout)
@@ -134,12 +138,13 @@ class CeleryInstance final : public Instance {
                      })});
     }
 
+    all.push_back(failures_.invariant());
     return all;
   }
 
   /// A queue that never drains because of a setting.
   std::optional<wavetank::Cause> explain(const Finding& violation) const override {
-    if (violation.invariant != "convergence") return {};
+    if (violation.invariant != "convergence") return failures_.explain(violation);
     const Time since = std::max(healed_, audit_.last_progress());
     Explanation why;
     if (consumer_timeout_ > since)
@@ -194,6 +199,19 @@ class CeleryInstance final : public Instance {
   }
 
  private:
+  void note_failure(const Event& event) {
+    const auto add = [&](const Explanation& why) {
+      failures_.add(event.at, {event_text(event), {std::string(why.setting), std::string(why.advice)}});
+    };
+    if (event.kind == kMessageRequeued && static_cast<Reason>(event.values[4]) == Reason::kVisibilityTimeout)
+      add(celery::explain(Cause::kVisibilityTimeout, config_.celery));
+    if (event.kind != kConnectionClosed) return;
+    if (static_cast<Reason>(event.values[1]) == Reason::kConsumerTimeout)
+      add(celery::explain(Cause::kConsumerTimeout, config_.celery));
+    if (static_cast<Reason>(event.values[1]) == Reason::kHeartbeatTimeout)
+      add({"", "celery.heartbeat", "Heartbeats took too long. Raise celery.heartbeat."});
+  }
+
   std::vector<NodeId> clients() const {
     std::vector<NodeId> nodes = run_.roster().nodes_of("worker");
     nodes.push_back(config_.cluster.producer_node());
@@ -216,6 +234,7 @@ class CeleryInstance final : public Instance {
   Availability availability_;
   std::optional<Outcomes> outcomes_;
   Duration standstill_;
+  scenarios::SpontaneousFailures failures_;
   std::vector<uint32_t> saw_empty_;  // by node: the token of the latest probe that it has answered
   uint32_t token_ = 0;
   uint32_t activity_ = 0;  // the token when a task last started, or the queue was last seen with messages

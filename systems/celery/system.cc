@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "engine/celery/events.h"
+#include "scenarios/run/spontaneous_failures.h"
 #include "scenarios/text/protocol_model_effects.h"
 #include "systems/celery/differences.h"
 #include "systems/celery/instance.h"
@@ -231,6 +232,7 @@ SystemKind celery_kind() {
   kind.summary = "Celery workers on RabbitMQ, Redis or SQS, with tasks that call an external service.";
   kind.invariants = invariant_names();
   kind.differences = difference_names();
+  kind.invariants.push_back(scenarios::SpontaneousFailures::kInvariant);
   kind.example = kExampleScenario;
   return kind;
 }

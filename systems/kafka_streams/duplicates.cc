@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "engine/operators/registry.h"
+#include "oracle/reference/ways.h"
 
 namespace wavetank::kafka_streams {
 namespace {
@@ -29,7 +30,16 @@ std::vector<uint64_t> expected_arrivals(engine::JobSpec job, uint32_t vertex, ui
   return ids;
 }
 
-engine::Rows surplus_of(const std::vector<engine::Batch>& arrived, const std::vector<uint64_t>& expected) {
+bool follows_state(const engine::JobSpec& job, uint32_t vertex) {
+  const std::map<std::string, uint64_t> upstream = oracle::ways_to(job, job.vertices[vertex].name);
+  return std::ranges::any_of(job.vertices, [&](const engine::VertexSpec& other) {
+    return &other != &job.vertices[vertex] && upstream.contains(other.name) && engine::type_of_vertex(other).keyed;
+  });
+}
+
+/// Only a state that was rolled back can have produced a row that is not expected at all: `from_state`.
+engine::Rows surplus_of(const std::vector<engine::Batch>& arrived, const std::vector<uint64_t>& expected,
+                        bool from_state) {
   engine::Rows surplus(arrived.front().width());
   std::vector<bool> matched(expected.size());
   for (const engine::Batch& rows : arrived)
@@ -39,7 +49,7 @@ engine::Rows surplus_of(const std::vector<engine::Batch>& arrived, const std::ve
       while (place < expected.size() && expected[place] == id && matched[place]) ++place;
       if (place < expected.size() && expected[place] == id)
         matched[place] = true;
-      else
+      else if (from_state || std::ranges::binary_search(expected, id))
         surplus.push_row(row);
     }
   return surplus;
@@ -61,7 +71,9 @@ std::vector<NotedRows> find_duplicates(const engine::JobSpec& job, std::span<con
       std::vector<oracle::ExtraInput> extra;
       for (const NotedRows& earlier : duplicates) extra.push_back({earlier.vertex, earlier.input, earlier.rows});
       const oracle::EvaluationOptions options{.schedule = &schedule, .by_schedule_only = true, .extra = extra};
-      duplicates.push_back({vertex, side, surplus_of(arrived, expected_arrivals(job, vertex, side, input, options))});
+      duplicates.push_back(
+          {vertex, side,
+           surplus_of(arrived, expected_arrivals(job, vertex, side, input, options), follows_state(job, vertex))});
     }
   return duplicates;
 }

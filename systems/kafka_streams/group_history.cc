@@ -6,7 +6,9 @@
 #include <algorithm>
 
 #include "engine/kafka/protocol/events.h"
+#include "engine/kafka/protocol/request.h"
 #include "engine/kafka_streams/events.h"
+#include "engine/kafka_streams/group_client.h"
 
 namespace wavetank::kafka_streams {
 namespace {
@@ -15,7 +17,8 @@ constexpr size_t kMostLanes = 32;
 
 }  // namespace
 
-GroupHistory::GroupHistory(const Application& application, uint32_t (*unit_of)(engine::PartitionId))
+GroupHistory::GroupHistory(const Application& application, uint32_t (*unit_of)(engine::PartitionId),
+                           const Cluster& cluster)
     : application_(application),
       unit_of_(unit_of),
       tasks_(application.topology.tasks + 1),
@@ -24,6 +27,7 @@ GroupHistory::GroupHistory(const Application& application, uint32_t (*unit_of)(e
                 {"restored changelog records", 0},
                 {"timed-out transactions", 0},
                 {"wiped stores", 0}},
+      cluster_(cluster),
       preloaded_(application.config.preload.entries == 0) {}
 
 void GroupHistory::follow(const Event& event, std::vector<Milestone>& out) {
@@ -69,6 +73,7 @@ void GroupHistory::follow_task(const Event& event, std::vector<Milestone>& out) 
     if (task.running) interrupt(id, event.at, out);
     task.generation = event.attempt;
     task.owner = thread;
+    task.incarnation = cluster_.incarnation(event.node);
     task.member = event.values[2];
     begin_span(task, "restoring", event.at);
     out.push_back({Milestone::kAssigned, id, event.attempt});
@@ -83,11 +88,16 @@ void GroupHistory::follow_task(const Event& event, std::vector<Milestone>& out) 
     begin_span(task, nullptr, event.at);
   }
   // An owner that was declared dead can also go on, if the coordinator fails before it has stored that.
-  if (task.running || !task.threads.contains(thread)) return;
+  resume(id, event.at, out);
+}
+
+void GroupHistory::resume(TaskId id, Time at, std::vector<Milestone>& out) {
+  Task& task = tasks_[id];
+  if (task.running || !task.threads.contains(task.owner)) return;
   task.running = true;
   task.down = false;
-  begin_span(task, "running", event.at);
-  out.push_back({Milestone::kServing, id, event.attempt});
+  begin_span(task, "running", at);
+  out.push_back({Milestone::kServing, id, task.generation});
 }
 
 void GroupHistory::follow_brokers(const Event& event, std::vector<Milestone>& out) {
@@ -96,6 +106,17 @@ void GroupHistory::follow_brokers(const Event& event, std::vector<Milestone>& ou
   if (kafka::kTransactionMarked.matches(event)) open_.erase({first, second, third});
   if (kafka::kTransactionTimedOut.matches(event)) ++counters_["timed-out transactions"];
   if (kafka::kGroupStable.matches(event)) ++counters_["rebalances"];
+  if (kafka::kCoordinatorLoaded.matches(event) &&
+      engine::PartitionId{static_cast<uint32_t>(first), static_cast<uint32_t>(second)} ==
+          kafka::coordinator_topics(application_.layout).of_group(kGroup)) {
+    coordinator_ = event.node;
+    // The new coordinator knows no expiry that its predecessor had not stored.
+    for (TaskId id = 1; id < tasks_.size(); ++id)
+      if (const Task& task = tasks_[id]; task.down && cluster_.state(task.owner.node) == NodeState::kUp &&
+                                         cluster_.incarnation(task.owner.node) == task.incarnation)
+        resume(id, event.at, out);
+  }
+  if (event.node != coordinator_) return;
   if (!kafka::kMemberExpired.matches(event) && !kafka::kMemberLeft.matches(event)) return;
   for (TaskId id = 1; id < tasks_.size(); ++id)
     if (tasks_[id].member == second) interrupt(id, event.at, out);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "engine/kafka_streams/application.h"
+#include "wavetank/cluster.h"
 #include "wavetank/details.h"
 #include "wavetank/vocabulary.h"
 
@@ -15,8 +16,8 @@ namespace wavetank::kafka_streams {
 
 class GroupHistory {
  public:
-  /// `application` outlives this. `unit_of` gives the Milestone::unit of an input partition.
-  GroupHistory(const Application& application, uint32_t (*unit_of)(engine::PartitionId));
+  /// `application` and `cluster` outlive this. `unit_of` gives the Milestone::unit of an input partition.
+  GroupHistory(const Application& application, uint32_t (*unit_of)(engine::PartitionId), const Cluster& cluster);
 
   void follow(const Event& event, std::vector<Milestone>& out);
 
@@ -41,6 +42,7 @@ class GroupHistory {
   struct Task {
     uint32_t generation = 0;
     Address owner;
+    uint32_t incarnation = 0;  ///< of the owner's node
     int64_t member = 0;
     std::set<Address> threads;  ///< that started it and have not closed it
     bool running = false;       ///< on its owner, which is in the group
@@ -52,6 +54,7 @@ class GroupHistory {
 
   void follow_task(const Event& event, std::vector<Milestone>& out);
   void follow_brokers(const Event& event, std::vector<Milestone>& out);
+  void resume(TaskId id, Time at, std::vector<Milestone>& out);
   void interrupt(TaskId id, Time at, std::vector<Milestone>& out);
   static void begin_span(Task& task, const char* label, Time at);
 
@@ -60,6 +63,8 @@ class GroupHistory {
   std::vector<Task> tasks_;                               ///< by id
   std::set<std::tuple<int64_t, int64_t, int64_t>> open_;  ///< topic, partition and producer of open transactions
   std::map<std::string, int64_t> counters_;
+  const Cluster& cluster_;
+  NodeId coordinator_ = kNoNode;  ///< the latest leader of the group's partition of __consumer_offsets
   Time last_event_;
   bool preloaded_;
   uint64_t restarts_ = 0;

@@ -4,15 +4,19 @@
 
 #include <algorithm>
 
+#include "engine/kafka/protocol/events.h"
 #include "engine/kafka/protocol/request.h"
 #include "engine/kafka_streams/events.h"
 #include "engine/kafka_streams/process.h"
+#include "scenarios/run/spontaneous_failures.h"
 #include "systems/kafka/coordinators/invariants.h"
 #include "systems/kafka_streams/caveats.h"
 #include "systems/kafka_streams/duplicates.h"
 #include "systems/kafka_streams/group_history.h"
 #include "systems/kafka_streams/invariants.h"
+#include "systems/kafka_streams/output_model.h"
 #include "systems/kafka_streams/partition_output.h"
+#include "systems/kafka_streams/stream_time.h"
 #include "systems/kafka_streams/system.h"
 #include "systems/pipeline/checks/gathering.h"
 #include "systems/pipeline/run/pipeline_run.h"
@@ -57,8 +61,9 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
   KafkaStreamsEngine(pipeline::PipelineContext& context, const StreamsConfig& config)
       : StreamEngine(context),
 
-        application_(deploy_application(deployment(), config, config.exactly_once() ? witness() : all_arrivals_)),
-        history_(application_, &pipeline::input_unit) {}
+        application_(deploy_application(deployment(), config, witness())),
+        history_(application_, &pipeline::input_unit, cluster()),
+        failures_(context.simulation, config.session_timeout + config.max_poll_interval + config.transaction_timeout) {}
 
   void advance(Stage stage) override {
     if (stage == Stage::kDrain) input_ended_ = std::min(input_ended_, cluster().now());
@@ -93,7 +98,30 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
     return make_instance(application_, node.index + 1, history_.preloaded());
   }
 
-  void translate(const Event& event, std::vector<Milestone>& out) override { history_.follow(event, out); }
+  void translate(const Event& event, std::vector<Milestone>& out) override {
+    history_.follow(event, out);
+    note_failure(event);
+  }
+
+  void note_failure(const Event& event) {
+    const auto slow_poll = [] {
+      return Cause{"streams.max_poll_records",
+                   "A thread needed longer than streams.max_poll_interval for the records of one poll, and was removed "
+                   "from the group. The next owner gets the same backlog, which can cause a rebalance storm. Lower "
+                   "streams.max_poll_records, or raise streams.max_poll_interval."};
+    };
+    if (kafka::kTransactionTimedOut.matches(event))
+      failures_.add(event.at, {"a transaction timed out",
+                               {"streams.transaction_timeout",
+                                "A transaction stayed open for longer than streams.transaction_timeout. Raise it, or "
+                                "lower streams.commit_interval."}});
+    else if (kafka::kMemberExpired.matches(event) && Duration{event.values[3]} >= application_.config.session_timeout)
+      failures_.add(event.at, {"a member's session expired",
+                               {"streams.session_timeout",
+                                "Heartbeats took longer than streams.session_timeout to arrive. Raise it."}});
+    else if (kTasksLost.matches(event) && event.values[1] != 0)
+      failures_.add(event.at, {fmt::format("{}: {}", roster().nodes[event.node].name, event_text(event)), slow_poll()});
+  }
 
   std::string missing(Stage stage) override {
     if (stage == Stage::kDrain) return history_.not_finished();
@@ -106,6 +134,7 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
 
   std::vector<NamedInvariant> invariants(const pipeline::ReadBack& /*run*/) override {
     std::vector<NamedInvariant> all = task_invariants();
+    all.push_back(failures_.invariant());
     std::ranges::move(kafka::coordinator_invariants(application_.layout, application_.config.transaction_timeout),
                       std::back_inserter(all));
     return all;
@@ -114,6 +143,8 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
   std::vector<NamedInvariant> task_invariants() {
     if (!deployment().whole.complete()) return make_invariants(application_, std::nullopt);
     LogEvidence evidence{{}, newest_event_times(deployment()), input_ended_, history_.not_finished().empty()};
+    evidence.unjustified_watermarks = unjustified_watermarks(
+        application_.topology, witness().surviving(application_.config.exactly_once() ? 0 : UINT64_MAX));
     for (const auto& [partition, read] : deployment().whole.partitions)
       for (const pipeline::ReadRun& rows : read.runs)
         if (!deployment().plan.topics.at(partition.topic).input)
@@ -122,40 +153,8 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
   }
 
   std::unique_ptr<pipeline::OutputModel> output_model(const pipeline::ReadBack& run) override {
-    if (run.finished && !application_.config.exactly_once()) keep_duplicates_only();
-    return StreamEngine::output_model(run);
-  }
-
-  /// Moves the surviving history from `all_arrivals_` into the shared witness.
-  void keep_duplicates_only() {
-    engine::RunWitness::Surviving surviving = all_arrivals_.surviving();
-    engine::Chain none({});
-    engine::TaskAttempt& attempt = witness().begin(0, 0, none);
-    for (const engine::TaskAttempt::NotedRows* late : surviving.late)
-      attempt.note_late({{}, {{engine::late_lane(late->vertex), late->rows}}});
-    if (history_.restarts() != 0) {
-      // A record can count and its duplicate be late, which only the arrival order tells apart.
-      deployment().job = application_.topology.job;
-      for (const auto& rows : find_duplicates(deployment().job, topological_order(), input_logs(), surviving))
-        attempt.note_reprocessed(rows.vertex, rows.input, rows.rows);
-    }
-    std::ranges::move(surviving.arrivals, std::back_inserter(deployment().arrivals));
-  }
-
-  std::vector<uint32_t> topological_order() const {
-    std::vector<uint32_t> order;
-    for (const engine::ChainPlan& chain : deployment().plan.chains)
-      order.insert(order.end(), chain.vertices.begin(), chain.vertices.end());
-    return order;
-  }
-
-  std::vector<oracle::InputPartition> input_logs() const {
-    std::vector<oracle::InputPartition> logs;
-    for (const pipeline::SourceInput& source : deployment().inputs.sources)
-      for (uint32_t p = 0; p < source.workload.partitions(); ++p)
-        for (const pipeline::ReadRun& read : deployment().whole.partitions.at({source.topic, p}).runs)
-          logs.push_back({source.source, p, read.span()});
-    return logs;
+    if (!run.finished) return nullptr;
+    return make_output_model(deployment(), application_, witness(), history_.restarts() != 0);
   }
 
   void report(const pipeline::ReadBack& /*run*/, std::span<const Finding> /*findings*/,
@@ -171,6 +170,7 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
   }
 
   std::optional<Cause> explain(const Finding& violation) const override {
+    if (std::optional<Cause> cause = failures_.explain(violation)) return cause;
     if (application_.config.exactly_once()) return {};
     if (violation.invariant == "exactly-once" && history_.restarts() != 0)
       return Cause{"streams.processing_guarantee",
@@ -184,9 +184,9 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
   }
 
   faults::ProgressCurve read_;
-  engine::RunWitness all_arrivals_;  ///< under at_least_once; it notes every row as reprocessed
   Application application_;
   GroupHistory history_;
+  scenarios::SpontaneousFailures failures_;
   Time input_ended_ = Time::never();
 };
 

@@ -24,7 +24,7 @@ constexpr InvariantName kTaskOwnership{
 constexpr InvariantName kRestoredState{
     "restored-state", "A restored store equals its committed changelog.",
     "A hash of a task's stores when it starts must equal their hash at the commit from which it starts. Under "
-    "at_least_once a later write may be restored too, and a restore after an interrupted write is not judged.\n\nUsual "
+    "at_least_once a later write may be restored too, and a restore after an interrupted write is waived.\n\nUsual "
     "causes: a checkpoint file that is ahead of its store, a restore that ends at an open transaction, or a store with "
     "uncommitted changes that is not wiped."};
 constexpr InvariantName kAtomicCommit{
@@ -37,7 +37,8 @@ constexpr InvariantName kAtomicCommit{
 constexpr InvariantName kStreamTime{
     "stream-time", "A record is dropped as late only after its grace period.",
     "A dropped record must be older than the watermark, which is at most the largest event time of the input so far "
-    "minus the grace period.\n\nUsual causes: the grace period is ignored, or windows close before the input ends."};
+    "minus the grace period. Behind a repartition topic, the watermark is also computed from the records that the "
+    "task took before.\n\nUsual causes: the grace period is ignored, or windows close before the input ends."};
 
 class TaskOwnership final : public Invariant {
  public:
@@ -148,7 +149,10 @@ class RestoredState final : public CommitLedger {
       for (const Point& start : task.starts) {
         if (is_zombie(task, start)) continue;
         const bool equal = transactional ? equals_a_commit(task, start) : equals_a_flush(task, start);
-        if (!equal && !transactional && may_be_mixed(task, start)) continue;
+        if (!equal && !transactional && may_be_mixed(task, start)) {
+          check.waive("a task restored part of an interrupted changelog write");
+          continue;
+        }
         check.expect(equal, start.at,
                      fmt::format("task {} started at offset {} with a store that it did not commit there", name_of(id),
                                  start.position));
@@ -266,13 +270,16 @@ class StreamTime final : public Invariant {
     const bool bounded = event.at < evidence_->input_ended;
     const bool possible = bounded ? watermark_ns <= evidence_->newest_event_time(event.at) - grace.ns
                                   : watermark_ns != engine::kFinalWatermark || !application_.config.exactly_once();
-    if (possible && newest_ns < watermark_ns)
-      return bounded ? check_.pass() : check_.waive("records were dropped after the input had ended");
+    if (possible && newest_ns < watermark_ns) return check_.pass();
     check_.fail(fmt::format("{}: '{}' of task {} dropped {} records within their grace period of {}",
                             to_string(event.at), topology.job.vertices[static_cast<size_t>(vertex)].name,
                             topology.name_of(static_cast<TaskId>(task)), records, to_string(grace)));
   }
-  Finding finish(const Availability& availability) override { return check_.finding(availability); }
+  Finding finish(const Availability& availability) override {
+    if (evidence_)
+      for (const std::string& problem : evidence_->unjustified_watermarks) check_.fail(problem);
+    return check_.finding(availability);
+  }
 
  private:
   const Application& application_;

@@ -9,6 +9,8 @@
 #include "engine/kafka_streams/events.h"
 #include "engine/kafka_streams/topology.h"
 #include "engine/operators/keyed_types.h"
+#include "engine/operators/log_source.h"
+#include "scenarios/run/spontaneous_failures.h"
 #include "systems/kafka/coordinators/invariants.h"
 #include "systems/kafka/replication/caveats.h"
 #include "systems/kafka_streams/caveats.h"
@@ -182,6 +184,7 @@ const SystemKind& kafka_streams_kind() {
     kind.differences.insert(kind.differences.end(),
                             {pipeline::kKafkaTimeoutLimits, pipeline::kRocksDbDiskError, kChangelogWeight});
     kind.invariants = invariant_names();
+    kind.invariants.push_back(scenarios::SpontaneousFailures::kInvariant);
     std::ranges::copy(kafka::coordinator_invariant_names(), std::back_inserter(kind.invariants));
     kind.example = kExample;
     pipeline::add_shared_vocabulary(kind);

@@ -10,6 +10,7 @@
 #include "engine/pulsar/metadata.h"
 #include "engine/zookeeper/events.h"
 #include "engine/zookeeper/server.h"
+#include "scenarios/run/spontaneous_failures.h"
 #include "systems/pulsar/invariants.h"
 
 namespace wavetank::pulsar {
@@ -27,7 +28,8 @@ class PulsarInstance final : public Instance {
         config_(settings.pulsar),
         bookies_(run.roster().nodes_of("bookie")),
         accounts_(settings, history_),
-        owners_(config_.partitions) {
+        owners_(config_.partitions),
+        failures_(run, timeouts()) {
     config_.zookeepers = ensemble_.servers = run.roster().nodes_of(zookeeper::kServerRole);
     config_.brokers = run.roster().nodes_of("broker");
     ensemble_.initial_paths = initial_paths(config_.partitions);
@@ -47,10 +49,12 @@ class PulsarInstance final : public Instance {
     accounts_.catch_up();
     std::vector<NamedInvariant> all = make_invariants(settings_, history_, accounts_, stuck_.empty());
     all.push_back(zookeeper::replica_agreement(ensemble_.servers.front()));
+    all.push_back(failures_.invariant());
     return all;
   }
 
   std::optional<Cause> explain(const Finding& violation) const override {
+    if (std::optional<Cause> cause = failures_.explain(violation)) return cause;
     if (violation.invariant == "recovery-time" || violation.invariant == zookeeper::kReplicaAgreement.name) return {};
     if (violation.invariant != "convergence") return data_loss();
     std::optional<Cause> cause = too_few_bookies();
@@ -69,6 +73,12 @@ class PulsarInstance final : public Instance {
   void observe(const Event& event) override {
     if (kEntryConfirmed.matches(event)) return;
     ++counts_[event.kind];
+    if (zookeeper::kSessionExpiring.matches(event))
+      failures_.add(event.at, {"a ZooKeeper session expired",
+                               {"pulsar.session_timeout", "Heartbeats took too long. Raise pulsar.session_timeout."}});
+    if (kEnsembleChanged.matches(event))
+      failures_.add(event.at, {"a writer replaced a bookie",
+                               {"pulsar.bookie_timeout", "A write took too long. Raise pulsar.bookie_timeout."}});
     if (zookeeper::kJournalDamaged.matches(event)) damaged_.insert(event.node);
     if (kBookieStarted.matches(event))
       power_failed_ |= first_boot_.try_emplace(event.node, event.values[1]).first->second != event.values[1];
@@ -223,6 +233,7 @@ class PulsarInstance final : public Instance {
   std::map<NodeId, int64_t> first_boot_;
   bool power_failed_ = false;
   std::vector<std::vector<Details::Span>> owners_;  ///< by partition
+  scenarios::SpontaneousFailures failures_;
   int64_t frontier_ = 0;
   int64_t polled_frontier_ = 0;
   size_t audited_entries_ = 0;

@@ -2,6 +2,7 @@
 #include "systems/pulsar/system.h"
 
 #include "engine/pulsar/events.h"
+#include "scenarios/run/spontaneous_failures.h"
 #include "scenarios/text/protocol_model_effects.h"
 #include "systems/pulsar/instance.h"
 #include "systems/pulsar/invariants.h"
@@ -70,6 +71,7 @@ SystemKind pulsar_kind() {
   kind.summary = "Pulsar brokers that store a topic in BookKeeper ledgers and own its partitions through ZooKeeper.";
   kind.invariants = invariant_names();
   kind.differences = {kAutoRecovery, zookeeper::kDamagedLog};
+  kind.invariants.push_back(scenarios::SpontaneousFailures::kInvariant);
   kind.example = kExample;
   return kind;
 }

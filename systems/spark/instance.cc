@@ -10,6 +10,7 @@
 #include "engine/operators/log_sink.h"
 #include "engine/spark/events.h"
 #include "engine/spark/file_store.h"
+#include "scenarios/run/spontaneous_failures.h"
 #include "systems/pipeline/checks/gathering.h"
 #include "systems/pipeline/run/pipeline_run.h"
 #include "systems/spark/caveats.h"
@@ -56,7 +57,9 @@ class SparkEngine final : public pipeline::StreamEngine {
       : StreamEngine(context),
         state_witness_{&witness(), {}},
         application_(application_of(deployment(), roster(), config, &state_witness_)),
-        history_(application_, partition_units(application_.stages)) {}
+        history_(application_, partition_units(application_.stages)),
+        failures_(context.simulation, config.network_timeout + config.timeout_check_interval + config.storage_timeout +
+                                          config.driver_timeout) {}
 
   /// Without a trigger interval, the batches of two runs do not end at the same times.
   void adjust(faults::RecoveryOptions& options) const override {
@@ -99,7 +102,18 @@ class SparkEngine final : public pipeline::StreamEngine {
     return engine::behind_checksums(node.role == "worker" ? make_executor(application_) : make_driver(application_));
   }
 
-  void translate(const Event& event, std::vector<Milestone>& out) override { history_.follow(event, out); }
+  void translate(const Event& event, std::vector<Milestone>& out) override {
+    history_.follow(event, out);
+    if (kExecutorLost.matches(event))
+      failures_.add(event.at, {event_text(event),
+                               {"spark.network_timeout",
+                                "An executor's heartbeats took too long. Raise spark.network_timeout."}});
+    else if (kQueryFailed.matches(event) || kTaskAttemptFailed.matches(event))
+      failures_.add(event.at, {event_text(event),
+                               {"spark.storage_timeout",
+                                "A read or write took too long. Raise spark.storage_timeout for the checkpoint "
+                                "storage, or engine.request.delivery_timeout for the brokers."}});
+  }
 
   std::string missing(wavetank::Stage stage) override {
     if (history_.finished()) return {};
@@ -119,7 +133,9 @@ class SparkEngine final : public pipeline::StreamEngine {
       }
     for (const engine::TaskAttempt::NotedRows* late : witness().surviving().late)
       evidence.dropped.push_back({late->vertex, late->rows});
-    return make_invariants(application_, std::move(evidence));
+    std::vector<NamedInvariant> all = make_invariants(application_, std::move(evidence));
+    all.push_back(failures_.invariant());
+    return all;
   }
 
   void report(const pipeline::ReadBack& /*run*/, std::span<const Finding> /*findings*/,
@@ -140,6 +156,7 @@ class SparkEngine final : public pipeline::StreamEngine {
   }
 
   std::optional<Cause> explain(const Finding& violation) const override {
+    if (std::optional<Cause> cause = failures_.explain(violation)) return cause;
     if (violation.invariant == "exactly-once" && violation.lost == 0 && violation.doubled != 0)
       return explain_duplicates();
     if (violation.invariant == "upsert" && history_.abandoned_tasks()) return explain_overwrites();
@@ -178,6 +195,7 @@ class SparkEngine final : public pipeline::StreamEngine {
   StateWitness state_witness_;
   Application application_;
   QueryHistory history_;
+  scenarios::SpontaneousFailures failures_;
 };
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "engine/spark/config.h"
 #include "engine/spark/events.h"
 #include "engine/spark/stages.h"
+#include "scenarios/run/spontaneous_failures.h"
 #include "systems/kafka/replication/caveats.h"
 #include "systems/pipeline/guarantee.h"
 #include "systems/pipeline/stream_system.h"
@@ -173,6 +174,7 @@ const SystemKind& spark_kind() {
     kind.differences = kafka::log_difference_names();
     std::ranges::copy(difference_names(), std::back_inserter(kind.differences));
     kind.invariants = invariant_names();
+    kind.invariants.push_back(scenarios::SpontaneousFailures::kInvariant);
     kind.example = kExample;
     pipeline::add_shared_vocabulary(kind);
     return kind;

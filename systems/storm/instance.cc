@@ -8,6 +8,7 @@
 #include "engine/checksums.h"
 #include "engine/storm/events.h"
 #include "engine/storm/scheduler.h"
+#include "scenarios/run/spontaneous_failures.h"
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/checks/output_counts.h"
 #include "systems/pipeline/guarantee.h"
@@ -49,7 +50,11 @@ class TallyModel final : public pipeline::OutputModel {
 
 class StormEngine final : public pipeline::StreamEngine {
  public:
-  StormEngine(pipeline::PipelineContext& context, const StormConfig& config) : StreamEngine(context) {
+  StormEngine(pipeline::PipelineContext& context, const StormConfig& config)
+      : StreamEngine(context),
+        failures_(context.simulation, config.message_timeout * 2 + config.nimbus.task_timeout +
+                                          config.nimbus.monitor_interval + config.worker.refresh_interval +
+                                          config.worker.startup) {
     setup_.config = config;
     setup_.engine = pipeline::engine_of(scenario());
     setup_.job = deployment().job;
@@ -113,6 +118,11 @@ class StormEngine final : public pipeline::StreamEngine {
     if (kSpoutTimedOut.matches(event)) timed_out_ += event.values[1];
     if (kSpoutTimedOut.matches(event)) last_timeout_ = event.at;
     if (kSpoutAckedLate.matches(event)) last_late_ack_ = event.at;
+    if (kSpoutTimedOut.matches(event)) failures_.add(event.at, {event_text(event), timeout_cause()});
+    if (kWorkerTimedOut.matches(event))
+      failures_.add(event.at,
+                    {"Nimbus missed a worker's heartbeats",
+                     {"storm.nimbus.task_timeout", "Heartbeats took too long. Raise storm.nimbus.task_timeout."}});
     if (kTuplesLate.matches(event)) late_ += event.values[1];
   }
 
@@ -168,6 +178,7 @@ class StormEngine final : public pipeline::StreamEngine {
 
   std::vector<NamedInvariant> invariants(const pipeline::ReadBack& /*run*/) override {
     std::vector<NamedInvariant> all = protocol_invariants(setup_);
+    all.push_back(failures_.invariant());
     all.push_back(pipeline::final_invariant(kValidResults.name, kValidResults.sentence,
                                             [this] { return judge_validity(facts_); }));
     return all;
@@ -249,22 +260,32 @@ class StormEngine final : public pipeline::StreamEngine {
     return std::make_unique<TallyModel>(facts_, setup_.config, std::move(totals), std::move(late));
   }
 
-  /// Names the setting if the run ended while timeouts alone kept the topology from finishing.
+  /// Why tuples time out if no fault holds them up.
+  Cause timeout_cause() const {
+    const bool windows = std::ranges::count(setup_.topology.components, ComponentKind::kWindow, &Component::kind) != 0;
+    if (setup_.config.max_spout_pending == 0)
+      return {"storm.message_timeout",
+              "A replay storm: tuple trees complete after their timeout, and their replays lengthen the queues. "
+              "Raise storm.message_timeout, or set storm.max_spout_pending."};
+    if (windows)
+      return {"storm.max_spout_pending",
+              "A window acknowledges tuples only when later ones arrive, and the spouts may not emit these. Raise "
+              "storm.max_spout_pending above the records of two windows."};
+    return {"storm.max_spout_pending",
+            "A replay storm: tuples time out in the queues, and their replays lengthen the queues. Lower "
+            "storm.max_spout_pending to the tuples that the topology completes well within storm.message_timeout."};
+  }
+
+  /// Also names the setting if the run ended while timeouts alone kept the topology from finishing.
   std::optional<Cause> explain(const Finding& violation) const override {
+    if (std::optional<Cause> cause = failures_.explain(violation)) return cause;
     const auto recent = [&](std::optional<Time> at) {
       return at && cluster().now() - *at <= setup_.config.message_timeout * 2 + 15_s;
     };
     if (violation.invariant != "convergence" || !recent(last_timeout_)) return {};
     const bool windows = std::ranges::count(setup_.topology.components, ComponentKind::kWindow, &Component::kind) != 0;
-    const bool starved = windows && setup_.config.max_spout_pending != 0;
-    if (starved)
-      return Cause{"storm.max_spout_pending",
-                   "A window acknowledges tuples only when later ones arrive, and the spouts may not emit these. Raise "
-                   "storm.max_spout_pending above the records of two windows."};
-    if (!recent(last_late_ack_)) return {};
-    return Cause{"storm.message_timeout",
-                 "A replay storm: tuple trees complete after their timeout, and their replays lengthen the queues. "
-                 "Raise storm.message_timeout, or set storm.max_spout_pending."};
+    if (!recent(last_late_ack_) && (!windows || setup_.config.max_spout_pending == 0)) return {};
+    return timeout_cause();
   }
 
   void report(const pipeline::ReadBack& /*run*/, std::span<const Finding> findings,
@@ -288,6 +309,7 @@ class StormEngine final : public pipeline::StreamEngine {
             sink, sum.diverted));
   }
 
+  scenarios::SpontaneousFailures failures_;
   Setup setup_;
   TupleLog log_;
   OutputFacts facts_;

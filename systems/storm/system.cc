@@ -8,6 +8,7 @@
 #include "engine/operators/keyed_types.h"
 #include "engine/storm/events.h"
 #include "engine/storm/topology.h"
+#include "scenarios/run/spontaneous_failures.h"
 #include "systems/kafka/replication/caveats.h"
 #include "systems/pipeline/stream_system.h"
 #include "systems/storm/invariants.h"
@@ -163,6 +164,7 @@ SystemKind storm_kind() {
   kind.differences = kafka::log_difference_names();
   kind.differences.push_back(kStormWorkerStartup);
   kind.invariants = invariant_names();
+  kind.invariants.push_back(scenarios::SpontaneousFailures::kInvariant);
   kind.example = kStormExample;
   pipeline::add_shared_vocabulary(kind);
   return kind;

@@ -5,6 +5,7 @@
 
 #include "engine/zookeeper/events.h"
 #include "engine/zookeeper/server.h"
+#include "scenarios/run/spontaneous_failures.h"
 #include "systems/zookeeper/invariants.h"
 
 namespace wavetank::zookeeper {
@@ -13,7 +14,11 @@ namespace {
 class ZooKeeperInstance final : public Instance {
  public:
   ZooKeeperInstance(const Settings& settings, Run& run)
-      : settings_(settings), run_(run), ensemble_(settings.ensemble), holders_(settings, run) {
+      : settings_(settings),
+        run_(run),
+        ensemble_(settings.ensemble),
+        holders_(settings, run),
+        failures_(run, ensemble_.sync_timeout() + 2 * settings.session_timeout()) {
     const Settings::Workload& workload = settings.workload;
     ensemble_.servers = run.roster().nodes_of(kServerRole);
     ensemble_.initial_paths = {"/lock", "/election"};
@@ -36,7 +41,9 @@ class ZooKeeperInstance final : public Instance {
   }
 
   std::vector<NamedInvariant> invariants() override {
-    return make_invariants(settings_, run_.roster(), history_, holders_);
+    std::vector<NamedInvariant> all = make_invariants(settings_, run_.roster(), history_, holders_);
+    all.push_back(failures_.invariant());
+    return all;
   }
 
   std::vector<Service> services() const override {
@@ -45,6 +52,15 @@ class ZooKeeperInstance final : public Instance {
 
   void observe(const Event& event) override {
     holders_.observe(event);
+    if (kSessionExpiring.matches(event))
+      failures_.add(event.at, {"a session expired",
+                               {"client.session_timeout", "Heartbeats took too long. Raise client.session_timeout."}});
+    if (kElected.matches(event) && elections_ != 0)
+      failures_.add(
+          event.at,
+          {"the ensemble elected another leader",
+           {"zookeeper.sync_limit",
+            "The servers answered each other too slowly. Raise zookeeper.sync_limit or zookeeper.tick_time."}});
     stale_reads_ += staleness_.missed_by(event) != 0;
     counter_writes_ += kCounterWritten.matches(event);
     elections_ += kElected.matches(event);
@@ -95,6 +111,8 @@ class ZooKeeperInstance final : public Instance {
     add_ensemble_caveats(damaged_, details);
   }
 
+  std::optional<Cause> explain(const Finding& violation) const override { return failures_.explain(violation); }
+
  private:
   /// Of the writes to the registers or, without registers, to the counters. A client sends one write at a time, so it
   /// has given up an unanswered one if it has sent another.
@@ -135,6 +153,7 @@ class ZooKeeperInstance final : public Instance {
   StoredCounters counters_;
   ClientHistory history_;
   Holders holders_;
+  scenarios::SpontaneousFailures failures_;
   Staleness staleness_;
   std::map<NodeId, Time> active_;
   Time last_write_;

@@ -2,6 +2,7 @@
 #include "systems/zookeeper/system.h"
 
 #include "engine/zookeeper/events.h"
+#include "scenarios/run/spontaneous_failures.h"
 #include "scenarios/text/protocol_model_effects.h"
 #include "systems/zookeeper/instance.h"
 #include "systems/zookeeper/invariants.h"
@@ -131,6 +132,7 @@ SystemKind zookeeper_kind() {
   kind.summary = "A ZooKeeper ensemble whose clients run a lock, a leader election and versioned writes.";
   kind.invariants = invariant_names();
   kind.differences = {kDamagedLog};
+  kind.invariants.push_back(scenarios::SpontaneousFailures::kInvariant);
   kind.example = kExample;
   return kind;
 }

@@ -3,9 +3,11 @@
 
 #include <algorithm>
 
+#include "faults/injector.h"
 #include "systems/kafka/replication/caveats.h"
 #include "systems/kafka/replication/log.h"
 #include "systems/pipeline/checks/ingest_evidence.h"
+#include "systems/pipeline/checks/output_stalls.h"
 #include "systems/pipeline/checks/readings.h"
 #include "systems/pipeline/checks/rows.h"
 #include "systems/pipeline/guarantee.h"
@@ -62,6 +64,17 @@ Accounting account(const Deployment& deployment, const faults::History& history,
 void PipelineRun::adjust(faults::RecoveryOptions& options) const {
   options.commits_expected = true;
   engine_->adjust(options);
+}
+
+std::vector<faults::Episode> PipelineRun::episodes(const faults::History& history,
+                                                   const faults::ProgressCurve& baseline,
+                                                   const faults::RecoveryOptions& options) {
+  std::vector<faults::Episode> found = faults::find_episodes(history, baseline, options);
+  if (faults::Injector* const injector = context_.simulation.injector()) {
+    const ReadBack run{{baseline, baseline, found, {}, options.observed_until}, false, false, Time::never(), {}};
+    extend_until_output(deployment(), injector->ledger(), engine_->course(run).commit_wait, found);
+  }
+  return found;
 }
 
 std::vector<Service> PipelineRun::services() const {

@@ -36,6 +36,26 @@ uint64_t late_before(const engine::JobSpec& job, const std::string& sink,
   return records;
 }
 
+/// The dropped rows without the second copies that a recovery made. A record is late only if it never counted.
+std::vector<engine::TaskAttempt::NotedRows> without_second_copies(const engine::JobSpec& job,
+                                                                  const engine::RunWitness::Surviving& surviving) {
+  std::map<uint32_t, std::multiset<std::pair<int64_t, uint64_t>>> copies;  // by the vertex that drops rows
+  std::vector<engine::TaskAttempt::NotedRows> late;
+  for (const engine::TaskAttempt::NotedRows* noted : surviving.late) {
+    const auto [known, first] = copies.try_emplace(noted->vertex);
+    if (first) {
+      const std::map<std::string, uint64_t> upstream = oracle::ways_to(job, job.vertices[noted->vertex].name);
+      for (const engine::TaskAttempt::NotedRows* again : surviving.reprocessed)
+        if (again->vertex == noted->vertex || upstream.contains(job.vertices[again->vertex].name))
+          for (const engine::Record& row : again->rows.batch()) known->second.emplace(row.time_ns, row.fingerprint);
+    }
+    late.push_back({noted->vertex, noted->input, engine::Rows(noted->rows.width())});
+    for (const engine::Record& row : noted->rows.batch())
+      if (known->second.extract({row.time_ns, row.fingerprint}).empty()) late.back().rows.push_row(row);
+  }
+  return late;
+}
+
 /// The committed rows that are not expected. Unless `may_repeat`, further copies of an expected row count too.
 std::vector<oracle::OutputRow> surplus_rows(const oracle::OutputEvidence& output, bool may_repeat) {
   const auto content = [](const oracle::OutputRow& row) {
@@ -134,6 +154,11 @@ std::shared_ptr<const Gathered> gather_witnessed(Deployment& deployment, engine:
   for (const engine::TaskAttempt::NotedRows* noted : surviving.late) {
     const engine::VertexSpec& vertex = job.vertices[noted->vertex];
     if (engine::is_plain_window(vertex)) engine::append_folded(noted->rows, late[vertex.name]);
+  }
+  const std::vector<engine::TaskAttempt::NotedRows> never_counted = without_second_copies(job, surviving);
+  surviving.late.clear();
+  for (const engine::TaskAttempt::NotedRows& noted : never_counted) surviving.late.push_back(&noted);
+  for (const engine::TaskAttempt::NotedRows* noted : surviving.late) {
     dropped_rows += noted->rows.size();
     for (const engine::Record& row : noted->rows.batch()) dropped.insert(row.fingerprint);
   }

@@ -33,6 +33,8 @@ class PipelineRun final : public scenarios::ExtendedInstance {
 
   // Judging: judging.cc.
   void adjust(faults::RecoveryOptions& options) const override;
+  std::vector<faults::Episode> episodes(const faults::History& history, const faults::ProgressCurve& baseline,
+                                        const faults::RecoveryOptions& options) override;
   std::vector<Service> services() const override;
   void read_back(const scenarios::Measurements& measured) override;
   std::vector<NamedInvariant> invariants() override;

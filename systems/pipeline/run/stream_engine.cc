@@ -20,7 +20,8 @@ std::string cause_of_wait(const ResultWait& wait, std::span<const faults::Episod
     return fmt::format("idle partition {} held back the watermark", wait.input.place.partition_name());
   for (const faults::Episode& episode : episodes)
     if (episode.began < wait.until && episode.began + episode.total() > wait.from)
-      return fmt::format("the job was recovering from a fault at {}", to_string(episode.began));
+      return fmt::format("the job was recovering from a {} at {}", episode.faults.empty() ? "failure" : "fault",
+                         to_string(episode.began));
   return {};
 }
 
