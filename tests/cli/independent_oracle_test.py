@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""Verdicts that must not rest on what a system says of itself. Usage: independent_oracle_test.py BINARY CATALOGUE [TEST…]."""
+"""Verdicts that must not rest on what a system says of itself.
+
+Usage: independent_oracle_test.py BINARY CATALOGUE [TEST…]
+"""
 
 import json
 import subprocess

@@ -262,6 +262,29 @@ class Rules(unittest.TestCase):
     def recovery_limit_without_a_recovery_is_inconclusive(self):
         self.assertIn("recovery-time was never exercised", self.simulate(INCONCLUSIVE, "expect.recovery_time.max=30s"))
 
+    @rule(streams=Row(ignored="engine.heartbeat.timeout=20s"), barrier=Row(ignored="kafka.acks=0"),
+          celery=Row(ignored="celery.broker.visibility_timeout=2s"), pulsar=Row(ignored="cluster.network.reorder=50%"),
+          zookeeper=Row(ignored="cluster.network.duplicate=50%"))
+    def ignored_setting_is_named(self):
+        self.assertNotIn("no effect", self.simulate(PASSED))
+        digest = self.result["digest"]
+        sentence = f"{self.row.ignored.partition('=')[0]} has no effect under the system {self.system}"
+        self.assertIn(f"Ignored {sentence}", self.simulate(PASSED, self.row.ignored))
+        self.assertEqual(self.result["digest"], digest)
+        self.assertIn(sentence, json.loads((self.folder / "s.json").read_text())["scenarios"][0]["without_effect"][0])
+
+    @rule(streams=Row(fault="clock_skew: {nodes: workers, offset: 1h}", code=INCONCLUSIVE),
+          barrier=Row(fault="clock_skew: {nodes: workers, offset: 1h}", code=PASSED),
+          active_replicas=Row(fault="clock_drift: {nodes: workers, per_second: 100ms}", code=PASSED),
+          celery=Row(fault="slow_cpu: {nodes: workers, percent: 100000}", code=INCONCLUSIVE),
+          pulsar=Row(fault="clock_drift: {nodes: brokers, per_second: 100ms}", code=INCONCLUSIVE),
+          zookeeper=Row(fault="slow_cpu: zookeepers", code=INCONCLUSIVE))
+    def ignored_fault_is_named_and_inconclusive_unless_the_system_is_immune(self):
+        fault = f"at: 1s, {self.row.fault}, for: 2s"
+        named = f"Ignored fault F1 ({self.row.fault.partition(':')[0]}) has no effect under the system {self.system}"
+        self.assertIn(named, self.simulate(self.row.code, faults(fault)))
+        self.assertIn(named, self.simulate(PASSED, faults(fault + ", must_touch: false")))
+
 
 if __name__ == "__main__":
     unittest.main(argv=[sys.argv[0], *sys.argv[3:]])

@@ -15,8 +15,8 @@ namespace wavetank::engine::barrier {
 namespace {
 
 /// Folders of engine/ whose messages are in other vocabularies.
-const std::set<std::string> kOtherSystems{"acker", "active", "balancer",   "changelog", "coordination",
-                                          "kafka", "ledger", "microbatch", "queue"};
+const std::set<std::string> kOtherSystems{"active_replicas", "celery", "kafka", "kafka_streams",
+                                          "pulsar",          "spark",  "storm", "zookeeper"};
 
 /// The names that message structs of the barrier engine give themselves.
 std::set<std::string> declared_names() {
@@ -26,7 +26,8 @@ std::set<std::string> declared_names() {
   for (const auto& entry : std::filesystem::recursive_directory_iterator(room)) {
     if (entry.path().extension() != ".h" || entry.path().parent_path().filename() == "events") continue;
     if (kOtherSystems.contains(entry.path().lexically_relative(room).begin()->string())) continue;
-    if (entry.path().filename() == "loss.h") continue;          // in Kafka's vocabulary
+    if (entry.path().parent_path().filename() == "balancer") continue;  // has its own list of messages
+    if (entry.path().filename() == "loss.h") continue;                  // in Kafka's vocabulary
     if (entry.path().filename() == "state_memory.h") continue;  // local to a worker; the system's vocabulary adds them
     std::ifstream file(entry.path());
     std::smatch match;

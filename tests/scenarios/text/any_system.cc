@@ -82,7 +82,8 @@ TEST(AnySystem, the_system_and_its_advice_come_from_a_base) {
   ASSERT_TRUE(read.scenario) << render(read.problems);
   EXPECT_EQ(read.scenario->system.kind().name, "tally");
   EXPECT_EQ(counter::settings_of(*read.scenario).tick, 7_ms);
-  EXPECT_TRUE(mentions(render(advice_on(*read.scenario)), "base.yaml:4:3: advice: a power failure loses counts"));
+  EXPECT_TRUE(
+      mentions(render(advice_on(*read.scenario)), "base.yaml:4:3: advice: counter.sync: a power failure loses counts"));
   std::filesystem::remove_all(folder);
 }
 
