@@ -1,0 +1,8 @@
+# yaml-language-server: $schema=../../scenarios/catalog/scenario.schema.json
+version: 1
+name: zookeeper-heartbeats-ignored
+summary: Exposes the planted defect of the same name.
+system: zookeeper
+zookeeper: {tick_time: 250ms}
+client: {session_timeout: 4s}
+workload: {duration: 10s}
