@@ -81,7 +81,7 @@ Result<uint64_t> ContentHasher::content_of(const SourceRecord& record) {
       saw_bare_blank_ |= !field.quoted;
     }
     if (types_[i]) {
-      const Result<uint64_t> hash = hash_typed(i, record);
+      Result<uint64_t> hash = hash_typed(i, record);
       if (!hash) return hash;
       values = mix64(values) + *hash;
       continue;

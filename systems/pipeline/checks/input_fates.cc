@@ -117,7 +117,8 @@ class InputFates {
   std::span<const Logged> contents_of(const engine::Record& row) {
     if (by_key_.empty()) sort_by_key();
     const auto place = [](const Logged& record) { return std::tuple(record.key, record.time_ns); };
-    const auto [same, later] = std::ranges::equal_range(by_key_, std::tuple(row.key, row.time_ns), {}, place);
+    const auto same = std::ranges::lower_bound(by_key_, std::tuple(row.key, row.time_ns), {}, place);
+    const auto later = std::ranges::upper_bound(by_key_, std::tuple(row.key, row.time_ns), {}, place);
     if (window_reach_ == 0_s) return {same, later};
     const auto earliest =
         std::ranges::lower_bound(by_key_, std::tuple(row.key, row.time_ns - window_reach_.ns), {}, place);
