@@ -65,7 +65,7 @@ class Limits(unittest.TestCase):
     def test_advice_names_its_key(self):
         key = "celery.broker.visibility_timeout"
         printed = self.wavetank(0, HEAD + "system: celery\n", "validate", "job.yaml", "--set", f"{key}=2s")
-        self.assertIn(f"advice: {key}: has no effect", printed)
+        self.assertIn(f"advice: {key} has no effect", printed)
 
     def test_a_negative_limit_is_refused(self):
         (self.folder / "copy.csv").write_text(self.events.read_text())

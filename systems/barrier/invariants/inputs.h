@@ -58,8 +58,8 @@ struct Topology {
 struct BufferLimits {
   uint32_t credits = 0;  ///< frames that a receiver grants per channel
   uint32_t batches = 0;  ///< batches on the way to the broker at which a sink's task stops working
-  uint64_t records = 0;  ///< that may wait for credit on one channel: what a task hands on before it looks again
-  uint64_t fetched = 0;  ///< as many more for a source, which hands on all that it has fetched at once
+  uint64_t records = 0;  ///< that may wait for credit on one channel: a task emits them before it checks for credit
+  uint64_t fetched = 0;  ///< additional records for a source, which emits a whole fetch at once
   bool fan_out = false;  ///< one input record can have any number of results, which are all emitted at once
 };
 
@@ -99,7 +99,7 @@ struct RetentionLimits {
 /// What failed in a run without faults.
 struct Setback {
   Time at;
-  std::string what;  ///< "checkpoint 3 was given up"
+  std::string what;  ///< "checkpoint 3 was aborted"
 };
 
 /// What came of a checkpoint that was restored in a copy of the durable world.
