@@ -62,7 +62,9 @@ class Expression::Parser {
     for (size_t i = 0; i < plain.size(); ++i) {
       const Unit unit = metric_kinds()[i].unit;
       plain[i] = std::sqrt(static_cast<double>(i) + 2.1);  // no two cancel out
-      scaled[i] = plain[i] * (unit == Unit::kSeconds ? kTime : unit == Unit::kBytes ? kSize : 1);
+      scaled[i] = plain[i];
+      if (unit == Unit::kSeconds) scaled[i] *= kTime;
+      if (unit == Unit::kBytes) scaled[i] *= kSize;
     }
     const double before = evaluate(plain);
     const double after = Parser(text, scales).evaluate(scaled);

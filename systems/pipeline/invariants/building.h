@@ -43,7 +43,7 @@ NamedInvariant make_invariant(const scenarios::InvariantDescription& description
                               Inputs&&... inputs) {
   class Waivable final : public Invariant {
    public:
-    Waivable(Waivers waivers, Inputs&&... given)
+    explicit Waivable(Waivers waivers, Inputs&&... given)
         : waivers_(std::move(waivers)), check_(construct(std::forward<Inputs>(given)...)) {}
 
     void observe(const Event& event) override { check_.observe(event); }
