@@ -39,9 +39,10 @@ constexpr Fidelity kFidelity[] = {
      .not_compared = "the Kafka spout, windows, state, reassignment by Nimbus, other faults"},
     {.model = "celery",
      .version = "Celery 5.7.0 on RabbitMQ 3.10.8",
-     .situations = "6 worker kills, 6 child process kills, 1 worker pause, 1 broker restart",
+     .situations = "6 worker kills, 6 child process kills, 1 worker pause, 1 broker restart, 2 Redis worker kills, 2 "
+                   "producer partitions",
      .fitted = "the times of the faults",
-     .not_compared = "quorum queues, Redis, SQS, network and disk faults"},
+     .not_compared = "quorum queues, SQS, other faults with Redis, other network faults, disk faults"},
     {.model = "kafka", .not_compared = "the brokers' replication follows Kafka's source and documentation"},
     {.model = "zookeeper", .not_compared = "it follows ZooKeeper's documentation, with Raft in place of Zab"},
     {.model = "pulsar", .not_compared = "it follows the source and the defaults of Pulsar and BookKeeper"},

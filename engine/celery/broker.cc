@@ -16,6 +16,7 @@ namespace {
 
 constexpr Duration kChannelTick = 60_s;  // RabbitMQ checks the consumer timeout this often
 constexpr Duration kGaugeInterval = 100_ms;
+constexpr Duration kDelayedTcpAck = 40_ms;  // Linux's minimum
 
 class Broker final : public Actor, private StoreListener {
  public:
@@ -32,6 +33,11 @@ class Broker final : public Actor, private StoreListener {
   }
 
   void receive(Address from, Message message) override {
+    if (message.type == type_of<TcpAborted>) {
+      const auto place = sessions_.find(decode<TcpAborted>(message.head).value().connection);
+      if (place != sessions_.end()) place->second.aborted = true;
+      return;
+    }
     if (message.type == kTerminate) {
       shut_down();
     } else if (const std::optional<Frame> frame = frame_of(message)) {
@@ -46,6 +52,7 @@ class Broker final : public Actor, private StoreListener {
     if (timer < Store::kStoreTimers) store_->wake(timer);
     if (timer == kHeartbeatTimer) exchange_heartbeats();
     if (timer == kChannelTimer) enforce_consumer_timeout();
+    if (timer == kTcpAckTimer) send_tcp_acks();
     if (timer == kGaugeTimer) report_length();
     if (timer == kExpiryTimer) {
       expiry_armed_ = false;
@@ -77,11 +84,20 @@ class Broker final : public Actor, private StoreListener {
   }
 
  private:
-  enum Timer : TimerId { kHeartbeatTimer = Store::kStoreTimers, kChannelTimer, kGaugeTimer, kExpiryTimer };
+  enum Timer : TimerId {
+    kHeartbeatTimer = Store::kStoreTimers,
+    kChannelTimer,
+    kGaugeTimer,
+    kExpiryTimer,
+    kTcpAckTimer
+  };
   struct Session {
     uint32_t sent = 0;
     uint32_t received = 1;
+    uint32_t acknowledged = 0;
     uint32_t silent_checks = 0;
+    bool heartbeats = true;
+    bool aborted = false;           // the client's kernel has discarded the frames that had not arrived
     bool active = true;             // a frame has arrived since the last heartbeat check
     bool blocked = false;           // by flow control
     std::deque<Frame> unread = {};  // while it is blocked
@@ -106,8 +122,11 @@ class Broker final : public Actor, private StoreListener {
   }
 
   void accept(NodeId from, const Frame& frame) {
-    if (frame.kind == Frame::kOpen && !stopping_)
-      return send(frame.connection, sessions_[frame.connection], {Frame::kOpened});
+    if (frame.kind == Frame::kOpen && !stopping_) {
+      Session& opened = sessions_[frame.connection];
+      opened.heartbeats = frame.count != 0;
+      return send(frame.connection, opened, {Frame::kOpened});
+    }
     const auto place = sessions_.find(frame.connection);
     if (place == sessions_.end()) {
       if (frame.kind != Frame::kClose)
@@ -115,9 +134,12 @@ class Broker final : public Actor, private StoreListener {
       return;
     }
     Session& session = place->second;
+    if (session.aborted && frame.kind != Frame::kClose) return;
     if (frame.sequence != session.received++) return close(frame.connection, Reason::kConnectionLost);
     if (frame.kind == Frame::kClose) return close(frame.connection, frame.reason);
     session.active = true;
+    if (config_.broker.rabbitmq() && !std::exchange(tcp_ack_armed_, true))
+      env_->arm(kTcpAckTimer, env_->now() + kDelayedTcpAck);
     if (frame.kind != Frame::kHeartbeat) read(session, frame);
   }
 
@@ -193,7 +215,14 @@ class Broker final : public Actor, private StoreListener {
   void send(ConnectionId id, Session& session, Frame frame) {
     frame.connection = id;
     frame.sequence = session.sent++;
+    frame.acknowledged = session.acknowledged = session.received;
     env_->send({node_of(id)}, message_of(frame), Delivery::kStream);
+  }
+
+  void send_tcp_acks() {
+    tcp_ack_armed_ = false;
+    for (auto& [id, session] : sessions_)
+      if (session.acknowledged != session.received) send(id, session, {Frame::kTcpAck});
   }
 
   void hang_up(ConnectionId id, Reason reason) {
@@ -222,11 +251,12 @@ class Broker final : public Actor, private StoreListener {
   /// closed two to three intervals after its last frame.
   void exchange_heartbeats() {
     env_->arm(kHeartbeatTimer, env_->now() + config_.heartbeat / 2);
-    for (auto& [id, session] : sessions_) send(id, session, {Frame::kHeartbeat});
+    for (auto& [id, session] : sessions_)
+      if (session.heartbeats) send(id, session, {Frame::kHeartbeat});
     if (++half_intervals_ % 2 != 0) return;
     close_if(Reason::kHeartbeatTimeout, [](ConnectionId, Session& session) {
       session.silent_checks = std::exchange(session.active, false) ? 0 : session.silent_checks + 1;
-      return session.silent_checks >= 2;
+      return session.heartbeats && session.silent_checks >= 2;
     });
   }
 
@@ -264,6 +294,7 @@ class Broker final : public Actor, private StoreListener {
   uint64_t half_intervals_ = 0;
   bool gauge_armed_ = false;
   bool expiry_armed_ = false;
+  bool tcp_ack_armed_ = false;
   bool blocked_ = false;
   bool stopping_ = false;
 };

@@ -5,6 +5,10 @@ namespace wavetank::celery {
 namespace {
 
 constexpr Duration kHour = 60_min;
+/// TCP_USER_TIMEOUT counts from the first retransmission, which follows after Linux's minimum retransmission timeout.
+constexpr Duration kFirstRetransmission = 200_ms;
+/// Without that option, Linux gives up after tcp_retries2 retransmissions.
+constexpr Duration kDefaultTcpTimeout = 924'600_ms;
 
 }  // namespace
 
@@ -17,6 +21,10 @@ uint64_t WorkloadConfig::tasks() const {
 Time WorkloadConfig::arrival(uint32_t task) const {
   if (task <= backlog || rate.per_hour == 0) return {};
   return {static_cast<int64_t>(static_cast<__int128>(task - backlog - 1) * kHour.ns / rate.per_hour)};
+}
+
+Duration CeleryConfig::tcp_timeout() const {
+  return tcp_user_timeout == Duration{} ? kDefaultTcpTimeout : kFirstRetransmission + tcp_user_timeout;
 }
 
 Duration BrokerConfig::visibility() const {

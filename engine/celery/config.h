@@ -1,4 +1,4 @@
-// The settings of a Celery deployment, with the defaults of Celery 5, kombu and RabbitMQ 4.
+// The settings of a Celery deployment, with the defaults of Celery 5.7, kombu and RabbitMQ 4.
 #pragma once
 
 #include <cstdint>
@@ -12,6 +12,8 @@ namespace wavetank::celery {
 struct WorkersConfig {
   uint32_t count = 2;
   uint32_t concurrency = 2;
+  bool supervised = false;
+  bool long_running = false;
 };
 
 /// Nodes are numbered in this order: brokers, workers, the service, the producer.
@@ -90,10 +92,15 @@ struct CeleryConfig {
   bool confirm_publish = false;
   uint32_t publish_retries = 3;
   Duration heartbeat = 60_s;
+  bool heartbeat_in_shutdown = true;
+  Duration tcp_user_timeout = 1_s;
+  uint32_t connection_max_retries = 100;
   TaskConfig task;
   BrokerConfig broker;
   ServiceConfig service;
 
+  /// For how long an AMQP client's kernel waits for a TCP acknowledgement before it aborts the connection.
+  Duration tcp_timeout() const;
   /// Whether a publisher waits for the broker's reply. Redis and SQS always reply.
   bool awaits_confirms() const { return confirm_publish || !broker.rabbitmq(); }
   /// Whether that reply is sent only when the message is on disk.

@@ -39,12 +39,16 @@ std::vector<EventType> task_events() {
       notable_event("task.cancelled", {"task", "message"}, "A worker lost its connection and terminated a task."),
       notable_event("child.lost", {"task", "message"}, "A worker noticed that a child process died; task 0 if idle."),
       notable_event("worker.stopped", {}, "A worker completed a warm shutdown."),
+      notable_event("worker.exited", {"cause"},
+                    "A worker exited after a channel error (cause 0) or after its last connection attempt (cause 1)."),
       notable_event("circuit.opened", {}, "A child process stopped calling the service."),
       notable_event("circuit.closed", {}, "A child process resumed calling the service."),
       frequent_event("effect.applied", {"task"}, "The service applied a task's side effect."),
       notable_event("effect.deduplicated", {"task"}, "The service recognised an idempotency key and applied nothing."),
       notable_event("connection.opened", {"connection", "broker"}, "A client connected to a broker."),
       notable_event("connection.lost", {"connection", "reason"}, "A client noticed that its connection had ended."),
+      frequent_event("connection.stalled", {"connection", "broker", "since_ns"},
+                     "A client's frames have had no TCP acknowledgement for the TCP timeout.", EventLevel::kAccounting),
   };
 }
 
@@ -135,8 +139,9 @@ std::vector<MessageName> message_types() {
                     engine::AppendReply, engine::RecoveryRequest, engine::RecoveryReply>();
   names.push_back({.name = "queue.forward"});
   for (const std::string_view name : kFrameNames)
-    names.push_back({.name = name, .frequent = name == "queue.heartbeat"});
-  for (const std::string_view name : {Probe::kName, std::string_view("child.execute"), std::string_view("child.done")})
+    names.push_back({.name = name, .frequent = name == "queue.heartbeat" || name == "tcp.ack"});
+  for (const std::string_view name :
+       {Probe::kName, TcpAborted::kName, std::string_view("child.execute"), std::string_view("child.done")})
     names.push_back({.name = name, .internal = true});
   return names;
 }

@@ -20,12 +20,14 @@ enum EventKind : uint16_t {
   kTaskCancelled = event_kind("task.cancelled"),
   kChildLost = event_kind("child.lost"),
   kWorkerStopped = event_kind("worker.stopped"),
+  kWorkerExited = event_kind("worker.exited"),
   kCircuitOpened = event_kind("circuit.opened"),
   kCircuitClosed = event_kind("circuit.closed"),
   kEffectApplied = event_kind("effect.applied"),
   kEffectDeduplicated = event_kind("effect.deduplicated"),
   kConnectionOpened = event_kind("connection.opened"),
   kConnectionLost = event_kind("connection.lost"),
+  kConnectionStalled = event_kind("connection.stalled"),
   kConnectionClosed = event_kind("connection.closed"),
   kMessageEnqueued = event_kind("message.enqueued"),
   kMessageDelivered = event_kind("message.delivered"),
@@ -45,6 +47,9 @@ enum EventKind : uint16_t {
 
 /// The cause of kTaskFailed.
 enum class Failure : uint8_t { kRetriesExhausted, kRetryNotPublished };
+
+/// The cause of kWorkerExited.
+enum class Exit : uint8_t { kChannelError, kConnectionRetries };
 
 template <class... Values>
 Event event_of(EventKind kind, Values... values) {

@@ -27,6 +27,7 @@ class Producer final : public Actor {
   void receive(Address /*from*/, Message message) override {
     if (env_ == nullptr) return;  // posted at the instant of a restart, before start()
     if (const std::optional<Frame> frame = frame_of(message)) publisher_->receive(*frame);
+    if (message.type == type_of<TcpAborted>) publisher_->aborted(decode<TcpAborted>(message.head).value().connection);
     if (message.type == type_of<Probe> && next_ > tasks_)
       publisher_->inspect(decode<Probe>(message.head).value().token);
     take_outcomes();

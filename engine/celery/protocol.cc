@@ -3,7 +3,7 @@
 
 namespace wavetank::celery {
 
-BOOST_DESCRIBE_STRUCT(Frame, (), (kind, reason, count, task, connection, sequence))
+BOOST_DESCRIBE_STRUCT(Frame, (), (kind, reason, count, task, connection, sequence, acknowledged))
 
 namespace {
 

@@ -16,7 +16,7 @@ BOOST_DESCRIBE_STRUCT(Task, (), (message, number, retries, duration, eta))
 /// One frame of a connection. Each direction numbers its frames from 0, so that a gap reveals a broken connection.
 struct Frame {
   enum Kind : uint8_t {
-    kOpen,
+    kOpen,  ///< `count` is 1 if the connection has heartbeats
     kOpened,
     kClose,  ///< either direction, with `reason`; valid whatever its sequence number
     kHeartbeat,
@@ -31,6 +31,7 @@ struct Frame {
     kRestore,    ///< a Redis client asks to requeue what has exceeded the visibility timeout
     kInspect,    ///< `count` is a token
     kInspected,  ///< `count` is that token, and `task.number` the length of the queue
+    kTcpAck,     ///< carries only `acknowledged`
   };
   Kind kind = kOpen;
   Reason reason = Reason::kConnectionLost;
@@ -38,17 +39,25 @@ struct Frame {
   Task task = {};
   ConnectionId connection = 0;
   uint32_t sequence = 0;
+  uint32_t acknowledged = 0;  ///< from a broker: how many frames of this connection have arrived, as TCP reports it
 };
 
 /// The message names of frames, by Frame::Kind.
-constexpr std::array<std::string_view, 15> kFrameNames = {
-    "queue.open",    "queue.opened",  "queue.close",   "queue.heartbeat", "queue.publish",
-    "queue.confirm", "queue.blocked", "queue.consume", "queue.deliver",   "queue.ack",
-    "queue.requeue", "queue.discard", "queue.restore", "queue.inspect",   "queue.inspected"};
+constexpr std::array<std::string_view, 16> kFrameNames = {
+    "queue.open",    "queue.opened",  "queue.close",     "queue.heartbeat", "queue.publish", "queue.confirm",
+    "queue.blocked", "queue.consume", "queue.deliver",   "queue.ack",       "queue.requeue", "queue.discard",
+    "queue.restore", "queue.inspect", "queue.inspected", "tcp.ack"};
 
 Message message_of(const Frame& frame);
 /// Returns nothing if the message is not a frame.
 std::optional<Frame> frame_of(const Message& message);
+
+/// From the kernel to a client: TCP has aborted the connection. To a broker: no further frame of it will arrive.
+struct TcpAborted {
+  static constexpr std::string_view kName = "tcp.aborted";
+  ConnectionId connection = 0;
+};
+BOOST_DESCRIBE_STRUCT(TcpAborted, (), (connection))
 
 /// A task's request to the external service.
 struct Call {

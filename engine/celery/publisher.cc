@@ -1,4 +1,4 @@
-// Retries follow Celery's default task_publish_retry_policy.
+// Retries follow Celery's default task_publish_retry_policy. A publisher's AMQP connection has no heartbeats.
 #include "engine/celery/publisher.h"
 
 #include <algorithm>
@@ -17,7 +17,7 @@ Publisher::Publisher(Env& env, const Config& config)
     : env_(env),
       confirms_(config.celery.awaits_confirms()),
       max_retries_(config.celery.publish_retries),
-      connection_(env, config, kConnectionTimer) {}
+      connection_(env, config, kConnectionTimer, !config.celery.broker.rabbitmq()) {}
 
 void Publisher::publish(const Task& task, uint64_t token) {
   pending_.push_back({task, token});

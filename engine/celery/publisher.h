@@ -33,6 +33,7 @@ class Publisher {
   void receive(const Frame& frame);
   void wake(TimerId timer);
   void reset(NodeId peer) { handle(connection_.reset(peer)); }
+  void aborted(ConnectionId id) { handle(connection_.aborted(id)); }
 
  private:
   enum Timer : TimerId { kConnectionTimer, kRetryTimer };

@@ -39,11 +39,12 @@ enum class Reason : uint8_t {
   kWorkerShutdown,
   kBrokerDown,
   kDeliveryLimit,
+  kTcpTimeout,
 };
 
 constexpr std::string_view kReasonNames[] = {"connection-lost",    "heartbeat-timeout", "consumer-timeout",
                                              "visibility-timeout", "rejected",          "worker-shutdown",
-                                             "broker-down",        "delivery-limit"};
+                                             "broker-down",        "delivery-limit",    "tcp-timeout"};
 constexpr std::string_view name_of(Reason reason) { return kReasonNames[static_cast<size_t>(reason)]; }
 
 }  // namespace wavetank::celery

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "engine/celery/child.h"
@@ -16,7 +17,8 @@ namespace {
 constexpr Duration kReconnectStep = 2_s;  // kombu waits 2 s, 4 s, 6 s, … between rounds of attempts
 constexpr Duration kReconnectMax = 30_s;
 constexpr Duration kMingle = 1_s;         // a worker looks for its neighbours before it consumes
-constexpr Duration kFirstRestore = 10_s;  // kombu's unacked_restore_interval
+constexpr int64_t kRestoreThrottle = 10;  // kombu's unacked_restore_throttle
+constexpr Duration kSupervisorDelay = 1_s;
 constexpr Duration kForkTime = 100_ms;
 
 class Worker final : public Actor {
@@ -25,24 +27,31 @@ class Worker final : public Actor {
 
   void start(Env& env) override {
     env_ = &env;
-    connection_ = std::make_unique<Connection>(env, config_, kConnectionTimer);
+    connection_ = std::make_unique<Connection>(env, config_, kConnectionTimer, true);
     publisher_ = std::make_unique<Publisher>(env, config_);
     // The first process is taken to have been running before the workload began.
     mingles_ = env.incarnation() > 1;
+    long_running_ = config_.cluster.workers.long_running && env.incarnation() == 1;
     begin();
+    connection_->connect();
   }
 
   void receive(Address from, Message message) override {
     if (env_ == nullptr) return;  // posted at the instant of a restart, before start()
+    if (exited_) return;
     if (message.type == type_of<Executed>) {
       if (const auto slot = slot_of(from.actor))
         pool_->executed(*slot, decode<Executed>(message.head)->ok, env_->now());
     } else if (const std::optional<Frame> frame = frame_of(message)) {
       receive(*frame);
+    } else if (message.type == type_of<TcpAborted>) {
+      const ConnectionId id = decode<TcpAborted>(message.head).value().connection;
+      connection_->owns(id) ? handle(connection_->aborted(id)) : publisher_->aborted(id);
     } else if (message.type == kChildExited) {
       if (const auto slot = slot_of(decode<ActorId>(message.head).value())) pool_->child_died(*slot);
     } else if (message.type == kTerminate) {
       terminated_ = true;
+      if (config_.celery.broker.rabbitmq() && !config_.celery.heartbeat_in_shutdown) connection_->stop_heartbeats();
       pool_->shut_down();
     } else if (message.type == type_of<Probe> && consuming_ && pool_->running() == 0 && pool_->waiting() == 0) {
       publisher_->inspect(decode<Probe>(message.head).value().token);
@@ -51,6 +60,7 @@ class Worker final : public Actor {
   }
 
   void wake(TimerId timer) override {
+    if (exited_) return;
     if (timer < Publisher::kTimers) publisher_->wake(timer);
     if (timer == kConnectionTimer) handle(connection_->wake());
     if (timer == kReconnectTimer) connection_->open() ? consume() : connection_->connect();
@@ -71,12 +81,14 @@ class Worker final : public Actor {
 
   void unreachable(NodeId peer, uint32_t /*incarnation*/) override { disconnected(peer); }
   void disconnected(NodeId peer) override {
+    if (exited_) return;
     handle(connection_->reset(peer));
     publisher_->reset(peer);
     work();
   }
 
   std::string inspect() const override {
+    if (exited_) return "worker: exited";
     return fmt::format("worker: {}, {} tasks running, {} waiting", consuming_ ? "connected" : "not connected",
                        pool_->running(), pool_->waiting());
   }
@@ -98,7 +110,6 @@ class Worker final : public Actor {
     const auto concurrency = static_cast<uint32_t>(children_.size());
     pool_ = std::make_unique<Pool>(config_.celery, concurrency, Random(env_->random().next()));
     for (Child& child : children_) child = {env_->spawn(make_child(config_))};
-    connection_->connect();
   }
 
   std::optional<uint32_t> slot_of(ActorId actor) const {
@@ -108,7 +119,7 @@ class Worker final : public Actor {
   }
 
   void receive(const Frame& frame) {
-    if (frame.connection != connection_->id()) return publisher_->receive(frame);
+    if (!connection_->owns(frame.connection)) return publisher_->receive(frame);
     const Connection::News news = connection_->receive(frame);
     if (news == Connection::News::kFrame && frame.kind == Frame::kDeliver)
       pool_->delivered({frame.task, frame.connection, frame.count}, env_->now());
@@ -121,6 +132,7 @@ class Worker final : public Actor {
       const bool mingles = std::exchange(mingles_, true) && !config_.celery.broker.sqs();
       mingles ? env_->arm(kReconnectTimer, env_->now() + kMingle) : consume();
     } else if (news == Connection::News::kRefused) {
+      if (failed_attempts_ >= config_.celery.connection_max_retries) return exit(Exit::kConnectionRetries);
       const uint32_t brokers = config_.cluster.brokers;
       const int64_t round = ++failed_attempts_ % brokers == 0 ? failed_attempts_ / brokers : 0;
       env_->arm(kReconnectTimer, env_->now() + std::min(kReconnectStep * round, kReconnectMax));
@@ -128,17 +140,34 @@ class Worker final : public Actor {
       consuming_ = false;
       env_->disarm(kReconnectTimer);
       pool_->disconnected();
-      // Celery does not recover from a channel error: the worker exits, and its supervisor starts it again.
-      if (connection_->reason() == Reason::kConsumerTimeout) return pool_->shut_down();
+      // Celery does not recover from a channel error.
+      if (connection_->reason() == Reason::kConsumerTimeout) return exit(Exit::kChannelError);
       if (!terminated_) connection_->connect();
     }
+  }
+
+  /// An unrecoverable error still lets the running tasks finish.
+  void exit(Exit cause) {
+    exit_ = cause;
+    pool_->shut_down();
   }
 
   void consume() {
     consuming_ = true;
     pool_->connected(connection_->id());
-    if (config_.celery.broker.redis())
-      env_->arm(kRestoreTimer, env_->now() + std::min(kFirstRestore, config_.celery.broker.restore_interval));
+    if (config_.celery.broker.redis()) schedule_restore();
+  }
+
+  /// kombu counts the ticks of a timer on each connection, and scans Redis at the first and then at every tenth. The
+  /// count advances twice while the worker starts, so the second scan is one tick early.
+  void schedule_restore() {
+    const Duration interval = config_.celery.broker.restore_interval;
+    if (std::exchange(long_running_, false)) {
+      const Duration phase{static_cast<int64_t>(env_->random().below(static_cast<uint64_t>(interval.ns)))};
+      return env_->arm(kRestoreTimer, env_->now() + phase);
+    }
+    connection_->send({Frame::kRestore});
+    env_->arm(kRestoreTimer, env_->now() + interval - interval / kRestoreThrottle);
   }
 
   void work() {
@@ -207,7 +236,14 @@ class Worker final : public Actor {
     env_->disarm(kReconnectTimer);
     for (uint32_t slot = 0; slot < children_.size(); ++slot) end_child(slot);
     env_->report(event_of(kWorkerStopped));
-    if (!terminated_) begin();
+    if (terminated_ || !exit_) return;
+    env_->report(event_of(kWorkerExited, *exit_));
+    exit_.reset();
+    exited_ = !config_.cluster.workers.supervised;
+    if (exited_) return;
+    failed_attempts_ = 0;
+    begin();
+    env_->arm(kReconnectTimer, env_->now() + kSupervisorDelay);
   }
 
   const Config& config_;
@@ -219,6 +255,9 @@ class Worker final : public Actor {
   Time eta_ = Time::never();  // for which kEtaTimer is armed
   uint64_t retries_ = 0;
   uint32_t failed_attempts_ = 0;
+  std::optional<Exit> exit_;  // why the worker is shutting down by itself
+  bool exited_ = false;
+  bool long_running_ = false;  // until its first connection
   bool mingles_ = false;
   bool consuming_ = false;
   bool terminated_ = false;

@@ -135,6 +135,7 @@ class Bookie final : public Actor {
 
   /// Requests that were in flight get no answer.
   void shut_down() {
+    env_->report(kBookieFailed());
     serving_ = false;
     step_ = Step::kDown;
     batch_ = {};

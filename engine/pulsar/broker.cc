@@ -99,6 +99,7 @@ class Broker final : public Actor {
     on_message<EntriesRead>(message, [&](const EntriesRead& answer) { bookies_->receive(answer); });
     on_message<Attach>(message, [&](const Attach& attach) {
       if (terminating_) return refuse(from, attach.link);
+      env_->send({from}, make_message(Accepted{attach.link}), Delivery::kStream);
       if (Topic* const owner = topic(attach.link.partition)) return owner->attach(from, attach);
       partitions_[attach.link.partition].waiting[from] = attach;
       acquire(attach.link.partition);

@@ -1,6 +1,7 @@
 // A lookup asks the brokers in turn, and follows one redirection to the owner.
 #include "engine/pulsar/broker_connection.h"
 
+#include "engine/pulsar/events.h"
 #include "engine/retry/retry.h"
 
 namespace wavetank::pulsar {
@@ -25,11 +26,22 @@ BrokerConnection::BrokerConnection(Env& env, const std::vector<NodeId>& brokers,
 }
 
 void BrokerConnection::connect(NodeId broker) {
-  phase_ = Phase::kAttaching;
+  phase_ = Phase::kConnecting;
   broker_ = broker;
   sent_ = received_ = 0;
   env_.send({broker}, make_message(Attach{{options_.partition, ++connection_}, options_.consumer}), Delivery::kStream);
-  env_.arm(options_.timer, env_.now() + config_.operation_timeout);
+  attach_deadline_ = env_.now() + config_.operation_timeout;
+  env_.arm(options_.timer, std::min(attach_deadline_, env_.now() + config_.connection_timeout));
+}
+
+void BrokerConnection::receive(const Accepted& accepted) {
+  if (accepted.link.connection != connection_ || phase_ != Phase::kConnecting) return;
+  phase_ = Phase::kAttaching;
+  env_.arm(options_.timer, std::max(env_.now(), attach_deadline_));
+}
+
+void BrokerConnection::receive(const ConnectFailed& failed) {
+  if (failed.link.connection == connection_ && phase_ == Phase::kConnecting) back_off();
 }
 
 void BrokerConnection::back_off() {
@@ -48,7 +60,11 @@ void BrokerConnection::wake() {
     redirected_ = false;
     return connect(brokers_[next_lookup_++ % brokers_.size()]);
   }
-  if (phase_ == Phase::kAttaching || std::exchange(awaits_pong_, true)) return back_off();
+  if (phase_ == Phase::kConnecting && env_.now() < attach_deadline_) {
+    env_.arm(options_.timer, attach_deadline_);
+    return env_.report(kConnectStalled(options_.partition, connection_, broker_));
+  }
+  if (phase_ != Phase::kAttached || std::exchange(awaits_pong_, true)) return back_off();
   send(KeepAlive{});
   env_.arm(options_.timer, env_.now() + config_.keep_alive);
 }

@@ -14,6 +14,7 @@ struct ClientConfig {
   Duration batch_delay = 1_ms;
   Duration ack_delay = 100_ms;
   Duration operation_timeout = 30_s;
+  Duration connection_timeout = 10_s;
   Duration keep_alive = 30_s;
   Duration max_backoff = 60_s;
 };
@@ -39,15 +40,18 @@ class BrokerConnection {
     env_.send({broker_}, make_message(content, std::move(body)), Delivery::kStream);
   }
 
-  /// Sees the link of every message from a broker but Attached and Detached. Returns whether to process the message.
+  /// Sees the link of every message from a broker that receive() does not take. Returns whether to process it.
   bool accepts(const Link& link);
+  void receive(const Accepted& accepted);
+  /// The answer to kConnectStalled.
+  void receive(const ConnectFailed& failed);
   void receive(const Attached& attached);
   void receive(const Detached& detached);
   void connection_lost(NodeId peer);
   void wake();
 
  private:
-  enum class Phase : uint8_t { kWaiting, kAttaching, kAttached };
+  enum class Phase : uint8_t { kWaiting, kConnecting, kAttaching, kAttached };
 
   void connect(NodeId broker);
   void back_off();
@@ -65,6 +69,7 @@ class BrokerConnection {
   uint32_t sent_ = 0;
   uint32_t received_ = 0;
   bool awaits_pong_ = false;
+  Time attach_deadline_;
   uint32_t failures_ = 0;
   Time last_chance_ = Time::never();  ///< a producer tries once more just before its send timeout
 };

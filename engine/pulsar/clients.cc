@@ -29,7 +29,10 @@ class PartitionedClient : public Actor {
   }
 
   void receive(Address /*from*/, Message message) override {
+    if (env_ == nullptr) return;  // posted at the instant of a restart, before start()
     const auto pass_on = [&](const auto& content) { connection(content.link.partition).receive(content); };
+    on_message<Accepted>(message, pass_on);
+    on_message<ConnectFailed>(message, pass_on);
     on_message<Attached>(message, pass_on);
     on_message<Detached>(message, pass_on);
     on_message<KeepAlive>(message, [&](const KeepAlive& pong) { connection(pong.link.partition).accepts(pong.link); });

@@ -9,6 +9,9 @@ namespace wavetank::pulsar {
 const EventType kBookieStarted{.name = "bookie.started",
                                .values = {"ledgers", "boot"},
                                .summary = "A bookie replayed its journal and accepts requests."};
+const EventType kBookieFailed{.name = "bookie.disk-failed",
+                              .summary = "A bookie shut down after a disk error, and restarts.",
+                              .level = EventLevel::kAccounting};
 const EventType kBookieFenced{.name = "bookie.fenced",
                               .values = {"ledger"},
                               .summary = "A bookie fenced a ledger, and refuses its writer's entries from now on."};
@@ -54,6 +57,11 @@ const EventType kDuplicateDropped{.name = "topic.deduplicated",
                                   .summary = "A broker acknowledged a resent batch without storing it again.",
                                   .level = EventLevel::kStep,
                                   .frequent = true};
+const EventType kConnectStalled{
+    .name = "client.connect-stalled",
+    .values = {"partition", "connection", "broker"},
+    .summary = "A broker has not accepted a client's connection within the connection timeout.",
+    .level = EventLevel::kAccounting};
 const EventType kSendsFailed{.name = "producer.timed-out",
                              .values = {"partition", "batches"},
                              .summary = "The send timeout failed all pending batches. Their outcome is unknown."};
@@ -68,14 +76,15 @@ std::vector<EventType> pulsar_events() {
   events.insert(events.end(),
                 {kBookieStarted, kBookieFenced, kLedgerCreated, kEntryConfirmed, kEnsembleChanged, kTooFewBookies,
                  kWriterFenced, kLedgerRecovering, kLedgerClosed, kTopicLoading, kTopicLoaded, kTopicUnloaded,
-                 kCursorStored, kDuplicateDropped, kSendsFailed, kConsumed});
+                 kCursorStored, kDuplicateDropped, kSendsFailed, kConsumed, kBookieFailed, kConnectStalled});
   return events;
 }
 
 std::vector<MessageName> pulsar_messages() {
   std::vector<MessageName> names = zookeeper::ensemble_messages();
-  for (const MessageName& name : message_names<ReadEntries, EntriesRead, Attach, Attached, Detached, Flow>())
+  for (const MessageName& name : message_names<ReadEntries, EntriesRead, Attach, Accepted, Attached, Detached, Flow>())
     names.push_back(name);
+  names.push_back({.name = ConnectFailed::kName, .internal = true});
   for (const MessageName& name :
        message_names<AddEntry, EntryAdded, KeepAlive, Publish, Receipt, Deliver, Acknowledge>())
     names.push_back({.name = name.name, .frequent = true});

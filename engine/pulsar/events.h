@@ -8,6 +8,7 @@
 namespace wavetank::pulsar {
 
 extern const EventType kBookieStarted;
+extern const EventType kBookieFailed;
 extern const EventType kBookieFenced;
 extern const EventType kLedgerCreated;
 extern const EventType kEntryConfirmed;
@@ -21,6 +22,7 @@ extern const EventType kTopicLoaded;
 extern const EventType kTopicUnloaded;
 extern const EventType kCursorStored;
 extern const EventType kDuplicateDropped;
+extern const EventType kConnectStalled;
 extern const EventType kSendsFailed;
 extern const EventType kConsumed;
 

@@ -40,6 +40,7 @@ struct Config {
   Duration ledger_min_age = 10_min;
   Duration session_timeout = 30_s;
   Duration bookie_timeout = 30_s;
+  bool auto_recovery = true;
 
   std::vector<NodeId> zookeepers = {};
   std::vector<NodeId> brokers = {};
@@ -154,6 +155,20 @@ struct Attach {
   bool consumer = false;
 };
 BOOST_DESCRIBE_STRUCT(Attach, (), (link, consumer))
+
+/// A broker's immediate answer to Attach, which stands for the TCP handshake.
+struct Accepted {
+  static constexpr std::string_view kName = "pulsar.accepted";
+  Link link;
+};
+BOOST_DESCRIBE_STRUCT(Accepted, (), (link))
+
+/// From the kernel to a client: the TCP handshake has timed out.
+struct ConnectFailed {
+  static constexpr std::string_view kName = "pulsar.connect-failed";
+  Link link;
+};
+BOOST_DESCRIBE_STRUCT(ConnectFailed, (), (link))
 
 struct Attached {
   static constexpr std::string_view kName = "pulsar.attached";

@@ -23,7 +23,7 @@ class Application final : public Actor {
         std::make_unique<Session>(env, ensemble_.servers, config_.session_timeout, kSessionTimer, std::move(listener));
     for (const Resource resource : {kLock, kLeadership}) {
       if (!(resource == kLock ? config_.lock : config_.election)) continue;
-      const Contender::Options options{resource, config_.store, config_.work, config_.stop_when_suspended,
+      const Contender::Options options{resource, config_.store, config_.work, config_.on_suspended,
                                        kContenderTimers + TimerId{resource}};
       contenders_[resource] = std::make_unique<Contender>(env, *session_, options);
     }

@@ -4,6 +4,7 @@
 #include <memory>
 #include <string>
 
+#include "engine/zookeeper/contender.h"
 #include "engine/zookeeper/ensemble.h"
 #include "wavetank/actor.h"
 #include "wavetank/client_history.h"
@@ -16,7 +17,7 @@ struct ApplicationConfig {
   bool lock = true;
   bool election = true;
   Duration work = 500_ms;  ///< between reading and writing a counter
-  bool stop_when_suspended = true;
+  OnSuspended on_suspended = OnSuspended::kAsRecipe;
   uint32_t registers = 2;
   Duration interval = 100_ms;  ///< the mean pause between two operations on registers
   bool sync_reads = false;

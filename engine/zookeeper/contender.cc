@@ -13,12 +13,23 @@ constexpr Duration kStoreRetry = 1_s;
 void Contender::changed(SessionState state) {
   suspended_ = state != SessionState::kConnected;
   if (state == SessionState::kLost) recipe_.reset();
-  if (state == SessionState::kConnected && !recipe_) {
+  if (state == SessionState::kConnected && !recipe_ && !acting_) {
     session_id_ = session_.id();
     recipe_.emplace(options_.resource == kLock ? "/lock" : "/election", fmt::format("session{}", session_id_));
     recipe_->want(true);
   }
   advance();
+}
+
+void Contender::stop() {
+  recipe_.reset();
+  if (acting_) release();
+}
+
+void Contender::release() {
+  acting_ = false;
+  env_.disarm(options_.timer);
+  env_.report((options_.resource == kLock ? kLockReleased : kLeadershipReleased)(request_.token, session_id_));
 }
 
 void Contender::notified(const Watch& watch) {
@@ -29,12 +40,11 @@ void Contender::notified(const Watch& watch) {
 /// Starts or stops acting to match the recipe, and executes the recipe's next call.
 void Contender::advance() {
   const std::optional<int64_t> token = recipe_ ? recipe_->token() : std::nullopt;
-  const bool may_act = token && !(suspended_ && options_.stop_when_suspended);
+  const bool may_act = token && (!suspended_ || options_.on_suspended == OnSuspended::kContinue);
   const bool is_lock = options_.resource == kLock;
-  if (acting_ && !may_act) {
-    acting_ = false;
-    env_.disarm(options_.timer);
-    env_.report((is_lock ? kLockReleased : kLeadershipReleased)(request_.token, session_id_));
+  const bool interruptible = !is_lock || options_.on_suspended != OnSuspended::kAsRecipe;
+  if (acting_ && !may_act && interruptible) {
+    release();
   } else if (!acting_ && may_act) {
     acting_ = true;
     request_.token = token.value_or(0);
@@ -67,7 +77,7 @@ void Contender::wake() {
 
 void Contender::replied(const CounterReply& reply) {
   const CounterRequest& asked = reply.request;
-  if (!acting_ || working_ || !recipe_ || asked.token != request_.token || asked.round != request_.round ||
+  if (!acting_ || working_ || asked.token != request_.token || asked.round != request_.round ||
       asked.write != request_.write)
     return;
   if (!reply.rejected && !asked.write) {
@@ -76,6 +86,9 @@ void Contender::replied(const CounterReply& reply) {
     return env_.arm(options_.timer, env_.now() + options_.work);
   }
   if (!reply.rejected && options_.resource == kLeadership) return begin_increment();
+  release();
+  // The work has outlasted its session.
+  if (!recipe_) return changed(suspended_ ? SessionState::kLost : SessionState::kConnected);
   recipe_->want(false);
   recipe_->want(true);
   advance();

@@ -9,6 +9,13 @@
 
 namespace wavetank::zookeeper {
 
+/// What a holder does when its connection is lost.
+enum class OnSuspended : uint8_t {
+  kAsRecipe,  ///< as Curator's recipes: a leader stops, and nothing interrupts a lock holder
+  kStop,
+  kContinue,  ///< until the session is lost
+};
+
 /// An increment reads the counter, works for some time and writes the counter. A lock holder releases the lock after
 /// one increment. A leader keeps incrementing until it loses its session.
 class Contender {
@@ -17,7 +24,7 @@ class Contender {
     Resource resource = kLock;
     NodeId store = kNoNode;
     Duration work;
-    bool stop_when_suspended = true;
+    OnSuspended on_suspended = OnSuspended::kAsRecipe;
     TimerId timer = 0;
   };
 
@@ -29,10 +36,11 @@ class Contender {
   void replied(const CounterReply& reply);
   void wake();
   /// Stops working, as before a shutdown.
-  void stop() { changed(SessionState::kLost); }
+  void stop();
 
  private:
   void advance();
+  void release();
   void begin_increment();
   void send_request();
 

@@ -37,6 +37,9 @@ const EventType kJournalDamaged{.name = engine::events::JournalDamaged::kName,
                                 .values = {"good_bytes", "bytes"},
                                 .summary = "A server found its durable data corrupt or missing.",
                                 .kind = static_cast<uint16_t>(engine::events::JournalDamaged::kKind)};
+const EventType kDiskFailed{.name = "zookeeper.disk-failed",
+                            .summary = "A server's disk returned its first error, and the server retries.",
+                            .level = EventLevel::kAccounting};
 
 const EventType kSessionConnected{.name = "session.connected",
                                   .values = {"session", "server"},
@@ -89,7 +92,7 @@ const EventType kWatchFired{.name = "register.notified",
 
 std::vector<EventType> ensemble_events() {
   return {kLooking,       kElected,        kServing,          kApplied,          kSnapshotTaken, kSessionExpiring,
-          kSessionClosed, kJournalDamaged, kSessionConnected, kSessionSuspended, kSessionLost};
+          kSessionClosed, kJournalDamaged, kSessionConnected, kSessionSuspended, kSessionLost,   kDiskFailed};
 }
 
 std::vector<MessageName> ensemble_messages() {

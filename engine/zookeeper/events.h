@@ -16,6 +16,7 @@ extern const EventType kSnapshotTaken;
 extern const EventType kSessionExpiring;
 extern const EventType kSessionClosed;
 extern const EventType kJournalDamaged;
+extern const EventType kDiskFailed;
 // The client library.
 extern const EventType kSessionConnected;
 extern const EventType kSessionSuspended;

@@ -2,6 +2,7 @@
 #include "engine/zookeeper/server.h"
 
 #include <optional>
+#include <utility>
 
 #include "engine/zookeeper/connections.h"
 #include "engine/zookeeper/data_tree.h"
@@ -38,6 +39,8 @@ class Server final : public Actor {
   }
 
   void completed(DiskOperation operation, Result<Bytes> outcome) override {
+    if (!outcome && outcome.error().code != ErrorCode::kNotFound && !std::exchange(disk_failed_, true))
+      env_->report(kDiskFailed());
     peer_->completed(operation, outcome);
     work();
   }
@@ -163,6 +166,7 @@ class Server final : public Actor {
   uint64_t term_ = 0;
   Zxid zxid_ = 0;
   Zxid snapshot_zxid_ = 0;
+  bool disk_failed_ = false;
 };
 
 }  // namespace

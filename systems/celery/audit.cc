@@ -11,6 +11,9 @@
 namespace wavetank::celery {
 namespace {
 
+/// A quorum queue dates a delivery by its command, and reports it when that is committed.
+constexpr Duration kCommitAllowance = 5_s;
+
 bool absent_after(std::span<const NodeInterval> absences, NodeId node, Time time) {
   return std::ranges::any_of(absences,
                              [&](const NodeInterval& each) { return each.node == node && each.span.began >= time; });
@@ -18,7 +21,8 @@ bool absent_after(std::span<const NodeInterval> absences, NodeId node, Time time
 
 }  // namespace
 
-Audit::Audit(const Config& config) : config_(config), tasks_(config.workload.tasks() + 1) {
+Audit::Audit(const Config& config, const FaultLog& faults)
+    : config_(config), faults_(faults), tasks_(config.workload.tasks() + 1) {
   copies_.reserve(tasks_.size());
 }
 
@@ -43,8 +47,7 @@ void Audit::observe(const Event& event) {
       last_progress_ = event.at;
       return;
     case kTaskRefused:
-      tasks_.at(static_cast<size_t>(event.values[0])).refused = true;
-      return;
+      return refused(event);
     case kTaskStarted:
       return started(event);
     case kTaskFinished:
@@ -82,6 +85,13 @@ void Audit::sent(const Event& event) {
                      .sent = event.at});
 }
 
+void Audit::refused(const Event& event) {
+  tasks_.at(static_cast<size_t>(event.values[0])).refused = true;
+  if (!faults_.can_disconnect(event.node))
+    breaches_.push_back(fmt::format("{}: task-{} was refused, although no fault kept the producer from the broker",
+                                    to_string(event.at), event.values[0]));
+}
+
 void Audit::started(const Event& event) {
   Copy& copy = copy_of(event.values[0], event.values[1]);
   TaskRecord& task = tasks_[copy.task];
@@ -117,7 +127,7 @@ void Audit::ended(const Event& event) {
   if (event.kind == kTaskFinished && task.finishes++ == 0) task.finished = event.at;
   retries_ += event.kind == kTaskRetried;
   if (event.kind != kTaskFailed) return;
-  if (static_cast<Failure>(event.values[2]) == Failure::kRetryNotPublished)
+  if (static_cast<Failure>(event.values[2]) == Failure::kRetryNotPublished && faults_.can_disconnect(event.node))
     copy.loss = Cause::kRetryNotPublished;
   else if (copy.retries >= celery.task.max_retries)
     copy.loss = Cause::kRetriesExhausted;
@@ -127,6 +137,7 @@ void Audit::apply(const Step& step) {
   Copy& copy = copy_of(step.task.number, static_cast<int64_t>(step.task.message));
   const State before = copy.state;
   copy.changed = step.at;
+  if (before == State::kHeld) note_overdue(copy, step.at);
   if (step.kind == Step::kEnqueued) {
     if (before != State::kSent) breach(step.at, copy, "was enqueued twice from one publish");
     copy.state = State::kReady;
@@ -154,6 +165,15 @@ void Audit::apply(const Step& step) {
   }
 }
 
+/// A closed channel returns its deliveries oldest first, so the overdue one is noted before any is judged.
+void Audit::note_overdue(const Copy& copy, Time at) {
+  const BrokerConfig& broker = config_.celery.broker;
+  const Duration timeout = broker.rabbitmq() ? broker.consumer_timeout : broker.visibility();
+  const Duration held = at - copy.delivered;
+  overdue_ += held >= timeout;
+  if (held + (broker.quorum() ? kCommitAllowance : 0_s) >= timeout) overdue_holders_.insert(copy.holder);
+}
+
 Cause Audit::judge_requeue(const Copy& copy, const Step& step) {
   const CeleryConfig& celery = config_.celery;
   switch (step.reason) {
@@ -172,9 +192,20 @@ Cause Audit::judge_requeue(const Copy& copy, const Step& step) {
       breach(step.at, copy, "ran, and was still unacknowledged at the end of its worker's warm shutdown");
       return Cause::kUnexplained;
     case Reason::kConsumerTimeout:
-      return Cause::kConsumerTimeout;
+      if (overdue_holders_.contains(step.connection)) return Cause::kConsumerTimeout;
+      // A replica that a fault has left behind can miss an acknowledgement.
+      if (celery.broker.quorum()) break;
+      breach(step.at, copy,
+             fmt::format("was requeued {} after its delivery, before the consumer timeout of {}",
+                         for_people(step.at - copy.delivered), to_string(celery.broker.consumer_timeout)));
+      return Cause::kUnexplained;
     default:
       break;
+  }
+  if (!faults_.can_disconnect(node_of(step.connection))) {
+    breach(step.at, copy,
+           fmt::format("was requeued ({}), although no fault affected its worker or a broker", name_of(step.reason)));
+    return Cause::kUnexplained;
   }
   return celery.acks_late ? Cause::kConnectionLost : Cause::kAckLost;
 }
@@ -200,17 +231,25 @@ void Audit::recovered(const Event& event) {
   if (copy.state == State::kHeld) copy.delivered = Time{event.values[4]};
 }
 
+/// Whether a fault has taken data from the single broker's disk since its last recovery. Corruption that follows the
+/// read of one recovery shows only in the next.
+bool Audit::disk_lost() const {
+  return faults_.began("replace", 0, last_recovery_) || faults_.began("corrupt_disk", 0, previous_recovery_) ||
+         faults_.active("misread_disk", 0, last_recovery_);
+}
+
 void Audit::broker_restarted(const Event& event) {
-  const bool disk_lost = event.values[1] != 0;
+  const bool damaged = disk_lost();
+  previous_recovery_ = std::exchange(last_recovery_, event.at);
   for (const auto& [at, task] : std::exchange(resurrected_, {}))
-    if (!disk_lost)
+    if (!damaged)
       breaches_.push_back(
           fmt::format("{}: {} was back in the queue after its removal was synced", to_string(at), task));
   for (Copy& copy : copies_) {
     const bool stored = copy.state == State::kReady || copy.state == State::kHeld || copy.state == State::kDead;
     if (!stored || copy.recovered_by == event.attempt) continue;
     copy.state = State::kVanished;
-    if (disk_lost)
+    if (damaged)
       copy.loss = Cause::kDiskLost;
     else if (copy.enqueued < durable_until_ || (copy.published && config_.celery.durable_confirms()))
       breach(event.at, copy, "was gone after the broker's restart, although the broker had confirmed or synced it");
@@ -226,7 +265,7 @@ Cause Audit::cause_of_loss(const TaskRecord& task, std::span<const NodeInterval>
     if (copy.loss != Cause::kUnexplained) return copy.loss;
     if (!celery.acks_late && copy.running && absent_after(absences, copy.started_at, copy.started))
       return Cause::kWorkerDiedAfterAck;
-    if (copy.state == State::kSent && !celery.awaits_confirms() &&
+    if (copy.state == State::kSent && !celery.awaits_confirms() && faults_.can_disconnect(node_of(copy.publisher)) &&
         (broken_.contains(copy.publisher) || absent_after(absences, node_of(copy.publisher), copy.sent)))
       return Cause::kPublishLost;
   }
@@ -264,7 +303,7 @@ bool Audit::dead_lettered(const TaskRecord& task) const {
 }
 
 Outcomes Audit::conclude(const ServiceDatabase& database, std::span<const NodeInterval> absences, bool drained) const {
-  Outcomes out{.redelivered = redelivered_, .retries = retries_, .breaches = breaches_};
+  Outcomes out{.redelivered = redelivered_, .retries = retries_, .overdue = overdue_, .breaches = breaches_};
   for (uint32_t number = 1; number < tasks_.size(); ++number) {
     const TaskRecord& task = tasks_[number];
     const uint32_t effects = database.effects[number];

@@ -9,6 +9,7 @@
 #include "engine/celery/events.h"
 #include "engine/celery/roles.h"
 #include "systems/celery/causes.h"
+#include "systems/celery/fault_log.h"
 #include "wavetank/accounting.h"
 #include "wavetank/availability.h"
 
@@ -29,6 +30,7 @@ struct Outcomes {
   uint64_t applied = 0;
   uint64_t redelivered = 0;  ///< starts of messages that had been delivered before
   uint64_t retries = 0;
+  uint64_t overdue = 0;  ///< deliveries that outlasted the consumer timeout or the visibility timeout
   uint64_t pending = 0;  ///< unfinished, in a queue that was never drained
   std::vector<AffectedTask> lost;
   std::vector<AffectedTask> started_twice;  ///< a retry is not a second start
@@ -40,11 +42,12 @@ struct Outcomes {
 };
 
 /// The counts come from what the application published, what the children ran and what the service's database holds.
-/// The broker's events only explain them, and are themselves checked against the settings.
+/// The broker's events only explain them, and are themselves checked against the settings, the times of the
+/// deliveries and the injected faults.
 class Audit {
  public:
-  /// `config` outlives the audit.
-  explicit Audit(const Config& config);
+  /// Both outlive the audit.
+  Audit(const Config& config, const FaultLog& faults);
 
   void observe(const Event& event);
   /// `drained`: the queue was seen empty with all workers idle, so an unfinished task is lost.
@@ -102,13 +105,16 @@ class Audit {
 
   Copy& copy_of(int64_t task, int64_t message);
   void sent(const Event& event);
+  void refused(const Event& event);
   void started(const Event& event);
   void ended(const Event& event);
   void apply(const Step& step);
+  void note_overdue(const Copy& copy, Time at);
   Cause judge_requeue(const Copy& copy, const Step& step);
   void take_back(Copy& copy, Cause cause, Time at);
   void recovered(const Event& event);
   void broker_restarted(const Event& event);
+  bool disk_lost() const;
   void breach(Time at, const Copy& copy, std::string_view what);
   Cause cause_of_loss(const TaskRecord& task, std::span<const NodeInterval> absences) const;
   Cause cause_of_repeat(const TaskRecord& task, std::span<const NodeInterval> absences) const;
@@ -116,16 +122,21 @@ class Audit {
   bool dead_lettered(const TaskRecord& task) const;
 
   const Config& config_;
+  const FaultLog& faults_;
   std::vector<TaskRecord> tasks_;  // by number
   std::vector<Copy> copies_;
   std::vector<Redelivery> redeliveries_;
   std::set<ConnectionId> broken_;
+  std::set<ConnectionId> overdue_holders_;
   std::vector<std::pair<Time, std::string>> resurrected_;  // durably removed, and found again by the restarting broker
   std::vector<std::string> breaches_;
   Time durable_until_;
+  Time last_recovery_;      // of a single broker
+  Time previous_recovery_;  // the one before that
   Time last_progress_;
   uint32_t steps_ = 0;  // of a quorum queue, which every replica reports
   uint64_t retries_ = 0;
+  uint64_t overdue_ = 0;
   uint64_t redelivered_ = 0;
 };
 

@@ -32,7 +32,7 @@ Explanation explain_loss(Cause cause, const CeleryConfig& config) {
       if (config.broker.redis())
         return {"Redis lost it before syncing", "celery.broker.append_fsync",
                 "Set celery.broker.append_fsync: always."};
-      return {"it was published without a confirm and never reached the broker's disk", "celery.confirm_publish",
+      return {"it was published without a confirm and never reached the broker or its disk", "celery.confirm_publish",
               "Set celery.confirm_publish: true, so that publishing waits until the broker has stored the task."};
     default:
       return {"the only broker's disk was lost or damaged", "celery.broker.queue",

@@ -24,12 +24,36 @@ constexpr DifferenceName kRedisPersistence{"redis-persistence",
                                            "only snapshots."};
 constexpr DifferenceName kSqsRejection{
     "sqs-rejection", "A rejected task left the queue. SQS delivers it again after the visibility timeout."};
+constexpr DifferenceName kSqsStorage{"sqs-storage",
+                                     "Tasks were lost or repeated after a fault damaged the disk of SQS. The real "
+                                     "service is replicated, and survives that."};
+constexpr DifferenceName kSilentConnection{
+    "silent-connection",
+    "A client gave up a connection to Redis or SQS after a heartbeat timeout. These have no heartbeats: a real client "
+    "keeps its tasks and waits, or ends the connection by its own socket timeouts."};
+constexpr DifferenceName kDeadLettering{
+    "at-most-once-dead-lettering",
+    "A broker failed around the time that a task became a dead letter. By default RabbitMQ moves a dead letter at most "
+    "once, so it can lose that task."};
+constexpr DifferenceName kDelayedDelivery{
+    "native-delayed-delivery",
+    "Delayed tasks waited in workers, and a quorum queue's consumer timeout or delivery limit was reached. Celery can "
+    "delay tasks inside the broker."};
+constexpr DifferenceName kBlockedPublisher{
+    "blocked-publisher",
+    "Flow control blocked a producer without confirms, which kept its tasks. A real one writes them to its socket and "
+    "returns, and loses them when the connection breaks or its buffers stay full."};
 
 /// RabbitMQ's default net_ticktime, after which it has noticed a silent node at the latest.
 constexpr Duration kNetTickTime = 60_s;
 constexpr Duration kLongestElectionTimeout = 2_s;
 /// From Redis' reply until the worker's next command has arrived: a generous round trip within a data centre.
 constexpr Duration kDeliveryWindow = 10_ms;
+
+/// Until a dead letter is on the disk of its new queue.
+constexpr Duration kDeadLetterWindow = 1_s;
+/// Linux's default of 128 KB, at about 1 KB for a task with its headers.
+constexpr uint32_t kMessagesInReceiveBuffer = 128;
 
 /// The real system can lose tasks. That changes no verdict of a run that has lost some already.
 void add_loss(const DifferenceName& difference, std::string text, const Outcomes& outcomes, Details& details) {
@@ -42,27 +66,66 @@ void add_loss(const DifferenceName& difference, std::string text, const Outcomes
 }  // namespace
 
 std::vector<DifferenceName> difference_names() {
-  return {kClassicQueueSync, kQuorumElection, kRedisDelivery, kRedisPersistence, kSqsRejection};
+  return {kClassicQueueSync, kQuorumElection,   kRedisDelivery, kRedisPersistence, kSqsRejection,
+          kSqsStorage,       kSilentConnection, kDeadLettering, kDelayedDelivery,  kBlockedPublisher};
 }
 
 void Differences::observe(const Event& event) {
-  const auto connection = [&](size_t value) { return static_cast<ConnectionId>(event.values[value]); };
-  if (event.kind == kMessageDelivered && config_.celery.broker.redis())
-    deliveries_.push_back({event.at, connection(2)});
-  if (event.kind == kConnectionClosed || event.kind == kConnectionLost) closed_.push_back({event.at, connection(0)});
-  if (event.kind == kConnectionLost && static_cast<Reason>(event.values[1]) != Reason::kHeartbeatTimeout)
-    for (NodeId broker = 0; broker < config_.cluster.brokers; ++broker)
-      crash_noticed_ |= cluster_.state(broker) == NodeState::kDown;
-  if (event.kind == kQueueRecovered) broker_recovered(event.values[0]);
-  if (event.kind == kMessageDropped || event.kind == kMessageDeadLettered)
+  const CeleryConfig& celery = config_.celery;
+  if (event.kind == kMessageDelivered && celery.broker.redis())
+    deliveries_.push_back({event.at, static_cast<ConnectionId>(event.values[2])});
+  if (event.kind == kConnectionClosed || event.kind == kConnectionLost) connection_ended(event);
+  if (event.kind == kQueueRecovered) broker_recovered(event);
+  if (event.kind == kMessageDeadLettered) dead_letters_.push_back(event.at);
+  if (event.kind == kMessageDropped || event.kind == kMessageDeadLettered) {
     discarded_ |= static_cast<Reason>(event.values[4]) == Reason::kRejected;
+    over_delivery_limit_ |= static_cast<Reason>(event.values[4]) == Reason::kDeliveryLimit;
+  }
+  if (event.kind == kWorkerStopped)
+    long_shutdown_ |= faults_.active("stop", event.node, event.at) &&
+                      !faults_.began("stop", event.node, event.at - celery.heartbeat * 2);
+  if (celery.broker.high_watermark != 0 && !celery.confirm_publish) observe_flow_control(event);
   if (election_milestone(event) == Milestone::kLeads && ++elections_ > 1)
     silent_leader_ |= !std::exchange(crash_noticed_, false);
 }
 
-void Differences::broker_recovered(int64_t messages) {
-  recovered_ += messages;
-  if (!std::exchange(crash_noticed_, false)) recovered_without_power_ += messages;
+void Differences::connection_ended(const Event& event) {
+  closed_.push_back({event.at, static_cast<ConnectionId>(event.values[0])});
+  if (event.kind != kConnectionLost) return;
+  const auto reason = static_cast<Reason>(event.values[1]);
+  heartbeat_timeout_ |= reason == Reason::kHeartbeatTimeout;
+  if (reason == Reason::kHeartbeatTimeout || reason == Reason::kTcpTimeout) return;
+  for (NodeId broker = 0; broker < config_.cluster.brokers; ++broker)
+    crash_noticed_ |= cluster_.state(broker) == NodeState::kDown;
+}
+
+void Differences::broker_recovered(const Event& event) {
+  recovered_ += event.values[0];
+  if (faults_.began("power_off", 0, std::exchange(last_recovery_, event.at)))
+    recovered_without_power_ += event.values[0];
+}
+
+/// The tasks that a blocked producer holds back would be in its socket. They are at risk if the connection ends, and
+/// if they fill the broker's receive buffer, because a closed TCP window also counts towards the user timeout.
+void Differences::observe_flow_control(const Event& event) {
+  if (event.kind == kQueueBlocked) blocked_ = true;
+  if (event.kind == kQueueUnblocked || event.kind == kQueueRecovered) blocked_ = false;
+  if (event.kind == kQueueUnblocked) unblocked_at_ = event.at;
+  if (event.node != config_.cluster.producer_node()) return;
+  if (event.kind == kConnectionLost) blocked_publishes_at_risk_ |= blocked_;
+  if (event.kind != kTaskSent || unblocked_at_ == Time::never()) return;
+  const WorkloadConfig& workload = config_.workload;
+  const auto filling = static_cast<uint32_t>(event.values[0]) + kMessagesInReceiveBuffer;
+  blocked_publishes_at_risk_ |=
+      filling <= workload.tasks() && workload.arrival(filling) + config_.celery.tcp_timeout() < unblocked_at_;
+}
+
+bool Differences::dead_letter_near_outage(std::span<const NodeInterval> absences) const {
+  return std::ranges::any_of(absences, [&](const NodeInterval& absence) {
+    const auto first = std::ranges::lower_bound(dead_letters_, absence.span.began - kDeadLetterWindow);
+    return absence.node < config_.cluster.brokers && first != dead_letters_.end() &&
+           *first <= absence.span.began + kLongestElectionTimeout;
+  });
 }
 
 /// Whether a task was on its way to a worker that was away, or just before the worker or its connection failed.
@@ -79,19 +142,37 @@ bool Differences::interrupted_delivery(std::span<const NodeInterval> absences) c
   });
 }
 
-void Differences::describe_rabbitmq(const Outcomes& outcomes, Details& details) const {
-  const CeleryConfig& celery = config_.celery;
+void Differences::describe_quorum_queue(const Outcomes& outcomes, Details& details) const {
   if (elections_ > 1)
     details.timing_caveats.push_back(
         {std::string(kQuorumElection.name),
          "The quorum queue elected a leader after a timeout of 1 to 2 s. RabbitMQ notices a crashed leader sooner, and "
          "a silent one later.",
          silent_leader_ ? kNetTickTime : 0_s, kLongestElectionTimeout});
-  if (celery.broker.quorum() && (config_.workload.countdown != Duration{} || outcomes.retries != 0))
+  if (config_.workload.countdown == Duration{} && outcomes.retries == 0) return;
+  const std::string delayed =
+      "Delayed tasks waited in the workers and used their prefetch limit. Celery's native delayed delivery for quorum "
+      "queues is not simulated.";
+  if (outcomes.overdue != 0 || over_delivery_limit_)
+    details.differences.push_back(
+        {std::string(kDelayedDelivery.name),
+         delayed + " With it, the wait counts towards no consumer timeout or delivery limit."});
+  else
+    details.caveats.push_back(delayed);
+}
+
+void Differences::describe_rabbitmq(const Outcomes& outcomes, std::span<const NodeInterval> absences,
+                                    Details& details) const {
+  const CeleryConfig& celery = config_.celery;
+  if (celery.broker.quorum()) describe_quorum_queue(outcomes, details);
+  if (dead_letter_near_outage(absences))
+    add_loss(kDeadLettering, std::string(kDeadLettering.sentence), outcomes, details);
+  if (blocked_publishes_at_risk_)
+    add_loss(kBlockedPublisher, std::string(kBlockedPublisher.sentence), outcomes, details);
+  if (long_shutdown_ && celery.acks_late && celery.heartbeat_in_shutdown)
     details.caveats.emplace_back(
-        "Delayed tasks waited in the workers and used their prefetch limit. Celery's native delayed delivery for "
-        "quorum "
-        "queues is not simulated.");
+        "A warm shutdown outlasted two heartbeat intervals. Before Celery 5.6.1 a worker sends no heartbeats then, and "
+        "its tasks run twice; set celery.heartbeat_in_shutdown: false for such a version.");
   if (!celery.broker.quorum() && celery.confirm_publish && recovered_without_power_ != 0)
     add_loss(kClassicQueueSync,
              "The classic queue synced before each confirm. RabbitMQ 4 does not, so this power failure can lose "
@@ -108,21 +189,34 @@ void Differences::describe_redis(const Outcomes& outcomes, std::span<const NodeI
     add_loss(kRedisDelivery, delivery, outcomes, details);
   else if (!closed_.empty())
     details.caveats.push_back(delivery);
+  if (outcomes.overdue != 0 && !config_.cluster.workers.long_running)
+    details.caveats.emplace_back(
+        "A task outlasted its visibility timeout, and the workers scanned Redis on the schedule of a fresh start. With "
+        "cluster.workers.long_running: true, the phase of the scans depends on the seed.");
   if (recovered_ != 0)
     add_loss(kRedisPersistence, "Redis restarted from an append-only file. With its default snapshots it loses more.",
              outcomes, details);
 }
 
-void Differences::describe(const Outcomes& outcomes, std::span<const NodeInterval> absences, Details& details) const {
-  const BrokerConfig& broker = config_.celery.broker;
-  if (broker.rabbitmq()) describe_rabbitmq(outcomes, details);
-  if (broker.redis()) describe_redis(outcomes, absences, details);
-  if (broker.sqs() && discarded_)
+void Differences::describe_sqs(const Outcomes& outcomes, Details& details) const {
+  if (discarded_)
     details.differences.push_back({std::string(kSqsRejection.name),
                                    "A rejected task left the queue at once. In real SQS it returns after the "
                                    "visibility timeout and runs again."});
-  if (broker.sqs() && cluster_.incarnation(0) > 1)
+  const bool disk_lost =
+      faults_.began("replace", 0, {}) || faults_.began("corrupt_disk", 0, {}) || faults_.began("misread_disk", 0, {});
+  if (disk_lost && !(outcomes.lost.empty() && outcomes.started_twice.empty()))
+    details.differences.push_back({std::string(kSqsStorage.name), std::string(kSqsStorage.sentence)});
+  else if (cluster_.incarnation(0) > 1)
     details.caveats.emplace_back("SQS was simulated as one durable node. The real service is replicated.");
+}
+
+void Differences::describe(const Outcomes& outcomes, std::span<const NodeInterval> absences, Details& details) const {
+  const BrokerConfig& broker = config_.celery.broker;
+  if (broker.rabbitmq()) return describe_rabbitmq(outcomes, absences, details);
+  broker.redis() ? describe_redis(outcomes, absences, details) : describe_sqs(outcomes, details);
+  if (heartbeat_timeout_)
+    details.differences.push_back({std::string(kSilentConnection.name), std::string(kSilentConnection.sentence)});
 }
 
 }  // namespace wavetank::celery

@@ -5,12 +5,14 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <optional>
 #include <utility>
 
 #include "engine/celery/protocol.h"
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/celery/differences.h"
+#include "systems/celery/sockets.h"
 #include "systems/celery/verdict.h"
 
 namespace wavetank::celery {
@@ -40,6 +42,18 @@ Duration longest_standstill(const Config& config) {
          duration * 2 + celery.service.timeout + kReconnectAllowance;
 }
 
+wavetank::Cause explain_exit(Exit cause, int64_t messages) {
+  const bool channel = cause == Exit::kChannelError;
+  return {.setting = channel ? "celery.broker.consumer_timeout" : "celery.connection_max_retries",
+          .advice = fmt::format(
+              "{} If a supervisor restarts your workers, set cluster.workers.supervised: true.",
+              channel ? "Raise celery.broker.consumer_timeout above the longest time that a worker holds a task."
+                      : "Raise celery.connection_max_retries, so that the workers outlast the broker's outage."),
+          .symptom = fmt::format("all workers exited {}, and the queue holds {} message{}",
+                                 channel ? "after the consumer timeout" : "after their last connection attempt",
+                                 messages, messages == 1 ? "" : "s")};
+}
+
 /// Keeps the highest point of each of at most kMaxSeriesPoints runs of points, and the last point.
 std::vector<Details::Point> thin_out(const std::vector<Details::Point>& points) {
   const size_t stride = points.size() / kMaxSeriesPoints + 1;
@@ -58,8 +72,10 @@ class CeleryInstance final : public Instance {
   CeleryInstance(const Config& config, Run& run)
       : config_(config),
         run_(run),
-        audit_(config),
-        differences_(config, run.cluster()),
+        faults_(run, config.cluster.brokers),
+        sockets_(config, run.cluster(), faults_),
+        audit_(config, faults_),
+        differences_(config, run.cluster(), faults_),
         standstill_(longest_standstill(config)),
         failures_(run, config.celery.heartbeat * 3 + config.celery.broker.visibility() +
                            config.celery.broker.restore_interval),
@@ -75,9 +91,11 @@ class CeleryInstance final : public Instance {
   }
 
   void observe(const Event& event) override {
+    sockets_.observe(event);
     audit_.observe(event);
     differences_.observe(event);
     note_failure(event);
+    if (event.kind == kWorkerExited) note_exit(event);
     if (event.kind == kTaskStarted) activity_ = token_;
     if (event.kind == kQueueBlocked || event.kind == kQueueUnblocked) blocked_ = event.kind == kQueueBlocked;
     if (event.kind == kConnectionClosed && static_cast<Reason>(event.values[1]) == Reason::kConsumerTimeout)
@@ -109,6 +127,7 @@ class CeleryInstance final : public Instance {
     if (stage != Stage::kConverge) return {};
     const Time now = run_.cluster().now();
     healed_ = std::min(healed_, now);
+    if (all_workers_exited()) return Status::waiting("all workers have exited");
     const std::optional<NodeId> busy = busy_client();
     drained_ = !busy;
     if (drained_) return Status::done();
@@ -145,6 +164,7 @@ class CeleryInstance final : public Instance {
   /// A queue that never drains because of a setting.
   std::optional<wavetank::Cause> explain(const Finding& violation) const override {
     if (violation.invariant != "convergence") return failures_.explain(violation);
+    if (all_workers_exited()) return explain_exit(last_exit_, length_);
     const Time since = std::max(healed_, audit_.last_progress());
     Explanation why;
     if (consumer_timeout_ > since)
@@ -180,6 +200,10 @@ class CeleryInstance final : public Instance {
         return fmt::format("message.dropped task-{} ({})", first, reason(4));
       case kChildLost:
         return first == 0 ? "child.lost while idle" : fmt::format("child.lost while running task-{}", first);
+      case kWorkerExited:
+        return fmt::format("worker.exited ({})", static_cast<Exit>(first) == Exit::kChannelError
+                                                     ? "channel error"
+                                                     : "no connection retries left");
       case kTaskCancelled:
         return fmt::format("task.cancelled task-{}", first);
       case kTaskFailed:
@@ -193,6 +217,7 @@ class CeleryInstance final : public Instance {
   void describe(Details& details) const override {
     if (outcomes_) describe_outcomes(*outcomes_, config_.celery, details);
     details.counters.push_back({"tasks in the longest queue", longest_});
+    if (exits_ != 0) details.counters.push_back({"worker exits", exits_});
     details.series.push_back({"queue length", "tasks", thin_out(ready_)});
     details.series.push_back({"unacknowledged", "tasks", thin_out(unacknowledged_)});
     if (outcomes_) differences_.describe(*outcomes_, availability_.absences(), details);
@@ -205,6 +230,8 @@ class CeleryInstance final : public Instance {
     };
     if (event.kind == kMessageRequeued && static_cast<Reason>(event.values[4]) == Reason::kVisibilityTimeout)
       add(celery::explain(Cause::kVisibilityTimeout, config_.celery));
+    if (event.kind == kConnectionLost && static_cast<Reason>(event.values[1]) == Reason::kTcpTimeout)
+      add({"", "celery.tcp_user_timeout", "TCP acknowledgements took too long. Raise celery.tcp_user_timeout."});
     if (event.kind != kConnectionClosed) return;
     if (static_cast<Reason>(event.values[1]) == Reason::kConsumerTimeout)
       add(celery::explain(Cause::kConsumerTimeout, config_.celery));
@@ -212,10 +239,27 @@ class CeleryInstance final : public Instance {
       add({"", "celery.heartbeat", "Heartbeats took too long. Raise celery.heartbeat."});
   }
 
+  void note_exit(const Event& event) {
+    ++exits_;
+    last_exit_ = static_cast<Exit>(event.values[0]);
+    if (!config_.cluster.workers.supervised) exited_[event.node] = run_.cluster().incarnation(event.node);
+  }
+
+  bool runs(NodeId node) const {
+    const auto exited = exited_.find(node);
+    return run_.cluster().state(node) == NodeState::kUp &&
+           (exited == exited_.end() || exited->second != run_.cluster().incarnation(node));
+  }
+
+  bool all_workers_exited() const {
+    return !exited_.empty() &&
+           std::ranges::none_of(run_.roster().nodes_of("worker"), [&](NodeId node) { return runs(node); });
+  }
+
   std::vector<NodeId> clients() const {
     std::vector<NodeId> nodes = run_.roster().nodes_of("worker");
     nodes.push_back(config_.cluster.producer_node());
-    std::erase_if(nodes, [&](NodeId node) { return run_.cluster().state(node) != NodeState::kUp; });
+    std::erase_if(nodes, [&](NodeId node) { return !runs(node); });
     return nodes;
   }
 
@@ -229,13 +273,18 @@ class CeleryInstance final : public Instance {
   const Config& config_;
   Run& run_;
   ServiceDatabase database_;
+  FaultLog faults_;
+  Sockets sockets_;
   Audit audit_;
   Differences differences_;
   Availability availability_;
   std::optional<Outcomes> outcomes_;
   Duration standstill_;
   scenarios::SpontaneousFailures failures_;
-  std::vector<uint32_t> saw_empty_;  // by node: the token of the latest probe that it has answered
+  std::vector<uint32_t> saw_empty_;    // by node: the token of the latest probe that it has answered
+  std::map<NodeId, uint32_t> exited_;  // the incarnations of workers that nothing has restarted
+  Exit last_exit_ = Exit::kChannelError;
+  int64_t exits_ = 0;
   uint32_t token_ = 0;
   uint32_t activity_ = 0;  // the token when a task last started, or the queue was last seen with messages
   uint32_t polls_ = 0;
@@ -266,7 +315,9 @@ const std::vector<InvariantName>& invariant_names() {
        true},
       {"delivery-guarantee", "A task is lost, redelivered or applied twice only where the settings allow it.",
        "Follows each message through the broker and the workers, and requires a cause that the settings allow for each "
-       "loss, each requeueing and each repeated effect.\n\nUsual causes\nA bug in the broker, the worker or the "
+       "loss, each requeueing, each refused publish and each repeated effect. A broken connection and a lost disk "
+       "need an injected fault, and a timeout needs a delivery that outlasted it.\n\nUsual causes\nA bug in the "
+       "broker, the worker or the "
        "service; "
        "no setting violates it."}};
   return kNames;

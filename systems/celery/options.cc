@@ -5,9 +5,14 @@ namespace wavetank::celery {
 namespace {
 
 const OptionTable& cluster_table() {
-  static const OptionTable workers("workers", {option("count", &WorkersConfig::count, "The number of Celery workers."),
-                                               option("concurrency", &WorkersConfig::concurrency,
-                                                      "Child processes of each worker (`worker_concurrency`).")});
+  static const OptionTable workers(
+      "workers",
+      {option("count", &WorkersConfig::count, "The number of Celery workers."),
+       option("concurrency", &WorkersConfig::concurrency, "Child processes of each worker (`worker_concurrency`)."),
+       option("supervised", &WorkersConfig::supervised,
+              "A supervisor restarts a worker that exits after an error (systemd's `Restart`)."),
+       option("long_running", &WorkersConfig::long_running,
+              "The workers started long before the workload, so each scans Redis at a random phase.")});
   static const OptionTable table(
       "cluster",
       {section("workers", &ClusterConfig::workers, workers, "The Celery workers."),
@@ -109,6 +114,13 @@ const OptionTable& celery_table() {
               "Retries before publishing raises an error (`max_retries` of `task_publish_retry_policy`)."),
        option("heartbeat", &C::heartbeat,
               "The heartbeat interval: the smaller of Celery's `broker_heartbeat` and RabbitMQ's `heartbeat`."),
+       option("heartbeat_in_shutdown", &C::heartbeat_in_shutdown,
+              "A worker sends heartbeats during a warm shutdown; false is Celery before 5.6.1."),
+       option("tcp_user_timeout", &C::tcp_user_timeout,
+              "A client aborts a connection to RabbitMQ that delivers nothing for so long; 0s is Linux's 15 minutes "
+              "(`TCP_USER_TIMEOUT` in the transport option `socket_settings`)."),
+       option("connection_max_retries", &C::connection_max_retries,
+              "Retries of a failed connection attempt before a worker exits (`broker_connection_max_retries`)."),
        section("task", &C::task, task_table(), "The task."),
        section("broker", &C::broker, broker_table(), "The broker."),
        section("service", &C::service, service_table(),

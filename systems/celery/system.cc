@@ -74,6 +74,8 @@ void validate_times(const Config& config, Problems& problems) {
   problems.require_range(config.workload.countdown, 0_s, "workload.countdown");
   problems.require_range(celery.heartbeat, 1_s, "celery.heartbeat",
                          "for disabled heartbeats, use TCP's keepalive time, such as 2h");
+  if (celery.tcp_user_timeout != 0_s)
+    problems.require_range(celery.tcp_user_timeout, 100_ms, "celery.tcp_user_timeout", "0s turns it off");
   problems.require_range(long_task(celery.task.duration), 0_s, "celery.task.duration");
   problems.require_range(celery.task.retry_delay, 0_s, "celery.task.retry_delay");
   problems.require_range(celery.task.retry_backoff_max, 1_s, "celery.task.retry_backoff_max");
@@ -126,8 +128,10 @@ void add_unused_keys(const CeleryConfig& celery, std::vector<scenarios::IgnoredK
   unused_if(!celery.acks_late, "without `acks_late: true`",
             {"reject_on_worker_lost", "cancel_on_connection_loss", "acks_on_failure"});
   unused_if(broker.rabbitmq(), transport, {"broker.visibility_timeout"});
-  unused_if(!broker.rabbitmq(), transport, {"broker.consumer_timeout", "confirm_publish"});
+  unused_if(!broker.rabbitmq(), transport,
+            {"broker.consumer_timeout", "confirm_publish", "tcp_user_timeout", "heartbeat_in_shutdown"});
   unused_if(!broker.redis(), transport, {"broker.append_fsync", "broker.restore_interval"});
+  if (!broker.redis()) keys.push_back({"cluster.workers.long_running", transport});
   unused_if(broker.redis(), transport, {"broker.dead_letter"});
   unused_if(!broker.quorum() && (broker.rabbitmq() || !broker.keeps_dead_letters()),
             "without a quorum queue, or SQS with `dead_letter: true`", {"broker.delivery_limit"});

@@ -64,17 +64,33 @@ std::string Accounts::name_of(uint64_t id) const {
                      wavetank::to_string(batch.created));
 }
 
-Finding Accounts::acknowledged_entries(const Availability& availability) const {
-  Checker check;
-  if (!history_.audited) {
-    check.waive("the ledgers could not be read back");
-    return check.finding(availability);
-  }
+std::vector<bool> Accounts::readable_batches() const {
   std::vector<bool> readable(history_.batches.size());
   for (const History::Sighting& entry : history_.stored) {
     const Position receipt = history_.batches[entry.batch].receipt;
     if (receipt == Position{} || receipt == entry.position) readable[entry.batch] = true;
   }
+  return readable;
+}
+
+uint64_t Accounts::unreadable_messages(Time until) const {
+  if (!history_.audited) return 0;
+  const std::vector<bool> readable = readable_batches();
+  uint64_t messages = 0;
+  for (size_t id = 0; id < readable.size(); ++id) {
+    const History::Batch& batch = history_.batches[id];
+    if (!readable[id] && batch.acknowledged != Time::never() && batch.created < until) messages += batch.messages;
+  }
+  return messages;
+}
+
+Finding Accounts::acknowledged_entries(const Availability& availability, Time recoverable_until) const {
+  Checker check;
+  if (!history_.audited) {
+    check.waive("the ledgers could not be read back");
+    return check.finding(availability);
+  }
+  const std::vector<bool> readable = readable_batches();
   uint64_t lost = 0;
   for (size_t id = 0; id < readable.size(); ++id) {
     const History::Batch& batch = history_.batches[id];
@@ -83,6 +99,7 @@ Finding Accounts::acknowledged_entries(const Availability& availability) const {
       check.pass();
       continue;
     }
+    if (batch.created < recoverable_until) continue;
     lost += batch.messages;
     check.fail(fmt::format("{} was acknowledged as {}, but cannot be read", name_of(id),
                            batch.receipt == Position{} ? "a duplicate" : "entry " + to_string(batch.receipt)));

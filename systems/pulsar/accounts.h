@@ -24,7 +24,11 @@ class Accounts {
   uint64_t backlog() const;
   uint64_t delivered_messages() const { return delivered_messages_; }
 
-  Finding acknowledged_entries(const Availability& availability) const;
+  /// Unreadable entries that were created before `recoverable_until` are not judged: AutoRecovery could have copied
+  /// them.
+  Finding acknowledged_entries(const Availability& availability, Time recoverable_until) const;
+  /// The acknowledged messages from before `until` that the auditor could not read.
+  uint64_t unreadable_messages(Time until) const;
   /// Unless the consumer has `drained` the topic, only the messages that it has passed over are judged.
   Finding at_least_once(const Availability& availability, bool drained) const;
   Finding exactly_once(const Availability& availability) const;
@@ -49,6 +53,7 @@ class Accounts {
   };
 
   bool delivered(size_t batch) const { return batch < delivered_.size() && delivered_[batch].first != Time::never(); }
+  std::vector<bool> readable_batches() const;
   bool passed_over(const History::Batch& batch) const;
   std::string name_of(uint64_t batch) const;
   uint64_t duplicated_messages(bool resent) const;

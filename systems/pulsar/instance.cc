@@ -11,6 +11,7 @@
 #include "engine/zookeeper/events.h"
 #include "engine/zookeeper/server.h"
 #include "scenarios/run/spontaneous_failures.h"
+#include "systems/pulsar/differences.h"
 #include "systems/pulsar/invariants.h"
 
 namespace wavetank::pulsar {
@@ -28,6 +29,7 @@ class PulsarInstance final : public Instance {
         config_(settings.pulsar),
         bookies_(run.roster().nodes_of("bookie")),
         accounts_(settings, history_),
+        differences_(settings, run),
         owners_(config_.partitions),
         failures_(run, timeouts()) {
     config_.zookeepers = ensemble_.servers = run.roster().nodes_of(zookeeper::kServerRole);
@@ -47,7 +49,8 @@ class PulsarInstance final : public Instance {
 
   std::vector<NamedInvariant> invariants() override {
     accounts_.catch_up();
-    std::vector<NamedInvariant> all = make_invariants(settings_, history_, accounts_, stuck_.empty());
+    std::vector<NamedInvariant> all =
+        make_invariants(settings_, history_, accounts_, stuck_.empty(), differences_.recoverable_until());
     all.push_back(zookeeper::replica_agreement(ensemble_.servers.front()));
     all.push_back(failures_.invariant());
     return all;
@@ -73,6 +76,8 @@ class PulsarInstance final : public Instance {
   void observe(const Event& event) override {
     if (kEntryConfirmed.matches(event)) return;
     ++counts_[event.kind];
+    differences_.observe(event);
+    if (kConnectStalled.matches(event)) fail_connection(event);
     if (zookeeper::kSessionExpiring.matches(event))
       failures_.add(event.at, {"a ZooKeeper session expired",
                                {"pulsar.session_timeout", "Heartbeats took too long. Raise pulsar.session_timeout."}});
@@ -107,6 +112,7 @@ class PulsarInstance final : public Instance {
     const Time now = run_.cluster().now();
     accounts_.catch_up();
     sample(now);
+    differences_.poll();
     if (stage == Stage::kLoad) return {};
     if (stage == Stage::kReadBack) return history_.audited ? Status::done() : audit_status();
     healed_ = std::min(healed_, now);
@@ -127,7 +133,7 @@ class PulsarInstance final : public Instance {
 
   void describe(Details& details) const override {
     accounts_.describe(details);
-    const Accounting& messages = details.accounting.emplace(accounts_.accounting(stuck_.empty()));
+    details.accounting = accounts_.accounting(stuck_.empty());
     details.counters.insert(details.counters.end(), {{"deduplicated batches", count(kDuplicateDropped)},
                                                      {"ensemble changes", count(kEnsembleChanged)},
                                                      {"ledger recoveries", count(kLedgerRecovering)},
@@ -138,20 +144,18 @@ class PulsarInstance final : public Instance {
           details.lanes.emplace_back(Details::Lane{fmt::format("owner of topic/{}", partition), owners_[partition]});
       if (!lane.spans.empty()) lane.spans.back().to = run_.cluster().now();
     }
-    const auto is_damaged = [&](NodeId node) { return damaged_.contains(node); };
-    zookeeper::add_ensemble_caveats(std::ranges::any_of(ensemble_.servers, is_damaged), details);
-    const size_t lost_bookies = bookies_.size() - working_bookies().size();
-    const std::string no_recovery =
-        "A bookie was lost. BookKeeper's AutoRecovery, which would copy its entries to other bookies, is not "
-        "simulated.";
-    if (lost_bookies > 1 && messages.lost != 0)
-      details.differences.push_back({std::string(kAutoRecovery.name), no_recovery});
-    else if (lost_bookies != 0)
-      details.caveats.push_back(no_recovery);
+    differences_.describe(accounts_, !stuck_.empty(), details);
   }
 
  private:
   int64_t count(const EventType& type) const { return counts_.contains(type.kind) ? counts_.at(type.kind) : 0; }
+
+  /// The kernel of a paused broker still completes the TCP handshake, so its client waits for the operation timeout.
+  void fail_connection(const Event& event) {
+    if (run_.cluster().state(static_cast<NodeId>(event.values[2])) == NodeState::kPaused) return;
+    const Link link{static_cast<uint32_t>(event.values[0]), static_cast<uint64_t>(event.values[1])};
+    run_.cluster().post({event.node}, make_message(ConnectFailed{link}));
+  }
 
   Duration timeouts() const {
     const ClientConfig& client = settings_.client;
@@ -227,6 +231,7 @@ class PulsarInstance final : public Instance {
   std::vector<NodeId> bookies_;
   History history_;
   Accounts accounts_;
+  Differences differences_;
 
   std::map<uint16_t, int64_t> counts_;  ///< of events, by kind
   std::set<NodeId> damaged_;

@@ -118,7 +118,7 @@ std::vector<InvariantName> invariant_names() {
 }
 
 std::vector<NamedInvariant> make_invariants(const Settings& settings, const History& history, const Accounts& accounts,
-                                            bool drained) {
+                                            bool drained, Time recoverable_until) {
   std::vector<NamedInvariant> all;
   const auto add = [&](const InvariantName& name, std::unique_ptr<Invariant> check) {
     all.push_back({std::string(name.name), std::string(name.sentence), std::move(check)});
@@ -126,7 +126,9 @@ std::vector<NamedInvariant> make_invariants(const Settings& settings, const Hist
   const auto add_final = [&](const InvariantName& name, std::function<Finding(const Availability&)> check) {
     add(name, zookeeper::final_invariant(name, std::move(check)).check);
   };
-  add_final(kAcknowledgedEntries, [&](const Availability& up) { return accounts.acknowledged_entries(up); });
+  add_final(kAcknowledgedEntries, [&, recoverable_until](const Availability& up) {
+    return accounts.acknowledged_entries(up, recoverable_until);
+  });
   add(kClosedLedgers, std::make_unique<ClosedLedgers>(history));
   add(kFencing, std::make_unique<Fencing>());
   add(kStoredCursor, std::make_unique<StoredCursor>());

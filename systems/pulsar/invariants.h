@@ -8,14 +8,11 @@
 
 namespace wavetank::pulsar {
 
-inline constexpr DifferenceName kAutoRecovery{
-    "bookkeeper-autorecovery",
-    "Messages were lost after several bookies were. BookKeeper's AutoRecovery can copy them between the failures."};
-
 std::vector<InvariantName> invariant_names();
 
 /// The references outlive the invariants. `drained`: the consumer has received the whole topic.
+/// `recoverable_until` is as for Accounts::acknowledged_entries().
 std::vector<NamedInvariant> make_invariants(const Settings& settings, const History& history, const Accounts& accounts,
-                                            bool drained);
+                                            bool drained, Time recoverable_until);
 
 }  // namespace wavetank::pulsar

@@ -33,7 +33,10 @@ const OptionTable& pulsar_options() {
        option("session_timeout", &Config::session_timeout,
               "The ZooKeeper session timeout of brokers and bookies (metadataStoreSessionTimeoutMillis, zkTimeout)."),
        option("bookie_timeout", &Config::bookie_timeout,
-              "A bookie has failed if it does not answer for this long (bookkeeperClientTimeoutInSeconds).")});
+              "A bookie has failed if it does not answer for this long (bookkeeperClientTimeoutInSeconds)."),
+       option("auto_recovery", &Config::auto_recovery,
+              "The real cluster copies a lost bookie's entries. This is not simulated, so a run whose losses it could "
+              "prevent is inconclusive; with false it fails (autoRecoveryDaemonEnabled).")});
   return table;
 }
 
@@ -48,6 +51,8 @@ const OptionTable& client_options() {
               "For how long the consumer collects acknowledgements (acknowledgementsGroupTimeMicros)."),
        option("operation_timeout", &ClientConfig::operation_timeout,
               "The longest wait for a lookup, or for a producer or consumer to be created (operationTimeoutMs)."),
+       option("connection_timeout", &ClientConfig::connection_timeout,
+              "The longest wait for a TCP connection to a broker (connectionTimeoutMs)."),
        option("keep_alive", &ClientConfig::keep_alive,
               "The interval between pings. An unanswered ping closes the connection (keepAliveIntervalSeconds)."),
        option("max_backoff", &ClientConfig::max_backoff,
@@ -117,6 +122,7 @@ std::vector<SettingProblem> problems_of(const Settings& settings) {
   if (client.ack_delay > 0_s && client.ack_delay < 100_us)
     problems.push_back({"client.ack_delay", "must be 0s, which acknowledges at once, or at least 100us"});
   require_duration(problems, "client.operation_timeout", client.operation_timeout, 100_ms);
+  require_duration(problems, "client.connection_timeout", client.connection_timeout, 100_ms);
   require_duration(problems, "client.keep_alive", client.keep_alive, 100_ms);
   require_duration(problems, "client.max_backoff", client.max_backoff, 100_ms);
   require_duration(problems, "workload.duration", settings.workload.duration, 2_s);

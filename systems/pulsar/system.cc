@@ -4,6 +4,7 @@
 #include "engine/pulsar/events.h"
 #include "scenarios/run/spontaneous_failures.h"
 #include "scenarios/text/protocol_model_effects.h"
+#include "systems/pulsar/differences.h"
 #include "systems/pulsar/instance.h"
 #include "systems/pulsar/invariants.h"
 
@@ -70,7 +71,7 @@ SystemKind pulsar_kind() {
   SystemKind kind = system_kind<Pulsar>("pulsar", pulsar_events(), pulsar_messages());
   kind.summary = "Pulsar brokers that store a topic in BookKeeper ledgers and own its partitions through ZooKeeper.";
   kind.invariants = invariant_names();
-  kind.differences = {kAutoRecovery, zookeeper::kDamagedLog};
+  kind.differences = difference_names();
   kind.invariants.push_back(scenarios::SpontaneousFailures::kInvariant);
   kind.example = kExample;
   return kind;

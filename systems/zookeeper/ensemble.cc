@@ -80,14 +80,6 @@ Service ensemble_service(const Ensemble& ensemble, Duration session_timeout) {
           .retry = ensemble.negotiate(session_timeout) + 2_s};
 }
 
-void add_ensemble_caveats(bool damaged, Details& details) {
-  if (damaged)
-    details.differences.push_back(
-        {std::string(kDamagedLog.name),
-         "A ZooKeeper server lost or damaged its log, and copied it from the others before it voted again. A real "
-         "server refuses to start with a corrupt log, and votes at once with an empty one, which can lose writes."});
-}
-
 NamedInvariant final_invariant(const InvariantName& name, std::function<Finding(const Availability&)> check) {
   return {std::string(name.name), std::string(name.sentence), std::make_unique<FinalInvariant>(std::move(check))};
 }

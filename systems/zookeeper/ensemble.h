@@ -30,11 +30,6 @@ std::vector<SettingProblem> ensemble_advice(const Ensemble& ensemble, uint32_t s
                                             Duration timeout);
 
 Service ensemble_service(const Ensemble& ensemble, Duration session_timeout);
-inline constexpr DifferenceName kDamagedLog{"zookeeper-damaged-log",
-                                            "A ZooKeeper server repaired a lost or corrupt log by itself. A real one "
-                                            "does not start, or votes with an empty log."};
-/// Adds the caveats that depend on what happened to the servers.
-void add_ensemble_caveats(bool damaged, Details& details);
 
 /// Checks `check` after the run.
 NamedInvariant final_invariant(const InvariantName& name, std::function<Finding(const Availability&)> check);

@@ -99,7 +99,8 @@ Finding Holders::mutual_exclusion(const Availability& availability) const {
       acted_while_suspended_
           ? overlaps_.finding(availability, "client.on_suspended",
                               fmt::format("A client kept working without a connection until after its session had "
-                                          "expired. Set client.on_suspended: stop; {}.",
+                                          "expired. Stop the work when the connection is suspended, and set "
+                                          "client.on_suspended: stop; {}.",
                                           protection))
           : overlaps_.finding(availability, "client.session_timeout",
                               fmt::format("A session expired before its client noticed. A client.session_timeout above "

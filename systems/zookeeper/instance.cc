@@ -6,10 +6,16 @@
 #include "engine/zookeeper/events.h"
 #include "engine/zookeeper/server.h"
 #include "scenarios/run/spontaneous_failures.h"
+#include "systems/zookeeper/differences.h"
 #include "systems/zookeeper/invariants.h"
 
 namespace wavetank::zookeeper {
 namespace {
+
+OnSuspended on_suspended(const std::string& name) {
+  if (name == "recipe") return OnSuspended::kAsRecipe;
+  return name == "stop" ? OnSuspended::kStop : OnSuspended::kContinue;
+}
 
 class ZooKeeperInstance final : public Instance {
  public:
@@ -18,6 +24,7 @@ class ZooKeeperInstance final : public Instance {
         run_(run),
         ensemble_(settings.ensemble),
         holders_(settings, run),
+        deposed_(run.cluster(), run.roster().nodes_of(kServerRole).front()),
         failures_(run, ensemble_.sync_timeout() + 2 * settings.session_timeout()) {
     const Settings::Workload& workload = settings.workload;
     ensemble_.servers = run.roster().nodes_of(kServerRole);
@@ -27,7 +34,7 @@ class ZooKeeperInstance final : public Instance {
                     .lock = workload.lock,
                     .election = workload.election,
                     .work = workload.work,
-                    .stop_when_suspended = settings.client.on_suspended == "stop",
+                    .on_suspended = on_suspended(settings.client.on_suspended),
                     .registers = workload.registers,
                     .interval = 60_min / static_cast<int64_t>(workload.rate.per_hour),
                     .sync_reads = settings.client.reads == "sync",
@@ -64,7 +71,8 @@ class ZooKeeperInstance final : public Instance {
     stale_reads_ += staleness_.missed_by(event) != 0;
     counter_writes_ += kCounterWritten.matches(event);
     elections_ += kElected.matches(event);
-    damaged_ |= kJournalDamaged.matches(event);
+    disks_.observe(event);
+    if (application_.sync_reads) deposed_.observe(event);
     if (kApplied.matches(event) || kRegisterRead.matches(event)) active_[event.node] = event.at;
     if (kRegisterWritten.matches(event)) write_latencies_.push_back({event.values[3]});
     if (kRegisterWritten.matches(event)) last_write_ = event.at;
@@ -108,7 +116,8 @@ class ZooKeeperInstance final : public Instance {
     add_percentiles(details, "write latency", write_latencies_);
     holders_.describe(details);
     details.accounting = accounting();
-    add_ensemble_caveats(damaged_, details);
+    disks_.describe(details);
+    deposed_.describe(details);
   }
 
   std::optional<Cause> explain(const Finding& violation) const override { return failures_.explain(violation); }
@@ -153,6 +162,8 @@ class ZooKeeperInstance final : public Instance {
   StoredCounters counters_;
   ClientHistory history_;
   Holders holders_;
+  DeposedLeaders deposed_;
+  DiskDifferences disks_;
   scenarios::SpontaneousFailures failures_;
   Staleness staleness_;
   std::map<NodeId, Time> active_;
@@ -164,7 +175,6 @@ class ZooKeeperInstance final : public Instance {
   int64_t elections_ = 0;
   int64_t connection_losses_ = 0;
   int64_t stale_reads_ = 0;
-  bool damaged_ = false;
 };
 
 }  // namespace

@@ -113,8 +113,10 @@ class FreshReads final : public Invariant {
   }
 
   Finding finish(const Availability& availability) override {
-    return violations_.finding(availability, "client.reads",
-                               "A server answers reads from its own copy, which may lag. Set client.reads: sync.");
+    return violations_.finding(
+        availability, "client.reads",
+        "A server answers reads from its own copy, which may lag. Set client.reads: sync; then only a "
+        "deposed leader can answer with stale data.");
   }
 
  private:

@@ -16,7 +16,7 @@ struct Settings {
   };
   struct Client {
     Duration session_timeout = 10_s;
-    std::string on_suspended = "stop";
+    std::string on_suspended = "recipe";
     std::string reads = "local";
     bool fencing = false;
   };

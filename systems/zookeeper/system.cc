@@ -4,6 +4,7 @@
 #include "engine/zookeeper/events.h"
 #include "scenarios/run/spontaneous_failures.h"
 #include "scenarios/text/protocol_model_effects.h"
+#include "systems/zookeeper/differences.h"
 #include "systems/zookeeper/instance.h"
 #include "systems/zookeeper/invariants.h"
 
@@ -25,9 +26,11 @@ const OptionTable& client_options() {
       {option("session_timeout", &Client::session_timeout,
               "The session timeout that clients ask for (sessionTimeout; the client library has no default)."),
        option("on_suspended", &Client::on_suspended,
-              "Whether a lock holder or leader stops as soon as its connection is lost, or continues until its session "
-              "is lost (Curator's StandardConnectionStateErrorPolicy and SessionConnectionStateErrorPolicy).")
-           .one_of({"stop", "continue"}),
+              "What a holder does when its connection is lost. `recipe`: a leader stops and a lock holder finishes its "
+              "work, as with Curator's LeaderLatch and InterProcessMutex. `stop`: both stop at once. `continue`: both "
+              "stop when the session is lost (Curator's StandardConnectionStateErrorPolicy and "
+              "SessionConnectionStateErrorPolicy).")
+           .one_of({"recipe", "stop", "continue"}),
        option("reads", &Client::reads, "Whether a read is answered by the local server at once, or after a sync().")
            .one_of({"local", "sync"}),
        option("fencing", &Client::fencing,
@@ -131,7 +134,7 @@ SystemKind zookeeper_kind() {
   SystemKind kind = system_kind<ZooKeeper>("zookeeper", std::move(events), std::move(messages));
   kind.summary = "A ZooKeeper ensemble whose clients run a lock, a leader election and versioned writes.";
   kind.invariants = invariant_names();
-  kind.differences = {kDamagedLog};
+  kind.differences = {kDamagedLog, kDiskError, kStaleSync};
   kind.invariants.push_back(scenarios::SpontaneousFailures::kInvariant);
   kind.example = kExample;
   return kind;

@@ -1,0 +1,44 @@
+// Where the model differs from Pulsar and BookKeeper, and whether a run got there.
+#pragma once
+
+#include <map>
+#include <set>
+#include <vector>
+
+#include "systems/pulsar/accounts.h"
+#include "systems/zookeeper/differences.h"
+
+namespace wavetank::pulsar {
+
+/// Including those of the ZooKeeper servers.
+std::vector<DifferenceName> difference_names();
+
+class Differences {
+ public:
+  /// Both outlive this.
+  Differences(const Settings& settings, Run& run);
+
+  void observe(const Event& event);
+  /// To be called regularly, to notice bookies that are down.
+  void poll();
+
+  /// Entries from before this time may be unreadable only because AutoRecovery is not simulated; 0 if there are none.
+  Time recoverable_until() const;
+  /// `stuck`: the run did not converge.
+  void describe(const Accounts& accounts, bool stuck, Details& details) const;
+
+ private:
+  void describe_lost_bookies(const Accounts& accounts, bool stuck, Details& details) const;
+
+  const Settings& settings_;
+  Run& run_;
+  std::vector<NodeId> bookies_;
+  zookeeper::DiskDifferences zookeeper_;
+  std::map<NodeId, Time> lost_since_;     // of the bookies that do not serve
+  std::set<NodeId> damaged_;              // bookies
+  std::map<NodeId, Time> waiting_since_;  // of the brokers whose metadata operations await a connection
+  bool metadata_timeout_ = false;
+  bool bookie_restarted_ = false;
+};
+
+}  // namespace wavetank::pulsar
