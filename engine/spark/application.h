@@ -36,6 +36,8 @@ struct Application {
   engine::WeightConfig weight;
   engine::RequestConfig request;
   StateWitness* witness = nullptr;  ///< optional
+  ByteSize executor_memory = {};    ///< 0: unlimited
+  bool refused = false;             ///< the analyzer rejects the query
 };
 
 /// The role of a coordinator: it runs the driver, restarts it after a failure, or stands by for another coordinator.

@@ -73,9 +73,18 @@ const OptionTable& config_options() {
        option("storage_timeout", &Config::storage_timeout,
               "How long unreachable checkpoint storage is retried; in Spark, a setting of the file system client such "
               "as dfs.client.socket-timeout."),
+       option("cluster_manager", &Config::cluster_manager,
+              "Where the application runs. `kubernetes` and `yarn` end it after too many executor failures; "
+              "`standalone` keeps replacing executors.")
+           .one_of({"kubernetes", "yarn", "standalone"}),
+       option("max_executor_failures", &Config::max_executor_failures,
+              "The application fails at this many executor failures on YARN, and at one more on Kubernetes "
+              "(spark.executor.maxNumFailures). 0: twice the number of executors, and at least 3."),
+       option("executor_failures_validity", &Config::executor_failures_validity,
+              "Older executor failures do not count (spark.executor.failuresValidityInterval). 0s: all count."),
        option("supervise", &Config::supervise,
-              "Restart the driver when its query fails (spark.driver.supervise, false in Spark, or an operator's "
-              "restart policy)."),
+              "Restart the driver when it is lost or its query fails (spark.driver.supervise, false in Spark, or an "
+              "operator's restart policy)."),
        option(
            "driver_timeout", &Config::driver_timeout,
            "With several coordinators: silence after which the driver is started on another (spark.worker.timeout)."),

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 
 #include "wavetank/option.h"
 
@@ -38,6 +39,9 @@ struct Config {
   Duration network_timeout = 120_s;
   Duration timeout_check_interval = 60_s;
   Duration storage_timeout = 60_s;
+  std::string cluster_manager = "kubernetes";  ///< or yarn, standalone
+  uint32_t max_executor_failures = 0;          ///< 0: twice the executors, and at least 3
+  Duration executor_failures_validity;         ///< 0s: failures never expire
   bool supervise = true;
   Duration driver_timeout = 60_s;
   Duration batch_overhead = 100_ms;

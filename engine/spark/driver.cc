@@ -1,5 +1,6 @@
 // The role of a coordinator. It stands for the cluster manager too: it decides where and when the driver runs.
 #include <algorithm>
+#include <map>
 
 #include "engine/spark/query.h"
 
@@ -21,8 +22,9 @@ class Driver final : public Actor {
     const bool first_process = env.now() == Time{};
     if (all.size() > 1) env.arm(kAlive, env.now());
     if (first_process && rank_ == 0) return start_query(true);
-    if (all.size() == 1) return start_driver();
-    stand_by(first_process ? application_.config.driver_timeout : kAliveInterval * 2);
+    const bool supervised = application_.config.supervise;
+    if (all.size() == 1 || (rank_ == 0 && !supervised)) return start_driver();
+    stand_by(first_process || !supervised ? application_.config.driver_timeout : kAliveInterval * 2);
   }
 
   void receive(Address from, Message message) override {
@@ -41,6 +43,7 @@ class Driver final : public Actor {
   }
 
   void unreachable(NodeId peer, uint32_t incarnation) override {
+    dead_[peer] = std::max(dead_[peer], incarnation);
     if (mode_ == Mode::kStandby && peer == active_ && incarnation >= active_incarnation_) stand_by(0_s);
     if (query_) query_->disconnected(peer, incarnation);
     poll();
@@ -67,6 +70,7 @@ class Driver final : public Actor {
   }
 
   void start_driver() {
+    if (!application_.config.supervise) return env_->report(kDriverLost());
     mode_ = Mode::kStarting;
     env_->report(kDriverStarting());
     env_->arm(kMode, env_->now() + application_.config.startup.driver);
@@ -87,7 +91,7 @@ class Driver final : public Actor {
   void fail(QueryFailure failure) {
     if (!query_) return;
     const bool replaced = failure == QueryFailure::kFenced && application_.coordinators.size() > 1;
-    const bool restarts = replaced || application_.config.supervise;
+    const bool restarts = replaced || (application_.config.supervise && failure != QueryFailure::kRefused);
     report(*env_, query_->run(), kQueryFailed(query_->batch(), failure, restarts));
     query_->stop();
     query_.reset();
@@ -106,6 +110,7 @@ class Driver final : public Actor {
 
   /// Two drivers at once are safe, because the checkpoint storage fences the earlier run.
   void hear(NodeId other, const DriverAlive& alive) {
+    if (alive.incarnation <= dead_[other]) return;  // the end of its connection overtook it
     if (query_ && query_->run() != 0 && alive.run > query_->run()) fail(QueryFailure::kFenced);
     const bool yields = mode_ == Mode::kStarting && (alive.run != 0 || other < env_->self().node);
     if (mode_ != Mode::kStandby && !yields) return;
@@ -120,6 +125,7 @@ class Driver final : public Actor {
   Mode mode_ = Mode::kStandby;
   NodeId active_ = kNoNode;
   uint32_t active_incarnation_ = 0;
+  std::map<NodeId, uint32_t> dead_;  // the latest incarnation that is known to have died
   std::optional<Query> query_;
 };
 

@@ -7,6 +7,9 @@ namespace wavetank::spark {
 
 const EventType kDriverStarting{
     .name = "driver.starting", .summary = "A new driver process begins to start.", .level = EventLevel::kNotable};
+const EventType kDriverLost{.name = "driver.lost",
+                            .summary = "A coordinator found the driver dead or silent, and without `supervise` starts no other.",
+                            .level = EventLevel::kDecision};
 const EventType kQueryStarted{
     .name = "query.started",
     .values = {"batch", "repeats"},
@@ -16,7 +19,7 @@ const EventType kQueryFailed{.name = "query.failed",
                              .values = {"batch", "reason", "restarts"},
                              .summary =
                                  "The query stopped. Reasons: 0 task failures, 1 fetch failures, 2 checkpoint storage, "
-                                 "3 source, 4 sink, 5 another driver.",
+                                 "3 source, 4 sink, 5 another driver, 6 executor failures, 7 refused.",
                              .level = EventLevel::kDecision};
 const EventType kQueryFinished{.name = "query.finished",
                                .values = {"batch"},
@@ -31,6 +34,10 @@ const EventType kExecutorLost{
     .values = {"node", "executor", "reason"},
     .summary = "The driver removed an executor and its shuffle files. Reasons: 0 exited, 1 disconnected, 2 timed out.",
     .level = EventLevel::kDecision};
+const EventType kOutOfMemory{.name = "executor.out-of-memory",
+                             .values = {"batch", "task", "input_bytes", "state_bytes"},
+                             .summary = "The input of an executor's tasks and its state exceed its memory, so it exits.",
+                             .level = EventLevel::kDecision};
 const EventType kBatchPlanned{
     .name = "batch.planned",
     .values = {"batch", "offsets"},
@@ -119,7 +126,7 @@ std::vector<EventType> event_types() {
   return {kDriverStarting, kQueryStarted,  kQueryFailed,       kQueryFinished,  kExecutorRegistered, kExecutorLost,
           kBatchPlanned,   kBatchStarted,  kBatchWritten,      kBatchCommitted, kTriggerIdle,        kStageFailed,
           kTaskLaunched,   kTaskCompleted, kTaskAttemptFailed, kRangeRead,      kStateLoading,       kStateLoaded,
-          kStateUpdated,   kStateSnapshot, kSinkWritten,       kSinkSkipped,    kFileStored};
+          kStateUpdated,   kStateSnapshot, kSinkWritten,       kSinkSkipped,    kFileStored, kDriverLost, kOutOfMemory};
 }
 
 std::vector<MessageName> message_types() {

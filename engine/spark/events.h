@@ -9,15 +9,17 @@
 
 namespace wavetank::spark {
 
-enum class QueryFailure : uint8_t { kTask, kStage, kStorage, kSource, kSink, kFenced };
+enum class QueryFailure : uint8_t { kTask, kStage, kStorage, kSource, kSink, kFenced, kExecutors, kRefused };
 enum class ExecutorLoss : uint8_t { kExited, kDisconnected, kTimedOut };
 
 extern const EventType kDriverStarting;
+extern const EventType kDriverLost;
 extern const EventType kQueryStarted;
 extern const EventType kQueryFailed;
 extern const EventType kQueryFinished;
 extern const EventType kExecutorRegistered;
 extern const EventType kExecutorLost;
+extern const EventType kOutOfMemory;
 extern const EventType kBatchPlanned;
 extern const EventType kBatchStarted;
 extern const EventType kBatchWritten;

@@ -113,6 +113,7 @@ class Executor final : public Actor {
 
   void forward_status(ActorId task, Message status) {
     if (std::erase(tasks_, task) == 0) return;
+    if (head_of<TaskStatus>(status).outcome == TaskOutcome::kOutOfMemory) return exit();
     ++sent_;
     env_->send({driver_}, std::move(status), Delivery::kStream);
   }

@@ -60,10 +60,24 @@ void ExecutorPool::remove(NodeId node, ExecutorLoss reason) {
   next_request_ = std::min(next_request_, env_.now());
   if (!lost.registered) return;
   report(env_, run_, kExecutorLost(node, lost.id.number, reason));
+  // The driver itself has a silent executor removed, which is not a failure.
+  if (reason != ExecutorLoss::kTimedOut) count_failure();
   for (const uint32_t unit : scheduler_.remove_executor(node))
     report(env_, run_, kTaskAttemptFailed(scheduler_.batch(), unit, TaskOutcome::kExecutorLost));
   for (const auto& [other, executor] : executors_)
     if (executor.registered) env_.send({other}, make_message(ExecutorRemoved{executor.id, node}), Delivery::kStream);
+}
+
+/// As ExecutorFailureTracker. A standalone master resets its count whenever an executor starts.
+void ExecutorPool::count_failure() {
+  const Config& config = application_.config;
+  if (config.cluster_manager == "standalone") return;
+  failures_.push_back(env_.now());
+  while (config.executor_failures_validity != 0_s && env_.now() - failures_.front() > config.executor_failures_validity)
+    failures_.pop_front();
+  const size_t limit =
+      config.max_executor_failures != 0 ? config.max_executor_failures : std::max<size_t>(3, 2 * executors_.size());
+  exhausted_ = exhausted_ || failures_.size() >= limit + (config.cluster_manager == "yarn" ? 0 : 1);
 }
 
 std::optional<TaskStatus> ExecutorPool::receive(NodeId from, const Message& message) {

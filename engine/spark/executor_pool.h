@@ -1,6 +1,7 @@
 // ExecutorPool: the driver's connections to its executors: launch, registration, heartbeats and loss.
 #pragma once
 
+#include <deque>
 #include <map>
 #include <optional>
 
@@ -24,6 +25,9 @@ class ExecutorPool {
   /// Returns when to call it again.
   Time poll();
 
+  /// So many executors have failed that the cluster manager ends the application.
+  bool exhausted() const { return exhausted_; }
+
   void launch(NodeId node, LaunchTask task);
   void stop_all();
 
@@ -40,6 +44,7 @@ class ExecutorPool {
   void request(NodeId node);
   void enroll(NodeId node, const RegisterExecutor& request);
   void remove(NodeId node, ExecutorLoss reason);
+  void count_failure();
 
   Env& env_;
   const Application& application_;
@@ -50,6 +55,8 @@ class ExecutorPool {
   uint32_t numbers_ = 0;
   Time next_request_;
   Time next_check_;
+  std::deque<Time> failures_;
+  bool exhausted_ = false;
 };
 
 }  // namespace wavetank::spark

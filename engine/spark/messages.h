@@ -76,7 +76,7 @@ struct LaunchTask {
   std::vector<NodeId> locations;  ///< parallel to Stages::inputs_of()
 };
 
-enum class TaskOutcome : uint8_t { kSuccess, kExecutorLost, kFetchFailed, kSourceFailed, kStateFailed, kSinkFailed };
+enum class TaskOutcome : uint8_t { kSuccess, kExecutorLost, kFetchFailed, kSourceFailed, kStateFailed, kSinkFailed, kOutOfMemory };
 
 struct TaskStatus {
   static constexpr std::string_view kName = "task.status";

@@ -62,6 +62,9 @@ void Query::disconnected(NodeId node, std::optional<uint32_t> incarnation) {
 }
 
 void Query::poll() {
+  if (application_.refused) failure_ = QueryFailure::kRefused;
+  if (executors_ && executors_->exhausted()) failure_ = QueryFailure::kExecutors;
+  if (failure_) return;
   Step before = Step::kOpen;
   do {
     before = step_;

@@ -25,11 +25,6 @@ engine::JobSpec with_spark_parallelism(engine::JobSpec job, uint32_t shuffle_par
   return job;
 }
 
-bool needs_watermark(const engine::VertexSpec& vertex) {
-  if (vertex.type == "deduplicate") return engine::settings_from<engine::DeduplicateSettings>(vertex).within != 0_s;
-  return engine::waits_for_watermark(vertex) || vertex.type == "interval_join";
-}
-
 void add_vertex(const engine::VertexSpec& vertex, const engine::Plan& plan, Stage& stage, Stages& stages) {
   stage.vertices.push_back(vertex);
   stage.stateful = stage.stateful || engine::type_of_vertex(vertex).keyed;
@@ -49,6 +44,11 @@ void add_vertex(const engine::VertexSpec& vertex, const engine::Plan& plan, Stag
 }
 
 }  // namespace
+
+bool needs_watermark(const engine::VertexSpec& vertex) {
+  if (vertex.type == "deduplicate") return engine::settings_from<engine::DeduplicateSettings>(vertex).within != 0_s;
+  return engine::waits_for_watermark(vertex) || vertex.type == "interval_join";
+}
 
 uint32_t Stages::index_of(uint32_t unit) const {
   return static_cast<uint32_t>(std::ranges::upper_bound(all, unit, {}, &Stage::first_unit) - all.begin() - 1);

@@ -74,6 +74,9 @@ struct Stages {
   std::vector<MapOutput> inputs_of(uint32_t unit) const;
 };
 
+/// Whether the watermark decides what a vertex emits.
+bool needs_watermark(const engine::VertexSpec& vertex);
+
 /// `job` must be valid and bound. A source has one task per partition, and a stateful operator `shuffle_partitions`
 /// tasks, or its own parallelism if that is 0. All other vertices run in the tasks of their input.
 Stages make_stages(const engine::JobSpec& job, uint32_t shuffle_partitions);

@@ -142,6 +142,8 @@ class TaskRunner final : public Actor {
   /// Rows were judged against the previous batch's watermark; now this batch's watermark emits windows.
   void commit_state() {
     engine::Chain& chain = state_->chain();
+    measure_state();
+    if (!heap_suffices()) return;
     for (bool all = false; !all;) all = chain.advance(task_.watermark_ns);
     spend_on_rows(chain.out().results);
     if (shuffle_writers_.empty())
@@ -149,12 +151,35 @@ class TaskRunner final : public Actor {
     else
       emit(sorted_rows(chain.out().results));
     state_->clear_output();
+    measure_state();
     const uint64_t before = state_->fingerprint();
     Bytes delta = state_->commit();
     spend_on_state(delta);
     log(kStateUpdated(task_.unit, state_->version(), before, state_->fingerprint(), delta.weighted_size()));
     links_->files().write(memory_->run, {task_.unit, FileKind::kDelta, task_.batch + 1}, std::move(delta), env_->now());
     storing_ = true;
+  }
+
+  // Memory. Shuffled rows need none, because Spark spills them.
+
+  void measure_state() {
+    if (memory_->heap.limited())
+      memory_->heap.resize_state(task_.unit, state_->chain().measure_state() * application_.weight.state);
+  }
+
+  bool input_fits(engine::Batch rows) {
+    const uint64_t bytes = (rows.size_bytes() + rows.size() * Heap::kSourceRowOverhead) * application_.weight.record;
+    held_bytes_ += bytes;
+    memory_->heap.hold_input(bytes);
+    return heap_suffices();
+  }
+
+  bool heap_suffices() {
+    const Heap& heap = memory_->heap;
+    if (!heap.exhausted()) return true;
+    log(kOutOfMemory(task_.batch, task_.unit, heap.input_bytes(), heap.state_bytes()));
+    fail(TaskOutcome::kOutOfMemory);
+    return false;
   }
 
   // Input.
@@ -181,7 +206,7 @@ class TaskRunner final : public Actor {
     for (const engine::Record& row : rows) status_.latest_time_ns = std::max(status_.latest_time_ns, row.time_ns);
     status_.input_rows += rows.size();
     status_.sealed = fetched.reply.sealed && fetched.reply.next_offset <= task_.to;
-    process(rows, 0);
+    if (input_fits(rows)) process(rows, 0);
   }
 
   void poll_source() {
@@ -245,8 +270,10 @@ class TaskRunner final : public Actor {
   }
 
   void finish() {
+    memory_->heap.release_input(held_bytes_);
     if (failed()) {
       memory_->states.erase(task_.unit);
+      memory_->heap.resize_state(task_.unit, 0);
     } else {
       for (size_t i = 0; i < shuffle_writers_.size(); ++i)
         memory_->shuffle_files.store(task_.batch, {stage_.outputs[i], task_.unit}, shuffle_writers_[i].finish());
@@ -272,6 +299,7 @@ class TaskRunner final : public Actor {
   std::vector<FileInfo> state_files_;
   size_t files_loaded_ = 0;
   bool storing_ = false;  ///< the delta
+  uint64_t held_bytes_ = 0;  ///< of the heap, for the input
   std::unique_ptr<engine::PartitionReader> reader_;
   std::unique_ptr<ShuffleFetcher> fetcher_;
   std::vector<ShuffleWriter> shuffle_writers_;

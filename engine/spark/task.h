@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "engine/log/directory.h"
+#include "engine/spark/heap.h"
 #include "engine/spark/shuffle.h"
 #include "engine/spark/versioned_state.h"
 
@@ -13,12 +14,13 @@ namespace wavetank::spark {
 /// What the actors of one executor share. It ends with the executor.
 struct ExecutorMemory {
   ExecutorMemory(const Application& given, uint32_t of_run)
-      : application(given), run(of_run), directory(given.layout), shuffle_files(given) {}
+      : application(given), run(of_run), directory(given.layout), shuffle_files(given), heap(given.executor_memory.bytes) {}
 
   const Application& application;
   uint32_t run;
   engine::Directory directory;
   ShuffleFiles shuffle_files;
+  Heap heap;
   /// By unit; null while a task uses it. A task that fails removes the entry.
   std::map<uint32_t, std::unique_ptr<VersionedState>> states;
 };

@@ -116,7 +116,7 @@ bool StreamSystem::read(scenarios::Reading& reading) const {
   engine_of(scenario) = shared_part(engine);
   if (reading.find("expect.converge_within") == nullptr) scenario.expect.converge_within = default_convergence();
   check_machines(reading);
-  if (machines.workers.memory.bytes != 0)
+  if (machines.workers.memory.bytes != 0 && !simulates_memory())
     reading.report_at("cluster.workers.memory",
                       fmt::format("the system {} does not simulate a memory limit", scenario.system.kind().name),
                       "remove cluster.workers.memory, or use the barrier engine");

@@ -22,6 +22,8 @@ class StreamSystem : public PipelineSystem, public scenarios::search::RelaxExten
   /// Why the engine cannot run this source, operator or sink, as a clause; "" if it can. This one refuses what only the
   /// barrier engine runs: lookups, functions and change data capture.
   virtual std::string refusal(const engine::VertexSpec& vertex) const;
+  /// Whether it accepts `cluster.workers.memory`.
+  virtual bool simulates_memory() const { return false; }
   /// The usual time between two commits of output, and the key that sets it ("" if none does).
   virtual Duration commit_interval() const = 0;
   virtual std::string_view commit_interval_key() const = 0;

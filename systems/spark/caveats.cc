@@ -1,4 +1,4 @@
-// The operators that emit other rows than Spark's do.
+// Each difference, with the condition under which a run reaches it and what it can change.
 #include "systems/spark/caveats.h"
 
 #include <fmt/format.h>
@@ -7,7 +7,9 @@
 
 #include "engine/operators/keyed_types.h"
 #include "oracle/reference/reference.h"
+#include "oracle/reference/ways.h"
 #include "systems/pipeline/caveats.h"
+#include "systems/spark/analysis.h"
 
 namespace wavetank::spark {
 namespace {
@@ -18,6 +20,34 @@ constexpr DifferenceName kSparkAggregateRows{
     "for each key and batch."};
 constexpr DifferenceName kSparkLateDuplicates{
     "spark-late-duplicates", "Rows reached a deduplication behind the watermark. Spark drops them as late."};
+constexpr DifferenceName kSparkStartup{
+    "spark-startup", "The driver restarted with the default start-up times, which are those of an overloaded machine."};
+constexpr DifferenceName kSparkBatchMemory{
+    "spark-batch-memory",
+    "The input of a batch exceeded an executor's memory. Accept this if your query keeps its batch in memory, as one "
+    "that caches, collects or converts it does."};
+constexpr DifferenceName kSparkJoinWatermark{
+    "spark-join-watermark",
+    "An operator behind an interval join dropped rows, and the scenario expects a number of rows. Spark delays the "
+    "watermark behind such a join."};
+constexpr DifferenceName kSparkPartialAggregation{
+    "spark-partial-aggregation", "All rows of an aggregate were shuffled. Spark combines them first, which is faster."};
+constexpr DifferenceName kSparkSharedQuery{
+    "spark-shared-query",
+    "One query wrote several sinks, so they shared a watermark or a failure. Accept this if foreachBatch writes them."};
+constexpr DifferenceName kSparkSilentDriver{
+    "spark-silent-driver",
+    "A driver without a supervisor was silent beyond spark.driver_timeout and continued. The cluster manager can end it."};
+constexpr DifferenceName kSparkSilentWorker{
+    "spark-silent-worker", "The driver waited for a silent executor. A standalone master reports a lost machine sooner."};
+constexpr DifferenceName kSparkStoreRepair{
+    "spark-store-repair",
+    "The query failed after stores had lost their copies of the checkpoint. HDFS and object stores restore lost copies."};
+constexpr DifferenceName kSparkTwoDrivers{
+    "spark-two-drivers", "Two drivers ran at once, and the stores rejected the older one. Spark has no such fencing."};
+constexpr DifferenceName kSparkYarnAttempts{
+    "spark-yarn-attempts",
+    "The driver restarted more than once on YARN. Accept this if your spark.yarn.maxAppAttempts allows it."};
 
 /// The whole rows that reach `vertex`, as the reference has them.
 engine::Rows rows_into(const pipeline::Deployment& deployment, const engine::VertexSpec& vertex) {
@@ -54,10 +84,6 @@ uint64_t rows_behind_watermark(const pipeline::Deployment& deployment, uint32_t 
   return behind;
 }
 
-}  // namespace
-
-std::vector<DifferenceName> difference_names() { return {kSparkAggregateRows, kSparkLateDuplicates, kSparkStartup}; }
-
 void add_operator_caveats(const pipeline::Deployment& deployment, bool judged, Details& details) {
   for (uint32_t number = 0; number < deployment.job.vertices.size(); ++number) {
     const engine::VertexSpec& vertex = deployment.job.vertices[number];
@@ -77,6 +103,133 @@ void add_operator_caveats(const pipeline::Deployment& deployment, bool judged, D
                                        vertex.name, fmt::group_digits(rows), rows == 1 ? "" : "s"),
                            true, details);
   }
+}
+
+bool expects_row_counts(const scenarios::Scenario& scenario) {
+  const pipeline::ExpectedOutput& expect = pipeline::expected_output(scenario);
+  return expect.results || expect.late || !expect.sinks.empty();
+}
+
+/// Whether a source that a sink does not read can hold back the watermark of its windows and joins.
+bool shares_watermark(const engine::JobSpec& job) {
+  return std::ranges::any_of(job.vertices, [&](const engine::VertexSpec& sink) {
+    if (sink.kind != engine::VertexKind::kSink) return false;
+    const std::map<std::string, uint64_t> own = oracle::ways_to(job, sink.name);
+    bool foreign_source = false;
+    bool waits = false;
+    for (const engine::VertexSpec& vertex : job.vertices) {
+      foreign_source |= vertex.kind == engine::VertexKind::kSource && !own.contains(vertex.name);
+      waits |= own.contains(vertex.name) && needs_watermark(vertex);
+    }
+    return foreign_source && waits;
+  });
+}
+
+void add_plan_caveats(const FinishedQuery& query, Details& details) {
+  const engine::JobSpec& job = query.deployment.job;
+  const bool counted = expects_row_counts(*query.deployment.scenario);
+  if (std::ranges::count(job.vertices, engine::VertexKind::kSink, &engine::VertexSpec::kind) > 1) {
+    const std::string text =
+        "All sinks are written by one query. In Spark each has a query of its own, unless foreachBatch writes them.";
+    const bool shared = shares_watermark(job);
+    const bool coupled = shared || query.history.abandoned_tasks();
+    if (shared && counted)
+      pipeline::add_caveat(kSparkSharedQuery, text, true, details);
+    else
+      pipeline::add_timing_caveat(kSparkSharedQuery, text, {.faster = coupled ? pipeline::kUnbounded : 0_s}, details);
+  }
+  const auto behind_join = [&](const DroppedRows& rows) {
+    return follows(job, job.vertices[rows.vertex].name, "interval_join");
+  };
+  if (std::ranges::any_of(query.dropped, behind_join))
+    pipeline::add_caveat(kSparkJoinWatermark,
+                         "Results of an interval join were dropped as late. Spark delays the watermark behind the "
+                         "join by its bounds, and can keep them.",
+                         counted, details);
+  // Reported only if the rows take a batch longer than its planning does.
+  const Duration overhead = query.application.config.batch_overhead;
+  const Duration work = query.history.median_batch() - overhead;
+  if (work > overhead && std::ranges::any_of(job.vertices, is_aggregate))
+    pipeline::add_timing_caveat(kSparkPartialAggregation,
+                                "All rows of an aggregate were shuffled. Spark combines the rows of a key first, so "
+                                "its batches can be shorter, above all with a hot key.",
+                                {.faster = work}, details);
+}
+
+void add_driver_caveats(const FinishedQuery& query, Details& details) {
+  const Config& config = query.application.config;
+  const QueryHistory& history = query.history;
+  if (history.failures() != 0 && history.restarts() != 0)
+    details.caveats.emplace_back(
+        "The query failed and was restarted. Spark does that only under a supervisor (spark.supervise).");
+  const StartupTimes& startup = config.startup;
+  if (history.restarts() != 0 &&
+      (startup.driver == StartupTimes().driver || startup.first_batch == StartupTimes().first_batch))
+    pipeline::add_timing_caveat(
+        kSparkStartup,
+        "The driver's start-up times are those of an overloaded test machine. Set spark.startup to your own.",
+        {.faster = startup.driver + startup.first_batch}, details);
+  if (history.overlapped())
+    pipeline::add_caveat(kSparkTwoDrivers,
+                         "The stores rejected a driver whose successor had started. In Spark both continue until one "
+                         "of them writes a log entry that exists, and both can write to the sinks until then.",
+                         true, details);
+  if (query.silent_driver)
+    pipeline::add_caveat(kSparkSilentDriver,
+                         "The driver was silent for longer than spark.driver_timeout, and was left running. A cluster "
+                         "manager that loses its machine ends it, and without spark.supervise starts no other.",
+                         true, details);
+  if (config.cluster_manager == "yarn" && history.restarts() > 1)
+    pipeline::add_caveat(kSparkYarnAttempts,
+                         "The driver restarted more than once. By default YARN gives an application two attempts "
+                         "(spark.yarn.maxAppAttempts).",
+                         true, details);
+}
+
+void add_failure_caveats(const FinishedQuery& query, Details& details) {
+  const Config& config = query.application.config;
+  const auto idempotent = [](const Stage& stage) { return stage.sink && stage.sink->idempotent; };
+  if (query.history.abandoned_tasks() && std::ranges::any_of(query.application.stages.all, idempotent))
+    details.caveats.emplace_back(
+        "A transactional sink stands for one that is idempotent by batch number, such as Delta Lake. Spark's Kafka "
+        "sink (`mode: plain`) is not, and can get duplicates from this failure.");
+  if (query.input_overflow)
+    pipeline::add_caveat(kSparkBatchMemory,
+                         "Each task kept its input in memory, as in a query that caches, collects or converts its "
+                         "batch. A query that only streams its rows needs less.",
+                         true, details);
+  const Duration detection = config.network_timeout + config.timeout_check_interval;
+  if (query.history.executor_timed_out() && config.cluster_manager == "standalone" && detection > config.driver_timeout)
+    pipeline::add_timing_caveat(kSparkSilentWorker,
+                                "The driver waited spark.network_timeout for a silent executor. If its whole machine "
+                                "is silent, a standalone master reports that after spark.worker.timeout.",
+                                {.faster = detection - config.driver_timeout}, details);
+  const auto destroys_copies = [](const faults::LedgerEntry& fault) {
+    return fault.touched != 0 && (fault.kind == "replace" || fault.kind == "corrupt_disk") &&
+           fault.what.find("store") != std::string::npos;
+  };
+  if (query.application.stores.size() > 1 && std::ranges::any_of(query.ledger, destroys_copies) &&
+      query.history.failures() != 0)
+    pipeline::add_caveat(kSparkStoreRepair,
+                         "The query failed after a store had lost its files, and no other store copied them back. HDFS "
+                         "and object stores restore lost copies.",
+                         true, details);
+}
+
+}  // namespace
+
+std::vector<DifferenceName> difference_names() {
+  return {kSparkAggregateRows, kSparkBatchMemory, kSparkJoinWatermark, kSparkLateDuplicates, kSparkPartialAggregation,
+          kSparkSharedQuery, kSparkSilentDriver, kSparkSilentWorker, kSparkStartup, kSparkStoreRepair, kSparkTwoDrivers,
+          kSparkYarnAttempts};
+}
+
+void add_caveats(const FinishedQuery& query, Details& details) {
+  if (query.application.refused) return;
+  add_plan_caveats(query, details);
+  add_failure_caveats(query, details);
+  add_driver_caveats(query, details);
+  add_operator_caveats(query.deployment, query.judged, details);
 }
 
 }  // namespace wavetank::spark

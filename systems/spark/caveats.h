@@ -1,19 +1,30 @@
-// Where the model differs from Spark in what it emits.
+// Where the model differs from Spark.
 #pragma once
 
+#include <span>
 #include <vector>
 
+#include "faults/finding.h"
 #include "systems/pipeline/run/deployment.h"
+#include "systems/spark/invariants.h"
+#include "systems/spark/query_history.h"
 #include "wavetank/system.h"
 
 namespace wavetank::spark {
 
-inline constexpr DifferenceName kSparkStartup{
-    "spark-startup", "The driver restarted with the default start-up times, which are those of an overloaded machine."};
+struct FinishedQuery {
+  const pipeline::Deployment& deployment;
+  const Application& application;
+  const QueryHistory& history;
+  std::span<const faults::LedgerEntry> ledger;
+  std::span<const DroppedRows> dropped;
+  bool judged = false;          ///< the logs were read back, and `deployment.arrivals` is complete
+  bool silent_driver = false;   ///< a coordinator gave up on a driver that was alive
+  bool input_overflow = false;  ///< an executor ran out of memory in which its state alone would have fitted
+};
 
 std::vector<DifferenceName> difference_names();
 
-/// `judged`: the logs were read back, and `deployment.arrivals` is complete.
-void add_operator_caveats(const pipeline::Deployment& deployment, bool judged, Details& details);
+void add_caveats(const FinishedQuery& query, Details& details);
 
 }  // namespace wavetank::spark

@@ -10,9 +10,11 @@
 #include "engine/operators/log_sink.h"
 #include "engine/spark/events.h"
 #include "engine/spark/file_store.h"
+#include "engine/spark/heap.h"
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/pipeline/checks/gathering.h"
 #include "systems/pipeline/run/pipeline_run.h"
+#include "systems/spark/analysis.h"
 #include "systems/spark/caveats.h"
 #include "systems/spark/invariants.h"
 #include "systems/spark/query_history.h"
@@ -41,7 +43,9 @@ Application application_of(const pipeline::Deployment& deployment, const Roster&
           .costs = shared.costs,
           .weight = shared.weight,
           .request = shared.request,
-          .witness = witness};
+          .witness = witness,
+          .executor_memory = pipeline::machines_of(*deployment.scenario).workers.memory,
+          .refused = analyze(deployment.job).has_value()};
 }
 
 std::vector<uint32_t> partition_units(const Stages& stages) {
@@ -82,6 +86,7 @@ class SparkEngine final : public pipeline::StreamEngine {
     if (kExecutorRegistered.matches(event)) return fmt::format("executor {} registered on {}", second, node(first));
     if (kExecutorLost.matches(event))
       return fmt::format("executor {} on {} lost: {}", second, node(first), kLosses[third]);
+    if (kOutOfMemory.matches(event)) return out_of_memory_text(event);
     if (kQueryStarted.matches(event))
       return fmt::format("query started at batch {}{}", first, second != 0 ? ", which it repeats" : "");
     if (kQueryFailed.matches(event)) return fmt::format("query failed in batch {}: {}", first, failure_text(second));
@@ -104,6 +109,15 @@ class SparkEngine final : public pipeline::StreamEngine {
 
   void translate(const Event& event, std::vector<Milestone>& out) override {
     history_.follow(event, out);
+    if (kDriverLost.matches(event) && driver_lost()) history_.lose_driver(out);
+    silent_driver_ |= kDriverLost.matches(event) && !driver_lost();
+    if (kBatchCommitted.matches(event)) out_of_memory_.reset();
+    if (kOutOfMemory.matches(event)) {
+      out_of_memory_ = explain_memory(event);
+      input_overflow_ |= state_fits(event);
+      failures_.add(event.at, {event_text(event), *out_of_memory_});
+    }
+    if (out_of_memory_ || application_.refused) return;  // the failures that follow have no other cause
     if (kExecutorLost.matches(event))
       failures_.add(event.at, {event_text(event),
                                {"spark.network_timeout",
@@ -115,8 +129,22 @@ class SparkEngine final : public pipeline::StreamEngine {
                                 "storage, or engine.request.delivery_timeout for the brokers."}});
   }
 
+  /// Without a supervisor, the only driver is the first process of the first coordinator.
+  bool driver_lost() const {
+    const NodeId node = application_.coordinators.front();
+    return !application_.config.supervise &&
+           (cluster().state(node) == NodeState::kDown || cluster().incarnation(node) > 1);
+  }
+
+  std::string permanent_failure() const override {
+    if (const std::optional<QueryRefusal> refusal = application_.refused ? analyze(deployment().job) : std::nullopt)
+      return "Spark refuses the query: " + refusal->reason;
+    return driver_lost() ? "the driver was lost, and nothing starts another" : "";
+  }
+
   std::string missing(wavetank::Stage stage) override {
     if (history_.finished()) return {};
+    if (out_of_memory_) return out_of_memory_->symptom;
     if (std::string reason = history_.standstill(); !reason.empty()) return reason;
     if (const uint64_t rows = history_.committed_rows(); rows < input_records())
       return fmt::format("committed batches cover {} of {} records", rows, input_records());
@@ -132,7 +160,9 @@ class SparkEngine final : public pipeline::StreamEngine {
           runs.push_back({read.run.offset, read.span()});
       }
     for (const engine::TaskAttempt::NotedRows* late : witness().surviving().late)
-      evidence.dropped.push_back({late->vertex, late->rows});
+      dropped_.push_back({late->vertex, late->rows});
+    evidence.dropped = dropped_;
+    evidence.reference = gathered_.get();
     std::vector<NamedInvariant> all = make_invariants(application_, std::move(evidence));
     all.push_back(failures_.invariant());
     return all;
@@ -145,14 +175,14 @@ class SparkEngine final : public pipeline::StreamEngine {
     if (out.counts.late_records != 0)
       out.caveats.emplace_back(
           "Spark drops late rows, and has no side output for them. Its watermark follows the fastest partition.");
-    add_operator_caveats(deployment(), !out.counts.unread, out.details);
+    add_caveats({deployment(), application_, history_, out.ledger, dropped_, !out.counts.unread, silent_driver_, input_overflow_}, out.details);
   }
 
   /// Spark's state is exact, so a repeated batch writes the same rows again.
   std::unique_ptr<pipeline::OutputModel> output_model(const pipeline::ReadBack& run) override {
     if (!run.finished) return nullptr;
-    return pipeline::reference_model(deployment(), pipeline::gather_witnessed(deployment(), witness()),
-                                     pipeline::ReplayedRows::kOfExactState);
+    gathered_ = pipeline::gather_witnessed(deployment(), witness());
+    return pipeline::reference_model(deployment(), gathered_, pipeline::ReplayedRows::kOfExactState);
   }
 
   std::optional<Cause> explain(const Finding& violation) const override {
@@ -160,11 +190,47 @@ class SparkEngine final : public pipeline::StreamEngine {
     if (violation.invariant == "exactly-once" && violation.lost == 0 && violation.doubled != 0)
       return explain_duplicates();
     if (violation.invariant == "upsert" && history_.abandoned_tasks()) return explain_overwrites();
-    if (violation.invariant != "convergence" || !history_.gave_up()) return {};
+    return violation.invariant == "convergence" ? explain_standstill() : std::nullopt;
+  }
+
+  std::optional<Cause> explain_standstill() const {
+    if (const std::optional<QueryRefusal> refusal = analyze(deployment().job))
+      return Cause{refusal->key, fmt::format("Spark does not start this query; {}.", refusal->remedy), permanent_failure()};
+    if (driver_lost())
+      return Cause{"spark.supervise",
+                   "Spark does not replace a lost driver. Run it under a supervisor (spark.supervise: true).",
+                   permanent_failure()};
+    if (out_of_memory_) return out_of_memory_;
+    if (!history_.gave_up()) return {};
+    if (history_.failed_for(QueryFailure::kExecutors))
+      return Cause{"spark.max_executor_failures",
+                   "Executor failures add up over the life of the application. Raise spark.max_executor_failures, let "
+                   "them expire (spark.executor_failures_validity), or restart the driver (spark.supervise: true).",
+                   history_.standstill()};
     return Cause{
         .setting = "spark.supervise",
         .advice = "Spark does not restart a failed query. Run the driver under a supervisor (spark.supervise: true).",
         .symptom = history_.standstill()};
+  }
+
+  std::string out_of_memory_text(const Event& event) const {
+    return fmt::format("an executor ran out of memory in batch {}, with {} MB of input and {} MB of state",
+                       event.values[0], event.values[2] / 1'000'000, event.values[3] / 1'000'000);
+  }
+
+  bool state_fits(const Event& out_of_memory) const {
+    return Heap::kReservedBytes + static_cast<uint64_t>(out_of_memory.values[3]) <= application_.executor_memory.bytes;
+  }
+
+  Cause explain_memory(const Event& event) const {
+    if (event.values[3] > event.values[2] || !state_fits(event))
+      return {"cluster.workers.memory",
+              "Spark's default state store keeps all state on the heap. Raise cluster.workers.memory, or add workers.",
+              out_of_memory_text(event)};
+    return {"spark.max_offsets_per_trigger",
+            "A batch reads all available input, and every restart repeats its offsets. Limit batches with "
+            "spark.max_offsets_per_trigger, or raise cluster.workers.memory.",
+            out_of_memory_text(event)};
   }
 
   std::optional<Cause> explain_overwrites() const {
@@ -196,6 +262,11 @@ class SparkEngine final : public pipeline::StreamEngine {
   Application application_;
   QueryHistory history_;
   scenarios::SpontaneousFailures failures_;
+  std::shared_ptr<const pipeline::Gathered> gathered_;
+  std::vector<DroppedRows> dropped_;
+  std::optional<Cause> out_of_memory_;  // of the batch that is not committed yet
+  bool input_overflow_ = false;
+  bool silent_driver_ = false;
 };
 
 }  // namespace

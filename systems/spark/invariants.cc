@@ -153,8 +153,9 @@ std::vector<InvariantName> invariant_names() {
        "A batch's watermark follows from the input of earlier batches, and only rows behind the previous one are "
        "dropped.",
        "Computes each watermark from the input log: the latest event time of earlier batches minus out_of_order, "
-       "and the minimum over the sources. Every row dropped as late must lie behind the watermark of the batch "
-       "before its own."}};
+       "and the minimum over the sources. Every row that the output lacks as late must lie behind the watermark of the "
+       "batch before its own. The batch of a joined or aggregated row follows from the record or timer that released "
+       "it."}};
 }
 
 std::vector<NamedInvariant> make_invariants(const Application& application, WatermarkEvidence evidence) {

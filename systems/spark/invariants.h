@@ -5,6 +5,7 @@
 
 #include "engine/record/batch.h"
 #include "engine/spark/application.h"
+#include "systems/pipeline/checks/gathering.h"
 #include "wavetank/system.h"
 
 namespace wavetank::spark {
@@ -26,6 +27,7 @@ struct WatermarkEvidence {
   bool complete = false;                     ///< the log was read back
   std::vector<std::vector<InputRun>> input;  ///< by input partition
   std::vector<DroppedRows> dropped;
+  const pipeline::Gathered* reference = nullptr;  ///< null if the query did not finish
 };
 
 std::vector<InvariantName> invariant_names();

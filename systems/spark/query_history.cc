@@ -7,8 +7,6 @@
 #include <array>
 
 #include "engine/spark/events.h"
-#include "systems/pipeline/caveats.h"
-#include "systems/spark/caveats.h"
 
 namespace wavetank::spark {
 namespace {
@@ -16,10 +14,10 @@ namespace {
 constexpr size_t kMaxTableRows = 200;
 constexpr size_t kMaxPoints = 400;
 
-constexpr std::array<std::string_view, 6> kFailures = {
+constexpr std::array<std::string_view, 8> kFailures = {
     "a task failed too often",       "shuffle files were lost too often",
     "the checkpoint storage failed", "the source's offsets could not be fetched",
-    "the sink's commit failed",      "another driver took over"};
+    "the sink's commit failed",      "another driver took over", "too many executors failed", "Spark refuses the query"};
 
 }  // namespace
 
@@ -43,6 +41,8 @@ QueryHistory::Batch& QueryHistory::batch(int64_t number) {
 
 void QueryHistory::follow(const Event& event, std::vector<Milestone>& out) {
   ++counts_[event.kind];
+  overlapped_ |= kQueryFailed.matches(event) && event.values[1] == static_cast<int64_t>(QueryFailure::kFenced);
+  timed_out_ |= kExecutorLost.matches(event) && event.values[2] == static_cast<int64_t>(ExecutorLoss::kTimedOut);
   if (kRangeRead.matches(event)) {
     const auto [number, unit, from, to, rows] = event.values;
     const uint32_t partition = application_.stages.input_partition_of(static_cast<uint32_t>(unit));
@@ -60,6 +60,13 @@ void QueryHistory::follow(const Event& event, std::vector<Milestone>& out) {
 void QueryHistory::fail(std::vector<Milestone>& out) {
   if (!finished_) out.push_back({Milestone::kDetected, 0, run_});
   serving_ = false;
+}
+
+void QueryHistory::lose_driver(std::vector<Milestone>& out) {
+  running_ = false;
+  if (std::exchange(gave_up_, true)) return;
+  fail(out);
+  out.push_back({Milestone::kGaveUp, 0, run_});
 }
 
 void QueryHistory::serve(std::vector<Milestone>& out) {
@@ -81,8 +88,8 @@ void QueryHistory::follow_driver(const Event& event, std::vector<Milestone>& out
   } else if (kQueryFailed.matches(event)) {
     running_ = false;
     gave_up_ = event.values[2] == 0;
-    failure_ = failure_text(event.values[1]);
-    failures_ += static_cast<QueryFailure>(event.values[1]) == QueryFailure::kFenced ? 0 : 1;
+    failure_ = static_cast<QueryFailure>(event.values[1]);
+    failures_ += failure_ == QueryFailure::kFenced ? 0 : 1;
     fail(out);
     if (gave_up_) out.push_back({Milestone::kGaveUp, 0, run_});
   } else if (kExecutorLost.matches(event) && committed_ == batches_.size()) {
@@ -140,8 +147,8 @@ uint64_t QueryHistory::committed_rows() const {
 
 std::string QueryHistory::standstill() const {
   if (running_) return {};
-  if (failure_.empty()) return "the driver has not started the query";
-  return fmt::format("the query {} in batch {}: {}", gave_up_ ? "stopped" : "last failed", committed_, failure_);
+  if (!failure_) return "the driver has not started the query";
+  return fmt::format("the query {} in batch {}: {}", gave_up_ ? "stopped" : "last failed", committed_, failure_text(static_cast<int64_t>(*failure_)));
 }
 
 int64_t QueryHistory::count(const EventType& type) const {
@@ -150,6 +157,19 @@ int64_t QueryHistory::count(const EventType& type) const {
 }
 
 bool QueryHistory::abandoned_tasks() const { return restarts_ != 0 || count(kTaskAttemptFailed) != 0; }
+
+std::vector<Duration> QueryHistory::batch_durations() const {
+  std::vector<Duration> durations;
+  for (const Batch& each : batches_)
+    if (each.runs != 0 && each.committed != Time::never()) durations.push_back(each.committed - each.started);
+  std::ranges::sort(durations);
+  return durations;
+}
+
+Duration QueryHistory::median_batch() const {
+  const std::vector<Duration> durations = batch_durations();
+  return durations.empty() ? 0_s : durations[durations.size() / 2];
+}
 
 void QueryHistory::describe(Details& details) const {
   uint64_t largest = 0;
@@ -167,59 +187,30 @@ void QueryHistory::describe(Details& details) const {
                                                    {"state loads", count(kStateLoaded)},
                                                    {"state snapshots", count(kStateSnapshot)}});
   describe_batches(details);
-  add_caveats(details);
 }
 
 void QueryHistory::describe_batches(Details& details) const {
   Details::Table table{"Batches", {"batch", "started", "took", "input rows", "runs"}};
   Details::Series sizes{"batch size", "rows"};
-  std::vector<Duration> durations;
   const size_t stride = batches_.size() / kMaxPoints + 1;
   for (size_t i = 0; i < batches_.size(); ++i) {
     const Batch& each = batches_[i];
     if (each.runs == 0) continue;
     const bool timed = each.committed != Time::never();
-    if (timed) durations.push_back(each.committed - each.started);
     if (i % stride == 0 || sizes.points.empty()) sizes.points.push_back({each.started, 0});
     sizes.points.back().value = std::max(sizes.points.back().value, static_cast<int64_t>(each.rows()));
     if (i >= kMaxTableRows && each.runs == 1) continue;
-    table.rows.push_back({std::to_string(i), to_string(each.started), timed ? for_people(durations.back()) : "-",
+    table.rows.push_back({std::to_string(i), to_string(each.started), timed ? for_people(each.committed - each.started) : "-",
                           std::to_string(each.rows()), std::to_string(each.runs)});
   }
   if (batches_.size() > kMaxTableRows)
     table.title = fmt::format("The first {} batches, and repeated ones", kMaxTableRows);
+  const std::vector<Duration> durations = batch_durations();
   if (durations.empty()) return;
-  std::ranges::sort(durations);
-  details.measures.push_back({"median batch duration", durations[durations.size() / 2]});
+  details.measures.push_back({"median batch duration", median_batch()});
   details.measures.push_back({"longest batch duration", durations.back()});
   details.tables.push_back(std::move(table));
   details.series.push_back(std::move(sizes));
-}
-
-void QueryHistory::add_caveats(Details& details) const {
-  size_t sinks = 0;
-  bool idempotent = false;
-  for (const Stage& stage : application_.stages.all) {
-    sinks += stage.sink ? 1 : 0;
-    idempotent = idempotent || (stage.sink && stage.sink->idempotent);
-  }
-  if (sinks > 1)
-    details.caveats.emplace_back(
-        "All sinks are written by one query. In Spark each has a query of its own, unless foreachBatch writes them.");
-  if (idempotent && abandoned_tasks())
-    details.caveats.emplace_back(
-        "A transactional sink stands for one that is idempotent by batch number, such as Delta Lake. Spark's Kafka "
-        "sink "
-        "(`mode: plain`) is not, and can get duplicates from this failure.");
-  if (failures_ != 0 && application_.config.supervise)
-    details.caveats.emplace_back(
-        "The query failed and was restarted. Spark does that only under a supervisor (spark.supervise).");
-  const StartupTimes& startup = application_.config.startup;
-  if (restarts_ != 0 && (startup.driver == StartupTimes().driver || startup.first_batch == StartupTimes().first_batch))
-    pipeline::add_timing_caveat(
-        kSparkStartup,
-        "The driver's start-up times are those of an overloaded test machine. Set spark.startup to your own.",
-        {.faster = startup.driver + startup.first_batch}, details);
 }
 
 }  // namespace wavetank::spark

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "engine/spark/application.h"
+#include "engine/spark/events.h"
 #include "wavetank/details.h"
 #include "wavetank/vocabulary.h"
 
@@ -22,6 +23,9 @@ class QueryHistory {
 
   void follow(const Event& event, std::vector<Milestone>& out);
 
+  /// The driver is dead, and nothing will start another.
+  void lose_driver(std::vector<Milestone>& out);
+
   /// Why the query does not run, or "".
   std::string standstill() const;
   bool gave_up() const { return gave_up_; }
@@ -33,6 +37,17 @@ class QueryHistory {
 
   /// Whether a task has failed or the query was restarted.
   bool abandoned_tasks() const;
+
+  /// Whether a driver was still running when its successor had started.
+  bool overlapped() const { return overlapped_; }
+  bool executor_timed_out() const { return timed_out_; }
+  /// Of the query, other than for a new driver.
+  int64_t failures() const { return failures_; }
+  /// Whether the latest run of the query ended for this reason.
+  bool failed_for(QueryFailure reason) const { return !running_ && failure_ == reason; }
+  int64_t count(const EventType& type) const;
+  /// The median duration of the committed batches; 0s if there is none.
+  Duration median_batch() const;
 
   void describe(Details& details) const;
 
@@ -56,9 +71,8 @@ class QueryHistory {
   void commit_up_to(size_t batches, std::vector<Milestone>& out);
   void serve(std::vector<Milestone>& out);
   void fail(std::vector<Milestone>& out);
-  int64_t count(const EventType& type) const;
+  std::vector<Duration> batch_durations() const;
   void describe_batches(Details& details) const;
-  void add_caveats(Details& details) const;
 
   const Application& application_;
   std::vector<uint32_t> partition_units_;
@@ -70,7 +84,9 @@ class QueryHistory {
   uint64_t restarts_ = 0;
   uint64_t reread_rows_ = 0;
   int64_t failures_ = 0;
-  std::string failure_;  ///< of the last run
+  std::optional<QueryFailure> failure_;  ///< of the last run
+  bool overlapped_ = false;
+  bool timed_out_ = false;  ///< an executor
   bool has_rows_ = false;
   bool running_ = false;
   bool serving_ = false;

@@ -8,12 +8,14 @@
 #include "engine/operators/keyed_types.h"
 #include "engine/spark/config.h"
 #include "engine/spark/events.h"
+#include "engine/spark/heap.h"
 #include "engine/spark/stages.h"
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/kafka/replication/caveats.h"
 #include "systems/pipeline/guarantee.h"
 #include "systems/pipeline/stream_system.h"
 #include "systems/pipeline/tunable.h"
+#include "systems/spark/analysis.h"
 #include "systems/spark/caveats.h"
 #include "systems/spark/invariants.h"
 
@@ -97,6 +99,7 @@ class SparkSystem final : public pipeline::StreamSystem, public pipeline::Tunabl
     check("timeout_check_interval", config_.timeout_check_interval, 10_ms);
     check("storage_timeout", config_.storage_timeout, 100_ms);
     check("driver_timeout", config_.driver_timeout, 2_s);
+    check("executor_failures_validity", config_.executor_failures_validity, 0_s);
     check("batch_overhead", config_.batch_overhead, 0_s);
     check("shuffle.retry_wait", config_.shuffle.retry_wait, 0_s);
     check("state.maintenance_interval", config_.state.maintenance_interval, 10_ms);
@@ -116,12 +119,25 @@ class SparkSystem final : public pipeline::StreamSystem, public pipeline::Tunabl
                           "Spark refuses to start with a timeout below spark.timeout_check_interval, which is " +
                               to_string(config_.timeout_check_interval),
                           "lower spark.timeout_check_interval too"});
+    if (const uint64_t bytes = machines.workers.memory.bytes; bytes != 0 && bytes < Heap::kLeastBytes)
+      problems.push_back({"cluster.workers.memory", fmt::format("Spark refuses executors with less than {} MiB", Heap::kLeastBytes >> 20)});
     return problems;
   }
+
+  std::vector<SettingProblem> advice() const override {
+    const std::optional<QueryRefusal> refused = analyze(pipeline.job);
+    if (!refused) return {};
+    return {{refused->key, "Spark refuses the query, so every run fails: " + refused->reason, refused->remedy}};
+  }
+
+  bool simulates_memory() const override { return true; }
 
   std::vector<scenarios::IgnoredKey> ignored_keys(const scenarios::Scenario& scenario) const override {
     std::vector<scenarios::IgnoredKey> keys = StreamSystem::ignored_keys(scenario);
     if (config_.shuffle.partitions != 0) keys.push_back({"job.*.*.parallelism", "with spark.shuffle.partitions"});
+    if (config_.cluster_manager == "standalone")
+      for (const char* key : {"spark.max_executor_failures", "spark.executor_failures_validity"})
+        keys.push_back({key, "with spark.cluster_manager: standalone"});
     return keys;
   }
 
@@ -153,8 +169,10 @@ class SparkSystem final : public pipeline::StreamSystem, public pipeline::Tunabl
         "Spark options:", fmt::format("writeStream.trigger(processingTime=\"{}\")", spark_duration(config_.trigger))};
     if (config_.max_offsets_per_trigger != 0)
       lines.push_back(fmt::format("readStream.option(\"maxOffsetsPerTrigger\", {})", config_.max_offsets_per_trigger));
-    if (config_.shuffle.partitions != 0)
+    if (config_.shuffle.partitions != 0) {
       lines.push_back(fmt::format("--conf spark.sql.shuffle.partitions={}", config_.shuffle.partitions));
+      lines.emplace_back("# An existing checkpoint keeps its own number of shuffle partitions; use a new location.");
+    }
     lines.push_back(fmt::format("--conf spark.executor.heartbeatInterval={}ms", config_.heartbeat_interval / 1_ms));
     lines.push_back(fmt::format("--conf spark.network.timeout={}ms", config_.network_timeout / 1_ms));
     lines.push_back(fmt::format("--conf spark.network.timeoutInterval={}ms", config_.timeout_check_interval / 1_ms));

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 
 #include "engine/operators/keyed_types.h"
@@ -40,12 +41,10 @@ class WatermarkCheck final : public Invariant {
       check_.waive("the log could not be read back");
       return check_.finding(availability);
     }
-    for (const DroppedRows& dropped : evidence_.dropped)
-      for (const engine::Record& row : dropped.rows) late_.insert(row.fingerprint);
+    collect_claims();
     for (size_t p = 0; p < evidence_.input.size(); ++p) scan(p);
     check_watermarks();
-    for (const DroppedRows& dropped : evidence_.dropped)
-      for (const engine::Record& row : dropped.rows) check_dropped(stages_.vertex(dropped.vertex), row);
+    for (const TracedClaim& traced : claims_) check_claim(traced);
     return check_.finding(availability);
   }
 
@@ -55,6 +54,12 @@ class WatermarkCheck final : public Invariant {
     std::vector<uint64_t> ends;               ///< by input partition
     std::map<size_t, int64_t> latest_ns = {};
     int64_t allowed_ns = engine::kNoWatermark;  ///< the watermark that the input gives it
+  };
+
+  struct TracedClaim {
+    uint32_t vertex = 0;
+    oracle::WatermarkClaim claim;
+    std::vector<oracle::RowOrigin> origins;
   };
 
   void scan(size_t partition) {
@@ -68,7 +73,7 @@ class WatermarkCheck final : public Invariant {
         if (latest_ns == nullptr)
           latest_ns = &batches_[batch].latest_ns.try_emplace(partition, engine::kNoWatermark).first->second;
         *latest_ns = std::max(*latest_ns, run.rows[i].time_ns);
-        if (!late_.empty() && late_.contains(run.rows[i].fingerprint)) batch_of_[run.rows[i].fingerprint] = batch;
+        if (claimed_.contains(run.rows[i].fingerprint)) batch_of_[{run.rows[i].fingerprint, run.rows[i].time_ns}] = batch;
       }
     }
   }
@@ -107,24 +112,58 @@ class WatermarkCheck final : public Invariant {
     }
   }
 
-  /// A row that combines several inputs cannot be traced to its batch, and is compared with the last one.
-  void check_dropped(const engine::VertexSpec& vertex, const engine::Record& row) {
-    const auto found = batch_of_.find(row.fingerprint);
-    const size_t batch = found == batch_of_.end() ? batches_.size() - 1 : found->second;
-    const int64_t watermark_ns = batch == 0 ? engine::kNoWatermark : batches_[batch - 1].allowed_ns;
-    int64_t due_ns = row.time_ns;
-    if (const int64_t size_ns = engine::window_length(vertex).ns; vertex.type == "window")
-      due_ns += size_ns - (row.time_ns % size_ns + size_ns) % size_ns;
-    if (due_ns <= watermark_ns) return check_.pass();
-    check_.fail(fmt::format("{} dropped a row of time {} in batch {}, but the previous batch's watermark was {}",
-                            vertex.name, to_string(Time{row.time_ns}), batch, watermark_text(watermark_ns)));
+  /// The dropped rows, and every watermark on which the expected output depends.
+  void collect_claims() {
+    for (const DroppedRows& dropped : evidence_.dropped) {
+      const engine::VertexSpec& vertex = stages_.vertex(dropped.vertex);
+      const Duration size = vertex.type == "window" ? engine::window_length(vertex) : 0_s;
+      for (const engine::Record& row : dropped.rows)
+        add_claim(dropped.vertex, {row.time_ns, row.fingerprint,
+                                   size == 0_s ? row.time_ns : oracle::window_end_ns(row.time_ns, size), true});
+    }
+    if (evidence_.reference == nullptr) return;
+    for (const auto& [vertex, claims] : evidence_.reference->claims)
+      for (const oracle::WatermarkClaim& claim : claims) add_claim(vertex, claim);
+  }
+
+  void add_claim(uint32_t vertex, const oracle::WatermarkClaim& claim) {
+    TracedClaim& traced = claims_.emplace_back(TracedClaim{vertex, claim, {}});
+    if (evidence_.reference != nullptr && !evidence_.reference->windows.causes.empty())
+      evidence_.reference->windows.causes.trace(vertex, claim.time_ns, claim.fingerprint, traced.origins);
+    else
+      traced.origins.push_back({.time_ns = claim.time_ns, .fingerprint = claim.fingerprint});
+    for (const oracle::RowOrigin& origin : traced.origins)
+      if (!origin.timer) claimed_.insert(origin.fingerprint);
+  }
+
+  /// The watermark of the batch before that of the row. A timer fires in the first batch whose watermark reaches it.
+  std::optional<int64_t> watermark_before(const oracle::RowOrigin& origin) const {
+    if (origin.timer) return origin.time_ns - 1;
+    const auto found = batch_of_.find({origin.fingerprint, origin.time_ns});
+    if (found == batch_of_.end()) return {};
+    return found->second == 0 ? engine::kNoWatermark : batches_[found->second - 1].allowed_ns;
+  }
+
+  /// Without origins, a row is the result of a tumbling window, which is never late, or does not follow from the input.
+  void check_claim(const TracedClaim& traced) {
+    const oracle::WatermarkClaim& claim = traced.claim;
+    std::optional<int64_t> bound_ns;
+    for (const oracle::RowOrigin& origin : traced.origins) bound_ns = std::max(bound_ns, watermark_before(origin));
+    if (!bound_ns && evidence_.reference == nullptr) return;  // an unfinished query's results are unknown
+    const int64_t watermark_ns = bound_ns.value_or(claim.time_ns - 1);
+    if (claim.watermark_ns <= watermark_ns) return check_.pass();
+    check_.fail(fmt::format("{} {} a row of time {} as if the watermark had reached {}, but it was at most {}",
+                            stages_.vertex(traced.vertex).name, claim.refused ? "dropped" : "processed",
+                            to_string(Time{claim.time_ns}), watermark_text(claim.watermark_ns),
+                            watermark_text(watermark_ns)));
   }
 
   const Stages& stages_;
   WatermarkEvidence evidence_;
   std::vector<BatchSeen> batches_;
-  std::set<uint64_t> late_;              // fingerprints
-  std::map<uint64_t, size_t> batch_of_;  // those of input records
+  std::vector<TracedClaim> claims_;
+  std::set<uint64_t> claimed_;  // fingerprints of the claims' origins
+  std::map<std::pair<uint64_t, int64_t>, size_t> batch_of_;  // those input records, by fingerprint and time
   Checker check_;
 };
 

@@ -143,7 +143,7 @@ class BadInput(unittest.TestCase):
                                  (["cluster.workers.speed=[1, fast]"], "not 'fast'"),
                                  (["engine.startup.warmup_percent=50"], "from 100 to 10000"),
                                  (["engine.checkpoint.async_cost=1s"], "the cost of one byte"),
-                                 (["system=spark", "cluster.workers.memory=1GB"], "does not simulate a memory limit")):
+                                 (["system=storm", "cluster.workers.memory=1GB"], "does not simulate a memory limit")):
             code, text = validate(*settings)
             self.assertEqual(code, 2, settings)
             self.assertIn(reason, text)

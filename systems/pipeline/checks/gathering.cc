@@ -197,6 +197,7 @@ Gathered pair_outputs(const Deployment& deployment, oracle::ReferenceOutput refe
   Gathered gathered;
   gathered.name_record = [&deployment](uint64_t fingerprint) { return name_record(deployment, fingerprint); };
   gathered.windows = std::move(reference.windows);
+  gathered.claims = std::move(reference.claims);
   for (const auto& [name, records] : reference.truncated)
     gathered.caveats.push_back(
         fmt::format("The flat_map '{}' cut the output of {} record{} to the limit of {} copies each.", name, records,

@@ -1,0 +1,73 @@
+// Each rule of the analyzer that a job's operators can break.
+#include "systems/spark/analysis.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "engine/operators/keyed_types.h"
+#include "oracle/reference/ways.h"
+
+namespace wavetank::spark {
+namespace {
+
+constexpr std::array<std::string_view, 4> kAggregates{"running_aggregate", "window", "sliding_window", "session_window"};
+
+bool is_join(const engine::VertexSpec& vertex) { return engine::type_of_vertex(vertex).two_inputs; }
+
+/// dropDuplicates without an event time does not count.
+bool is_stateful_operation(const engine::VertexSpec& vertex) {
+  if (vertex.type == "deduplicate") return engine::settings_from<engine::DeduplicateSettings>(vertex).within != 0_s;
+  return engine::type_of_vertex(vertex).keyed;
+}
+
+bool follows_aggregate(const engine::JobSpec& job, const std::string& name) {
+  return std::ranges::any_of(kAggregates, [&](std::string_view type) { return follows(job, name, type); });
+}
+
+std::optional<QueryRefusal> analyze_operator(const engine::JobSpec& job, const engine::VertexSpec& vertex,
+                                             bool updates) {
+  const auto refuse = [&](std::string_view reason, const char* remedy) {
+    return QueryRefusal{"job.operators." + vertex.name, fmt::format("{} {}", vertex.name, reason), remedy};
+  };
+  constexpr const char* kSplit = "split the query at a topic, or aggregate in a window";
+  if (vertex.type == "join" && engine::settings_from<engine::JoinSettings>(vertex).type != "inner")
+    return refuse("is a stream-stream outer join, which is not supported without a watermark and a time range",
+                  "use an `interval_join` or a `window_join`");
+  if (!updates) return {};
+  if (is_stateful_operation(vertex) && follows_aggregate(job, vertex.name))
+    return refuse(
+        "is a stateful operator after an aggregate in update mode, a possible correctness issue due to the global "
+        "watermark",
+        kSplit);
+  if (is_join(vertex)) return refuse("is a stream-stream join, which is not supported in update mode", kSplit);
+  if (vertex.type == "session_window")
+    return refuse("is a session window, which is not supported in update mode", kSplit);
+  return {};
+}
+
+}  // namespace
+
+bool is_aggregate(const engine::VertexSpec& vertex) { return std::ranges::count(kAggregates, vertex.type) != 0; }
+
+bool follows(const engine::JobSpec& job, const std::string& name, std::string_view type) {
+  const std::map<std::string, uint64_t> upstream = oracle::ways_to(job, name);
+  return std::ranges::any_of(job.vertices, [&](const engine::VertexSpec& vertex) {
+    return vertex.type == type && upstream.contains(vertex.name);
+  });
+}
+
+std::optional<QueryRefusal> analyze(const engine::JobSpec& job) {
+  for (const engine::VertexSpec& sink : job.vertices) {
+    if (sink.kind != engine::VertexKind::kSink) continue;
+    const std::map<std::string, uint64_t> query = oracle::ways_to(job, sink.name);
+    const bool updates = follows(job, sink.name, "running_aggregate");
+    for (const engine::VertexSpec& vertex : job.vertices)
+      if (vertex.kind == engine::VertexKind::kOperator && query.contains(vertex.name))
+        if (std::optional<QueryRefusal> refusal = analyze_operator(job, vertex, updates)) return refusal;
+  }
+  return {};
+}
+
+}  // namespace wavetank::spark
