@@ -52,7 +52,7 @@ const EventType kBoltWritten = step_event("bolt.written", {"task", "tuples"},
 const EventType kStateInitialized =
     step_event("state.initialized", {"task", "bytes"}, "A stateful bolt has loaded its state.");
 const EventType kStateCommitted =
-    step_event("state.committed", {"task", "tuples"}, "A stateful bolt has committed a checkpoint.", EventLevel::kStep);
+    step_event("state.committed", {"task", "tuples", "took_ns"}, "A stateful bolt has committed a checkpoint.", EventLevel::kStep);
 const EventType kStateRolledBack =
     step_event("state.rolled-back", {"task", "tuples"}, "A stateful bolt has returned to its last checkpoint.");
 const EventType kBackpressureBegan =

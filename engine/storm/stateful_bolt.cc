@@ -44,6 +44,7 @@ class StatefulBolt final : public Executor {
 
   void checkpoint(CheckpointAction action, const Input& input) {
     step_ = input.anchors().front();
+    step_began_ = now();
     if (action == CheckpointAction::kInitState && !chain_)
       return config().state.durable() ? call_store(kStateGet) : finish_load();
     if (action == CheckpointAction::kCommit && !prepared_.empty())
@@ -66,7 +67,7 @@ class StatefulBolt final : public Executor {
 
   void finish_commit() {
     committed_ = std::exchange(prepared_, {});
-    env().report(kStateCommitted(task(), prepared_tuples_));
+    env().report(kStateCommitted(task(), prepared_tuples_, (now() - step_began_).ns));
     track_all(kAck, std::span(uncommitted_).first(prepared_tuples_));
     uncommitted_.erase(uncommitted_.begin(), uncommitted_.begin() + static_cast<ptrdiff_t>(prepared_tuples_));
     track(kAck, step_);
@@ -139,6 +140,7 @@ class StatefulBolt final : public Executor {
   Bytes prepared_;
   Bytes committed_;
   Anchor step_;  // of the checkpoint tuple in progress
+  Time step_began_;
   ValueAssembler assembler_;
   MessageType call_ = 0;
   uint64_t request_ = 0;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/storm/executor.h"
+#include "engine/storm/local_assignment.h"
 
 namespace wavetank::storm {
 namespace {
@@ -44,6 +45,8 @@ class Supervisor final : public Actor {
   void start(Env& env) override {
     env_ = &env;
     if (running_) apply(first_assignment(setup_.topology.workers, setup_.supervisors), 0_s);
+    // Nimbus usually answers long before the JVM of a stored worker would have started.
+    if (!running_) env.arm(kRecoveryTimer, env.now() + kWorkerHeartbeat);
     wake(kHeartbeatTimer);
     wake(kBackpressureTimer);
   }
@@ -65,7 +68,14 @@ class Supervisor final : public Actor {
   void wake(TimerId timer) override {
     if (timer == kHeartbeatTimer) return heartbeat();
     if (timer == kBackpressureTimer) return check_backpressure();
+    if (timer == kRecoveryTimer) return stored_.load(env_->disk());
     refresh(timer - kFirstWorkerTimer);
+  }
+
+  /// Without news from Nimbus, a restarted supervisor launches the workers that it had.
+  void completed(DiskOperation operation, Result<Bytes> outcome) override {
+    std::optional<Assignment> stored = stored_.completed(operation, outcome);
+    if (stored && assignment_.version == 0) apply(std::move(*stored), setup_.config.worker.startup);
   }
 
   std::string inspect() const override {
@@ -73,7 +83,7 @@ class Supervisor final : public Actor {
   }
 
  private:
-  enum Timer : TimerId { kHeartbeatTimer, kBackpressureTimer, kFirstWorkerTimer };
+  enum Timer : TimerId { kHeartbeatTimer, kBackpressureTimer, kRecoveryTimer, kFirstWorkerTimer };
 
   struct Worker {
     uint32_t generation = 0;
@@ -92,6 +102,7 @@ class Supervisor final : public Actor {
       else
         env_->arm(kFirstWorkerTimer + worker, env_->now() + startup);
     }
+    LocalAssignment::store(env_->disk(), assignment_);
     env_->report(kSupervisorSynced(assignment_.version, env_->incarnation()));
   }
 
@@ -147,6 +158,7 @@ class Supervisor final : public Actor {
   Env* env_ = nullptr;
   std::shared_ptr<Machine> machine_;
   Assignment assignment_;
+  LocalAssignment stored_;
   std::map<uint32_t, Worker> workers_;
   std::vector<uint32_t> full_;
 };

@@ -24,7 +24,7 @@ struct BoltTrace {
   TracePrefix restored = {};
   engine::Rows arrivals = {};  ///< that went into its state, in order
   engine::Rows late = {};
-  /// For each late row, the number of arrivals before it; SIZE_MAX after the end of the input.
+  /// For each late row, the number of arrivals before it; SIZE_MAX if the bolt took the input to have ended.
   std::vector<size_t> late_after = {};
 };
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "engine/record/watermarks.h"
 
@@ -44,8 +45,8 @@ std::vector<RowArrival> history_of(const BoltTrace& trace) {
 
 class Deriver {
  public:
-  Deriver(const engine::JobSpec& job, const Topology& topology, const TupleLog& log)
-      : job_(job), topology_(topology), log_(log) {
+  Deriver(const engine::JobSpec& job, const Topology& topology, const TupleLog& log, const EndOfInput& end)
+      : job_(job), topology_(topology), log_(log), end_(end) {
     out_.stages.reserve(2 * job.vertices.size());
     for (const engine::VertexSpec& vertex : job.vertices) out_.stages.push_back({RowSet(vertex.schema.width())});
   }
@@ -128,13 +129,15 @@ class Deriver {
     return number;
   }
 
-  void note_late(uint32_t vertex, const BoltTrace& trace) {
+  void note_late(uint32_t vertex, size_t number) {
+    const BoltTrace& trace = log_.traces[number];
     int64_t watermark = engine::kNoWatermark;
     size_t seen = 0;
     for (size_t i = 0; i < trace.late.size(); ++i) {
       for (; seen < std::min(trace.late_after[i], trace.arrivals.size()); ++seen)
         watermark = std::max(watermark, trace.arrivals[seen].time_ns - topology_.components[vertex].lag.ns);
-      if (trace.late_after[i] != SIZE_MAX && trace.late[i].time_ns >= watermark)
+      const bool closed = trace.late_after[i] == SIZE_MAX && end_.precedes(number, i);
+      if (!closed && trace.late[i].time_ns >= watermark)
         out_.invalid.push_back({job_.vertices[vertex].name, trace.late[i], "was refused as late, but was on time"});
       else if (const uint32_t row = find_arrival(vertex, trace.late[i]); row != RowSet::kAbsent)
         out_.stages[vertex].refused[row] = true;
@@ -163,9 +166,10 @@ class Deriver {
     const engine::VertexSpec& spec = job_.vertices[vertex];
     const auto evaluator = oracle::evaluator_of(spec).make_keyed(spec, job_.decimals);
     out_.stages[vertex].refused.resize(input_of(vertex).set.size());
-    for (const BoltTrace& trace : log_.traces) {
+    for (size_t number = 0; number < log_.traces.size(); ++number) {
+      const BoltTrace& trace = log_.traces[number];
       if (trace.vertex != vertex) continue;
-      note_late(vertex, trace);
+      note_late(vertex, number);
       std::vector<RowArrival> history = history_of(trace);
       for_each_key(history, [&](oracle::RowArrivals arrivals) {
         oracle::KeyResults results{.rows = engine::Rows(spec.schema.width())};
@@ -210,6 +214,7 @@ class Deriver {
   const engine::JobSpec& job_;
   const Topology& topology_;
   const TupleLog& log_;
+  const EndOfInput& end_;
   Derivation out_;
   std::vector<std::pair<int64_t, uint32_t>> by_end_;  // the results of one key, ascending
 };
@@ -221,9 +226,14 @@ std::pair<int64_t, uint32_t> windows_of(const Component& window, int64_t time_ns
   return {last_end, static_cast<uint32_t>((last_end - time_ns - 1) / window.slide.ns + 1)};
 }
 
+void EndOfInput::note(bool& condition) {
+  if (std::exchange(condition, true) || !sealed_ || !repeated_) return;
+  for (const BoltTrace& trace : log_.traces) late_rows_.push_back(trace.late.size());
+}
+
 Derivation derive(const engine::JobSpec& job, const Topology& topology, std::span<const oracle::InputPartition> input,
-                  const TupleLog& log) {
-  return Deriver(job, topology, log).run(input);
+                  const TupleLog& log, const EndOfInput& end) {
+  return Deriver(job, topology, log, end).run(input);
 }
 
 }  // namespace wavetank::storm

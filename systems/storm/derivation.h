@@ -50,8 +50,31 @@ struct Derivation {
   std::vector<InvalidRow> invalid;
 };
 
+/// A window that the end of the input has closed refuses every tuple, but only one that is emitted again can reach it.
+/// This is the first time at which the harness had sealed the input and a spout had restarted or replayed.
+class EndOfInput {
+ public:
+  /// `log` outlives this.
+  explicit EndOfInput(const TupleLog& log) : log_(log) {}
+
+  void seal() { note(sealed_); }
+  void repeat() { note(repeated_); }
+  /// Whether the late row with this index was noted after that time.
+  bool precedes(size_t trace, size_t late_row) const {
+    return sealed_ && repeated_ && (trace >= late_rows_.size() || late_row >= late_rows_[trace]);
+  }
+
+ private:
+  void note(bool& condition);
+
+  const TupleLog& log_;
+  bool sealed_ = false;
+  bool repeated_ = false;
+  std::vector<size_t> late_rows_;  ///< at that time, by trace
+};
+
 Derivation derive(const engine::JobSpec& job, const Topology& topology, std::span<const oracle::InputPartition> input,
-                  const TupleLog& log);
+                  const TupleLog& log, const EndOfInput& end);
 
 /// The windows of `window` that hold `time_ns`: the end of the last one, and their number.
 std::pair<int64_t, uint32_t> windows_of(const Component& window, int64_t time_ns);

@@ -9,20 +9,17 @@
 #include "engine/storm/events.h"
 #include "engine/storm/scheduler.h"
 #include "scenarios/run/spontaneous_failures.h"
-#include "systems/pipeline/caveats.h"
 #include "systems/pipeline/checks/output_counts.h"
 #include "systems/pipeline/guarantee.h"
 #include "systems/pipeline/invariants/building.h"
 #include "systems/pipeline/run/pipeline_run.h"
+#include "systems/storm/caveats.h"
 #include "systems/storm/invariants.h"
 #include "systems/storm/system.h"
 #include "systems/storm/verdict.h"
 
 namespace wavetank::storm {
 namespace {
-
-/// The measured worker was down for 36 s.
-constexpr Duration kLongestWorkerStartup = 40_s;
 
 /// Partial and repeated results cannot be compared with one expected output, so each input record is tallied.
 class TallyModel final : public pipeline::OutputModel {
@@ -124,6 +121,14 @@ class StormEngine final : public pipeline::StreamEngine {
                     {"Nimbus missed a worker's heartbeats",
                      {"storm.nimbus.task_timeout", "Heartbeats took too long. Raise storm.nimbus.task_timeout."}});
     if (kTuplesLate.matches(event)) late_ += event.values[1];
+    if (kStateCommitted.matches(event)) {
+      met_.first_commit = std::min(met_.first_commit, event.at);
+      met_.longest_commit = std::max(met_.longest_commit, Duration{event.values[2]});
+    }
+  }
+
+  void advance(Stage stage) override {
+    if (stage == Stage::kDrain) end_of_input_.seal();
   }
 
   bool is_newest(uint32_t task, const Event& event) const {
@@ -145,11 +150,16 @@ class StormEngine final : public pipeline::StreamEngine {
   }
 
   void started(uint32_t worker, const Event& event, std::vector<Milestone>& out) {
+    const bool restarted = event.values[1] > 1 || event.values[2] > 1;
+    if (restarted) end_of_input_.repeat();
     if (event.values[1] < workers_[worker].generation) {
       facts_.overlap = true;
       return;
     }
     workers_[worker] = {event.values[1], event.node, static_cast<uint32_t>(event.values[2])};
+    if (restarted) head_start_since_ = std::min(head_start_since_, event.at);
+    if (restarted && std::ranges::all_of(workers_, [&](const WorkerState& each) { return runs(each); }))
+      met_.longest_head_start = std::max(met_.longest_head_start, event.at - std::exchange(head_start_since_, Time::never()));
     for (uint32_t task = worker + 1; task <= setup_.topology.tasks(); task += setup_.topology.workers) {
       finished_.erase(task);
       out.push_back({Milestone::kAssigned, task, static_cast<uint32_t>(event.values[1])});
@@ -159,7 +169,10 @@ class StormEngine final : public pipeline::StreamEngine {
 
   void count_emission(const Event& event) {
     emitted_ += event.values[3];
-    if (event.values[4] != 0) replayed_ += event.values[3];
+    if (event.values[4] != 0) {
+      replayed_ += event.values[3];
+      end_of_input_.repeat();
+    }
     if (replays_.empty() || event.at >= replays_.back().at + std::max(1_s, (event.at - Time{}) / 100))
       replays_.push_back({event.at, 0});
     replays_.back().value = replayed_;
@@ -209,34 +222,35 @@ class StormEngine final : public pipeline::StreamEngine {
         use(partition, run);
   }
 
-  /// The records that a window refused, and that were late in their own partition too.
-  static std::set<uint64_t> late_inputs(const Derivation& derivation) {
-    std::set<uint64_t> fingerprints;
-    for (const RowStage& stage : derivation.stages)
-      for (size_t row = 0; row < stage.refused.size(); ++row)
-        if (const RowStage& from = derivation.stages[stage.inputs.front().stage];
-            stage.refused[row] && from.behind[row])
-          fingerprints.insert(from.set.rows()[row].fingerprint);
-    return fingerprints;
+  bool has_row_on_boundary(const Derivation& derivation) const {
+    for (const uint32_t vertex : setup_.topology.order) {
+      const Component& window = setup_.topology.components[vertex];
+      if (window.kind != ComponentKind::kWindow) continue;
+      for (const engine::Record& row : derivation.stages[derivation.stages[vertex].inputs.front().stage].set.rows())
+        if (row.time_ns % window.slide.ns == 0 || (row.time_ns - window.length.ns) % window.slide.ns == 0) return true;
+    }
+    return false;
   }
 
   void tally_sink(const Derivation& derivation, uint32_t sink, pipeline::OutputTotals& totals) {
     const Component& component = setup_.topology.components[sink];
     std::vector<CommittedRows> committed;
+    uint64_t late_output = 0;
     for_each_run(component, [&](uint32_t /*partition*/, const pipeline::ReadRun& run) {
       committed.push_back({run.run.lane, run.span()});
-      (run.run.lane == engine::Lane::kResults ? totals.output_records : totals.late_records) += run.run.count;
+      (run.run.lane == engine::Lane::kResults ? totals.output_records : late_output) += run.run.count;
       facts_.rows += run.run.count;
     });
     Tally sum = tally(derivation, setup_.topology, sink, committed);
     facts_.invalid.insert(facts_.invalid.end(), sum.invalid.begin(), sum.invalid.end());
     // Without a late tuple stream, late records are in no output, but `expect.late` must count them.
+    // With one, it must not count the replayed copies of records that a window has.
     const auto as_late = [](const auto& lost) { return lost.second == Loss::kLate; };
     const uint64_t dropped = sum.dropped + static_cast<uint64_t>(std::ranges::count_if(sum.lost, as_late));
-    totals.late_records += dropped;
+    totals.late_records += sum.late_rows + dropped;
     for (pipeline::SizeEvidence& size : totals.sizes)
       if (size.what == "late records" && (size.where == component.name || size.where == "all sinks"))
-        size.count += dropped;
+        size.count = size.count - late_output + sum.late_rows + dropped;
     facts_.sinks.emplace_back(component.name, std::move(sum));
   }
 
@@ -249,14 +263,16 @@ class StormEngine final : public pipeline::StreamEngine {
           input.push_back({spout.name, partition, run.span()});
           facts_.records += run.run.count;
         });
-    const Derivation derivation = derive(setup_.job, setup_.topology, input, log_);
+    const Derivation derivation = derive(setup_.job, setup_.topology, input, log_, end_of_input_);
+    met_.row_on_boundary = pipeline::expects_results(scenario()) && has_row_on_boundary(derivation);
     facts_.invalid = derivation.invalid;
     pipeline::OutputTotals totals;
-    std::set<uint64_t> late = late_inputs(derivation);
-    totals.late_inputs = late.size();
     totals.sizes = pipeline::expected_sizes(deployment());
     for (const uint32_t vertex : setup_.topology.order)
       if (setup_.topology.components[vertex].kind == ComponentKind::kSink) tally_sink(derivation, vertex, totals);
+    std::set<uint64_t> late;
+    for (const auto& [sink, sum] : facts_.sinks) late.insert(sum.late.begin(), sum.late.end());
+    totals.late_inputs = late.size();
     return std::make_unique<TallyModel>(facts_, setup_.config, std::move(totals), std::move(late));
   }
 
@@ -288,14 +304,12 @@ class StormEngine final : public pipeline::StreamEngine {
     return timeout_cause();
   }
 
-  void report(const pipeline::ReadBack& /*run*/, std::span<const Finding> findings,
+  void report(const pipeline::ReadBack& run, std::span<const Finding> findings,
               scenarios::RunReport& out) override {
     out.counts.reread_records = std::max<uint64_t>(emitted_, input_records()) - input_records();
     const auto restarted = [](const WorkerState& worker) { return worker.generation > 1 || worker.incarnation > 1; };
-    if (setup_.config.worker.startup == 0_s && std::ranges::any_of(workers_, restarted))
-      pipeline::add_timing_caveat(kStormWorkerStartup,
-                                  "A worker's JVM starts in no time here. Set storm.worker.startup to your own.",
-                                  {.slower = kLongestWorkerStartup}, out.details);
+    met_.worker_restarted = std::ranges::any_of(workers_, restarted);
+    add_caveats({setup_, scenario(), met_, context().history.node_marks(), out.ledger, cluster().now(), run.finished}, out.details);
     if (out.counts.unread) return;
     const Finding& guarantee =
         *std::ranges::find(findings, pipeline::guarantee_invariant(scenario()), &Finding::invariant);
@@ -312,6 +326,9 @@ class StormEngine final : public pipeline::StreamEngine {
   scenarios::SpontaneousFailures failures_;
   Setup setup_;
   TupleLog log_;
+  EndOfInput end_of_input_{log_};
+  Exposure met_;
+  Time head_start_since_ = Time::never();
   OutputFacts facts_;
   std::set<NodeId> booted_;
   std::vector<WorkerState> workers_;

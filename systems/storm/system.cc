@@ -11,6 +11,7 @@
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/kafka/replication/caveats.h"
 #include "systems/pipeline/stream_system.h"
+#include "systems/storm/caveats.h"
 #include "systems/storm/invariants.h"
 
 namespace wavetank::storm {
@@ -162,7 +163,7 @@ SystemKind storm_kind() {
   SystemKind kind = system_kind<StormSystem>("storm", storm_events(), storm_messages());
   kind.summary = "Apache Storm: tuple trees tracked by ackers, and replay of single records.";
   kind.differences = kafka::log_difference_names();
-  kind.differences.push_back(kStormWorkerStartup);
+  std::ranges::copy(difference_names(), std::back_inserter(kind.differences));
   kind.invariants = invariant_names();
   kind.invariants.push_back(scenarios::SpontaneousFailures::kInvariant);
   kind.example = kStormExample;

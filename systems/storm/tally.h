@@ -26,6 +26,9 @@ struct Tally {
   std::vector<uint64_t> duplicated;             ///< counted more than once in some result, or in several
   uint64_t diverted = 0;  ///< rows that were on time in their partition, but are only in the late output
   uint64_t dropped = 0;   ///< rows that were late in their partition, and that a window dropped
+  /// Rows in the late output that a window's results lack. A replayed copy of a row that counted is not among them.
+  uint64_t late_rows = 0;
+  std::vector<uint64_t> late;  ///< were late in their partition, and are missing from a window for that reason
   std::vector<InvalidRow> invalid;
 };
 
