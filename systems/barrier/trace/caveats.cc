@@ -16,6 +16,7 @@
 #include "systems/barrier/text/utilisation.h"
 #include "systems/barrier/trace/external_caveats.h"
 #include "systems/barrier/trace/flink_caveats.h"
+#include "systems/barrier/trace/flink_limits.h"
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/workload/event_table.h"
 
@@ -108,6 +109,7 @@ void add_caveats(const scenarios::Scenario& scenario, const FinishedRun& run, De
   add_change_caveats(scenario, details);
   if (!pipeline::engine_of(scenario).models_flink()) return;
   add_flink_caveats(scenario, run, details);
+  add_exceeded_limits(scenario, run, details);
   add_external_caveats(scenario, run.history.outline(), details);
 }
 

@@ -1,0 +1,97 @@
+// The producer pool of FlinkKafkaProducer, and the registration timeout of a TaskManager.
+#include "systems/barrier/trace/flink_limits.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "engine/events/events.h"
+#include "engine/operators/log_sink.h"
+#include "systems/barrier/difference_names.h"
+#include "systems/pipeline/caveats.h"
+
+namespace wavetank::barrier {
+namespace {
+
+/// FlinkKafkaProducer.DEFAULT_KAFKA_PRODUCERS_POOL_SIZE. The open transaction needs one of these.
+constexpr size_t kProducerPoolSize = 5;
+/// Flink's default for taskmanager.registration.timeout.
+constexpr Duration kRegistrationTimeout = 300_s;
+
+/// A transaction keeps its producer from its snapshot until that checkpoint or a later one completes, even if its own
+/// checkpoint is aborted.
+bool exhausts_producer_pool(const engine::JobSpec& job, const FinishedRun& run) {
+  const auto commits = [&](uint32_t vertex) {
+    return job.vertices[vertex].kind == engine::VertexKind::kSink && engine::is_transactional(job.vertices[vertex]);
+  };
+  std::map<int64_t, std::set<int64_t>> pending;  // checkpoints, by sink task
+  for (const engine::TaskPlan& task : run.plan.tasks)
+    if (task.task != 0 && std::ranges::any_of(run.plan.chains[task.chain].vertices, commits)) pending[task.task];
+  const faults::History& outline = run.history.outline();
+  for (size_t i = 0; i < outline.size(); ++i) {
+    const Event& event = outline[i];
+    const engine::EventKind kind = engine::kind_of(event);
+    if (kind == engine::EventKind::kCheckpointCompleted)
+      for (auto& [task, checkpoints] : pending)
+        checkpoints.erase(checkpoints.begin(), checkpoints.upper_bound(engine::checkpoint_of(event)));
+    if (kind != engine::EventKind::kTaskDeployed && kind != engine::EventKind::kSnapshotTaken) continue;
+    const auto sink = pending.find(engine::task_of(event));
+    if (sink == pending.end()) continue;
+    if (kind == engine::EventKind::kTaskDeployed)
+      sink->second.clear();
+    else
+      sink->second.insert(engine::checkpoint_of(event));
+    if (sink->second.size() >= kProducerPoolSize) return true;
+  }
+  return false;
+}
+
+/// Whether a worker's process registered again after it had run without a coordinator for longer than `limit`: all
+/// coordinators were down, or it was cut off.
+bool outlived_registration(Duration limit, const FinishedRun& run) {
+  const auto is_coordinator = [](const std::string& name) { return name.starts_with("coordinator"); };
+  const auto coordinators = static_cast<size_t>(std::ranges::count_if(run.node_names, is_coordinator));
+  std::set<NodeId> absent;             // coordinators
+  std::map<NodeId, Time> orphaned;     // workers that are up, and since when
+  std::map<NodeId, faults::NodeMark> workers;
+  for (NodeId node = 0; node < run.node_names.size(); ++node)
+    if (run.node_names[node].starts_with("worker")) workers[node] = {};
+  std::set<int64_t> lost;  // workers that a coordinator declared dead
+  const faults::History& outline = run.history.outline();
+  for (size_t i = 0; i < outline.size(); ++i)
+    if (engine::kind_of(outline[i]) == engine::EventKind::kWorkerLost)
+      lost.insert(engine::read<engine::events::WorkerLost>(outline[i]).worker);
+  for (const faults::NodeMark& mark : run.history.node_marks()) {
+    if (workers.contains(mark.node)) workers[mark.node] = mark;
+    if (mark.state == NodeState::kUp)
+      absent.erase(mark.node);
+    else if (is_coordinator(run.node_names.at(mark.node)))
+      absent.insert(mark.node);
+    for (const auto& [node, worker] : workers) {
+      const bool up = worker.state == NodeState::kUp;
+      if (up && (absent.size() == coordinators || (worker.partitions != 0 && lost.contains(node))))
+        orphaned.try_emplace(node, mark.at);
+      else if (const auto since = orphaned.extract(node); since && up && mark.at - since.mapped() > limit)
+        return true;
+    }
+  }
+  return false;
+}
+
+}  // namespace
+
+void add_exceeded_limits(const scenarios::Scenario& scenario, const FinishedRun& run, Details& details) {
+  const engine::EngineConfig& config = pipeline::engine_of(scenario);
+  if (config.profile == "flink-1.12" && exhausts_producer_pool(pipeline::job_of(scenario), run))
+    pipeline::add_caveat(kFlinkProducerPool,
+                         "A sink had five transactions that waited for a checkpoint. FlinkKafkaProducer then has no "
+                         "producer left in its default pool and fails the task, also after every restart.",
+                         true, details);
+  if (config.slots.provider == "standalone" && outlived_registration(kRegistrationTimeout, run))
+    pipeline::add_caveat(kFlinkRegistrationTimeout,
+                         "A worker ran for more than 5 min without a coordinator, and kept trying. A TaskManager then "
+                         "exits, and a standalone cluster does not start it again.",
+                         true, details);
+}
+
+}  // namespace wavetank::barrier
