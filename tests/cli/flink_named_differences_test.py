@@ -1,0 +1,134 @@
+#!/usr/bin/env python3
+"""A run that reaches a difference from Flink names it. Usage: flink_named_differences_test.py BINARY CATALOGUE.
+
+`flink-high-availability`, `flink-table-read` and `load-balancer-state` are tested with their features.
+"""
+
+from model_runs import ModelCase, main
+
+COPY = "job: {sources: {in: {partitions: 1}}, sinks: {out: {from: in, partitions: 1}}}\n"
+REGIONS = "job: {sources: {in: {partitions: 2}}, sinks: {out: {from: in, partitions: 2}}}\n"
+KEYED = """job:
+  sources: {in: {partitions: 2}}
+  operators: {sums: {from: in, window: 2s, parallelism: 2}}
+  sinks: {out: {from: sums}}
+"""
+OLD_FLINK = "engine.profile=flink-1.12"
+OWN_ENGINE = "engine.profile=wavetank"
+
+
+def flink(job: str, *faults: str, duration: str = "40s") -> str:
+    return f"""{job}workload: {{rate: 4/s, duration: {duration}, linger: 1s, keys: {{count: 4}}}}
+engine: {{profile: flink-2, checkpoint: {{interval: 2s}}}}
+faults: [{", ".join("{" + fault + "}" for fault in faults)}]
+"""
+
+
+class Limits(ModelCase):
+    def test_producer_pool(self):
+        slow = flink(COPY, "at: 0s, delay: {link: worker-* -> store-*, add: 4s}, permanent: true", duration="20s")
+        settings = OLD_FLINK, "engine.checkpoint={interval: 500ms, max_concurrent: 5}", "engine.request.timeout=30s"
+        for unless in ("engine.checkpoint.max_concurrent=4", "engine.profile=flink-2", "job.sinks.out.mode=plain"):
+            self.reaches("flink-producer-pool", slow, *settings, unless=unless)
+
+    def test_registration_timeout(self):
+        outage = "at: 10s, kill: coordinator-1, restart_after: {}"
+        self.reaches("flink-registration-timeout", flink(COPY, outage.format("310s"), duration="330s"),
+                     "workload.rate=1/s", unless=f"faults=[{{{outage.format('290s')}}}]")
+
+    def test_adaptive_slot_timeout(self):
+        self.reaches("flink-adaptive-slot-timeout", flink(COPY, "at: 10s, kill: workers, restart_after: 400s", duration="420s"),
+                     "workload.rate=1/s", "engine.scheduler.mode=adaptive")
+
+
+class Workers(ModelCase):
+    def test_crash_detection(self):
+        self.reaches("flink-crash-detection", flink(COPY, "at: 10s, kill: owner-of(in), restart_after: 5s"),
+                     "engine.restart={strategy: fixed, attempts: 1, scope: job}")
+
+    def test_worker_replacement(self):
+        self.reaches("flink-worker-replacement", flink(KEYED, "at: 11s, kill: owner-of(sums/0), restart_after: 1s"),
+                     "expect.output_gap=25s", unless=OWN_ENGINE)
+
+    def test_region_deployment(self):
+        self.reaches("flink-region-deployment", flink(REGIONS, "on: {event: task.deployed}, kill: here, permanent: true"),
+                     "cluster.workers={count: 3, slots: 1}", "expect.latency.max=5s")
+
+    def test_in_flight_restore(self):
+        self.reaches("flink-in-flight-restore", flink(KEYED, "at: 15s, kill: owner-of(sums/0), restart_after: 1s"),
+                     "engine.protocol=unaligned", "workload.rate=200/s", "workload.duration=20s",
+                     "job.operators.sums.window={tumbling: 2s, cost: 12ms}", "expect.output_gap=40s")
+
+    def test_rocksdb_cache(self):
+        self.reaches("rocksdb-cache", flink(KEYED), "cluster.workers.memory=1KB", "engine.weight.state=1000",
+                     "expect.latency.max=100ms", unless="cluster.workers.memory=1GB")
+
+
+class Timeouts(ModelCase):
+    def test_leader_election(self):
+        self.reaches("flink-leader-election", flink(COPY, "at: 10s, pause: coordinator-1, for: 20s"),
+                     "engine.restart.strategy=none", unless="engine.failover.lease=30s")
+
+    def test_rpc_timeout(self):
+        self.reaches("flink-rpc-timeout", flink(COPY, "at: 10s, clog: worker-1 -> coordinator-1, for: 15s"),
+                     "engine.restart.strategy=none", unless="faults=[]")
+
+    def test_storage_retries(self):
+        self.reaches("flink-storage-retries", flink(COPY, "at: 10s, kill: store-1, restart_after: 5s"),
+                     "engine.restart.strategy=none", unless="faults=[]")
+
+    def test_source_retries(self):
+        self.reaches("flink-source-retries", flink(COPY, "at: 10s, partition: [[workers], [broker-1]], for: 20s"),
+                     "engine.request.delivery_timeout=5s", "engine.restart.strategy=none", "job.sinks.out.mode=plain")
+
+    def test_inline_state(self):
+        text = flink(KEYED, "at: 10s, kill: 'store-1, owner-of(sums/0)', permanent: true")
+        self.reaches("flink-inline-state", text, "engine.request.delivery_timeout=5s")
+
+    def test_hang_timeouts(self):
+        text = flink(KEYED, "at: 10s, kill: owner-of(sums/0), restart_after: 1s", "at: 10s, pause: store-1, for: 25s")
+        self.reaches("flink-hang-timeouts", text, "engine.deployment.timeout=5s", "expect.output_gap=2min",
+                     unless="engine.deployment.timeout=1h")
+
+
+class Output(ModelCase):
+    def test_retractions(self):
+        self.reaches("flink-retractions", flink(KEYED), "job.sources.in={cdc: chunked, table_rows: 5}",
+                     "expect.results=1..")
+
+    def test_overtaking_watermarks(self):
+        text = flink(KEYED, "at: 0s, delay: {link: worker-1 <-> worker-2, add: 700ms}, for: 15s",
+                     "at: 15s, kill: worker-1, restart_after: 1s")
+        self.reaches("flink-overtaking-watermarks", text, "cluster.workers={count: 2, slots: 1}", "workload.linger=50ms",
+                     "workload.rate=40/s", "engine.checkpoint.mode=at_least_once", "job.sinks.out.mode=plain",
+                     "expect.results=1..")
+
+
+class Rescaling(ModelCase):
+    STEP = "rescale=[{at: 15s, parallelism: 1}]"
+
+    def test_resubmission(self):
+        self.reaches("flink-resubmission", flink(KEYED), self.STEP, "expect.output_gap=1min",
+                     unless="rescale=[{at: 15s, parallelism: 1, restart_after: 5s}]")
+
+    def test_savepoint_stop(self):
+        self.reaches("flink-savepoint-stop", flink(KEYED, "on: {event: savepoint.completed}, kill: worker-1, restart_after: 1s"),
+                     self.STEP, unless="faults=[]")
+
+
+class Brokers(ModelCase):
+    def test_failover(self):
+        self.reaches("kafka-failover", flink(COPY, "at: 10s, kill: broker-1, restart_after: 2s"), "expect.output_gap=30s",
+                     unless="cluster.replication=kafka")
+
+    def test_unsynced_writes(self):
+        self.reaches("kafka-unsynced-writes", flink(COPY, "at: 10s, power_off: broker-1, restart_after: 2s"),
+                     unless="faults=[{at: 10s, kill: broker-1, restart_after: 2s}]")
+
+    def test_expiry_check(self):
+        self.reaches("kafka-expiry-check", flink(COPY), "engine.checkpoint.interval=10s", "engine.transaction_timeout=7s",
+                     unless="engine.transaction_timeout=1min")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,54 @@
+"""Running one small scenario, for the tests of how a system's model fails."""
+
+import json
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+PASSED, FAILED, INVALID, INCONCLUSIVE = 0, 1, 2, 6
+
+
+class ModelRun:
+    def __init__(self, text: str, *settings: str):
+        with tempfile.TemporaryDirectory() as name:
+            folder = Path(name)
+            (folder / "s.yaml").write_text("version: 1\nname: s\n" + text)
+            command = [Path(sys.argv[1]).resolve(), "run", "s.yaml", "--failures", "", "--json", "s.json"]
+            command += [word for setting in settings for word in ("--set", setting)]
+            ran = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
+            self.code, self.printed = ran.returncode, ran.stdout + ran.stderr
+            results = folder / "s.json"
+            self.result = json.loads(results.read_text())["runs"][0] if results.exists() else {}
+
+    def violated(self) -> dict[str, dict]:
+        return {each["invariant"]: each for each in self.result["findings"] if each["verdict"] == "violated"}
+
+    def differences(self) -> list[str]:
+        return [each["name"] for each in self.result["differences"]]
+
+    def counter(self, name: str) -> int:
+        return next(each["value"] for each in self.result["details"]["counters"] if each["name"] == name)
+
+
+class ModelCase(unittest.TestCase):
+    def expect(self, code: int, text: str, *settings: str) -> ModelRun:
+        run = ModelRun(text, *settings)
+        self.assertEqual(run.code, code, run.printed)
+        return run
+
+    def reaches(self, name: str, text: str, *settings: str, unless: str = "") -> None:
+        """The run does not pass and names the difference. With the setting `unless`, it does not reach it."""
+        with self.subTest(name):
+            run = ModelRun(text, *settings)
+            self.assertIn(run.code, (FAILED, INCONCLUSIVE), run.printed)
+            self.assertIn(name, run.differences(), run.printed)
+            self.assertIn(name, run.printed)
+            if unless:
+                other = ModelRun(text, *settings, unless)
+                self.assertNotIn(name, other.differences(), other.printed)
+
+
+def main() -> None:
+    unittest.main(module="__main__", argv=sys.argv[:1] + sys.argv[3:])
