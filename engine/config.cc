@@ -132,8 +132,8 @@ const OptionTable& retention_options() {
                  "Older records may be deleted when a partition exceeds this size. 0B: no limit."),
           option("time", &RetentionConfig::time, "Records older than this may be deleted. 0s: no limit."),
           option("waits_for_job", &RetentionConfig::waits_for_job,
-                 "Keep input that a retained checkpoint still needs. If false, as in Kafka, it is deleted, and a "
-                 "source that needs it fails."),
+                 "Keep input that the job still needs. If false, as in Kafka, it is deleted, and the source's "
+                 "`offset_reset` decides what follows. The default is true only for the barrier engine's own profile."),
       });
   return table;
 }

@@ -7,11 +7,13 @@
 #include <algorithm>
 #include <sstream>
 
+#include "engine/operators/log_source.h"
 #include "env/trimmed.h"
 #include "scenarios/text/review.h"
 #include "systems/built_in.h"
 #include "systems/pipeline/guarantee.h"
 #include "systems/pipeline/system.h"
+#include "systems/pipeline/workload/partitioning.h"
 
 namespace wavetank::cli {
 namespace {
@@ -84,6 +86,23 @@ ComparedSystem set_up(const SystemChoice& choice, const scenarios::Scenario& sce
   return system;
 }
 
+/// The settings that give all `systems` the same input topics, where their defaults differ.
+std::vector<std::string> common_topic_settings(const std::vector<ComparedSystem>& systems,
+                                               const scenarios::Scenario& scenario,
+                                               const std::vector<std::string>& given) {
+  std::vector<std::string> settings;
+  if (pipeline::engine_of(scenario).retention.bounded() && !is_given(scenario, given, "engine.retention.waits_for_job"))
+    settings.emplace_back("engine.retention.waits_for_job=false");
+  if (!pipeline::partitions_by_key(scenario.system.kind().name) &&
+      std::ranges::none_of(systems, pipeline::partitions_by_key, &ComparedSystem::kind))
+    return settings;
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
+    if (vertex.kind == engine::VertexKind::kSource && pipeline::workload_of(scenario, vertex.name).file.empty() &&
+        engine::settings_from<engine::LogSourceSettings>(vertex).partition_by == "auto")
+      settings.push_back(fmt::format("job.sources.{}.partition_by=key", vertex.name));
+  return settings;
+}
+
 std::string_view portable_milestone(const scenarios::Scenario& scenario, const std::string& name) {
   if (const EventType* const type = scenario.system.kind().vocabulary.find_event(name);
       type != nullptr && type->milestone)
@@ -121,6 +140,11 @@ Result<std::vector<ComparedSystem>> compared_systems(const std::string& list, co
                                                          fmt::join(known, ", ")));
     if (std::ranges::count(names, name) > 1) return make_error(ErrorCode::kInvalid, name + " is given twice");
     systems.push_back(set_up(*choice, scenario, given));
+  }
+  const std::vector<std::string> common = common_topic_settings(systems, scenario, given);
+  for (ComparedSystem& system : systems) {
+    system.settings.insert(system.settings.end(), common.begin(), common.end());
+    if (!common.empty()) system.notes.push_back(fmt::format("Same input for all systems: {}.", fmt::join(common, " and ")));
   }
   return systems;
 }

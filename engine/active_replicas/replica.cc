@@ -62,7 +62,7 @@ Replica::Replica(const Job& job, uint32_t task, CopyId self, Address address)
     for (const uint32_t partition : engine::partitions_of(topic.partitions, task_.subtask, chain.parallelism))
       partitions.push_back({topic.topic, partition});
     const auto settings = engine::settings_as<engine::LogSourceSettings>(engine::log_source_options(), first.settings);
-    source_.emplace(job, partitions, settings.out_of_order);
+    source_.emplace(job, partitions, settings.out_of_order, settings.partitions);
   }
   for (const uint32_t number : task_.inputs) {
     const engine::ChannelPlan& channel = job.plan.channels[number];

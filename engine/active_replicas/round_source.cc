@@ -5,8 +5,8 @@
 
 namespace wavetank::active_replicas {
 
-RoundSource::RoundSource(const Job& job, const std::vector<engine::PartitionId>& partitions, Duration out_of_order)
-    : order_(job), out_of_order_(out_of_order) {
+RoundSource::RoundSource(const Job& job, const std::vector<engine::PartitionId>& partitions, Duration out_of_order, uint32_t initial_partitions)
+    : order_(job), out_of_order_(out_of_order), initial_partitions_(initial_partitions) {
   const std::vector<engine::PartitionId> inputs = job.inputs();
   for (const engine::PartitionId id : partitions) {
     engine::ReaderOptions options{.partition = id, .request = job.endless_request()};
@@ -75,12 +75,16 @@ void RoundSource::take_round(std::vector<Chunk>& out) {
 
 int64_t RoundSource::watermark() const {
   int64_t lowest = engine::kFinalWatermark;
+  bool sealed = true;
   for (const Partition& partition : partitions_) {
     if (order_.current()[partition.index].sealed) continue;
-    if (partition.latest_ns == engine::kNoWatermark) return engine::kNoWatermark;
-    lowest = std::min(lowest, partition.latest_ns - out_of_order_.ns);
+    sealed = false;
+    if (partition.latest_ns != engine::kNoWatermark)
+      lowest = std::min(lowest, partition.latest_ns - out_of_order_.ns);
+    else if (partition.reader.partition().partition < initial_partitions_)
+      return engine::kNoWatermark;
   }
-  return lowest;
+  return lowest == engine::kFinalWatermark && !sealed ? engine::kNoWatermark : lowest;
 }
 
 RoundSource::Progress RoundSource::progress(size_t partition) const {

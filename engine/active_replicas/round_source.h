@@ -32,7 +32,7 @@ class RoundSource {
     PartitionEnd end;
   };
 
-  RoundSource(const Job& job, const std::vector<engine::PartitionId>& partitions, Duration out_of_order);
+  RoundSource(const Job& job, const std::vector<engine::PartitionId>& partitions, Duration out_of_order, uint32_t initial_partitions = UINT32_MAX);
 
   void poll(Time now, Random& random, Outbox& out);
   Time next_wake() const;
@@ -61,6 +61,7 @@ class RoundSource {
 
   OrderLog order_;
   Duration out_of_order_;
+  uint32_t initial_partitions_;  ///< of the topic; one that is added counts for the watermark from its first record
   std::vector<Partition> partitions_;
 };
 

@@ -54,12 +54,12 @@ std::vector<uint32_t> parallelism_of_vertices(const JobSpec& job) {
   return parallelism;
 }
 
-JobSpec scaled_to(JobSpec job, uint32_t parallelism) {
+JobSpec scaled_to(JobSpec job, uint32_t parallelism, bool beyond_partitions) {
   const std::vector<uint32_t> before = parallelism_of_vertices(job);
   for (size_t i = 0; i < job.vertices.size(); ++i) {
     VertexSpec& vertex = job.vertices[i];
     if (vertex.kind == VertexKind::kSource) {
-      vertex.parallelism = std::min(parallelism, source_partitions(vertex));
+      vertex.parallelism = beyond_partitions ? parallelism : std::min(parallelism, source_partitions(vertex));
       continue;
     }
     const bool forwarded = !type_of_vertex(vertex).keyed && before[i] == before[first_input(job, vertex)];

@@ -30,7 +30,15 @@ void check_table(const VertexSpec& vertex, const LogSourceSettings& source, std:
 /// A change-data-capture source appends `op`, unless its workload declares that column.
 BoundSchema bind_source(const VertexSpec& vertex) {
   Schema schema = vertex.schema;
-  if (!settings_as<LogSourceSettings>(log_source_options(), vertex.settings).captures_changes()) return schema;
+  const auto settings = settings_as<LogSourceSettings>(log_source_options(), vertex.settings);
+  if (const std::string& by = settings.partition_by; !settings.may_be_by_key() && by != "round_robin")
+    if (const std::optional<ColumnRef> column = schema.find(by); !column || column->slot < kHeadSlots)
+      return tl::unexpected(SettingError{
+          fmt::format("partition_by must be key, round_robin or a column of the source, and '{0}' is not in "
+                      "workload.columns; a file's field is declared there as `{0}: integer` or `{0}: text`",
+                      by),
+          "partition_by"});
+  if (!settings.captures_changes()) return schema;
   if (const std::optional<ColumnRef> own = schema.find("op")) {
     if (own->column.type == ColumnType::kText) return schema;
     return tl::unexpected(SettingError{"the column 'op' must be text: read, insert, update or delete", "cdc"});
@@ -47,6 +55,17 @@ const OptionTable& log_source_options() {
       "source",
       {
           option("partitions", &LogSourceSettings::partitions, "Partitions of the input topic."),
+          option("partition_by", &LogSourceSettings::partition_by,
+                 "How producers choose a record's partition: `key`, `round_robin`, or the name of a column, whose "
+                 "value is taken modulo the number of partitions. `auto`: by key for a file and under kafka-streams "
+                 "and kafka-consumer, otherwise round robin."),
+          option("offset_reset", &LogSourceSettings::offset_reset,
+                 "Where a reader continues if it has no committed offset, or if retention has deleted the record at "
+                 "its offset (auto.offset.reset). With `none` it fails. `auto`: the system's default.")
+              .one_of({"auto", "earliest", "latest", "none"}),
+          option("discovery_interval", &LogSourceSettings::discovery_interval,
+                 "How often readers look for added partitions (metadata.max.age.ms, Flink's "
+                 "partition.discovery.interval.ms). 0s: only when they start. Default: 5min, and 0s for flink-1.12."),
           option("out_of_order", &LogSourceSettings::out_of_order,
                  "Maximum out-of-orderness: how far the watermark lags the latest event time of each partition."),
           option("idle_timeout", &LogSourceSettings::idle_timeout,
@@ -80,9 +99,9 @@ VertexType log_source_type() {
                 if (!apply_settings(log_source_options(), &source, vertex.settings)) return mistakes;
                 if (source.out_of_order < 0_s) mistakes.emplace_back("out_of_order must not be negative");
                 if (source.idle_timeout > 365 * 24 * 3600_s) mistakes.emplace_back("idle_timeout must be at most 365d");
-                if (vertex.parallelism > source.partitions)
-                  mistakes.push_back(fmt::format("parallelism {} with {} partitions: some tasks would read nothing",
-                                                 vertex.parallelism, source.partitions));
+                if (const Duration interval = source.discovery_interval.value_or(0_s);
+                    interval != 0_s && (interval < 10_ms || interval > 24 * 3600_s))
+                  mistakes.emplace_back("discovery_interval must be 0s, or from 10ms to 1d");
                 if (!possible_partitions(source.partitions)) mistakes.emplace_back(kPossiblePartitions);
                 check_table(vertex, source, mistakes);
                 return mistakes;
@@ -92,13 +111,14 @@ VertexType log_source_type() {
 
 LogSource::LogSource(uint32_t topic, const std::vector<uint32_t>& partitions, const LogSourceSettings& settings,
                      const RequestConfig& request, uint32_t weight, RetryBudget* budget)
-    : out_of_order_(settings.out_of_order), idle_timeout_(settings.idle_timeout) {
+    : out_of_order_(settings.out_of_order), idle_timeout_(settings.idle_timeout), offset_reset_(offset_reset_of(settings.offset_reset, OffsetReset::kNone)), discovery_interval_(settings.discovery_interval) {
+  if (partitions.empty()) end_watch_.emplace(PartitionId{topic, 0}, request);
   for (const uint32_t partition : partitions) {
     const PartitionId id{topic, partition};
     ReaderOptions options{.partition = id, .request = request, .budget = budget};
     // All partitions may answer at once, over one link.
     options.max_bytes /= weight * static_cast<uint32_t>(partitions.size());
-    partitions_.push_back({PartitionReader(options), {id}, {}});
+    partitions_.push_back({InputReader(options, offset_reset_), {id}, {}});
   }
 }
 
@@ -111,23 +131,58 @@ void LogSource::restore(const std::vector<SourcePosition>& positions) {
       }
 }
 
-void LogSource::poll(Time now, Random& random, std::vector<BrokerMessage>& out) {
+void LogSource::reset_offsets(uint32_t partitions) {
   for (Partition& partition : partitions_)
-    if (!partition.waiting && !partition.position.sealed)
+    if (offset_reset_ == OffsetReset::kLatest && partition.position.partition.partition < partitions)
+      partition.reader.reset();
+}
+
+void LogSource::start(Time now, const SourceDiscovery& discovery) {
+  counts_ = discovery.counts;
+  discovery_interval_ = discovery_interval_.value_or(discovery.default_interval);
+  for (Partition& partition : partitions_) partition.discovered = false;
+  idle_unassigned_ = discovery.idle_without_partitions;
+  if (!idle_unassigned_ && idle_timeout_ != 0_s) unassigned_idle_at_ = now + idle_timeout_;
+}
+
+std::vector<PartitionId> LogSource::discover(Time now) {
+  const uint32_t existing = counts_ != nullptr ? counts_->at(now) : UINT32_MAX;
+  std::vector<PartitionId> found;
+  for (Partition& partition : partitions_)
+    if (partition.position.partition.partition < existing && !std::exchange(partition.discovered, true))
+      found.push_back(partition.position.partition);
+  const Duration interval = discovery_interval_.value_or(0_s);
+  const bool more = has_partitions() && !partitions_.back().discovered && interval != 0_s;
+  discover_at_ = more ? now + interval : Time::never();
+  return found;
+}
+
+void LogSource::poll(Time now, Random& random, std::vector<BrokerMessage>& out) {
+  if (auto fetch = end_watch_ ? end_watch_->poll(now, random) : std::nullopt)
+    out.push_back({end_watch_->partition(), std::move(*fetch)});
+  for (Partition& partition : partitions_)
+    if (partition.fetches())
       if (auto message = partition.reader.poll(now, random))
         out.push_back({partition.position.partition, std::move(*message)});
 }
 
 Time LogSource::next_wake() const {
-  Time wake = Time::never();
+  Time wake = end_watch_ ? end_watch_->next_wake() : Time::never();
   for (const Partition& partition : partitions_)
-    if (!partition.waiting && !partition.position.sealed) wake = std::min(wake, partition.reader.next_wake());
+    if (partition.fetches()) wake = std::min(wake, partition.reader.next_wake());
   return wake;
 }
 
 bool LogSource::receive(const Message& message) {
+  if (end_watch_) return end_watch_->receive(message);
   for (Partition& partition : partitions_) {
     auto fetched = partition.reader.receive(message);
+    // A failure is reported by the task. An empty batch carries the new position through it.
+    if (const std::optional<Event> event = partition.reader.take_event(); event && kSourceSkipped.matches(*event)) {
+      skip_ = event;
+      partition.waiting = SourceBatch{partition.position.partition, partition.reader.position(), false, {}};
+      return true;
+    }
     if (!fetched) continue;
     if (!fetched->records.empty() || fetched->reply.sealed)
       partition.waiting = SourceBatch{partition.position.partition, fetched->reply.next_offset, fetched->reply.sealed,
@@ -197,9 +252,10 @@ int64_t LogSource::watermark() const {
   for (const Partition& partition : partitions_)
     if (partition.idle())
       highest_idle = std::max(highest_idle, watermark_of(partition));
-    else
+    else if (partition.discovered)
       watermark = std::min(watermark, watermark_of(partition));
-  return idle() ? highest_idle : watermark;
+  if (idle()) return highest_idle;
+  return watermark == kFinalWatermark && !drained() ? kNoWatermark : watermark;
 }
 
 void LogSource::note_activity(PartitionId id, Time now) {
@@ -211,6 +267,7 @@ void LogSource::note_activity(PartitionId id, Time now) {
 Time LogSource::next_idle() const {
   Time next = Time::never();
   if (idle_timeout_ == 0_s) return next;
+  if (unassigned()) return idle_unassigned_ ? next : unassigned_idle_at_;
   for (const Partition& partition : partitions_)
     if (partition.may_become_idle()) next = std::min(next, partition.idle_at);
   return next;
@@ -218,6 +275,7 @@ Time LogSource::next_idle() const {
 
 std::vector<PartitionId> LogSource::mark_idle(Time now) {
   std::vector<PartitionId> marked;
+  if (now >= unassigned_idle_at_) idle_unassigned_ = true;
   for (Partition& partition : partitions_) {
     if (!partition.may_become_idle() || now < partition.idle_at) continue;
     partition.marked_idle = true;
@@ -227,11 +285,13 @@ std::vector<PartitionId> LogSource::mark_idle(Time now) {
 }
 
 bool LogSource::idle() const {
+  if (unassigned()) return idle_unassigned_ && !drained();
   return idle_timeout_ != 0_s && !drained() &&
-         std::ranges::all_of(partitions_, [](const Partition& p) { return p.idle() || p.position.sealed; });
+         std::ranges::all_of(partitions_, [](const Partition& p) { return p.idle() || p.position.sealed || !p.discovered; });
 }
 
 bool LogSource::drained() const {
+  if (end_watch_) return end_watch_->ended();
   return std::all_of(partitions_.begin(), partitions_.end(), [](const Partition& p) { return p.position.sealed; });
 }
 

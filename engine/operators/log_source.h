@@ -5,7 +5,9 @@
 #include <vector>
 
 #include "engine/checkpoint/task_state.h"
-#include "engine/log/reader.h"
+#include "engine/log/end_watch.h"
+#include "engine/log/input_reader.h"
+#include "engine/log/input_topic.h"
 #include "engine/operators/registry.h"
 #include "engine/record/batch.h"
 
@@ -23,8 +25,13 @@ struct LogSourceSettings {
   Rate read_rate{uint64_t{10'000} * 3600};
   Probability deletes{50'000'000};
   Duration idle_timeout;  ///< 0s: partitions never become idle
+  std::string partition_by = "auto";  ///< or key, round_robin, the name of a column
+  std::string offset_reset = "auto";  ///< or earliest, latest, none
+  std::optional<Duration> discovery_interval = {};  ///< 0s: only when a reader starts
 
   bool captures_changes() const { return cdc != "off"; }
+  /// Whether the input is partitioned by key under a system for which that is the default.
+  bool may_be_by_key() const { return partition_by == "auto" || partition_by == "key"; }
 };
 const OptionTable& log_source_options();
 VertexType log_source_type();
@@ -40,6 +47,13 @@ struct SourceBatch {
   Batch span() const { return rows_in(records.span(), width); }
 };
 
+/// How a source learns which of its partitions exist.
+struct SourceDiscovery {
+  const PartitionCounts* counts = nullptr;  ///< outlives the source; null: all exist
+  Duration default_interval = kDefaultDiscoveryInterval;
+  bool idle_without_partitions = true;  ///< false: a source without a partition holds the watermark back
+};
+
 /// Owns no Env. Each partition has at most one batch waiting; while it waits nothing more is fetched from it.
 class LogSource {
  public:
@@ -50,11 +64,25 @@ class LogSource {
 
   /// Goes on from a checkpoint; positions of other partitions are passed over.
   void restore(const std::vector<SourcePosition>& positions);
+  /// For a restart without a checkpoint: with `offset_reset: latest`, the first `partitions` of the topic start at
+  /// their ends.
+  void reset_offsets(uint32_t partitions);
+
+  /// Call once, before the first poll(). From then on the source reads only the partitions that discover() has found.
+  void start(Time now, const SourceDiscovery& discovery);
+  /// When discover() is due.
+  Time next_discovery() const { return discover_at_; }
+  /// Refreshes the topic's metadata, and returns the partitions that are new to the source.
+  std::vector<PartitionId> discover(Time now);
+  /// Whether `partition`, which is one of the source's, was added to the topic during the run.
+  bool was_added(PartitionId partition) const { return counts_ != nullptr && partition.partition >= counts_->initial; }
 
   void poll(Time now, Random& random, std::vector<BrokerMessage>& out);
   Time next_wake() const;
   /// True if the message was for this source.
   bool receive(const Message& message);
+  /// The kSourceSkipped that the last receive() caused, if any.
+  std::optional<Event> take_skip() { return std::exchange(skip_, std::nullopt); }
 
   /// A batch to process, oldest partition in turn first; its offset then counts as handed on.
   /// It has at most `most` records, and at least one unless it only carries the seal.
@@ -71,33 +99,45 @@ class LogSource {
   Time next_idle() const;
   /// Leaves the partitions whose timeout has passed out of the watermark, until they get records. Returns them.
   std::vector<PartitionId> mark_idle(Time now);
-  /// Some partition is idle, and all others are idle or sealed.
+  /// Some partition is idle, and all others are idle or sealed; or the source has had no partition for long enough.
   bool idle() const;
   Duration idle_timeout() const { return idle_timeout_; }
 
-  /// All partitions are read to their seal.
+  /// All partitions are read to their seal. A source that never has one ends with the topic's first partition.
   bool drained() const;
+  bool has_partitions() const { return !partitions_.empty(); }
   std::optional<LogStatus> failure() const;
 
  private:
   struct Partition {
-    PartitionReader reader;
+    InputReader reader;
     SourcePosition position;
     std::optional<SourceBatch> waiting;
     std::vector<FetchedRun> runs = {};  ///< of `waiting`
     Time idle_at = Time::never();
     bool marked_idle = false;
+    bool discovered = true;
 
     bool idle() const { return marked_idle && !waiting; }
-    bool may_become_idle() const { return !marked_idle && !waiting && !position.sealed; }
+    bool fetches() const { return discovered && !waiting && !position.sealed; }
+    bool may_become_idle() const { return !marked_idle && fetches(); }
   };
 
   static SourceBatch split_off(Partition& partition, size_t records);
   int64_t watermark_of(const Partition& partition) const;
+  bool unassigned() const { return partitions_.empty() || !partitions_.front().discovered; }
 
   Duration out_of_order_;
   Duration idle_timeout_;
-  std::vector<Partition> partitions_;
+  OffsetReset offset_reset_;
+  std::optional<Duration> discovery_interval_;
+  std::vector<Partition> partitions_;  ///< ascending
+  std::optional<EndWatch> end_watch_;  ///< if there are none
+  const PartitionCounts* counts_ = nullptr;
+  Time discover_at_ = Time::never();
+  Time unassigned_idle_at_ = Time::never();
+  bool idle_unassigned_ = false;
+  std::optional<Event> skip_;
   size_t turn_ = 0;
 };
 

@@ -51,6 +51,8 @@ const OptionTable& config_options() {
               "has ended."),
        option("max_offsets_per_trigger", &Config::max_offsets_per_trigger,
               "Offsets that one batch reads from each source (maxOffsetsPerTrigger). 0: all that are available."),
+       option("fail_on_data_loss", &Config::fail_on_data_loss,
+              "Fail when retention has deleted offsets of a batch (failOnDataLoss). If false, they are skipped."),
        option("polling_delay", &Config::polling_delay,
               "Wait after a trigger that found no new data (spark.sql.streaming.pollingDelay)."),
        option("no_data_batches", &Config::no_data_batches,

@@ -29,6 +29,7 @@ struct ShuffleConfig {
 struct Config {
   Duration trigger;
   uint64_t max_offsets_per_trigger = 0;
+  bool fail_on_data_loss = true;
   Duration polling_delay = 10_ms;
   bool no_data_batches = true;
   uint32_t min_batches_to_retain = 100;

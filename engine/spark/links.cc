@@ -29,6 +29,12 @@ void Links::poll(engine::PartitionReader& reader) {
   wake_by(reader.next_wake());
 }
 
+void Links::poll(engine::InputReader& reader) {
+  if (std::optional<Message> fetch = reader.poll(env_.now(), env_.random()))
+    env_.send(directory_.leader(reader.partition(), env_.now()), std::move(*fetch));
+  wake_by(reader.next_wake());
+}
+
 void Links::poll(engine::PartitionWriter& writer) {
   for (Message& request : writer.poll(env_.now(), env_.random()))
     env_.send(directory_.leader(writer.partition(), env_.now()), std::move(request));

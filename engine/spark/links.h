@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/log/directory.h"
-#include "engine/log/reader.h"
+#include "engine/log/input_reader.h"
 #include "engine/log/writer.h"
 #include "engine/spark/application.h"
 #include "engine/spark/file_client.h"
@@ -23,6 +23,7 @@ class Links {
   void disconnected(NodeId node);
 
   void poll(engine::PartitionReader& reader);
+  void poll(engine::InputReader& reader);
   void poll(engine::PartitionWriter& writer);
   void poll_files();
   void wake_by(Time at) { wake_ = std::min(wake_, at); }

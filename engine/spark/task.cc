@@ -7,6 +7,7 @@
 #include <numeric>
 #include <tuple>
 
+#include "engine/log/input_reader.h"
 #include "engine/spark/events.h"
 #include "engine/spark/task_sink.h"
 
@@ -87,6 +88,12 @@ class TaskRunner final : public Actor {
     if (sink_) sink_->receive(message);
     if (!reader_ || step_ != Step::kInput) return;
     if (const std::optional<engine::Fetched> fetched = reader_->receive(message)) read(*fetched);
+    if (std::optional<Event> event = reader_->take_event()) {
+      // The rest of a gap belongs to later batches.
+      if (engine::kSourceSkipped.matches(*event))
+        event->values[3] = std::min(event->values[3], static_cast<int64_t>(task_.to));
+      log(*event);
+    }
   }
 
   void poll() {
@@ -193,7 +200,7 @@ class TaskRunner final : public Actor {
         .partition = {application_.stages.sources[*stage_.source].topic, application_.stages.partition_of(task_.unit)},
         .request = application_.request};
     options.max_bytes /= application_.weight.record;
-    reader_ = std::make_unique<engine::PartitionReader>(options);
+    reader_ = std::make_unique<engine::InputReader>(options, application_.config.fail_on_data_loss ? engine::OffsetReset::kNone : engine::OffsetReset::kEarliest);
     reader_->seek(task_.from);
   }
 
@@ -300,7 +307,7 @@ class TaskRunner final : public Actor {
   size_t files_loaded_ = 0;
   bool storing_ = false;  ///< the delta
   uint64_t held_bytes_ = 0;  ///< of the heap, for the input
-  std::unique_ptr<engine::PartitionReader> reader_;
+  std::unique_ptr<engine::InputReader> reader_;
   std::unique_ptr<ShuffleFetcher> fetcher_;
   std::vector<ShuffleWriter> shuffle_writers_;
   std::unique_ptr<TaskSink> sink_;

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "engine/config.h"
+#include "engine/log/input_topic.h"
 #include "engine/log/layout.h"
 #include "engine/storm/topology.h"
 #include "engine/storm/tuple_log.h"
@@ -22,6 +23,7 @@ struct Setup {
   std::vector<NodeId> nimbuses;
   std::vector<NodeId> supervisors;
   NodeId store = kNoNode;
+  engine::InputTopics input_topics;  ///< empty: every partition exists from the start
   TupleLog* log = nullptr;
 };
 

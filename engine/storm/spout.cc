@@ -5,6 +5,8 @@
 #include <optional>
 #include <utility>
 
+#include "engine/log/input_reader.h"
+#include "engine/operators/log_source.h"
 #include "engine/storm/executor.h"
 #include "engine/storm/offset_log.h"
 #include "engine/storm/spout_ledger.h"
@@ -20,6 +22,8 @@ class Spout final : public Executor {
   explicit Spout(ExecutorContext context)
       : Executor(std::move(context)),
         partitions_(engine::partitions_of(component().partitions, subtask(), component().tasks)),
+        settings_(engine::settings_from<engine::LogSourceSettings>(
+            *std::ranges::find(setup().job.vertices, component().name, &engine::VertexSpec::name))),
         ledger_(0, 0, 0),
         progress_(partitions_.size()) {}
 
@@ -36,6 +40,8 @@ class Spout final : public Executor {
                                            setup().engine.request, env().random());
     next_rotation_ = now() + config().message_timeout;
     next_commit_ = now() + kFirstCommitDelay;
+    // Nimbus takes longer than a second to reassign a worker.
+    precedes_input_ = env().incarnation() == 1 && now() < Time{} + 1_s;
   }
 
   void execute(const Input& input) override {
@@ -48,8 +54,10 @@ class Spout final : public Executor {
   }
 
   void reply(const Message& message) override {
-    for (uint32_t i = 0; i < readers_.size(); ++i)
+    for (uint32_t i = 0; i < readers_.size(); ++i) {
       if (const std::optional<engine::Fetched> fetched = readers_[i].receive(message)) return add(i, *fetched);
+      if (const std::optional<Event> event = readers_[i].take_event()) return report_reset(i, *event);
+    }
     for (const auto& [id, offset] : offsets_->receive(message)) {
       env().report(kOffsetCommitted(task(), id.partition, offset));
       send_to_log(id, make_message(engine::CommitOffset{id, engine::Consumer::kJob, offset}), true);
@@ -57,14 +65,15 @@ class Spout final : public Executor {
   }
 
   Time poll() override {
-    if (readers_.empty() && offsets_->fetched()) seek_committed();
+    if (!opened_ && offsets_->fetched()) seek_committed();
     Time next = Time::never();
-    if (!readers_.empty()) {
+    if (opened_) {
+      if (now() >= next_discovery_) discover();
       rotate();
       emit_next();
       report_progress();
       commit();
-      next = std::min({fetch(), next_emission(), next_rotation_, offsets_->committing() ? next : next_commit_});
+      next = std::min({fetch(), next_emission(), next_rotation_, next_discovery_, offsets_->committing() ? next : next_commit_});
     }
     for (Message& message : offsets_->poll(now(), env().random()))
       send_to_log(offsets_->partition(), std::move(message));
@@ -80,17 +89,40 @@ class Spout final : public Executor {
     return place == offsets_->committed().end() ? 0 : place->second;
   }
 
-  engine::PartitionReader reader_at(uint32_t i, uint64_t offset) {
+  /// KafkaSpoutConfig sets auto.offset.reset to earliest only for at-least-once processing. A partition without a
+  /// committed offset starts at its beginning (UNCOMMITTED_EARLIEST), unless the source asks for `latest`.
+  void assign(uint32_t i) {
     engine::ReaderOptions options{.partition = id_of(i), .request = setup().engine.request};
     options.max_bytes /= setup().engine.weight.record * static_cast<uint32_t>(partitions_.size());
-    engine::PartitionReader reader(options);
-    reader.seek(offset);
-    ledger_.seek(i, offset);
-    return reader;
+    const auto by_default = config().acking ? engine::OffsetReset::kEarliest : engine::OffsetReset::kLatest;
+    engine::InputReader& reader =
+        readers_.emplace_back(options, engine::offset_reset_of(settings_.offset_reset, by_default));
+    reader.seek(committed(i));
+    ledger_.seek(i, committed(i));
+    if (committed(i) == 0 && settings_.offset_reset == "latest" && !precedes_input_) reader.reset();
+  }
+
+  /// The spout refreshes its assignment every two seconds, but from the consumer's cached metadata.
+  void discover() {
+    const auto topic = setup().input_topics.find(component().topic);
+    const uint32_t existing = topic == setup().input_topics.end() ? UINT32_MAX : topic->second.at(now());
+    while (readers_.size() < partitions_.size() && partitions_[readers_.size()] < existing)
+      assign(static_cast<uint32_t>(readers_.size()));
+    precedes_input_ = false;
+    const Duration interval = settings_.discovery_interval.value_or(engine::kDefaultDiscoveryInterval);
+    next_discovery_ = readers_.size() < partitions_.size() && interval != 0_s ? now() + interval : Time::never();
+  }
+
+  void report_reset(uint32_t i, const Event& event) {
+    env().report(event);
+    if (!engine::kSourceSkipped.matches(event)) return;
+    env().report(kSpoutSkipped(task(), partitions_[i], event.values[2], event.values[3]));
+    ledger_.seek(i, readers_[i].position());
   }
 
   void seek_committed() {
-    for (uint32_t i = 0; i < partitions_.size(); ++i) readers_.push_back(reader_at(i, committed(i)));
+    opened_ = true;
+    discover();
     env().report(kSpoutOpened(task()));
   }
 
@@ -103,16 +135,15 @@ class Spout final : public Executor {
     }
   }
 
-  /// A reader that has failed is replaced. After retention it resumes at the earliest offset.
+  /// A reader that has timed out starts again. One whose offset is out of range would fail again after every restart.
   Time fetch() {
     Time next = Time::never();
     for (uint32_t i = 0; i < readers_.size(); ++i) {
-      engine::PartitionReader& reader = readers_[i];
-      if (ledger_.unemitted(i) != 0) continue;
+      engine::InputReader& reader = readers_[i];
+      if (ledger_.unemitted(i) != 0 || reader.failure() == engine::LogStatus::kOutOfRange) continue;
       if (reader.failure()) {
-        const bool deleted = reader.failure() == engine::LogStatus::kOutOfRange;
-        if (deleted) env().report(kSpoutSkipped(task(), partitions_[i], reader.position(), reader.first_left()));
-        reader = reader_at(i, deleted ? reader.first_left() : reader.position());
+        reader.seek(reader.position());
+        ledger_.seek(i, reader.position());
       }
       if (std::optional<Message> request = reader.poll(now(), env().random()))
         send_to_log(id_of(i), std::move(*request));
@@ -175,17 +206,21 @@ class Spout final : public Executor {
   bool all_emitted() const {
     for (uint32_t i = 0; i < readers_.size(); ++i)
       if (!readers_[i].sealed() || ledger_.unemitted(i) != 0) return false;
-    return !readers_.empty();
+    return opened_ && readers_.size() == partitions_.size();
   }
 
   std::vector<uint32_t> partitions_;
+  engine::LogSourceSettings settings_;
   SpoutLedger ledger_;
   SpoutLedger::Emission emission_;
   std::unique_ptr<OffsetLog> offsets_;
-  std::vector<engine::PartitionReader> readers_;  // empty until the committed offsets are known
+  std::vector<engine::InputReader> readers_;  // of the first partitions: those that it has discovered
   std::vector<uint64_t> progress_;
   Time next_rotation_;
   Time next_commit_;
+  Time next_discovery_ = Time::never();
+  bool precedes_input_ = false;  // its first partitions are assigned when the run begins
+  bool opened_ = false;          // the committed offsets are known
   bool finished_ = false;
 };
 

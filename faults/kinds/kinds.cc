@@ -31,7 +31,8 @@
   KIND(corrupt_disk)               \
   KIND(surge)                      \
   KIND(hot_key)                    \
-  KIND(kill_child)
+  KIND(kill_child)                 \
+  KIND(add_partitions)
 
 namespace wavetank::faults {
 

@@ -69,11 +69,11 @@ FaultKind hot_key_kind() {
           &make_load_effect};
 }
 
-bool is_load_fault(std::string_view kind) { return kind == "surge" || kind == "hot_key"; }
+bool is_load_fault(std::string_view kind) { return kind == "surge" || kind == "hot_key" || kind == "add_partitions"; }
 
 std::optional<LoadFault> load_fault_of(const Fault& fault) {
   LoadFault settings;
-  if (!is_load_fault(fault.kind) ||
+  if ((fault.kind != "surge" && fault.kind != "hot_key") ||
       !apply_settings(*find_fault_kind(fault.kind)->arguments, &settings, fault.arguments))
     return {};
   return settings;

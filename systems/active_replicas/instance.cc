@@ -15,6 +15,7 @@
 #include "systems/pipeline/checks/gathering.h"
 #include "systems/pipeline/invariants/invariants.h"
 #include "systems/pipeline/run/pipeline_run.h"
+#include "systems/pipeline/workload/partitioning.h"
 
 namespace wavetank::active_replicas {
 namespace {
@@ -96,7 +97,14 @@ class ReplicasEngine final : public pipeline::StreamEngine {
     all.push_back(failures_.invariant());
     all.push_back(failure_masked(facts_));
     all.push_back(redundancy_restored(facts_));
-    all.push_back(pipeline::check_late_verdicts(gathered_->late, gathered_->name_record, run.waivers));
+    // An added partition is not part of the watermark before its first record, so its records can be late.
+    const engine::InputTopics topics = pipeline::input_topics(scenario());
+    std::vector<pipeline::LateEvidence> late = gathered_->late;
+    std::erase_if(late, [&](const pipeline::LateEvidence& record) {
+      const auto topic = topics.find(static_cast<uint32_t>(record.topic));
+      return topic != topics.end() && record.partition >= topic->second.initial;
+    });
+    all.push_back(pipeline::check_late_verdicts(std::move(late), gathered_->name_record, run.waivers));
     return all;
   }
 

@@ -63,6 +63,10 @@ class ReplicasSystem final : public pipeline::StreamSystem {
         engine::settings_as<engine::LogSourceSettings>(engine::log_source_options(), vertex.settings).idle_timeout !=
             0_s)
       return "`idle_timeout` depends on each copy's clock, so active replicas would diverge; remove it";
+    if (vertex.kind == engine::VertexKind::kSource &&
+        engine::offset_reset_of(engine::settings_from<engine::LogSourceSettings>(vertex).offset_reset,
+                                engine::OffsetReset::kNone) != engine::OffsetReset::kNone)
+      return "copies that skip different records would diverge, so `offset_reset` can only be none";
     return {};
   }
 

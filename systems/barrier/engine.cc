@@ -9,6 +9,7 @@
 #include "systems/barrier/checks/declared_services.h"
 #include "systems/barrier/checks/job_checks.h"
 #include "systems/barrier/checks/recovery_context.h"
+#include "systems/barrier/trace/discovery_caveat.h"
 #include "systems/barrier/trace/event_text.h"
 #include "systems/barrier/trace/region_report.h"
 #include "systems/barrier/trace/rescales.h"
@@ -18,6 +19,7 @@
 #include "systems/barrier/world/job_progress.h"
 #include "systems/barrier/world/rescale_client.h"
 #include "systems/barrier/world/vocabulary.h"
+#include "systems/pipeline/workload/partitioning.h"
 
 namespace wavetank::barrier {
 namespace {
@@ -27,7 +29,7 @@ using engine::EventKind;
 class BarrierEngine final : public pipeline::StreamEngine {
  public:
   explicit BarrierEngine(pipeline::PipelineContext& context)
-      : StreamEngine(context), progress_(context), checks_(context) {
+      : StreamEngine(context), input_topics_(pipeline::input_topics(scenario())), progress_(context), checks_(context) {
     deployment().layout.coordinator = roster().nodes_of("coordinator").front();
   }
 
@@ -38,7 +40,7 @@ class BarrierEngine final : public pipeline::StreamEngine {
     if (node.role == "coordinator") return engine::barrier::make_coordinator(config, job.layout, job.variants);
     if (node.role == "worker")
       return engine::barrier::make_worker(workers.slots, config, job.layout, job.lineage, &job.arrivals,
-                                          {workers.memory, scenario().cluster.disk.bandwidth});
+                                          {workers.memory, scenario().cluster.disk.bandwidth}, &input_topics_);
     if (node.role == "store") return engine::barrier::make_store(config, job.layout);
     CHECK(node.role == "service", "the barrier engine has no role `{}`", node.role);
     return engine::barrier::make_service(job.job.vertices[std::next(job.layout.services.begin(), node.index)->first],
@@ -47,7 +49,7 @@ class BarrierEngine final : public pipeline::StreamEngine {
 
   std::vector<std::unique_ptr<Actor>> console_actors() override {
     std::vector<std::unique_ptr<Actor>> actors;
-    actors.push_back(engine::barrier::make_console(deployment().job, deployment().layout));
+    actors.push_back(engine::barrier::make_console(pipeline::with_added_partitions(scenario(), deployment().job), deployment().layout));
     if (auto client = make_rescale_client(pipeline::pipeline_of(scenario()).rescale, deployment().layout))
       actors.push_back(std::move(client));
     return actors;
@@ -106,6 +108,7 @@ class BarrierEngine final : public pipeline::StreamEngine {
     out.story = checks_.record_stories(findings);
     causes_ = checks_.find_causes(run, findings);
     report_run(checks_.run_context(), progress_.plans(), run, out);
+    add_discovery_caveat(scenario(), context().history, out.details);
   }
 
   std::optional<Cause> explain(const Finding& violation) const override {
@@ -164,6 +167,7 @@ class BarrierEngine final : public pipeline::StreamEngine {
   }
 
  private:
+  engine::InputTopics input_topics_;
   JobProgress progress_;
   BarrierMilestones milestones_;
   JobChecks checks_;

@@ -26,6 +26,7 @@
 #include "systems/pipeline/guarantee.h"
 #include "systems/pipeline/plan_variants.h"
 #include "systems/pipeline/worker_speed.h"
+#include "systems/pipeline/workload/partitioning.h"
 
 namespace wavetank::barrier {
 namespace {
@@ -141,7 +142,7 @@ const SystemKind& barrier_kind() {
     kind.vocabulary_version = engine::kEventVocabularyVersion;
     kind.summary = "A stream engine that checkpoints by barriers, as Flink does.";
     kind.differences = kafka::log_difference_names();
-    kind.differences.insert(kind.differences.end(), {pipeline::kKafkaTimeoutLimits, pipeline::kRocksDbDiskError});
+    kind.differences.insert(kind.differences.end(), {pipeline::kKafkaTimeoutLimits, pipeline::kRocksDbDiskError, pipeline::kAddedPartitions});
     std::ranges::copy(kDifferenceNames, std::back_inserter(kind.differences));
     kind.invariants = barrier_invariant_names();
     kind.example = kStarterScenario;

@@ -12,7 +12,7 @@ using scenarios::IgnoredKey;
 
 /// The keys of `engine` that StreamSystem::read() keeps.
 constexpr std::string_view kSharedEngineKeys[] = {"costs",  "weight",    "request",    "retry_budget",
-                                                  "queues", "consensus", "replication"};
+                                                  "queues", "consensus", "replication", "retention"};
 
 constexpr const char* kBarrierOnly = "only the barrier engine has this setting";
 constexpr const char* kWithKafka = "with cluster.brokers.replication: kafka";
@@ -34,6 +34,8 @@ const std::vector<SystemKey>& keys_of_some_systems() {
       {"cluster.workers.slots", {"storm"}, "use storm.workers"},
       {"job.max_parallelism", {"kafka-streams", "spark", "storm"}, "this system has no key groups"},
       {"job.sources.*.idle_timeout", {"kafka-streams", "spark", "storm"}, "this system has no idleness detection"},
+      {"job.sources.*.offset_reset", {"spark"}, "Spark manages its own offsets; use spark.fail_on_data_loss"},
+      {"job.sources.*.discovery_interval", {"spark", "active-replicas"}, "each batch or round reads all partitions"},
       {"job.sinks.*.parallelism", {"kafka-streams", "spark"}, "a sink runs in the tasks of its input"},
   };
   return kKeys;

@@ -9,9 +9,9 @@
 namespace wavetank::pipeline {
 namespace {
 
-std::vector<uint32_t> parallelism_within(const engine::JobSpec& job, uint64_t slots, bool reactive) {
+std::vector<uint32_t> parallelism_within(const engine::JobSpec& job, uint64_t slots, const engine::EngineConfig& config) {
   const auto most = static_cast<uint32_t>(std::min<uint64_t>(slots, engine::key_groups(job)));
-  if (reactive) return engine::parallelism_of_vertices(engine::scaled_to(job, most));
+  if (config.scheduler.mode == "reactive") return engine::parallelism_of_vertices(engine::scaled_to(job, most, config.models_flink()));
   std::vector<uint32_t> parallelism = engine::parallelism_of_vertices(job);
   for (uint32_t& each : parallelism) each = std::min(each, most);
   return parallelism;
@@ -23,8 +23,8 @@ bool can_rescale(const PipelineSpec& pipeline, const engine::EngineConfig& confi
   return !pipeline.rescale.empty() || config.scheduler.adapts();
 }
 
-engine::JobSpec after_step(engine::JobSpec job, const RescaleStep& step) {
-  if (step.parallelism != 0) job = engine::scaled_to(std::move(job), step.parallelism);
+engine::JobSpec after_step(engine::JobSpec job, const RescaleStep& step, const engine::EngineConfig& config) {
+  if (step.parallelism != 0) job = engine::scaled_to(std::move(job), step.parallelism, config.models_flink());
   for (const RescaleStep::Vertex& vertex : step.vertices)
     std::ranges::find(job.vertices, vertex.name, &engine::VertexSpec::name)->parallelism = vertex.parallelism;
   return job;
@@ -35,13 +35,13 @@ std::vector<std::vector<uint32_t>> planned_parallelisms(const PipelineSpec& pipe
   std::vector<std::vector<uint32_t>> plans;
   if (config.scheduler.adapts()) {
     for (uint64_t count = workers.count; count > 0; --count)
-      plans.push_back(parallelism_within(pipeline.job, count * workers.slots, config.scheduler.mode == "reactive"));
+      plans.push_back(parallelism_within(pipeline.job, count * workers.slots, config));
     plans.erase(std::unique(plans.begin(), plans.end()), plans.end());
   } else if (!pipeline.rescale.empty()) {
     engine::JobSpec job = pipeline.job;
     plans.push_back(engine::parallelism_of_vertices(job));
     for (const RescaleStep& step : pipeline.rescale) {
-      job = after_step(std::move(job), step);
+      job = after_step(std::move(job), step, config);
       plans.push_back(engine::parallelism_of_vertices(job));
     }
   }

@@ -13,7 +13,7 @@ namespace wavetank::pipeline {
 bool can_rescale(const PipelineSpec& pipeline, const engine::EngineConfig& config);
 
 /// The job after `step`, whose vertex names must be the job's.
-engine::JobSpec after_step(engine::JobSpec job, const RescaleStep& step);
+engine::JobSpec after_step(engine::JobSpec job, const RescaleStep& step, const engine::EngineConfig& config);
 
 /// By vertex, for each plan. With `rescale`: the job as written, then after each step. With an adaptive scheduler: for
 /// all workers, then for fewer and fewer. Empty if the job cannot rescale.

@@ -31,6 +31,7 @@ engine::EngineConfig shared_part(const engine::EngineConfig& given) {
   config.queues = given.queues;
   config.consensus = given.consensus;
   config.replication = given.replication;
+  config.retention = given.retention;
   return config;
 }
 
@@ -67,7 +68,10 @@ std::string key_of(const engine::VertexSpec& vertex) {
 
 }  // namespace
 
-StreamSystem::StreamSystem() { machines.replication = "kafka"; }
+StreamSystem::StreamSystem() {
+  machines.replication = "kafka";
+  engine.retention.waits_for_job = false;
+}
 
 std::string StreamSystem::refusal(const engine::VertexSpec& vertex) const {
   if (engine::is_lookup(vertex) || engine::is_fallible(vertex))

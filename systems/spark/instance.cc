@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "engine/checksums.h"
+#include "engine/log/input_reader.h"
 #include "engine/operators/keyed_types.h"
 #include "engine/operators/log_sink.h"
 #include "engine/spark/events.h"
@@ -13,8 +14,10 @@
 #include "engine/spark/heap.h"
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/pipeline/checks/gathering.h"
+#include "systems/pipeline/checks/unread_input.h"
 #include "systems/pipeline/run/pipeline_run.h"
 #include "systems/spark/analysis.h"
+#include "systems/pipeline/workload/partitioning.h"
 #include "systems/spark/caveats.h"
 #include "systems/spark/invariants.h"
 #include "systems/spark/query_history.h"
@@ -34,7 +37,7 @@ Application application_of(const pipeline::Deployment& deployment, const Roster&
                            StateWitness* witness) {
   const engine::EngineConfig& shared = pipeline::engine_of(*deployment.scenario);
   return {.config = in_simulated_records(config, shared.weight.record),
-          .stages = make_stages(deployment.job, config.shuffle.partitions),
+          .stages = make_stages(pipeline::with_added_partitions(*deployment.scenario, deployment.job), config.shuffle.partitions),
           .layout = deployment.layout,
           .coordinators = roster.nodes_of("coordinator"),
           .workers = roster.nodes_of("worker"),
@@ -53,6 +56,24 @@ std::vector<uint32_t> partition_units(const Stages& stages) {
   for (const Source& source : stages.sources)
     for (uint32_t p = 0; p < source.partitions; ++p) units.push_back(pipeline::input_unit({source.topic, p}));
   return units;
+}
+
+/// The records of an input partition that no task has skipped.
+std::vector<InputRun> runs_read(const pipeline::Deployment& deployment, engine::PartitionId id,
+                                const std::vector<pipeline::SkippedRange>& skipped) {
+  std::vector<InputRun> runs;
+  for (const pipeline::ReadRun& read : deployment.whole.partitions.at(id).runs) {
+    const uint64_t begin = read.run.offset;
+    const uint64_t end = begin + read.run.count;
+    uint64_t next = begin;
+    for (const pipeline::SkippedRange& range : skipped) {
+      if (range.partition != id || range.to <= next || range.from >= end) continue;
+      if (range.from > next) runs.push_back({next, read.span().subspan(next - begin).first(range.from - next)});
+      next = range.to;
+    }
+    if (next < end) runs.push_back({next, read.span().subspan(next - begin)});
+  }
+  return runs;
 }
 
 class SparkEngine final : public pipeline::StreamEngine {
@@ -111,6 +132,7 @@ class SparkEngine final : public pipeline::StreamEngine {
     history_.follow(event, out);
     if (kDriverLost.matches(event) && driver_lost()) history_.lose_driver(out);
     silent_driver_ |= kDriverLost.matches(event) && !driver_lost();
+    skipped_input_ = skipped_input_ || engine::kSourceSkipped.matches(event);
     if (kBatchCommitted.matches(event)) out_of_memory_.reset();
     if (kOutOfMemory.matches(event)) {
       out_of_memory_ = explain_memory(event);
@@ -146,19 +168,17 @@ class SparkEngine final : public pipeline::StreamEngine {
     if (history_.finished()) return {};
     if (out_of_memory_) return out_of_memory_->symptom;
     if (std::string reason = history_.standstill(); !reason.empty()) return reason;
-    if (const uint64_t rows = history_.committed_rows(); rows < input_records())
+    if (const uint64_t rows = history_.committed_rows(); rows < input_records() && !skipped_input_)
       return fmt::format("committed batches cover {} of {} records", rows, input_records());
     return stage == wavetank::Stage::kDrain ? "the last batch has not been committed" : "";
   }
 
   std::vector<NamedInvariant> invariants(const pipeline::ReadBack& /*run*/) override {
+    const std::vector<pipeline::SkippedRange> skipped = pipeline::skipped_ranges(context().history);
     WatermarkEvidence evidence{.complete = deployment().whole.complete()};
     for (const Source& source : application_.stages.sources)
-      for (uint32_t p = 0; p < source.partitions && evidence.complete; ++p) {
-        std::vector<InputRun>& runs = evidence.input.emplace_back();
-        for (const pipeline::ReadRun& read : deployment().whole.partitions.at({source.topic, p}).runs)
-          runs.push_back({read.run.offset, read.span()});
-      }
+      for (uint32_t p = 0; p < source.partitions && evidence.complete; ++p)
+        evidence.input.push_back(runs_read(deployment(), {source.topic, p}, skipped));
     for (const engine::TaskAttempt::NotedRows* late : witness().surviving().late)
       dropped_.push_back({late->vertex, late->rows});
     evidence.dropped = dropped_;
@@ -267,6 +287,7 @@ class SparkEngine final : public pipeline::StreamEngine {
   std::optional<Cause> out_of_memory_;  // of the batch that is not committed yet
   bool input_overflow_ = false;
   bool silent_driver_ = false;
+  bool skipped_input_ = false;
 };
 
 }  // namespace

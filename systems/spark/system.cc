@@ -11,11 +11,13 @@
 #include "engine/spark/heap.h"
 #include "engine/spark/stages.h"
 #include "scenarios/run/spontaneous_failures.h"
+#include "scenarios/text/reading.h"
 #include "systems/kafka/replication/caveats.h"
 #include "systems/pipeline/guarantee.h"
 #include "systems/pipeline/stream_system.h"
 #include "systems/pipeline/tunable.h"
 #include "systems/spark/analysis.h"
+#include "systems/pipeline/workload/partitioning.h"
 #include "systems/spark/caveats.h"
 #include "systems/spark/invariants.h"
 
@@ -66,12 +68,23 @@ class SparkSystem final : public pipeline::StreamSystem, public pipeline::Tunabl
               .disk_write = machines.store_disk.write});
     if (pipeline.job.vertices.empty() || config_.shuffle.partitions > kMaxShufflePartitions) return;
     roster.tasks.resize(1);
-    for (const Stage& stage : make_stages(pipeline.job, config_.shuffle.partitions).all)
+    for (const Stage& stage : make_stages(grown_job_.value_or(pipeline.job), config_.shuffle.partitions).all)
       for (uint32_t p = 0; p < stage.partitions; ++p) {
         TaskNames& names = roster.tasks.emplace_back();
         for (const engine::VertexSpec& vertex : stage.vertices)
           names.insert(names.end(), {vertex.name, fmt::format("{}/{}", vertex.name, p)});
       }
+  }
+
+  /// Each added partition has a task, so the tasks are known only when the faults are.
+  bool read(scenarios::Reading& reading) const override {
+    const bool knows_inputs = StreamSystem::read(reading);
+    scenarios::Scenario& scenario = reading.scenario();
+    if (reading.reader().reported() == 0 &&
+        std::ranges::count(scenario.faults.faults, "add_partitions", &faults::Fault::kind) != 0)
+      dynamic_cast<SparkSystem&>(*scenario.system.get()).grown_job_ =
+          pipeline::with_added_partitions(scenario, pipeline::job_of(scenario));
+    return knows_inputs;
   }
 
   std::string refusal(const engine::VertexSpec& vertex) const override {
@@ -181,6 +194,7 @@ class SparkSystem final : public pipeline::StreamSystem, public pipeline::Tunabl
 
  private:
   Config config_;
+  std::optional<engine::JobSpec> grown_job_;
 };
 
 }  // namespace

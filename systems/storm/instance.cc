@@ -14,6 +14,7 @@
 #include "systems/pipeline/invariants/building.h"
 #include "systems/pipeline/run/pipeline_run.h"
 #include "systems/storm/caveats.h"
+#include "systems/pipeline/workload/partitioning.h"
 #include "systems/storm/invariants.h"
 #include "systems/storm/system.h"
 #include "systems/storm/verdict.h"
@@ -54,7 +55,8 @@ class StormEngine final : public pipeline::StreamEngine {
                                           config.worker.startup) {
     setup_.config = config;
     setup_.engine = pipeline::engine_of(scenario());
-    setup_.job = deployment().job;
+    setup_.job = pipeline::with_added_partitions(scenario(), deployment().job);
+    setup_.input_topics = pipeline::input_topics(scenario());
     setup_.nimbuses = roster().nodes_of("coordinator");
     setup_.supervisors = roster().nodes_of("worker");
     setup_.store = roster().nodes_of("store").at(0);

@@ -110,8 +110,7 @@ TEST(Job, a_type_that_does_not_exist_is_told_with_those_that_do) {
 }
 
 TEST(Job, mistakes_of_parallelism_are_found) {
-  EXPECT_EQ(problems({source("in", 2, 3), sink("out", {"in"})}),
-            "in: parallelism 3 with 2 partitions: some tasks would read nothing\n");
+  EXPECT_EQ(problems({source("in", 2, 3), sink("out", {"in"})}), "") << "a task may have no partition";
   EXPECT_EQ(problems({source("in"), map("m", {"in"}, 9), sink("out", {"m"})}, 8),
             "m: parallelism 9 is above max_parallelism 8\n");
   EXPECT_NE(problems({source("in"), sink("out", {"in"})}, 32'769).find("max_parallelism must be 1 to 32768"),

@@ -8,6 +8,7 @@
 #include "engine/broker/log_server.h"
 #include "engine/config.h"
 #include "engine/job/plan.h"
+#include "engine/log/input_topic.h"
 #include "engine/log/layout.h"
 #include "engine/record/arrivals.h"
 #include "engine/record/lineage.h"
@@ -19,10 +20,10 @@ namespace wavetank::engine::barrier {
 std::unique_ptr<Actor> make_coordinator(const EngineConfig& config, const Layout& layout,
                                         std::vector<PlanVariant> variants = {});
 /// `config` outlives the worker. `lineage`, if given, is told of suspect records by the worker's tasks; it outlives the
-/// worker.
+/// worker, as `input_topics` does.
 std::unique_ptr<Actor> make_worker(uint32_t slots, const EngineConfig& config, const Layout& layout,
                                    Lineage* lineage = nullptr, ArrivalLog* arrivals = nullptr,
-                                   MemoryOptions memory = {});
+                                   MemoryOptions memory = {}, const InputTopics* input_topics = nullptr);
 /// The external service that the vertex `lookup` calls.
 std::unique_ptr<Actor> make_service(const VertexSpec& lookup, const EngineConfig& config);
 std::unique_ptr<Actor> make_store(const EngineConfig& config, const Layout& layout);

@@ -173,11 +173,7 @@ void Task::start_running(const StartTask& start) {
   if (sink_) sink_->commit_restored();
   report(events::TaskRunning{number()});
   if (table_) table_->start();
-  if (source_) {
-    for (const SourcePosition& position : source_->positions()) report_progress(position);
-    // A partition that was read to its end delivers no more records, and so would never advance the watermark.
-    advance_source();
-  }
+  if (source_) start_source();
   if (!lease_expired()) send_running();  // StartTask may have waited in the mailbox of a paused process
   run_turn();
 }
@@ -329,7 +325,10 @@ bool Task::dispatch(Address from, const Message& message) {
   directory_.answered(from.node);
   needs_flush_ = true;
   if (state_reads_ && state_reads_->receive(env(), message)) return true;
-  if (source_ && source_->receive(message)) return true;
+  if (source_ && source_->receive(message)) {
+    if (const std::optional<Event> skip = source_->take_skip()) context_.report(*skip);
+    return true;
+  }
   if (sink_ && sink_->receive(message)) return true;
   if (calls_ && calls_->receive(message)) return true;
   if (restore_ && restore_->receive(message)) return download_progressed();
@@ -445,7 +444,7 @@ void Task::arm() {
   const bool may_work = state_ == State::kRunning && !blocked() && !waits_for_disk();
   if (may_work && watermark_pending()) next = std::min(next, watermark_at_);
   if (source_ && state_ == State::kRunning) next = std::min(next, source_->next_wake());
-  if (source_ && may_work) next = std::min(next, source_->next_idle());
+  if (source_ && may_work) next = std::min({next, source_->next_idle(), source_->next_discovery()});
   if (unaligned_) next = std::min(next, unaligned_->next_wake());
   if (sink_) next = std::min(next, sink_->next_wake());
   if (restore_) next = std::min(next, restore_->next_wake());

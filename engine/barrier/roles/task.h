@@ -49,6 +49,8 @@ class Task final : public Actor {
   void add_local_snapshot(Bytes object) { restore_->add_local_copy(std::move(object)); }
   /// Before start(): what the task shares with the other tasks of its process. Either may be null.
   void share(std::shared_ptr<Warmup> warmup, std::shared_ptr<StateMemory> memory);
+  /// Before start(). `topics` outlives the task; null: every partition exists from the start.
+  void set_input_topics(const InputTopics* topics) { input_topics_ = topics; }
 
   void start(Env& env) override;
   void receive(Address from, Message message) override;
@@ -107,6 +109,9 @@ class Task final : public Actor {
   void advance(int64_t watermark_ns);
   bool watermark_pending() const;
   void advance_source();
+  void start_source();
+  void discover_partitions();
+  void report_drained();
   void mark_idle_partitions();
   bool becomes_idle() const;
   void set_idle(bool idle);
@@ -199,6 +204,7 @@ class Task final : public Actor {
   std::shared_ptr<Warmup> warmup_;
   std::unique_ptr<StateReads> state_reads_;  ///< null if the worker's memory is unlimited
   std::optional<LogSource> source_;
+  const InputTopics* input_topics_ = nullptr;
   size_t source_batch_limit_ = SIZE_MAX;  ///< in records
   std::unique_ptr<CdcSource> table_;      ///< null unless the source captures changes
   std::unique_ptr<ExternalCalls> calls_;  ///< null without a function or lookup; runs before the chain

@@ -26,6 +26,10 @@ void Task::run_turn() {
       release_calls();
     else if (current_)
       process_step();
+    else if (source_ && now() >= source_->next_discovery())
+      discover_partitions();
+    else if (source_ && !source_->has_partitions() && source_->drained() && !drained_reported_)
+      report_drained();
     else if (source_ && now() >= source_->next_idle())
       mark_idle_partitions();
     else if (now() >= watermark_at_ && watermark_pending())
@@ -171,7 +175,11 @@ void Task::emit_call_results() {
 
 void Task::finish_batch(const SourceBatch& batch) {
   report_progress(source_->position(batch.partition));
-  if (!source_->drained() || drained_reported_) return;
+  if (source_->drained() && !drained_reported_) report_drained();
+}
+
+void Task::report_drained() {
+  if (outputs_.idle()) set_idle(false);
   drained_reported_ = true;
   watermark_at_ = {};
   report(events::TaskDrained{number()});
@@ -219,6 +227,31 @@ bool Task::watermark_pending() const { return source_ && source_->watermark() > 
 void Task::advance_source() {
   watermark_at_ = now() + config_.watermark_interval;
   advance(source_->watermark());
+}
+
+/// FlinkKafkaConsumer marks a subtask without partitions as idle; KafkaSource does not. Neither applies `latest` to
+/// added partitions.
+void Task::start_source() {
+  const PartitionCounts* const counts = input_topics_ ? &input_topics_->at(deployment_.source_topic) : nullptr;
+  if (deployment_.attempt > 1 && deployment_.restore_checkpoint == 0)
+    source_->reset_offsets(counts != nullptr ? counts->initial : UINT32_MAX);
+  source_->start(now(), {.counts = counts,
+                         .default_interval = config_.profile == "flink-1.12" ? 0_s : kDefaultDiscoveryInterval,
+                         .idle_without_partitions = config_.profile != "flink-2"});
+  discover_partitions();
+  // A partition that was read to its end delivers no more records, and so would never advance the watermark.
+  advance_source();
+}
+
+/// Like an idle partition, an added one was not part of the watermark until now.
+void Task::discover_partitions() {
+  for (const PartitionId partition : source_->discover(now())) {
+    if (source_->was_added(partition)) {
+      needs_flush_ = true;
+      report(events::WatermarkIdle{number(), partition.topic, partition.partition}, events::WatermarkIdle::kActive);
+    }
+    report_progress(source_->position(partition));
+  }
 }
 
 void Task::mark_idle_partitions() {

@@ -202,6 +202,7 @@ bool Worker::deploy(NodeId coordinator, const DeployTask& deployment) {
   if (!warmup_ && first_attempt_ != 1 && options_.config.startup.warmup != 0_s)
     warmup_ = std::make_shared<Warmup>(options_.config.startup);
   task->share(warmup_, memory_);
+  task->set_input_topics(options_.input_topics);
   snapshots_.stop_loading();
   for (const SnapshotHandle& snapshot : deployment.restore) task->add_local_snapshot(snapshots_.find(snapshot));
   tasks_[deployment.task] = env_->spawn(std::move(task));

@@ -15,6 +15,7 @@
 #include "engine/barrier/store/copies.h"
 #include "engine/config.h"
 #include "engine/log/directory.h"
+#include "engine/log/input_topic.h"
 #include "engine/record/arrivals.h"
 #include "engine/record/lineage.h"
 #include "wavetank/env.h"
@@ -28,6 +29,7 @@ struct WorkerOptions {
   Lineage* lineage = nullptr;      ///< not owned; null: nobody asks
   ArrivalLog* arrivals = nullptr;  ///< likewise
   MemoryOptions memory = {};
+  const InputTopics* input_topics = nullptr;  ///< not owned; null: no topic grows
 };
 
 class Worker final : public Actor {

@@ -34,6 +34,9 @@ Refusal unsupported_feature(const scenarios::Scenario& scenario) {
   if (!pipeline::pipeline_of(scenario).rescale.empty() || pipeline::engine_of(scenario).scheduler.adapts())
     return SettingProblem{"copies.count", "copies cannot be combined with rescaling",
                           "remove `rescale` and engine.scheduler.mode, or set copies.count to 1"};
+  if (std::ranges::count(scenario.faults.faults, "add_partitions", &faults::Fault::kind) != 0)
+    return SettingProblem{"copies.count", "copies cannot be combined with the fault add_partitions",
+                          "remove the fault, or set copies.count to 1"};
   for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
     if (vertex.kind == engine::VertexKind::kSource &&
         engine::settings_from<engine::LogSourceSettings>(vertex).captures_changes())

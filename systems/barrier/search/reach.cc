@@ -80,6 +80,10 @@ bool of_unused_feature(std::string_view name, const scenarios::Scenario& scenari
   const auto job_has = [&](const auto& feature) {
     return std::ranges::any_of(pipeline::job_of(scenario).vertices, feature);
   };
+  if (name == "source.skipped")
+    return !job_has([](const engine::VertexSpec& vertex) {
+      return std::ranges::count(vertex.settings, "offset_reset", &Setting::key) != 0;
+    });
   if (name.starts_with("balancer."))
     return copy_count(scenario) == 1 || (name.starts_with("balancer.positions") &&
                                          copies_of(scenario).method() != engine::barrier::balancer::Method::kLeastBusy);

@@ -31,6 +31,7 @@ constexpr std::pair<std::string_view, std::string_view> kSettings[] = {
     {"consensus.voters-changed", "cluster.coordinators: 5 and engine.consensus.remove_after: 2s"},
     {"partition.in-sync", "cluster.brokers: {count: 3, replicas: 3, min_in_sync: 2}"},
     {"partition.truncated", "cluster.brokers: {count: 3, replicas: 3, min_in_sync: 2}"},
+    {"source.skipped", "offset_reset: earliest on a source, and an outage that is longer than engine.retention.time"},
     {"log.trimmed", "engine.retention.time: 1s"},
     {"console.offset-committed", "engine.retention.time: 1s"},
     {"consensus.", "cluster.coordinators: 3"},

@@ -40,7 +40,7 @@ class RescaleChecks {
         reader_.report(scenarios::place_of(steps->items[i]),
                        "rescale steps must be in the order of their times, without ties");
       if (!check_names(pipeline_.rescale[i], steps->items[i])) break;
-      job = pipeline::after_step(std::move(job), pipeline_.rescale[i]);
+      job = pipeline::after_step(std::move(job), pipeline_.rescale[i], engine_);
       check_step(job, pipeline_.rescale[i], scenarios::place_of(steps->items[i]));
     }
     if (reader_.reported() == 0) check_size();
@@ -124,10 +124,10 @@ class RescaleChecks {
 };
 
 /// Reactive mode ignores the configured parallelism, so estimates and advice must not see it either.
-void scale_to_cluster(engine::JobSpec& job, const pipeline::WorkersSpec& workers) {
+void scale_to_cluster(engine::JobSpec& job, const pipeline::WorkersSpec& workers, const engine::EngineConfig& config) {
   const uint32_t groups = engine::key_groups(job);
   job = engine::scaled_to(job,
-                          static_cast<uint32_t>(std::min<uint64_t>(uint64_t{workers.count} * workers.slots, groups)));
+                          static_cast<uint32_t>(std::min<uint64_t>(uint64_t{workers.count} * workers.slots, groups)), config.models_flink());
   if (engine::key_groups(job) != groups) job.max_parallelism = groups;
 }
 
@@ -140,7 +140,7 @@ void check_rescaling(scenarios::Reading& reading) {
   RescaleChecks(reading).check();
   if (reading.reader().reported() == 0) {
     if (config.scheduler.mode == "reactive")
-      scale_to_cluster(pipeline.job, pipeline::machines_of(reading.scenario()).workers);
+      scale_to_cluster(pipeline.job, pipeline::machines_of(reading.scenario()).workers, config);
     return;
   }
   pipeline.rescale.clear();

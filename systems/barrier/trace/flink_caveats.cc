@@ -288,7 +288,7 @@ class FlinkCaveats {
                           *met_.messages_disturbed);
     add_extra_failure({Reason::kSource}, kFlinkSourceRetries,
                       "A source task failed. Flink's KafkaSource instead retries an unreachable broker indefinitely, "
-                      "and can skip input that retention has deleted.",
+                      "and by default skips input that retention has deleted (offset_reset: earliest).",
                       0_s);
     add_extra_failure(
         {Reason::kRestore, Reason::kUnreadable, Reason::kReadRefused}, kFlinkInlineState,

@@ -13,6 +13,7 @@
 #include "engine/barrier/roles/unaligned_events.h"
 #include "engine/barrier/roles/vocabulary.h"
 #include "engine/kafka/replication/events.h"
+#include "engine/log/input_reader.h"
 #include "systems/barrier/evidence/plan_history.h"
 #include "systems/pipeline/run/console_client.h"
 #include "systems/pipeline/run/ingest_client.h"
@@ -49,6 +50,7 @@ Vocabulary make_barrier_vocabulary() {
   std::ranges::move(kafka::replication_messages(), std::back_inserter(messages));
   std::ranges::move(engine::barrier::balancer::event_types(), std::back_inserter(events));
   std::ranges::move(engine::barrier::balancer::message_types(), std::back_inserter(messages));
+  events.push_back(engine::kSourceSkipped);
   return Vocabulary(std::move(events), std::move(messages));
 }
 

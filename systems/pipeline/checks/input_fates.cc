@@ -12,13 +12,20 @@
 #include "engine/external/fallible_operator.h"
 #include "engine/operators/registry.h"
 #include "oracle/rows/row_guarantee.h"
+#include "systems/pipeline/checks/unread_input.h"
 #include "systems/pipeline/spec.h"
 
 namespace wavetank::pipeline {
 namespace {
 
 /// A record with several fates, as in a job with several sinks, keeps the last in this order.
-enum class Fate : uint8_t { kUnlogged, kLogged, kDeleted, kDelivered, kLate, kDeadLetter, kLost, kCount };
+/// kSkipped: a reader passed over it after retention had deleted it, but an earlier attempt may have processed it.
+enum class Fate : uint8_t { kUnlogged, kLogged, kSkipped, kDeleted, kDelivered, kLate, kDeadLetter, kLost, kCount };
+
+Fate combined(Fate before, Fate fate) {
+  const bool deleted = before == Fate::kSkipped || before == Fate::kDeleted;
+  return deleted && fate == Fate::kLost ? Fate::kDeleted : std::max(before, fate);
+}
 
 class InputFates {
  public:
@@ -33,7 +40,7 @@ class InputFates {
   /// Marks the one input record that `row` is. False if it is none.
   bool mark_record(const engine::Record& row, Fate fate) {
     Fate* const own = fate_of(row.fingerprint);
-    if (own != nullptr) *own = std::max(*own, fate);
+    if (own != nullptr) *own = combined(*own, fate);
     return own != nullptr;
   }
 
@@ -42,15 +49,15 @@ class InputFates {
     if (mark_record(row, fate)) return true;
     const std::span<const Logged> contents = contents_of(row);
     for (const Logged& record : contents)
-      if (*record.fate != Fate::kLate) *record.fate = std::max(*record.fate, fate);
+      if (*record.fate != Fate::kLate) *record.fate = combined(*record.fate, fate);
     return !contents.empty();
   }
 
-  /// Marks the records of a partition below `offset`.
-  void mark_deleted(engine::PartitionId id, uint64_t offset) {
+  /// Marks the records of a partition at the offsets [from, to).
+  void mark_range(engine::PartitionId id, uint64_t from, uint64_t to, Fate fate) {
     for (const ReadRun& read : deployment_.whole.partitions.at(id).runs)
-      for (uint32_t i = 0; i < read.run.count && read.run.offset + i < offset; ++i)
-        mark_record(read.span()[i], Fate::kDeleted);
+      for (uint32_t i = 0; i < read.run.count && read.run.offset + i < to; ++i)
+        if (read.run.offset + i >= from) mark_record(read.span()[i], fate);
   }
 
   uint64_t count(Fate fate) const {
@@ -191,7 +198,7 @@ void mark_trimmed(const Deployment& deployment, const faults::History& history, 
   }
   for (const auto& [id, start] : starts)
     if (deployment.whole.partitions.contains(id) && deployment.plan.topics.at(id.topic).input)
-      fates.mark_deleted(id, start);
+      fates.mark_range(id, 0, start, Fate::kDeleted);
 }
 
 }  // namespace
@@ -217,6 +224,8 @@ Accounting account_for_input(const Deployment& deployment, const faults::History
     return accounting;
   }
   InputFates fates(deployment);
+  for (const SkippedRange& range : skipped_ranges(history))
+    fates.mark_range(range.partition, range.from, range.deleted_to, Fate::kSkipped);
   UnidentifiedRows unidentified;
   const auto mark = [&](const engine::Record& row, Fate fate) {
     if (!fates.mark(row, fate)) unidentified.add(row, fate);
@@ -235,7 +244,15 @@ Accounting account_for_input(const Deployment& deployment, const faults::History
                                 [&](const engine::Record& row, Fate fate) { return fates.mark_record(row, fate); });
   }
 
-  uint64_t rest = fates.count(Fate::kLogged);
+  // Results that lack records without identifying them lack the skipped ones first.
+  uint64_t lacking = absent != nullptr ? absent->lost_in_results : 0;
+  uint64_t unidentified_lost = unidentified.count(Fate::kLost);
+  const uint64_t skipped = fates.count(Fate::kSkipped);
+  const uint64_t deleted = traced || unidentified_lost != 0 ? skipped : std::min(skipped, lacking);
+  unidentified_lost -= std::min(unidentified_lost, deleted - std::min(deleted, lacking));
+  lacking -= std::min(lacking, deleted);
+
+  uint64_t rest = fates.count(Fate::kLogged) + skipped - deleted;
   accounting.delivered = fates.count(Fate::kDelivered);
   if (absent != nullptr && !traced) rest += std::exchange(accounting.delivered, 0);
   const auto take = [&](uint64_t records) {
@@ -246,11 +263,11 @@ Accounting account_for_input(const Deployment& deployment, const faults::History
   accounting.delivered += take(unidentified.count(Fate::kDelivered));
   accounting.late = fates.count(Fate::kLate) + take(unidentified.count(Fate::kLate));
   accounting.dead_letters = fates.count(Fate::kDeadLetter) + take(unidentified.count(Fate::kDeadLetter));
-  accounting.deleted = fates.count(Fate::kDeleted);
-  accounting.lost = fates.count(Fate::kLost) + take(unidentified.count(Fate::kLost));
+  accounting.deleted = fates.count(Fate::kDeleted) + deleted;
+  accounting.lost = fates.count(Fate::kLost) + take(unidentified_lost);
   accounting.pending = fates.count(Fate::kUnlogged);
   if (absent != nullptr) {
-    accounting.lost += take(absent->lost_in_results);
+    accounting.lost += take(lacking);
     accounting.pending += take(absent->undecided_results);
   }
   if (absent == nullptr || (traced && unidentified.count(Fate::kLost) != 0))

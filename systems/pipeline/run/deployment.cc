@@ -27,6 +27,7 @@
 #include "systems/pipeline/run/ingest_client.h"
 #include "systems/pipeline/text/column_reader.h"
 #include "systems/pipeline/workload/load_changes.h"
+#include "systems/pipeline/workload/partitioning.h"
 
 namespace wavetank::pipeline {
 
@@ -111,7 +112,7 @@ Inputs make_inputs(const scenarios::Scenario& scenario, const engine::Plan& plan
     workload.rate.per_hour = std::max<uint64_t>(workload.rate.per_hour / engine_of(scenario).weight.record, 1);
     context.changes = load_changes(scenario.faults, topic.vertex, workload.duration);
     context.table = captured_table(settings, workload, engine_of(scenario).weight);
-    WorkloadResult made = make_workload(workload, {topic.topic, topic.partitions},
+    WorkloadResult made = make_partitioned_workload(workload, topic.topic, partitioning_of(scenario, *vertex),
                                         Random(seed).child("workload").child(topic.vertex), context);
     std::ranges::move(made.problems, std::back_inserter(made.workload ? inputs.skipped : inputs.problems));
     for (const MissingColumn& missing : made.missing)
@@ -179,6 +180,7 @@ void deploy_job(Deployment& deployment, const scenarios::Scenario& scenario, con
   deployment.variants = plan_variants(scenario);
   deployment.plan = deployment.variants.empty() ? engine::make_plan(job_of(scenario))
                                                 : engine::joined_plan(job_of(scenario), deployment.variants);
+  for (const auto& [topic, counts] : input_topics(scenario)) deployment.plan.topics[topic].partitions = counts.last();
   deployment.inputs = make_inputs(scenario, deployment.plan, seed);
   deployment.job = job_of(scenario);
   deployment.job.decimals = deployment.inputs.decimals;

@@ -10,6 +10,7 @@
 #include "systems/pipeline/checks/output_stalls.h"
 #include "systems/pipeline/checks/readings.h"
 #include "systems/pipeline/checks/rows.h"
+#include "systems/pipeline/checks/unread_input.h"
 #include "systems/pipeline/guarantee.h"
 #include "systems/pipeline/invariants/invariants.h"
 #include "systems/pipeline/run/pipeline_run.h"
@@ -155,6 +156,7 @@ void PipelineRun::complete(std::span<const Finding> findings, scenarios::RunRepo
 
 std::optional<Cause> PipelineRun::explain(const Finding& violation) const {
   if (std::optional<Cause> cause = kafka::explain_by_log(log_of(context_), violation)) return cause;
+  if (std::optional<Cause> cause = explain_unread_input(deployment(), history(), violation)) return cause;
   if (std::optional<Cause> cause = engine_->explain(violation)) return cause;
   return engine_->explain_wait(violation, consumer_);
 }

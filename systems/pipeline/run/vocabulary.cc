@@ -6,6 +6,7 @@
 
 #include "engine/events/events.h"
 #include "engine/kafka/replication/events.h"
+#include "engine/log/input_reader.h"
 #include "engine/log/message_names.h"
 #include "systems/kafka/replication/log.h"
 #include "systems/pipeline/invariants/invariants.h"
@@ -148,6 +149,7 @@ void add_shared_vocabulary(SystemKind& kind) {
   for (EventType& type : engine_event_types())
     if (std::ranges::count(kLogEvents, static_cast<EventKind>(type.kind)) != 0) events.push_back(std::move(type));
   std::ranges::move(kafka::replication_events(), std::back_inserter(events));
+  events.insert(events.end(), {engine::kSourceSkipped, engine::kSourceOutOfRange});
 
   std::vector<MessageName> messages(kind.vocabulary.messages().begin(), kind.vocabulary.messages().end());
   for (const std::string_view name : engine::kLogMessages)

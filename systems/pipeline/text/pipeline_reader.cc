@@ -17,6 +17,7 @@
 #include "systems/pipeline/text/rescale_steps.h"
 #include "systems/pipeline/text/scale.h"
 #include "systems/pipeline/text/skew.h"
+#include "systems/pipeline/text/topic_checks.h"
 #include "systems/pipeline/workload/load_changes.h"
 
 namespace wavetank::pipeline {
@@ -200,7 +201,12 @@ void PipelineReader::check_size(uint64_t weight) {
     const faults::Fault& fault = reading_.scenario().faults.faults[i];
     std::string wrong = scenarios::too_many_faults(fault, pipeline_.workload.duration);
     if (wrong.empty() && valid) wrong = wrong_with_load_fault(fault, generated, weight);
+    if (wrong.empty() && valid) wrong = wrong_with_added_partitions(reading_.scenario(), fault);
     if (!wrong.empty()) reader_.report(scenarios::place_of(faults->items[i]), wrong);
+  }
+  if (reader_.reported() == 0 && reading_.find("expect.converge_within") == nullptr) {
+    Duration& limit = reading_.scenario().expect.converge_within;
+    limit = limit + discovery_wait(reading_.scenario());
   }
 }
 

@@ -19,7 +19,8 @@ class PipelineReader {
   void read_keys();
   /// Returns whether the job is given and valid.
   bool read_job_section();
-  /// Refuses too many records or faults. One simulated record represents `weight` real ones.
+  /// Refuses too many records or faults, and faults that do not fit the input. One simulated record represents `weight`
+  /// real ones. Extends the default `converge_within` by the time that added partitions take to be discovered.
   void check_size(uint64_t weight);
 
   scenarios::Place job_place() const { return job_place_; }

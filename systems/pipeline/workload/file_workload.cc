@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <map>
 
+#include "engine/log/input_topic.h"
 #include "env/limits.h"
 #include "systems/pipeline/spec.h"
 #include "systems/pipeline/workload/event_table.h"
 #include "systems/pipeline/workload/workload_source.h"
-#include "wavetank/hash.h"
 
 namespace wavetank::pipeline {
 namespace {
@@ -34,7 +34,7 @@ class FileSource final : public Workload::Source {
       const FileEvent& event = events[i];
       latest = std::max(latest, event.time_ns);
       const auto partition = static_cast<uint32_t>(event.keyless ? keyless++ % target.partitions
-                                                                 : Random::scale(mix64(event.key), target.partitions));
+                                                                 : engine::partition_of_key(event.key, target.partitions));
       std::vector<Arrival>& arrivals = partitions_[partition];
       const Time arrival{by_rate ? static_cast<int64_t>(time_by_rate(spec, i)) : latest - events.front().time_ns};
       const uint64_t id = engine::record_id(target.topic, partition, arrivals.size());

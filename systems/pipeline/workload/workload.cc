@@ -25,11 +25,7 @@ Workload Workload::with_source(std::shared_ptr<const Source> source) const {
 uint32_t Workload::partitions() const { return source_->target().partitions; }
 uint64_t Workload::count(uint32_t partition) const { return source_->count(partition); }
 
-uint64_t Workload::total() const {
-  uint64_t total = 0;
-  for (uint32_t partition = 0; partition < partitions(); ++partition) total += count(partition);
-  return total;
-}
+uint64_t Workload::total() const { return source_->total(); }
 
 Arrival Workload::at(uint32_t partition, uint64_t index) const {
   CHECK(index < count(partition), "record {} of {}", index, count(partition));

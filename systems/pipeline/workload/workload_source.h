@@ -16,6 +16,11 @@ class Workload::Source {
 
   WorkloadTarget target() const { return target_; }
   virtual uint64_t count(uint32_t partition) const = 0;
+  virtual uint64_t total() const {
+    uint64_t sum = 0;
+    for (uint32_t partition = 0; partition < target_.partitions; ++partition) sum += count(partition);
+    return sum;
+  }
   virtual Time arrival(uint32_t partition, uint64_t index) const = 0;
   virtual uint64_t arrived_by(uint32_t partition, Time now) const = 0;
   virtual void fill(uint32_t partition, uint64_t first, uint64_t count, engine::Record* out) const = 0;
@@ -44,6 +49,7 @@ using SourcePointer = std::shared_ptr<const Workload::Source>;
 class DecoratedSource : public Workload::Source {
  public:
   explicit DecoratedSource(SourcePointer inner) : Source(inner->target()), inner_(std::move(inner)) {}
+  DecoratedSource(SourcePointer inner, WorkloadTarget target) : Source(target), inner_(std::move(inner)) {}
 
   uint64_t count(uint32_t partition) const override { return inner_->count(partition); }
   Time arrival(uint32_t partition, uint64_t index) const override { return inner_->arrival(partition, index); }

@@ -1,0 +1,13 @@
+// Where the discovery of added partitions differs from that of Flink's KafkaSource.
+#pragma once
+
+#include "faults/history.h"
+#include "scenarios/scenario.h"
+#include "wavetank/details.h"
+
+namespace wavetank::barrier {
+
+/// Adds a difference if a task of Flink 2 restarted while an added partition could still be undiscovered.
+void add_discovery_caveat(const scenarios::Scenario& scenario, const faults::History& history, Details& details);
+
+}  // namespace wavetank::barrier

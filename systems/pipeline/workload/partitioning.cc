@@ -1,0 +1,67 @@
+// From a scenario's sources and faults to the partitions of its input topics.
+#include "systems/pipeline/workload/partitioning.h"
+
+#include <algorithm>
+
+#include "engine/operators/log_source.h"
+#include "faults/load_faults.h"
+#include "systems/pipeline/spec.h"
+
+namespace wavetank::pipeline {
+
+bool partitions_by_key(std::string_view system) { return system == "kafka-streams" || system == "kafka-consumer"; }
+
+engine::PartitionCounts partition_counts(const scenarios::Scenario& scenario, const engine::VertexSpec& source) {
+  engine::PartitionCounts counts{engine::settings_from<engine::LogSourceSettings>(source).partitions};
+  for (const faults::Fault& fault : scenario.faults.faults)
+    if (const auto added = faults::added_partitions_of(fault);
+        added && (added->source.empty() || added->source == source.name))
+      counts.steps.push_back({Time{} + fault.trigger.at, added->count});
+  std::ranges::stable_sort(counts.steps, {}, &engine::PartitionCounts::Step::at);
+  uint64_t total = counts.initial;
+  for (engine::PartitionCounts::Step& step : counts.steps) {
+    total += step.partitions;
+    step.partitions = static_cast<uint32_t>(std::min<uint64_t>(total, UINT32_MAX));
+  }
+  return counts;
+}
+
+engine::InputTopics input_topics(const scenarios::Scenario& scenario) {
+  engine::InputTopics topics;
+  uint32_t topic = 0;
+  for (const engine::VertexSpec& vertex : job_of(scenario).vertices) {
+    if (vertex.kind == engine::VertexKind::kSource) topics[topic] = partition_counts(scenario, vertex);
+    if (vertex.kind != engine::VertexKind::kOperator) ++topic;
+  }
+  return topics;
+}
+
+Partitioning partitioning_of(const scenarios::Scenario& scenario, const engine::VertexSpec& source) {
+  const std::string by = engine::settings_from<engine::LogSourceSettings>(source).partition_by;
+  Partitioning partitioning{.counts = partition_counts(scenario, source)};
+  const bool keyed_by_default =
+      partitions_by_key(scenario.system.kind().name) || !workload_of(scenario, source.name).file.empty();
+  if (by == "key" || (by == "auto" && keyed_by_default)) {
+    partitioning.by = Partitioning::By::kKey;
+  } else if (by != "auto" && by != "round_robin") {
+    partitioning.by = Partitioning::By::kColumn;
+    partitioning.column = source.schema.find(by).value().slot - engine::kHeadSlots;
+  }
+  return partitioning;
+}
+
+engine::JobSpec with_added_partitions(const scenarios::Scenario& scenario, engine::JobSpec job) {
+  const uint32_t key_groups = engine::key_groups(job);
+  for (engine::VertexSpec& vertex : job.vertices) {
+    if (vertex.kind != engine::VertexKind::kSource) continue;
+    const engine::PartitionCounts counts = partition_counts(scenario, vertex);
+    if (!counts.grows()) continue;
+    if (vertex.parallelism == 0) vertex.parallelism = counts.initial;
+    std::erase_if(vertex.settings, [](const Setting& setting) { return setting.key == "partitions"; });
+    vertex.settings.push_back({"partitions", {std::to_string(counts.last())}});
+    job.max_parallelism = std::max(key_groups, vertex.parallelism);
+  }
+  return job;
+}
+
+}  // namespace wavetank::pipeline

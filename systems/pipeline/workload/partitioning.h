@@ -1,0 +1,44 @@
+// How a scenario's input is divided into partitions, and how its faults add partitions.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "engine/job/graph.h"
+#include "engine/log/input_topic.h"
+#include "scenarios/scenario.h"
+#include "systems/pipeline/workload/workload.h"
+#include "wavetank/system.h"
+
+namespace wavetank::pipeline {
+
+inline constexpr DifferenceName kAddedPartitions{
+    "added-partitions",
+    "Partitions were added to an input topic, and the real system may discover or use them in another way."};
+
+/// How the producers of a source choose the partition of a record.
+struct Partitioning {
+  enum class By : uint8_t { kKey, kRoundRobin, kColumn };
+  By by = By::kRoundRobin;
+  uint32_t column = 0;  ///< with kColumn: its index in the source's schema
+  engine::PartitionCounts counts = {};
+};
+
+/// Whether `partition_by: auto` means `key` under this system. A file is partitioned by key under every system.
+bool partitions_by_key(std::string_view system);
+
+/// Here and below, the scenario's job and faults must be valid.
+engine::PartitionCounts partition_counts(const scenarios::Scenario& scenario, const engine::VertexSpec& source);
+engine::InputTopics input_topics(const scenarios::Scenario& scenario);
+Partitioning partitioning_of(const scenarios::Scenario& scenario, const engine::VertexSpec& source);
+
+/// `job` with sources that have all the partitions that the scenario adds, and as many tasks as before.
+engine::JobSpec with_added_partitions(const scenarios::Scenario& scenario, engine::JobSpec job);
+
+/// As make_workload(), with `partitioning.counts.last()` partitions. The keys, times and values of generated records
+/// do not depend on `partitioning.by`.
+WorkloadResult make_partitioned_workload(const WorkloadSpec& spec, uint32_t topic, const Partitioning& partitioning,
+                                         const Random& stream, const WorkloadContext& context);
+
+}  // namespace wavetank::pipeline
