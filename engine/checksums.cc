@@ -9,6 +9,7 @@ namespace wavetank::engine {
 namespace {
 
 using Checksum = uint64_t;
+static_assert(sizeof(Checksum) == kChecksumBytes);
 
 /// XXH3 of either part: the body is large and lies contiguous, so it is read once and at full speed.
 Checksum checksum_of(MessageType type, std::span<const std::byte> head, const Bytes& body) {

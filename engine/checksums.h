@@ -9,6 +9,8 @@
 
 namespace wavetank::engine {
 
+constexpr size_t kChecksumBytes = 8;
+
 /// The message with a checksum over type, head and body at the end of its head.
 Message with_checksum(Message message);
 

@@ -1,6 +1,8 @@
 // Early acknowledgements, sequence gaps and leader epochs.
 #include "engine/broker/kafka_requests.h"
 
+#include "engine/kafka/client/events.h"
+
 namespace wavetank::engine {
 
 KafkaRequests::KafkaRequests(Env& env, PartitionId id, PartitionLog& log, PartitionStorage& storage, size_t max_waiting)
@@ -94,6 +96,7 @@ bool KafkaRequests::fetch(Address from, const FetchRequest& request, const Bytes
     reply.next_offset = epochs.read_in ? leader_->end_of_epoch(*epochs.read_in) : log_->end_offset();
     if (epochs.leader_epoch == 0 || request.offset <= reply.next_offset) return false;
     reply.status = kTruncated;
+    if (!epochs.read_in) env_->report(kafka::kOffsetBeyondEnd(id_.topic, id_.partition, request.offset));
   }
   env_->send(from, make_message(reply));
   if (reply.status == LogStatus::kNotLeader) env_->send(from, make_message(NotLeading{request.request, id_, kNoNode}));

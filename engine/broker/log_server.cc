@@ -58,8 +58,9 @@ std::unique_ptr<Actor> make_controller(const Plan& plan, const Layout& layout) {
   for (const TopicPlan& topic : all_topics(plan, layout))
     for (PartitionId id{topic.topic, 0}; id.partition < topic.partitions; ++id.partition)
       if (!layout.in_database(id)) partitions.push_back({id, layout.replicas_of(id)});
-  return behind_checksums(kafka::make_controller_role(
-      layout.controllers, kafka::initial_metadata(layout.brokers, std::move(partitions)), *layout.kafka));
+  kafka::Metadata initial = kafka::initial_metadata(layout.brokers, std::move(partitions));
+  initial.min_in_sync = std::max(layout.min_in_sync, 1U);
+  return behind_checksums(kafka::make_controller_role(layout.controllers, std::move(initial), *layout.kafka));
 }
 
 std::unique_ptr<Actor> make_database(const Plan& plan, const EngineConfig& config, const Layout& layout) {

@@ -46,7 +46,31 @@ const OptionTable& kafka_options() {
        option("segment_size", &Config::segment_size,
               "Compaction leaves the newest segment of this size alone (log.segment.bytes)."),
        option("cleaner_interval", &Config::cleaner_interval,
-              "How often a broker looks for partitions to compact (log.cleaner.backoff.ms).")});
+              "How often a broker looks for partitions to compact (log.cleaner.backoff.ms)."),
+       option("eligible_leader_replicas", &Config::eligible_leader_replicas,
+              "A replica that left too few replicas in sync may lead, unless it stopped uncleanly. This is the default "
+              "of clusters created with Kafka 4.1 or later (eligible.leader.replicas.version=1)."),
+       option("broker_startup", &Config::broker_startup,
+              "Time from the restart of a broker's process until it contacts the controller and fetches from leaders."),
+       option("request_timeout", &Config::request_timeout,
+              "A client closes a connection on which a request has had no response for this long "
+              "(request.timeout.ms)."),
+       option("delivery_timeout", &Config::delivery_timeout,
+              "A producer gives up a record that is not acknowledged within this time (delivery.timeout.ms)."),
+       option("metadata_max_age", &Config::metadata_max_age,
+              "A client refreshes its metadata after this time, even without an error (metadata.max.age.ms)."),
+       option("retry_backoff", &Config::retry_backoff,
+              "A client's first wait before it retries a request or refreshes its metadata again (retry.backoff.ms)."),
+       option("retry_backoff_max", &Config::retry_backoff_max,
+              "The limit to which retry_backoff doubles (retry.backoff.max.ms)."),
+       option("reconnect_backoff", &Config::reconnect_backoff,
+              "A client's first wait before it connects to a broker again (reconnect.backoff.ms)."),
+       option("reconnect_backoff_max", &Config::reconnect_backoff_max,
+              "The limit to which reconnect_backoff doubles (reconnect.backoff.max.ms)."),
+       option("connection_setup_timeout", &Config::connection_setup_timeout,
+              "How long a client first waits for a new connection (socket.connection.setup.timeout.ms)."),
+       option("connection_setup_timeout_max", &Config::connection_setup_timeout_max,
+              "The limit to which connection_setup_timeout doubles (socket.connection.setup.timeout.max.ms).")});
   return table;
 }
 

@@ -1,4 +1,5 @@
-// KafkaConfig: the settings of brokers that replicate as Kafka does. The defaults are those of Kafka 4.0.
+// KafkaConfig: the settings of brokers that replicate as Kafka does, and of their clients.
+// The defaults are those of Kafka 4.0.
 #pragma once
 
 #include <string>
@@ -25,6 +26,19 @@ struct KafkaConfig {
   Duration initial_rebalance_delay = 3_s;
   ByteSize segment_size{uint64_t{1} << 30};
   Duration cleaner_interval = 15_s;
+  bool eligible_leader_replicas = false;
+  Duration broker_startup = 5500_ms;  ///< measured: 5.2 s and 6.6 s
+
+  // Of clients.
+  Duration request_timeout = 30_s;
+  Duration delivery_timeout = 120_s;
+  Duration metadata_max_age = 300_s;
+  Duration retry_backoff = 100_ms;
+  Duration retry_backoff_max = 1_s;
+  Duration reconnect_backoff = 50_ms;
+  Duration reconnect_backoff_max = 1_s;
+  Duration connection_setup_timeout = 10_s;
+  Duration connection_setup_timeout_max = 30_s;
 };
 
 const OptionTable& kafka_options();

@@ -1,6 +1,8 @@
 // Routing of requests to brokers and stores.
 #include "engine/spark/links.h"
 
+#include "engine/kafka/client/settings.h"
+
 namespace wavetank::spark {
 
 Links::Links(Env& env, const Application& application, engine::Directory& directory)
@@ -59,7 +61,7 @@ engine::WriterOptions idempotent_writer(const Application& application, uint32_t
   return {.partition = {sink.topic, application.stages.partition_of(unit) % sink.partitions},
           .producer = mix64(hash_name("spark") + unit),
           .epoch = epoch,
-          .request = application.request};
+          .request = kafka::producer_requests(application.request, application.layout, sink.topic)};
 }
 
 }  // namespace wavetank::spark

@@ -1,6 +1,7 @@
 // The Kafka bolt: writes tuples without transactions, and acknowledges them when the broker has.
 #include <utility>
 
+#include "engine/kafka/client/settings.h"
 #include "engine/log/writer.h"
 #include "engine/storm/executor.h"
 
@@ -22,9 +23,10 @@ class KafkaBolt final : public Executor {
   };
 
   void open() override {
-    writer_ = engine::PartitionWriter({.partition = {component().topic, subtask()},
-                                       .producer = env().random().next(),
-                                       .request = setup().engine.request});
+    writer_ = engine::PartitionWriter(
+        {.partition = {component().topic, subtask()},
+         .producer = env().random().next(),
+         .request = kafka::producer_requests(setup().engine.request, setup().layout, component().topic)});
     writer_.open();
   }
 

@@ -128,6 +128,8 @@ class SparkEngine final : public pipeline::StreamEngine {
     return engine::behind_checksums(node.role == "worker" ? make_executor(application_) : make_driver(application_));
   }
 
+  bool pools_clients() const override { return true; }
+
   void translate(const Event& event, std::vector<Milestone>& out) override {
     history_.follow(event, out);
     if (kDriverLost.matches(event) && driver_lost()) history_.lose_driver(out);

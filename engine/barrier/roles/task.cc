@@ -6,6 +6,7 @@
 
 #include "engine/barrier/control/rescale_messages.h"
 #include "engine/barrier/roles/restored_sink.h"
+#include "engine/kafka/client/settings.h"
 #include "engine/operators/log_sink.h"
 #include "engine/operators/registry.h"
 #include "env/check.h"
@@ -59,8 +60,9 @@ Task::Task(DeployTask deployment, const EngineConfig& config, const Layout& layo
   if (arrivals != nullptr) chain_.log_arrivals(*arrivals, deployment_.attempt, deployment_.restore_checkpoint);
   if (const VertexSpec* source = vertex_of(deployment_, VertexKind::kSource)) {
     const auto settings = settings_as<LogSourceSettings>(log_source_options(), source->settings);
-    source_.emplace(deployment_.source_topic, deployment_.source_partitions, settings, config.request,
-                    config.weight.record, &budget_);
+    source_.emplace(deployment_.source_topic, deployment_.source_partitions, settings,
+                    kafka::consumer_requests(config.request, layout, deployment_.source_topic), config.weight.record,
+                    &budget_);
     if (settings.captures_changes()) table_ = std::make_unique<CdcSource>(context_, settings, config.weight);
   }
   if (is_fallible(deployment_.vertices.front()))
@@ -97,7 +99,9 @@ void Task::begin_restore() {
 void Task::open_sink() {
   const VertexSpec* const vertex = vertex_of(deployment_, VertexKind::kSink);
   if (vertex == nullptr) return;
-  RestoredSink opened = open_restored_sink(*vertex, deployment_, config_, budget_);
+  EngineConfig config = config_;
+  config.request = kafka::producer_requests(config.request, directory_.layout(), deployment_.sink_partition.topic);
+  RestoredSink opened = open_restored_sink(*vertex, deployment_, config, budget_);
   sink_ = std::move(opened.sink);
   adopting_sink_ = opened.adopting;
 }

@@ -32,8 +32,7 @@ void Producer::send(PartitionId partition, engine::Lane lane, engine::Batch rows
   if (rows.empty() || state_ == State::kFailed) return;
   CHECK(state_ == State::kReady || state_ == State::kInitializing, "a send while a transaction is ending");
   auto place = destinations_.find(partition);
-  if (place == destinations_.end())
-    place = destinations_.try_emplace(partition, Call(*random_, options_.delivery_timeout)).first;
+  if (place == destinations_.end()) place = destinations_.try_emplace(partition, Call(*random_)).first;
   std::deque<QueuedBatch>& queue = place->second.queue;
   const size_t limit = std::min<size_t>(options_.batch_bytes * kBatchesInFlight, engine::kMaxBatchBytes);
   const size_t row = engine::row_bytes(rows.width());
@@ -42,7 +41,8 @@ void Producer::send(PartitionId partition, engine::Lane lane, engine::Batch rows
   while (!rows.empty()) {
     if (queue.empty() || queue.back().lane != lane || queue.back().width != rows.width() ||
         queue.back().rows.size() + row > limit)
-      queue.push_back({lane, static_cast<uint16_t>(rows.width()), now + options_.linger, {}});
+      queue.push_back(
+          {lane, static_cast<uint16_t>(rows.width()), now + options_.linger, now + options_.delivery_timeout, {}});
     QueuedBatch& batch = queue.back();
     const size_t count = std::clamp<size_t>((limit - batch.rows.size()) / row, 1, rows.size());
     batch.rows.append(rows.data(), count * row);
@@ -166,15 +166,20 @@ void Producer::poll(Time now, Outbox& out) {
       to.sent_rows.weigh(options_.weight);
       send_batch(partition, to);
     }
-    if (!to.call.poll(now, out)) return fail(KafkaError::kTimedOut);
+    if (to.call.active() && now >= to.sent.expires) return fail(KafkaError::kTimedOut);
+    to.call.poll(now, out);
   }
 }
 
 Time Producer::next_wake() const {
   Time next = call_.next_wake();
   if (!may_send()) return next;
-  for (const auto& [partition, to] : destinations_)
-    next = std::min(next, to.call.active() || to.queue.empty() ? to.call.next_wake() : to.queue.front().due);
+  for (const auto& [partition, to] : destinations_) {
+    if (to.call.active())
+      next = std::min({next, to.call.next_wake(), to.sent.expires});
+    else if (!to.queue.empty())
+      next = std::min(next, to.queue.front().due);
+  }
   return next;
 }
 

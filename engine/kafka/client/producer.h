@@ -18,7 +18,7 @@ struct ProducerOptions {
   Duration linger = 5_ms;               ///< linger.ms
   uint32_t batch_bytes = 16 * 1024;     ///< batch.size, in simulated bytes
   uint32_t weight = 1;                  ///< of the records' bytes; see Bytes::weight()
-  Duration delivery_timeout = 120_s;    ///< delivery.timeout.ms
+  Duration delivery_timeout = 120_s;    ///< delivery.timeout.ms: the producer then fails with kTimedOut
   Duration max_block = 60_s;            ///< max.block.ms: for initialization, and each step of a commit or abort
 };
 
@@ -75,7 +75,8 @@ class Producer {
   struct QueuedBatch {
     engine::Lane lane = engine::Lane::kResults;
     uint16_t width = 0;
-    Time due;  ///< when its linger time ends
+    Time due;      ///< when its linger time ends
+    Time expires;  ///< delivery_timeout after its first record
     BytesBuilder rows;
   };
   /// One request is in flight at a time. It is as large as Kafka's five batches in flight.

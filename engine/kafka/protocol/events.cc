@@ -43,6 +43,10 @@ const EventType kTransactionCompleted{
     .phases = {"commit", "abort"},
     .level = EventLevel::kStep,
     .frequent = true};
+const EventType kMarkerIgnored{.name = "transaction.marker-ignored",
+                               .values = {"topic", "partition", "producer", "epoch"},
+                               .summary = "A delayed marker met its producer's next transaction, and was ignored.",
+                               .level = EventLevel::kAccounting};
 const EventType kEpochRefused{.name = "producer.epoch-refused",
                               .values = {"producer", "epoch", "current_epoch"},
                               .summary = "A broker rejected a request with an old producer epoch."};
@@ -87,10 +91,10 @@ const EventType kLogCompacted{.name = "log.compacted",
                               .level = EventLevel::kStep};
 
 std::vector<EventType> coordinator_events() {
-  return {kCoordinatorLoaded, kProducerInitialized,  kTransactionOpened, kTransactionTimedOut, kTransactionDecided,
-          kTransactionMarked, kTransactionCompleted, kEpochRefused,      kGroupRebalancing,    kGenerationBegun,
-          kGroupStable,       kMemberAssigned,       kMemberExpired,     kMemberLeft,          kMemberReplaced,
-          kOffsetsStored,     kLogCompacted};
+  return {kMarkerIgnored,      kCoordinatorLoaded, kProducerInitialized,  kTransactionOpened, kTransactionTimedOut,
+          kTransactionDecided, kTransactionMarked, kTransactionCompleted, kEpochRefused,      kGroupRebalancing,
+          kGenerationBegun,    kGroupStable,       kMemberAssigned,       kMemberExpired,     kMemberLeft,
+          kMemberReplaced,     kOffsetsStored,     kLogCompacted};
 }
 
 std::vector<MessageName> coordinator_messages() {

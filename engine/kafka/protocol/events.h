@@ -17,6 +17,7 @@ extern const EventType kTransactionTimedOut;   ///< transactional_id, producer, 
 extern const EventType kTransactionDecided;    ///< transactional_id, producer, epoch, partitions
 extern const EventType kTransactionMarked;     ///< topic, partition, producer, epoch, offset
 extern const EventType kTransactionCompleted;  ///< transactional_id, producer, epoch
+extern const EventType kMarkerIgnored;         ///< topic, partition, producer, epoch
 extern const EventType kEpochRefused;          ///< producer, epoch, current_epoch
 extern const EventType kGroupRebalancing;      ///< group, generation, member
 extern const EventType kGenerationBegun;       ///< group, generation, members, leader

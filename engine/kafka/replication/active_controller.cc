@@ -7,10 +7,14 @@ namespace {
 /// Sessions are checked so many times within their timeout.
 constexpr int64_t kChecksPerSession = 8;
 
-void make_leader(PartitionState& state, NodeId leader) {
-  state.unclean = leader != kNoNode && !state.is_in_sync(leader);
-  state.last_in_sync = leader != kNoNode && state.leader == kNoNode && !state.unclean;
-  if (state.unclean) state.in_sync = {leader};
+/// `eligible`: the leader is not in sync, but its election is none that unclean_election must allow.
+void make_leader(PartitionState& state, NodeId leader, bool eligible = false) {
+  state.unclean = leader != kNoNode && !state.is_in_sync(leader) && !eligible;
+  state.last_in_sync = eligible || (leader != kNoNode && state.leader == kNoNode && !state.unclean);
+  if (state.unclean || eligible) state.in_sync = {leader};
+  if (state.unclean) state.eligible.clear();
+  std::erase(state.eligible, leader);
+  state.last_leader = leader == kNoNode ? state.leader : kNoNode;
   state.leader = leader;
   ++state.leader_epoch;
 }
@@ -37,7 +41,18 @@ bool ActiveController::is_active(NodeId node) const {
 void ActiveController::register_broker(NodeId from, const RegisterBroker& request) {
   BrokerRegistration* broker = registration(from);
   if (broker == nullptr || !broker->fenced || request.incarnation <= broker->incarnation) return;
-  *broker = {.node = from, .incarnation = request.incarnation, .epoch = image_.offset + 1, .fenced = true};
+  const bool clean = request.clean_epoch == broker->epoch;
+  *broker = {.node = from,
+             .incarnation = request.incarnation,
+             .epoch = image_.offset + 1,
+             .fenced = true,
+             .stopped_cleanly = clean};
+  // It may have lost the end of its logs.
+  for (PartitionState& state : image_.partitions) {
+    if (clean || std::erase(state.eligible, from) == 0) continue;
+    if (state.leader == kNoNode) elect(state);
+    changed(state);
+  }
   finish_change();
 }
 
@@ -49,12 +64,16 @@ void ActiveController::heartbeat(NodeId from, const BrokerHeartbeat& request, Ti
   if (!broker->fenced && request.wants_shutdown) return shut_down(*broker);
   if (!broker->fenced || request.wants_shutdown || broker->shutting_down) return;
   broker->fenced = false;
+  elect_missing_leaders();
+  finish_change();
+}
+
+void ActiveController::elect_missing_leaders() {
   for (PartitionState& state : image_.partitions) {
     if (state.leader != kNoNode) continue;
     elect(state);
     if (state.leader != kNoNode) changed(state);
   }
-  finish_change();
 }
 
 /// A broker that leads partitions may stop only when all active brokers know their new leaders.
@@ -78,19 +97,38 @@ void ActiveController::fence(BrokerRegistration& broker) {
   withdraw(broker.node);
 }
 
-/// Takes the broker's leaderships, and removes it from all in-sync replicas of which it is not the last.
+void ActiveController::set_in_sync(PartitionState& state, std::vector<NodeId> in_sync) const {
+  const std::vector<NodeId> before = std::exchange(state.in_sync, std::move(in_sync));
+  if (state.in_sync.size() >= std::min<size_t>(image_.min_in_sync, state.replicas.size()))
+    return state.eligible.clear();
+  state.eligible.insert(state.eligible.end(), before.begin(), before.end());
+  std::erase_if(state.eligible, [&](NodeId node) { return state.is_in_sync(node); });
+}
+
+/// Takes the broker's leaderships, and removes it from the in-sync replicas. Without eligible leaders, the last stays.
 void ActiveController::withdraw(NodeId node) {
   for (PartitionState& state : image_.partitions) {
-    const bool leaves = state.in_sync.size() > 1 && state.is_in_sync(node);
+    const bool leaves = (state.in_sync.size() > 1 || config_->eligible_leader_replicas) && state.is_in_sync(node);
     if (!leaves && state.leader != node) continue;
-    if (leaves) std::erase(state.in_sync, node);
+    std::vector<NodeId> rest = state.in_sync;
+    if (leaves) std::erase(rest, node);
+    set_in_sync(state, std::move(rest));
     if (state.leader == node) elect(state);
     changed(state);
   }
   finish_change();
 }
 
+/// Once no eligible replica is left, the last leader is the best guess, whatever it has lost.
+NodeId ActiveController::eligible_leader(const PartitionState& state) const {
+  if (!state.in_sync.empty()) return kNoNode;
+  for (const NodeId node : state.replicas)
+    if (is_active(node) && (state.eligible.empty() ? node == state.last_leader : state.is_eligible(node))) return node;
+  return kNoNode;
+}
+
 void ActiveController::elect(PartitionState& state) {
+  if (const NodeId eligible = eligible_leader(state); eligible != kNoNode) return make_leader(state, eligible, true);
   const auto active = [&](NodeId node) { return is_active(node); };
   const auto clean = [&](NodeId node) { return is_active(node) && state.is_in_sync(node); };
   auto chosen = std::ranges::find_if(state.replicas, clean);
@@ -120,7 +158,7 @@ void ActiveController::alter_partitions(NodeId from, const AlterPartitions& requ
     std::vector<NodeId> in_sync;
     for (const auto& [node, epoch] : proposal.in_sync)
       if (state->is_in_sync(node) || (is_active(node) && image_.broker(node)->epoch == epoch)) in_sync.push_back(node);
-    state->in_sync = std::move(in_sync);
+    set_in_sync(*state, std::move(in_sync));
     changed(*state);
   }
   if (!changed_.empty()) finish_change();

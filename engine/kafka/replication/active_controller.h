@@ -10,8 +10,8 @@
 
 namespace wavetank::kafka {
 
-/// A pure core for one term of the quorum, after KRaft in Kafka 4.0 without eligible leader replicas. Each decision
-/// changes its image at once. The owner commits take_changes() in order, and shows brokers only what is committed.
+/// A pure core for one term of the quorum, after KRaft in Kafka 4.0. Each decision changes its image at once.
+/// The owner commits take_changes() in order, and shows brokers only what is committed.
 class ActiveController {
  public:
   /// Every unfenced broker gets a new session. `config` outlives the controller.
@@ -40,7 +40,10 @@ class ActiveController {
   void shut_down(BrokerRegistration& broker);
   void fence(BrokerRegistration& broker);
   void withdraw(NodeId node);
+  void set_in_sync(PartitionState& state, std::vector<NodeId> in_sync) const;
+  void elect_missing_leaders();
   void elect(PartitionState& state);
+  NodeId eligible_leader(const PartitionState& state) const;
   void elect_preferred_leaders();
   void changed(PartitionState& state);
   void finish_change();

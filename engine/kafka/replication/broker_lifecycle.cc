@@ -28,10 +28,14 @@ bool BrokerLifecycle::receive(NodeId from, const MetadataFetched& reply, Time no
   current_at_ = fetch_sent_;
   // What was sent while the controller was unknown may not have reached it.
   if (!std::exchange(controller_answered_, true)) announce_at_ = propose_at_ = now;
-  if (reply.change.offset <= image_.offset) return false;
+  const bool first = !std::exchange(caught_up_, true);
+  if (reply.change.offset <= image_.offset) return first;
   const bool was_registered = registered();
   image_.apply(reply.change);
   if (registered() && !was_registered) announce_at_ = now;
+  serving_ = serving_ || (registered() && !registration().fenced);
+  for (const PartitionState& state : reply.change.partitions)
+    if (state.leader_epoch != 0) moved_[state.id] = {state.id, state.leader, state.leader_epoch};
   std::erase_if(proposals_, [&](const auto& entry) {
     return image_.partition(entry.first)->partition_epoch != entry.second.partition_epoch;
   });
@@ -90,7 +94,15 @@ Message BrokerLifecycle::announcement(Time now) {
   }
   announce_at_ = now + registration_backoff_;
   registration_backoff_ = std::min(registration_backoff_ * 2, config_->broker_session_timeout / 2);
-  return make_message(RegisterBroker{self_.incarnation});
+  return make_message(RegisterBroker{self_.incarnation, self_.clean_epoch});
+}
+
+MetadataReply BrokerLifecycle::metadata_for(ClientKind client) const {
+  MetadataReply reply{client};
+  for (const BrokerRegistration& broker : image_.brokers)
+    if (!broker.fenced) reply.brokers.push_back(broker.node);
+  for (const auto& [id, leadership] : moved_) reply.leaders.push_back(leadership);
+  return reply;
 }
 
 Time BrokerLifecycle::next_wake() const { return std::min({fetch_at_, announce_at_, propose_at_}); }

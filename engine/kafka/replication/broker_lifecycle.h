@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "engine/kafka/config.h"
+#include "engine/kafka/protocol/metadata_messages.h"
 #include "engine/kafka/replication/messages.h"
 
 namespace wavetank::kafka {
@@ -16,12 +17,13 @@ class BrokerLifecycle {
   struct Identity {
     NodeId node = kNoNode;
     uint64_t incarnation = 0;
+    uint64_t clean_epoch = 0;  ///< as in RegisterBroker
   };
 
   /// `initial` is the image with which the run began. `config` outlives the core.
   BrokerLifecycle(Identity self, std::vector<NodeId> controllers, Metadata initial, const engine::KafkaConfig& config);
 
-  /// Returns whether the image has changed.
+  /// Returns whether the image has changed, or is the first.
   bool receive(NodeId from, const MetadataFetched& reply, Time now);
   void receive(NodeId from, const NotActiveController& reply, Time now);
   void connection_lost(NodeId peer, Time now);
@@ -38,6 +40,13 @@ class BrokerLifecycle {
   /// Whether the image has this incarnation's registration. Until then its leaderships are those of an earlier one.
   bool registered() const { return registration().incarnation == self_.incarnation; }
   uint64_t broker_epoch() const { return registration().epoch; }
+  /// Whether the controller has sent its metadata to this incarnation.
+  bool caught_up() const { return caught_up_; }
+  /// Whether clients may connect: this incarnation has been unfenced.
+  bool serving() const { return serving_; }
+  /// Whether the controller has taken this incarnation out of service.
+  bool withdrawn() const { return registered() && !registration().active(); }
+  MetadataReply metadata_for(ClientKind client) const;
   /// When the latest answered fetch of metadata was sent.
   Time current_at() const { return current_at_; }
 
@@ -51,6 +60,9 @@ class BrokerLifecycle {
   Metadata image_;
   const engine::KafkaConfig* config_;
   NodeId controller_;
+  std::map<PartitionId, PartitionLeadership> moved_;  ///< of all partitions, those that have had an election
+  bool caught_up_ = false;
+  bool serving_ = registered();
   bool controller_answered_ = true;
   bool fetching_ = false;
   Time fetch_at_;  ///< while fetching: when the request times out

@@ -59,7 +59,7 @@ std::optional<RaftMessage> decode_raft(const Message& message, const std::varian
 }
 
 void report_broker(Env& env, const BrokerRegistration& before, const BrokerRegistration& after) {
-  if (after.epoch != before.epoch) return env.report(kBrokerRegistered(after.node, after.epoch));
+  if (after.epoch != before.epoch) return env.report(kBrokerRegistered(after.node, after.epoch, after.stopped_cleanly));
   if (after.shutting_down && !before.shutting_down) env.report(kBrokerShuttingDown(after.node, after.epoch));
   if (after.fenced != before.fenced)
     env.report((after.fenced ? kBrokerFenced : kBrokerUnfenced)(after.node, after.epoch));
@@ -71,6 +71,8 @@ void report_partition(Env& env, const PartitionState& before, const PartitionSta
   };
   if (after.in_sync.size() != before.in_sync.size())
     report(after.in_sync.size() < before.in_sync.size() ? kInSyncShrunk : kInSyncExpanded, after.in_sync.size());
+  for (const NodeId node : after.eligible)
+    if (!before.is_eligible(node)) report(kReplicaEligible, node);
   if (after.leader_epoch == before.leader_epoch) return;
   if (after.leader == kNoNode) report(kPartitionOffline);
   if (after.unclean) report(kUncleanElection, after.leader);
@@ -209,7 +211,7 @@ class ControllerRole final : public Actor {
         continue;
       }
       env_->send({broker, kRoleActor},
-                 active_ ? make_message(MetadataFetched{fetch.offset, image_.change_for(broker, fetch.offset)})
+                 active_ ? make_message(MetadataFetched{fetch.offset, image_.changes_since(fetch.offset)})
                          : make_message(NotActiveController{leader}),
                  Delivery::kStream);
       held = held_.erase(held);

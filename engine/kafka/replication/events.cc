@@ -1,6 +1,8 @@
 // The tables of event types and message names.
 #include "engine/kafka/replication/events.h"
 
+#include "engine/kafka/client/events.h"
+#include "engine/kafka/protocol/metadata_messages.h"
 #include "engine/kafka/replication/messages.h"
 #include "engine/log/loss.h"
 
@@ -9,7 +11,7 @@ namespace wavetank::kafka {
 const EventType kControllerElected{
     .name = "controller.elected", .values = {"term"}, .summary = "A Kafka controller became the active controller."};
 const EventType kBrokerRegistered{.name = "broker.registered",
-                                  .values = {"broker", "broker_epoch"},
+                                  .values = {"broker", "broker_epoch", "clean"},
                                   .summary = "The controller registered a restarted broker in a new broker epoch."};
 const EventType kBrokerFenced{
     .name = "broker.fenced",
@@ -35,6 +37,11 @@ const EventType kInSyncExpanded{.name = "partition.in-sync-expanded",
                                 .values = {"topic", "partition", "in_sync"},
                                 .summary = "The controller added a replica to a partition's in-sync replicas.",
                                 .level = EventLevel::kStep};
+const EventType kReplicaEligible{
+    .name = "partition.replica-eligible",
+    .values = {"topic", "partition", "broker"},
+    .summary = "A replica left too few replicas in sync. With kafka.eligible_leader_replicas, it may still lead.",
+    .level = EventLevel::kAccounting};
 
 const EventType kLogDirectoryFailed{.name = "broker.log-directory-failed",
                                     .summary = "A disk operation failed, so the broker stops and restarts."};
@@ -43,6 +50,10 @@ const EventType kReplicaLoaded{
     .values = {"topic", "partition", "end_offset", "boot", "damaged"},
     .summary = "A broker read its replica. If the disk is new or corrupt, the replica counts as damaged.",
     .level = EventLevel::kAccounting};
+const EventType kReplicaCorrupt{.name = "partition.corrupt",
+                                .values = {"topic", "partition", "offset"},
+                                .summary = "A starting broker cut its replica at a corrupt batch.",
+                                .level = EventLevel::kAccounting};
 const EventType kLeaderEpochBegun{
     .name = "partition.epoch-begun",
     .values = {"topic", "partition", "end_offset", "last_epoch", "election"},
@@ -67,15 +78,17 @@ const EventType kProducerSkipped{.name = "producer.skipped",
                                  .summary = "A producer continued after records that the partition has lost."};
 
 std::vector<EventType> replication_events() {
-  return {kControllerElected,  kBrokerRegistered,   kBrokerFenced,    kBrokerUnfenced,
-          kBrokerShuttingDown, kPartitionOffline,   kUncleanElection, kInSyncShrunk,
-          kInSyncExpanded,     kLogDirectoryFailed, kReplicaLoaded,   kLeaderEpochBegun,
-          kReplicaCommitted,   kAcknowledgedEarly,  kReplicaDiverged, kProducerSkipped};
+  return {kControllerElected, kBrokerRegistered, kBrokerFenced,     kBrokerUnfenced,    kBrokerShuttingDown,
+          kPartitionOffline,  kUncleanElection,  kInSyncShrunk,     kInSyncExpanded,    kLogDirectoryFailed,
+          kReplicaLoaded,     kLeaderEpochBegun, kReplicaCommitted, kAcknowledgedEarly, kReplicaDiverged,
+          kProducerSkipped,   kReplicaEligible,  kReplicaCorrupt,   kRequestTimedOut,   kConnectionTimedOut,
+          kRecordsTimedOut,   kOffsetBeyondEnd};
 }
 
 std::vector<MessageName> replication_messages() {
   std::vector<MessageName> names =
-      message_names<RegisterBroker, AlterPartitions, NotActiveController, engine::ResumeProducer>();
+      message_names<RegisterBroker, AlterPartitions, NotActiveController, engine::ResumeProducer, Connect, ConnectReply,
+                    MetadataRequest, MetadataReply>();
   for (const std::string_view name : {BrokerHeartbeat::kName, FetchMetadata::kName, MetadataFetched::kName,
                                       FollowerFetch::kName, FollowerFetched::kName})
     names.push_back({.name = name, .frequent = true});

@@ -90,7 +90,7 @@ void ReplicaFetcher::back_off(Time now) {
 void ReplicaFetcher::restart_session() {
   full_ = true;
   outstanding_ = false;
-  unreported_.assign(partitions_.begin(), partitions_.end());
+  report_all();
 }
 
 Time ReplicaFetcher::next_wake(Time now) const {

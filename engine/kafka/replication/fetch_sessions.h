@@ -47,6 +47,8 @@ class ReplicaFetcher {
   void remove(size_t partition);
   /// The next request must name the partition's position.
   void moved(size_t partition);
+  /// It must name all positions.
+  void report_all() { unreported_.assign(partitions_.begin(), partitions_.end()); }
 
   /// Whether a request is due. It may be sent once the logs of unreported() are written.
   bool due(Time now);

@@ -10,6 +10,7 @@ namespace wavetank::kafka {
 struct RegisterBroker {
   static constexpr std::string_view kName = "controller.register-broker";
   uint64_t incarnation = 0;
+  uint64_t clean_epoch = 0;  ///< the broker epoch that ended with a clean shutdown; 0: there was none
 };
 struct BrokerHeartbeat {
   static constexpr std::string_view kName = "controller.heartbeat";
@@ -83,7 +84,7 @@ struct FollowerFetched {
   std::vector<FetchedPartition> partitions;
 };
 
-BOOST_DESCRIBE_STRUCT(RegisterBroker, (), (incarnation))
+BOOST_DESCRIBE_STRUCT(RegisterBroker, (), (incarnation, clean_epoch))
 BOOST_DESCRIBE_STRUCT(BrokerHeartbeat, (), (broker_epoch, metadata_offset, wants_shutdown))
 BOOST_DESCRIBE_STRUCT(InSyncProposal, (), (partition, partition_epoch, in_sync))
 BOOST_DESCRIBE_STRUCT(AlterPartitions, (), (broker_epoch, proposals))

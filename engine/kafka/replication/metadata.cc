@@ -1,8 +1,6 @@
 // Looking up, changing and creating metadata images.
 #include "engine/kafka/replication/metadata.h"
 
-#include "env/check.h"
-
 namespace wavetank::kafka {
 
 const BrokerRegistration* Metadata::broker(NodeId node) const {
@@ -20,16 +18,15 @@ void Metadata::apply(const Metadata& change) {
   brokers = change.brokers;
   for (const PartitionState& changed : change.partitions) {
     const auto found = std::ranges::lower_bound(partitions, changed.id, {}, &PartitionState::id);
-    CHECK(found != partitions.end() && found->id == changed.id, "a change of an unknown partition");
-    *found = changed;
+    if (found != partitions.end() && found->id == changed.id) *found = changed;
   }
 }
 
-Metadata Metadata::change_for(NodeId node, uint64_t since) const {
+Metadata Metadata::changes_since(uint64_t since) const {
   Metadata change{offset, brokers, {}};
   if (since >= offset) return change;
   for (const PartitionState& state : partitions)
-    if (state.changed_at > since && state.has_replica(node)) change.partitions.push_back(state);
+    if (state.changed_at > since) change.partitions.push_back(state);
   return change;
 }
 

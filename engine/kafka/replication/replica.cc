@@ -100,6 +100,7 @@ void Replica::loaded() {
   rebuild_index(0);
   env.report(
       kReplicaLoaded(id_.topic, id_.partition, chunks_.end(), env.boot(), file_->was_corrupt() || env.replacement()));
+  if (file_->was_corrupt()) env.report(kReplicaCorrupt(id_.topic, id_.partition, chunks_.end()));
   env.report(engine::make_event(
       engine::events::BrokerRecovered{id_.topic, id_.partition, static_cast<int64_t>(chunks_.end())}));
 }

@@ -1,4 +1,5 @@
-// Routes metadata and fetches to the replicas, checkpoints high watermarks, and restarts after a disk failure.
+// Routes metadata and fetches to the replicas, serves metadata to clients, checkpoints high watermarks, and restarts
+// after a disk failure.
 #include "engine/kafka/replication/replica_manager.h"
 
 #include <fmt/format.h>
@@ -35,6 +36,7 @@ class ReplicaManager final : public engine::Replicator {
 
   void start(Env& env) override {
     broker_.env = env_ = &env;
+    if (env.incarnation() > 1) started_at_ = env.now() + options_.config->broker_startup;
     read_checkpoint();
   }
 
@@ -54,6 +56,14 @@ class ReplicaManager final : public engine::Replicator {
         if (const auto reply = decode<NotActiveController>(message.head); reply && broker_.lifecycle)
           broker_.lifecycle->receive(from.node, *reply, env_->now());
         return true;
+      case type_of<Connect>:
+        if (const auto request = decode<Connect>(message.head))
+          env_->send(from, make_message(ConnectReply{request->client, accepts_clients()}), Delivery::kStream);
+        return true;
+      case type_of<MetadataRequest>:
+        if (const auto request = decode<MetadataRequest>(message.head))
+          env_->send(from, metadata_for(request->client), Delivery::kStream);
+        return true;
       default:
         return false;
     }
@@ -65,7 +75,7 @@ class ReplicaManager final : public engine::Replicator {
     uint64_t sound = 0;
     const auto found = engine::read_frames<std::vector<uint64_t>>(outcome.value_or(Bytes()), kCheckpointFile, sound);
     checkpoint_ = found.empty() ? std::vector<uint64_t>() : found.front();
-    checkpoint_.resize(replicas_.size());
+    checkpoint_.resize(replicas_.size() + 1);
   }
 
   void connection_lost(NodeId peer) override {
@@ -75,9 +85,9 @@ class ReplicaManager final : public engine::Replicator {
 
   void terminating() override {
     if (!broker_.lifecycle) return;
+    stopping_ = true;
     if (options_.config->controlled_shutdown) broker_.lifecycle->shut_down();
-    for (size_t index = 0; index < replicas_.size(); ++index) touch(index).flush();
-    write_checkpoint();
+    flush_for_shutdown();
   }
 
   void wake() override {
@@ -92,7 +102,8 @@ class ReplicaManager final : public engine::Replicator {
 
   std::optional<size_t> next_changed() override {
     if (broker_.disk_failed && restart_at_ == Time::never()) fail();
-    if (!broker_.lifecycle && broker_.loaded == replicas_.size() && reading_checkpoint_ == 0 && !broker_.disk_failed)
+    if (!broker_.lifecycle && broker_.loaded == replicas_.size() && reading_checkpoint_ == 0 && !broker_.disk_failed &&
+        env_->now() >= started_at_)
       join();
     if (changed_.empty()) return std::nullopt;
     const size_t index = changed_.front();
@@ -102,6 +113,7 @@ class ReplicaManager final : public engine::Replicator {
 
   void send() override {
     Time next = std::min({restart_at_, checkpoint_at_, lag_check_at_});
+    if (env_->now() < started_at_) next = std::min(next, started_at_);
     if (broker_.lifecycle) {
       for (Message& message : broker_.lifecycle->poll(env_->now()))
         send_to(broker_.lifecycle->controller(), std::move(message));
@@ -147,8 +159,31 @@ class ReplicaManager final : public engine::Replicator {
 
   void send_to(NodeId node, Message message) { env_->send({node, kRoleActor}, std::move(message), Delivery::kStream); }
 
+  /// A broker that starts with the run counts as running already.
+  bool accepts_clients() const {
+    if (broker_.lifecycle) return broker_.lifecycle->serving();
+    return env_->incarnation() == 1 && restarts_ == 0 && !broker_.disk_failed;
+  }
+
+  Message metadata_for(ClientKind client) const {
+    if (!accepts_clients()) return make_message(ConnectReply{client, false});
+    return make_message(broker_.lifecycle ? broker_.lifecycle->metadata_for(client) : MetadataReply{client});
+  }
+
+  /// The shutdown is clean once the logs are flushed and nothing more can be committed with this broker in sync.
+  void flush_for_shutdown() {
+    for (size_t index = 0; index < replicas_.size(); ++index) {
+      touch(index).flush();
+      replicas_[index]->go_on();
+    }
+    if (broker_.lifecycle->withdrawn() || (broker_.lifecycle->registered() && !options_.config->controlled_shutdown))
+      clean_epoch_ = broker_.lifecycle->broker_epoch();
+    write_checkpoint();
+  }
+
   void join() {
-    const BrokerLifecycle::Identity self{env_->self().node, broker_incarnation(env_->incarnation(), restarts_)};
+    const BrokerLifecycle::Identity self{env_->self().node, broker_incarnation(env_->incarnation(), restarts_),
+                                         checkpoint_.back()};
     broker_.lifecycle.emplace(self, options_.controllers, options_.initial, *options_.config);
     for (size_t index = 0; index < replicas_.size(); ++index) touch(index).restore_high_watermark(checkpoint_[index]);
     checkpoint_at_ = env_->now() + options_.config->high_watermark_checkpoint_interval;
@@ -165,6 +200,7 @@ class ReplicaManager final : public engine::Replicator {
     broker_.lifecycle.reset();
     broker_.sessions.clear();
     broker_.loaded = 0;
+    fetch_epoch_ = 0;
     checkpoint_at_ = lag_check_at_ = Time::never();
     restart_at_ = env_->now() + kRestartDelay;
   }
@@ -184,6 +220,7 @@ class ReplicaManager final : public engine::Replicator {
     checkpoint_at_ = env_->now() + options_.config->high_watermark_checkpoint_interval;
     std::vector<uint64_t> offsets;
     for (const Replica* replica : replicas_) offsets.push_back(replica->high_watermark());
+    offsets.push_back(clean_epoch_);
     if (offsets == checkpoint_) return;
     checkpoint_ = std::move(offsets);
     Disk& disk = env_->disk();
@@ -192,13 +229,21 @@ class ReplicaManager final : public engine::Replicator {
     disk.rename(kNewCheckpointFile, kCheckpointFile);
   }
 
-  /// All partitions are visited, because a change of a broker alone can move a high watermark.
+  /// All partitions are visited, because a change of a broker alone can move a high watermark. A restarted broker
+  /// follows its leaders while the controller still refuses its registration, but it does not lead.
   void apply_metadata() {
-    if (!broker_.lifecycle->registered()) return;
+    const bool registered = broker_.lifecycle->registered();
+    if (!registered && !broker_.lifecycle->caught_up()) return;
+    if (stopping_ && clean_epoch_ == 0 && broker_.lifecycle->withdrawn()) flush_for_shutdown();
+    // Leaders learn a new broker epoch only with a position.
+    const uint64_t epoch = registered ? broker_.lifecycle->broker_epoch() : 0;
+    if (std::exchange(fetch_epoch_, epoch) != epoch)
+      for (auto& [leader, fetcher] : fetchers_) fetcher.report_all();
     const NodeId self = env_->self().node;
     out_of_sync_.clear();
     for (size_t index = 0; index < replicas_.size(); ++index) {
-      const PartitionState& state = broker_.lifecycle->image().partitions[index];
+      PartitionState state = broker_.lifecycle->image().partitions[index];
+      if (!registered && state.leader == self) state.leader = kNoNode;
       const PartitionState& before = replicas_[index]->state();
       if (before.replicas.empty() || before.leader_epoch != state.leader_epoch) {
         if (const auto old = fetchers_.find(before.leader); old != fetchers_.end()) old->second.remove(index);
@@ -249,7 +294,7 @@ class ReplicaManager final : public engine::Replicator {
     std::vector<FetchPosition> positions;
     for (const size_t index : fetcher.unreported()) positions.push_back(replicas_[index]->position());
     FollowerFetch request = fetcher.send(env_->now());
-    request.broker_epoch = broker_.lifecycle->broker_epoch();
+    request.broker_epoch = fetch_epoch_;
     request.positions = std::move(positions);
     send_to(leader, make_message(request));
   }
@@ -274,7 +319,11 @@ class ReplicaManager final : public engine::Replicator {
   std::map<NodeId, ReplicaFetcher> fetchers_;          ///< by leader
   std::map<NodeId, std::vector<size_t>> out_of_sync_;  ///< by follower, of the partitions that this broker leads
   std::vector<Bytes> parts_;
-  std::vector<uint64_t> checkpoint_;
+  std::vector<uint64_t> checkpoint_;  ///< the high watermarks, and then clean_epoch_
+  uint64_t clean_epoch_ = 0;          ///< the broker epoch, once the shutdown is clean
+  uint64_t fetch_epoch_ = 0;          ///< the broker epoch, once the broker is registered
+  bool stopping_ = false;
+  Time started_at_;  ///< when the process has started up
   DiskOperation reading_checkpoint_ = 0;
   uint32_t restarts_ = 0;
   Time restart_at_ = Time::never();

@@ -95,6 +95,9 @@ void PartitionWriter::write_marker(Address from, const WriteMarker& request) {
   for (const engine::BatchHeader& marker : markers)
     append_marker(marker, marked(marker.transaction, request.commit, log.end_offset()), &marker == &markers.back());
   if (!markers.empty()) return;
+  if (request.epoch == log.transactions().epoch(request.producer) &&
+      !log.transactions().open_of(request.producer).empty())
+    context_.env.report(kMarkerIgnored(partition.topic, partition.partition, request.producer, request.epoch));
   // A duplicate is reported too: the leader that wrote the original may have failed before it could.
   const uint64_t transaction = transaction_number(request.epoch - 1);
   const bool committed =

@@ -95,8 +95,11 @@ std::string JobProgress::missing(Stage stage) const {
   // A test restore has not counted what happened before it began.
   if (context_.simulation.driver().skips_convergence())
     return running_ ? "the job did not finish after the end of its input" : not_running();
-  const uint64_t records = context_.deployment.inputs.records();
-
+  // A gap that a broker has reported counts as processed already.
+  uint64_t unreported = pipeline::timed_out_records(context_.deployment.ingest);
+  for (const auto& [partition, count] : processed_)
+    if (partition.second == -1) unreported -= std::min(unreported, static_cast<uint64_t>(count));
+  const uint64_t records = context_.deployment.inputs.records() - unreported;
   const auto processed = static_cast<uint64_t>(sum(processed_));
 
   if (!running_ && !finished_) return not_running();

@@ -23,6 +23,7 @@ IngestEvidence ingest_of(const Deployment& deployment, const SourceInput& source
   };
   evidence.attempted = progress_in(deployment.ingest).sent;
   evidence.acknowledged = progress_in(deployment.ingest_before_reading).acknowledged;
+  evidence.timed_out = progress_in(deployment.ingest_before_reading).timed_out;
   const auto read = deployment.whole.partitions.find(place);
   evidence.read = read != deployment.whole.partitions.end() && read->second.complete;
   if (!evidence.read) return evidence;

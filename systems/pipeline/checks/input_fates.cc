@@ -20,7 +20,7 @@ namespace {
 
 /// A record with several fates, as in a job with several sinks, keeps the last in this order.
 /// kSkipped: a reader passed over it after retention had deleted it, but an earlier attempt may have processed it.
-enum class Fate : uint8_t { kUnlogged, kLogged, kSkipped, kDeleted, kDelivered, kLate, kDeadLetter, kLost, kCount };
+enum class Fate : uint8_t { kUnlogged, kTimedOut, kLogged, kSkipped, kDeleted, kDelivered, kLate, kDeadLetter, kLost, kCount };
 
 Fate combined(Fate before, Fate fate) {
   const bool deleted = before == Fate::kSkipped || before == Fate::kDeleted;
@@ -115,6 +115,8 @@ class InputFates {
     const auto progress = deployment_.ingest_before_reading.find({partition.source->topic, partition.number});
     if (progress == deployment_.ingest_before_reading.end()) return;
     const std::span<Fate> fates(partition.fates);
+    for (const auto& [first, end] : progress->second.timed_out)
+      std::ranges::replace(fates.subspan(first, end - first), Fate::kUnlogged, Fate::kTimedOut);
     std::ranges::replace(fates.first(std::min<size_t>(progress->second.acknowledged, fates.size())), Fate::kUnlogged,
                          Fate::kLost);
   }
@@ -265,6 +267,7 @@ Accounting account_for_input(const Deployment& deployment, const faults::History
   accounting.dead_letters = fates.count(Fate::kDeadLetter) + take(unidentified.count(Fate::kDeadLetter));
   accounting.deleted = fates.count(Fate::kDeleted) + deleted;
   accounting.lost = fates.count(Fate::kLost) + take(unidentified_lost);
+  accounting.timed_out = fates.count(Fate::kTimedOut);
   accounting.pending = fates.count(Fate::kUnlogged);
   if (absent != nullptr) {
     accounting.lost += take(lacking);

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "oracle/rows/output.h"
@@ -15,11 +16,12 @@ namespace wavetank::pipeline {
 struct IngestEvidence {
   std::string partition;  ///< for people: "events/3"
   uint64_t first_id = 0;
-  uint64_t attempted = 0;         ///< the client has sent the first so many
-  uint64_t acknowledged = 0;      ///< and was told that the first so many are in the log
-  std::vector<uint64_t> logged;   ///< ids in the final log, by offset
-  std::vector<uint64_t> altered;  ///< ids in the log whose content is not what was sent
-  bool read = true;               ///< the final log could be read: else nothing is judged
+  uint64_t attempted = 0;                                     ///< the client has sent the first so many
+  uint64_t acknowledged = 0;                                  ///< and was told that the first so many are in the log
+  std::vector<uint64_t> logged;                               ///< ids in the final log, by offset
+  std::vector<uint64_t> altered;                              ///< ids in the log whose content is not what was sent
+  bool read = true;                                           ///< the final log could be read: else nothing is judged
+  std::vector<std::pair<uint64_t, uint64_t>> timed_out = {};  ///< [first, second): given up, so not acknowledged
 };
 
 /// One partition of output as two readers of committed data saw it: one that followed it while it grew, and one that

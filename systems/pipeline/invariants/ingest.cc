@@ -26,6 +26,7 @@ class Ingest final : public Invariant {
       }
       judge_partition(partition);
       acknowledged += partition.acknowledged;
+      for (const auto& [first, end] : partition.timed_out) acknowledged -= end - first;
       attempted += partition.attempted;
     }
     if (unread > 0) waivers_.add(WaiverReason::kLogUnreadable);
@@ -75,6 +76,8 @@ class Ingest final : public Invariant {
         highest = std::max(highest, index + 1);
       }
     }
+    for (const auto& [first, end] : partition.timed_out)
+      for (uint64_t index = first; index < std::min(end, partition.attempted); ++index) seen[index] = 1;
     for (uint64_t index = 0; index < std::min(partition.acknowledged, partition.attempted); ++index) {
       if (seen[index]) continue;
       ++lost_;

@@ -101,8 +101,22 @@ struct ClientLog {
 /// How far an ingest client came with the records of a partition, in any of its lives.
 struct IngestProgress {
   uint64_t sent = 0;          ///< the first so many
-  uint64_t acknowledged = 0;  ///< a broker told it that the first so many are in the log
+  uint64_t acknowledged = 0;  ///< a broker told it that the first so many are in the log, except those that timed out
+  /// The records that it gave up, as ascending ranges [first, second). They may be in the log all the same.
+  std::vector<std::pair<uint64_t, uint64_t>> timed_out = {};
+
+  uint64_t timed_out_records() const {
+    uint64_t records = 0;
+    for (const auto& [first, end] : timed_out) records += end - first;
+    return records;
+  }
 };
 using IngestLog = std::map<engine::PartitionId, IngestProgress>;
+
+inline uint64_t timed_out_records(const IngestLog& log) {
+  uint64_t records = 0;
+  for (const auto& [id, progress] : log) records += progress.timed_out_records();
+  return records;
+}
 
 }  // namespace wavetank::pipeline

@@ -2,13 +2,17 @@
 #include "systems/pipeline/run/ingest_client.h"
 
 #include <algorithm>
+#include <optional>
 
 #include "engine/checksums.h"
 #include "engine/events/events.h"
+#include "engine/kafka/client/events.h"
+#include "engine/kafka/client/settings.h"
 #include "engine/log/directory.h"
 #include "engine/log/writer.h"
 #include "engine/queue_gauge.h"
 #include "engine/retry/deadlines.h"
+#include "systems/pipeline/run/send_buffer.h"
 #include "wavetank/env.h"
 
 namespace wavetank::pipeline {
@@ -19,6 +23,9 @@ using engine::PartitionWriter;
 using engine::Record;
 
 constexpr uint64_t kBatchRecords = 1000;  // with all headers a block of 32 KiB, here and on the broker's disk
+constexpr uint64_t kBufferBytes = uint64_t{32} << 20;  // Kafka's buffer.memory
+/// While records time out, they are dropped so often.
+constexpr Duration kExpiryInterval = 100_ms;
 
 class IngestClient final : public Producer {
  public:
@@ -39,6 +46,7 @@ class IngestClient final : public Producer {
             {&stream.workload, stream.linger, stream.bounded, new_writer({stream.topic, p}),
              engine::QueueGauge(engine::Queue::kClientBatches, config_.queues.client_batches, {stream.topic, p})});
     std::ranges::sort(partitions_, {}, &Partition::id);
+    for (Partition& partition : partitions_) limit_delivery(partition);
     wakes_ = engine::Deadlines(partitions_.size());
     work_on_all();
   }
@@ -88,11 +96,13 @@ class IngestClient final : public Producer {
     engine::QueueGauge batches;
     bool opened = false;
     bool sealed = false;
-    uint64_t next = 0;  ///< index of the next record to append
-    Time flush_at;      ///< when the records that have arrived since are sent
-    uint64_t acknowledged = 0;
+    uint64_t next = 0;          ///< index of the next record to append
+    Time flush_at;              ///< when the records that have arrived since are sent
+    uint64_t acknowledged = 0;  ///< or timed out
     bool finished = false;
-    IngestProgress* progress = nullptr;  ///< in log_, once it is there
+    IngestProgress* progress = nullptr;     ///< in log_, once it is there
+    std::optional<SendBuffer> buffer = {};  ///< only Kafka's producer gives records up
+    Time expire_at = Time::never();
 
     PartitionId id() const { return writer.partition(); }
     bool ends_at(uint64_t records) const {
@@ -107,6 +117,45 @@ class IngestClient final : public Producer {
       return true;
     }
     return follow_redirection(directory_, *env_, from, message);
+  }
+
+  void limit_delivery(Partition& partition) {
+    const engine::Layout& layout = directory_.layout();
+    if (layout.kafka == nullptr || layout.in_database(partition.id())) return;
+    const uint64_t record = engine::row_bytes(partition.workload->width()) * config_.weight.record;
+    const Duration timeout = kafka::producer_requests({}, layout, partition.id().topic).delivery_timeout;
+    partition.buffer.emplace(*partition.workload, partition.id().partition,
+                             SendBuffer::Limits{kBufferBytes / record / partitions_.size() + 1, timeout}, env_->now());
+    partition.expire_at = env_->now() + timeout;
+    // An earlier process has reported these as failed.
+    if (const auto known = log_.find(partition.id()); known != log_.end() && !known->second.timed_out.empty())
+      partition.acknowledged = known->second.timed_out.back().second;
+    partition.buffer->release(partition.acknowledged, env_->now());
+  }
+
+  /// Drops the records whose delivery timeout has passed. As in Kafka, the producer then continues in a new epoch.
+  void expire(Partition& partition, Time now) {
+    report(partition);
+    if (const uint64_t end = partition.buffer->expired(now); end > partition.acknowledged) {
+      IngestProgress& progress = progress_of(partition);
+      if (const uint64_t first = std::max(partition.acknowledged, progress.acknowledged); first < end) {
+        if (progress.timed_out.empty() || progress.timed_out.back().second != first)
+          progress.timed_out.emplace_back(first, end);
+        progress.timed_out.back().second = progress.acknowledged = end;
+        progress.sent = std::max(progress.sent, end);
+        env_->report(kafka::kRecordsTimedOut(partition.id().topic, partition.id().partition, end - first));
+      }
+      partition.acknowledged = end;
+      partition.buffer->release(end, now);
+      if (partition.opened) replace_writer(partition);
+    }
+    partition.expire_at = std::max(partition.buffer->next_expiry(now), now + kExpiryInterval);
+  }
+
+  void replace_writer(Partition& partition) {
+    partition.writer = new_writer(partition.writer.partition());
+    partition.opened = false;
+    partition.sealed = false;
   }
 
   /// Time never stands still between two incarnations, or until a writer gives up, so it makes a larger epoch for each.
@@ -127,9 +176,7 @@ class IngestClient final : public Producer {
     std::vector<Message>& messages = partition.writer.poll(now, env_->random());
     const bool fenced = partition.writer.failure() == engine::LogStatus::kFenced && env_->incarnation() > 1;
     if (!fenced && partition.writer.failure() != engine::LogStatus::kTimedOut) return messages;
-    partition.writer = new_writer(partition.writer.partition());
-    partition.opened = false;
-    partition.sealed = false;
+    replace_writer(partition);
     return partition.writer.poll(now, env_->random());
   }
 
@@ -147,12 +194,13 @@ class IngestClient final : public Producer {
   /// something, or whose time has come.
   void work_on(Partition& partition) {
     const Time now = env_->now();
+    if (now >= partition.expire_at) expire(partition, now);
     append_arrived(partition, now);
     for (Message& message : poll(partition, now))
       env_->send(directory_.leader(partition.id(), now), std::move(message));
     report(partition);
     wakes_.set(static_cast<size_t>(&partition - partitions_.data()),
-               std::min(partition.writer.next_wake(), next_flush(partition)));
+               std::min({partition.writer.next_wake(), next_flush(partition), partition.expire_at}));
   }
 
   void arm() {
@@ -212,10 +260,12 @@ class IngestClient final : public Producer {
     const uint64_t acknowledged = std::min(partition.writer.acknowledged_sequence(), partition.next);
     if (acknowledged > partition.acknowledged) {
       partition.acknowledged = acknowledged;
-      uint64_t& told = progress_of(partition).acknowledged;
-      told = std::max(told, acknowledged);
+      if (partition.buffer) partition.buffer->release(acknowledged, env_->now());
+      IngestProgress& progress = progress_of(partition);
+      progress.acknowledged = std::max(progress.acknowledged, acknowledged);
+      const uint64_t records = acknowledged - std::min(acknowledged, progress.timed_out_records());
       env_->report(
-          engine::make_event(engine::events::IngestAcknowledged{topic, number, static_cast<int64_t>(acknowledged)}));
+          engine::make_event(engine::events::IngestAcknowledged{topic, number, static_cast<int64_t>(records)}));
     }
     if (!partition.finished && partition.ends_at(acknowledged)) {
       partition.finished = true;

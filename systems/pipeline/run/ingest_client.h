@@ -44,7 +44,7 @@ class Producer : public Actor {
 
 /// Idempotent and resumable: after a crash it asks the log how far it had come. Reports ingest.acknowledged and, once
 /// all records of a partition are in the log, ingest.finished. `log` gets what it has sent and was told; it is the
-/// caller's.
+/// caller's. On Kafka's replication, it drops records after kafka.delivery_timeout.
 std::unique_ptr<Actor> make_ingest_client(std::vector<IngestStream> streams, IngestShare share,
                                           const engine::EngineConfig& config, const engine::Layout& layout,
                                           IngestLog& log);

@@ -5,6 +5,7 @@
 
 #include "engine/checksums.h"
 #include "engine/events/events.h"
+#include "engine/kafka/client/network_layer.h"
 #include "engine/log/layout.h"
 #include "systems/pipeline/run/console_client.h"
 #include "systems/pipeline/run/ingest_client.h"
@@ -34,11 +35,15 @@ PipelineRun::PipelineRun(scenarios::Simulation& simulation, const Roster& roster
 
 std::unique_ptr<Actor> PipelineRun::boot(const NodePlace& node) {
   Deployment& deployed = context_.deployment;
-  if (node.role == "console")
-    return make_console_client(deployed.plan, engine_of(*deployed.scenario), deployed.layout,
-                               {deployed.tail, deployed.whole, deployed.archive}, engine_->console_actors());
-  std::unique_ptr<Actor> of_log = boot_log_role(deployed, node);
-  return of_log ? std::move(of_log) : engine_->boot(node);
+  std::unique_ptr<Actor> role =
+      node.role == "console"
+          ? make_console_client(deployed.plan, engine_of(*deployed.scenario), deployed.layout,
+                                {deployed.tail, deployed.whole, deployed.archive}, engine_->console_actors())
+          : boot_log_role(deployed, node);
+  if (!role) role = engine_->boot(node);
+  return kafka::with_network_clients(
+      std::move(role), deployed.layout,
+      engine_->pools_clients() ? kafka::ClientReuse::kPooled : kafka::ClientReuse::kNone);
 }
 
 void PipelineRun::translate(const Event& event, std::vector<Milestone>& out) {
@@ -75,7 +80,8 @@ std::string PipelineRun::missing(Stage stage) {
   if (std::string failure = engine_->permanent_failure(); !failure.empty()) return failure;
   uint64_t acknowledged = 0;
   for (const auto& [partition, records] : context_.acknowledged) acknowledged += static_cast<uint64_t>(records);
-  if (const uint64_t records = deployment().inputs.records(); acknowledged < records)
+  if (const uint64_t records = deployment().inputs.records();
+      acknowledged + timed_out_records(deployment().ingest) < records)
     return fmt::format("brokers have acknowledged only {} of {} records", acknowledged, records);
   return engine_->missing(stage);
 }

@@ -58,6 +58,8 @@ class StreamEngine {
 
   /// The process of a node with one of the engine's own roles. Wrap it in engine::behind_checksums().
   virtual std::unique_ptr<Actor> boot(const NodePlace& node) = 0;
+  /// Whether the tasks of a process reuse the Kafka clients of earlier tasks.
+  virtual bool pools_clients() const { return false; }
   /// Actors that the console spawns, such as a client that submits the job.
   virtual std::vector<std::unique_ptr<Actor>> console_actors() { return {}; }
   /// Sees every event, also those of the log, and appends the engine's milestones.
@@ -114,8 +116,8 @@ class StreamEngine {
   const Roster& roster() const { return context_.roster; }
   Cluster& cluster() const { return context_.simulation.cluster(); }
   engine::RunWitness& witness() { return context_.witness; }
-  /// The number of records that the workload has for all partitions.
-  uint64_t input_records() const { return deployment().inputs.records(); }
+  /// The number of records that the workload has for all partitions, less those that their producer gave up.
+  uint64_t input_records() const { return deployment().inputs.records() - timed_out_records(deployment().ingest); }
 
  private:
   PipelineContext& context_;

@@ -1,0 +1,221 @@
+// An Env that diverts an actor's requests into its network clients, and the actor that drives them.
+#include "engine/kafka/client/network_layer.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "engine/checksums.h"
+#include "engine/forwarding_env.h"
+#include "engine/kafka/client/network_client.h"
+#include "engine/kafka/protocol/group_messages.h"
+
+namespace wavetank::kafka {
+namespace {
+
+/// The actor's own timers are shifted by one.
+constexpr TimerId kLayerTimer = 0;
+constexpr size_t kClientKinds = 4;
+/// A JoinGroup may be held for the rebalance timeout, and its client waits this much longer.
+constexpr Duration kJoinTimeoutMargin = 5_s;
+/// The controller's message to a broker.
+constexpr MessageType kBrokerMetadata = message_type("controller.metadata");
+
+/// Idle clients, by the partition of their first request.
+using ClientPool = std::map<std::pair<ClientKind, PartitionId>, NetworkClient>;
+
+template <class Content>
+std::optional<Content> decode_sealed(const Message& message) {
+  const std::optional<Message> sound = engine::without_checksum(message);
+  return sound ? decode<Content>(sound->head) : std::nullopt;
+}
+
+class NetworkLayer final : public Actor, private engine::ForwardingEnv {
+ public:
+  /// `pool` may be null.
+  NetworkLayer(std::unique_ptr<Actor> actor, const engine::Layout& layout, std::shared_ptr<ClientPool> pool)
+      : layout_(layout), pool_(std::move(pool)), actor_(std::move(actor)) {}
+  NetworkLayer(const NetworkLayer&) = delete;
+  NetworkLayer& operator=(const NetworkLayer&) = delete;
+
+  ~NetworkLayer() override {
+    actor_.reset();
+    for (size_t kind = 0; pool_ && kind < kClientKinds; ++kind) {
+      Slot& slot = slots_[kind];
+      if (!slot.client) continue;
+      slot.client->detach();
+      pool_->insert_or_assign({static_cast<ClientKind>(kind), slot.first_partition}, std::move(*slot.client));
+    }
+  }
+
+  void start(Env& env) override {
+    over(env);
+    actor_->start(*this);
+  }
+
+  void receive(Address from, Message message) override {
+    if (!in_use_ || !intercept(from.node, message)) actor_->receive(from, std::move(message));
+  }
+
+  void wake(TimerId timer) override {
+    if (timer != kLayerTimer) return actor_->wake(timer - 1);
+    armed_ = Time::never();
+    for (Slot& slot : slots_)
+      if (slot.client && slot.client->next_wake() <= now()) slot.client->poll(turn());
+    finish_turn();
+  }
+
+  void completed(DiskOperation operation, Result<Bytes> outcome) override {
+    actor_->completed(operation, std::move(outcome));
+  }
+  void unreachable(NodeId peer, uint32_t incarnation) override {
+    connection_lost(peer);
+    actor_->unreachable(peer, incarnation);
+  }
+  void disconnected(NodeId peer) override {
+    connection_lost(peer);
+    actor_->disconnected(peer);
+  }
+  std::string inspect() const override { return actor_->inspect(); }
+
+ private:
+  struct Slot {
+    std::optional<NetworkClient> client;
+    PartitionId first_partition;
+  };
+
+  // The actor's Env.
+
+  void arm(TimerId timer, Time at) override { world().arm(timer + 1, at); }
+  void disarm(TimerId timer) override { world().disarm(timer + 1); }
+  ActorId spawn(std::unique_ptr<Actor> actor) override {
+    return world().spawn(std::make_unique<NetworkLayer>(std::move(actor), layout_, pool_));
+  }
+  void send(Address to, Message message, Delivery delivery) override {
+    const std::optional<ClientKind> kind = classify(message);
+    if (!kind || !is_broker(to.node)) return world().send(to, std::move(message), delivery);
+    ClientRequest request = make_request(std::move(message));
+    NetworkClient& client = client_for(*kind, request.key.partition);
+    client.send(std::move(request), turn());
+    finish_turn();
+  }
+
+  bool is_broker(NodeId node) const { return std::ranges::find(layout_.brokers, node) != layout_.brokers.end(); }
+
+  ClientRequest make_request(Message message) {
+    constexpr size_t kNumberBytes = sizeof(RequestKey::number);
+    ClientRequest request{
+        .key = key_of(message),
+        .message = {},
+        .content = message.head.slice(kNumberBytes, message.head.size() - kNumberBytes - engine::kChecksumBytes),
+        .timeout = layout_.kafka->request_timeout,
+        .at_most_once = message.type == type_of<engine::ProduceRequest> && layout_.kafka->acks.front() == '0'};
+    if (message.type == type_of<JoinGroup>) {
+      const JoinGroup join = decode_sealed<JoinGroup>(message).value();
+      session_timeout_ = join.session_timeout;
+      request.timeout = std::max(request.timeout, join.rebalance_timeout + kJoinTimeoutMargin);
+    }
+    // A member looks for its coordinator again when its session must have expired.
+    if (message.type == type_of<GroupHeartbeat>) request.max_silence = session_timeout_;
+    request.message = std::move(message);
+    return request;
+  }
+
+  NetworkClient& client_for(ClientKind kind, PartitionId partition) {
+    Slot& slot = slots_.at(static_cast<size_t>(kind));
+    if (slot.client) return *slot.client;
+    in_use_ = true;
+    slot.first_partition = partition;
+    if (pool_)
+      if (auto idle = pool_->extract({kind, partition})) return slot.client.emplace(std::move(idle.mapped()));
+    return slot.client.emplace(kind, layout_, self().node);
+  }
+
+  /// True if the actor must not see the message.
+  bool intercept(NodeId from, const Message& message) {
+    if (message.type == type_of<ConnectReply>) return deliver<ConnectReply>(from, message);
+    if (message.type == type_of<MetadataReply>) return deliver<MetadataReply>(from, message);
+    if (message.type == kBrokerMetadata) note_broker_metadata(message);
+    const std::optional<ReplyHead> reply = is_broker(from) ? read_reply(message) : std::nullopt;
+    if (!reply || (reply->outcome != ReplyHead::Outcome::kAnswered && !engine::without_checksum(message))) return false;
+    bool taken = false;
+    for (Slot& slot : slots_) taken = taken || (slot.client && slot.client->receive(from, *reply, turn()));
+    finish_turn();
+    return taken;
+  }
+
+  template <class Content>
+  bool deliver(NodeId from, const Message& message) {
+    if (const std::optional<Content> reply = decode_sealed<Content>(message))
+      if (Slot& slot = slots_.at(static_cast<size_t>(reply->client)); slot.client)
+        slot.client->receive(from, *reply, turn());
+    finish_turn();
+    return true;
+  }
+
+  /// A broker's own requests follow its metadata at once. The message begins with the old and the new offset.
+  void note_broker_metadata(const Message& message) {
+    codec::Reader head(message.head);
+    const auto before = head.scalar<uint64_t>();
+    Slot& slot = slots_[static_cast<size_t>(ClientKind::kBroker)];
+    if (!slot.client || head.scalar<uint64_t>() == before) return;
+    slot.client->invalidate_metadata();
+    finish_turn();
+  }
+
+  void connection_lost(NodeId peer) {
+    if (!is_broker(peer)) return;
+    for (Slot& slot : slots_)
+      if (slot.client) slot.client->disconnect(peer, turn());
+    if (pool_)
+      for (auto& [key, idle] : *pool_) idle.disconnect(peer, turn());
+    finish_turn();
+  }
+
+  NetworkClient::Turn& turn() {
+    turn_.now = now();
+    turn_.random = &random();
+    return turn_;
+  }
+
+  /// The timer moves to a later time only when it fires, so that a request does not re-arm it.
+  void finish_turn() {
+    for (const Event& event : turn_.events) report(event);
+    for (NetworkClient::Outgoing& out : turn_.out) {
+      if (out.own)
+        world().send({out.broker}, engine::with_checksum(std::move(out.message)), Delivery::kStream);
+      else
+        world().send({out.broker}, std::move(out.message));
+    }
+    turn_.events.clear();
+    turn_.out.clear();
+    Time next = Time::never();
+    for (const Slot& slot : slots_)
+      if (slot.client) next = std::min(next, slot.client->next_wake());
+    if (next >= armed_) return;
+    armed_ = next;
+    world().arm(kLayerTimer, std::max(next, now()));
+  }
+
+  const engine::Layout& layout_;
+  std::shared_ptr<ClientPool> pool_;
+  std::array<Slot, kClientKinds> slots_;
+  NetworkClient::Turn turn_;
+  Duration session_timeout_;  ///< of the latest JoinGroup
+  Time armed_ = Time::never();
+  bool in_use_ = false;
+  std::unique_ptr<Actor> actor_;
+};
+
+}  // namespace
+
+std::unique_ptr<Actor> with_network_clients(std::unique_ptr<Actor> process, const engine::Layout& layout,
+                                            ClientReuse reuse) {
+  if (layout.kafka == nullptr) return process;
+  return std::make_unique<NetworkLayer>(std::move(process), layout,
+                                        reuse == ClientReuse::kPooled ? std::make_shared<ClientPool>() : nullptr);
+}
+
+}  // namespace wavetank::kafka

@@ -1,0 +1,16 @@
+// How long the readers and writers of an engine try, on a log with Kafka's replication.
+#pragma once
+
+#include "engine/config.h"
+#include "engine/log/layout.h"
+
+namespace wavetank::kafka {
+
+// Both return `given` for any other log, and if the scenario sets engine.request.delivery_timeout.
+
+/// A producer gives up after kafka.delivery_timeout.
+engine::RequestConfig producer_requests(engine::RequestConfig given, const engine::Layout& layout, uint32_t topic);
+/// A consumer never gives up.
+engine::RequestConfig consumer_requests(engine::RequestConfig given, const engine::Layout& layout, uint32_t topic);
+
+}  // namespace wavetank::kafka
