@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "env/trimmed.h"
 #include "scenarios/text/review.h"
@@ -144,7 +145,8 @@ Result<std::vector<ComparedSystem>> compared_systems(const std::string& list, co
   const std::vector<std::string> common = common_topic_settings(systems, scenario, given);
   for (ComparedSystem& system : systems) {
     system.settings.insert(system.settings.end(), common.begin(), common.end());
-    if (!common.empty()) system.notes.push_back(fmt::format("Same input for all systems: {}.", fmt::join(common, " and ")));
+    if (!common.empty())
+      system.notes.push_back(fmt::format("Same input for all systems: {}.", fmt::join(common, " and ")));
   }
   return systems;
 }

@@ -5,7 +5,8 @@
 
 namespace wavetank::active_replicas {
 
-RoundSource::RoundSource(const Job& job, const std::vector<engine::PartitionId>& partitions, Duration out_of_order, uint32_t initial_partitions)
+RoundSource::RoundSource(const Job& job, const std::vector<engine::PartitionId>& partitions, Duration out_of_order,
+                         uint32_t initial_partitions)
     : order_(job), out_of_order_(out_of_order), initial_partitions_(initial_partitions) {
   const std::vector<engine::PartitionId> inputs = job.inputs();
   for (const engine::PartitionId id : partitions) {

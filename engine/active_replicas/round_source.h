@@ -32,7 +32,8 @@ class RoundSource {
     PartitionEnd end;
   };
 
-  RoundSource(const Job& job, const std::vector<engine::PartitionId>& partitions, Duration out_of_order, uint32_t initial_partitions = UINT32_MAX);
+  RoundSource(const Job& job, const std::vector<engine::PartitionId>& partitions, Duration out_of_order,
+              uint32_t initial_partitions = UINT32_MAX);
 
   void poll(Time now, Random& random, Outbox& out);
   Time next_wake() const;

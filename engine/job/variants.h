@@ -11,8 +11,8 @@ namespace wavetank::engine {
 /// The parallelism of each vertex of a valid job, with defaults resolved. Does not expand the job.
 std::vector<uint32_t> parallelism_of_vertices(const JobSpec& job);
 
-/// A valid job with `parallelism` throughout. Unless `beyond_partitions`, as in Flink, a source has at most one task for
-/// each partition. Vertices that received their input without a shuffle keep its parallelism.
+/// A valid job with `parallelism` throughout. Unless `beyond_partitions`, as in Flink, a source has at most one task
+/// for each partition. Vertices that received their input without a shuffle keep its parallelism.
 JobSpec scaled_to(JobSpec job, uint32_t parallelism, bool beyond_partitions = false);
 
 JobSpec with_parallelism(JobSpec job, const std::vector<uint32_t>& by_vertex);

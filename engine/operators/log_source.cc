@@ -27,6 +27,21 @@ void check_table(const VertexSpec& vertex, const LogSourceSettings& source, std:
     mistakes.emplace_back("reading the table would take over 1000 hours; raise read_rate or lower table_rows");
 }
 
+Option discovery_option() {
+  Option interval = option("discovery_interval", &LogSourceSettings::idle_timeout,
+                           "How often readers look for added partitions (metadata.max.age.ms, Flink's "
+                           "partition.discovery.interval.ms). 0s: only when they start. Default: 5min, and 0s for "
+                           "flink-1.12.");
+  interval.set = [](void* object, std::string_view text) {
+    return parse_option(text, static_cast<LogSourceSettings*>(object)->discovery_interval.emplace());
+  };
+  interval.get = [](const void* object) {
+    const std::optional<Duration>& value = static_cast<const LogSourceSettings*>(object)->discovery_interval;
+    return value ? format_option(*value) : std::string();
+  };
+  return interval;
+}
+
 /// A change-data-capture source appends `op`, unless its workload declares that column.
 BoundSchema bind_source(const VertexSpec& vertex) {
   Schema schema = vertex.schema;
@@ -63,9 +78,7 @@ const OptionTable& log_source_options() {
                  "Where a reader continues if it has no committed offset, or if retention has deleted the record at "
                  "its offset (auto.offset.reset). With `none` it fails. `auto`: the system's default.")
               .one_of({"auto", "earliest", "latest", "none"}),
-          option("discovery_interval", &LogSourceSettings::discovery_interval,
-                 "How often readers look for added partitions (metadata.max.age.ms, Flink's "
-                 "partition.discovery.interval.ms). 0s: only when they start. Default: 5min, and 0s for flink-1.12."),
+          discovery_option(),
           option("out_of_order", &LogSourceSettings::out_of_order,
                  "Maximum out-of-orderness: how far the watermark lags the latest event time of each partition."),
           option("idle_timeout", &LogSourceSettings::idle_timeout,
@@ -111,7 +124,10 @@ VertexType log_source_type() {
 
 LogSource::LogSource(uint32_t topic, const std::vector<uint32_t>& partitions, const LogSourceSettings& settings,
                      const RequestConfig& request, uint32_t weight, RetryBudget* budget)
-    : out_of_order_(settings.out_of_order), idle_timeout_(settings.idle_timeout), offset_reset_(offset_reset_of(settings.offset_reset, OffsetReset::kNone)), discovery_interval_(settings.discovery_interval) {
+    : out_of_order_(settings.out_of_order),
+      idle_timeout_(settings.idle_timeout),
+      offset_reset_(offset_reset_of(settings.offset_reset, OffsetReset::kNone)),
+      discovery_interval_(settings.discovery_interval) {
   if (partitions.empty()) end_watch_.emplace(PartitionId{topic, 0}, request);
   for (const uint32_t partition : partitions) {
     const PartitionId id{topic, partition};
@@ -286,8 +302,9 @@ std::vector<PartitionId> LogSource::mark_idle(Time now) {
 
 bool LogSource::idle() const {
   if (unassigned()) return idle_unassigned_ && !drained();
-  return idle_timeout_ != 0_s && !drained() &&
-         std::ranges::all_of(partitions_, [](const Partition& p) { return p.idle() || p.position.sealed || !p.discovered; });
+  return idle_timeout_ != 0_s && !drained() && std::ranges::all_of(partitions_, [](const Partition& p) {
+           return p.idle() || p.position.sealed || !p.discovered;
+         });
 }
 
 bool LogSource::drained() const {

@@ -24,9 +24,9 @@ struct LogSourceSettings {
   uint32_t chunk_rows = 8096;
   Rate read_rate{uint64_t{10'000} * 3600};
   Probability deletes{50'000'000};
-  Duration idle_timeout;  ///< 0s: partitions never become idle
-  std::string partition_by = "auto";  ///< or key, round_robin, the name of a column
-  std::string offset_reset = "auto";  ///< or earliest, latest, none
+  Duration idle_timeout;                            ///< 0s: partitions never become idle
+  std::string partition_by = "auto";                ///< or key, round_robin, the name of a column
+  std::string offset_reset = "auto";                ///< or earliest, latest, none
   std::optional<Duration> discovery_interval = {};  ///< 0s: only when a reader starts
 
   bool captures_changes() const { return cdc != "off"; }

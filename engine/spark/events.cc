@@ -7,9 +7,10 @@ namespace wavetank::spark {
 
 const EventType kDriverStarting{
     .name = "driver.starting", .summary = "A new driver process begins to start.", .level = EventLevel::kNotable};
-const EventType kDriverLost{.name = "driver.lost",
-                            .summary = "A coordinator found the driver dead or silent, and without `supervise` starts no other.",
-                            .level = EventLevel::kDecision};
+const EventType kDriverLost{
+    .name = "driver.lost",
+    .summary = "A coordinator found the driver dead or silent, and without `supervise` starts no other.",
+    .level = EventLevel::kDecision};
 const EventType kQueryStarted{
     .name = "query.started",
     .values = {"batch", "repeats"},
@@ -34,10 +35,11 @@ const EventType kExecutorLost{
     .values = {"node", "executor", "reason"},
     .summary = "The driver removed an executor and its shuffle files. Reasons: 0 exited, 1 disconnected, 2 timed out.",
     .level = EventLevel::kDecision};
-const EventType kOutOfMemory{.name = "executor.out-of-memory",
-                             .values = {"batch", "task", "input_bytes", "state_bytes"},
-                             .summary = "The input of an executor's tasks and its state exceed its memory, so it exits.",
-                             .level = EventLevel::kDecision};
+const EventType kOutOfMemory{
+    .name = "executor.out-of-memory",
+    .values = {"batch", "task", "input_bytes", "state_bytes"},
+    .summary = "The input of an executor's tasks and its state exceed its memory, so it exits.",
+    .level = EventLevel::kDecision};
 const EventType kBatchPlanned{
     .name = "batch.planned",
     .values = {"batch", "offsets"},
@@ -123,10 +125,11 @@ const EventType kFileStored{
     .frequent = true};
 
 std::vector<EventType> event_types() {
-  return {kDriverStarting, kQueryStarted,  kQueryFailed,       kQueryFinished,  kExecutorRegistered, kExecutorLost,
-          kBatchPlanned,   kBatchStarted,  kBatchWritten,      kBatchCommitted, kTriggerIdle,        kStageFailed,
-          kTaskLaunched,   kTaskCompleted, kTaskAttemptFailed, kRangeRead,      kStateLoading,       kStateLoaded,
-          kStateUpdated,   kStateSnapshot, kSinkWritten,       kSinkSkipped,    kFileStored, kDriverLost, kOutOfMemory};
+  return {kDriverStarting, kQueryStarted, kQueryFailed,  kQueryFinished, kExecutorRegistered,
+          kExecutorLost,   kBatchPlanned, kBatchStarted, kBatchWritten,  kBatchCommitted,
+          kTriggerIdle,    kStageFailed,  kTaskLaunched, kTaskCompleted, kTaskAttemptFailed,
+          kRangeRead,      kStateLoading, kStateLoaded,  kStateUpdated,  kStateSnapshot,
+          kSinkWritten,    kSinkSkipped,  kFileStored,   kDriverLost,    kOutOfMemory};
 }
 
 std::vector<MessageName> message_types() {

@@ -76,7 +76,15 @@ struct LaunchTask {
   std::vector<NodeId> locations;  ///< parallel to Stages::inputs_of()
 };
 
-enum class TaskOutcome : uint8_t { kSuccess, kExecutorLost, kFetchFailed, kSourceFailed, kStateFailed, kSinkFailed, kOutOfMemory };
+enum class TaskOutcome : uint8_t {
+  kSuccess,
+  kExecutorLost,
+  kFetchFailed,
+  kSourceFailed,
+  kStateFailed,
+  kSinkFailed,
+  kOutOfMemory
+};
 
 struct TaskStatus {
   static constexpr std::string_view kName = "task.status";

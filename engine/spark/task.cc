@@ -200,7 +200,8 @@ class TaskRunner final : public Actor {
         .partition = {application_.stages.sources[*stage_.source].topic, application_.stages.partition_of(task_.unit)},
         .request = application_.request};
     options.max_bytes /= application_.weight.record;
-    reader_ = std::make_unique<engine::InputReader>(options, application_.config.fail_on_data_loss ? engine::OffsetReset::kNone : engine::OffsetReset::kEarliest);
+    reader_ = std::make_unique<engine::InputReader>(
+        options, application_.config.fail_on_data_loss ? engine::OffsetReset::kNone : engine::OffsetReset::kEarliest);
     reader_->seek(task_.from);
   }
 
@@ -305,7 +306,7 @@ class TaskRunner final : public Actor {
   std::unique_ptr<VersionedState> state_;
   std::vector<FileInfo> state_files_;
   size_t files_loaded_ = 0;
-  bool storing_ = false;  ///< the delta
+  bool storing_ = false;     ///< the delta
   uint64_t held_bytes_ = 0;  ///< of the heap, for the input
   std::unique_ptr<engine::InputReader> reader_;
   std::unique_ptr<ShuffleFetcher> fetcher_;

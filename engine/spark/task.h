@@ -14,7 +14,11 @@ namespace wavetank::spark {
 /// What the actors of one executor share. It ends with the executor.
 struct ExecutorMemory {
   ExecutorMemory(const Application& given, uint32_t of_run)
-      : application(given), run(of_run), directory(given.layout), shuffle_files(given), heap(given.executor_memory.bytes) {}
+      : application(given),
+        run(of_run),
+        directory(given.layout),
+        shuffle_files(given),
+        heap(given.executor_memory.bytes) {}
 
   const Application& application;
   uint32_t run;

@@ -51,8 +51,8 @@ const EventType kBoltWritten = step_event("bolt.written", {"task", "tuples"},
                                           "The broker has confirmed a Kafka bolt's records.", EventLevel::kProgress);
 const EventType kStateInitialized =
     step_event("state.initialized", {"task", "bytes"}, "A stateful bolt has loaded its state.");
-const EventType kStateCommitted =
-    step_event("state.committed", {"task", "tuples", "took_ns"}, "A stateful bolt has committed a checkpoint.", EventLevel::kStep);
+const EventType kStateCommitted = step_event("state.committed", {"task", "tuples", "took_ns"},
+                                             "A stateful bolt has committed a checkpoint.", EventLevel::kStep);
 const EventType kStateRolledBack =
     step_event("state.rolled-back", {"task", "tuples"}, "A stateful bolt has returned to its last checkpoint.");
 const EventType kBackpressureBegan =

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/log/input_reader.h"
+#include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "engine/storm/executor.h"
 #include "engine/storm/offset_log.h"
@@ -73,7 +74,8 @@ class Spout final : public Executor {
       emit_next();
       report_progress();
       commit();
-      next = std::min({fetch(), next_emission(), next_rotation_, next_discovery_, offsets_->committing() ? next : next_commit_});
+      next = std::min(
+          {fetch(), next_emission(), next_rotation_, next_discovery_, offsets_->committing() ? next : next_commit_});
     }
     for (Message& message : offsets_->poll(now(), env().random()))
       send_to_log(offsets_->partition(), std::move(message));

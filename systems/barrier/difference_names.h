@@ -33,9 +33,9 @@ inline constexpr DifferenceName kFlinkOvertakingWatermarks{
     "flink-overtaking-watermarks",
     "A job with windows restored an at-least-once checkpoint, and an upsert sink or an expected count would show the "
     "partial result that Flink can then emit."};
-inline constexpr DifferenceName kFlinkProducerPool{
-    "flink-producer-pool",
-    "Under flink-1.12, a sink had five uncommitted transactions. Accept this if your kafkaProducersPoolSize is larger."};
+inline constexpr DifferenceName kFlinkProducerPool{"flink-producer-pool",
+                                                   "Under flink-1.12, a sink had five uncommitted transactions. Accept "
+                                                   "this if your kafkaProducersPoolSize is larger."};
 inline constexpr DifferenceName kFlinkRegistrationTimeout{
     "flink-registration-timeout",
     "A worker ran for more than 5 min without a coordinator. Accept this if something restarts your TaskManagers."};
@@ -81,6 +81,6 @@ inline constexpr std::array kDifferenceNames{
     kFlinkRegionDeployment,    kFlinkResubmission,   kFlinkRetractions,    kFlinkRpcTimeout,
     kFlinkSavepointStop,       kFlinkSourceRetries,  kFlinkStorageRetries, kFlinkTableRead,
     kFlinkWorkerReplacement,   kKafkaExpiryCheck,    kKafkaFailover,       kKafkaUnsyncedWrites,
-    kLoadBalancerState,        kRocksDbCache, kFlinkProducerPool, kFlinkRegistrationTimeout};
+    kLoadBalancerState,        kRocksDbCache,        kFlinkProducerPool,   kFlinkRegistrationTimeout};
 
 }  // namespace wavetank::barrier

@@ -49,7 +49,8 @@ class BarrierEngine final : public pipeline::StreamEngine {
 
   std::vector<std::unique_ptr<Actor>> console_actors() override {
     std::vector<std::unique_ptr<Actor>> actors;
-    actors.push_back(engine::barrier::make_console(pipeline::with_added_partitions(scenario(), deployment().job), deployment().layout));
+    actors.push_back(engine::barrier::make_console(pipeline::with_added_partitions(scenario(), deployment().job),
+                                                   deployment().layout));
     if (auto client = make_rescale_client(pipeline::pipeline_of(scenario()).rescale, deployment().layout))
       actors.push_back(std::move(client));
     return actors;

@@ -11,7 +11,7 @@ using scenarios::IgnoredFault;
 using scenarios::IgnoredKey;
 
 /// The keys of `engine` that StreamSystem::read() keeps.
-constexpr std::string_view kSharedEngineKeys[] = {"costs",  "weight",    "request",    "retry_budget",
+constexpr std::string_view kSharedEngineKeys[] = {"costs",  "weight",    "request",     "retry_budget",
                                                   "queues", "consensus", "replication", "retention"};
 
 constexpr const char* kBarrierOnly = "only the barrier engine has this setting";

@@ -9,9 +9,11 @@
 namespace wavetank::pipeline {
 namespace {
 
-std::vector<uint32_t> parallelism_within(const engine::JobSpec& job, uint64_t slots, const engine::EngineConfig& config) {
+std::vector<uint32_t> parallelism_within(const engine::JobSpec& job, uint64_t slots,
+                                         const engine::EngineConfig& config) {
   const auto most = static_cast<uint32_t>(std::min<uint64_t>(slots, engine::key_groups(job)));
-  if (config.scheduler.mode == "reactive") return engine::parallelism_of_vertices(engine::scaled_to(job, most, config.models_flink()));
+  if (config.scheduler.mode == "reactive")
+    return engine::parallelism_of_vertices(engine::scaled_to(job, most, config.models_flink()));
   std::vector<uint32_t> parallelism = engine::parallelism_of_vertices(job);
   for (uint32_t& each : parallelism) each = std::min(each, most);
   return parallelism;

@@ -12,7 +12,8 @@
 namespace wavetank::spark {
 namespace {
 
-constexpr std::array<std::string_view, 4> kAggregates{"running_aggregate", "window", "sliding_window", "session_window"};
+constexpr std::array<std::string_view, 4> kAggregates{"running_aggregate", "window", "sliding_window",
+                                                      "session_window"};
 
 bool is_join(const engine::VertexSpec& vertex) { return engine::type_of_vertex(vertex).two_inputs; }
 

@@ -35,14 +35,15 @@ constexpr DifferenceName kSparkPartialAggregation{
 constexpr DifferenceName kSparkSharedQuery{
     "spark-shared-query",
     "One query wrote several sinks, so they shared a watermark or a failure. Accept this if foreachBatch writes them."};
-constexpr DifferenceName kSparkSilentDriver{
-    "spark-silent-driver",
-    "A driver without a supervisor was silent beyond spark.driver_timeout and continued. The cluster manager can end it."};
+constexpr DifferenceName kSparkSilentDriver{"spark-silent-driver",
+                                            "A driver without a supervisor was silent beyond spark.driver_timeout and "
+                                            "continued. The cluster manager can end it."};
 constexpr DifferenceName kSparkSilentWorker{
-    "spark-silent-worker", "The driver waited for a silent executor. A standalone master reports a lost machine sooner."};
-constexpr DifferenceName kSparkStoreRepair{
-    "spark-store-repair",
-    "The query failed after stores had lost their copies of the checkpoint. HDFS and object stores restore lost copies."};
+    "spark-silent-worker",
+    "The driver waited for a silent executor. A standalone master reports a lost machine sooner."};
+constexpr DifferenceName kSparkStoreRepair{"spark-store-repair",
+                                           "The query failed after stores had lost their copies of the checkpoint. "
+                                           "HDFS and object stores restore lost copies."};
 constexpr DifferenceName kSparkTwoDrivers{
     "spark-two-drivers", "Two drivers ran at once, and the stores rejected the older one. Spark has no such fencing."};
 constexpr DifferenceName kSparkYarnAttempts{
@@ -219,9 +220,9 @@ void add_failure_caveats(const FinishedQuery& query, Details& details) {
 }  // namespace
 
 std::vector<DifferenceName> difference_names() {
-  return {kSparkAggregateRows, kSparkBatchMemory, kSparkJoinWatermark, kSparkLateDuplicates, kSparkPartialAggregation,
-          kSparkSharedQuery, kSparkSilentDriver, kSparkSilentWorker, kSparkStartup, kSparkStoreRepair, kSparkTwoDrivers,
-          kSparkYarnAttempts};
+  return {kSparkAggregateRows, kSparkBatchMemory,  kSparkJoinWatermark, kSparkLateDuplicates, kSparkPartialAggregation,
+          kSparkSharedQuery,   kSparkSilentDriver, kSparkSilentWorker,  kSparkStartup,        kSparkStoreRepair,
+          kSparkTwoDrivers,    kSparkYarnAttempts};
 }
 
 void add_caveats(const FinishedQuery& query, Details& details) {

@@ -16,8 +16,8 @@
 #include "systems/pipeline/checks/gathering.h"
 #include "systems/pipeline/checks/unread_input.h"
 #include "systems/pipeline/run/pipeline_run.h"
-#include "systems/spark/analysis.h"
 #include "systems/pipeline/workload/partitioning.h"
+#include "systems/spark/analysis.h"
 #include "systems/spark/caveats.h"
 #include "systems/spark/invariants.h"
 #include "systems/spark/query_history.h"
@@ -37,7 +37,8 @@ Application application_of(const pipeline::Deployment& deployment, const Roster&
                            StateWitness* witness) {
   const engine::EngineConfig& shared = pipeline::engine_of(*deployment.scenario);
   return {.config = in_simulated_records(config, shared.weight.record),
-          .stages = make_stages(pipeline::with_added_partitions(*deployment.scenario, deployment.job), config.shuffle.partitions),
+          .stages = make_stages(pipeline::with_added_partitions(*deployment.scenario, deployment.job),
+                                config.shuffle.partitions),
           .layout = deployment.layout,
           .coordinators = roster.nodes_of("coordinator"),
           .workers = roster.nodes_of("worker"),
@@ -197,7 +198,9 @@ class SparkEngine final : public pipeline::StreamEngine {
     if (out.counts.late_records != 0)
       out.caveats.emplace_back(
           "Spark drops late rows, and has no side output for them. Its watermark follows the fastest partition.");
-    add_caveats({deployment(), application_, history_, out.ledger, dropped_, !out.counts.unread, silent_driver_, input_overflow_}, out.details);
+    add_caveats({deployment(), application_, history_, out.ledger, dropped_, !out.counts.unread, silent_driver_,
+                 input_overflow_},
+                out.details);
   }
 
   /// Spark's state is exact, so a repeated batch writes the same rows again.
@@ -217,7 +220,8 @@ class SparkEngine final : public pipeline::StreamEngine {
 
   std::optional<Cause> explain_standstill() const {
     if (const std::optional<QueryRefusal> refusal = analyze(deployment().job))
-      return Cause{refusal->key, fmt::format("Spark does not start this query; {}.", refusal->remedy), permanent_failure()};
+      return Cause{refusal->key, fmt::format("Spark does not start this query; {}.", refusal->remedy),
+                   permanent_failure()};
     if (driver_lost())
       return Cause{"spark.supervise",
                    "Spark does not replace a lost driver. Run it under a supervisor (spark.supervise: true).",

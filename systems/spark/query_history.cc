@@ -17,7 +17,8 @@ constexpr size_t kMaxPoints = 400;
 constexpr std::array<std::string_view, 8> kFailures = {
     "a task failed too often",       "shuffle files were lost too often",
     "the checkpoint storage failed", "the source's offsets could not be fetched",
-    "the sink's commit failed",      "another driver took over", "too many executors failed", "Spark refuses the query"};
+    "the sink's commit failed",      "another driver took over",
+    "too many executors failed",     "Spark refuses the query"};
 
 }  // namespace
 
@@ -148,7 +149,8 @@ uint64_t QueryHistory::committed_rows() const {
 std::string QueryHistory::standstill() const {
   if (running_) return {};
   if (!failure_) return "the driver has not started the query";
-  return fmt::format("the query {} in batch {}: {}", gave_up_ ? "stopped" : "last failed", committed_, failure_text(static_cast<int64_t>(*failure_)));
+  return fmt::format("the query {} in batch {}: {}", gave_up_ ? "stopped" : "last failed", committed_,
+                     failure_text(static_cast<int64_t>(*failure_)));
 }
 
 int64_t QueryHistory::count(const EventType& type) const {
@@ -200,8 +202,9 @@ void QueryHistory::describe_batches(Details& details) const {
     if (i % stride == 0 || sizes.points.empty()) sizes.points.push_back({each.started, 0});
     sizes.points.back().value = std::max(sizes.points.back().value, static_cast<int64_t>(each.rows()));
     if (i >= kMaxTableRows && each.runs == 1) continue;
-    table.rows.push_back({std::to_string(i), to_string(each.started), timed ? for_people(each.committed - each.started) : "-",
-                          std::to_string(each.rows()), std::to_string(each.runs)});
+    table.rows.push_back({std::to_string(i), to_string(each.started),
+                          timed ? for_people(each.committed - each.started) : "-", std::to_string(each.rows()),
+                          std::to_string(each.runs)});
   }
   if (batches_.size() > kMaxTableRows)
     table.title = fmt::format("The first {} batches, and repeated ones", kMaxTableRows);

@@ -16,8 +16,8 @@
 #include "systems/pipeline/guarantee.h"
 #include "systems/pipeline/stream_system.h"
 #include "systems/pipeline/tunable.h"
-#include "systems/spark/analysis.h"
 #include "systems/pipeline/workload/partitioning.h"
+#include "systems/spark/analysis.h"
 #include "systems/spark/caveats.h"
 #include "systems/spark/invariants.h"
 
@@ -133,7 +133,8 @@ class SparkSystem final : public pipeline::StreamSystem, public pipeline::Tunabl
                               to_string(config_.timeout_check_interval),
                           "lower spark.timeout_check_interval too"});
     if (const uint64_t bytes = machines.workers.memory.bytes; bytes != 0 && bytes < Heap::kLeastBytes)
-      problems.push_back({"cluster.workers.memory", fmt::format("Spark refuses executors with less than {} MiB", Heap::kLeastBytes >> 20)});
+      problems.push_back({"cluster.workers.memory",
+                          fmt::format("Spark refuses executors with less than {} MiB", Heap::kLeastBytes >> 20)});
     return problems;
   }
 

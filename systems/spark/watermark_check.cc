@@ -73,7 +73,8 @@ class WatermarkCheck final : public Invariant {
         if (latest_ns == nullptr)
           latest_ns = &batches_[batch].latest_ns.try_emplace(partition, engine::kNoWatermark).first->second;
         *latest_ns = std::max(*latest_ns, run.rows[i].time_ns);
-        if (claimed_.contains(run.rows[i].fingerprint)) batch_of_[{run.rows[i].fingerprint, run.rows[i].time_ns}] = batch;
+        if (claimed_.contains(run.rows[i].fingerprint))
+          batch_of_[{run.rows[i].fingerprint, run.rows[i].time_ns}] = batch;
       }
     }
   }
@@ -162,7 +163,7 @@ class WatermarkCheck final : public Invariant {
   WatermarkEvidence evidence_;
   std::vector<BatchSeen> batches_;
   std::vector<TracedClaim> claims_;
-  std::set<uint64_t> claimed_;  // fingerprints of the claims' origins
+  std::set<uint64_t> claimed_;                               // fingerprints of the claims' origins
   std::map<std::pair<uint64_t, int64_t>, size_t> batch_of_;  // those input records, by fingerprint and time
   Checker check_;
 };

@@ -9,12 +9,13 @@
 #include "engine/storm/events.h"
 #include "engine/storm/scheduler.h"
 #include "scenarios/run/spontaneous_failures.h"
+#include "systems/pipeline/caveats.h"
 #include "systems/pipeline/checks/output_counts.h"
 #include "systems/pipeline/guarantee.h"
 #include "systems/pipeline/invariants/building.h"
 #include "systems/pipeline/run/pipeline_run.h"
-#include "systems/storm/caveats.h"
 #include "systems/pipeline/workload/partitioning.h"
+#include "systems/storm/caveats.h"
 #include "systems/storm/invariants.h"
 #include "systems/storm/system.h"
 #include "systems/storm/verdict.h"
@@ -161,7 +162,8 @@ class StormEngine final : public pipeline::StreamEngine {
     workers_[worker] = {event.values[1], event.node, static_cast<uint32_t>(event.values[2])};
     if (restarted) head_start_since_ = std::min(head_start_since_, event.at);
     if (restarted && std::ranges::all_of(workers_, [&](const WorkerState& each) { return runs(each); }))
-      met_.longest_head_start = std::max(met_.longest_head_start, event.at - std::exchange(head_start_since_, Time::never()));
+      met_.longest_head_start =
+          std::max(met_.longest_head_start, event.at - std::exchange(head_start_since_, Time::never()));
     for (uint32_t task = worker + 1; task <= setup_.topology.tasks(); task += setup_.topology.workers) {
       finished_.erase(task);
       out.push_back({Milestone::kAssigned, task, static_cast<uint32_t>(event.values[1])});
@@ -306,12 +308,12 @@ class StormEngine final : public pipeline::StreamEngine {
     return timeout_cause();
   }
 
-  void report(const pipeline::ReadBack& run, std::span<const Finding> findings,
-              scenarios::RunReport& out) override {
+  void report(const pipeline::ReadBack& run, std::span<const Finding> findings, scenarios::RunReport& out) override {
     out.counts.reread_records = std::max<uint64_t>(emitted_, input_records()) - input_records();
     const auto restarted = [](const WorkerState& worker) { return worker.generation > 1 || worker.incarnation > 1; };
     met_.worker_restarted = std::ranges::any_of(workers_, restarted);
-    add_caveats({setup_, scenario(), met_, context().history.node_marks(), out.ledger, cluster().now(), run.finished}, out.details);
+    add_caveats({setup_, scenario(), met_, context().history.node_marks(), out.ledger, cluster().now(), run.finished},
+                out.details);
     if (out.counts.unread) return;
     const Finding& guarantee =
         *std::ranges::find(findings, pipeline::guarantee_invariant(scenario()), &Finding::invariant);

@@ -68,7 +68,8 @@ std::unique_ptr<Actor> make_coordinator(const EngineConfig& config, const Layout
 
 std::unique_ptr<Actor> make_worker(uint32_t slots, const EngineConfig& config, const Layout& layout, Lineage* lineage,
                                    ArrivalLog* arrivals, MemoryOptions memory, const InputTopics* input_topics) {
-  return behind_checksums(std::make_unique<Worker>(WorkerOptions{slots, config, layout, lineage, arrivals, memory, input_topics}));
+  return behind_checksums(
+      std::make_unique<Worker>(WorkerOptions{slots, config, layout, lineage, arrivals, memory, input_topics}));
 }
 
 std::unique_ptr<Actor> make_service(const VertexSpec& lookup, const EngineConfig& config) {

@@ -126,8 +126,9 @@ class RescaleChecks {
 /// Reactive mode ignores the configured parallelism, so estimates and advice must not see it either.
 void scale_to_cluster(engine::JobSpec& job, const pipeline::WorkersSpec& workers, const engine::EngineConfig& config) {
   const uint32_t groups = engine::key_groups(job);
-  job = engine::scaled_to(job,
-                          static_cast<uint32_t>(std::min<uint64_t>(uint64_t{workers.count} * workers.slots, groups)), config.models_flink());
+  job =
+      engine::scaled_to(job, static_cast<uint32_t>(std::min<uint64_t>(uint64_t{workers.count} * workers.slots, groups)),
+                        config.models_flink());
   if (engine::key_groups(job) != groups) job.max_parallelism = groups;
 }
 

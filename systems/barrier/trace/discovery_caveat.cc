@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "engine/events/events.h"
+#include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/machines.h"

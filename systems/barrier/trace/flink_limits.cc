@@ -51,8 +51,8 @@ bool exhausts_producer_pool(const engine::JobSpec& job, const FinishedRun& run) 
 bool outlived_registration(Duration limit, const FinishedRun& run) {
   const auto is_coordinator = [](const std::string& name) { return name.starts_with("coordinator"); };
   const auto coordinators = static_cast<size_t>(std::ranges::count_if(run.node_names, is_coordinator));
-  std::set<NodeId> absent;             // coordinators
-  std::map<NodeId, Time> orphaned;     // workers that are up, and since when
+  std::set<NodeId> absent;          // coordinators
+  std::map<NodeId, Time> orphaned;  // workers that are up, and since when
   std::map<NodeId, faults::NodeMark> workers;
   for (NodeId node = 0; node < run.node_names.size(); ++node)
     if (run.node_names[node].starts_with("worker")) workers[node] = {};

@@ -24,9 +24,9 @@ struct OutputTotals {
 
 /// The output beside the reference's. Needs `deployment.whole` to be complete.
 struct Gathered {
-  std::map<std::string, oracle::OutputEvidence> outputs;  ///< one a sink, by its name
-  std::vector<LateEvidence> late;                         ///< what windows refused, where that can be judged
-  oracle::WindowResults windows;                          ///< as the reference has them
+  std::map<std::string, oracle::OutputEvidence> outputs;           ///< one a sink, by its name
+  std::vector<LateEvidence> late;                                  ///< what windows refused, where that can be judged
+  oracle::WindowResults windows;                                   ///< as the reference has them
   std::map<uint32_t, std::vector<oracle::WatermarkClaim>> claims;  ///< likewise
   std::function<std::string(uint64_t fingerprint)> name_record;
   OutputTotals totals;

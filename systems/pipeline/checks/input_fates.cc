@@ -20,7 +20,18 @@ namespace {
 
 /// A record with several fates, as in a job with several sinks, keeps the last in this order.
 /// kSkipped: a reader passed over it after retention had deleted it, but an earlier attempt may have processed it.
-enum class Fate : uint8_t { kUnlogged, kTimedOut, kLogged, kSkipped, kDeleted, kDelivered, kLate, kDeadLetter, kLost, kCount };
+enum class Fate : uint8_t {
+  kUnlogged,
+  kTimedOut,
+  kLogged,
+  kSkipped,
+  kDeleted,
+  kDelivered,
+  kLate,
+  kDeadLetter,
+  kLost,
+  kCount
+};
 
 Fate combined(Fate before, Fate fate) {
   const bool deleted = before == Fate::kSkipped || before == Fate::kDeleted;

@@ -113,7 +113,7 @@ Inputs make_inputs(const scenarios::Scenario& scenario, const engine::Plan& plan
     context.changes = load_changes(scenario.faults, topic.vertex, workload.duration);
     context.table = captured_table(settings, workload, engine_of(scenario).weight);
     WorkloadResult made = make_partitioned_workload(workload, topic.topic, partitioning_of(scenario, *vertex),
-                                        Random(seed).child("workload").child(topic.vertex), context);
+                                                    Random(seed).child("workload").child(topic.vertex), context);
     std::ranges::move(made.problems, std::back_inserter(made.workload ? inputs.skipped : inputs.problems));
     for (const MissingColumn& missing : made.missing)
       inputs.problems.push_back(missing_column(scenario, topic.vertex, missing));

@@ -24,7 +24,8 @@ const OptionTable& workers_options() {
           option(
               "memory", &WorkersSpec::memory,
               "Memory per worker for keyed state, like Flink's taskmanager.memory.managed.size with RocksDB. Accesses "
-              "to the share of the state beyond it wait for `cluster.disk`. Under Spark, the heap of an executor (spark.executor.memory). 0: unlimited. Other systems refuse it."),
+              "to the share of the state beyond it wait for `cluster.disk`. Under Spark, the heap of an executor "
+              "(spark.executor.memory). 0: unlimited. Other systems refuse it."),
           option("zones", &WorkersSpec::zones, "Zones of the workers. Overrides `cluster.zones`."),
       });
   return table;

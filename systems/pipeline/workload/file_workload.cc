@@ -33,8 +33,8 @@ class FileSource final : public Workload::Source {
     for (size_t i = 0; i < events.size(); ++i) {
       const FileEvent& event = events[i];
       latest = std::max(latest, event.time_ns);
-      const auto partition = static_cast<uint32_t>(event.keyless ? keyless++ % target.partitions
-                                                                 : engine::partition_of_key(event.key, target.partitions));
+      const auto partition = static_cast<uint32_t>(
+          event.keyless ? keyless++ % target.partitions : engine::partition_of_key(event.key, target.partitions));
       std::vector<Arrival>& arrivals = partitions_[partition];
       const Time arrival{by_rate ? static_cast<int64_t>(time_by_rate(spec, i)) : latest - events.front().time_ns};
       const uint64_t id = engine::record_id(target.topic, partition, arrivals.size());

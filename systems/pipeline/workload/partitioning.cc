@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "faults/load_faults.h"
 #include "systems/pipeline/spec.h"

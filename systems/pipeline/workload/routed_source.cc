@@ -128,8 +128,8 @@ WorkloadResult make_partitioned_workload(const WorkloadSpec& spec, uint32_t topi
   unrouted.silent = {};
   WorkloadResult result = make_workload(unrouted, {topic, from_file ? 1 : initial}, stream, context);
   if (result.workload)
-    result.workload = result.workload->with_source(
-        std::make_shared<RoutedSource>(result.workload->source(), partitioning, from_file ? SilentSpec{} : spec.silent));
+    result.workload = result.workload->with_source(std::make_shared<RoutedSource>(
+        result.workload->source(), partitioning, from_file ? SilentSpec{} : spec.silent));
   return result;
 }
 
