@@ -29,7 +29,9 @@ using ClientPool = std::map<std::pair<ClientKind, PartitionId>, NetworkClient>;
 template <class Content>
 std::optional<Content> decode_sealed(const Message& message) {
   const std::optional<Message> sound = engine::without_checksum(message);
-  return sound ? decode<Content>(sound->head) : std::nullopt;
+  if (!sound) return std::nullopt;
+  Result<Content> content = decode<Content>(sound->head);
+  return content ? std::optional(std::move(*content)) : std::nullopt;
 }
 
 class NetworkLayer final : public Actor, private engine::ForwardingEnv {
