@@ -12,6 +12,8 @@ namespace {
 
 /// Longer than any sender waits between two retransmissions, with default settings.
 constexpr Duration kAbandonedAfter = 8_s;
+/// TCP's first retransmission timeout.
+constexpr Duration kFirstProbe = 1_s;
 /// max.in.flight.requests.per.connection.
 constexpr size_t kProducerRequestsInFlight = 5;
 
@@ -54,8 +56,7 @@ void NetworkClient::retransmit(Pending& pending, ClientRequest request, Turn& tu
   if (!pending.in_flight()) return;
   turn.out.push_back({pending.broker, pending.request.message});
   // A host whose process has died resets a stream, but ignores datagrams.
-  if (!std::exchange(connections_[pending.broker].probing, true))
-    turn.out.push_back({pending.broker, make_message(Connect{kind_}), true});
+  probe(pending.broker, pending.sent_at, turn);
 }
 
 void NetworkClient::dispatch(engine::PartitionId partition, Route& route, Turn& turn) {
@@ -131,20 +132,29 @@ bool NetworkClient::ready(NodeId broker, Turn& turn) {
   if (connection.state == Connection::State::kReady) return true;
   if (connection.state == Connection::State::kDisconnected && turn.now >= connection.until) {
     connection.state = Connection::State::kConnecting;
-    connection.attempted_at = turn.now;
+    connection.attempted_at = connection.probe_at = turn.now;
     connection.until = turn.now + exponential(config_->connection_setup_timeout, config_->connection_setup_timeout_max,
                                               connection.timeouts, *turn.random);
-    turn.out.push_back({broker, make_message(Connect{kind_}), true});
+  }
+  if (connection.state == Connection::State::kConnecting) {
+    probe(broker, connection.attempted_at, turn);
+    wake_by(connection.probe_at);
   }
   connection.awaited = true;
   wake_by(connection.until);
   return false;
 }
 
+void NetworkClient::probe(NodeId broker, Time waiting_since, Turn& turn) {
+  Time& probe_at = connections_[broker].probe_at;
+  if (turn.now < probe_at) return;
+  probe_at = turn.now + std::min(turn.now - waiting_since + kFirstProbe, kMaxProbeInterval);
+  turn.out.push_back({broker, make_message(Connect{kind_}), true});
+}
+
 void NetworkClient::receive(NodeId from, const ConnectReply& reply, Turn& turn) {
   if (!reply.accepted) return disconnect(from, turn);
   Connection& connection = connections_[from];
-  connection.probing = false;
   connection.heard_at = turn.now;
   if (connection.state != Connection::State::kConnecting) return;
   connection.state = Connection::State::kReady;
@@ -157,7 +167,6 @@ void NetworkClient::disconnect(NodeId broker, Turn& turn) {
   if (found == connections_.end() || found->second.state == Connection::State::kDisconnected) return;
   Connection& connection = found->second;
   connection.state = Connection::State::kDisconnected;
-  connection.probing = false;
   connection.until = turn.now + exponential(config_->reconnect_backoff, config_->reconnect_backoff_max,
                                             connection.failures++, *turn.random);
   for (auto& [partition, route] : routes_) recall(route, broker, turn);
@@ -206,14 +215,17 @@ void NetworkClient::detach() {
   routes_.clear();
   asked_ = kNoNode;
   for (auto& [broker, connection] : connections_)
-    if (connection.state == Connection::State::kConnecting || connection.probing) connection = {};
+    if (connection.state == Connection::State::kConnecting) connection = {};
   wake_ = Time::never();
 }
 
 // Metadata.
 
 void NetworkClient::refresh_metadata(Turn& turn) {
-  if (asked_ != kNoNode) return wake_by(asked_at_ + config_->request_timeout);
+  if (asked_ != kNoNode) {
+    probe(asked_, asked_at_, turn);
+    return wake_by(std::min(connections_[asked_].probe_at, asked_at_ + config_->request_timeout));
+  }
   if (!wants_metadata_ && turn.now < stale_at_) return wake_by(stale_at_);
   if (turn.now < refresh_at_) return wake_by(refresh_at_);
   NodeId broker = least_loaded(brokers_, turn);
@@ -222,7 +234,8 @@ void NetworkClient::refresh_metadata(Turn& turn) {
   if (!ready(broker, turn)) return;
   asked_ = broker;
   asked_at_ = turn.now;
-  wake_by(asked_at_ + config_->request_timeout);
+  connections_[broker].probe_at = turn.now + kFirstProbe;
+  wake_by(turn.now + std::min(kFirstProbe, config_->request_timeout));
   turn.out.push_back({broker, make_message(MetadataRequest{kind_}), true});
 }
 

@@ -12,6 +12,9 @@
 
 namespace wavetank::kafka {
 
+/// The longest time between two attempts to reach a silent host.
+constexpr Duration kMaxProbeInterval = 8_s;
+
 /// A request of a reader, a writer or a Call.
 struct ClientRequest {
   RequestKey key;
@@ -83,10 +86,10 @@ class NetworkClient {
     Time until;  ///< the end of the reconnect backoff, or the timeout of the attempt
     Time attempted_at;
     Time heard_at;
+    Time probe_at;  ///< while the client waits for the connection or for metadata
     uint32_t failures = 0;
     uint32_t timeouts = 0;
     bool awaited = false;  ///< by a request, in the last poll()
-    bool probing = false;
   };
 
   void retransmit(Pending& pending, ClientRequest request, Turn& turn);
@@ -94,6 +97,8 @@ class NetworkClient {
   NodeId destination(engine::PartitionId partition, const Route& route) const;
   /// Starts to connect if that is allowed.
   bool ready(NodeId broker, Turn& turn);
+  /// Repeats a Connect, as TCP repeats an unacknowledged packet: a host that has rebooted then resets the connection.
+  void probe(NodeId broker, Time waiting_since, Turn& turn);
   /// Takes back what is in flight to `broker`, and starts the retry backoff.
   void recall(Route& route, NodeId broker, Turn& turn);
   void expire(Turn& turn);

@@ -2,8 +2,12 @@
 #include "systems/kafka/replication/caveats.h"
 
 #include <algorithm>
+#include <set>
 
+#include "engine/kafka/client/events.h"
 #include "engine/kafka/config.h"
+#include "engine/kafka/protocol/events.h"
+#include "engine/kafka/protocol/request.h"
 #include "engine/kafka/replication/events.h"
 
 namespace wavetank::kafka {
@@ -11,70 +15,174 @@ namespace {
 
 constexpr DifferenceName kKafkaBrokerExit{
     "kafka-broker-exit",
-    "A broker with the only replica of its partitions restarted 5 s after a disk failure. Kafka needs a supervisor for "
-    "that."};
+    "A broker that the cluster could not spare restarted 5 s after a disk failure. Kafka needs a supervisor for that."};
 constexpr DifferenceName kKafkaIdempotence{
     "kafka-idempotence",
-    "A broker was fenced with acks=1, and the input log is still exact. Kafka's producers are then not idempotent."};
+    "A producer lost its connection with acks=1, and the input log is still exact. Kafka's producers are then not "
+    "idempotent."};
 constexpr DifferenceName kKafkaSilentBroker{
     "kafka-silent-broker",
-    "A broker lost power, was paused or was cut off. Kafka's clients wait up to 30 s for a silent broker."};
+    "A client gave up connecting to a paused broker. That broker's host would accept the connection, so Kafka's clients "
+    "wait for their request timeout."};
+constexpr DifferenceName kKafkaSharedConnection{
+    "kafka-shared-connection",
+    "Some partitions waited for a lost follower while others continued. Kafka's producer shares one connection to a "
+    "leader between them, so they all wait."};
+constexpr DifferenceName kKafkaLostPacket{
+    "kafka-lost-packet", "A fault dropped messages, and records were lost with acks=0. TCP would have retransmitted."};
+constexpr DifferenceName kKafkaOffsetBeyondEnd{
+    "kafka-offset-beyond-end",
+    "A consumer started at an offset that the partition had lost, and continued at the end. Kafka's consumer follows "
+    "auto.offset.reset."};
+constexpr DifferenceName kKafkaControllerElection{
+    "kafka-controller-election", "A failover waited for a controller election, which is up to 2 s shorter in KRaft."};
+constexpr DifferenceName kKafkaCorruptSegment{
+    "kafka-corrupt-segment",
+    "A starting broker cut its log at a corrupt batch. Kafka checks only unflushed segments, and can serve the batch."};
+constexpr DifferenceName kKafkaDelayedMarker{
+    "kafka-delayed-marker",
+    "A delayed transaction marker was ignored. Kafka would let it end the producer's next transaction."};
+constexpr DifferenceName kKafkaTransactionLog{
+    "kafka-transaction-log",
+    "Transactions continued with one in-sync replica of their coordinator's log. Kafka requires two by default."};
 
-/// The default of request.timeout.ms.
-constexpr Duration kClientRequestTimeout = 30_s;
+class LogCaveats {
+ public:
+  LogCaveats(const LogRun& run, const LogOutcome& outcome, Details& details)
+      : run_(run), config_(*run.layout.kafka), outcome_(outcome), details_(details) {}
 
-/// A process that is killed or stopped closes its connections, so its clients do not wait.
-bool had_silent_broker(const LogRun& run, std::span<const faults::LedgerEntry> ledger) {
-  const auto lost_power = [&](Time at) {
-    return std::ranges::any_of(ledger,
-                               [&](const auto& fault) { return fault.kind == "power_off" && fault.start == at; });
-  };
-  const auto is_silent = [&](const faults::NodeMark& mark) {
-    return std::ranges::count(run.layout.brokers, mark.node) != 0 &&
-           (mark.state == NodeState::kPaused || mark.partitions > 0 ||
-            (mark.state == NodeState::kDown && lost_power(mark.at)));
-  };
-  const auto holds_messages = [](const faults::LedgerEntry& fault) {
-    return fault.touched > 0 && (fault.kind == "clog" || fault.kind == "drop");
-  };
-  return std::ranges::any_of(run.history.node_marks(), is_silent) || std::ranges::any_of(ledger, holds_messages);
-}
+  void add_all() {
+    silent_broker();
+    shared_connection();
+    idempotence();
+    controller_election();
+    broker_exit();
+    transaction_log();
+    if (config_.acks == "0" && happened(kProducerSkipped) && (touched("drop") || touched("corrupt")))
+      differs(kKafkaLostPacket);
+    if (happened(kOffsetBeyondEnd)) differs(kKafkaOffsetBeyondEnd);
+    if (happened(kReplicaCorrupt)) differs(kKafkaCorruptSegment);
+    if (happened(kMarkerIgnored)) differs(kKafkaDelayedMarker);
+  }
+
+ private:
+  template <class Predicate>
+  bool any_event(Predicate predicate) const {
+    for (size_t i = 0; i < run_.history.size(); ++i)
+      if (predicate(run_.history[i])) return true;
+    return false;
+  }
+  bool happened(const EventType& type) const {
+    return any_event([&](const Event& event) { return type.matches(event); });
+  }
+  bool touched(std::string_view kind) const {
+    return std::ranges::any_of(outcome_.ledger,
+                               [&](const auto& fault) { return fault.kind == kind && fault.touched > 0; });
+  }
+  void differs(const DifferenceName& name) {
+    details_.differences.push_back({std::string(name.name), std::string(name.sentence)});
+  }
+  void differs_in_time(const DifferenceName& name, Duration slower, Duration faster = {}) {
+    details_.timing_caveats.push_back({std::string(name.name), std::string(name.sentence), slower, faster});
+  }
+
+  void silent_broker() {
+    const bool paused = any_event([&](const Event& event) {
+      if (!kConnectionTimedOut.matches(event)) return false;
+      const faults::NodeMark* mark = mark_at(run_, static_cast<NodeId>(event.values[0]), event.at);
+      return mark != nullptr && mark->state == NodeState::kPaused;
+    });
+    const Duration longer = config_.request_timeout - config_.connection_setup_timeout;
+    if (paused && longer > Duration{}) differs_in_time(kKafkaSilentBroker, longer);
+  }
+
+  /// If every broker has every partition, all partitions wait anyway. A controlled shutdown stalls none.
+  void shared_connection() {
+    const engine::Layout& layout = run_.layout;
+    if (!outcome_.limits_output || config_.acks != "all" || layout.replicas < 2 ||
+        layout.replicas >= layout.brokers.size())
+      return;
+    std::set<int64_t> stopping;
+    const bool lost = any_event([&](const Event& event) {
+      if (kBrokerShuttingDown.matches(event)) stopping.insert(event.values[0]);
+      return kBrokerFenced.matches(event) && stopping.erase(event.values[0]) == 0;
+    });
+    if (lost) differs_in_time(kKafkaSharedConnection, config_.broker_session_timeout);
+  }
+
+  void idempotence() {
+    const bool retried = happened(kBrokerFenced) || happened(kRequestTimedOut) || touched("reset_connections");
+    if (config_.acks == "all" || !retried) return;
+    const std::string text =
+        "Producers stay idempotent with acks=0 and acks=1. Kafka's do not, so their retries can also duplicate "
+        "records.";
+    const auto ingest = std::ranges::find(outcome_.findings, "ingest", &Finding::invariant);
+    // With acks=0 nothing is retried.
+    if (config_.acks == "1" && ingest != outcome_.findings.end() && ingest->verdict != Verdict::kViolated)
+      details_.differences.push_back({std::string(kKafkaIdempotence.name), text});
+    else
+      details_.caveats.push_back(text);
+  }
+
+  /// A new controller restarts the brokers' sessions, so its election delays a fencing that follows within one.
+  void controller_election() {
+    size_t elections = 0;
+    Time elected_at;
+    const bool waited = any_event([&](const Event& event) {
+      if (kControllerElected.matches(event)) {
+        ++elections;
+        elected_at = event.at;
+      }
+      return elections > 1 && kBrokerFenced.matches(event) &&
+             event.at - elected_at <= config_.broker_session_timeout * 5 / 4;
+    });
+    if (waited && run_.layout.controllers.size() > 1)
+      differs_in_time(kKafkaControllerElection, 0_s, config_.controller_fetch_timeout);
+  }
+
+  void broker_exit() {
+    std::set<int64_t> lost;
+    bool exited = false;
+    for (size_t i = 0; i < run_.history.size(); ++i) {
+      const Event& event = run_.history[i];
+      if (kBrokerFenced.matches(event)) lost.insert(event.values[0]);
+      if (!kLogDirectoryFailed.matches(event)) continue;
+      lost.insert(event.node);
+      exited = true;
+    }
+    if (!exited) return;
+    const bool spared = lost.size() + std::max(run_.layout.min_in_sync, 1U) <= run_.layout.replicas;
+    details_.timing_caveats.push_back({std::string(kKafkaBrokerExit.name),
+                                       "A broker's disk failed, and the broker restarted after 5 s. Kafka exits and "
+                                       "needs a supervisor to restart it.",
+                                       spared ? 0_s : Details::TimingCaveat::kUnbounded});
+  }
+
+  /// Kafka's transaction.state.log.min.isr is 2, which a cluster with fewer than three replicas must override.
+  void transaction_log() {
+    const CoordinatorTopics topics = coordinator_topics(run_.layout);
+    if (topics.partitions == 0 || run_.layout.replicas < 3 || run_.layout.min_in_sync > 1) return;
+    const bool alone = any_event([&](const Event& event) {
+      return kInSyncShrunk.matches(event) && event.values[0] == topics.transactions && event.values[2] == 1;
+    });
+    if (alone && happened(kTransactionDecided)) differs_in_time(kKafkaTransactionLog, Details::TimingCaveat::kUnbounded);
+  }
+
+  const LogRun& run_;
+  const engine::KafkaConfig& config_;
+  const LogOutcome& outcome_;
+  Details& details_;
+};
 
 }  // namespace
 
-std::vector<DifferenceName> log_difference_names() { return {kKafkaBrokerExit, kKafkaIdempotence, kKafkaSilentBroker}; }
+std::vector<DifferenceName> log_difference_names() {
+  return {kKafkaBrokerExit,      kKafkaIdempotence,        kKafkaSilentBroker,   kKafkaSharedConnection, kKafkaLostPacket,
+          kKafkaOffsetBeyondEnd, kKafkaControllerElection, kKafkaCorruptSegment, kKafkaDelayedMarker,    kKafkaTransactionLog};
+}
 
-void add_log_caveats(const LogRun& run, std::span<const faults::LedgerEntry> ledger, std::span<const Finding> findings,
-                     Details& details) {
-  if (run.layout.kafka == nullptr) return;
-  const auto happened = [&](const EventType& type) {
-    for (size_t i = 0; i < run.history.size(); ++i)
-      if (type.matches(run.history[i])) return true;
-    return false;
-  };
-  const bool fenced = happened(kBrokerFenced);
-  if (fenced || happened(kInSyncShrunk)) {
-    details.timing_caveats.push_back(
-        {std::string(kKafkaSilentBroker.name),
-         "A partition lost a replica. Clients retry by engine.request and ask other replicas for the leader; Kafka's "
-         "clients wait up to request.timeout.ms (30 s) for a silent broker, so they can recover later.",
-         had_silent_broker(run, ledger) ? kClientRequestTimeout : 0_s});
-    const std::string idempotence =
-        "Producers stay idempotent with acks=0 and acks=1. Kafka's do not, so their retries can also duplicate "
-        "records.";
-    const auto ingest = std::ranges::find(findings, "ingest", &Finding::invariant);
-    const bool exact = ingest != findings.end() && ingest->verdict != Verdict::kViolated;
-    // With acks=0 nothing is retried.
-    if (run.layout.kafka->acks == "1" && fenced && exact)
-      details.differences.push_back({std::string(kKafkaIdempotence.name), idempotence});
-    else if (run.layout.kafka->acks != "all")
-      details.caveats.push_back(idempotence);
-  }
-  if (happened(kLogDirectoryFailed))
-    details.timing_caveats.push_back({std::string(kKafkaBrokerExit.name),
-                                      "A broker's disk failed, and the broker restarted after 5 s. Kafka exits and "
-                                      "needs a supervisor to restart it.",
-                                      run.layout.replicas == 1 ? Details::TimingCaveat::kUnbounded : 0_s});
+void add_log_caveats(const LogRun& run, const LogOutcome& outcome, Details& details) {
+  if (run.layout.kafka != nullptr) LogCaveats(run, outcome, details).add_all();
 }
 
 }  // namespace wavetank::kafka

@@ -11,8 +11,14 @@ namespace wavetank::kafka {
 
 std::vector<DifferenceName> log_difference_names();
 
+/// What became of a run.
+struct LogOutcome {
+  std::span<const faults::LedgerEntry> ledger;
+  std::span<const Finding> findings;
+  bool limits_output = false;  ///< the scenario limits the output gap or the latency
+};
+
 /// Adds nothing unless the log replicates as Kafka does.
-void add_log_caveats(const LogRun& run, std::span<const faults::LedgerEntry> ledger, std::span<const Finding> findings,
-                     Details& details);
+void add_log_caveats(const LogRun& run, const LogOutcome& outcome, Details& details);
 
 }  // namespace wavetank::kafka

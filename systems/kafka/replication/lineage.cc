@@ -33,7 +33,14 @@ void LogLineage::observe(const Event& event) {
   if (kReplicaCommitted.matches(event)) return commit(event, partition());
   if (kAcknowledgedEarly.matches(event)) return acknowledge(event, partition(), false);
   if (kLeaderEpochBegun.matches(event)) return begin_epoch(event, partition());
-  if (kInSyncShrunk.matches(event) || kInSyncExpanded.matches(event)) partition().alone = event.values[2] == 1;
+  if (kInSyncShrunk.matches(event) || kInSyncExpanded.matches(event)) {
+    partition().alone = event.values[2] == 1;
+    if (event.values[2] >= min_in_sync_) partition().eligible.clear();
+  }
+  if (kReplicaEligible.matches(event) && !config_->eligible_leader_replicas)
+    partition().eligible.insert(static_cast<NodeId>(event.values[2]));
+  if (kBrokerFenced.matches(event) || kBrokerRegistered.matches(event) || kBrokerUnfenced.matches(event))
+    return follow_broker(event);
   if (kUncleanElection.matches(event)) partition().unclean_epoch = event.attempt;
   if (kPartitionOffline.matches(event)) partition().offline_epoch = event.attempt;
   if (kProducerSkipped.matches(event) && config_->acks == "0")
@@ -44,6 +51,24 @@ void LogLineage::observe(const Event& event) {
   if (std::exchange(loaded.boots.try_emplace(event.node, boot).first->second, boot) != boot)
     loaded.lost_power.insert(event.node);
   if (event.values[4] != 0) loaded.lost_disk.insert(event.node);
+}
+
+void LogLineage::follow_broker(const Event& event) {
+  const auto broker = static_cast<NodeId>(event.values[0]);
+  if (kBrokerFenced.matches(event)) {
+    fenced_.insert(broker);
+  } else if (kBrokerUnfenced.matches(event)) {
+    fenced_.erase(broker);
+    for (LostWrites& loss : losses)
+      if (loss.eligible.contains(broker)) loss.cause = LossCause::kNoEligibleLeaders;
+  } else if (event.values[2] == 0) {
+    for (auto& [key, partition] : partitions_) partition.eligible.erase(broker);
+    for (LostWrites& loss : losses) loss.eligible.erase(broker);
+  }
+}
+
+bool LogLineage::has_eligible_leader(PartitionKey key) const {
+  return std::ranges::any_of(partitions_.at(key).eligible, [&](NodeId node) { return !fenced_.contains(node); });
 }
 
 void LogLineage::begin_epoch(const Event& event, Partition& partition) {
@@ -69,6 +94,7 @@ LossCause LogLineage::cause_of_loss(const Event& election, const Partition& part
   const bool power = partition.lost_power.contains(election.node) && config_->flush_interval > Duration{};
   if (!disk && !power) return LossCause::kUnexplained;
   if (partition.committed_alone && replicas_ > 1) return LossCause::kOnlyInSyncReplica;
+  if (has_eligible_leader(partition_key(election))) return LossCause::kNoEligibleLeaders;
   return disk ? LossCause::kDiskLoss : LossCause::kPowerLoss;
 }
 
@@ -105,7 +131,9 @@ void LogLineage::acknowledge(const Event& event, Partition& partition, bool comm
 
 void LogLineage::lose(const Event& event, LossCause cause, int64_t offsets, int64_t epoch) {
   if (offsets <= 0) return;
-  const LostWrites loss{cause, event.at, partition_key(event), offsets, static_cast<uint32_t>(epoch)};
+  LostWrites loss{cause, event.at, partition_key(event), offsets, static_cast<uint32_t>(epoch)};
+  if (cause == LossCause::kPowerLoss || cause == LossCause::kDiskLoss)
+    loss.eligible = partitions_.at(loss.partition).eligible;
   const auto known = std::ranges::find_if(losses, [&](const LostWrites& other) {
     return other.partition == loss.partition && other.epoch == loss.epoch && other.cause == cause;
   });

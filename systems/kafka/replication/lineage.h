@@ -1,6 +1,7 @@
 // LogLineage: follows the leader epochs of all partitions through a run, and finds what they lost or disagree on.
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <string>
@@ -16,12 +17,22 @@ using PartitionKey = std::pair<int64_t, int64_t>;
 
 /// Acknowledged offsets that a later leader does not have.
 struct LostWrites {
-  enum class Cause : uint8_t { kUnexplained, kAcks, kUncleanElection, kOnlyInSyncReplica, kPowerLoss, kDiskLoss };
+  enum class Cause : uint8_t {
+    kUnexplained,
+    kAcks,
+    kUncleanElection,
+    kOnlyInSyncReplica,
+    kPowerLoss,
+    kDiskLoss,
+    kNoEligibleLeaders,
+  };
   Cause cause = Cause::kUnexplained;
   Time at;
   PartitionKey partition;
   int64_t offsets = 0;
   uint32_t epoch = 0;  ///< of the leader that lacks them
+  /// Replicas that had the offsets. If one turns out to have stopped cleanly, the cause is kNoEligibleLeaders.
+  std::set<NodeId> eligible = {};
 };
 
 /// A violation of the replication protocol, which no setting explains.
@@ -35,11 +46,14 @@ struct ProtocolBreach {
 class LogLineage {
  public:
   /// `config` outlives this.
-  LogLineage(const engine::KafkaConfig& config, uint32_t replicas) : config_(&config), replicas_(replicas) {}
+  LogLineage(const engine::KafkaConfig& config, uint32_t replicas, uint32_t min_in_sync)
+      : config_(&config), replicas_(replicas), min_in_sync_(std::min(min_in_sync, replicas)) {}
 
   void observe(const Event& event);
   /// The partitions that have no leader now, each with the broker that must return to lead it.
   std::map<PartitionKey, NodeId> offline() const;
+  /// Whether a running replica could lead the partition, if kafka.eligible_leader_replicas were set.
+  bool has_eligible_leader(PartitionKey key) const;
 
   std::vector<LostWrites> losses;
   std::vector<LostWrites> unacknowledged_losses;  ///< with acks=0
@@ -72,11 +86,13 @@ class LogLineage {
     std::map<NodeId, int64_t> boots;
     std::set<NodeId> lost_power;  ///< since their last commit
     std::set<NodeId> lost_disk;
+    std::set<NodeId> eligible;  ///< only if kafka.eligible_leader_replicas is off
 
     /// How much of the log up to `position` the leader of `epoch` has.
     Position shared(int64_t epoch, Position position) const;
   };
 
+  void follow_broker(const Event& event);
   void begin_epoch(const Event& event, Partition& partition);
   void commit(const Event& event, Partition& partition);
   void acknowledge(const Event& event, Partition& partition, bool committed);
@@ -85,6 +101,8 @@ class LogLineage {
 
   const engine::KafkaConfig* config_;
   uint32_t replicas_;
+  uint32_t min_in_sync_;
+  std::set<NodeId> fenced_;
   std::map<PartitionKey, Partition> partitions_;
 };
 

@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <optional>
 
+#include "engine/kafka/client/events.h"
+#include "engine/kafka/client/network_client.h"
 #include "engine/kafka/replication/events.h"
 #include "systems/kafka/replication/lineage.h"
 
@@ -27,6 +29,8 @@ constexpr InvariantName kLogInvariants[] = {
      "What is checked\nThe leader epochs that brokers begin.\n\nCommon causes\nAn election that keeps the leader "
      "epoch, "
      "or a restarted broker that acts on its predecessor's metadata."}};
+
+constexpr std::string_view kEligibleLeadersNote = " That is the default of clusters created with Kafka 4.1 or later.";
 
 struct Explanation {
   std::string setting;
@@ -77,6 +81,12 @@ Explanation explanation_of(const LogRun& run, const LostWrites& loss) {
                       "leader again.",
                       name),
           "");
+    case LostWrites::Cause::kNoEligibleLeaders:
+      return explain("kafka.eligible_leader_replicas", "true",
+                     fmt::format("The last in-sync replica of {} lost data and became the leader again, although "
+                                 "another replica had all committed records.",
+                                 name),
+                     kEligibleLeadersNote);
     case LostWrites::Cause::kUnexplained:
       break;
   }
@@ -92,7 +102,7 @@ bool all_explained(const LogLineage& lineage) {
 }
 
 LogLineage lineage_of(const LogRun& run) {
-  LogLineage lineage(*run.layout.kafka, run.layout.replicas);
+  LogLineage lineage(*run.layout.kafka, run.layout.replicas, run.layout.min_in_sync);
   for (size_t i = 0; i < run.history.size(); ++i) lineage.observe(run.history[i]);
   return lineage;
 }
@@ -155,11 +165,29 @@ std::optional<Explanation> explain_offline(const LogRun& run, const LogLineage& 
     const std::string reason =
         fmt::format("{} is offline, because its last in-sync replica did not return.", partition_name(run, partition));
     if (run.layout.replicas == 1) return Explanation{"cluster.replicas", "3", reason + " Set cluster.replicas to 3."};
+    if (lineage.has_eligible_leader(partition))
+      return Explanation{"kafka.eligible_leader_replicas", "true",
+                         fmt::format("{} Another replica has all committed records. Set "
+                                     "kafka.eligible_leader_replicas to true.{}",
+                                     reason, kEligibleLeadersNote)};
     if (!run.layout.kafka->unclean_election)
       return Explanation{"kafka.unclean_election", "true",
                          reason + " Set kafka.unclean_election to true, if losing records is better than an outage."};
   }
   return std::nullopt;
+}
+
+/// Clients wait for a broker that a fault has silenced until their timeouts end, which can be after the failover.
+void add_client_timeouts(const LogRun& run, std::vector<Interval>& outages) {
+  const engine::KafkaConfig& config = *run.layout.kafka;
+  for (size_t i = 0; i < run.history.size(); ++i) {
+    const Event& event = run.history[i];
+    const bool connecting = kConnectionTimedOut.matches(event);
+    if (!connecting && !kRequestTimedOut.matches(event)) continue;
+    const Time earliest = event.at - (connecting ? config.connection_setup_timeout_max : config.request_timeout);
+    const faults::NodeMark* mark = mark_at(run, static_cast<NodeId>(event.values[0]), event.at);
+    if (mark != nullptr && is_away(*mark)) outages.push_back({std::max(earliest, mark->at), event.at});
+  }
 }
 
 /// A restarted broker is fenced first, however soon it returns, and only the last in-sync replica can end an outage.
@@ -169,7 +197,8 @@ std::vector<Interval> log_outages(const LogRun& run, Duration failover) {
   for (const faults::NodeMark& mark : run.history.node_marks())
     if (is_log_node(run.layout, mark.node) &&
         (is_away(mark) ? away.insert(mark.node).second : away.erase(mark.node) != 0))
-      outages.push_back({mark.at, mark.at + failover});
+      outages.push_back({mark.at, mark.at + failover + (is_away(mark) ? 0_s : run.layout.kafka->broker_startup)});
+  add_client_timeouts(run, outages);
   std::map<PartitionKey, size_t> offline;
   for (size_t i = 0; i < run.history.size(); ++i) {
     const Event& event = run.history[i];
@@ -184,6 +213,13 @@ std::vector<Interval> log_outages(const LogRun& run, Duration failover) {
 }
 
 }  // namespace
+
+const faults::NodeMark* mark_at(const LogRun& run, NodeId node, Time at) {
+  const faults::NodeMark* latest = nullptr;
+  for (const faults::NodeMark& mark : run.history.node_marks())
+    if (mark.node == node && mark.at <= at) latest = &mark;
+  return latest;
+}
 
 std::span<const InvariantName> log_invariant_names() { return kLogInvariants; }
 
@@ -205,9 +241,8 @@ std::vector<Service> log_services(const LogRun& run, const engine::RequestConfig
   std::vector<Service> services;
   if (run.layout.kafka == nullptr) return services;
   const engine::KafkaConfig& config = *run.layout.kafka;
-  // The longest that a client's circuit breaker keeps it from a broker that is back.
-  constexpr Duration kCircuitOpen = 9_s;
-  const Duration retry = clients.timeout + clients.backoff_max + kCircuitOpen;
+  const Duration retry = clients.timeout + clients.backoff_max + kMaxProbeInterval +
+                         std::max(config.reconnect_backoff_max, config.retry_backoff_max);
   // An election of the controller, a session that expires, and the backoff of a registration.
   const Duration failover = config.controller_fetch_timeout * (run.layout.controllers.size() > 1 ? 6 : 2) +
                             config.broker_session_timeout * 13 / 8 + config.broker_heartbeat_interval;
@@ -249,7 +284,15 @@ std::vector<SettingProblem> config_problems(const engine::KafkaConfig& config) {
                                    {"high_watermark_checkpoint_interval", config.high_watermark_checkpoint_interval},
                                    {"controller_fetch_timeout", config.controller_fetch_timeout},
                                    {"transaction_sweep_interval", config.transaction_sweep_interval},
-                                   {"cleaner_interval", config.cleaner_interval}})
+                                   {"cleaner_interval", config.cleaner_interval},
+                                   {"request_timeout", config.request_timeout},
+                                   {"metadata_max_age", config.metadata_max_age},
+                                   {"retry_backoff", config.retry_backoff},
+                                   {"retry_backoff_max", config.retry_backoff_max},
+                                   {"reconnect_backoff", config.reconnect_backoff},
+                                   {"reconnect_backoff_max", config.reconnect_backoff_max},
+                                   {"connection_setup_timeout", config.connection_setup_timeout},
+                                   {"connection_setup_timeout_max", config.connection_setup_timeout_max}})
     if (value < 1_ms) problems.push_back({fmt::format("kafka.{}", key), fmt::format("{} must be at least 1ms", key)});
   const auto longer = [&](std::string_view key, Duration value, std::string_view other, Duration least) {
     if (value <= least)
@@ -260,6 +303,11 @@ std::vector<SettingProblem> config_problems(const engine::KafkaConfig& config) {
          config.broker_heartbeat_interval);
   longer("replica_lag_time", config.replica_lag_time, "replica_fetch_wait", config.replica_fetch_wait);
   longer("replica_socket_timeout", config.replica_socket_timeout, "replica_fetch_wait", config.replica_fetch_wait);
+  if (config.delivery_timeout < config.request_timeout)
+    problems.push_back({"kafka.delivery_timeout",
+                        fmt::format("delivery_timeout must be at least kafka.request_timeout ({}), or Kafka's producer "
+                                    "refuses to start",
+                                    format_option(config.request_timeout))});
   if (config.leader_rebalance_interval != Duration{} && config.leader_rebalance_interval < 1_ms)
     problems.push_back({"kafka.leader_rebalance_interval", "leader_rebalance_interval must be 0s or at least 1ms"});
   if (config.segment_size.bytes == 0) problems.push_back({"kafka.segment_size", "segment_size must be greater than 0"});

@@ -23,6 +23,9 @@ struct LogRun {
   const faults::History& history;
 };
 
+/// What faults had made of `node` at `at`; nullptr if none had acted on it.
+const faults::NodeMark* mark_at(const LogRun& run, NodeId node, Time at);
+
 std::span<const InvariantName> log_invariant_names();
 std::vector<NamedInvariant> log_invariants(const LogRun& run);
 /// The services, all called `name`, that must be available for every partition to take writes.

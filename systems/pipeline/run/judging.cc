@@ -150,7 +150,10 @@ void PipelineRun::complete(std::span<const Finding> findings, scenarios::RunRepo
     left_out.push_back(
         fmt::format("The scenario leaves out part of the real job: {}{}", feature, feature.ends_with('.') ? "" : "."));
   report.caveats.insert(report.caveats.begin(), left_out.begin(), left_out.end());
-  kafka::add_log_caveats(log_of(context_), report.ledger, findings, report.details);
+  const ExpectedOutput& limits = expected_output(*deployment().scenario);
+  kafka::add_log_caveats(log_of(context_),
+                         {report.ledger, findings, limits.output_gap || limits.latency != faults::LatencyLimits{}},
+                         report.details);
   if (!rows_file_.empty()) report.trouble = write_rows(deployment(), rows_file_);
 }
 
