@@ -43,6 +43,7 @@ def recorded() -> dict[str, tuple[list[str], Situations]]:
         "flink-1.12": (["published.py"],
                        Situations(f"published {fault_of(row['scenario'])}" for row in rows("published.csv"))),
         "kafka-streams": (["streams.py"], Situations({"instance kill": len(rows("streams.csv"))})),
+        "kafka": (["kafka.py"], Situations(f"broker {row['fault']}" for row in rows("kafka.csv"))),
         "spark": (["spark.py"], Situations({"driver kill": len({row["kill"] for row in rows("spark.csv")})})),
         "storm": (["storm.py"], Situations(fault_of(f"storm/{row['scenario']}") for row in rows("storm.csv"))),
         "celery": (["celery/compare.py"], celery),

@@ -39,11 +39,15 @@ TEST(KafkaReplication, the_controller_fences_registers_and_elects) {
     const uint64_t epoch = command.number("epoch", 1);
     if (command.name == "start") {
       config.unclean_election = command.has("unclean");
-      controller.emplace(three_brokers(), config, Time{});
+      config.eligible_leader_replicas = command.has("eligible");
+      Metadata image = three_brokers();
+      image.min_in_sync = static_cast<uint32_t>(command.number("min_in_sync", 1));
+      controller.emplace(std::move(image), config, Time{});
     }
     if (command.name == "tick") controller->tick(command.at());
     for (const NodeId from : nodes_in(command.text("from"))) {
-      if (command.name == "register") controller->register_broker(from, {broker_incarnation(2, 0)});
+      if (command.name == "register") 
+        controller->register_broker(from, {broker_incarnation(2, 0), command.number("clean_epoch")});
       if (command.name == "heartbeat")
         controller->heartbeat(from, {epoch, command.number("offset", 1), command.has("stop")}, command.at());
       if (command.name != "alter") continue;

@@ -1,0 +1,19 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+# The controller fences the broker after about 9 s, but its connections stay open, so the clients wait for 30 s.
+# Try --set kafka.request_timeout=10s.
+version: 1
+name: kafka-frozen-broker
+summary: A Kafka broker freezes; its clients wait for their request timeout, long after the failover.
+tags: [kafka, broker, pause]
+cluster:
+  workers: {count: 2}
+  brokers: {count: 3, replicas: 3, min_in_sync: 2, replication: kafka}
+job:
+  sources: {events: {partitions: 3, out_of_order: 300ms}}
+  operators: {per_key: {from: events, window: {tumbling: 5s, aggregate: sum}}}
+  sinks: {totals: {from: per_key}}
+workload: {rate: 20/s, keys: {count: 20}, duration: 50s, out_of_order: 200ms}
+engine: {checkpoint: {interval: 2s}}
+faults:
+  - {id: freeze, at: 5s, pause: broker-1, for: 40s}
+expect: {guarantee: exactly_once}
