@@ -46,7 +46,7 @@ TEST(KafkaReplication, the_controller_fences_registers_and_elects) {
     }
     if (command.name == "tick") controller->tick(command.at());
     for (const NodeId from : nodes_in(command.text("from"))) {
-      if (command.name == "register") 
+      if (command.name == "register")
         controller->register_broker(from, {broker_incarnation(2, 0), command.number("clean_epoch")});
       if (command.name == "heartbeat")
         controller->heartbeat(from, {epoch, command.number("offset", 1), command.has("stop")}, command.at());

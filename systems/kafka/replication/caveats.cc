@@ -20,10 +20,10 @@ constexpr DifferenceName kKafkaIdempotence{
     "kafka-idempotence",
     "A producer lost its connection with acks=1, and the input log is still exact. Kafka's producers are then not "
     "idempotent."};
-constexpr DifferenceName kKafkaSilentBroker{
-    "kafka-silent-broker",
-    "A client gave up connecting to a paused broker. That broker's host would accept the connection, so Kafka's clients "
-    "wait for their request timeout."};
+constexpr DifferenceName kKafkaSilentBroker{"kafka-silent-broker",
+                                            "A client gave up connecting to a paused broker. That broker's host would "
+                                            "accept the connection, so Kafka's clients "
+                                            "wait for their request timeout."};
 constexpr DifferenceName kKafkaSharedConnection{
     "kafka-shared-connection",
     "Some partitions waited for a lost follower while others continued. Kafka's producer shares one connection to a "
@@ -165,7 +165,8 @@ class LogCaveats {
     const bool alone = any_event([&](const Event& event) {
       return kInSyncShrunk.matches(event) && event.values[0] == topics.transactions && event.values[2] == 1;
     });
-    if (alone && happened(kTransactionDecided)) differs_in_time(kKafkaTransactionLog, Details::TimingCaveat::kUnbounded);
+    if (alone && happened(kTransactionDecided))
+      differs_in_time(kKafkaTransactionLog, Details::TimingCaveat::kUnbounded);
   }
 
   const LogRun& run_;
@@ -177,8 +178,9 @@ class LogCaveats {
 }  // namespace
 
 std::vector<DifferenceName> log_difference_names() {
-  return {kKafkaBrokerExit,      kKafkaIdempotence,        kKafkaSilentBroker,   kKafkaSharedConnection, kKafkaLostPacket,
-          kKafkaOffsetBeyondEnd, kKafkaControllerElection, kKafkaCorruptSegment, kKafkaDelayedMarker,    kKafkaTransactionLog};
+  return {kKafkaBrokerExit,    kKafkaIdempotence,     kKafkaSilentBroker,       kKafkaSharedConnection,
+          kKafkaLostPacket,    kKafkaOffsetBeyondEnd, kKafkaControllerElection, kKafkaCorruptSegment,
+          kKafkaDelayedMarker, kKafkaTransactionLog};
 }
 
 void add_log_caveats(const LogRun& run, const LogOutcome& outcome, Details& details) {
