@@ -8,9 +8,9 @@ STREAMS = "system=kafka-streams"
 
 
 def copy(*faults: str, duration: str = "20s", partitions: int = 1) -> str:
-    """broker-1 leads the first partition of the input and of the output."""
+    """broker-1 leads the first partition of the input, and broker-2 that of the output."""
     return f"""cluster:
-  workers: {{count: 1}}
+  workers: {{count: 1, slots: 4}}
   brokers: {{count: 3, replicas: 3, min_in_sync: 2, replication: kafka}}
 job:
   sources: {{in: {{partitions: {partitions}}}}}
@@ -25,6 +25,10 @@ def gap(run: ModelRun) -> float:
     return run.result["consumer"]["longest_gap"]["length_ns"] / 1e9
 
 
+def worst_latency(run: ModelRun) -> float:
+    return run.result["consumer"]["latency"]["max_ns"] / 1e9
+
+
 def settings_named(run: ModelRun) -> set[str]:
     return {finding["setting"] for finding in run.violated().values()}
 
@@ -34,8 +38,16 @@ class Clients(ModelCase):
         frozen = copy("at: 8s, pause: broker-1, for: 40s", duration="50s")
         for system in ("barrier", "kafka-streams", "spark", "storm"):
             with self.subTest(system):
-                self.assertGreater(gap(ModelRun(frozen, f"system={system}")), 29.5)
-        self.assertAlmostEqual(gap(self.expect(PASSED, frozen, STREAMS, "kafka.request_timeout=15s")), 15.5, delta=1)
+                self.assertGreater(worst_latency(self.expect(PASSED, frozen, f"system={system}")), 29.5)
+        impatient = self.expect(PASSED, frozen, STREAMS, "kafka.request_timeout=15s")
+        self.assertAlmostEqual(worst_latency(impatient), 15.5, delta=1)
+
+    def test_a_replaced_producer_has_new_metadata(self):
+        """The frozen broker leads an output partition and coordinates the group. The transaction times out."""
+        frozen = copy("at: 8s, pause: broker-2, for: 60s", duration="60s", partitions=3)
+        run = self.expect(PASSED, frozen, STREAMS, "streams.processing_guarantee=exactly_once_v2")
+        self.assertGreater(gap(run), 29.5)
+        self.assertLess(gap(run), 45)
 
     def test_a_client_leaves_a_killed_leader_when_the_controller_has_fenced_it(self):
         killed = copy("at: 8s, kill: broker-1, permanent: true", duration="30s")
@@ -50,7 +62,7 @@ class Clients(ModelCase):
         outage = copy("at: 5s, stop: broker-2, restart_after: 60s", "at: 10s, stop: broker-3, restart_after: 55s",
                       duration="80s")
         self.assertEqual(self.expect(PASSED, outage).result["accounting"]["timed_out"], 0)
-        run = self.expect(PASSED, outage, "kafka.delivery_timeout=30s")
+        run = self.expect(PASSED, outage, "kafka.delivery_timeout=30s", "expect.recovery_time.max=70s")
         accounting = run.result["accounting"]
         # Writes are rejected for 55 s and a broker's start-up. The last 30 s of them wait long enough.
         self.assertAlmostEqual(accounting["timed_out"], 4 * 31, delta=4 * 4)
@@ -65,7 +77,7 @@ class Clients(ModelCase):
 
 class Brokers(ModelCase):
     def test_a_restarted_follower_fetches_before_it_is_registered(self):
-        restarted = copy("at: 8s, kill: broker-2, restart_after: 100ms")
+        restarted = copy("at: 8s, kill: broker-3, restart_after: 100ms")
         for startup in (2, 4):
             run = self.expect(PASSED, restarted, STREAMS, f"kafka.broker_startup={startup}s")
             self.assertAlmostEqual(gap(run), startup + 0.5, delta=0.6)
@@ -101,8 +113,8 @@ class Differences(ModelCase):
 
     def test_an_offset_beyond_the_end(self):
         self.reaches("kafka-offset-beyond-end",
-                     copy("at: 8s, power_off: [broker-*, client-1, worker-1], restart_after: 2s", duration="9s"),
-                     unless="kafka.flush_interval=0s")
+                     copy("at: 8s, power_off: [broker-*, worker-1], restart_after: 2s", duration="9s"),
+                     "job.sinks.out.mode=plain",                      unless="kafka.flush_interval=0s")
 
     def test_a_failover_that_waits_for_a_controller_election(self):
         text = copy("at: 5s, kill: [broker-1, controller-1], restart_after: 20s", duration="25s")

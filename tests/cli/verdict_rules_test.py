@@ -204,8 +204,8 @@ class Rules(unittest.TestCase):
         self.simulate(PASSED, self.row.harmless)
         self.assertEqual(self.result["differences"], [])
 
-    @rule(streams=Row(KAFKA_BROKERS, "workload.duration=40s", faults("at: 4s, power_off: broker-1, restart_after: 12s"),
-                      name="kafka-silent-broker"),
+    @rule(streams=Row("cluster.brokers.replication=kafka", "workload.duration=40s",
+                      faults("at: 8s, fail_disk: broker-1, for: 2s"), name="kafka-broker-exit"),
           celery=Row("cluster.brokers=3", "celery.broker.queue=quorum", "celery.heartbeat=1s",
                      faults("at: 4s, power_off: leader-of(brokers), restart_after: 5s"), name="quorum-election"),
           pulsar=Exempt("it has no timing caveat"), zookeeper=Exempt("it has no timing caveat"))

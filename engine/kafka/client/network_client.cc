@@ -83,10 +83,11 @@ void NetworkClient::dispatch(engine::PartitionId partition, Route& route, Turn& 
   }
 }
 
-/// A request cannot overtake an earlier one for its partition: a new leader would refuse its sequence number.
+/// A producer's request cannot overtake an earlier one for its partition: a new leader would refuse its sequence
+/// number.
 NodeId NetworkClient::destination(engine::PartitionId partition, const Route& route) const {
   for (const Pending& pending : route.pending)
-    if (pending.in_flight()) return pending.broker;
+    if (pending.in_flight() && kind_ == ClientKind::kProducer) return pending.broker;
   const auto known = leaders_.find(partition);
   return known == leaders_.end() ? layout_->broker_address(partition).node : known->second.leader;
 }

@@ -99,6 +99,10 @@ class NetworkLayer final : public Actor, private engine::ForwardingEnv {
     const std::optional<ClientKind> kind = classify(message);
     if (!kind || !is_broker(to.node)) return world().send(to, std::move(message), delivery);
     ClientRequest request = make_request(std::move(message));
+    // A transactional producer is initialized once, so this is a new one, which must bootstrap.
+    if (request.message.type == type_of<InitProducerId> &&
+        std::exchange(initialization_, request.key.number) != request.key.number)
+      slots_[static_cast<size_t>(ClientKind::kProducer)].client.reset();
     NetworkClient& client = client_for(*kind, request.key.partition);
     client.send(std::move(request), turn());
     finish_turn();
@@ -205,7 +209,8 @@ class NetworkLayer final : public Actor, private engine::ForwardingEnv {
   std::shared_ptr<ClientPool> pool_;
   std::array<Slot, kClientKinds> slots_;
   NetworkClient::Turn turn_;
-  Duration session_timeout_;  ///< of the latest JoinGroup
+  Duration session_timeout_;     ///< of the latest JoinGroup
+  uint64_t initialization_ = 0;  ///< the number of the latest InitProducerId
   Time armed_ = Time::never();
   bool in_use_ = false;
   std::unique_ptr<Actor> actor_;

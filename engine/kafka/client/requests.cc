@@ -18,6 +18,13 @@ bool is_renewal(const Message& message) {
   return request.renewal.has_value();
 }
 
+bool is_transactional_commit(const Message& message) {
+  CommitOffsets request;
+  codec::Reader head(message.head);
+  codec::get(head, request);
+  return request.transaction.transactional_id != 0;
+}
+
 ReplyOutcome outcome_of(engine::LogStatus status) {
   if (status == engine::LogStatus::kNotLeader) return ReplyOutcome::kNotLeader;
   return status == engine::LogStatus::kNotEnoughReplicas ? ReplyOutcome::kRetriable : ReplyOutcome::kAnswered;
@@ -56,6 +63,8 @@ std::optional<ClientKind> classify(const Message& message) {
     case type_of<InitProducerId>:
     case type_of<EndTransaction>:
       return ClientKind::kProducer;
+    case type_of<CommitOffsets>:
+      return is_transactional_commit(message) ? ClientKind::kProducer : ClientKind::kGroup;
     case type_of<engine::FetchRequest>:
     case type_of<engine::ControlRequest>:
       return ClientKind::kConsumer;
@@ -63,7 +72,6 @@ std::optional<ClientKind> classify(const Message& message) {
     case type_of<SyncGroup>:
     case type_of<GroupHeartbeat>:
     case type_of<LeaveGroup>:
-    case type_of<CommitOffsets>:
     case type_of<FetchOffsets>:
       return ClientKind::kGroup;
     case type_of<AddPartition>:

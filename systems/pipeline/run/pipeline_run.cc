@@ -5,6 +5,7 @@
 
 #include "engine/checksums.h"
 #include "engine/events/events.h"
+#include "engine/kafka/client/events.h"
 #include "engine/kafka/client/network_layer.h"
 #include "engine/log/layout.h"
 #include "systems/pipeline/run/console_client.h"
@@ -13,6 +14,9 @@
 
 namespace wavetank::pipeline {
 namespace {
+
+/// Input that its producer gave up counts as read from this unit. Otherwise the job could never catch up.
+constexpr uint32_t kTimedOutInputUnit = UINT32_MAX;
 
 /// A deposed leader serves its own shorter log until it has reached the active controller, and it asks one controller
 /// after the other. The log must not be read back before that.
@@ -56,6 +60,9 @@ void PipelineRun::translate(const Event& event, std::vector<Milestone>& out) {
   for (const Milestone& milestone : out)
     if (milestone.kind == Milestone::kServing || milestone.kind == Milestone::kRead)
       context_.first_served = std::min(context_.first_served, event.at);
+  if (kafka::kRecordsTimedOut.matches(event))
+    out.push_back(
+        {Milestone::kRead, kTimedOutInputUnit, 0, static_cast<int64_t>(timed_out_records(deployment().ingest))});
 }
 
 Status PipelineRun::status(Stage stage) {

@@ -9,11 +9,10 @@ cluster:
   workers: {count: 2}
   brokers: {count: 3, replicas: 3, min_in_sync: 2, replication: kafka}
 job:
-  sources: {events: {partitions: 3, out_of_order: 300ms}}
-  operators: {per_key: {from: events, window: {tumbling: 5s, aggregate: sum}}}
-  sinks: {totals: {from: per_key}}
-workload: {rate: 20/s, keys: {count: 20}, duration: 50s, out_of_order: 200ms}
+  sources: {events: {partitions: 3}}
+  sinks: {out: {from: events}}
+workload: {rate: 20/s, duration: 50s}
 engine: {checkpoint: {interval: 2s}}
 faults:
   - {id: freeze, at: 5s, pause: broker-1, for: 40s}
-expect: {guarantee: exactly_once}
+expect: {guarantee: exactly_once, recovery_time: {max: 35s}}
