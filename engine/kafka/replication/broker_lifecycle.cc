@@ -75,7 +75,8 @@ std::vector<Message> BrokerLifecycle::poll(Time now) {
     fetching_ = true;
     fetch_sent_ = now;
     fetch_at_ = now + kControllerTimeout;
-    out.push_back(make_message(FetchMetadata{image_.offset}));
+    // The first fetch asks for the whole metadata log, so the controller does not hold it.
+    out.push_back(make_message(FetchMetadata{caught_up_ ? image_.offset : 0}));
   }
   if (now >= announce_at_) out.push_back(announcement(now));
   if (now >= propose_at_) {

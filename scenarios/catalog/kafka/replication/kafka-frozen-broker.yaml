@@ -12,7 +12,7 @@ job:
   sources: {events: {partitions: 3}}
   sinks: {out: {from: events}}
 workload: {rate: 20/s, duration: 50s}
-engine: {checkpoint: {interval: 2s}}
+engine: {checkpoint: {interval: 2s, timeout: 2min}}
 faults:
   - {id: freeze, at: 5s, pause: broker-1, for: 40s}
 expect: {guarantee: exactly_once, recovery_time: {max: 35s}}
