@@ -29,7 +29,7 @@ class Worker final : public Actor {
     env_ = &env;
     connection_ = std::make_unique<Connection>(env, config_, kConnectionTimer, true);
     publisher_ = std::make_unique<Publisher>(env, config_);
-    // The first process is taken to have been running before the workload began.
+    // The first process has finished starting when the workload begins.
     mingles_ = env.incarnation() > 1;
     long_running_ = config_.cluster.workers.long_running && env.incarnation() == 1;
     begin();
@@ -158,8 +158,8 @@ class Worker final : public Actor {
     if (config_.celery.broker.redis()) schedule_restore();
   }
 
-  /// kombu counts the ticks of a timer on each connection, and scans Redis at the first and then at every tenth. The
-  /// count advances twice while the worker starts, so the second scan is one tick early.
+  /// kombu counts its restore calls on each connection, and scans Redis at the first and then at every tenth. A worker
+  /// makes two calls while it connects and then one for each tick of a timer, so the second scan is one tick early.
   void schedule_restore() {
     const Duration interval = config_.celery.broker.restore_interval;
     if (std::exchange(long_running_, false)) {

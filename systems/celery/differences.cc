@@ -20,8 +20,7 @@ constexpr DifferenceName kRedisDelivery{
     "acks_late."};
 constexpr DifferenceName kRedisPersistence{"redis-persistence",
                                            "Redis restarted with tasks in its append-only file. Accept this if yours "
-                                           "has `appendonly yes`; by default it keeps "
-                                           "only snapshots."};
+                                           "has `appendonly yes`; by default it keeps only snapshots."};
 constexpr DifferenceName kSqsRejection{
     "sqs-rejection", "A rejected task left the queue. SQS delivers it again after the visibility timeout."};
 constexpr DifferenceName kSqsStorage{"sqs-storage",
@@ -41,8 +40,8 @@ constexpr DifferenceName kDelayedDelivery{
     "delay tasks inside the broker."};
 constexpr DifferenceName kBlockedPublisher{
     "blocked-publisher",
-    "Flow control blocked a producer without confirms, which kept its tasks. A real one writes them to its socket and "
-    "returns, and loses them when the connection breaks or its buffers stay full."};
+    "A blocked or paused broker did not read from a producer without confirms, and the tasks waited. A real producer "
+    "loses them when its connection breaks, or when the broker's socket buffer stays full for the TCP timeout."};
 
 /// RabbitMQ's default net_ticktime, after which it has noticed a silent node at the latest.
 constexpr Duration kNetTickTime = 60_s;
@@ -85,6 +84,7 @@ void Differences::observe(const Event& event) {
     long_shutdown_ |= faults_.active("stop", event.node, event.at) &&
                       !faults_.began("stop", event.node, event.at - celery.heartbeat * 2);
   if (celery.broker.high_watermark != 0 && !celery.confirm_publish) observe_flow_control(event);
+  if (!celery.awaits_confirms() && event.node == config_.cluster.producer_node()) observe_unread_publishes(event);
   if (election_milestone(event) == Milestone::kLeads && ++elections_ > 1)
     silent_leader_ |= !std::exchange(crash_noticed_, false);
 }
@@ -120,7 +120,21 @@ void Differences::observe_flow_control(const Event& event) {
       filling <= workload.tasks() && workload.arrival(filling) + config_.celery.tcp_timeout() < unblocked_at_;
 }
 
+/// The kernel of a paused broker acknowledges publishes only until its receive buffer is full.
+void Differences::observe_unread_publishes(const Event& event) {
+  if (event.kind == kConnectionOpened) producer_broker_ = static_cast<NodeId>(event.values[1]);
+  if (cluster_.state(producer_broker_) != NodeState::kPaused)
+    unread_publishes_ = 0;
+  else if (event.kind == kTaskSent && ++unread_publishes_ == kMessagesInReceiveBuffer + 1)
+    buffer_full_at_ = event.at;
+  blocked_publishes_at_risk_ |=
+      unread_publishes_ > kMessagesInReceiveBuffer && event.at >= buffer_full_at_ + config_.celery.tcp_timeout();
+}
+
 bool Differences::dead_letter_near_outage(std::span<const NodeInterval> absences) const {
+  // A single broker that is only paused or cut off keeps what it has in memory.
+  if (config_.cluster.brokers == 1 && cluster_.incarnation(0) == 1 && cluster_.state(0) != NodeState::kDown)
+    return false;
   return std::ranges::any_of(absences, [&](const NodeInterval& absence) {
     const auto first = std::ranges::lower_bound(dead_letters_, absence.span.began - kDeadLetterWindow);
     return absence.node < config_.cluster.brokers && first != dead_letters_.end() &&

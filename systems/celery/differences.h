@@ -29,6 +29,7 @@ class Differences {
   void broker_recovered(const Event& event);
   void connection_ended(const Event& event);
   void observe_flow_control(const Event& event);
+  void observe_unread_publishes(const Event& event);
   bool dead_letter_near_outage(std::span<const NodeInterval> absences) const;
   bool interrupted_delivery(std::span<const NodeInterval> absences) const;
   void describe_quorum_queue(const Outcomes& outcomes, Details& details) const;
@@ -54,6 +55,9 @@ class Differences {
   bool long_shutdown_ = false;      ///< a warm shutdown outlasted two heartbeat intervals
   bool blocked_ = false;            ///< by flow control
   Time unblocked_at_ = Time::never();
+  NodeId producer_broker_ = 0;
+  uint32_t unread_publishes_ = 0;  ///< since that broker was paused
+  Time buffer_full_at_;
   bool blocked_publishes_at_risk_ = false;
 };
 

@@ -22,8 +22,9 @@ bool FaultLog::any_fault_on(NodeId node, Predicate predicate) const {
   for (size_t i = 0; i < injector->ledger().size(); ++i) {
     const faults::LedgerEntry& fault = injector->ledger()[i];
     const std::vector<NodeId>& nodes = injector->harms()[i].nodes;
-    if (fault.touched != 0 && (nodes.empty() || std::ranges::binary_search(nodes, node)) && predicate(fault))
-      return true;
+    // A stop acts with its signal, but the ledger counts it only when the grace period ends.
+    const bool acted = fault.touched != 0 || (fault.started && fault.kind == "stop");
+    if (acted && (nodes.empty() || std::ranges::binary_search(nodes, node)) && predicate(fault)) return true;
   }
   return false;
 }

@@ -305,8 +305,8 @@ const std::vector<InvariantName>& invariant_names() {
   static const std::vector<InvariantName> kNames = {
       {"no-task-lost", "Every published task finishes, or is kept as a dead letter.",
        "Compares the tasks whose publishing returned without an error with those that a child process completed and "
-       "the "
-       "service applied, once the queue is empty and all workers are idle.\n\nUsual causes\nEarly acknowledgement, a "
+       "the service applied, once the queue is empty and all workers are idle.\n\nUsual causes\nEarly acknowledgement, "
+       "a "
        "child's death without `reject_on_worker_lost`, publishing without confirms, or too few retries.",
        true},
       {"applied-once", "The external service applies no task's side effect twice.",
@@ -317,9 +317,7 @@ const std::vector<InvariantName>& invariant_names() {
        "Follows each message through the broker and the workers, and requires a cause that the settings allow for each "
        "loss, each requeueing, each refused publish and each repeated effect. A broken connection and a lost disk "
        "need an injected fault, and a timeout needs a delivery that outlasted it.\n\nUsual causes\nA bug in the "
-       "broker, the worker or the "
-       "service; "
-       "no setting violates it."}};
+       "broker, the worker or the service; no setting violates it."}};
   return kNames;
 }
 

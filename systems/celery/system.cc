@@ -150,6 +150,7 @@ std::map<std::string, std::string, std::less<>> unreachable_events(const CeleryC
   only_with(!celery.broker.quorum(), "a single broker that has no quorum queue", {"queue.recovered", "queue.synced"});
   only_with(celery.broker.high_watermark != 0, "`celery.broker.high_watermark`", {"queue.blocked", "queue.unblocked"});
   only_with(celery.broker.keeps_dead_letters(), "`celery.broker.dead_letter`", {"message.dead-lettered"});
+  only_with(celery.broker.rabbitmq(), "`celery.broker.transport: rabbitmq`", {"connection.stalled"});
   only_with(celery.cancel_on_connection_loss, "`celery.cancel_on_connection_loss`", {"task.cancelled"});
   only_with(celery.task.idempotency_key, "`celery.task.idempotency_key`", {"effect.deduplicated"});
   only_with(celery.service.circuit_breaker.failures != 0, "`celery.service.circuit_breaker`",
