@@ -13,6 +13,7 @@ namespace wavetank::zookeeper {
 
 struct Ensemble {
   Duration tick_time = 2_s;
+  uint32_t init_limit = 10;
   uint32_t sync_limit = 5;
   uint32_t snap_count = 100'000;
   std::vector<NodeId> servers = {};

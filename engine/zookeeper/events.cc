@@ -40,6 +40,10 @@ const EventType kJournalDamaged{.name = engine::events::JournalDamaged::kName,
 const EventType kDiskFailed{.name = "zookeeper.disk-failed",
                             .summary = "A server's disk returned its first error, and the server retries.",
                             .level = EventLevel::kAccounting};
+const EventType kSyncOverdue{
+    .name = "zookeeper.sync-overdue",
+    .summary = "A server first exceeded the init limit to catch up, or the sync limit to write.",
+    .level = EventLevel::kAccounting};
 
 const EventType kSessionConnected{.name = "session.connected",
                                   .values = {"session", "server"},
@@ -51,6 +55,9 @@ const EventType kSessionSuspended{
 const EventType kSessionLost{.name = "session.lost",
                              .values = {"session"},
                              .summary = "A client learned that its session has expired, or assumes so."};
+const EventType kCallQueued{.name = "session.call-queued",
+                            .summary = "A client's calls began to wait for a connection.",
+                            .level = EventLevel::kAccounting};
 
 const EventType kLockAcquired{.name = "lock.acquired",
                               .values = {"token", "session"},
@@ -91,8 +98,9 @@ const EventType kWatchFired{.name = "register.notified",
                             .frequent = true};
 
 std::vector<EventType> ensemble_events() {
-  return {kLooking,       kElected,        kServing,          kApplied,          kSnapshotTaken, kSessionExpiring,
-          kSessionClosed, kJournalDamaged, kSessionConnected, kSessionSuspended, kSessionLost,   kDiskFailed};
+  return {kLooking,         kElected,       kServing,        kApplied,          kSnapshotTaken,
+          kSessionExpiring, kSessionClosed, kJournalDamaged, kSessionConnected, kSessionSuspended,
+          kSessionLost,     kDiskFailed,    kSyncOverdue,    kCallQueued};
 }
 
 std::vector<MessageName> ensemble_messages() {

@@ -17,10 +17,12 @@ extern const EventType kSessionExpiring;
 extern const EventType kSessionClosed;
 extern const EventType kJournalDamaged;
 extern const EventType kDiskFailed;
+extern const EventType kSyncOverdue;
 // The client library.
 extern const EventType kSessionConnected;
 extern const EventType kSessionSuspended;
 extern const EventType kSessionLost;
+extern const EventType kCallQueued;
 // The applications of `system: zookeeper`.
 extern const EventType kLockAcquired;
 extern const EventType kLockReleased;

@@ -2,6 +2,7 @@
 #include "engine/zookeeper/quorum_peer.h"
 
 #include <algorithm>
+#include <utility>
 #include <variant>
 
 namespace wavetank::zookeeper {
@@ -76,6 +77,16 @@ NodeId QuorumPeer::serving_under() const {
   if (!raft_) return kNoNode;
   const bool ready = raft_->role() == Raft::Role::kLeader ? raft_->leads() : synced_term_ == raft_->term();
   return ready ? leader() : kNoNode;
+}
+
+bool QuorumPeer::count_half_tick() {
+  const DiskOperation previous = std::exchange(counted_operation_, file_.operation());
+  const bool has_leader = leader() != kNoNode && ensemble_.servers.size() > 1;
+  const bool follower_waits =
+      has_leader && leader() != env_.self().node && previous != 0 && previous == counted_operation_;
+  half_ticks_on_disk_ = follower_waits ? half_ticks_on_disk_ + 1 : 0;
+  half_ticks_catching_up_ = has_leader && serving_under() == kNoNode ? half_ticks_catching_up_ + 1 : 0;
+  return half_ticks_on_disk_ >= 2 * ensemble_.sync_limit || half_ticks_catching_up_ > 2 * ensemble_.init_limit;
 }
 
 void QuorumPeer::propose(Bytes content) {

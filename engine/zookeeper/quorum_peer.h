@@ -30,6 +30,9 @@ class QuorumPeer {
   void connection_lost(NodeId peer);
   /// Sends and writes what is due, and returns what has been committed since the last call.
   Committed work();
+  /// To be called twice in each tick. Returns whether this server has exceeded the init limit to catch up, or as a
+  /// follower the sync limit for one disk operation. Counting calls leaves out the time of a pause.
+  bool count_half_tick();
 
   /// The leader, while this server has caught up with it and may serve clients; otherwise kNoNode.
   NodeId serving_under() const;
@@ -55,6 +58,9 @@ class QuorumPeer {
   Time next_disk_retry_;
   uint64_t leader_committed_ = 0;  ///< as the leader last announced it
   uint64_t synced_term_ = 0;       ///< in which this follower has caught up
+  DiskOperation counted_operation_ = 0;
+  uint32_t half_ticks_on_disk_ = 0;  ///< spent on that operation
+  uint32_t half_ticks_catching_up_ = 0;
 };
 
 }  // namespace wavetank::zookeeper

@@ -33,6 +33,7 @@ class Server final : public Actor {
     if (timer == kTouchTimer) {
       const std::set<SessionId> touched = connections_.take_touched();
       if (leader_ != kNoNode && !touched.empty()) send(leader_, make_message(Touch{{touched.begin(), touched.end()}}));
+      if (peer_->count_half_tick() && !disk_failed_ && !std::exchange(overdue_, true)) env_->report(kSyncOverdue());
       env_->arm(kTouchTimer, env_->now() + ensemble_.tick_time / 2);
     }
     work();
@@ -167,6 +168,7 @@ class Server final : public Actor {
   Zxid zxid_ = 0;
   Zxid snapshot_zxid_ = 0;
   bool disk_failed_ = false;
+  bool overdue_ = false;
 };
 
 }  // namespace

@@ -29,7 +29,10 @@ Session::Session(Env& env, std::vector<NodeId> servers, Duration timeout, TimerI
 
 void Session::call(Call call, Callback done) {
   if (phase_ == Phase::kClosed) return;
-  if (connected()) transmit(call);
+  if (connected())
+    transmit(call);
+  else if (pending_.empty())
+    env_.report(kCallQueued());
   pending_.push_back({std::move(call), std::move(done)});
 }
 

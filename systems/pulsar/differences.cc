@@ -16,10 +16,14 @@ constexpr DifferenceName kBookieRestart{
     "bookie-restart",
     "A bookie restarted a second after a disk error. A real one exits or becomes read-only, and an exited one returns "
     "only if something restarts it."};
-constexpr DifferenceName kMetadataTimeout{"pulsar-metadata-timeout",
-                                          "A broker's metadata operation waited more than 30 s for ZooKeeper. A real "
-                                          "one fails then, and the broker can unload "
-                                          "the topic and redeliver messages."};
+constexpr DifferenceName kMetadataTimeout{
+    "pulsar-metadata-timeout",
+    "A metadata operation of a partition's owner waited more than 30 s for ZooKeeper. A real one fails then, and the "
+    "broker can unload the topic and redeliver messages."};
+constexpr DifferenceName kLoadManager{
+    "pulsar-load-manager",
+    "A partition was assigned while a failed broker still had its session. Pulsar's load manager can run on that "
+    "broker or choose it, and the assignment then waits for the session to expire."};
 
 /// metadataStoreOperationTimeoutSeconds.
 constexpr Duration kMetadataOperationTimeout = 30_s;
@@ -27,7 +31,8 @@ constexpr Duration kMetadataOperationTimeout = 30_s;
 }  // namespace
 
 std::vector<DifferenceName> difference_names() {
-  return {kAutoRecovery, kBookieRestart, kMetadataTimeout, zookeeper::kDamagedLog, zookeeper::kDiskError};
+  return {kAutoRecovery,          kBookieRestart,        kMetadataTimeout,        kLoadManager,
+          zookeeper::kDamagedLog, zookeeper::kDiskError, zookeeper::kSlowFollower};
 }
 
 Differences::Differences(const Settings& settings, Run& run)
@@ -45,9 +50,26 @@ void Differences::observe(const Event& event) {
     lost_since_.try_emplace(event.node, event.at);
     damaged_.insert(event.node);
   }
-  if (role != "broker") return;
-  if (zookeeper::kSessionSuspended.matches(event) && event.values[1] != 0) waiting_since_[event.node] = event.at;
-  if (zookeeper::kSessionConnected.matches(event)) waiting_since_.erase(event.node);
+  if (zookeeper::kSessionClosed.matches(event))
+    for (auto& [node, broker] : brokers_)
+      if (broker.session == event.values[0]) broker.session = 0;
+  if (role == "broker") observe_broker(event);
+}
+
+void Differences::observe_broker(const Event& event) {
+  const Cluster& cluster = run_.cluster();
+  Broker& broker = brokers_[event.node];
+  if (broker.incarnation != cluster.incarnation(event.node)) broker = {cluster.incarnation(event.node)};
+  if (zookeeper::kCallQueued.matches(event)) broker.waiting_since = std::min(broker.waiting_since, event.at);
+  if (zookeeper::kSessionConnected.matches(event)) {
+    broker.session = event.values[0];
+    broker.waiting_since = Time::never();
+  }
+  if (kTopicLoaded.matches(event)) broker.partitions.insert(event.values[0]);
+  if (kTopicUnloaded.matches(event)) broker.partitions.erase(event.values[0]);
+  if (!kTopicLoading.matches(event)) return;
+  for (const auto& [node, other] : brokers_)
+    failed_broker_registered_ |= other.session != 0 && cluster.state(node) != NodeState::kUp;
 }
 
 void Differences::poll() {
@@ -58,9 +80,11 @@ void Differences::poll() {
     else if (!damaged_.contains(bookie))
       lost_since_.erase(bookie);
   }
-  std::erase_if(waiting_since_, [&](const auto& wait) { return cluster.state(wait.first) == NodeState::kDown; });
-  for (const auto& [broker, since] : waiting_since_)
-    metadata_timeout_ |= cluster.now() > since + kMetadataOperationTimeout;
+  for (const auto& [node, broker] : brokers_) {
+    const bool owns = !broker.partitions.empty() && cluster.state(node) == NodeState::kUp &&
+                      cluster.incarnation(node) == broker.incarnation;
+    metadata_timeout_ |= owns && cluster.now() - kMetadataOperationTimeout > broker.waiting_since;
+  }
 }
 
 /// AutoRecovery starts when a bookie's session has expired. It needs a surviving copy, and a bookie to copy to.
@@ -100,6 +124,14 @@ void Differences::describe_lost_bookies(const Accounts& accounts, bool stuck, De
 void Differences::describe(const Accounts& accounts, bool stuck, Details& details) const {
   zookeeper_.describe(details);
   describe_lost_bookies(accounts, stuck, details);
+  if (!stuck && accounts.backlog() == 0 &&
+      accounts.unreadable_messages(Time::never()) > accounts.unreadable_messages(recoverable_until()))
+    details.caveats.emplace_back(
+        "The consumer had received the unreadable messages. Only a topic with a retention policy or another "
+        "subscription still needs them.");
+  if (failed_broker_registered_)
+    details.timing_caveats.push_back(
+        {std::string(kLoadManager.name), std::string(kLoadManager.sentence), settings_.session_timeout()});
   if (bookie_restarted_)
     details.differences.push_back({std::string(kBookieRestart.name), std::string(kBookieRestart.sentence)});
   if (metadata_timeout_)

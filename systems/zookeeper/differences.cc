@@ -7,18 +7,20 @@
 
 namespace wavetank::zookeeper {
 
-void DiskDifferences::observe(const Event& event) {
+void ServerDifferences::observe(const Event& event) {
   damaged_ |= kJournalDamaged.matches(event);
   failed_ |= kDiskFailed.matches(event);
+  overdue_ |= kSyncOverdue.matches(event);
 }
 
-void DiskDifferences::describe(Details& details) const {
+void ServerDifferences::describe(Details& details) const {
   if (damaged_)
     details.differences.push_back(
         {std::string(kDamagedLog.name),
          "A ZooKeeper server lost or damaged its log, and copied it from the others before it voted again. A real "
          "server refuses to start with a corrupt log, and votes at once with an empty one, which can lose writes."});
   if (failed_) details.differences.push_back({std::string(kDiskError.name), std::string(kDiskError.sentence)});
+  if (overdue_) details.differences.push_back({std::string(kSlowFollower.name), std::string(kSlowFollower.sentence)});
 }
 
 void DeposedLeaders::observe(const Event& event) {

@@ -11,17 +11,22 @@ namespace wavetank::zookeeper {
 inline constexpr DifferenceName kDamagedLog{"zookeeper-damaged-log",
                                             "A ZooKeeper server repaired a lost or corrupt log by itself. A real one "
                                             "does not start, or votes with an empty log."};
-inline constexpr DifferenceName kDiskError{"zookeeper-disk-error",
-                                           "A ZooKeeper server retried after a disk error and kept its role. A real "
-                                           "one gives up its role and its clients, and "
-                                           "may not serve again until it is restarted."};
+inline constexpr DifferenceName kDiskError{
+    "zookeeper-disk-error",
+    "A ZooKeeper server retried after a disk error and kept its role. A real "
+    "one gives up its role and its clients, and may not serve again until it is restarted."};
+inline constexpr DifferenceName kSlowFollower{
+    "zookeeper-slow-follower",
+    "A ZooKeeper server took longer than zookeeper.init_limit to catch up, or longer than zookeeper.sync_limit to "
+    "write "
+    "a transaction. A real leader drops such a follower, and resigns if that costs it the quorum."};
 inline constexpr DifferenceName kStaleSync{
     "zookeeper-stale-sync",
     "A client was still connected to a deposed leader after its successor had acknowledged a write. A real leader "
     "answers sync() without asking a quorum, so the next read can be stale."};
 
-/// What happened to the disks of the servers, in any system that has an ensemble.
-class DiskDifferences {
+/// The differences of the servers, in any system that has an ensemble.
+class ServerDifferences {
  public:
   /// Takes only the events of servers.
   void observe(const Event& event);
@@ -30,6 +35,7 @@ class DiskDifferences {
  private:
   bool damaged_ = false;
   bool failed_ = false;
+  bool overdue_ = false;
 };
 
 /// Finds the moments at which a real deposed leader could have answered a sync.

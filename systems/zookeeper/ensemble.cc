@@ -42,6 +42,9 @@ Section ensemble_section(Ensemble& ensemble) {
       "zookeeper",
       {option("tick_time", &Ensemble::tick_time,
               "The unit of all timeouts. A session timeout is limited to 2 to 20 ticks (tickTime)."),
+       option("init_limit", &Ensemble::init_limit,
+              "Ticks that a server may take to catch up with its leader. A run that needs more is inconclusive "
+              "(initLimit)."),
        option("sync_limit", &Ensemble::sync_limit,
               "Ticks of silence after which followers abandon their leader, and the leader resigns (syncLimit)."),
        option("snap_count", &Ensemble::snap_count, "Transactions between two snapshots (snapCount).")});
@@ -52,6 +55,7 @@ std::vector<SettingProblem> validate_ensemble(const Ensemble& ensemble, uint32_t
   std::vector<SettingProblem> problems;
   require_range(problems, "cluster.zookeepers.count", servers, 1, 9);
   require_duration(problems, "zookeeper.tick_time", ensemble.tick_time, 100_ms);
+  require_range(problems, "zookeeper.init_limit", ensemble.init_limit, 1, 1000);
   require_range(problems, "zookeeper.sync_limit", ensemble.sync_limit, 2, 1000);
   require_range(problems, "zookeeper.snap_count", ensemble.snap_count, 2, 100'000'000);
   return problems;

@@ -71,7 +71,7 @@ class ZooKeeperInstance final : public Instance {
     stale_reads_ += staleness_.missed_by(event) != 0;
     counter_writes_ += kCounterWritten.matches(event);
     elections_ += kElected.matches(event);
-    disks_.observe(event);
+    differences_.observe(event);
     if (application_.sync_reads) deposed_.observe(event);
     if (kApplied.matches(event) || kRegisterRead.matches(event)) active_[event.node] = event.at;
     if (kRegisterWritten.matches(event)) write_latencies_.push_back({event.values[3]});
@@ -116,7 +116,7 @@ class ZooKeeperInstance final : public Instance {
     add_percentiles(details, "write latency", write_latencies_);
     holders_.describe(details);
     details.accounting = accounting();
-    disks_.describe(details);
+    differences_.describe(details);
     deposed_.describe(details);
   }
 
@@ -163,7 +163,7 @@ class ZooKeeperInstance final : public Instance {
   ClientHistory history_;
   Holders holders_;
   DeposedLeaders deposed_;
-  DiskDifferences disks_;
+  ServerDifferences differences_;
   scenarios::SpontaneousFailures failures_;
   Staleness staleness_;
   std::map<NodeId, Time> active_;

@@ -134,7 +134,7 @@ SystemKind zookeeper_kind() {
   SystemKind kind = system_kind<ZooKeeper>("zookeeper", std::move(events), std::move(messages));
   kind.summary = "A ZooKeeper ensemble whose clients run a lock, a leader election and versioned writes.";
   kind.invariants = invariant_names();
-  kind.differences = {kDamagedLog, kDiskError, kStaleSync};
+  kind.differences = {kDamagedLog, kDiskError, kSlowFollower, kStaleSync};
   kind.invariants.push_back(scenarios::SpontaneousFailures::kInvariant);
   kind.example = kExample;
   return kind;
