@@ -38,7 +38,7 @@ constexpr Fidelity kFidelity[] = {
      .fitted = "the worker's downtime",
      .not_compared = "the Kafka spout, windows, state, reassignment by Nimbus, other faults"},
     {.model = "celery",
-     .version = "Celery 5.7.0 on RabbitMQ 3.10.8",
+     .version = "Celery 5.7.0 or 5.6.3 on RabbitMQ 3.10.8, RabbitMQ 4.2.5 or Redis 8.8.0",
      .situations = "6 worker kills, 6 child process kills, 1 worker pause, 1 broker restart, 2 Redis worker kills, 2 "
                    "producer partitions",
      .fitted = "the times of the faults",

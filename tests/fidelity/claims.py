@@ -15,7 +15,7 @@ import sys
 HERE = pathlib.Path(__file__).resolve().parent
 Situations = collections.Counter[str]
 CELERY_FAULTS = {"kill": "worker kill", "kill_child": "child process kill", "pause": "worker pause",
-                 "stop": "broker restart"}
+                 "stop": "broker restart", "redis_kill": "Redis worker kill", "partition": "producer partition"}
 
 
 def rows(name: str) -> list[dict[str, str]]:
@@ -38,6 +38,7 @@ def recorded() -> dict[str, tuple[list[str], Situations]]:
     celery = Situations()
     for row in rows("celery/measured.csv"):
         celery[CELERY_FAULTS[row["fault"]]] += int(row["runs"])
+    celery.update(CELERY_FAULTS[row["fault"]] for row in rows("celery/timeouts.csv"))
     return {
         "flink-2": (["fidelity.py", "catch_up.py"], flink),
         "flink-1.12": (["published.py"],

@@ -1,0 +1,8 @@
+# The real runs lost no task with TCP_USER_TIMEOUT turned off.
+version: 1
+name: producer-partitioned
+system: celery
+cluster: {workers: {count: 1}}
+workload: {rate: 10/s, duration: 10s}
+celery: {task: {duration: 10ms}}
+faults: [{at: 3s, partition: producer-1, for: 3s}]
