@@ -208,7 +208,9 @@ class Rules(unittest.TestCase):
                       faults("at: 8s, fail_disk: broker-1, for: 2s"), name="kafka-broker-exit"),
           celery=Row("cluster.brokers=3", "celery.broker.queue=quorum", "celery.heartbeat=1s",
                      faults("at: 4s, power_off: leader-of(brokers), restart_after: 5s"), name="quorum-election"),
-          pulsar=Exempt("it has no timing caveat"), zookeeper=Exempt("it has no timing caveat"))
+          pulsar=Row(faults("at: 3s, kill: broker-3, restart_after: 5s", "at: 4s, stop: broker-1, restart_after: 4s"),
+                     name="pulsar-load-manager"),
+          zookeeper=Exempt("it has no timing caveat"))
     def timing_caveat_counts_only_near_a_limit(self):
         self.simulate(PASSED, "expect.recovery_time.max=10min")
         self.assertEqual(self.result["differences"], [])
