@@ -46,11 +46,15 @@ double dropped_share(const scenarios::SuiteResult& suite, const scenarios::RunRe
 
 std::string late_advice(const scenarios::RunResult& run) {
   const Duration late_by = run.counts.late_by;
-  return fmt::format(
-      "{} of {} arrived after their windows had closed and are missing from the results. Raise "
-      "`job.sources.NAME.out_of_order`{} to include them, or accept them with `expect: {{late: ..{}}}`.",
-      grouped(accounting_of(run).late), counted(accounting_of(run).input, "record"),
-      late_by > Duration{} ? " by " + for_people(late_by) : "", run.counts.late_records);
+  const std::string dropped =
+      fmt::format("{} of {} arrived after their windows had closed and are missing from the results.",
+                  grouped(accounting_of(run).late), counted(accounting_of(run).input, "record"));
+  const std::string limit = fmt::format("`expect: {{late: ..{}}}`", run.counts.late_records);
+  for (const Details::Table& table : run.details.tables)
+    if (table.title == scenarios::kLateRecordsTable && !table.rows.empty() && !table.rows.front().empty())
+      return fmt::format("{} {} Or accept them with {}.", dropped, table.rows.front().back(), limit);
+  return fmt::format("{} Raise `job.sources.NAME.out_of_order`{} to include them, or accept them with {}.", dropped,
+                     late_by > Duration{} ? " by " + for_people(late_by) : "", limit);
 }
 
 }  // namespace

@@ -27,6 +27,9 @@ struct AccountedCount {
   std::string_view verb_phrase;                        ///< follows "3 of 200 tasks"
 };
 
+/// The title of a Details::Table in which a system explains its late records. The last cell of its row is the advice.
+inline constexpr std::string_view kLateRecordsTable = "Late records";
+
 /// In the order of the reports.
 std::span<const AccountedCount> accounted_counts();
 
