@@ -103,9 +103,21 @@ class ConsumerMeter {
     ResultBatch held{.readable = clock.input_end(), .censored = true};
     for (const ReadRun* run : runs) {
       ResultBatch batch{.readable = run->readable};
+      const auto measure = [&](const Record& row) {
+        const ResultClock::Due due = clock.due(row);
+        if (due.release == ResultClock::Release::kInput || run->readable <= clock.input_end())
+          count(row, due.at, batch);
+        else if (due.release == ResultClock::Release::kHeldBack)
+          count(row, due.at, held);
+      };
       uint64_t previous = UINT64_MAX;
       for (const Record& result : run->span()) {
         if (rewrites && !written.emplace(result.fingerprint, result.key, result.time_ns).second) continue;
+        if (job_.rows_in_update) {
+          const std::span<const Record> rows = job_.rows_in_update(result);
+          for (const Record& row : rows) measure(row);
+          if (!rows.empty()) continue;
+        }
         // A record that follows another one of its partition cannot be the oldest of the batch.
         const uint64_t id = engine::id_of(result.fingerprint);
         const bool follows = id > previous && (id ^ previous) < engine::record_id(0, 1, 0);
@@ -115,11 +127,7 @@ class ConsumerMeter {
           ++evidence_.view.latency.results;
           continue;
         }
-        const ResultClock::Due due = clock.due(result);
-        if (due.release == ResultClock::Release::kInput || run->readable <= clock.input_end())
-          count(result, due.at, batch);
-        else if (due.release == ResultClock::Release::kHeldBack)
-          count(result, due.at, held);
+        measure(result);
       }
       batches.push_back(batch);
     }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <span>
 #include <string>
 
 #include "faults/history.h"
@@ -26,6 +27,8 @@ struct JobCourse {
   bool rewrites = false;  ///< a result may be written again, whatever the sink's mode
   Duration commit_wait;   ///< the longest that a result waits for its commit when nothing is wrong
   std::function<std::string(const ResultWait&)> cause;  ///< "" for the normal wait for the next commit
+  /// If a result is an update of an aggregate, the rows that it is the first to contain. Each has its own latency.
+  std::function<std::span<const engine::Record>(const engine::Record& result)> rows_in_update = {};
 };
 
 /// The output gaps and latencies of all sinks, as observed up to `until`; docs/results.md defines them. The world need

@@ -253,8 +253,9 @@ Accounting account_for_input(const Deployment& deployment, const faults::History
   } else {
     for (const engine::Record& row : absent->late) mark(row, Fate::kLate);
     for (const engine::Record& row : absent->missing) mark(row, Fate::kLost);
-    traced = for_each_committed(deployment, true,
-                                [&](const engine::Record& row, Fate fate) { return fates.mark_record(row, fate); });
+    traced = !absent->merged_updates && for_each_committed(deployment, true, [&](const engine::Record& row, Fate fate) {
+      return fates.mark_record(row, fate);
+    });
   }
 
   // Results that lack records without identifying them lack the skipped ones first.

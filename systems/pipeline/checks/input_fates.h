@@ -18,6 +18,7 @@ struct AbsentRows {
   std::vector<engine::Record> late = {};     ///< dropped as late by an engine that has no side output for them
   uint64_t lost_in_results = 0;              ///< input records that committed results lack
   uint64_t undecided_results = 0;            ///< results that differ by records which could not be identified
+  bool merged_updates = false;               ///< a result with the fingerprint of one record can stand for several
 
   /// Adds what the committed rows of one sink lack.
   void compare(const oracle::OutputEvidence& output);
