@@ -1,6 +1,8 @@
 // Application: what every instance of a Kafka Streams application is configured with.
 #pragma once
 
+#include <set>
+
 #include "engine/config.h"
 #include "engine/kafka_streams/config.h"
 #include "engine/kafka_streams/topology.h"
@@ -20,6 +22,8 @@ struct Application {
   engine::CostConfig costs;
   engine::WeightConfig weight;
   engine::RunWitness* witness = nullptr;  ///< written for the reference evaluator, and never read
+  /// The input begins with the application, so the first start of a task is at offset 0, whatever auto.offset.reset.
+  const std::set<TaskId>* started_tasks = nullptr;
 };
 
 }  // namespace wavetank::kafka_streams

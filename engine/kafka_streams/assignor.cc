@@ -120,7 +120,8 @@ class Assignor {
       return a.active.size() * b.members.size() < b.active.size() * a.members.size();
     };
     for (uint32_t task = 1; task <= input_.tasks; ++task)
-      if (!input_.end_offset_sums.contains(task)) std::ranges::min_element(clients_, fewer_active)->active.insert(task);
+      if (!input_.end_offset_sums.contains(task) && !lists(input_.unknown_tasks, task))
+        std::ranges::min_element(clients_, fewer_active)->active.insert(task);
   }
 
   void warm_up(Client& client, uint32_t task) {

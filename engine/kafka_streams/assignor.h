@@ -40,6 +40,7 @@ struct AssignorInput {
   uint32_t standbys = 0;
   uint32_t max_warmups = 2;
   uint64_t acceptable_lag = 10'000;
+  std::vector<uint32_t> unknown_tasks = {};  ///< of partitions that the leader has not discovered
 };
 
 /// One assignment for each of `members`, in their order. A task that another member still owns is assigned to nobody.

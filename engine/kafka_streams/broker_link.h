@@ -36,16 +36,21 @@ class BrokerLink {
   engine::Directory directory_;
 };
 
-/// A reader that retries indefinitely, as Kafka's consumer.
-inline engine::PartitionReader patient_reader(engine::ReaderOptions options, uint64_t offset) {
+/// For a reader that retries indefinitely, as Kafka's consumer.
+inline engine::ReaderOptions patient(engine::ReaderOptions options) {
   options.request.backoff_max = 1_s;
   options.request.delivery_timeout = kafka::kNoTimeout;
-  engine::PartitionReader reader(options);
+  return options;
+}
+
+inline engine::PartitionReader patient_reader(const engine::ReaderOptions& options, uint64_t offset) {
+  engine::PartitionReader reader(patient(options));
   reader.seek(offset);
   return reader;
 }
 
-inline void poll_reader(engine::PartitionReader& reader, Time now, Random& random, kafka::Outbox& out) {
+template <class Reader>
+void poll_reader(Reader& reader, Time now, Random& random, kafka::Outbox& out) {
   if (std::optional<Message> fetch = reader.poll(now, random)) out.push_back({reader.partition(), std::move(*fetch)});
 }
 

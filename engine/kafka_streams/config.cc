@@ -60,9 +60,17 @@ const OptionTable& streams_options() {
        option("transaction_timeout", &C::transaction_timeout,
               "The brokers abort a transaction that is open for longer (`transaction.timeout.ms`)."),
        option("linger", &C::linger, "How long the producer waits to fill a batch (`linger.ms`)."),
+       option("task_timeout", &C::task_timeout,
+              "An instance shuts down when the requests of a task have timed out for this long (`task.timeout.ms`)."),
+       option("emit", &C::emit,
+              "What windows emit. final: one result when the window closes (`suppress`). updates: each new value, as "
+              "Kafka Streams does without `suppress`. A window that feeds a stateful operator emits final results.")
+           .one_of({"final", "updates"}),
        option("cache", &C::cache,
-              "Aggregates are written to the changelog only on commit. false: continuously, as joins always are "
-              "(`statestore.cache.max.bytes=0`)."),
+              "Aggregates reach later operators, sinks and the changelog only when the record cache is flushed, "
+              "usually on commit. false: at once, as joins do (`statestore.cache.max.bytes=0`)."),
+       option("cache_size", &C::cache_size,
+              "The record cache of an instance, which is flushed when it is full (`statestore.cache.max.bytes`)."),
        option("grace", &C::grace,
               "Added to the sources' `out_of_order` to give the grace period of windows and joins "
               "(`TimeWindows.ofSizeAndGrace`)."),

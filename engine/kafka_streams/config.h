@@ -38,7 +38,10 @@ struct StreamsConfig {
   bool leave_on_close = false;
   Duration transaction_timeout = 10_s;
   Duration linger = 100_ms;
+  Duration task_timeout = 300_s;
+  std::string emit = "final";  ///< or updates
   bool cache = true;
+  ByteSize cache_size{10 << 20};
   Duration grace;
   uint64_t acceptable_recovery_lag = 10'000;
   uint32_t max_warmups = 2;
@@ -48,6 +51,7 @@ struct StreamsConfig {
   CostConfig costs;
 
   bool exactly_once() const { return guarantee == "exactly_once_v2"; }
+  bool caches() const { return cache && cache_size.bytes != 0; }
   Duration effective_commit_interval() const {
     return commit_interval != 0_s ? commit_interval : exactly_once() ? 100_ms : 30_s;
   }

@@ -8,6 +8,16 @@ const EventType kInstanceStarted{.name = "streams.instance-started",
                                  .summary = "An instance has read its state directory and starts its threads."};
 const EventType kThreadClosed{
     .name = "streams.thread-closed", .values = {"thread"}, .summary = "A stream thread has shut down."};
+const EventType kClientFailed{.name = "streams.client-failed",
+                              .values = {"thread"},
+                              .summary = "A stream thread had a fatal error, and its instance shuts down.",
+                              .phases = {"task-timeout", "no-valid-offset", "invalid-partitions"},
+                              .level = EventLevel::kDecision};
+const EventType kResultsReleased{.name = "streams.results-released",
+                                 .values = {"task", "results"},
+                                 .summary = "A task without transactions emitted the final results of closed windows.",
+                                 .level = EventLevel::kAccounting,
+                                 .frequent = true};
 const EventType kRebalanced{.name = "streams.rebalanced",
                             .values = {"thread", "generation", "member", "active", "standby"},
                             .summary = "A thread has received its assignment.",
@@ -91,10 +101,10 @@ const EventType kPreloaded{.name = "streams.preloaded",
                            .level = EventLevel::kAccounting};
 
 std::vector<EventType> streams_events() {
-  return {kInstanceStarted, kThreadClosed,    kRebalanced,    kTasksLost,  kTaskAssigned,   kTaskKept,
-          kTaskRestoring,   kTaskRestored,    kTaskRunning,   kTaskRead,   kRecordsDropped, kStateFlushed,
-          kCommit,          kTaskPrepared,    kTaskCommitted, kTaskClosed, kStandbyStarted, kCheckpointWritten,
-          kStoreWiped,      kDirectoryFailed, kPreloaded};
+  return {kInstanceStarted, kThreadClosed,    kRebalanced,    kTasksLost,    kTaskAssigned,   kTaskKept,
+          kTaskRestoring,   kTaskRestored,    kTaskRunning,   kTaskRead,     kRecordsDropped, kStateFlushed,
+          kCommit,          kTaskPrepared,    kTaskCommitted, kTaskClosed,   kStandbyStarted, kCheckpointWritten,
+          kStoreWiped,      kDirectoryFailed, kPreloaded,     kClientFailed, kResultsReleased};
 }
 
 std::vector<MessageName> streams_messages() { return {{.name = "streams.notify", .frequent = true, .internal = true}}; }

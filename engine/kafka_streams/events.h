@@ -12,9 +12,13 @@ namespace wavetank::kafka_streams {
 enum CommitPhase : uint16_t { kBegun, kFlushed, kDone };
 /// The phases of kTaskClosed.
 enum ClosePhase : uint16_t { kClean, kDirty };
+/// The phases of kClientFailed.
+enum FatalError : uint16_t { kTaskTimedOut, kNoValidOffset, kOutgrownTopic };
 
 extern const EventType kInstanceStarted;    ///< process, local_tasks
 extern const EventType kThreadClosed;       ///< thread
+extern const EventType kClientFailed;       ///< thread
+extern const EventType kResultsReleased;    ///< task, results
 extern const EventType kRebalanced;         ///< thread, generation, member, active, standby
 extern const EventType kTasksLost;          ///< thread, tasks, error (a KafkaError; 0: removed from the group)
 extern const EventType kTaskAssigned;       ///< task, generation, member, thread

@@ -33,6 +33,8 @@ std::optional<GroupClient::Change> GroupClient::take_change(Time now) {
   member_->polled(now);
   while (std::optional<kafka::GroupChange> change = member_->take_change()) {
     if (change->kind == kafka::GroupChange::kLeader) {
+      refresh_metadata(now);
+      if (application_.topology.outgrown_topic(now)) return Change{Change::kInvalidPartitions};
       lead(std::move(change->members), now);
     } else if (change->kind == kafka::GroupChange::kAssigned) {
       assigned_as_ = member_->membership();
@@ -47,11 +49,25 @@ std::optional<GroupClient::Change> GroupClient::take_change(Time now) {
     }
   }
   if (leading_ && (leading_->ends.complete() || now >= leading_->deadline)) assign();
+  if (now >= next_metadata_ && !rebalancing()) {
+    const Topology& topology = application_.topology;
+    const bool leads = led_generation_ != 0 && led_generation_ == assigned_as_.generation;
+    if (leads && topology.unknown_tasks(now) != topology.unknown_tasks(metadata_at_)) member_->request_rejoin();
+    refresh_metadata(now);
+  } else if (now >= next_metadata_) {
+    next_metadata_ = now + application_.config.heartbeat_interval;
+  }
   if (now >= follow_up_at_) {
     follow_up_at_ = Time::never();
     if (!rebalancing()) member_->request_rejoin();
   }
   return {};
+}
+
+void GroupClient::refresh_metadata(Time now) {
+  const Duration max_age = application_.topology.metadata_max_age;
+  metadata_at_ = now;
+  next_metadata_ = max_age == 0_s ? Time::never() : now + max_age;
 }
 
 void GroupClient::join(const Subscription& subscription) {
@@ -64,6 +80,7 @@ void GroupClient::lead(std::vector<kafka::Subscriber> members, Time now) {
   for (TaskId task = 1; task <= application_.topology.tasks; ++task)
     for (const engine::PartitionId partition : application_.topology.changelogs_of(task))
       changelogs.push_back(partition);
+  led_generation_ = member_->membership().generation;
   leading_ = {std::move(members), EndOffsets(changelogs), now + kListOffsetsTimeout, member_->membership().generation};
 }
 
@@ -83,6 +100,8 @@ void GroupClient::assign() {
         input.end_offset_sums[task] += leading.ends.of(partition);
       else
         input.end_offset_sums[task] = largest_offset_sum(members, task);
+  input.unknown_tasks = application_.topology.unknown_tasks(metadata_at_);
+  for (const TaskId task : input.unknown_tasks) input.end_offset_sums.erase(task);
   std::vector<Assignment> assignments = assign_tasks(input, members);
   if (!leading.ends.complete()) assignments.front().follow_up = Assignment::kNow;
   kafka::Assignments encoded;

@@ -18,7 +18,12 @@ constexpr uint64_t kGroup = 1;
 class GroupClient {
  public:
   struct Change {
-    enum Kind : uint8_t { kAssigned, kLost, kFenced };
+    enum Kind : uint8_t {
+      kAssigned,
+      kLost,
+      kFenced,
+      kInvalidPartitions,  ///< the leader found an internal topic with too few partitions
+    };
     Kind kind = kAssigned;
     Assignment assignment = {};
   };
@@ -46,7 +51,9 @@ class GroupClient {
   void poll(Time now, kafka::Outbox& out);
   Time next_wake() const;
   /// When take_change() has something to do without a message.
-  Time next_poll() const { return std::min(follow_up_at_, leading_ ? leading_->deadline : Time::never()); }
+  Time next_poll() const {
+    return std::min({follow_up_at_, next_metadata_, leading_ ? leading_->deadline : Time::never()});
+  }
 
  private:
   /// An assignment that waits for the end offsets of the changelogs.
@@ -59,6 +66,7 @@ class GroupClient {
 
   void lead(std::vector<kafka::Subscriber> members, Time now);
   void assign();
+  void refresh_metadata(Time now);
 
   const Application& application_;
   Random& random_;
@@ -69,6 +77,9 @@ class GroupClient {
   kafka::Membership assigned_as_;
   bool rebalancing_ = false;
   Time follow_up_at_ = Time::never();
+  Time metadata_at_;  ///< when the partitions of the input topics were last looked up
+  Time next_metadata_;
+  uint32_t led_generation_ = 0;
 };
 
 }  // namespace wavetank::kafka_streams

@@ -3,10 +3,23 @@
 
 namespace wavetank::kafka_streams {
 
+InputQueue::InputQueue(const engine::ReaderOptions& options, engine::OffsetReset reset, std::optional<uint64_t> offset)
+    : reader_(patient(options), reset), position_(offset.value_or(0)) {
+  if (offset)
+    reader_.seek(*offset);
+  else
+    reader_.reset();
+}
+
+std::optional<Event> InputQueue::take_event() {
+  std::optional<Event> event = reader_.take_event();
+  if (event) skipped_to_ = reader_.position();
+  if (runs_.empty()) position_ = std::max(position_, skipped_to_);
+  return event;
+}
+
 bool InputQueue::receive(const Message& message) {
   const std::optional<engine::Fetched> fetched = reader_.receive(message);
-  // Kafka Streams sets auto.offset.reset to earliest.
-  if (reader_.failure() == engine::LogStatus::kOutOfRange) reader_ = patient_reader(options_, reader_.first_left());
   if (!fetched) return false;
   end_offset_ = fetched->reply.end_offset;
   size_t place = 0;
@@ -43,6 +56,7 @@ void InputQueue::pop(size_t count) {
   position_ = run.offset += count;
   released_ -= count;
   if (run.rows.empty()) runs_.pop_front();
+  if (runs_.empty()) position_ = std::max(position_, skipped_to_);
 }
 
 }  // namespace wavetank::kafka_streams

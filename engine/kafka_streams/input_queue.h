@@ -4,6 +4,7 @@
 #include <deque>
 
 #include "engine/kafka_streams/broker_link.h"
+#include "engine/log/input_reader.h"
 #include "engine/record/batch.h"
 
 namespace wavetank::kafka_streams {
@@ -20,11 +21,17 @@ class InputQueue {
     uint64_t offset = 0;
   };
 
-  InputQueue(const engine::ReaderOptions& options, uint64_t offset)
-      : options_(options), reader_(patient_reader(options, offset)), position_(offset) {}
+  /// Without an `offset`, it starts where `reset` says.
+  InputQueue(const engine::ReaderOptions& options, engine::OffsetReset reset, std::optional<uint64_t> offset);
 
-  /// True if the message brought records.
+  /// True if the message brought records. Call take_event() afterwards.
   bool receive(const Message& message);
+  /// The skip or the failure that the owner must report, if any.
+  std::optional<Event> take_event();
+  /// There is no valid offset, and auto.offset.reset is none.
+  bool failed() const { return reader_.failure() == engine::LogStatus::kOutOfRange; }
+  /// Whether position() may be committed.
+  bool has_position() const { return !runs_.empty() || (!reader_.resetting() && !failed()); }
   /// Releases up to `most` records and returns their number.
   size_t release(size_t most);
   /// Sends a fetch if one is due, unless the task has more than `most_buffered` records. Returns when to try again.
@@ -42,15 +49,15 @@ class InputQueue {
   bool drained() const { return reader_.sealed() && runs_.empty(); }
   /// The offset after the last processed record.
   uint64_t position() const { return position_; }
-  engine::PartitionId partition() const { return options_.partition; }
+  engine::PartitionId partition() const { return reader_.partition(); }
 
  private:
-  engine::ReaderOptions options_;
-  engine::PartitionReader reader_;
+  engine::InputReader reader_;
   std::deque<Run> runs_;
   size_t released_ = 0;
   size_t waiting_ = 0;
   uint64_t position_;
+  uint64_t skipped_to_ = 0;
   uint64_t end_offset_ = UINT64_MAX;
 };
 

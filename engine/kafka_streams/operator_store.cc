@@ -13,8 +13,8 @@ constexpr uint32_t kKeyColumn = 1;
 constexpr uint32_t kTimerColumn = 2;  ///< only the first entry of a key carries the timer
 constexpr uint32_t kProgressColumn = 2;
 
-/// States of the rows that are no entries. Their key is the input; that of a flush is its id.
-constexpr int64_t kStreamTimeRow = -1;
+/// States of the rows that are no entries. Their keys are an operator, an input, and the id of the flush.
+constexpr int64_t kWatermarkRow = -1;
 constexpr int64_t kEndedWriterRow = -2;
 constexpr int64_t kFlushRow = -3;
 
@@ -43,10 +43,10 @@ void append_cell(BytesBuilder& out, Batch rows, uint32_t entry_width) {
 void restore_progress(const Record& row, const LocalStore& store, RestoredOperators& restored) {
   const int64_t* columns = engine::columns_of(row);
   const auto key = static_cast<uint64_t>(columns[kKeyColumn]);
-  if (columns[kStateColumn] == kStreamTimeRow) {
-    restored.inputs.at(key).stream_time_ns = columns[kProgressColumn];
+  if (columns[kStateColumn] == kWatermarkRow) {
+    restored.progress.watermarks_ns.at(key) = columns[kProgressColumn];
   } else if (columns[kStateColumn] == kEndedWriterRow) {
-    restored.inputs.at(key).ended_writers.insert(row.fingerprint);
+    restored.progress.ended_writers.at(key).insert(row.fingerprint);
   } else {
     restored.flush = key;
     restored.whole = static_cast<uint64_t>(columns[kProgressColumn]) == store.digest() - digest_of(row, store.width());
@@ -55,9 +55,9 @@ void restore_progress(const Record& row, const LocalStore& store, RestoredOperat
 
 }  // namespace
 
-Bytes RestoredOperators::snapshot(size_t node, int64_t watermark_ns) const {
+Bytes RestoredOperators::snapshot(size_t node) const {
   BytesBuilder out;
-  const SnapshotHeader header{watermark_ns};
+  const SnapshotHeader header{progress.watermarks_ns[node]};
   out.append(&header, sizeof header);
   for (const Bytes& state : states[node]) out.append(state.data(), state.size());
   return out.freeze();
@@ -72,8 +72,8 @@ OperatorStore::OperatorStore(const Subtopology& subtopology, LocalStore& store)
 
 RestoredOperators OperatorStore::restore() const {
   const std::vector<OperatorNode>& operators = subtopology_.operators;
-  RestoredOperators restored{std::vector<InputProgress>(subtopology_.inputs.size()),
-                             std::vector<std::vector<Bytes>>(operators.size()), 0, store_.size() == 0};
+  RestoredOperators restored{TaskProgress(subtopology_), std::vector<std::vector<Bytes>>(operators.size()), 0,
+                             store_.size() == 0};
   std::vector<BytesBuilder> cells(2 * operators.size());
   std::vector<uint64_t> counts(cells.size());
   for (BytesBuilder& builder : cells) builder.extend(sizeof(uint64_t));
@@ -124,25 +124,28 @@ void OperatorStore::add_cell(int64_t state, const StoredCell& cell, Batch entrie
   store_.difference(group, group_, puts_, tombstones_);
 }
 
-void OperatorStore::add_progress(const std::vector<InputProgress>& inputs) {
-  for (uint64_t input = 0; input < inputs.size(); ++input) {
-    const uint64_t writers = group_of(kEndedWriterRow, input);
+void OperatorStore::add_progress(const TaskProgress& progress) {
+  for (uint64_t input = 0; input < progress.ended_writers.size(); ++input) {
+    const uint64_t group = group_of(kEndedWriterRow, input);
     group_.clear();
-    for (const uint64_t writer : inputs[input].ended_writers)
-      add_progress_row(group_, changelog_head(writers, 0, writer), kEndedWriterRow, input, 0);
-    store_.difference(writers, group_, puts_, tombstones_);
-    const uint64_t time = group_of(kStreamTimeRow, input);
+    for (const uint64_t writer : progress.ended_writers[input])
+      add_progress_row(group_, changelog_head(group, 0, writer), kEndedWriterRow, input, 0);
+    store_.difference(group, group_, puts_, tombstones_);
+  }
+  for (uint64_t node = 0; node < progress.watermarks_ns.size(); ++node) {
+    if (progress.watermarks_ns[node] == engine::kNoWatermark) continue;
+    const uint64_t group = group_of(kWatermarkRow, node);
     group_.clear();
-    add_progress_row(group_, changelog_head(time), kStreamTimeRow, input, inputs[input].stream_time_ns);
-    store_.difference(time, group_, puts_, tombstones_);
+    add_progress_row(group_, changelog_head(group), kWatermarkRow, node, progress.watermarks_ns[node]);
+    store_.difference(group, group_, puts_, tombstones_);
   }
 }
 
-Batch OperatorStore::flush(const std::vector<InputProgress>& inputs, uint64_t id) {
+Batch OperatorStore::flush(const TaskProgress& progress, uint64_t id) {
   if (std::exchange(flushed_, true)) puts_.clear();
   puts_.append(tombstones_);
   tombstones_.clear();
-  add_progress(inputs);
+  add_progress(progress);
   store_.apply(puts_);
 
   const uint64_t group = group_of(kFlushRow, 0);

@@ -11,6 +11,9 @@ namespace wavetank::kafka_streams {
 namespace {
 
 constexpr Duration kStartPollInterval = 100_ms;
+/// Kafka's state.cleanup.delay.ms: the period of the cleaner, and for how long a directory must have been unused.
+constexpr Duration kStateCleanupDelay = 600_s;
+constexpr TimerId kCleanupTimer = 1;
 
 class StreamsProcess final : public Actor {
  public:
@@ -25,7 +28,8 @@ class StreamsProcess final : public Actor {
     env.arm(0, env.now() + (restarted ? startup.process : 0_s));
   }
 
-  void wake(TimerId /*timer*/) override {
+  void wake(TimerId timer) override {
+    if (timer == kCleanupTimer) return clean_up();
     if (!may_start_) return env_->arm(0, env_->now() + kStartPollInterval);
     // Random as Kafka's UUID, which decides the order in which the assignor deals tasks; unique by its low digits.
     const uint64_t fresh = (env_->random().below(900'000) + 100'000) * 10'000 + process_->instance;
@@ -46,21 +50,32 @@ class StreamsProcess final : public Actor {
   void completed(DiskOperation /*operation*/, Result<Bytes> outcome) override { directory_->completed(outcome); }
   void receive(Address /*from*/, Message /*message*/) override {}
 
-  void terminating() override {
-    process_->closing = true;
-    for (const UpdaterQueues& queues : process_->threads)
-      env_->send({env_->self().node, queues.thread}, {.type = kNotify}, Delivery::kStream);
-  }
+  void terminating() override { process_->shut_down(*env_); }
 
  private:
   void start_threads(uint64_t id) {
     if (process_->closing) return;
     process_->id = id;
+    env_->arm(kCleanupTimer, env_->now() + kStateCleanupDelay);
     env_->report(kInstanceStarted(id, process_->offset_sums.size()));
     process_->threads.resize(process_->application->config.threads);
     for (uint32_t thread = 0; thread < process_->threads.size(); ++thread) {
       process_->threads[thread].thread = env_->spawn(make_stream_thread(process_, thread));
       process_->threads[thread].updater = env_->spawn(make_state_updater(process_, thread));
+    }
+  }
+
+  void clean_up() {
+    if (process_->closing) return;
+    env_->arm(kCleanupTimer, env_->now() + kStateCleanupDelay);
+    for (auto next = process_->offset_sums.begin(); next != process_->offset_sums.end();) {
+      const TaskId task = next++->first;
+      if (env_->now() - process_->unlocked_at[task] < kStateCleanupDelay || !process_->locked.insert(task).second)
+        continue;
+      process_->offset_sums.erase(task);
+      directory_->wipe(task);
+      directory_->after_all([this, task] { process_->locked.erase(task); });
+      env_->report(kStoreWiped(task));
     }
   }
 
@@ -71,6 +86,12 @@ class StreamsProcess final : public Actor {
 };
 
 }  // namespace
+
+void Process::shut_down(Env& env) {
+  closing = true;
+  for (const UpdaterQueues& queues : threads)
+    env.send({env.self().node, queues.thread}, {.type = kNotify}, Delivery::kStream);
+}
 
 std::unique_ptr<Actor> make_instance(const Application& application, uint32_t instance, const bool& may_start) {
   return engine::behind_checksums(std::make_unique<StreamsProcess>(application, instance, may_start));

@@ -39,7 +39,8 @@ struct UpdaterQueues {
   ActorId updater = 0;
   std::deque<Command> commands = {};
   std::deque<Restored> restored = {};
-  size_t open_tasks = 0;  ///< in the updater
+  size_t open_tasks = 0;            ///< in the updater
+  bool awaits_end_offsets = false;  ///< of a task that it restores
 };
 
 struct Process {
@@ -47,11 +48,15 @@ struct Process {
   uint32_t instance = 0;  ///< its machine, from 1
   uint64_t id = 0;        ///< kept in the state directory, if the application has one
   bool closing = false;
-  Duration open_delay = {};                     ///< before its first store is opened
-  Time open_from = Time::never();               ///< set when the first store is needed
-  std::set<TaskId> locked = {};                 ///< directories that a thread has open
+  Duration open_delay = {};        ///< before its first store is opened
+  Time open_from = Time::never();  ///< set when the first store is needed
+  std::set<TaskId> locked = {};    ///< directories that a thread has open
+  std::map<TaskId, Time> unlocked_at = {};
   std::map<TaskId, uint64_t> offset_sums = {};  ///< as in Subscription
   std::vector<UpdaterQueues> threads = {};
+
+  /// Tells all threads to close.
+  void shut_down(Env& env);
 };
 
 /// The role of a worker. It starts its threads when `may_start`, which outlives it, is true.

@@ -2,14 +2,24 @@
 #include "engine/kafka_streams/processor.h"
 
 #include <algorithm>
+#include <numeric>
 
+#include "engine/kafka_streams/stream_join.h"
 #include "env/check.h"
 
 namespace wavetank::kafka_streams {
 namespace {
 
-int64_t before_grace(int64_t stream_time_ns, Duration grace) {
-  return stream_time_ns < engine::kNoWatermark + grace.ns ? engine::kNoWatermark : stream_time_ns - grace.ns;
+/// Timers fire key by key, but a later operator must get the results in the order of their times, as from suppress.
+void sort_by_time(Rows& rows) {
+  if (std::is_sorted(rows.begin(), rows.end(), [](const Record& a, const Record& b) { return a.time_ns < b.time_ns; }))
+    return;
+  const Rows unsorted(rows.batch());
+  std::vector<size_t> order(rows.size());
+  std::iota(order.begin(), order.end(), size_t{0});
+  std::ranges::stable_sort(order, {}, [&](size_t i) { return unsorted[i].time_ns; });
+  rows.clear();
+  for (const size_t i : order) rows.push_row(unsorted[i]);
 }
 
 }  // namespace
@@ -19,148 +29,176 @@ Processor::Processor(const Application& application, TaskId task, LocalStore* st
       subtopology_(application.topology.subtopology_of(task)),
       task_(task),
       send_(std::move(send)),
-      progress_(subtopology_.inputs.size()),
-      sealed_(subtopology_.inputs.size()),
-      least_grace_{INT64_MAX} {
-  const engine::JobSpec& job = application.topology.job;
-  for (const OperatorNode& spec : subtopology_.operators) {
-    nodes_.push_back({&spec, engine::Chain({job.vertices[spec.vertex]}, {spec.vertex}, job.decimals)});
-    if (!spec.entry_widths.empty()) least_grace_ = std::min(least_grace_, spec.grace);
-  }
+      progress_(subtopology_),
+      sealed_(subtopology_.inputs.size()) {
+  for (const OperatorNode& spec : subtopology_.operators) nodes_.push_back(make_node(spec));
   if (store != nullptr) restore(*store);
+}
+
+Processor::Node Processor::make_node(const OperatorNode& spec) const {
+  const engine::JobSpec& job = application_.topology.job;
+  const engine::VertexSpec& vertex = job.vertices[spec.vertex];
+  Node node{.spec = &spec, .width = vertex.schema.width()};
+  if (spec.kind == OperatorNode::kAggregate) {
+    auto aggregate = std::make_unique<Aggregate>(spec, vertex, job.decimals);
+    node.aggregate = aggregate.get();
+    node.op = std::move(aggregate);
+  } else if (spec.kind == OperatorNode::kStreamJoin) {
+    node.op = make_stream_join(spec, vertex, job.decimals);
+  } else if (const auto make = engine::type_of_vertex(vertex).make) {
+    node.op = make(vertex, job.decimals);
+  }
+  if (node.op) node.cost = engine::own_cost(vertex).ps != 0 ? engine::own_cost(vertex) : application_.costs.per_record;
+  return node;
 }
 
 void Processor::restore(LocalStore& store) {
   const RestoredOperators restored = store_.emplace(subtopology_, store).restore();
-  progress_ = restored.inputs;
+  progress_ = restored.progress;
   restored_whole_ = restored.whole;
   const auto vertices = static_cast<uint32_t>(application_.topology.job.vertices.size());
   for (size_t index = 0; index < nodes_.size(); ++index) {
     Node& node = nodes_[index];
-    if (node.spec->entry_widths.empty()) continue;
-    node.watermark_ns = watermark_of(node);
-    CHECK(node.chain.restore({restored.snapshot(index, node.watermark_ns)}, {0, 1, 1}).has_value());
-    node.chain.track_changes();
-    node.attempt = &application_.witness->begin(task_ * vertices + node.spec->vertex, restored.flush, node.chain);
+    if (node.spec->kind == OperatorNode::kStateless) continue;
+    node.due_ns = node.watermark_ns = progress_.watermarks_ns[index];
+    CHECK(node.op->restore(restored.snapshot(index), {0, 1, 1}).has_value());
+    node.op->track_changes();
+    engine::Chain untraced({});
+    node.attempt = &application_.witness->begin(task_ * vertices + node.spec->vertex, restored.flush, untraced);
+    mark(node, JournalEntry::kStarted);
   }
 }
 
 void Processor::start() {
-  for (uint32_t input = 0; input < progress_.size(); ++input)
+  for (uint32_t input = 0; input < sealed_.size(); ++input)
     if (subtopology_.inputs[input].is_source() && ended(input)) seal(input);
-  advance();
+  advance_all(false);
 }
 
 bool Processor::ended(uint32_t input) const {
   const TopicInput& spec = subtopology_.inputs[input];
-  if (task_ - subtopology_.first_task >= spec.partitions) return true;
-  return spec.is_source() ? sealed_[input] : progress_[input].ended_writers.size() == spec.writers;
-}
-
-int64_t Processor::watermark_of(const Node& node) const {
-  int64_t stream_time_ns = engine::kNoWatermark;
-  bool all_ended = true;
-  for (const uint32_t input : node.spec->inputs) {
-    stream_time_ns = std::max(stream_time_ns, progress_[input].stream_time_ns);
-    all_ended = all_ended && ended(input);
-  }
-  return all_ended ? engine::kFinalWatermark : before_grace(stream_time_ns, node.spec->grace);
+  if (subtopology_.partition_of(task_) >= spec.partitions) return true;
+  return spec.is_source() ? sealed_[input] : progress_.ended_writers[input].size() == spec.writers;
 }
 
 CpuTime Processor::record_cost() const {
   CpuTime cost = application_.costs.per_record;
-  for (const Node& node : nodes_)
-    cost += node.chain.own_cost() + application_.costs.per_record * static_cast<int64_t>(node.chain.length());
+  for (const Node& node : nodes_) cost += node.cost;
   return cost * application_.weight.record;
 }
 
+uint64_t Processor::cached_bytes() const {
+  uint64_t bytes = 0;
+  for (const Node& node : nodes_) bytes += node.aggregate != nullptr ? node.aggregate->cached_bytes() : 0;
+  return bytes;
+}
+
 void Processor::process(uint32_t input, engine::Lane lane, Batch rows) {
-  const TopicInput& spec = subtopology_.inputs[input];
   spent_ += (application_.costs.per_record * static_cast<int64_t>(rows.size()) +
              application_.costs.per_byte_serialised * static_cast<int64_t>(rows.size_bytes())) *
             application_.weight.record;
-  if (lane == kEndLane) {
-    for (const Record& marker : rows) progress_[input].ended_writers.insert(marker.key);
-  } else if (spec.is_source()) {
-    forward(spec.edges, rows);
-  } else {
-    // Any of these rows may be a duplicate. The adapter removes those that the reference expects.
-    nodes_[spec.edges.front().target].attempt->note_reprocessed(spec.vertex, spec.side, rows);
-    process_in_time_order(input, rows);
-  }
-  if (lane == kEndLane || !spec.is_source()) advance();
-}
-
-/// Stream time advances with each record, but only a record behind the watermark can notice that within a batch.
-void Processor::process_in_time_order(uint32_t input, Batch rows) {
   const std::vector<Edge>& edges = subtopology_.inputs[input].edges;
-  int64_t& stream_time_ns = progress_[input].stream_time_ns;
-  int64_t advanced_to_ns = stream_time_ns;
-  size_t first = 0;
-  for (size_t i = 0; i < rows.size(); ++i) {
-    const int64_t time_ns = rows[i].time_ns;
-    if (stream_time_ns > advanced_to_ns && time_ns <= before_grace(stream_time_ns, least_grace_)) {
-      forward(edges, rows.subspan(first, i - first));
-      advance();
-      advanced_to_ns = stream_time_ns;
-      first = i;
-    }
-    stream_time_ns = std::max(stream_time_ns, time_ns);
+  if (lane == kEndLane) {
+    for (const Record& marker : rows) progress_.ended_writers[input].insert(marker.key);
+  } else if (subtopology_.branches_rejoin) {
+    // A whole batch on one branch would move the stream time past the records of the other.
+    for (size_t i = 0; i < rows.size(); ++i) forward(edges, rows.subspan(i, 1));
+  } else {
+    forward(edges, rows);
   }
-  forward(edges, rows.subspan(first));
+  advance_all(false);
 }
 
 void Processor::seal(uint32_t input) {
   sealed_[input] = true;
   announce_end(subtopology_.inputs[input].edges);
-  advance();
-}
-
-void Processor::advance() {
-  for (Node& node : nodes_) {
-    const int64_t watermark_ns = watermark_of(node);
-    if (node.attempt != nullptr && watermark_ns > node.watermark_ns) {
-      node.watermark_ns = watermark_ns;
-      for (bool all = false; !all; forward_results(node)) all = node.chain.advance(watermark_ns);
-    }
-    if (watermark_ns == engine::kFinalWatermark && !std::exchange(node.announced_end, true))
-      announce_end(node.spec->edges);
-  }
+  advance_all(false);
 }
 
 void Processor::forward(const std::vector<Edge>& edges, Batch rows) {
   if (rows.empty()) return;
-  for (const Edge& edge : edges) {
-    if (edge.kind != Edge::kOperator) {
+  for (const Edge& edge : edges)
+    if (edge.kind == Edge::kOperator)
+      feed(nodes_[edge.target], edge.side, rows);
+    else
       partition_by_key(edge, rows);
-      continue;
+}
+
+/// Stream time advances with each record, but only a record behind the watermark can notice that within a batch.
+void Processor::feed(Node& node, uint32_t side, Batch rows) {
+  size_t first = 0;
+  for (size_t i = 0; node.attempt != nullptr && i < rows.size(); ++i) {
+    const int64_t time_ns = rows[i].time_ns;
+    if (node.spec->kind == OperatorNode::kSharedJoin && node.due_ns > node.watermark_ns && time_ns <= node.due_ns) {
+      run(node, side, rows.subspan(first, i - first));
+      advance(node, node.due_ns);
+      first = i;
     }
-    Node& node = nodes_[edge.target];
-    node.chain.process(engine::Lane::kResults, rows, edge.side);
-    const auto at_default_cost = static_cast<int64_t>(rows.size() * node.chain.length());
-    spent_ += (node.chain.take_spent() + application_.costs.per_record * at_default_cost) * application_.weight.record;
-    forward_results(node);
+    node.due_ns = std::max(node.due_ns, before_grace(time_ns, node.spec->grace));
+  }
+  run(node, side, rows.subspan(first));
+}
+
+void Processor::run(Node& node, uint32_t side, Batch rows) {
+  if (!node.op) return forward(node.spec->edges, rows);
+  if (node.attempt != nullptr) node.attempt->note_reprocessed(node.spec->vertex, side, rows);
+  node.took_rows = true;
+  node.emitted.results.reset(node.width);
+  node.emitted.late.clear();
+  if (side == 0)
+    node.op->process(rows, node.emitted);
+  else
+    node.op->process_second(rows, node.emitted);
+  spent_ += node.cost * static_cast<int64_t>(rows.size()) * application_.weight.record;
+  count_dropped(node);
+  forward(node.spec->edges, node.emitted.results);
+}
+
+/// Where a cache holds rows back, the end of the input takes effect with the next flush.
+void Processor::advance_all(bool flushes_caches) {
+  for (Node& node : nodes_) {
+    const bool ends = (flushes_caches || !subtopology_.has_cache) &&
+                      std::ranges::all_of(node.spec->inputs, [&](uint32_t input) { return ended(input); });
+    const int64_t watermark_ns = ends ? engine::kFinalWatermark : std::max(node.due_ns, node.watermark_ns);
+    if (node.attempt != nullptr && (flushes_caches || !node.spec->cached) &&
+        (node.took_rows || watermark_ns > node.watermark_ns))
+      advance(node, watermark_ns);
+    if (ends && !std::exchange(node.announced_end, true)) announce_end(node.spec->edges);
   }
 }
 
-void Processor::forward_results(Node& node) {
-  const engine::ChainOutput& out = node.chain.out();
-  for (const engine::ChainOutput::Late& late : out.late) {
-    if (dropped_.empty() || dropped_.back().vertex != node.spec->vertex) dropped_.push_back({node.spec->vertex});
-    Dropped& dropped = dropped_.back();
-    dropped.records += late.records.size();
-    dropped.watermark_ns = node.watermark_ns;
-    for (const Record& row : late.records) dropped.newest_ns = std::max(dropped.newest_ns, row.time_ns);
-  }
-  if (!out.late.empty()) node.attempt->note_late(out);
-  forward(node.spec->edges, out.results);
-  node.chain.clear();
+void Processor::advance(Node& node, int64_t watermark_ns) {
+  if (watermark_ns == engine::kFinalWatermark)
+    mark(node, JournalEntry::kEnded);
+  else if (node.spec->cached || node.spec->kind == OperatorNode::kSharedJoin)
+    mark(node, JournalEntry::kAdvanced);
+  node.watermark_ns = watermark_ns;
+  node.took_rows = false;
+  node.emitted.results.reset(node.width);
+  CHECK(node.op->advance(watermark_ns, SIZE_MAX, node.emitted));
+  if (node.aggregate != nullptr && !node.spec->emits_updates) final_results_ += node.emitted.results.size();
+  sort_by_time(node.emitted.results);
+  forward(node.spec->edges, node.emitted.results);
+}
+
+void Processor::mark(const Node& node, JournalEntry entry) const {
+  const Record task{.key = task_};
+  node.attempt->note_reprocessed(node.spec->vertex, static_cast<uint32_t>(entry), Batch(&task, 1, 0));
+}
+
+void Processor::count_dropped(const Node& node) {
+  if (node.emitted.late.empty()) return;
+  if (dropped_.empty() || dropped_.back().vertex != node.spec->vertex) dropped_.push_back({node.spec->vertex});
+  Dropped& dropped = dropped_.back();
+  dropped.records += node.emitted.late.size();
+  dropped.watermark_ns = node.aggregate != nullptr ? node.due_ns : node.watermark_ns;
+  for (const Record& row : node.emitted.late) dropped.newest_ns = std::max(dropped.newest_ns, row.time_ns);
 }
 
 void Processor::partition_by_key(const Edge& edge, Batch rows) {
   if (by_partition_.size() < edge.partitions) by_partition_.resize(edge.partitions);
   for (uint32_t partition = 0; partition < edge.partitions; ++partition) by_partition_[partition].reset(rows.width());
-  for (const Record& row : rows) by_partition_[engine::key_group(row.key, edge.partitions)].push_row(row);
+  for (const Record& row : rows) by_partition_[engine::partition_of_key(row.key, edge.partitions)].push_row(row);
   for (uint32_t partition = 0; partition < edge.partitions; ++partition)
     if (!by_partition_[partition].empty())
       send_({edge.target, partition}, engine::Lane::kResults, by_partition_[partition]);
@@ -180,9 +218,11 @@ void Processor::announce_end(const std::vector<Edge>& edges) {
 
 Batch Processor::flush(uint64_t id) {
   for (size_t index = 0; index < nodes_.size(); ++index) {
-    if (nodes_[index].attempt == nullptr) continue;
-    store_->add_changes(index, nodes_[index].chain.take_changes().front());
-    nodes_[index].attempt->save(id);
+    Node& node = nodes_[index];
+    if (node.attempt == nullptr) continue;
+    store_->add_changes(index, node.op->take_changes());
+    if (node.spec->kind == OperatorNode::kSharedJoin) progress_.watermarks_ns[index] = node.watermark_ns;
+    node.attempt->save(id);
   }
   last_flush_ = id;
   const Batch rows = store_->flush(progress_, id);

@@ -1,11 +1,14 @@
-// Processor: the operators of one task, with its stream time. A pure core.
+// Processor: the operators of one task, with their stream times. A pure core.
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <optional>
 #include <vector>
 
+#include "engine/kafka_streams/aggregate.h"
 #include "engine/kafka_streams/application.h"
+#include "engine/kafka_streams/journal.h"
 #include "engine/kafka_streams/operator_store.h"
 #include "engine/operators/witness.h"
 
@@ -22,8 +25,8 @@ struct Dropped {
   int64_t newest_ns = engine::kNoWatermark;
 };
 
-/// The stream time of an operator is the largest event time in the inputs that reach it. Its watermark is that time
-/// minus its grace period, and becomes final when those inputs have ended.
+/// The stream time of an operator is the largest event time that has reached it. Its watermark is that time minus its
+/// grace period, and becomes final when its inputs have ended.
 class Processor {
  public:
   using Send = std::function<void(engine::PartitionId, engine::Lane, Batch)>;
@@ -40,6 +43,10 @@ class Processor {
   /// Emits what is due after a restore. Call it once, first.
   void start();
 
+  /// Forwards the updates and the final results that the record caches hold back.
+  void flush_caches() { advance_all(true); }
+  /// In simulated bytes.
+  uint64_t cached_bytes() const;
   /// The changelog rows for everything since the last flush; valid until the next. Only for a task with a store.
   Batch flush(uint64_t id);
   /// The last flush was committed.
@@ -50,25 +57,35 @@ class Processor {
   /// These count since their last call.
   CpuTime take_spent() { return std::exchange(spent_, {}); }
   uint64_t take_output_rows() { return std::exchange(output_rows_, 0); }
+  uint64_t take_final_results() { return std::exchange(final_results_, 0); }
   std::vector<Dropped> take_dropped() { return std::exchange(dropped_, {}); }
   /// The CPU time of a record that passes every operator once.
   CpuTime record_cost() const;
 
  private:
   struct Node {
-    const OperatorNode* spec;
-    engine::Chain chain;
-    int64_t watermark_ns = engine::kNoWatermark;
-    engine::TaskAttempt* attempt = nullptr;  ///< of a stateful operator
+    const OperatorNode* spec = nullptr;
+    std::unique_ptr<engine::Operator> op = {};  ///< null: it passes its input on
+    const Aggregate* aggregate = nullptr;       ///< `op`, if it is one
+    uint32_t width = 0;                         ///< of its results
+    CpuTime cost = {};                          ///< of one record
+    engine::Emitted emitted = {};
+    int64_t due_ns = engine::kNoWatermark;        ///< its stream time minus its grace period
+    int64_t watermark_ns = engine::kNoWatermark;  ///< to which `op` was advanced
+    bool took_rows = true;                        ///< since it was advanced
+    engine::TaskAttempt* attempt = nullptr;       ///< of a stateful operator
     bool announced_end = false;
   };
 
-  int64_t watermark_of(const Node& node) const;
+  Node make_node(const OperatorNode& spec) const;
   void restore(LocalStore& store);
-  void process_in_time_order(uint32_t input, Batch rows);
-  void advance();
   void forward(const std::vector<Edge>& edges, Batch rows);
-  void forward_results(Node& node);
+  void feed(Node& node, uint32_t side, Batch rows);
+  void run(Node& node, uint32_t side, Batch rows);
+  void advance_all(bool flushes_caches);
+  void advance(Node& node, int64_t watermark_ns);
+  void mark(const Node& node, JournalEntry entry) const;
+  void count_dropped(const Node& node);
   void partition_by_key(const Edge& edge, Batch rows);
   void announce_end(const std::vector<Edge>& edges);
 
@@ -77,15 +94,15 @@ class Processor {
   TaskId task_;
   Send send_;
   std::vector<Node> nodes_;
-  std::vector<InputProgress> progress_;
+  TaskProgress progress_;
   std::vector<bool> sealed_;
   std::optional<OperatorStore> store_;
-  Duration least_grace_;
   std::vector<Rows> by_partition_;
   uint64_t last_flush_ = 0;
   bool restored_whole_ = true;
   CpuTime spent_;
   uint64_t output_rows_ = 0;
+  uint64_t final_results_ = 0;
   std::vector<Dropped> dropped_;
 };
 

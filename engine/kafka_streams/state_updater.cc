@@ -82,6 +82,8 @@ class StateUpdater final : public Actor {
       return known.second.phase == Entry::kUnlocked && known.second.goal == Entry::kNone;
     });
     queues_.open_tasks = tasks_.size();
+    queues_.awaits_end_offsets = std::ranges::any_of(
+        tasks_, [](const auto& known) { return known.second.ends && !known.second.ends->complete(); });
     if (process_->closing && tasks_.empty()) notify();
     next = std::min(next, fetch());
     link_.send(*env_);
@@ -258,6 +260,7 @@ class StateUpdater final : public Actor {
     process_->offset_sums[task] = entry.checkpointed;
     directory_->after_all([this, task] {
       process_->locked.erase(task);
+      process_->unlocked_at[task] = env_->now();
       tasks_.at(task).phase = Entry::kUnlocked;
     });
   }

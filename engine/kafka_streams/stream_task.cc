@@ -35,13 +35,17 @@ StreamTask::StreamTask(Context context, const kafka::Offsets& committed)
           static_cast<size_t>(std::max<int64_t>(1, kTurn.ps / std::max<int64_t>(1, processor_.record_cost().ps)))) {
   const Application& application = *context_.application;
   for (uint32_t input = 0; input < subtopology_.inputs.size(); ++input) {
-    const engine::PartitionId partition{subtopology_.inputs[input].topic, context_.task - subtopology_.first_task};
+    const engine::PartitionId partition{subtopology_.inputs[input].topic, subtopology_.partition_of(context_.task)};
     if (partition.partition >= subtopology_.inputs[input].partitions) continue;
     const auto offset = committed.find(partition);
     const engine::ReaderOptions options{.partition = partition,
                                         .committed_only = application.config.exactly_once(),
                                         .max_bytes = std::max(1u, engine::kMaxBatchBytes / application.weight.record)};
-    queues_.try_emplace(input, options, offset == committed.end() ? 0 : offset->second.offset);
+    const TopicInput& spec = subtopology_.inputs[input];
+    std::optional<uint64_t> start;
+    if (partition.partition < spec.counts.initial && !application.started_tasks->contains(context_.task)) start = 0;
+    if (offset != committed.end()) start = offset->second.offset;
+    queues_.try_emplace(input, options, spec.reset, start);
   }
   if (context_.stores) checkpointed_ = offset_sum(*context_.stores);
   if (subtopology_.has_preloaded_store) overwritten_.reset(context_.stores->back().width());
@@ -92,6 +96,20 @@ std::optional<std::pair<uint32_t, size_t>> StreamTask::next_run(size_t most) con
   return std::pair(oldest->first, count);
 }
 
+bool StreamTask::receive(uint32_t input, const Message& message) {
+  InputQueue& queue = queues_.at(input);
+  const bool fetched = queue.receive(message);
+  if (const std::optional<Event> event = queue.take_event(); event && subtopology_.inputs[input].is_source()) {
+    report(*event);
+    report_progress();
+  }
+  return fetched;
+}
+
+bool StreamTask::lacks_valid_offset() const {
+  return std::ranges::any_of(queues_, [](const auto& entry) { return entry.second.failed(); });
+}
+
 bool StreamTask::process() {
   size_t left = quantum_;
   while (left > 0) {
@@ -110,10 +128,24 @@ bool StreamTask::process() {
   if (left == quantum_ && !sealed) return false;
   commit_needed_ = true;
   state_changed_ = subtopology_.has_operator_state;
-  for (const Dropped& dropped : processor_.take_dropped())
-    report(kRecordsDropped(context_.task, dropped.vertex, dropped.records, dropped.watermark_ns, dropped.newest_ns));
+  report_results();
   if (left > 0 || context_.env->now() >= next_report_ || !next_run(1)) report_progress();
   return true;
+}
+
+void StreamTask::report_results() {
+  for (const Dropped& dropped : processor_.take_dropped())
+    report(kRecordsDropped(context_.task, dropped.vertex, dropped.records, dropped.watermark_ns, dropped.newest_ns));
+  if (const uint64_t results = processor_.take_final_results();
+      results != 0 && !context_.application->config.exactly_once())
+    report(kResultsReleased(context_.task, results));
+}
+
+void StreamTask::flush_caches() {
+  if (!subtopology_.has_cache || !commit_needed_) return;
+  processor_.flush_caches();
+  state_changed_ = true;
+  report_results();
 }
 
 bool StreamTask::seal_drained_sources() {
@@ -158,7 +190,8 @@ bool StreamTask::finished() const {
 }
 
 uint64_t StreamTask::prepare_commit(kafka::Offsets& offsets) {
-  for (const auto& [input, queue] : queues_) offsets[queue.partition()] = {queue.position()};
+  for (const auto& [input, queue] : queues_)
+    if (queue.has_position()) offsets[queue.partition()] = {queue.position()};
   const bool transactional = context_.application->config.exactly_once();
   report(kTaskPrepared(context_.task, position(), digest(), transactional ? context_.producer->id() : 0,
                        transactional ? context_.producer->epoch() : 0));

@@ -26,16 +26,23 @@ class StreamTask {
   /// The input partitions of a task.
   static std::vector<engine::PartitionId> partitions_of(const Topology& topology, TaskId task);
 
-  /// Starts at `committed`, and at 0 in partitions that it lacks.
+  /// Starts at `committed`. In partitions that it lacks, auto.offset.reset applies.
   StreamTask(Context context, const kafka::Offsets& committed);
 
   /// By the number of the sub-topology's input.
   std::map<uint32_t, InputQueue>& queues() { return queues_; }
 
+  /// Passes a reply to the queue of that input. True if it brought records.
+  bool receive(uint32_t input, const Message& message);
+  bool lacks_valid_offset() const;
+
   /// Processes a few milliseconds' worth of released records, oldest first. False if it could do nothing.
   bool process();
   CpuTime take_spent() { return processor_.take_spent(); }
 
+  /// In simulated bytes.
+  uint64_t cached_bytes() const { return processor_.cached_bytes(); }
+  void flush_caches();
   /// Whether the operators have changes that are not in the changelog.
   bool state_changed() const { return state_changed_; }
   void flush_state();
@@ -58,6 +65,7 @@ class StreamTask {
   void overwrite_preloaded(const InputQueue::Run& run);
   bool seal_drained_sources();
   void report_progress();
+  void report_results();
   uint64_t digest() const;
   void report(Event event) const;
 

@@ -4,6 +4,7 @@
 #include "engine/kafka_streams/events.h"
 #include "engine/kafka_streams/group_client.h"
 #include "engine/kafka_streams/task_manager.h"
+#include "engine/kafka_streams/task_timeout.h"
 
 namespace wavetank::kafka_streams {
 namespace {
@@ -25,7 +26,9 @@ class StreamThread final : public Actor {
         application_(*process_->application),
         config_(application_.config),
         thread_(thread),
-        link_(application_.layout) {}
+        link_(application_.layout),
+        commit_timeout_(config_.task_timeout),
+        start_timeout_(config_.task_timeout) {}
 
   void start(Env& env) override {
     env_ = &env;
@@ -59,6 +62,7 @@ class StreamThread final : public Actor {
 
  private:
   enum class State : uint8_t { kPolling, kProcessing, kFlushingOutput, kFlushingState, kCommitting, kClosing, kClosed };
+  enum class Flush : uint8_t { kUncachedStores, kFullCache, kCommit };
 
   void run() {
     next_step_ = Time::never();
@@ -100,7 +104,7 @@ class StreamThread final : public Actor {
 
   /// False if the thread must wait for a message or for `next_step_`.
   bool step() {
-    if (state_ < State::kClosing && producer_failed()) return migrated(tasks_->producer()->error());
+    if (state_ < State::kClosing && producer_failed()) return recover_producer();
     switch (state_) {
       case State::kPolling:
         return poll();
@@ -121,22 +125,29 @@ class StreamThread final : public Actor {
   }
 
   bool poll() {
+    last_poll_ = env_->now();
     if (const std::optional<GroupClient::Change> change = group_->take_change(env_->now())) return react_to(*change);
     if (process_->closing && !group_->rebalancing()) return reassign({}, State::kClosing);
     if (group_->must_join()) group_->join(tasks_->subscription());
     tasks_->start_restored_tasks();
+    if (tasks_->any([](TaskId, const StreamTask& task) { return task.lacks_valid_offset(); }))
+      return fail(kNoValidOffset);
+    if (!tasks_->waits_for_brokers())
+      start_timeout_.made_progress();
+    else if (start_timeout_.waiting(env_->now()))
+      return fail(kTaskTimedOut);
     const Time next_fetch = tasks_->poll(link_.outbox);
     if (process_round()) return true;
     if (begin_due_commit()) return true;
-    next_step_ =
-        std::min({next_fetch, group_->next_poll(), next_commit_time(), env_->now() + config_.heartbeat_interval});
+    next_step_ = std::min({next_fetch, group_->next_poll(), next_commit_time(), start_timeout_.next_wake(),
+                           env_->now() + config_.heartbeat_interval});
     return false;
   }
 
   bool process() {
     if (begin_due_commit()) return true;
     if (blocked()) return false;
-    if (!process_round()) state_ = State::kPolling;
+    if (env_->now() - last_poll_ > config_.max_poll_interval / 2 || !process_round()) state_ = State::kPolling;
     return true;
   }
 
@@ -148,6 +159,7 @@ class StreamThread final : public Actor {
   bool process_round() {
     tasks_->start_restored_tasks();
     if (!tasks_->process()) return false;
+    commit_timeout_.made_progress();
     state_ = State::kProcessing;
     return true;
   }
@@ -160,6 +172,7 @@ class StreamThread final : public Actor {
       if (tasks_->revokes(change.assignment)) group_->request_rejoin();
       return reassign(change.assignment, State::kPolling);
     }
+    if (change.kind == GroupClient::Change::kInvalidPartitions) return fail(kOutgrownTopic);
     const bool fenced = change.kind == GroupClient::Change::kFenced;
     lose_tasks(fenced ? KafkaError::kFencedInstance : KafkaError::kNone);
     return !fenced || reassign({}, State::kClosing);
@@ -170,7 +183,7 @@ class StreamThread final : public Actor {
     pending_ = assignment;
     resume_ = next;
     if (tasks_->revokes_uncommitted(assignment))
-      begin_flush(true);
+      begin_flush(Flush::kCommit);
     else
       resume();
     return true;
@@ -189,6 +202,30 @@ class StreamThread final : public Actor {
     state_ = State::kPolling;
   }
 
+  /// After a timeout the thread keeps its tasks, but starts them again from their last commit.
+  bool recover_producer() {
+    const KafkaError error = tasks_->producer()->error();
+    if (error != KafkaError::kTimedOut || pending_ || process_->closing) return migrated(error);
+    state_ = State::kPolling;
+    if (!tasks_->any([](TaskId, const StreamTask&) { return true; })) {
+      tasks_->replace_producer();
+      return true;
+    }
+    env_->report(kTasksLost(thread_ + 1, tasks_->active_tasks(), error));
+    tasks_->revive_all(group_->membership());
+    commit_timeout_.made_progress();
+    if (config_.exactly_once() && !group_->rebalancing()) group_->request_rejoin();
+    return true;
+  }
+
+  /// The default handler of uncaught exceptions shuts the instance down. Its process does not exit.
+  bool fail(FatalError error) {
+    env_->report(in_phase(kClientFailed(thread_ + 1), error));
+    tasks_->lose_all();
+    process_->shut_down(*env_);
+    return reassign({}, State::kClosing);
+  }
+
   /// Kafka's TaskMigratedException. Another process with this instance id is fatal instead.
   bool migrated(KafkaError error) {
     lose_tasks(error);
@@ -202,23 +239,27 @@ class StreamThread final : public Actor {
     return std::min(write_through, group_->rebalancing() ? Time::never() : next_commit_);
   }
 
-  /// A task commits at once when its input has ended, so that a run does not wait for the interval.
+  /// Where no output waits for a commit, a task commits when its input has ended, which only shortens the run.
   bool begin_due_commit() {
     const Time now = env_->now();
     const bool ended =
+        !config_.exactly_once() && !application_.topology.has_cache() &&
         tasks_->any([](TaskId, const StreamTask& task) { return task.commit_needed() && task.finished(); });
     resume_ = state_;
     if (!group_->rebalancing() && (now >= next_commit_ || (ended && !commit_failed_))) {
       next_commit_ = now + config_.effective_commit_interval();
-      if (tasks_->any([](TaskId, const StreamTask& task) { return task.commit_needed(); })) return begin_flush(true);
+      if (tasks_->any([](TaskId, const StreamTask& task) { return task.commit_needed(); }))
+        return begin_flush(Flush::kCommit);
     }
-    return now >= next_write_through_ && tasks_->has_uncached_changes() && begin_flush(false);
+    if (tasks_->cache_full()) return begin_flush(Flush::kFullCache);
+    return now >= next_write_through_ && tasks_->has_uncached_changes() && begin_flush(Flush::kUncachedStores);
   }
 
-  bool begin_flush(bool commits) {
-    commits_ = commits;
+  bool begin_flush(Flush flush) {
+    flush_ = flush;
+    if (flush != Flush::kUncachedStores) tasks_->flush_caches();
     state_ = State::kFlushingOutput;
-    if (!commits) return true;
+    if (flush != Flush::kCommit) return true;
     owed_ += config_.costs.commit;
     output_rows_ = 0;
     report_commit(kBegun);
@@ -228,9 +269,9 @@ class StreamThread final : public Actor {
   /// Without a transaction, a window may leave the changelog only when its result is safe in the log.
   bool flush_state() {
     if (!config_.exactly_once() && !flushed()) return false;
-    tasks_->flush_state(commits_);
+    tasks_->flush_state(flush_ != Flush::kUncachedStores);
     next_write_through_ = env_->now() + kWriteThroughInterval;
-    state_ = commits_ ? State::kFlushingState : resume_;
+    state_ = flush_ == Flush::kCommit ? State::kFlushingState : resume_;
     return true;
   }
 
@@ -261,11 +302,15 @@ class StreamThread final : public Actor {
     commit_failed_ = *error != KafkaError::kNone;
     if (commit_failed_ && *error != KafkaError::kTimedOut && *error != KafkaError::kRebalanceInProgress)
       return migrated(*error);
+    const bool timed_out = *error == KafkaError::kTimedOut;
+    if (timed_out && commit_timeout_.timed_out(env_->now())) return fail(kTaskTimedOut);
     if (!commit_failed_) {
+      commit_timeout_.made_progress();
       tasks_->committed();
       report_commit(kDone);
     }
-    next_commit_ = env_->now() + config_.effective_commit_interval();
+    next_commit_ = env_->now() + (timed_out ? 0_s : config_.effective_commit_interval());
+    if (timed_out && resume_ == State::kProcessing) resume_ = State::kPolling;
     resume();
     return true;
   }
@@ -289,6 +334,8 @@ class StreamThread final : public Actor {
   const StreamsConfig& config_;
   uint32_t thread_;
   BrokerLink link_;
+  TaskTimeout commit_timeout_;
+  TaskTimeout start_timeout_;  ///< of tasks that are not running yet
   Env* env_ = nullptr;
   std::optional<GroupClient> group_;
   std::optional<kafka::OffsetClient> offsets_;
@@ -297,12 +344,13 @@ class StreamThread final : public Actor {
   State state_ = State::kPolling;
   State resume_ = State::kPolling;     ///< after the flush or commit
   std::optional<Assignment> pending_;  ///< takes effect after the commit
-  bool commits_ = false;               ///< the flush is part of a commit
+  Flush flush_ = Flush::kCommit;
   bool commit_failed_ = false;
   std::pair<uint64_t, uint32_t> transaction_;  ///< producer and epoch of the commit
   uint64_t output_rows_ = 0;                   ///< of the commit
   CpuTime owed_;
   CpuTime warm_up_;  ///< that is still to be spent
+  Time last_poll_;
   Time next_step_;
   Time next_commit_;
   Time next_write_through_;

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/kafka/config.h"
 #include "engine/kafka_streams/events.h"
 
 namespace wavetank::kafka_streams {
@@ -87,13 +88,26 @@ size_t TaskManager::lose_all() {
   return lost;
 }
 
+void TaskManager::revive_all(const kafka::Membership& member) {
+  Assignment same{{}, {standby_.begin(), standby_.end()}};
+  for (const auto& [task, active] : active_) same.active.push_back(task);
+  lose_all();
+  assign(same, member);
+}
+
+bool TaskManager::waits_for_brokers() const {
+  const bool initializing = producer_ && producer_->state() == kafka::Producer::State::kInitializing;
+  return !active_.empty() && (initializing || queues_.awaits_end_offsets || offsets_.fetching());
+}
+
 void TaskManager::replace_producer() {
   const StreamsConfig& config = application_.config;
   kafka::ProducerOptions options{.topics = kafka::coordinator_topics(application_.layout),
                                  .transaction_timeout = config.transaction_timeout,
                                  .linger = config.linger,
                                  .batch_bytes = std::max(1024u, kProducerBatchBytes / application_.weight.record),
-                                 .weight = application_.weight.record};
+                                 .weight = application_.weight.record,
+                                 .delivery_timeout = application_.layout.kafka->delivery_timeout};
   if (config.exactly_once()) {
     options.transactional_id = process_.id * 1000 + thread_ + 1;
     options.delivery_timeout = kafka::kNoTimeout;
@@ -145,7 +159,7 @@ void TaskManager::receive(const Message& message) {
   for (auto& [task, active] : active_) {
     if (!active.running) continue;
     for (auto& [input, queue] : active.running->queues())
-      if (queue.partition() == partition && queue.receive(message)) fetched_.emplace_back(task, input);
+      if (queue.partition() == partition && active.running->receive(input, message)) fetched_.emplace_back(task, input);
   }
 }
 
@@ -181,17 +195,24 @@ CpuTime TaskManager::take_spent() {
   return spent;
 }
 
-bool TaskManager::cached(TaskId task) const {
-  return application_.config.cache && !application_.topology.subtopology_of(task).has_join;
+bool TaskManager::cache_full() const {
+  uint64_t bytes = 0;
+  for (const auto& [task, active] : active_) bytes += active.running ? active.running->cached_bytes() : 0;
+  return bytes * application_.weight.state > application_.config.cache_size.bytes / application_.config.threads;
+}
+
+void TaskManager::flush_caches() {
+  for (auto& [task, active] : active_)
+    if (active.running) active.running->flush_caches();
 }
 
 bool TaskManager::has_uncached_changes() const {
-  return any([&](TaskId id, const StreamTask& task) { return task.state_changed() && !cached(id); });
+  return any([&](TaskId id, const StreamTask& task) { return task.state_changed() && writes_through(id); });
 }
 
 void TaskManager::flush_state(bool also_cached) {
   for (auto& [task, active] : active_)
-    if (active.running && (also_cached || !cached(task))) active.running->flush_state();
+    if (active.running && (also_cached || writes_through(task))) active.running->flush_state();
 }
 
 kafka::Offsets TaskManager::prepare_commit(uint64_t& output_rows) {

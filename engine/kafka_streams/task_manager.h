@@ -26,6 +26,13 @@ class TaskManager {
   void assign(const Assignment& assignment, const kafka::Membership& member);
   /// Closes all active tasks without a commit, and returns their number. A new producer aborts the transaction.
   size_t lose_all();
+  /// Kafka's TaskCorruptedException: as lose_all(), but the tasks start again from their last commit.
+  void revive_all(const kafka::Membership& member);
+  /// Only while no task is running.
+  void replace_producer();
+  size_t active_tasks() const { return active_.size(); }
+  /// Whether a task cannot start until the brokers answer a request.
+  bool waits_for_brokers() const;
   /// After assign({}): whether all stores are closed.
   bool closed() const { return queues_.commands.empty() && queues_.open_tasks == 0; }
 
@@ -46,6 +53,9 @@ class TaskManager {
     return std::ranges::any_of(
         active_, [&](const auto& entry) { return entry.second.running && test(entry.first, *entry.second.running); });
   }
+  /// Whether the thread's share of the record cache is used up.
+  bool cache_full() const;
+  void flush_caches();
   /// Writes the changes of all tasks, or only those of stores without a cache.
   void flush_state(bool also_cached);
   bool has_uncached_changes() const;
@@ -71,8 +81,7 @@ class TaskManager {
   void add_active(TaskId task, uint32_t generation);
   void close_active(TaskId task, bool clean, bool stands_by);
   void fetch_offsets();
-  void replace_producer();
-  bool cached(TaskId task) const;
+  bool writes_through(TaskId task) const { return application_.topology.subtopology_of(task).has_uncached_state; }
   void command(UpdaterQueues::Command command);
 
   Process& process_;

@@ -8,11 +8,14 @@
 
 #include "engine/job/graph.h"
 #include "engine/kafka_streams/config.h"
+#include "engine/log/input_reader.h"
+#include "engine/log/input_topic.h"
 #include "engine/log/layout.h"
+#include "engine/record/watermarks.h"
 
 namespace wavetank::kafka_streams {
 
-/// Tasks are numbered from 1, by sub-topology and then by partition.
+/// Tasks are numbered from 1, by sub-topology and then by partition. Those of added partitions follow all others.
 using TaskId = uint32_t;
 
 /// Where the rows of an input or an operator go.
@@ -27,23 +30,40 @@ struct Edge {
 /// A topic that a sub-topology reads.
 struct TopicInput {
   uint32_t topic = 0;
-  uint32_t partitions = 0;
-  uint32_t vertex = 0;   ///< the source, or the operator that the repartition topic feeds
-  uint32_t side = 0;     ///< of that operator
-  uint32_t writers = 0;  ///< end markers that complete one partition of a repartition topic; 0: a source
+  uint32_t partitions = 0;  ///< with all that will be added
+  uint32_t vertex = 0;      ///< the source, or the operator that the repartition topic feeds
+  uint32_t writers = 0;     ///< end markers that complete one partition of a repartition topic; 0: a source
   std::vector<Edge> edges = {};
+  engine::PartitionCounts counts = {partitions};
+  engine::OffsetReset reset = engine::OffsetReset::kEarliest;
+  /// Of a repartition topic without a fixed size: the sub-topologies whose number of tasks decides it.
+  std::vector<uint32_t> sized_by = {};
 
   bool is_source() const { return writers == 0; }
 };
 
 struct OperatorNode {
+  enum Kind : uint8_t {
+    kStateless,
+    kAggregate,
+    kStreamJoin,
+    kSharedJoin,  ///< the DSL has no such join, so the shared operator runs, on a stream time that is stored
+  };
   uint32_t vertex = 0;
+  Kind kind = kStateless;
   std::vector<uint32_t> inputs = {};        ///< the sub-topology's inputs that reach it
-  std::vector<uint32_t> entry_widths = {};  ///< of its keyed states; empty: it is stateless
+  std::vector<uint32_t> entry_widths = {};  ///< of its keyed states
+  uint64_t entry_bytes = 0;                 ///< of a real entry
   bool sorted_by_time = true;               ///< false: the entries of a key are only appended
+  bool emits_updates = false;               ///< of an aggregate; false: final results
+  bool cached = false;
   Duration grace = {};
   std::vector<Edge> edges = {};
 };
+
+inline int64_t before_grace(int64_t stream_time_ns, Duration grace) {
+  return stream_time_ns < engine::kNoWatermark + grace.ns ? engine::kNoWatermark : stream_time_ns - grace.ns;
+}
 
 /// The changelog topic of a store. Task N writes partition N.
 struct Changelog {
@@ -59,19 +79,39 @@ struct Subtopology {
   std::vector<Changelog> changelogs;
   bool has_operator_state = false;
   bool has_preloaded_store = false;
-  bool has_join = false;
+  bool has_cache = false;
+  bool has_uncached_state = false;
+  bool branches_rejoin = false;  ///< the records of one input reach an operator on several ways
   TaskId first_task = 0;
-  uint32_t tasks = 0;
+  TaskId first_added_task = 0;
+  uint32_t initial_tasks = 0;
+  uint32_t tasks = 0;  ///< with those of all partitions that will be added
+
+  /// The number of tasks by metadata of that time.
+  uint32_t tasks_at(Time metadata) const;
+  bool has_grown(Time metadata) const { return tasks_at(metadata) > initial_tasks; }
+  /// At least `tasks` for a task of another sub-topology.
+  uint32_t partition_of(TaskId task) const;
 };
 
 struct Topology {
-  engine::JobSpec job;  ///< with bound schemas, as with_keyed_state() returns it
+  engine::JobSpec job;          ///< with bound schemas, and without entry sizes
+  std::vector<uint32_t> order;  ///< of its vertices: topological
   std::vector<Subtopology> subtopologies;
   std::vector<engine::InternalTopic> internal_topics;
   uint32_t tasks = 0;
+  Duration metadata_max_age = {};  ///< the shortest discovery interval of the topics that grow; 0s: none
 
+  /// Null for a source or a sink.
+  const OperatorNode* node_of(uint32_t vertex) const;
+  bool has_cache() const;
+  bool repartitions() const;
+  /// The tasks whose partitions are not in the metadata of that time.
+  std::vector<TaskId> unknown_tasks(Time metadata) const;
+  /// An internal topic that has too few partitions for the metadata of that time.
+  std::optional<uint32_t> outgrown_topic(Time metadata) const;
   const Subtopology& subtopology_of(TaskId task) const;
-  uint32_t partition_of(TaskId task) const { return task - subtopology_of(task).first_task; }
+  uint32_t partition_of(TaskId task) const { return subtopology_of(task).partition_of(task); }
   bool stateful(TaskId task) const { return !subtopology_of(task).changelogs.empty(); }
   std::vector<engine::PartitionId> changelogs_of(TaskId task) const;
   /// For each source, operator and sink that the task runs, its name with and without the partition: "per_key/3".
@@ -86,10 +126,9 @@ constexpr uint32_t kEntryColumn = 3;
 /// Why Kafka Streams cannot run this vertex; nothing if it can.
 std::optional<std::string> refusal_of(const engine::VertexSpec& vertex, const StreamsConfig& config);
 
-/// The same job, in which every stateful operator keeps its state by key and without padding.
-engine::JobSpec with_keyed_state(engine::JobSpec job);
-
 /// `job` must be valid and have no vertex that is refused. Internal topics are numbered from `first_internal_topic`.
-Topology make_topology(const engine::JobSpec& job, const StreamsConfig& config, uint32_t first_internal_topic);
+/// A topic that `input_topics` lacks does not grow.
+Topology make_topology(const engine::JobSpec& job, const StreamsConfig& config, uint32_t first_internal_topic,
+                       const engine::InputTopics& input_topics = {});
 
 }  // namespace wavetank::kafka_streams

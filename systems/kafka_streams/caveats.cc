@@ -1,9 +1,45 @@
 // Each difference, with the condition under which a run reaches it.
 #include "systems/kafka_streams/caveats.h"
 
+#include <algorithm>
+
 #include "systems/pipeline/caveats.h"
+#include "systems/pipeline/guarantee.h"
+#include "systems/pipeline/workload/partitioning.h"
 
 namespace wavetank::kafka_streams {
+
+void add_crash_caveats(const CrashPoints& crashes, Details& details) {
+  if (crashes.final_results_in_flight())
+    pipeline::add_caveat(kFinalResultInFlight,
+                         "A task was lost while final results of its windows were unacknowledged. The model writes the "
+                         "changelog after them. Kafka Streams sends both at once, and loses the results if only the "
+                         "changelog is written. exactly_once_v2 prevents that.",
+                         true, details);
+  if (crashes.uncommitted_store_files())
+    pipeline::add_caveat(kUncommittedStore,
+                         "An instance reused its store after a crash in a transaction in which RocksDB's write buffer "
+                         "of 16 MiB had filled. Kafka Streams can then count the uncommitted records twice.",
+                         true, details);
+}
+
+void add_output_caveats(const Topology& topology, const ExpectedRun& run, const scenarios::Scenario& scenario,
+                        Details& details) {
+  if (std::ranges::any_of(
+          run.late, [&](const auto& late) { return topology.node_of(late.first)->kind == OperatorNode::kSharedJoin; }))
+    pipeline::add_caveat(
+        kSharedJoins,
+        "A join other than interval_join dropped late records by the rules of the shared operator. The "
+        "joins of Kafka Streams with tables and windows have other rules.",
+        pipeline::expects_results(scenario) || pipeline::expected_output(scenario).late, details);
+  if (std::ranges::any_of(run.reopened,
+                          [&](const ReopenedWindow& window) { return topology.node_of(window.vertex)->emits_updates; }))
+    pipeline::add_caveat(kReopenedUpdates,
+                         "After a restart, a late record updated a closed window, whose value began again at zero. In "
+                         "Kafka Streams that happens if the store was restored from its changelog; with a complete "
+                         "local store, the window keeps its earlier value.",
+                         pipeline::judged_guarantee(scenario) != oracle::Guarantee::kAtLeastOnce, details);
+}
 
 void add_caveats(const Application& application, const GroupHistory& history, size_t instances, Details& details) {
   const StreamsConfig& config = application.config;
@@ -18,6 +54,15 @@ void add_caveats(const Application& application, const GroupHistory& history, si
                          "By default, Kafka's brokers reject a transaction timeout above 15 min "
                          "(transaction.max.timeout.ms). The simulated brokers accept it.",
                          true, details);
+
+  for (const Subtopology& subtopology : application.topology.subtopologies)
+    if (std::ranges::any_of(subtopology.inputs, [&](const TopicInput& input) {
+          return input.counts.grows() && input.counts.initial < subtopology.initial_tasks;
+        }))
+      pipeline::add_caveat(pipeline::kAddedPartitions,
+                           "A task that already ran for a larger topic read an added partition from the start. Kafka "
+                           "Streams assigns it only after a metadata refresh, and then applies auto.offset.reset.",
+                           true, details);
 
   const std::string disk_error =
       "A file in a state directory could not be read or written. The instance went on without it; a real RocksDB error "

@@ -1,7 +1,10 @@
 // Where the model differs from Kafka Streams and its brokers, and whether a run got there.
 #pragma once
 
+#include "scenarios/scenario.h"
+#include "systems/kafka_streams/crash_points.h"
 #include "systems/kafka_streams/group_history.h"
+#include "systems/kafka_streams/job_reference.h"
 #include "wavetank/system.h"
 
 namespace wavetank::kafka_streams {
@@ -9,7 +12,25 @@ namespace wavetank::kafka_streams {
 inline constexpr DifferenceName kChangelogWeight{
     "changelog-weight",
     "A task restored a changelog whose size follows engine.weight.record, although engine.weight.state differs."};
+inline constexpr DifferenceName kFinalResultInFlight{
+    "final-result-in-flight",
+    "Under at_least_once, a task was lost while final results of its windows were unacknowledged. Kafka Streams can "
+    "lose them."};
+inline constexpr DifferenceName kUncommittedStore{
+    "uncommitted-store",
+    "Under exactly_once_v2, an instance reused a store to whose files RocksDB would have written uncommitted changes."};
+inline constexpr DifferenceName kReopenedUpdates{
+    "reopened-window-updates",
+    "After a restart, a late record updated a closed window, which was empty. In Kafka Streams it may keep its value."};
+inline constexpr DifferenceName kSharedJoins{
+    "shared-join",
+    "A join that the Kafka Streams DSL does not have in this form dropped late records, and the scenario limits late "
+    "records or results."};
 
+/// The differences that depend on the moment at which a task was lost.
+void add_crash_caveats(const CrashPoints& crashes, Details& details);
+void add_output_caveats(const Topology& topology, const ExpectedRun& run, const scenarios::Scenario& scenario,
+                        Details& details);
 void add_caveats(const Application& application, const GroupHistory& history, size_t instances, Details& details);
 
 }  // namespace wavetank::kafka_streams

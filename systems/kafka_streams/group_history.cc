@@ -53,6 +53,8 @@ void GroupHistory::follow(const Event& event, std::vector<Milestone>& out) {
     counters_["restored changelog records"] += second;
   } else if (kStoreWiped.matches(event)) {
     ++counters_["wiped stores"];
+  } else if (kClientFailed.matches(event)) {
+    fatal_errors_.try_emplace({event.node, cluster_.incarnation(event.node)}, static_cast<FatalError>(event.phase));
   } else {
     preloaded_ |= kPreloaded.matches(event);
     if (kDirectoryFailed.matches(event)) failed_directories_.insert(event.node);
@@ -65,7 +67,7 @@ void GroupHistory::follow_task(const Event& event, std::vector<Milestone>& out) 
   Task& task = tasks_[id];
   const Address thread{event.node, event.actor};
   if (kTaskRunning.matches(event)) {
-    restarts_ += std::exchange(task.has_run, true) ? 1 : 0;
+    restarts_ += started_.insert(id).second ? 0 : 1;
     task.threads.insert(thread);
   }
   if (kTaskAssigned.matches(event) || kTaskClosed.matches(event)) task.threads.erase(thread);
@@ -126,7 +128,8 @@ void GroupHistory::interrupt(TaskId id, Time at, std::vector<Milestone>& out) {
   Task& task = tasks_[id];
   task.running = false;
   begin_span(task, nullptr, at);
-  if (task.has_run && !std::exchange(task.down, true)) out.push_back({Milestone::kDetected, id, task.generation});
+  if (started_.contains(id) && !std::exchange(task.down, true))
+    out.push_back({Milestone::kDetected, id, task.generation});
 }
 
 /// Ends the open span, and begins another unless `label` is null.
@@ -137,6 +140,11 @@ void GroupHistory::begin_span(Task& task, const char* label, Time at) {
     at = std::max(at, last.to);
   }
   if (label != nullptr) task.spans.push_back({label, at, Time::never()});
+}
+
+std::optional<FatalError> GroupHistory::fatal_error(NodeId node) const {
+  const auto error = fatal_errors_.find({node, cluster_.incarnation(node)});
+  return error == fatal_errors_.end() ? std::nullopt : std::optional(error->second);
 }
 
 std::string GroupHistory::not_running() const {

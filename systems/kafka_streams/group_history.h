@@ -2,12 +2,14 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <tuple>
 #include <vector>
 
 #include "engine/kafka_streams/application.h"
+#include "engine/kafka_streams/events.h"
 #include "wavetank/cluster.h"
 #include "wavetank/details.h"
 #include "wavetank/vocabulary.h"
@@ -28,6 +30,10 @@ class GroupHistory {
 
   /// True once the changelogs of all preloaded stores are full. The reference stays valid.
   const bool& preloaded() const { return preloaded_; }
+  /// The reference stays valid.
+  const std::set<TaskId>& started_tasks() const { return started_; }
+  /// The error with which the process that now runs on `node` has shut its client down, if it has.
+  std::optional<FatalError> fatal_error(NodeId node) const;
   /// Starts of tasks after their first.
   uint64_t restarts() const { return restarts_; }
   /// Whether a task wrote its changelog after its successor had been assigned.
@@ -47,7 +53,6 @@ class GroupHistory {
     std::set<Address> threads;  ///< that started it and have not closed it
     bool running = false;       ///< on its owner, which is in the group
     bool down = false;          ///< since kDetected
-    bool has_run = false;
     bool finished = false;
     std::vector<Details::Span> spans;
   };
@@ -70,6 +75,8 @@ class GroupHistory {
   uint64_t restarts_ = 0;
   bool zombie_wrote_ = false;
   std::set<NodeId> failed_directories_;
+  std::set<TaskId> started_;
+  std::map<std::pair<NodeId, uint32_t>, FatalError> fatal_errors_;  ///< by node and incarnation
 };
 
 }  // namespace wavetank::kafka_streams

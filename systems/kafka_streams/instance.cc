@@ -8,27 +8,59 @@
 #include "engine/kafka/protocol/request.h"
 #include "engine/kafka_streams/events.h"
 #include "engine/kafka_streams/process.h"
+#include "scenarios/accounting.h"
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/kafka/coordinators/invariants.h"
 #include "systems/kafka_streams/caveats.h"
-#include "systems/kafka_streams/duplicates.h"
 #include "systems/kafka_streams/group_history.h"
 #include "systems/kafka_streams/invariants.h"
+#include "systems/kafka_streams/late_records.h"
 #include "systems/kafka_streams/output_model.h"
 #include "systems/kafka_streams/partition_output.h"
-#include "systems/kafka_streams/stream_time.h"
 #include "systems/kafka_streams/system.h"
 #include "systems/pipeline/checks/gathering.h"
 #include "systems/pipeline/run/pipeline_run.h"
+#include "systems/pipeline/workload/partitioning.h"
 
 namespace wavetank::kafka_streams {
 namespace {
+
+/// Tells the measurement of latency that an idle partition holds no window open, since stream time is a maximum. The
+/// exception is a partition that falls silent while its own task has windows.
+void ignore_idle_partitions(pipeline::Deployment& deployment, const Topology& topology) {
+  for (const Subtopology& subtopology : topology.subtopologies)
+    for (const TopicInput& input : subtopology.inputs) {
+      engine::VertexSpec& source = deployment.job.vertices[input.vertex];
+      if (!input.is_source()) continue;
+      const bool holds_windows = subtopology.has_operator_state &&
+                                 pipeline::workload_of(*deployment.scenario, source.name).silent.partitions != 0;
+      std::erase_if(source.settings, [](const Setting& setting) { return setting.key == "idle_timeout"; });
+      if (!holds_windows) source.settings.push_back({"idle_timeout", {"1s"}});
+    }
+}
+
+/// What the last error of an instance was, and how to avoid it.
+scenarios::ReportedFailure describe_error(FatalError error) {
+  if (error == kTaskTimedOut)
+    return {"a task made no progress within task.timeout.ms",
+            {"streams.task_timeout",
+             "The requests of a task timed out for longer than streams.task_timeout, and Kafka Streams' default "
+             "exception handler shut the instance down. Raise it, or restart an instance whose state is ERROR."}};
+  if (error == kNoValidOffset)
+    return {"an input partition has no valid offset, and auto.offset.reset is none",
+            {.advice = "Set the source's offset_reset to earliest, which skips only the records that are gone."}};
+  return {"an internal topic has fewer partitions than the input",
+          {.advice = "Kafka Streams never resizes a changelog or a repartition topic. After partitions were added to "
+                     "its input, the application must be reset (kafka-streams-application-reset.sh). To avoid that, "
+                     "keep all state behind a repartition topic with a fixed `parallelism`."}};
+}
 
 /// Also adds the internal topics to the deployment's layout.
 Application deploy_application(pipeline::Deployment& deployment, const StreamsConfig& config,
                                engine::RunWitness& witness) {
   const auto first_topic = static_cast<uint32_t>(deployment.plan.topics.size());
-  Topology topology = make_topology(deployment.job, config, first_topic);
+  Topology topology = make_topology(deployment.job, config, first_topic, pipeline::input_topics(*deployment.scenario));
+  ignore_idle_partitions(deployment, topology);
   engine::Layout& layout = deployment.layout;
   layout.internal_topics = topology.internal_topics;
   kafka::add_coordinator_topics(layout, first_topic + static_cast<uint32_t>(layout.internal_topics.size()),
@@ -60,10 +92,12 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
  public:
   KafkaStreamsEngine(pipeline::PipelineContext& context, const StreamsConfig& config)
       : StreamEngine(context),
-
         application_(deploy_application(deployment(), config, witness())),
         history_(application_, &pipeline::input_unit, cluster()),
-        failures_(context.simulation, config.session_timeout + config.max_poll_interval + config.transaction_timeout) {}
+        crashes_(application_),
+        failures_(context.simulation, config.session_timeout + config.max_poll_interval + config.transaction_timeout) {
+    application_.started_tasks = &history_.started_tasks();
+  }
 
   void advance(Stage stage) override {
     if (stage == Stage::kDrain) input_ended_ = std::min(input_ended_, cluster().now());
@@ -77,7 +111,7 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
   std::string event_text(const Event& event) const override {
     const auto [first, second, third, fourth, fifth] = event.values;
     const auto task = [&, id = static_cast<TaskId>(first)] {
-      return fmt::format("task {} ({})", application_.topology.name_of(id), roster().tasks.at(id).back());
+      return fmt::format("task {} ({})", application_.topology.name_of(id), application_.topology.names_of(id).back());
     };
     if (kRebalanced.matches(event))
       return fmt::format("thread {} has {} active and {} standby tasks in generation {}", first, fourth, fifth, second);
@@ -85,6 +119,8 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
       return fmt::format(
           "thread {} lost {} tasks: {}", first, second,
           third == 0 ? "it is no longer in the group" : to_string(static_cast<kafka::KafkaError>(third)));
+    if (kClientFailed.matches(event))
+      return "the instance shuts down: " + describe_error(static_cast<FatalError>(event.phase)).what;
     if (kTaskRestoring.matches(event)) return fmt::format("{} restores from offset {} to {}", task(), second, third);
     if (kTaskRestored.matches(event)) return fmt::format("{} restored {} records", task(), second);
     if (kTaskRunning.matches(event)) return fmt::format("{} runs from offset {}", task(), second);
@@ -100,15 +136,15 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
 
   void translate(const Event& event, std::vector<Milestone>& out) override {
     history_.follow(event, out);
+    crashes_.follow(event);
     note_failure(event);
   }
 
   void note_failure(const Event& event) {
     const auto slow_poll = [] {
-      return Cause{"streams.max_poll_records",
-                   "A thread needed longer than streams.max_poll_interval for the records of one poll, and was removed "
-                   "from the group. The next owner gets the same backlog, which can cause a rebalance storm. Lower "
-                   "streams.max_poll_records, or raise streams.max_poll_interval."};
+      return Cause{"streams.max_poll_interval",
+                   "A thread did not poll within streams.max_poll_interval, and was removed from the group. It polls "
+                   "after half that time, but not within a record or a commit. Raise streams.max_poll_interval."};
     };
     if (kafka::kTransactionTimedOut.matches(event))
       failures_.add(event.at, {"a transaction timed out",
@@ -123,7 +159,24 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
       failures_.add(event.at, {fmt::format("{}: {}", roster().nodes[event.node].name, event_text(event)), slow_poll()});
   }
 
+  /// The error of an instance that has shut down; with `all`, only if no other instance is left.
+  std::optional<FatalError> fatal_error(bool all) const {
+    std::optional<FatalError> found;
+    for (const NodeId node : roster().nodes_of("worker"))
+      if (const std::optional<FatalError> error = history_.fatal_error(node))
+        found = error;
+      else if (all && cluster().state(node) == NodeState::kUp)
+        return {};
+    return found;
+  }
+
+  std::string permanent_failure() const override {
+    const std::optional<FatalError> error = fatal_error(true);
+    return error ? "Kafka Streams has shut down in the state ERROR: " + describe_error(*error).what : "";
+  }
+
   std::string missing(Stage stage) override {
+    if (std::string failure = permanent_failure(); !failure.empty()) return failure;
     if (stage == Stage::kDrain) return history_.not_finished();
     if (std::string reason = history_.not_running(); !reason.empty()) return reason;
     read_.follow(context().history);
@@ -143,8 +196,6 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
   std::vector<NamedInvariant> task_invariants() {
     if (!deployment().whole.complete()) return make_invariants(application_, std::nullopt);
     LogEvidence evidence{{}, newest_event_times(deployment()), input_ended_, history_.not_finished().empty()};
-    evidence.unjustified_watermarks = unjustified_watermarks(
-        application_.topology, witness().surviving(application_.config.exactly_once() ? 0 : UINT64_MAX));
     for (const auto& [partition, read] : deployment().whole.partitions)
       for (const pipeline::ReadRun& rows : read.runs)
         if (!deployment().plan.topics.at(partition.topic).input)
@@ -154,23 +205,56 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
 
   std::unique_ptr<pipeline::OutputModel> output_model(const pipeline::ReadBack& run) override {
     if (!run.finished) return nullptr;
-    return make_output_model(deployment(), application_, witness(), history_.restarts() != 0);
+    expected_ = expected_run(deployment(), application_);
+    late_.records = count_late(expected_);
+    late_.late_by = expected_.late_by;
+    return make_output_model(deployment(), application_, expected_);
+  }
+
+  Bytes summarize() override {
+    if (!mixes_partitions(application_.topology)) return {};
+    return encode(late_in_journals(application_.topology, witness().surviving()));
+  }
+  void take_summary(const Bytes& fault_free) override { late_.fault_free = decode<uint64_t>(fault_free).value(); }
+
+  pipeline::JobCourse course(const pipeline::ReadBack& run) const override {
+    pipeline::JobCourse job = StreamEngine::course(run);
+    if (!expected_.updates.empty())
+      job.rows_in_update = [this](const Record& result) {
+        const auto rows = expected_.updates.find(row_id(result));
+        return rows == expected_.updates.end() ? std::span<const Record>() : std::span<const Record>(rows->second);
+      };
+    return job;
   }
 
   void report(const pipeline::ReadBack& /*run*/, std::span<const Finding> /*findings*/,
               scenarios::RunReport& out) override {
     out.counts.restarts = history_.restarts();
-    if (out.counts.late_records != 0)
-      out.caveats.emplace_back(
-          "Kafka Streams dropped records as late. After a repartition topic, stream time follows the fastest upstream "
-          "task, so a backlog misses its windows: that of a recovery, and that of the first rebalance, also without "
-          "faults. Raise streams.grace above the recovery time; kafka.initial_rebalance_delay: 0s shortens the first "
-          "rebalance. An input topic that is partitioned by key needs no repartition topic, but is not simulated.");
+    if (late_.records != 0)
+      out.details.tables.push_back({std::string(scenarios::kLateRecordsTable),
+                                    {"records", "caused by faults", "advice"},
+                                    {{std::to_string(late_.records), std::to_string(late_.caused_by_faults()),
+                                      late_.cause(application_.topology, context().history).advice}}});
+    if (const std::optional<FatalError> error = fatal_error(false); error && !fatal_error(true))
+      out.caveats.push_back(fmt::format("An instance has shut down and stays down: {}.", describe_error(*error).what));
+    add_crash_caveats(crashes_, out.details);
+    add_output_caveats(application_.topology, expected_, scenario(), out.details);
     add_caveats(application_, history_, roster().nodes_of("worker").size(), out.details);
   }
 
   std::optional<Cause> explain(const Finding& violation) const override {
+    if (const std::optional<FatalError> error = fatal_error(false); error && violation.invariant == "convergence")
+      return describe_error(*error).cause;
     if (std::optional<Cause> cause = failures_.explain(violation)) return cause;
+    if (late_.records != 0 && violation.invariant == "output-size" &&
+        violation.summary.find("late records") != std::string::npos)
+      return late_.cause(application_.topology, context().history);
+    if (violation.summary.ends_with(kEmittedAgain) && violation.summary.find(';') == std::string::npos)
+      return Cause{
+          "streams.grace",
+          "A window operator keeps its stream time only in memory, also under exactly_once_v2. After a restart "
+          "it accepts records for closed windows until a newer record arrives. Raise streams.grace until no "
+          "record is late, or drop late records before the window."};
     if (application_.config.exactly_once()) return {};
     if (violation.invariant == "exactly-once" && history_.restarts() != 0)
       return Cause{"streams.processing_guarantee",
@@ -186,6 +270,9 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
   faults::ProgressCurve read_;
   Application application_;
   GroupHistory history_;
+  CrashPoints crashes_;
+  ExpectedRun expected_;
+  LateRecords late_;
   scenarios::SpontaneousFailures failures_;
   Time input_ended_ = Time::never();
 };

@@ -37,8 +37,9 @@ constexpr InvariantName kAtomicCommit{
 constexpr InvariantName kStreamTime{
     "stream-time", "A record is dropped as late only after its grace period.",
     "A dropped record must be older than the watermark, which is at most the largest event time of the input so far "
-    "minus the grace period. Behind a repartition topic, the watermark is also computed from the records that the "
-    "task took before.\n\nUsual causes: the grace period is ignored, or windows close before the input ends."};
+    "minus the grace period. The reference evaluator also computes each operator's stream time from the records that "
+    "it took, so a wrong drop violates the guarantee too.\n\nUsual causes: the grace period is ignored, or windows "
+    "close before the input ends."};
 
 class TaskOwnership final : public Invariant {
  public:
@@ -263,9 +264,7 @@ class StreamTime final : public Invariant {
     if (!evidence_) return check_.waive(kUnreadable);
     const auto [task, vertex, records, watermark_ns, newest_ns] = event.values;
     const Topology& topology = application_.topology;
-    const Duration grace =
-        std::ranges::find(topology.subtopology_of(static_cast<TaskId>(task)).operators, vertex, &OperatorNode::vertex)
-            ->grace;
+    const Duration grace = topology.node_of(static_cast<uint32_t>(vertex))->grace;
     // The results of the last windows, and under at_least_once replayed records, are not bounded by the input.
     const bool bounded = event.at < evidence_->input_ended;
     const bool possible = bounded ? watermark_ns <= evidence_->newest_event_time(event.at) - grace.ns
@@ -275,11 +274,7 @@ class StreamTime final : public Invariant {
                             to_string(event.at), topology.job.vertices[static_cast<size_t>(vertex)].name,
                             topology.name_of(static_cast<TaskId>(task)), records, to_string(grace)));
   }
-  Finding finish(const Availability& availability) override {
-    if (evidence_)
-      for (const std::string& problem : evidence_->unjustified_watermarks) check_.fail(problem);
-    return check_.finding(availability);
-  }
+  Finding finish(const Availability& availability) override { return check_.finding(availability); }
 
  private:
   const Application& application_;

@@ -22,8 +22,7 @@ struct LogEvidence {
   /// The largest event time of the input records that existed at a time.
   std::function<int64_t(Time)> newest_event_time;
   Time input_ended = Time::never();
-  bool finished = false;                                 ///< every transaction that was committed is readable
-  std::vector<std::string> unjustified_watermarks = {};  ///< as stream_time.h finds them
+  bool finished = false;  ///< every transaction that was committed is readable
 };
 
 std::vector<InvariantName> invariant_names();

@@ -1,12 +1,17 @@
 // One reference output for each set of interrupted writes, and for each result the one that was committed.
 #include "systems/kafka_streams/output_model.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <map>
 
+#include "env/calendar.h"
+#include "oracle/reference/ways.h"
 #include "oracle/rows/row_difference.h"
-#include "systems/kafka_streams/duplicates.h"
+#include "systems/kafka_streams/late_records.h"
 #include "systems/pipeline/guarantee.h"
+#include "systems/pipeline/invariants/building.h"
 
 namespace wavetank::kafka_streams {
 namespace {
@@ -40,58 +45,111 @@ void adopt_committed(oracle::OutputEvidence& output, const oracle::OutputEvidenc
   }
 }
 
-std::vector<uint32_t> topological_order(const pipeline::Deployment& deployment) {
-  std::vector<uint32_t> order;
-  for (const engine::ChainPlan& chain : deployment.plan.chains)
-    order.insert(order.end(), chain.vertices.begin(), chain.vertices.end());
-  return order;
-}
-
 std::vector<oracle::InputPartition> input_logs(const pipeline::Deployment& deployment) {
   std::vector<oracle::InputPartition> logs;
   for (const pipeline::SourceInput& source : deployment.inputs.sources)
     for (uint32_t p = 0; p < source.workload.partitions(); ++p)
       for (const pipeline::ReadRun& read : deployment.whole.partitions.at({source.topic, p}).runs)
-        logs.push_back({source.source, p, read.span()});
+        if (read.run.lane == engine::Lane::kResults) logs.push_back({source.source, p, read.span()});
   return logs;
 }
 
-std::shared_ptr<const pipeline::Gathered> gather_history(pipeline::Deployment& deployment,
-                                                         engine::RunWitness::Surviving history, bool repeats) {
-  engine::RunWitness witness;
-  engine::Chain none({});
-  engine::TaskAttempt& attempt = witness.begin(0, 0, none);
-  for (const engine::TaskAttempt::NotedRows* late : history.late)
-    attempt.note_late({{}, {{engine::late_lane(late->vertex), late->rows}}});
-  if (repeats)
-    for (const auto& rows :
-         find_duplicates(deployment.job, topological_order(deployment), input_logs(deployment), history))
-      attempt.note_reprocessed(rows.vertex, rows.input, rows.rows);
-  deployment.arrivals = std::move(history.arrivals);
-  return pipeline::gather_witnessed(deployment, witness);
+/// A guarantee that allows duplicates is judged with those that the operators took.
+bool counts_duplicates(const pipeline::Deployment& deployment, const Application& application) {
+  return !application.config.exactly_once() &&
+         pipeline::judged_guarantee(*deployment.scenario) == oracle::Guarantee::kAtLeastOnce;
 }
+
+/// Whether `vertex` feeds `sink`; true if the job has no such sink.
+bool feeds(const engine::JobSpec& job, uint32_t vertex, const std::string& sink) {
+  return std::ranges::count(job.vertices, sink, &engine::VertexSpec::name) == 0 ||
+         oracle::ways_to(job, sink).contains(job.vertices[vertex].name);
+}
+
+pipeline::Gathered gather_run(const pipeline::Deployment& deployment, ExpectedRun& run) {
+  const engine::JobSpec& job = deployment.job;
+  pipeline::Gathered gathered = pipeline::pair_outputs(deployment, std::exchange(run.reference, {}));
+  for (auto& [sink, output] : gathered.outputs) {
+    output.rewrites = pipeline::claimed_guarantee(*deployment.scenario) != oracle::Guarantee::kExactlyOnce;
+    for (const auto& [vertex, rows] : run.duplicates) {
+      if (!feeds(job, vertex, sink)) continue;
+      output.reprocessed += rows;
+      output.follows_arrivals = true;
+    }
+  }
+  for (const auto& [vertex, rows] : run.late) {
+    gathered.dropped_late.insert(gathered.dropped_late.end(), rows.begin(), rows.end());
+    for (pipeline::SizeEvidence& size : gathered.totals.sizes)
+      if (size.what == "late records" && feeds(job, vertex, size.where)) size.count += rows.size();
+  }
+  gathered.totals.late_records = gathered.dropped_late.size();
+  gathered.totals.late_inputs = count_late(run);
+  gathered.totals.late_by = run.late_by;
+  return gathered;
+}
+
+/// The reference reopens a window where Kafka Streams does, so its second final result is judged here.
+class StreamsOutput final : public pipeline::OutputModel {
+ public:
+  StreamsOutput(std::unique_ptr<OutputModel> rows, std::vector<std::string> emitted_again, bool merges_updates)
+      : rows_(std::move(rows)), emitted_again_(std::move(emitted_again)), merges_updates_(merges_updates) {}
+
+  Finding judge(oracle::Guarantee promised) const override {
+    Finding finding = rows_->judge(promised);
+    if (emitted_again_.empty()) return finding;
+    finding.doubled += emitted_again_.size();
+    if (promised == oracle::Guarantee::kAtLeastOnce) return finding;
+    for (const std::string& witness : emitted_again_)
+      if (finding.witnesses.size() < pipeline::Violations::kKept) finding.witnesses.push_back(witness);
+    const std::string summary =
+        fmt::format("{} {}", pipeline::quantity(emitted_again_.size(), "closed window"), kEmittedAgain);
+    finding.summary = finding.verdict == Verdict::kViolated ? finding.summary + "; " + summary : summary;
+    finding.verdict = Verdict::kViolated;
+    finding.violations += emitted_again_.size();
+    return finding;
+  }
+  const pipeline::OutputTotals& totals() const override { return rows_->totals(); }
+  pipeline::AbsentRows absent_rows(bool may_lack) const override {
+    pipeline::AbsentRows absent = rows_->absent_rows(may_lack);
+    absent.merged_updates = merges_updates_;
+    return absent;
+  }
+  std::vector<std::string> caveats() const override { return rows_->caveats(); }
+
+ private:
+  std::unique_ptr<OutputModel> rows_;
+  std::vector<std::string> emitted_again_;
+  bool merges_updates_;
+};
 
 }  // namespace
 
-std::unique_ptr<pipeline::OutputModel> make_output_model(pipeline::Deployment& deployment,
-                                                         const Application& application,
-                                                         const engine::RunWitness& taken, bool restarted) {
-  const bool repeats = restarted && !application.config.exactly_once();
-  // A record can count and its duplicate be late, which only the arrival order tells apart.
-  if (repeats) deployment.job = application.topology.job;
-  engine::RunWitness::Surviving history = taken.surviving();
-  const uint32_t writes = std::min(history.interrupted_saves, kCombinedWrites);
-  std::shared_ptr<const pipeline::Gathered> gathered = gather_history(deployment, std::move(history), repeats);
-  if (repeats && writes != 0 && pipeline::judged_guarantee(*deployment.scenario) == oracle::Guarantee::kAtLeastOnce) {
-    const auto merged = std::make_shared<pipeline::Gathered>(*gathered);
-    for (uint32_t chosen = 1; chosen < 1U << writes; ++chosen) {
-      const uint64_t later = (chosen >> (writes - 1)) != 0 ? UINT64_MAX << writes : 0;
-      const auto other = gather_history(deployment, taken.surviving(chosen | later), true);
-      for (auto& [sink, output] : merged->outputs) adopt_committed(output, other->outputs.at(sink));
-    }
-    gathered = merged;
+ExpectedRun expected_run(const pipeline::Deployment& deployment, const Application& application, uint64_t interrupted) {
+  return expected_run(application.topology, input_logs(deployment), application.witness->surviving(interrupted),
+                      counts_duplicates(deployment, application));
+}
+
+std::unique_ptr<pipeline::OutputModel> make_output_model(const pipeline::Deployment& deployment,
+                                                         const Application& application, ExpectedRun& run) {
+  const auto gathered = std::make_shared<pipeline::Gathered>(gather_run(deployment, run));
+  const uint32_t writes = counts_duplicates(deployment, application)
+                              ? std::min(application.witness->surviving().interrupted_saves, kCombinedWrites)
+                              : 0;
+  for (uint32_t chosen = 1; chosen < 1U << writes; ++chosen) {
+    const uint64_t later = (chosen >> (writes - 1)) != 0 ? UINT64_MAX << writes : 0;
+    ExpectedRun alternative = expected_run(deployment, application, chosen | later);
+    const pipeline::Gathered other = gather_run(deployment, alternative);
+    for (auto& [sink, output] : gathered->outputs) adopt_committed(output, other.outputs.at(sink));
   }
-  return pipeline::reference_model(deployment, std::move(gathered), pipeline::ReplayedRows::kOfAnyState);
+  std::vector<std::string> emitted_again;
+  for (const ReopenedWindow& window : run.reopened)
+    if (!application.topology.node_of(window.vertex)->emits_updates)
+      emitted_again.push_back(fmt::format(
+          "'{}' emitted a second final result for key {} at {}", deployment.job.vertices[window.vertex].name,
+          pipeline::key_names(deployment)(window.result.key), to_iso8601(window.result.time_ns)));
+  return std::make_unique<StreamsOutput>(
+      pipeline::reference_model(deployment, gathered, pipeline::ReplayedRows::kOfAnyState), std::move(emitted_again),
+      !run.updates.empty());
 }
 
 }  // namespace wavetank::kafka_streams

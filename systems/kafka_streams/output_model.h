@@ -4,18 +4,23 @@
 #include <memory>
 
 #include "engine/kafka_streams/application.h"
-#include "engine/operators/witness.h"
+#include "systems/kafka_streams/job_reference.h"
 #include "systems/pipeline/run/output_model.h"
 
 namespace wavetank::kafka_streams {
 
-/// `taken` has every row that operators took from repartition topics. `restarted`: some task has started twice. Sets
-/// the deployment's job and arrivals. All arguments outlive the model.
+/// The reference over the input logs of a finished run. `interrupted` is as in RunWitness::surviving().
+ExpectedRun expected_run(const pipeline::Deployment& deployment, const Application& application,
+                         uint64_t interrupted = 0);
+
+/// `run` is expected_run() and loses its reference output. `deployment` and `application` outlive the model.
 ///
 /// Under at_least_once, a changelog write that was interrupted may have reached the changelog for any of its keys. A
 /// result that depends on such a write may therefore be that of either state; all others must be exact.
-std::unique_ptr<pipeline::OutputModel> make_output_model(pipeline::Deployment& deployment,
-                                                         const Application& application,
-                                                         const engine::RunWitness& taken, bool restarted);
+std::unique_ptr<pipeline::OutputModel> make_output_model(const pipeline::Deployment& deployment,
+                                                         const Application& application, ExpectedRun& run);
+
+/// The summary of a violated guarantee has these words if a window emitted a second final result.
+constexpr std::string_view kEmittedAgain = "emitted again after a restart";
 
 }  // namespace wavetank::kafka_streams

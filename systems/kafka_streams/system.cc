@@ -18,6 +18,7 @@
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/stream_system.h"
 #include "systems/pipeline/tunable.h"
+#include "systems/pipeline/workload/partitioning.h"
 
 namespace wavetank::kafka_streams {
 namespace {
@@ -25,6 +26,7 @@ namespace {
 constexpr uint32_t kMaxThreads = 256;
 constexpr uint64_t kMaxPreloadBytes = uint64_t{1} << 27;
 constexpr ByteSize kMaxEntrySize{256 * 1024};
+constexpr ByteSize kMaxCacheSize{uint64_t{1} << 40};
 constexpr Duration kLongestSetting = 3600_s * 24 * 30;
 
 constexpr std::string_view kExample =
@@ -45,6 +47,8 @@ streams:
   session_timeout: 10s
 faults:
   - {at: 12s, kill: worker-2}
+expect:
+  late: 0
 )";
 
 class KafkaStreamsSystem final : public pipeline::StreamSystem, public pipeline::TunableSystem {
@@ -73,6 +77,7 @@ class KafkaStreamsSystem final : public pipeline::StreamSystem, public pipeline:
     if (config_.threads == 0 || config_.threads > kMaxThreads)
       problems.push_back({"streams.threads", fmt::format("must be 1 to {}", kMaxThreads)});
     if (config_.max_poll_records == 0) problems.push_back({"streams.max_poll_records", "must be at least 1"});
+    if (config_.cache_size > kMaxCacheSize) problems.push_back({"streams.cache_size", "must be at most 1TiB"});
     if (config_.max_warmups == 0) problems.push_back({"streams.max_warmups", "must be at least 1"});
     if (config_.preload.entry_size > kMaxEntrySize)
       problems.push_back({"streams.preload.entry_size", "must be at most " + format_option(kMaxEntrySize)});
@@ -91,6 +96,15 @@ class KafkaStreamsSystem final : public pipeline::StreamSystem, public pipeline:
       problems.push_back({"streams.standbys",
                           "an instance holds at most one copy of a task, so some standbys never run",
                           "use fewer standbys than cluster.workers.count"});
+    const Topology topology = make_topology(pipeline.job, config_, 0);
+    for (const Subtopology& subtopology : topology.subtopologies)
+      for (const OperatorNode& node : subtopology.operators)
+        if (const engine::VertexSpec& vertex = topology.job.vertices[node.vertex];
+            node.kind != OperatorNode::kStateless && vertex.parallelism > subtopology.tasks)
+          problems.push_back(
+              {fmt::format("job.operators.{}.parallelism", vertex.name),
+               fmt::format("its input is partitioned by key, so Kafka Streams runs it in {} tasks", subtopology.tasks),
+               "give the source more partitions"});
     if (config_.static_membership && config_.leave_on_close)
       problems.push_back({"streams.leave_on_close", "a static member does not leave its group when it closes"});
     return problems;
@@ -137,6 +151,12 @@ class KafkaStreamsSystem final : public pipeline::StreamSystem, public pipeline:
     if (config_.exactly_once() && config_.transaction_timeout != StreamsConfig{}.transaction_timeout)
       lines.push_back(fmt::format("producer.transaction.timeout.ms={}", config_.transaction_timeout / 1_ms));
     if (config_.static_membership) lines.emplace_back("consumer.group.instance.id=<a fixed name for each instance>");
+    if (!config_.caches()) lines.emplace_back("statestore.cache.max.bytes=0");
+    lines.insert(
+        lines.end(),
+        {"group.protocol=classic",
+         "# With group.protocol=streams, which is not simulated, the session timeout, the heartbeat interval and",
+         "# the standbys above have no effect: they are settings of the group on the brokers."});
     return lines;
   }
 
@@ -153,6 +173,7 @@ class KafkaStreamsSystem final : public pipeline::StreamSystem, public pipeline:
     check("max_poll_interval", config_.max_poll_interval, 100_ms);
     check("transaction_timeout", config_.transaction_timeout, 10_ms);
     check("probing_interval", config_.probing_interval, 60_s);
+    check("task_timeout", config_.task_timeout, 0_s);
     check("linger", config_.linger, 0_s);
     check("grace", config_.grace, 0_s);
     check("startup.process", config_.startup.process, 0_s);
@@ -181,8 +202,9 @@ const SystemKind& kafka_streams_kind() {
     SystemKind kind = system_kind<KafkaStreamsSystem>("kafka-streams", std::move(events), std::move(messages));
     kind.summary = "Kafka Streams: a consumer group of instances whose stores are backed by changelogs.";
     kind.differences = kafka::log_difference_names();
-    kind.differences.insert(kind.differences.end(),
-                            {pipeline::kKafkaTimeoutLimits, pipeline::kRocksDbDiskError, kChangelogWeight});
+    kind.differences.insert(kind.differences.end(), {pipeline::kKafkaTimeoutLimits, pipeline::kRocksDbDiskError,
+                                                     kChangelogWeight, kFinalResultInFlight, kUncommittedStore,
+                                                     kReopenedUpdates, kSharedJoins, pipeline::kAddedPartitions});
     kind.invariants = invariant_names();
     kind.invariants.push_back(scenarios::SpontaneousFailures::kInvariant);
     std::ranges::copy(kafka::coordinator_invariant_names(), std::back_inserter(kind.invariants));

@@ -94,18 +94,17 @@ class Undisturbed(unittest.TestCase):
         self.assertNotRegex(output, r"cause: *\n")
 
     def test_rebalance_storm(self):
+        """A stream thread polls between records, so only one that outlasts the interval evicts it."""
         text = """\
-cluster: {workers: {count: 2}}
+cluster: {workers: {count: 1}}
 job:
-  sources: {orders: {partitions: 4}}
+  sources: {orders: {partitions: 1}}
   operators: {write_db: {from: orders, map: {cost: 1s}}}
   sinks: {out: {from: write_db, mode: plain}}
-workload: {rate: 1/s, duration: 40min}
-faults: [{at: 10s, surge: 100, for: 15s}]
-expect: {converge_within: 60min}
-streams: {max_poll_interval: 5min, commit_interval: 5s, max_poll_records: """
-        self.check("kafka-streams", text + "500}", "streams.max_poll_records")
-        run(self, PASSED, "kafka-streams", text + "50}")
+workload: {rate: 1/s, duration: 10s}
+streams: {commit_interval: 5s, heartbeat_interval: 100ms, max_poll_interval: """
+        self.check("kafka-streams", text + "500ms}", "streams.max_poll_interval")
+        run(self, PASSED, "kafka-streams", text + "4s}")
 
     def test_replay_storm(self):
         text = """\

@@ -46,7 +46,11 @@ TEST(StreamsCores, the_assignor_balances_tasks_and_moves_them_only_to_instances_
 
 /// A window of 5 s with a grace period of 1 s, behind a repartition topic that two source tasks write.
 engine::JobSpec windowed_job() {
-  return {{{"in", VertexKind::kSource, "log", {{"partitions", {"2"}}, {"out_of_order", {"1s"}}}, {}},
+  return {{{"in",
+            VertexKind::kSource,
+            "log",
+            {{"partitions", {"2"}}, {"out_of_order", {"1s"}}, {"partition_by", {"round_robin"}}},
+            {}},
            {"sum", VertexKind::kOperator, "window", {{"tumbling", {"5s"}}}, {"in"}, 1},
            {"out", VertexKind::kSink, "log", {{"partitions", {"1"}}}, {"sum"}, 1}}};
 }
@@ -74,6 +78,7 @@ TEST(StreamsCores, a_task_closes_windows_by_stream_time_and_restores_them_from_i
       task->start();
       text += fmt::format("{} rows{}\n", store->size(), task->restored_whole() ? "" : ", of an incomplete flush");
     } else if (command.name == "flush") {
+      task->flush_caches();
       const Batch rows = task->flush(changelog.size() + 1);
       changelog.append(rows);
       text += fmt::format("{} rows, {} of them tombstones\n", rows.size(),
@@ -87,9 +92,10 @@ TEST(StreamsCores, a_task_closes_windows_by_stream_time_and_restores_them_from_i
   });
 }
 
-TEST(StreamsCores, only_a_changed_key_needs_another_repartition_topic) {
+TEST(StreamsCores, only_a_changed_key_needs_a_repartition_topic) {
   const auto topics = [](const engine::VertexSpec& between) {
     engine::JobSpec job = windowed_job();
+    job.vertices.front().settings.pop_back();
     job.vertices.back().inputs = {"again"};
     job.vertices.push_back(between);
     job.vertices.push_back({"again", VertexKind::kOperator, "window", {{"tumbling", {"10s"}}}, {"between"}});
@@ -98,10 +104,9 @@ TEST(StreamsCores, only_a_changed_key_needs_another_repartition_topic) {
     return names;
   };
   using Names = std::vector<std::string>;
-  EXPECT_EQ(topics({"between", VertexKind::kOperator, "map", {}, {"sum"}}),
-            (Names{"sum-repartition", "sum-changelog"}));
+  EXPECT_EQ(topics({"between", VertexKind::kOperator, "map", {}, {"sum"}}), (Names{"sum-changelog"}));
   EXPECT_EQ(topics({"between", VertexKind::kOperator, "key_by", {{"columns", {"value"}}}, {"sum"}}),
-            (Names{"sum-repartition", "again-repartition", "sum-changelog", "again-changelog"}));
+            (Names{"again-repartition", "sum-changelog", "again-changelog"}));
 }
 
 }  // namespace

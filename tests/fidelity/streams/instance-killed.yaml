@@ -7,7 +7,7 @@ system: kafka-streams
 summary: Two Kafka Streams instances with 50,000 store entries in each of four partitions.
 cluster: {workers: {count: 2}}
 job:
-  sources: {in: {partitions: 4}}
+  sources: {in: {partitions: 4, partition_by: round_robin}}
   operators: {work: {from: in, map: {cost: 4440us}}}
   sinks: {out: {from: work, partitions: 4}}
 workload: {rate: 100/s, keys: {count: 100}, duration: 150s, linger: 20ms}

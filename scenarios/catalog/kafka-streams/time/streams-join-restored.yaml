@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
-# Both sides of the join are repartitioned, and their buffered rows are in the changelog. The grace period outlasts
-# the failover, so no row is late.
+# Both inputs are partitioned by key, so one task joins a partition of each, in the order of their event times. The
+# buffered rows are in the changelog.
 version: 1
 name: streams-join-restored
 system: kafka-streams
@@ -19,8 +19,9 @@ streams:
   processing_guarantee: exactly_once_v2
   commit_interval: 1s
   session_timeout: 6s
-  grace: 30s
+  grace: 1s  # one side can arrive later than the other
 faults:
   - {id: instance-dies, at: 12500ms, kill: worker-1, permanent: true}
 expect:
   guarantee: exactly_once
+  late: 0

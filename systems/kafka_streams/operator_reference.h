@@ -1,0 +1,54 @@
+// What a stateful operator of Kafka Streams must make of the rows that its tasks took. These evaluators share the
+// settings with the engine's operators, but no state and no arithmetic.
+#pragma once
+
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "engine/kafka_streams/journal.h"
+#include "engine/kafka_streams/topology.h"
+#include "engine/record/batch.h"
+
+namespace wavetank::kafka_streams {
+
+/// One row or mark of an operator's journal.
+struct Step {
+  enum Use : uint8_t {
+    kCounts,
+    kIgnored,  ///< the row moves stream time, but must be in no result
+    kUntaken,  ///< the input has the row, but no task took it; it is expected as if it had been on time
+  };
+  JournalEntry entry = JournalEntry::kRows;
+  const engine::Record* row = nullptr;  ///< null for a mark
+  Use use = kCounts;
+
+  uint32_t side() const { return entry == JournalEntry::kRightRows ? 1 : 0; }
+};
+/// Of one task: its untaken rows, and then its journal without what was rolled back.
+using TaskSteps = std::vector<Step>;
+
+/// The time and the fingerprint of a row, which stateless operators keep.
+using RowId = std::pair<int64_t, uint64_t>;
+inline RowId row_id(const engine::Record& row) { return {row.time_ns, row.fingerprint}; }
+
+struct OperatorResults {
+  engine::Rows rows;
+  /// Rows that a window dropped, or for which a join missed a pair.
+  std::vector<engine::Record> late = {};
+  /// The grace period that the windows lacked for these.
+  Duration late_by = {};
+  /// Results for a window that had been closed and emitted before the task was restarted.
+  std::vector<RowId> reopened = {};
+  /// For each update of a window or from a cache, the input rows that no earlier update contains.
+  std::map<RowId, std::vector<engine::Record>> updates = {};
+};
+
+OperatorResults evaluate_aggregate(const engine::JobSpec& job, const OperatorNode& node,
+                                   const std::vector<TaskSteps>& tasks);
+OperatorResults evaluate_stream_join(const engine::JobSpec& job, const OperatorNode& node,
+                                     const std::vector<TaskSteps>& tasks);
+OperatorResults evaluate_shared_join(const engine::JobSpec& job, const OperatorNode& node,
+                                     const std::vector<TaskSteps>& tasks);
+
+}  // namespace wavetank::kafka_streams
