@@ -1,0 +1,196 @@
+#!/usr/bin/env python3
+"""Where Kafka Streams differs from the barrier engine. Usage: kafka_streams_test.py BINARY CATALOGUE [TEST…]"""
+
+import json
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+BINARY = str(Path(sys.argv[1]).resolve())
+PASSED, FAILED, INCONCLUSIVE = 0, 1, 6
+EXACTLY_ONCE = "streams.processing_guarantee=exactly_once_v2"
+COUNT = """\
+cluster: {workers: {count: 1}}
+job:
+  sources: {events: {partitions: 1}}
+  operators: {per_key: {from: events, window: {tumbling: 5s, aggregate: count}}}
+  sinks: {out: {from: per_key}}
+workload: {rate: 10/s, keys: {count: 5}, duration: 65s}
+"""
+TOTAL = COUNT.replace("window: {tumbling: 5s, ", "running_aggregate: {")
+COPY = """\
+cluster: {workers: {count: 1}}
+job:
+  sources: {events: {partitions: 1}}
+  operators: {call: {from: events, map: {}}}
+  sinks: {out: {from: call}}
+workload: {rate: 10/s, keys: {count: 20}, duration: 30s}
+"""
+
+
+class StreamsCase(unittest.TestCase):
+    def simulate(self, code, text, *settings, seeds="1..1"):
+        """Checks the exit code and returns the first run. Sets `runs`, and `printed` without line breaks."""
+        with tempfile.TemporaryDirectory() as name:
+            folder = Path(name)
+            (folder / "s.yaml").write_text(f"version: 1\nname: s\nsystem: kafka-streams\n{text}")
+            command = [BINARY, "run", "s.yaml", "--seeds", seeds, "-j", "1", "--failures", "", "--json", "s.json"]
+            ran = subprocess.run(command + [part for setting in settings for part in ("--set", setting)],
+                                 cwd=folder, capture_output=True, text=True, check=False)
+            self.assertEqual(ran.returncode, code, ran.stdout + ran.stderr)
+            self.printed = " ".join(ran.stdout.split())
+            self.runs = json.loads((folder / "s.json").read_text())["runs"]
+            return self.runs[0]
+
+
+def violated(run):
+    return {each["invariant"]: each for each in run["findings"] if each["verdict"] == "violated"}
+
+
+def counter(run, name):
+    return next(each["value"] for each in run["details"]["counters"] if each["name"] == name)
+
+
+class Repartitioning(StreamsCase):
+    """Kafka Streams 4.0.2 dropped records in this failover only with input that was not partitioned by key."""
+
+    FAILOVER = """\
+cluster: {workers: {count: 2}}
+job:
+  sources: {events: {partitions: 4, out_of_order: 2s}}
+  operators: {per_key: {from: events, window: {tumbling: 5s, aggregate: count}}}
+  sinks: {out: {from: per_key}}
+workload: {rate: 100/s, keys: {count: 50}, duration: 35s, linger: 100ms, columns: {id: key, part: "uniform(1, 50)"}}
+kafka: {initial_rebalance_delay: 0s}
+streams: {processing_guarantee: exactly_once_v2, commit_interval: 1s, session_timeout: 10s}
+faults: [{id: crash, at: 12500ms, kill: worker-1, permanent: true}]
+"""
+
+    @staticmethod
+    def key_by(column):
+        return f"job.operators.keyed={{from: events, key_by: {column}}}", "job.operators.per_key.from=keyed"
+
+    def test_keyed_input_loses_nothing(self):
+        self.simulate(PASSED, self.FAILOVER, "expect.late=0")
+
+    def test_a_repartition_topic_with_the_same_key_loses_nothing(self):
+        self.simulate(PASSED, self.FAILOVER, *self.key_by("id"), "expect.late=0")
+
+    def test_drops_behind_a_new_key_name_the_fault_and_the_grace_period(self):
+        run = self.simulate(PASSED, self.FAILOVER, *self.key_by("part"))
+        self.assertGreater(run["counts"]["late_records"], 100)
+        self.assertRegex(self.printed, r"The fault crash caused \d+ of the late records.* Raise streams.grace by")
+        self.simulate(PASSED, self.FAILOVER, *self.key_by("part"), "streams.grace=20s", "expect.late=0")
+
+    def test_round_robin_input_is_repartitioned(self):
+        run = self.simulate(FAILED, self.FAILOVER, "job.sources.events.partition_by=round_robin", "expect.late=0")
+        self.assertEqual(violated(run)["output-size"]["setting"], "streams.grace")
+
+
+class RecordCache(StreamsCase):
+    def test_final_results_wait_for_the_commit(self):
+        self.assertIn("latency", violated(self.simulate(FAILED, COUNT, "expect.latency.p50=5s")))
+        for remedy in ("streams.commit_interval=1s", "streams.cache=false", "streams.cache_size=200B"):
+            self.simulate(PASSED, COUNT, "expect.latency.p50=2s", remedy)
+
+    def test_updates_are_merged_until_the_commit(self):
+        for job, most in ((COUNT, 75), (TOTAL, 15)):
+            merged = self.simulate(FAILED, job, "streams.emit=updates", "expect.latency.p50=5s")
+            self.assertEqual(list(violated(merged)), ["latency"])
+            self.assertLessEqual(merged["counts"]["output_records"], most)
+            each = self.simulate(PASSED, job, "streams.emit=updates", "streams.cache=false", "expect.latency.p50=1s")
+            self.assertEqual(each["counts"]["output_records"], each["counts"]["input_records"])
+
+
+class StreamTime(StreamsCase):
+    JOIN = """\
+cluster: {workers: {count: 1}}
+job:
+  sources: {left: {partitions: 1}, right: {partitions: 1}}
+  operators: {pairs: {from: [left, right], interval_join: {lower: -60s, upper: 60s}}}
+  sinks: {out: {from: pairs}}
+workload: {rate: 10/s, keys: {count: 10}, duration: 15s, out_of_order: 2s}
+expect: {late: 0}
+"""
+
+    def test_a_join_accepts_disorder_within_its_window(self):
+        self.simulate(PASSED, self.JOIN)
+        narrow = "job.operators.pairs.interval_join={lower: -200ms, upper: 200ms}"
+        self.assertEqual(list(violated(self.simulate(FAILED, self.JOIN, narrow))), ["output-size"])
+        self.simulate(PASSED, self.JOIN, narrow, "streams.grace=3s")
+
+    def test_drops_of_a_join_that_the_dsl_lacks_are_a_difference(self):
+        job = self.JOIN.replace("interval_join: {lower: -60s, upper: 60s}", "window_join: {tumbling: 1s}")
+        self.simulate(INCONCLUSIVE, job, "expect.late=1..")
+        self.assertIn("shared-join", self.printed)
+
+    def test_a_restart_can_reopen_a_closed_window(self):
+        self.simulate(FAILED, COUNT + "faults: [{at: 30s, stop: worker-1, restart_after: 2s}]\n", EXACTLY_ONCE,
+                      "streams.leave_on_close=true", "workload.duration=40s", "workload.late={share: 60%, by: 20s}",
+                      seeds="1..6")
+        findings = [finding for run in self.runs for finding in violated(run).values()]
+        self.assertEqual({(each["invariant"], each["setting"]) for each in findings},
+                         {("exactly-once", "streams.grace")})
+
+
+class Threads(StreamsCase):
+    def test_a_slow_thread_polls_at_half_the_interval(self):
+        run = self.simulate(PASSED, COPY, "job.operators.call.map.cost=50ms", "streams.max_poll_interval=20s",
+                            "workload.rate=500/s", "workload.duration=2s")
+        self.assertEqual(counter(run, "rebalances"), 1)
+
+    def test_a_long_outage_ends_in_the_task_timeout(self):
+        outage = TOTAL + "faults: [{at: 10s, kill: broker-1, restart_after: 9min}]\n"
+        for guarantee in ("at_least_once", "exactly_once_v2"):
+            settings = f"streams.processing_guarantee={guarantee}", "workload.duration=15s"
+            run = self.simulate(FAILED, outage, *settings)
+            self.assertEqual(violated(run)["convergence"]["setting"], "streams.task_timeout")
+            self.simulate(PASSED, outage, *settings, "streams.task_timeout=20min")
+
+
+class Topics(StreamsCase):
+    GROWTH = "faults: [{at: 10s, add_partitions: {source: events, count: 2}}]\n"
+    DISCOVERY = "job.sources.events.discovery_interval=20s"
+
+    def test_a_stateless_task_reads_added_partitions(self):
+        self.simulate(PASSED, COPY + self.GROWTH, self.DISCOVERY)
+        run = self.simulate(FAILED, COPY + self.GROWTH, self.DISCOVERY, "job.sources.events.offset_reset=latest")
+        self.assertEqual(violated(run)["at-least-once"]["setting"], "job.sources.events.offset_reset")
+
+    def test_a_changelog_cannot_grow(self):
+        run = self.simulate(FAILED, TOTAL + self.GROWTH, self.DISCOVERY)
+        self.assertIn("convergence", violated(run))
+        self.assertIn("fewer partitions than the input", self.printed)
+        self.simulate(PASSED, TOTAL + self.GROWTH, self.DISCOVERY, "job.sources.events.partition_by=round_robin",
+                      "job.operators.per_key.parallelism=2")
+
+    def test_retention_deletes_unread_input(self):
+        text = COPY + "faults: [{at: 5s, kill: worker-1, restart_after: 20s}]\n"
+        settings = "streams.session_timeout=6s", "streams.commit_interval=1s", "engine.retention.time=5s"
+        run = self.simulate(FAILED, text, *settings)
+        self.assertEqual(list(violated(run)), ["at-least-once"])
+        self.assertGreater(run["accounting"]["deleted"], 0)
+        run = self.simulate(FAILED, text, *settings, "job.sources.events.offset_reset=none")
+        self.assertIn("convergence", violated(run))
+        self.assertIn("no valid offset", self.printed)
+
+
+class Differences(StreamsCase):
+    def test_a_crash_between_a_final_result_and_its_changelog(self):
+        crash = COUNT + "faults: [{on: streams.results-released, kill: here, restart_after: 2s}]\n"
+        self.simulate(INCONCLUSIVE, crash, "streams.session_timeout=6s")
+        self.assertIn("final-result-in-flight", self.printed)
+        self.simulate(PASSED, COUNT + "faults: [{at: 40s, kill: worker-1, restart_after: 2s}]\n")
+
+    def test_a_crash_with_uncommitted_store_files(self):
+        crash = TOTAL + "faults: [{on: {event: streams.state-flushed, nth: 5}, kill: here, restart_after: 2s}]\n"
+        settings = EXACTLY_ONCE, "streams.static_membership=true", "workload.duration=15s"
+        self.simulate(PASSED, crash, *settings)
+        self.simulate(INCONCLUSIVE, crash, *settings, "engine.weight.state=200000")
+        self.assertIn("uncommitted-store", self.printed)
+
+
+if __name__ == "__main__":
+    unittest.main(argv=[sys.argv[0], *sys.argv[3:]])
