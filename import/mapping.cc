@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "engine/operators/keyed_types.h"
 #include "import/cluster.h"
 #include "import/failures.h"
 #include "import/rounding.h"
@@ -133,6 +134,8 @@ class Mapper {
     choices_.choose("engine.costs.per_byte_serialised", "1ps", Basis::kDerived, "included in the cost per record");
     choices_.choose("expect.converge_within", format_option(std::max(600_s, interval() * 5)), Basis::kGuessed,
                     "how long a run waits for the job to catch up");
+    if (std::ranges::any_of(graph_.job.vertices, engine::combines_records))
+      choices_.choose("expect.late", "0", Basis::kDerived, "the generated input is in order, so no record may be late");
   }
 
   /// As many results per window as the real job has, but enough keys for an even load if a window sees them all.

@@ -63,6 +63,13 @@ Measured deviations_of(const RunResult& run) {
   return figure;
 }
 
+/// From the accounting, so that a record which a window dropped is late under every system, and not also lost.
+Measured lost_records_of(const RunResult& run) {
+  Measured figure = deviations_of<&faults::Finding::lost>(run);
+  if (figure && run.accounting) figure->value = static_cast<double>(run.accounting->lost + run.accounting->deleted);
+  return figure;
+}
+
 struct FigureKind {
   std::string_view name;
   std::string_view label;
@@ -78,7 +85,7 @@ constexpr FigureKind kFigureKinds[] = {
     {"latency_p99", "Latency p99", FigureUnit::kSeconds, p99_latency_of},
     {"fault_free_latency_p50", "Fault-free latency p50", FigureUnit::kSeconds, median_latency_of, true},
     {"fault_free_latency_p99", "Fault-free latency p99", FigureUnit::kSeconds, p99_latency_of, true},
-    {"lost", "Lost records", FigureUnit::kCount, deviations_of<&faults::Finding::lost>},
+    {"lost", "Lost records", FigureUnit::kCount, lost_records_of},
     {"duplicated", "Duplicated records", FigureUnit::kCount, deviations_of<&faults::Finding::doubled>},
     {"late", "Late records", FigureUnit::kCount,
      [](const RunResult& run) {

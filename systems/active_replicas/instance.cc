@@ -13,6 +13,7 @@
 #include "systems/active_replicas/invariants.h"
 #include "systems/active_replicas/job_tracker.h"
 #include "systems/pipeline/checks/gathering.h"
+#include "systems/pipeline/checks/unread_input.h"
 #include "systems/pipeline/invariants/invariants.h"
 #include "systems/pipeline/run/pipeline_run.h"
 #include "systems/pipeline/workload/partitioning.h"
@@ -35,7 +36,11 @@ class ReplicasEngine final : public pipeline::StreamEngine {
   void describe(Details& details) const override { tracker_.describe(cluster().now(), details); }
   std::string event_text(const Event& event) const override { return tracker_.text_of(event); }
 
-  std::optional<Cause> explain(const Finding& violation) const override { return failures_.explain(violation); }
+  std::optional<Cause> explain(const Finding& violation) const override {
+    if (std::optional<Cause> cause = failures_.explain(violation)) return cause;
+    if (deleted_source_.empty()) return {};
+    return pipeline::explain_failed_source(deployment(), deleted_source_, violation);
+  }
 
  private:
   Job make_job(const ReplicasConfig& config) {
@@ -74,6 +79,10 @@ class ReplicasEngine final : public pipeline::StreamEngine {
   void translate(const Event& event, std::vector<Milestone>& out) override {
     tracker_.follow(event, out);
     copies_.observe(event);
+    if (kLogFailed.matches(event) && event.values[1] == static_cast<int64_t>(engine::LogStatus::kOutOfRange)) {
+      const engine::TaskPlan& task = job_.plan.task(static_cast<uint32_t>(event.values[0]));
+      deleted_source_ = job_.spec.vertices[job_.plan.chains[task.chain].vertices.front()].name;
+    }
     if (kWorkerLost.matches(event))
       failures_.add(event.at,
                     {"the coordinator declared a worker dead",
@@ -135,6 +144,7 @@ class ReplicasEngine final : public pipeline::StreamEngine {
   CopyTable copies_;
   scenarios::SpontaneousFailures failures_;
   std::shared_ptr<pipeline::Gathered> gathered_ = std::make_shared<pipeline::Gathered>();
+  std::string deleted_source_;  // of a copy that needed input which retention had deleted
   Time converging_since_ = Time::never();
 };
 

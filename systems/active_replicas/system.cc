@@ -39,6 +39,7 @@ faults:
   - {at: 12s, power_off: worker-2, restart_after: 8s}
 expect:
   output_gap: 2s
+  late: 0    # a window may drop no record as late
 )";
 
 class ReplicasSystem final : public pipeline::StreamSystem {

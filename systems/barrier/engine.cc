@@ -16,6 +16,7 @@
 #include "systems/barrier/trace/run_report.h"
 #include "systems/barrier/trace/slot_waits.h"
 #include "systems/barrier/trace/stall_cause.h"
+#include "systems/barrier/trace/unassigned_sources.h"
 #include "systems/barrier/world/job_progress.h"
 #include "systems/barrier/world/rescale_client.h"
 #include "systems/barrier/world/vocabulary.h"
@@ -119,6 +120,7 @@ class BarrierEngine final : public pipeline::StreamEngine {
 
   std::optional<Cause> explain_wait(const Finding& violation,
                                     const pipeline::ConsumerEvidence& consumer) const override {
+    if (auto cause = explain_unassigned_source(deployment(), context().history, violation, consumer)) return cause;
     return explain_commit_wait(violation, consumer, scenario());
   }
 

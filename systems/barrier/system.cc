@@ -23,6 +23,7 @@
 #include "systems/kafka/replication/caveats.h"
 #include "systems/kafka/replication/log.h"
 #include "systems/pipeline/caveats.h"
+#include "systems/pipeline/checks/unread_input.h"
 #include "systems/pipeline/guarantee.h"
 #include "systems/pipeline/plan_variants.h"
 #include "systems/pipeline/worker_speed.h"
@@ -63,6 +64,7 @@ faults:
 # Every run also checks the built-in invariants (`wavetank list --invariants`).
 expect:
   guarantee: exactly_once
+  late: 0                      # a window may drop no record as late
   recovery_time: {max: 30s}    # from the fault until the job has caught up
 )";
 
@@ -142,8 +144,7 @@ const SystemKind& barrier_kind() {
     kind.vocabulary_version = engine::kEventVocabularyVersion;
     kind.summary = "A stream engine that checkpoints by barriers, as Flink does.";
     kind.differences = kafka::log_difference_names();
-    kind.differences.insert(kind.differences.end(),
-                            {pipeline::kKafkaTimeoutLimits, pipeline::kRocksDbDiskError, pipeline::kAddedPartitions});
+    kind.differences.insert(kind.differences.end(), {pipeline::kKafkaTimeoutLimits, pipeline::kRocksDbDiskError, pipeline::kAddedPartitions, pipeline::kRetentionTiming});
     std::ranges::copy(kDifferenceNames, std::back_inserter(kind.differences));
     kind.invariants = barrier_invariant_names();
     kind.example = kStarterScenario;

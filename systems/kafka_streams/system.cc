@@ -48,7 +48,7 @@ streams:
 faults:
   - {at: 12s, kill: worker-2}
 expect:
-  late: 0
+  late: 0    # a window may drop no record as late
 )";
 
 class KafkaStreamsSystem final : public pipeline::StreamSystem, public pipeline::TunableSystem {

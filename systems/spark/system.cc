@@ -43,6 +43,8 @@ spark:
   trigger: 2s
 faults:
   - {at: 12s, kill: worker-2, restart_after: 3s}
+expect:
+  late: 0    # a window may drop no record as late
 )";
 
 std::string spark_duration(Duration duration) {

@@ -36,7 +36,8 @@ class TallyModel final : public pipeline::OutputModel {
     pipeline::AbsentRows absent;
     for (const uint64_t fingerprint : late_) absent.late.push_back({.fingerprint = fingerprint});
     for (const auto& [sink, tally] : facts_.sinks)
-      for (const auto& [fingerprint, loss] : tally.lost) absent.missing.push_back({.fingerprint = fingerprint});
+      for (const auto& [fingerprint, loss] : tally.lost)
+        (loss == Loss::kLate ? absent.late : absent.missing).push_back({.fingerprint = fingerprint});
     return absent;
   }
 

@@ -35,6 +35,8 @@ storm:
   message_timeout: 10s
 faults:
   - {at: 12s, kill: worker-2, restart_after: 3s}
+expect:
+  late: 0    # a window may drop no record as late
 )";
 
 bool has_setting(const engine::VertexSpec& vertex, std::string_view key, std::string_view value) {

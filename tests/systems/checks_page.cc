@@ -63,6 +63,10 @@ The table has the barrier engine's settings; the [other systems](systems) name t
 | `engine.checkpoint.timeout` | Checkpoints always time out. | The timeout is fixed. The same seed recovers with a longer timeout, and there a checkpoint needs more healthy time than the configured timeout. |
 | `engine.restart.attempts`, `engine.restart.strategy` | The job fails permanently. | The job failed more often than the strategy allows, and the same seed recovers with unlimited restarts. |
 | `engine.retention.time`, `engine.retention.size` | Every restart fails on deleted input. | Retention does not wait for the job, a source failed after a trim, and the same seed recovers when the input is kept. |
+| `engine.retention.time`, `engine.retention.size` | Records are lost. | A source skipped offsets that a broker had trimmed. |
+| `job.sources.NAME.offset_reset` | Records are lost. | A source skipped offsets that were still in the log. |
+| `job.sources.NAME.discovery_interval` | Output is delayed, late or never complete. | An added partition had no reader for longer than the limit, while the job read the others. |
+| `job.sources.NAME.idle_timeout` | No window fires. | Under `flink-2`, the source had more tasks than partitions during the longest output gap. |
 | `engine.checkpoint.rollback` | Every restore fails. | A fault damaged the latest checkpoint, and the same seed recovers with a rollback. |
 | `engine.replication.unclean_election` | Acknowledged records are lost. | An unclean election truncated a partition below its high watermark. Records missing from other partitions are not attributed. |
 | `engine.replication.fsync` | A partition stays offline. | A majority of its replicas lost unsynced writes and never recovered them. |

@@ -59,7 +59,10 @@ Task::Task(DeployTask deployment, const EngineConfig& config, const Layout& layo
   if (config.checkpoint.incremental) chain_.track_changes();
   if (arrivals != nullptr) chain_.log_arrivals(*arrivals, deployment_.attempt, deployment_.restore_checkpoint);
   if (const VertexSpec* source = vertex_of(deployment_, VertexKind::kSource)) {
-    const auto settings = settings_as<LogSourceSettings>(log_source_options(), source->settings);
+    auto settings = settings_as<LogSourceSettings>(log_source_options(), source->settings);
+    // KafkaSource resets to its starting offsets, which are the earliest; FlinkKafkaConsumer keeps Kafka's default.
+    if (settings.offset_reset == "auto" && config.models_flink() && !settings.captures_changes())
+      settings.offset_reset = config.profile == "flink-1.12" ? "latest" : "earliest";
     source_.emplace(deployment_.source_topic, deployment_.source_partitions, settings,
                     kafka::consumer_requests(config.request, layout, deployment_.source_topic), config.weight.record,
                     &budget_);

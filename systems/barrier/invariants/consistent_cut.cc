@@ -13,6 +13,7 @@
 
 #include "engine/barrier/roles/unaligned_events.h"
 #include "engine/events/events.h"
+#include "engine/log/input_reader.h"
 #include "systems/barrier/evidence/channel_flows.h"
 #include "systems/barrier/evidence/plan_history.h"
 #include "systems/barrier/invariants/invariants.h"
@@ -41,6 +42,11 @@ class ConsistentCut final : public Invariant {
     if (engine::barrier::kChannelStored.matches(event)) {
       const auto [checkpoint, task, channel, records, fingerprint] = event.values;
       books_[checkpoint][task].stored.emplace_back(channel, static_cast<uint64_t>(fingerprint));
+      return;
+    }
+    if (engine::kSourceSkipped.matches(event)) {
+      const auto [topic, partition, from, to, unused] = event.values;
+      skips_[{event.attempt, {topic, partition}}].emplace_back(from, to);
       return;
     }
     const int64_t checkpoint = engine::checkpoint_of(event);
@@ -121,6 +127,8 @@ class ConsistentCut final : public Invariant {
     int64_t offset = 0;
   };
   using Positions = std::map<std::pair<int64_t, int64_t>, Position>;  // by (topic, partition)
+  /// By attempt and partition: the offsets [from, to) that a source passed over. The guarantee judges their loss.
+  using Skips = std::map<std::pair<uint32_t, std::pair<int64_t, int64_t>>, std::vector<std::pair<int64_t, int64_t>>>;
   struct Book {
     uint32_t attempt = 0;
     uint64_t kept = 0;
@@ -153,6 +161,7 @@ class ConsistentCut final : public Invariant {
           topology_(cut.topology_),
           plan_(topology_.plans ? topology_.plans->of_attempt(part.attempt) : nullptr),
           flows_(cut.flows_),
+          skips_(cut.skips_),
           checkpoint_(part.checkpoint),
           books_(find(cut, part.checkpoint)),
           snapshots_(books_.size()),
@@ -278,6 +287,15 @@ class ConsistentCut final : public Invariant {
       return heirs.empty() ? 0 : heirs[subtask % heirs.size()];
     }
 
+    /// Of the fingerprints at the offsets [from, to); nothing if the log was not read that far.
+    std::optional<uint64_t> sum_between(std::pair<int64_t, int64_t> partition, int64_t from, int64_t to) const {
+      const auto topic = static_cast<uint32_t>(partition.first);
+      const auto number = static_cast<uint32_t>(partition.second);
+      const auto before = log_.input_fingerprint(topic, number, static_cast<uint64_t>(from));
+      const auto through = log_.input_fingerprint(topic, number, static_cast<uint64_t>(to));
+      return before && through ? std::optional(*through - *before) : std::nullopt;
+    }
+
     void judge_source(int64_t task, const Book& book) {
       uint64_t named = 0;
       bool known = static_cast<bool>(log_.input_fingerprint) && !book.positions.empty();
@@ -287,12 +305,12 @@ class ConsistentCut final : public Invariant {
           complain(fmt::format("{} started at offset {} of {}, but the restored checkpoint has offset {}",
                                task_name(task), position.base, partition_name(partition), base));
         if (!known) continue;
-        const auto topic = static_cast<uint32_t>(partition.first);
-        const auto number = static_cast<uint32_t>(partition.second);
-        const auto from = log_.input_fingerprint(topic, number, static_cast<uint64_t>(position.base));
-        const auto to = log_.input_fingerprint(topic, number, static_cast<uint64_t>(position.offset));
-        known = from && to;
-        if (known) named += *to - *from;
+        const std::optional<uint64_t> sum = sum_between(partition, position.base, position.offset);
+        known = sum.has_value();
+        named += sum.value_or(0);
+        if (const auto skips = skips_.find({book.attempt, partition}); skips != skips_.end())
+          for (const auto& [from, to] : skips->second)
+            if (to <= position.offset) named -= sum_between(partition, from, to).value_or(0);
       }
       if (!known || book.received == named) return;
       const auto [word, which] = difference(book.received, named);
@@ -372,6 +390,7 @@ class ConsistentCut final : public Invariant {
     const Topology& topology_;
     const PlanSpan* plan_;  ///< null unless the job can rescale
     const ChannelFlows& flows_;
+    const Skips& skips_;
     const int64_t checkpoint_;
     Books books_;
     const size_t snapshots_;  ///< of the whole checkpoint
@@ -391,6 +410,7 @@ class ConsistentCut final : public Invariant {
   std::map<int64_t, Books> books_;                              // by checkpoint
   std::map<int64_t, Time> complete_;
   ChannelFlows flows_;
+  Skips skips_;
 };
 
 }  // namespace
@@ -401,7 +421,8 @@ const scenarios::InvariantDescription& consistent_cut_description() {
       .sentence = "A completed checkpoint reflects exactly the input up to its source offsets.",
       .checks =
           "Tasks report sums of record fingerprints at each barrier. A source must have read exactly the log between "
-          "its restored and checkpointed offsets. Each channel must have delivered exactly what was sent before the "
+          "its restored and checkpointed offsets, except what an offset reset skipped. Each channel must have "
+          "delivered exactly what was sent before the "
           "barrier; records that an unaligned checkpoint stores count as delivered, and as sent again after a restore. "
           "An operator chain's restored state plus its input must equal its state plus its output.",
       .witness =

@@ -6,30 +6,53 @@
 #include "engine/events/events.h"
 #include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
+#include "systems/barrier/evidence/plan_history.h"
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/machines.h"
 #include "systems/pipeline/workload/partitioning.h"
 
 namespace wavetank::barrier {
+namespace {
+
+/// A restart that the enumerator outlives: any but a global failover and a rescale.
+bool is_task_failover(const Event& event) {
+  if (engine::kind_of(event) != engine::EventKind::kJobFailing || stops_for_rescale(event)) return false;
+  const auto reason = static_cast<engine::FailureReason>(engine::read<engine::events::JobFailing>(event).reason);
+  return reason != engine::FailureReason::kCoordinator && reason != engine::FailureReason::kCheckpoints;
+}
+
+}  // namespace
 
 void add_discovery_caveat(const scenarios::Scenario& scenario, const faults::History& history, Details& details) {
-  if (pipeline::engine_of(scenario).profile != "flink-2") return;
+  const engine::EngineConfig& config = pipeline::engine_of(scenario);
+  // The adaptive scheduler creates a new enumerator at every restart.
+  if (config.profile != "flink-2" || config.scheduler.adapts()) return;
+  const engine::JobSpec& job = pipeline::job_of(scenario);
   Time discovered_by;
-  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices) {
+  Duration longest;
+  for (const engine::VertexSpec& vertex : job.vertices) {
     if (vertex.kind != engine::VertexKind::kSource) continue;
     const engine::PartitionCounts counts = pipeline::partition_counts(scenario, vertex);
     if (!counts.grows()) continue;
     const Duration interval = engine::settings_from<engine::LogSourceSettings>(vertex).discovery_interval.value_or(
         engine::kDefaultDiscoveryInterval);
     discovered_by = std::max(discovered_by, interval == 0_s ? Time::never() : counts.steps.back().at + interval);
+    longest = std::max(longest, interval);
   }
-  for (size_t i = 0; i < history.size() && history[i].at < discovered_by; ++i)
-    if (engine::kind_of(history[i]) == engine::EventKind::kTaskRunning && history[i].attempt > 1)
-      return pipeline::add_caveat(pipeline::kAddedPartitions,
-                                  "A restarted task looks for added partitions at once. Flink's enumerator keeps its "
-                                  "own schedule unless the JobManager fails over, so it may discover them at another "
-                                  "time.",
-                                  true, details);
+  const faults::History& outline = history.outline();
+  bool restarted = false;
+  for (size_t i = 0; i < outline.size() && outline[i].at < discovered_by; ++i)
+    restarted = restarted || is_task_failover(outline[i]);
+  if (!restarted) return;
+  std::string text =
+      "A restarted task looked for added partitions at once. Flink's enumerator keeps its own schedule unless the "
+      "whole job is restarted, so it may discover them at another time.";
+  // The time of the discovery decides which records are late, and whether retention has deleted any.
+  if (discovered_by == Time::never() || config.retention.bounded() ||
+      std::ranges::any_of(job.vertices, engine::combines_records))
+    pipeline::add_caveat(pipeline::kAddedPartitions, std::move(text), true, details);
+  else
+    pipeline::add_timing_caveat(pipeline::kAddedPartitions, std::move(text), {longest, longest}, details);
 }
 
 }  // namespace wavetank::barrier

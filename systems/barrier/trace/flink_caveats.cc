@@ -12,6 +12,7 @@
 #include "engine/barrier/control/region_events.h"
 #include "engine/barrier/roles/unaligned_events.h"
 #include "engine/events/events.h"
+#include "engine/operators/log_source.h"
 #include "systems/barrier/difference_names.h"
 #include "systems/barrier/trace/slot_waits.h"
 #include "systems/pipeline/caveats.h"
@@ -40,6 +41,7 @@ struct Exposure {
   bool long_transaction = false;  ///< one was committed after more than a broker allows by default
   bool marginal_expiry = false;   ///< a commit was refused so soon after the timeout that Kafka might accept it
   bool early_slot_wait = false;   ///< during a standalone cluster's start-up time
+  bool trimmed = false;           ///< retention deleted records
   bool broker_failed = false;
   std::optional<Duration> messages_disturbed;  ///< the length of the longest such fault
   bool store_unreachable = false;
@@ -63,6 +65,9 @@ class ExposureScan {
         break;
       case EventKind::kJobFailing:
         job_failing(engine::read<events::JobFailing>(event), event.at, engine::barrier::is_regional(event));
+        break;
+      case EventKind::kLogTrimmed:
+        exposure_.trimmed = true;
         break;
       case EventKind::kJobFailed:
         exposure_.job_failed = std::min(exposure_.job_failed, event.at);
@@ -184,6 +189,14 @@ bool worker_returned(const FinishedRun& run, Time deadline) {
   return false;
 }
 
+/// With `offset_reset: none`, Flink's source fails on deleted input too.
+bool refuses_offset_reset(const scenarios::Scenario& scenario) {
+  return std::ranges::any_of(pipeline::job_of(scenario).vertices, [](const engine::VertexSpec& vertex) {
+    return vertex.kind == engine::VertexKind::kSource &&
+           engine::settings_from<engine::LogSourceSettings>(vertex).offset_reset == "none";
+  });
+}
+
 Exposure exposure_of(const engine::EngineConfig& config, const FinishedRun& run) {
   ExposureScan scan(config, run.plan);
   const faults::History& outline = run.history.outline();
@@ -286,10 +299,10 @@ class FlinkCaveats {
                           "Messages were lost or altered, and the engine retransmitted them. Flink's TCP backoff and "
                           "its 10 s RPC timeout are not simulated, so Flink may restart where this run did not.",
                           *met_.messages_disturbed);
-    add_extra_failure({Reason::kSource}, kFlinkSourceRetries,
-                      "A source task failed. Flink's KafkaSource instead retries an unreachable broker indefinitely, "
-                      "and by default skips input that retention has deleted (offset_reset: earliest).",
-                      0_s);
+    if (!(met_.trimmed && refuses_offset_reset(scenario_)))
+      add_extra_failure({Reason::kSource}, kFlinkSourceRetries,
+                        "A source task failed. Flink's KafkaSource instead retries an unreachable broker indefinitely.",
+                        0_s);
     add_extra_failure(
         {Reason::kRestore, Reason::kUnreadable, Reason::kReadRefused}, kFlinkInlineState,
         "A restore could not read the snapshot store. Flink keeps checkpoint metadata and state below "

@@ -16,6 +16,7 @@
 #include "systems/barrier/checks/covered_input.h"
 #include "systems/barrier/evidence/plan_history.h"
 #include "systems/barrier/spec.h"
+#include "systems/barrier/trace/unassigned_sources.h"
 
 namespace wavetank::barrier {
 namespace {
@@ -246,6 +247,8 @@ Duration normal_commit_wait(const scenarios::Scenario& scenario) {
 std::string stall_cause(const pipeline::Deployment& deployment, const faults::History& history,
                         const pipeline::ResultWait& wait) {
   if (wait.input.place.source == nullptr) return {};
+  if (const auto unassigned = find_unassigned_source(deployment, history, wait.from, wait.until))
+    return unassigned->text();
   const Duration notable = (wait.until - wait.from) / kNotableFraction;
   const Time released = std::clamp(wait.input.arrival, wait.from, std::max(wait.until, wait.from));
   const JobStates job(deployment, history, released, wait.until);

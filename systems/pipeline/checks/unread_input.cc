@@ -5,10 +5,13 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "engine/events/events.h"
 #include "engine/log/input_reader.h"
+#include "systems/pipeline/caveats.h"
 #include "systems/pipeline/guarantee.h"
+#include "systems/pipeline/run/vocabulary.h"
 
 namespace wavetank::pipeline {
 namespace {
@@ -17,22 +20,44 @@ engine::PartitionId partition_in(const Event& event) {
   return {static_cast<uint32_t>(event.values[0]), static_cast<uint32_t>(event.values[1])};
 }
 
-Cause retention_cause(const Deployment& deployment, uint32_t topic, std::string_view consequence) {
+/// How long ago the record at `offset` arrived, at least: an offset is never below the record's index.
+Duration age_of_input(const Deployment& deployment, engine::PartitionId id, uint64_t offset, Time now) {
+  const auto source = std::ranges::find(deployment.inputs.sources, id.topic, &SourceInput::topic);
+  if (source == deployment.inputs.sources.end() || offset >= source->workload.count(id.partition)) return {};
+  return now - source->workload.arrival(id.partition, offset);
+}
+
+/// `age`: of the oldest record that the job missed; 0s if unknown.
+Cause retention_cause(const Deployment& deployment, const std::string& source, std::string_view consequence,
+                      Duration age) {
   const engine::RetentionConfig& retention = engine_of(*deployment.scenario).retention;
-  const std::string setting = retention.time != Duration{} ? "engine.retention.time" : "engine.retention.size";
-  const bool both = retention.time != Duration{} && retention.size.bytes != 0;
-  return {.setting = setting,
-          .advice = fmt::format("The brokers deleted input of '{}' before the job had read it, {}. Raise {}{} to hold "
-                                "the input of the longest outage and of the recovery after it.",
-                                deployment.plan.topics.at(topic).vertex, consequence, setting,
-                                both ? " and engine.retention.size" : ""),
-          .symptom = "retention deleted input that the job had not read"};
+  const bool by_time = retention.time != Duration{};
+  const bool by_size = retention.size.bytes != 0;
+  Cause cause{.setting = by_time ? "engine.retention.time" : "engine.retention.size",
+              .advice = fmt::format("The brokers deleted input of '{}' before the job had read it, {}.", source, consequence),
+              .symptom = "input was deleted"};
+  if (by_time && !by_size && age != Duration{}) {
+    cause.value = "at least " + format_option(1_min * (2 * std::max(age, retention.time) / 1_min + 1));
+    cause.advice += fmt::format(" Set {} to {}.", cause.setting, cause.value);
+  } else {
+    cause.advice += fmt::format(" Raise {}{} to hold the input of the longest outage and of the recovery after it.",
+                                cause.setting, by_time && by_size ? " and engine.retention.size" : "");
+  }
+  return cause;
+}
+
+constexpr std::string_view kReaderFails = "and its reader fails at that offset";
+
+bool is_of_standstill(const Finding& violation) {
+  constexpr std::string_view kInvariants[] = {"convergence", "recovery-time",  "output-gap",         "latency",
+                                              "undisturbed", "failure-masked", "redundancy-restored"};
+  return std::ranges::count(kInvariants, violation.invariant) != 0;
 }
 
 Cause offset_reset_cause(const Deployment& deployment, uint32_t topic, std::string_view problem) {
   const std::string setting = fmt::format("job.sources.{}.offset_reset", deployment.plan.topics.at(topic).vertex);
   return {.setting = setting,
-          .advice = fmt::format("A reader without a valid committed offset {}. Set {}: earliest (auto.offset.reset).",
+          .advice = fmt::format("A reader without a valid committed offset {}. Set {} to earliest (auto.offset.reset).",
                                 problem, setting),
           .value = "earliest"};
 }
@@ -50,7 +75,7 @@ std::vector<SkippedRange> skipped_ranges(const faults::History& history) {
     } else if (engine::kSourceSkipped.matches(event)) {
       const auto from = static_cast<uint64_t>(event.values[2]);
       const auto to = static_cast<uint64_t>(event.values[3]);
-      ranges.push_back({partition_in(event), from, to, std::max(from, std::min(starts[partition_in(event)], to))});
+      ranges.push_back({partition_in(event), from, to, std::max(from, std::min(starts[partition_in(event)], to)), event.at});
     }
   }
   return ranges;
@@ -58,11 +83,15 @@ std::vector<SkippedRange> skipped_ranges(const faults::History& history) {
 
 std::optional<Cause> explain_unread_input(const Deployment& deployment, const faults::History& history,
                                           const Finding& violation) {
-  constexpr std::string_view kOfStandstill[] = {"convergence", "recovery-time", "output-gap", "latency", "undisturbed"};
-  if (std::ranges::count(kOfStandstill, violation.invariant) != 0) {
-    for (size_t i = 0; i < history.size(); ++i)
-      if (engine::kSourceOutOfRange.matches(history[i]))
-        return retention_cause(deployment, partition_in(history[i]).topic, "and its reader fails at that offset");
+  const auto source_of = [&](engine::PartitionId id) { return deployment.plan.topics.at(id.topic).vertex; };
+  if (is_of_standstill(violation)) {
+    for (size_t i = 0; i < history.size(); ++i) {
+      const Event event = history[i];
+      if (!engine::kSourceOutOfRange.matches(event)) continue;
+      const engine::PartitionId id = partition_in(event);
+      return retention_cause(deployment, source_of(id), kReaderFails,
+                             age_of_input(deployment, id, static_cast<uint64_t>(event.values[2]), event.at));
+    }
     return {};
   }
   const bool lacks_rows = violation.invariant == guarantee_invariant(*deployment.scenario) && violation.lost != 0;
@@ -70,10 +99,46 @@ std::optional<Cause> explain_unread_input(const Deployment& deployment, const fa
   const std::vector<SkippedRange> ranges = skipped_ranges(history);
   for (const SkippedRange& range : ranges)
     if (range.deleted_to > range.from)
-      return retention_cause(deployment, range.partition.topic, "and its reader skipped those records");
+      return retention_cause(deployment, source_of(range.partition), "and its reader skipped those records",
+                             age_of_input(deployment, range.partition, range.from, range.at));
   if (ranges.empty()) return {};
   return offset_reset_cause(deployment, ranges.front().partition.topic,
                             "started at the end of its partition and skipped the records before it");
+}
+
+std::optional<Cause> explain_failed_source(const Deployment& deployment, const std::string& source,
+                                           const Finding& violation) {
+  if (!is_of_standstill(violation)) return {};
+  return retention_cause(deployment, source, kReaderFails, {});
+}
+
+void add_retention_caveat(const Deployment& deployment, const faults::History& history, Details& details) {
+  const engine::EngineConfig& config = engine_of(*deployment.scenario);
+  if (config.retention.waits_for_job || config.retention.time == Duration{}) return;
+  if (deployment.layout.kafka == nullptr && !config.models_flink()) return;
+  std::map<uint32_t, std::pair<engine::PartitionId, int64_t>> positions;  // by unit
+  for (const SourceInput& source : deployment.inputs.sources)
+    for (uint32_t p = 0; p < source.workload.partitions(); ++p)
+      positions[input_unit({source.topic, p})].first = {source.topic, p};
+  const std::vector<SkippedRange> skipped = skipped_ranges(history);
+  const faults::History& milestones = history.milestones();
+  for (size_t i = 0; i < milestones.size(); ++i) {
+    const Milestone read = faults::milestone_of(milestones[i]);
+    const auto place = read.kind == Milestone::kRead ? positions.find(read.unit) : positions.end();
+    if (place == positions.end()) continue;
+    const engine::PartitionId id = place->second.first;
+    const int64_t from = std::exchange(place->second.second, read.position);
+    // After a skip the brokers have been shown to delete unread input.
+    if (read.position <= from || std::ranges::count(skipped, id, &SkippedRange::partition) != 0) continue;
+    if (const Duration age = age_of_input(deployment, id, static_cast<uint64_t>(from), milestones[i].at);
+        age > config.retention.time)
+      return add_caveat(kRetentionTiming,
+                        fmt::format("The job processed input of '{}' that was {} old, and engine.retention.time is {}. "
+                                    "Kafka may have deleted it by then; that depends on its segments.",
+                                    deployment.plan.topics.at(id.topic).vertex, for_people(age),
+                                    format_option(config.retention.time)),
+                        true, details);
+  }
 }
 
 }  // namespace wavetank::pipeline

@@ -6,6 +6,7 @@
 #include "faults/injector.h"
 #include "systems/kafka/replication/caveats.h"
 #include "systems/kafka/replication/log.h"
+#include "systems/pipeline/checks/discovery_cause.h"
 #include "systems/pipeline/checks/ingest_evidence.h"
 #include "systems/pipeline/checks/output_stalls.h"
 #include "systems/pipeline/checks/readings.h"
@@ -154,6 +155,7 @@ void PipelineRun::complete(std::span<const Finding> findings, scenarios::RunRepo
   kafka::add_log_caveats(log_of(context_),
                          {report.ledger, findings, limits.output_gap || limits.latency != faults::LatencyLimits{}},
                          report.details);
+  add_retention_caveat(deployment(), history(), report.details);
   if (!rows_file_.empty()) report.trouble = write_rows(deployment(), rows_file_);
 }
 
@@ -161,6 +163,7 @@ std::optional<Cause> PipelineRun::explain(const Finding& violation) const {
   if (std::optional<Cause> cause = kafka::explain_by_log(log_of(context_), violation)) return cause;
   if (std::optional<Cause> cause = explain_unread_input(deployment(), history(), violation)) return cause;
   if (std::optional<Cause> cause = engine_->explain(violation)) return cause;
+  if (std::optional<Cause> cause = explain_discovery(deployment(), history(), violation)) return cause;
   return engine_->explain_wait(violation, consumer_);
 }
 

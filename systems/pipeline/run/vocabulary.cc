@@ -9,6 +9,7 @@
 #include "engine/log/input_reader.h"
 #include "engine/log/message_names.h"
 #include "systems/kafka/replication/log.h"
+#include "systems/pipeline/checks/unread_input.h"
 #include "systems/pipeline/invariants/invariants.h"
 #include "systems/pipeline/run/console_client.h"
 #include "systems/pipeline/run/ingest_client.h"
@@ -159,6 +160,7 @@ void add_shared_vocabulary(SystemKind& kind) {
     messages.push_back({.name = name, .internal = true});
   std::ranges::move(kafka::replication_messages(), std::back_inserter(messages));
   kind.vocabulary = Vocabulary(std::move(events), std::move(messages));
+  kind.differences.push_back(kRetentionTiming);
   static const std::vector<InvariantName> kOfOutput = output_invariant_names();
   kind.invariants.insert(kind.invariants.begin(), kOfOutput.begin(), kOfOutput.end());
   for (const InvariantName& invariant : kafka::log_invariant_names()) kind.invariants.push_back(invariant);

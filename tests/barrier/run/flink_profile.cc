@@ -243,15 +243,15 @@ expect: {converge_within: 5min}
   EXPECT_EQ(Events(scenario).count(EventKind::kJobFinished), 1);
 }
 
-TEST(FlinkProfile, does_not_recover_after_retention_has_deleted_unread_input) {
+TEST(FlinkProfile, skips_unread_input_that_retention_has_deleted) {
   scenarios::Scenario scenario = flink_scenario(kCopyJob, R"(cluster: {workers: {count: 1, slots: 1}}
 workload: {rate: 20/s, duration: 2min}
 faults: [{at: 20s, kill: worker-1, restart_after: 80s}]
 )");
   pipeline::engine_of(scenario).retention.time = 30_s;
   const scenarios::RunResult result = scenarios::run(scenario, 1, {});
-  EXPECT_NE(result.outcome, scenarios::Outcome::kHeld);
-  EXPECT_TRUE(has_caveat(result, "retention has deleted"));
+  EXPECT_EQ(scenarios::violated_by(result), std::vector<std::string>{"exactly-once"});
+  EXPECT_GT(result.accounting.value_or(Accounting{}).deleted, 0u);
   pipeline::engine_of(scenario).retention.waits_for_job = true;
   EXPECT_EQ(scenarios::run(scenario, 1, {}).outcome, scenarios::Outcome::kHeld);
 }

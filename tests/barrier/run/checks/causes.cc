@@ -92,7 +92,10 @@ TEST(Causes, a_job_that_runs_out_of_restarts_names_the_attempts_or_the_strategy)
 
 TEST(Causes, input_that_was_deleted_during_an_outage_names_the_retention_time) {
   expect_cause("faults: [{at: 10s, kill: worker-1, restart_after: 60s}]\n",
-               {"engine.retention.time=10s", "workload.rate=200/s", "workload.duration=90s"}, "convergence",
+               {"engine.retention.time=10s", "workload.rate=200/s", "workload.duration=90s"}, "exactly-once",
+               "engine.retention.time");
+  expect_cause("faults: [{at: 10s, kill: worker-1, restart_after: 60s}]\n",
+               {"engine.retention.time=10s", "workload.duration=90s", "job.sources.in.offset_reset=none"}, "convergence",
                "engine.retention.time");
 }
 

@@ -1,0 +1,16 @@
+// Violations that follow from the time that readers took to discover added partitions.
+#pragma once
+
+#include <optional>
+
+#include "faults/history.h"
+#include "systems/pipeline/run/deployment.h"
+#include "wavetank/instance.h"
+
+namespace wavetank::pipeline {
+
+/// Names `discovery_interval` if the input of an added partition waited for a reader for longer than `violation` allows.
+std::optional<Cause> explain_discovery(const Deployment& deployment, const faults::History& history,
+                                       const Finding& violation);
+
+}  // namespace wavetank::pipeline
