@@ -17,7 +17,8 @@ using scenarios::AccountedCount;
 bool is_expected_drop(const AccountedCount& count, const scenarios::ScenarioResult* scenario,
                       const scenarios::RunResult& run) {
   // A violated invariant reports the losses itself.
-  if (count.count == &Accounting::lost && run.outcome != scenarios::Outcome::kHeld) return true;
+  const bool missing = count.count == &Accounting::lost || count.count == &Accounting::deleted;
+  if (missing && run.outcome != scenarios::Outcome::kHeld) return true;
   if (scenario == nullptr) return false;
   if (count.count != &Accounting::late) return scenario->searched || scenarios::limit_on(count, *scenario).has_value();
   const bool wrong_size = std::ranges::any_of(run.findings, [](const faults::Finding& finding) {

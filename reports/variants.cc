@@ -65,9 +65,11 @@ Measured deviations_of(const RunResult& run) {
 
 /// From the accounting, so that a record which a window dropped is late under every system, and not also lost.
 Measured lost_records_of(const RunResult& run) {
-  Measured figure = deviations_of<&faults::Finding::lost>(run);
-  if (figure && run.accounting) figure->value = static_cast<double>(run.accounting->lost + run.accounting->deleted);
-  return figure;
+  const Measured checked = deviations_of<&faults::Finding::lost>(run);
+  if (!run.accounting || !run.counts.of_records) return checked;
+  const uint64_t lost = run.accounting->lost + run.accounting->deleted;
+  if (!checked && lost == 0) return std::nullopt;
+  return RunFigure{static_cast<double>(lost), !checked || checked->lower_bound};
 }
 
 struct FigureKind {

@@ -50,9 +50,8 @@ inline constexpr DifferenceName kFlinkRpcTimeout{
     "flink-rpc-timeout", "Messages were lost or delayed. Flink's 10 s RPC timeout can restart the job."};
 inline constexpr DifferenceName kFlinkSavepointStop{
     "flink-savepoint-stop", "The job failed between its savepoint and its stop. Flink does not resume it by itself."};
-inline constexpr DifferenceName kFlinkSourceRetries{
-    "flink-source-retries",
-    "A source task failed. Flink's KafkaSource retries indefinitely."};
+inline constexpr DifferenceName kFlinkSourceRetries{"flink-source-retries",
+                                                    "A source task failed. Flink's KafkaSource retries indefinitely."};
 inline constexpr DifferenceName kFlinkStorageRetries{
     "flink-storage-retries", "The snapshot store was unreachable. Flink's file system client can fail the job sooner."};
 inline constexpr DifferenceName kFlinkTableRead{

@@ -173,7 +173,7 @@ class AddedPartitions(ModelCase):
             ("at: 1s, add_partitions: 0", "at least 1"),
             ("at: 1s, add_partitions: {source: clicks, count: 1}", "no source 'clicks'"),
             ("at: 1s, add_partitions: 5000", "at most"),
-            ("on: {milestone: saved}, add_partitions: 1", "`at` only"),
+            ("on: {milestone: saved}, add_partitions: 1", "fixed before the run"),
         ):
             with self.subTest(fault):
                 self.assertIn(message, self.expect(INVALID, COPY + f"faults: [{{{fault}}}]\n").printed)

@@ -60,6 +60,8 @@ Task::Task(DeployTask deployment, const EngineConfig& config, const Layout& layo
   if (arrivals != nullptr) chain_.log_arrivals(*arrivals, deployment_.attempt, deployment_.restore_checkpoint);
   if (const VertexSpec* source = vertex_of(deployment_, VertexKind::kSource)) {
     auto settings = settings_as<LogSourceSettings>(log_source_options(), source->settings);
+    starts_at_end_ =
+        settings.offset_reset == "latest" && deployment_.attempt > 1 && deployment_.restore_checkpoint == 0;
     // KafkaSource resets to its starting offsets, which are the earliest; FlinkKafkaConsumer keeps Kafka's default.
     if (settings.offset_reset == "auto" && config.models_flink() && !settings.captures_changes())
       settings.offset_reset = config.profile == "flink-1.12" ? "latest" : "earliest";

@@ -205,6 +205,7 @@ class Task final : public Actor {
   std::unique_ptr<StateReads> state_reads_;  ///< null if the worker's memory is unlimited
   std::optional<LogSource> source_;
   const InputTopics* input_topics_ = nullptr;
+  bool starts_at_end_ = false;            ///< restarted without a checkpoint, and with `offset_reset: latest`
   size_t source_batch_limit_ = SIZE_MAX;  ///< in records
   std::unique_ptr<CdcSource> table_;      ///< null unless the source captures changes
   std::unique_ptr<ExternalCalls> calls_;  ///< null without a function or lookup; runs before the chain

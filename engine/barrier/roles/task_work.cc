@@ -233,9 +233,7 @@ void Task::advance_source() {
 /// added partitions.
 void Task::start_source() {
   const PartitionCounts* const counts = input_topics_ ? &input_topics_->at(deployment_.source_topic) : nullptr;
-  if (deployment_.attempt > 1 && deployment_.restore_checkpoint == 0 &&
-      settings_as<LogSourceSettings>(log_source_options(), deployment_.vertices.front().settings).offset_reset == "latest")
-    source_->reset_offsets(counts != nullptr ? counts->initial : UINT32_MAX);
+  if (starts_at_end_) source_->reset_offsets(counts != nullptr ? counts->initial : UINT32_MAX);
   source_->start(now(), {.counts = counts,
                          .default_interval = config_.profile == "flink-1.12" ? 0_s : kDefaultDiscoveryInterval,
                          .idle_without_partitions = config_.profile != "flink-2"});

@@ -34,7 +34,10 @@ class CoveredInputs {
       }
       case EventKind::kSnapshotTaken:
         if (const auto task = positions_.find({event.attempt, engine::task_of(event)}); task != positions_.end())
-          for (const auto& [partition, offset] : task->second) taken_[checkpoint][partition] = offset;
+          for (const auto& [partition, offset] : task->second) {
+            taken_[checkpoint][partition] = offset;
+            readers_[checkpoint][partition.topic].insert(engine::task_of(event));
+          }
         break;
       case EventKind::kLookupsCheckpointed:
         in_flight(checkpoint, engine::read<engine::events::LookupsCheckpointed>(event).emitted);
@@ -64,13 +67,14 @@ class CoveredInputs {
 
   void complete(int64_t checkpoint, Time at) {
     if (covered_.empty() || covered_.back().checkpoint < checkpoint)
-      covered_.push_back({checkpoint, at, taken_[checkpoint], emitted_[checkpoint]});
+      covered_.push_back({checkpoint, at, taken_[checkpoint], emitted_[checkpoint], readers_[checkpoint]});
   }
 
   using Offsets = std::map<PartitionId, uint64_t>;
-  std::map<std::pair<uint32_t, int64_t>, Offsets> positions_;  // by attempt and task
-  std::map<int64_t, Offsets> taken_;                           // by checkpoint
-  std::map<int64_t, std::optional<int64_t>> emitted_;          // by checkpoint
+  std::map<std::pair<uint32_t, int64_t>, Offsets> positions_;         // by attempt and task
+  std::map<int64_t, Offsets> taken_;                                  // by checkpoint
+  std::map<int64_t, std::optional<int64_t>> emitted_;                 // by checkpoint
+  std::map<int64_t, std::map<uint32_t, std::set<int64_t>>> readers_;  // by checkpoint
   std::vector<CoveredInput> covered_;
 };
 
@@ -182,21 +186,30 @@ const CoveredInput* DueOutput::past_lookups(const CoveredInput& covered) const {
   return passed;
 }
 
+bool DueOutput::lacks_partitions(const CoveredInput& covered, uint32_t topic) const {
+  const auto readers = covered.readers.find(topic);
+  if (readers == covered.readers.end() || pipeline::engine_of(*deployment_.scenario).profile != "flink-2") return false;
+  const engine::TaskPlan& task = deployment_.plan.task(static_cast<uint32_t>(*readers->second.begin()));
+  return readers->second.size() < deployment_.plan.chains[task.chain].parallelism;
+}
+
 void DueOutput::read(const pipeline::SourceInput& source, uint32_t partition) {
   const PartitionId id{source.topic, partition};
   Prefix prefix(deployment_.whole.partitions.at(id));
   std::vector<uint64_t>& records = records_.emplace_back();
+  int64_t latest_ns = INT64_MIN;  // of the records that have counted for the watermark
   for (size_t i = 0; i < covered_.size(); ++i) {
     if (const CoveredInput* passed = past_lookups(covered_[i]); passed != nullptr && passed->ends.contains(id))
       prefix.advance(passed->ends.at(id));
     records.push_back(prefix.count());
+    if (!lacks_partitions(covered_[i], source.topic)) latest_ns = prefix.latest_ns();
     for (Gate& gate : gates_) {
       std::optional<int64_t>& watermark = gate.watermarks_ns[i];
       if (!watermark || !gate.sources.contains(source.source)) continue;
-      if (prefix.count() == 0)
+      if (latest_ns == INT64_MIN)
         watermark.reset();
       else
-        watermark = std::min(*watermark, prefix.latest_ns() - source.out_of_order.ns);
+        watermark = std::min(*watermark, latest_ns - source.out_of_order.ns);
     }
   }
 }

@@ -23,6 +23,7 @@ struct CoveredInput {
   /// If it holds lookups or frames in flight: an earlier checkpoint, all of whose input has passed them; 0: there is
   /// none.
   std::optional<int64_t> emitted = {};
+  std::map<uint32_t, std::set<int64_t>> readers = {};  ///< by topic: the tasks that had a partition of it
 };
 
 /// Oldest first. One that was given up again, because the job went on from an older one, is not among them.
@@ -53,6 +54,8 @@ class DueOutput {
   };
   void add_gates(const std::string& sink, const oracle::WindowResults& windows);
   void read(const pipeline::SourceInput& source, uint32_t partition);
+  /// Whether a task of the source had no partition at `covered`, and could hold back the watermark.
+  bool lacks_partitions(const CoveredInput& covered, uint32_t topic) const;
   /// The checkpoint whose input has passed all lookups by the time of `covered`; nullptr if there is none.
   const CoveredInput* past_lookups(const CoveredInput& covered) const;
   /// The place in covered_ of the first checkpoint by which the gate was open and the record read.

@@ -111,7 +111,7 @@ void add_rescale_caveats(const faults::History& history, const pipeline::Deploym
         kFlinkResubmission,
         "The job was submitted again as soon as it had stopped with its savepoint. With Flink, the client or the "
         "Kubernetes operator takes time for that: set restart_after in the rescale step.",
-        {.slower = pipeline::kUnbounded}, details);
+        {.slower = 2 * config.startup.process}, details);  // a client starts, and perhaps a new JobManager
   if (after.failed)
     pipeline::add_caveat(
         kFlinkSavepointStop,

@@ -56,12 +56,13 @@ std::optional<Cause> explain_discovery(const Deployment& deployment, const fault
                          deployment.inputs.end() - source.workload.arrival(p, 0) <= wait.length + 1_s;
       if (!never && !(tolerated && wait.length > *tolerated)) continue;
       const std::string setting = fmt::format("job.sources.{}.discovery_interval", source.source);
-      return Cause{.setting = setting,
-                   .advice = fmt::format("The added partition {}/{} had no reader while the job read the others for {}. "
-                                         "Set a short {} (metadata.max.age.ms, or Flink's partition discovery "
-                                         "interval).",
-                                         source.source, p, for_people(wait.length), setting),
-                   .symptom = "an added partition was not discovered"};
+      return Cause{
+          .setting = setting,
+          .advice = fmt::format("The added partition {}/{} had no reader while the job read the others for {}. "
+                                "Set a short {} (metadata.max.age.ms, or Flink's partition discovery "
+                                "interval).",
+                                source.source, p, for_people(wait.length), setting),
+          .symptom = "an added partition was not discovered"};
     }
   return {};
 }

@@ -9,7 +9,8 @@
 
 namespace wavetank::pipeline {
 
-/// Names `discovery_interval` if the input of an added partition waited for a reader for longer than `violation` allows.
+/// Names `discovery_interval` if the input of an added partition waited for a reader for longer than `violation`
+/// allows.
 std::optional<Cause> explain_discovery(const Deployment& deployment, const faults::History& history,
                                        const Finding& violation);
 

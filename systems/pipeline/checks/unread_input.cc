@@ -33,9 +33,10 @@ Cause retention_cause(const Deployment& deployment, const std::string& source, s
   const engine::RetentionConfig& retention = engine_of(*deployment.scenario).retention;
   const bool by_time = retention.time != Duration{};
   const bool by_size = retention.size.bytes != 0;
-  Cause cause{.setting = by_time ? "engine.retention.time" : "engine.retention.size",
-              .advice = fmt::format("The brokers deleted input of '{}' before the job had read it, {}.", source, consequence),
-              .symptom = "input was deleted"};
+  Cause cause{
+      .setting = by_time ? "engine.retention.time" : "engine.retention.size",
+      .advice = fmt::format("The brokers deleted input of '{}' before the job had read it, {}.", source, consequence),
+      .symptom = "input was deleted"};
   if (by_time && !by_size && age != Duration{}) {
     cause.value = "at least " + format_option(1_min * (2 * std::max(age, retention.time) / 1_min + 1));
     cause.advice += fmt::format(" Set {} to {}.", cause.setting, cause.value);
@@ -75,7 +76,8 @@ std::vector<SkippedRange> skipped_ranges(const faults::History& history) {
     } else if (engine::kSourceSkipped.matches(event)) {
       const auto from = static_cast<uint64_t>(event.values[2]);
       const auto to = static_cast<uint64_t>(event.values[3]);
-      ranges.push_back({partition_in(event), from, to, std::max(from, std::min(starts[partition_in(event)], to)), event.at});
+      ranges.push_back(
+          {partition_in(event), from, to, std::max(from, std::min(starts[partition_in(event)], to)), event.at});
     }
   }
   return ranges;

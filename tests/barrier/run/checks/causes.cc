@@ -95,8 +95,8 @@ TEST(Causes, input_that_was_deleted_during_an_outage_names_the_retention_time) {
                {"engine.retention.time=10s", "workload.rate=200/s", "workload.duration=90s"}, "exactly-once",
                "engine.retention.time");
   expect_cause("faults: [{at: 10s, kill: worker-1, restart_after: 60s}]\n",
-               {"engine.retention.time=10s", "workload.duration=90s", "job.sources.in.offset_reset=none"}, "convergence",
-               "engine.retention.time");
+               {"engine.retention.time=10s", "workload.duration=90s", "job.sources.in.offset_reset=none"},
+               "convergence", "engine.retention.time");
 }
 
 TEST(Causes, an_unclean_election_or_a_missing_fsync_is_named) {
