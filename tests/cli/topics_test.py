@@ -36,7 +36,8 @@ def wavetank(files: dict[str, str], *words: str, output: str) -> str:
     with tempfile.TemporaryDirectory() as name:
         for path, text in files.items():
             (Path(name) / path).write_text(("version: 1\nname: s\n" if path == "s.yaml" else "") + text)
-        ran = subprocess.run([Path(sys.argv[1]).resolve(), *words], cwd=name, capture_output=True, text=True, check=False)
+        command = [Path(sys.argv[1]).resolve(), *words]
+        ran = subprocess.run(command, cwd=name, capture_output=True, text=True, check=False)
         assert (Path(name) / output).exists(), ran.stdout + ran.stderr
         return (Path(name) / output).read_text()
 
@@ -181,7 +182,8 @@ class AddedPartitions(ModelCase):
 
 class Compare(ModelCase):
     def test_the_brokers_delete_input_under_every_system(self):
-        for variant in compare(COPY + OUTAGE + "spark: {trigger: 2s}\nexpect: {converge_within: 60s}\n", "barrier,spark,storm"):
+        text = COPY + OUTAGE + "spark: {trigger: 2s}\nexpect: {converge_within: 60s}\n"
+        for variant in compare(text, "barrier,spark,storm"):
             self.assertEqual(variant["verdict"], "failed")
             self.assertGreater(variant["figures"]["lost"]["mean"], 0)
 
