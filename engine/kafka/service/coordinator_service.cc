@@ -5,6 +5,7 @@
 
 #include "engine/kafka/config.h"
 #include "engine/kafka/protocol/events.h"
+#include "engine/kafka/protocol/group_heartbeat.h"
 #include "engine/kafka/protocol/group_messages.h"
 #include "engine/kafka/service/shards.h"
 
@@ -92,6 +93,7 @@ class CoordinatorService final : public engine::BrokerService {
       case type_of<JoinGroup>:
       case type_of<SyncGroup>:
       case type_of<GroupHeartbeat>:
+      case type_of<ConsumerHeartbeat>:
       case type_of<LeaveGroup>:
       case type_of<CommitOffsets>:
       case type_of<FetchOffsets>:

@@ -1,4 +1,5 @@
-// Connects the GroupCoordinators and the OffsetStore of a partition to its log and its clients.
+// Connects the group coordinators and the OffsetStore of a partition to its log and its clients.
+#include "engine/kafka/groups/consumer_group_coordinator.h"
 #include "engine/kafka/groups/group_coordinator.h"
 #include "engine/kafka/groups/offset_store.h"
 #include "engine/kafka/protocol/events.h"
@@ -24,6 +25,12 @@ class GroupShard final : public Shard {
         return forward(from, message, &GroupCoordinator::heartbeat);
       case type_of<LeaveGroup>:
         return forward(from, message, &GroupCoordinator::leave);
+      case type_of<ConsumerHeartbeat>:
+        if (const auto request = decode<ConsumerHeartbeat>(message.head); request && serves(from, *request)) {
+          consumer_group({request->from.group}).heartbeat(from, *request, context_.env.now());
+          perform();
+        }
+        return;
       case type_of<CommitOffsets>:
         if (const auto request = decode<CommitOffsets>(message.head)) commit(from, *request, false);
         return;
@@ -38,6 +45,7 @@ class GroupShard final : public Shard {
   std::string inspect() const override {
     std::string text;
     for (const auto& [key, group] : groups_) text += group.inspect();
+    for (const auto& [key, group] : consumer_groups_) text += group.inspect();
     return text;
   }
 
@@ -56,10 +64,21 @@ class GroupShard final : public Shard {
         .first->second;
   }
 
+  ConsumerGroupCoordinator& consumer_group(const ConsumerGroupRecord& record) {
+    return consumer_groups_.try_emplace(consumer_group_key(record.group), record, context_.env.now(), actions_)
+        .first->second;
+  }
+
+  std::optional<KafkaError> admit_commit(const CommitOffsets& request) {
+    const auto found = consumer_groups_.find(consumer_group_key(request.from.group));
+    return found != consumer_groups_.end() ? found->second.admit_commit(request)
+                                           : group({request.from.group}).admit_commit(request, context_.env.now());
+  }
+
   /// The member's generation is checked again after the verification, immediately before the write.
   void commit(Address from, const CommitOffsets& request, bool verified) {
     if (!serves(from, request)) return;
-    const std::optional<KafkaError> admitted = group({request.from.group}).admit_commit(request, context_.env.now());
+    const std::optional<KafkaError> admitted = admit_commit(request);
     if (!admitted) return;
     const KafkaError refusal = *admitted != KafkaError::kNone ? *admitted : context_.refusal(id_);
     if (refusal != KafkaError::kNone || request.offsets.empty()) return context_.answer(from, request, refusal);
@@ -126,30 +145,41 @@ class GroupShard final : public Shard {
   }
 
   void load(const engine::PartitionLog& log) override {
-    for (const auto& [key, value] : read_log(log)) group(decode<GroupRecord>(value).value());
+    for (const auto& [key, value] : read_log(log))
+      if ((key & kConsumerGroupBit) != 0)
+        consumer_group(decode<ConsumerGroupRecord>(value).value());
+      else
+        group(decode<GroupRecord>(value).value());
   }
 
   void unload() override {
     groups_.clear();
+    consumer_groups_.clear();
     offsets_ = {};
     position_ = 0;
   }
 
-  void written(uint64_t key, uint64_t offset) override { groups_.at(key).written(offset, context_.env.now()); }
+  void written(uint64_t key, uint64_t offset) override {
+    if ((key & kConsumerGroupBit) != 0) return consumer_groups_.at(key).written();
+    groups_.at(key).written(offset, context_.env.now());
+  }
 
   void timeout() override {
     for (auto& [key, group] : groups_) group.wake(context_.env.now());
+    for (auto& [key, group] : consumer_groups_) group.wake(context_.env.now());
   }
 
   Time next_timeout() const override {
     Time next = Time::never();
     for (const auto& [key, group] : groups_) next = std::min(next, group.next_wake());
+    for (const auto& [key, group] : consumer_groups_) next = std::min(next, group.next_wake());
     return next;
   }
 
   PartitionWriter& writer_;
   Duration initial_delay_;
   std::map<uint64_t, GroupCoordinator> groups_;  ///< by group_key()
+  std::map<uint64_t, ConsumerGroupCoordinator> consumer_groups_;  ///< by consumer_group_key()
   OffsetStore offsets_;
   uint64_t position_ = 0;  ///< of the first record that `offsets_` lacks
 };

@@ -1,0 +1,41 @@
+// Application: what every member of the consumer group is configured with.
+#pragma once
+
+#include <map>
+#include <memory>
+
+#include "engine/config.h"
+#include "engine/job/plan.h"
+#include "engine/kafka_consumer/config.h"
+#include "engine/log/input_reader.h"
+#include "engine/log/input_topic.h"
+#include "engine/log/layout.h"
+#include "wavetank/actor.h"
+
+namespace wavetank::kafka_consumer {
+
+/// The application's group id.
+constexpr uint64_t kGroupId = 1;
+
+struct SubscribedTopic {
+  engine::PartitionCounts counts;
+  engine::OffsetReset reset = engine::OffsetReset::kLatest;
+  Duration metadata_max_age;  ///< 0: metadata is never refreshed
+};
+
+/// Outlives all actors.
+struct Application {
+  ConsumerConfig config;
+  engine::JobSpec job;                        ///< bound
+  std::vector<engine::TopicPlan> topics;      ///< by number
+  std::map<uint32_t, SubscribedTopic> inputs;  ///< by topic
+  engine::Layout layout;
+  engine::CostConfig costs;
+  engine::WeightConfig weight;
+  engine::RequestConfig database_request;
+};
+
+/// The role of a worker: the application's process and its supervisor. `instance` counts the workers from 1.
+std::unique_ptr<Actor> make_member(const Application& application, uint32_t instance);
+
+}  // namespace wavetank::kafka_consumer

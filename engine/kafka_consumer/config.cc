@@ -1,0 +1,62 @@
+// The YAML keys of the section `consumer`.
+#include "engine/kafka_consumer/config.h"
+
+namespace wavetank::kafka_consumer {
+
+const OptionTable& consumer_options() {
+  using C = ConsumerConfig;
+  static const OptionTable table(
+      "consumer",
+      {option("commit", &C::commit,
+              "When offsets are committed. `auto`: by a later poll (`enable.auto.commit`). `before_processing`, "
+              "`after_processing`: by `commitSync()` for each poll. `transaction`: with the output of each poll "
+              "(`transactional.id`, `sendOffsetsToTransaction()`).")
+           .one_of({"auto", "before_processing", "after_processing", "transaction"}),
+       option("auto_commit_interval", &C::auto_commit_interval,
+              "Time between automatic commits (`auto.commit.interval.ms`)."),
+       option("group_protocol", &C::group_protocol,
+              "`consumer` is the protocol of Kafka 4, in which the broker assigns partitions (`group.protocol`).")
+           .one_of({"classic", "consumer"}),
+       option("partition_assignment_strategy", &C::assignment_strategy,
+              "The assignor of the classic protocol. Only `cooperative_sticky` keeps partitions during a rebalance "
+              "(`partition.assignment.strategy`).")
+           .one_of({"range", "round_robin", "cooperative_sticky"}),
+       option("static_membership", &C::static_membership,
+              "A member that restarts within the session timeout gets its partitions back without a rebalance "
+              "(`group.instance.id`)."),
+       option("session_timeout", &C::session_timeout,
+              "A member without a heartbeat for this long is removed from the group (`session.timeout.ms`, or the "
+              "broker's `group.consumer.session.timeout.ms`)."),
+       option("heartbeat_interval", &C::heartbeat_interval,
+              "Time between heartbeats (`heartbeat.interval.ms`, or the broker's "
+              "`group.consumer.heartbeat.interval.ms`). 0s: 3s, or 5s in the consumer protocol."),
+       option("max_poll_interval", &C::max_poll_interval,
+              "A member that does not poll for this long leaves the group; also the rebalance timeout "
+              "(`max.poll.interval.ms`)."),
+       option("max_poll_records", &C::max_poll_records, "Most records that one poll returns (`max.poll.records`)."),
+       option("linger", &C::linger, "How long the producer waits to fill a batch (`linger.ms`)."),
+       option("delivery_timeout", &C::delivery_timeout,
+              "A send that is not acknowledged in this time fails (`delivery.timeout.ms`)."),
+       option("transaction_timeout", &C::transaction_timeout,
+              "The brokers abort a transaction that is open for longer (`transaction.timeout.ms`)."),
+       option("await_sends", &C::await_sends,
+              "The application waits for its sends before it commits or polls again, and throws if one has failed "
+              "(`flush()`, `Future.get()`). false: it only logs failures."),
+       option("handoff_queue", &C::handoff_queue,
+              "The poll loop hands records to another thread, and goes on while at most this many wait. 0: it "
+              "processes them itself."),
+       option("commit_on_revoke", &C::commit_on_revoke,
+              "The application commits before it releases partitions "
+              "(`ConsumerRebalanceListener.onPartitionsRevoked()`)."),
+       option("close_on_error", &C::close_on_error,
+              "An exception closes the consumer, which makes a last automatic commit and leaves the group "
+              "(try-with-resources). false: the process exits at once."),
+       option("restart_delay", &C::restart_delay,
+              "Time after which a supervisor restarts an application that has exited with an exception."),
+       option("new_group", &C::new_group,
+              "The group has no committed offsets when the run begins, so the sources' `offset_reset` applies. "
+              "false: it has committed the start of the input.")});
+  return table;
+}
+
+}  // namespace wavetank::kafka_consumer

@@ -1,0 +1,51 @@
+// ConsumerConfig: the settings of an application with a plain Kafka consumer, with the defaults of Kafka 4.0.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "wavetank/option.h"
+
+namespace wavetank::kafka_consumer {
+
+enum class CommitMode : uint8_t { kAuto, kBefore, kAfter, kTransaction };
+
+struct ConsumerConfig {
+  // Properties of the consumer.
+  std::string group_protocol = "classic";
+  std::string assignment_strategy = "range";
+  Duration auto_commit_interval = 5_s;
+  uint32_t max_poll_records = 500;
+  Duration max_poll_interval = 300_s;
+  Duration session_timeout = 45_s;
+  Duration heartbeat_interval;  ///< 0: the default of the protocol
+  bool static_membership = false;
+  // Properties of the producer.
+  Duration linger = 5_ms;
+  Duration delivery_timeout = 120_s;
+  Duration transaction_timeout = 60_s;
+  // The application's code and deployment.
+  std::string commit = "auto";
+  bool commit_on_revoke = false;
+  bool await_sends = true;
+  uint32_t handoff_queue = 0;
+  bool close_on_error = true;
+  Duration restart_delay = 10_s;
+  bool new_group = false;
+
+  bool classic() const { return group_protocol == "classic"; }
+  bool eager() const { return classic() && assignment_strategy != "cooperative_sticky"; }
+  CommitMode commit_mode() const {
+    return commit == "auto"                ? CommitMode::kAuto
+           : commit == "before_processing" ? CommitMode::kBefore
+           : commit == "after_processing"  ? CommitMode::kAfter
+                                           : CommitMode::kTransaction;
+  }
+  Duration effective_heartbeat_interval() const {
+    return heartbeat_interval != 0_s ? heartbeat_interval : classic() ? 3_s : 5_s;
+  }
+};
+
+const OptionTable& consumer_options();
+
+}  // namespace wavetank::kafka_consumer

@@ -1,0 +1,63 @@
+// A worker: the application's process, and a supervisor that restarts it after an exception.
+#include <algorithm>
+#include <optional>
+
+#include "engine/checksums.h"
+#include "engine/kafka_consumer/poll_loop.h"
+
+namespace wavetank::kafka_consumer {
+namespace {
+
+class SupervisedMember final : public Actor {
+ public:
+  SupervisedMember(const Application& application, uint32_t instance)
+      : application_(application), instance_(instance) {}
+
+  void start(Env& env) override {
+    env_ = &env;
+    wake(0);
+  }
+  void wake(TimerId /*timer*/) override {
+    if (!loop_ && !terminated_) loop_.emplace(application_, instance_, *env_);
+    run();
+  }
+  void receive(Address from, Message message) override {
+    if (loop_) loop_->receive(from, message);
+    run();
+  }
+  void unreachable(NodeId peer, uint32_t /*incarnation*/) override {
+    if (loop_) loop_->unreachable(peer);
+    run();
+  }
+  void terminating() override {
+    terminated_ = true;
+    if (loop_) loop_->shut_down();
+    run();
+  }
+  std::string inspect() const override { return loop_ ? loop_->describe() : "the application is not running\n"; }
+
+ private:
+  void run() {
+    if (!loop_) return;
+    Time next = loop_->run();
+    if (loop_->exited()) {
+      loop_.reset();
+      next = env_->now() + application_.config.restart_delay;
+    }
+    if (next != Time::never()) env_->arm(0, std::max(next, env_->now()));
+  }
+
+  const Application& application_;
+  uint32_t instance_;
+  Env* env_ = nullptr;
+  std::optional<PollLoop> loop_;
+  bool terminated_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<Actor> make_member(const Application& application, uint32_t instance) {
+  return engine::behind_checksums(std::make_unique<SupervisedMember>(application, instance));
+}
+
+}  // namespace wavetank::kafka_consumer

@@ -1,0 +1,87 @@
+// Routing results to the partitions of topics and tables.
+#include "engine/kafka_consumer/output.h"
+
+#include <algorithm>
+
+namespace wavetank::kafka_consumer {
+namespace {
+
+/// Kafka's buffer.memory and batch.size.
+constexpr uint64_t kBufferMemory = 32 << 20;
+constexpr uint32_t kBatchSize = 16 * 1024;
+
+}  // namespace
+
+Output::Output(const Application& application, uint64_t transactional_id, Random& random)
+    : application_(application),
+      random_(random),
+      options_{.topics = kafka::coordinator_topics(application.layout),
+               .transactional_id = transactional_id,
+               .transaction_timeout = application.config.transaction_timeout,
+               .linger = application.config.linger,
+               .batch_bytes = std::max(1u, kBatchSize / application.weight.record),
+               .weight = application.weight.record,
+               .delivery_timeout = application.config.delivery_timeout},
+      producer_(std::in_place, options_, random) {}
+
+void Output::write(const RecordHandler::Results& results, Time now) {
+  for (const auto& [destination, rows] : results) {
+    if (rows.empty()) continue;
+    const auto [topic, lane] = destination;
+    const uint32_t partitions = application_.topics[topic].partitions;
+    if (by_partition_.size() < partitions) by_partition_.resize(partitions);
+    for (uint32_t partition = 0; partition < partitions; ++partition) by_partition_[partition].reset(rows.width());
+    for (const engine::Record& row : rows) by_partition_[engine::partition_of_key(row.key, partitions)].push_row(row);
+    for (uint32_t partition = 0; partition < partitions; ++partition)
+      if (!by_partition_[partition].empty()) write({topic, partition}, lane, by_partition_[partition], now);
+  }
+}
+
+void Output::write(kafka::PartitionId partition, engine::Lane lane, engine::Batch rows, Time now) {
+  if (!application_.layout.in_database(partition)) return producer_->send(partition, lane, rows, now);
+  auto table = tables_.find(partition);
+  if (table == tables_.end()) {
+    engine::SinkOptions options;
+    options.partition = partition;
+    options.producer = random_.next();
+    options.request = application_.database_request;
+    options.weight = application_.weight;
+    table = tables_.try_emplace(partition, options).first;
+    table->second.open({}, std::nullopt);
+  }
+  table->second.write(lane, rows);
+  unsent_ = true;
+}
+
+bool Output::full() const {
+  return producer_->buffered_bytes() * application_.weight.record > kBufferMemory ||
+         std::ranges::any_of(tables_, [](const auto& table) { return table.second.blocked(); });
+}
+
+/// After a poll(), a table that has no batch in flight has no buffered rows either.
+bool Output::stored() const {
+  return !unsent_ && std::ranges::all_of(tables_, [](const auto& table) { return table.second.waiting() == 0; });
+}
+
+bool Output::database_failed() const {
+  return std::ranges::any_of(tables_, [](const auto& table) { return table.second.failure().has_value(); });
+}
+
+void Output::receive(const Message& message, Time now) {
+  producer_->receive(message, now);
+  for (auto& [partition, table] : tables_) table.receive(message);
+}
+
+void Output::poll(Time now, kafka::Outbox& out) {
+  producer_->poll(now, out);
+  for (auto& [partition, table] : tables_) table.poll(now, random_, out);
+  unsent_ = false;
+}
+
+Time Output::next_wake() const {
+  Time next = producer_->next_wake();
+  for (const auto& [partition, table] : tables_) next = std::min(next, table.next_wake());
+  return next;
+}
+
+}  // namespace wavetank::kafka_consumer

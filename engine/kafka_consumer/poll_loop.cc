@@ -1,0 +1,193 @@
+// Where each commit mode commits, and what the application does about failures.
+#include "engine/kafka_consumer/poll_loop.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace wavetank::kafka_consumer {
+namespace {
+
+using ProducerState = kafka::Producer::State;
+
+/// CPU time is spent in slices, between which the heartbeat and the producer run, as their own threads do in Kafka.
+constexpr CpuTime kCpuSlice = CpuTime::of(20_ms);
+/// The application's pause before it reads records again whose commit has failed.
+constexpr Duration kRewindBackoff = 100_ms;
+
+}  // namespace
+
+PollLoop::PollLoop(const Application& application, uint32_t instance, Env& env)
+    : config_(application.config),
+      mode_(config_.commit_mode()),
+      handoff_((uint64_t{config_.handoff_queue} + application.weight.record - 1) / application.weight.record),
+      env_(env),
+      directory_(application.layout),
+      consumer_(application, config_.static_membership ? instance : 0, env, outbox_),
+      output_(application, mode_ == CommitMode::kTransaction ? instance : 0, env.random()),
+      queue_(application, env, output_) {
+  env.report(kStarted());
+}
+
+void PollLoop::receive(Address from, const Message& message) {
+  directory_.answered(from.node);
+  if (message.type == type_of<engine::NotLeading>) engine::follow_redirection(directory_, env_, from, message);
+  consumer_.receive(message);
+  output_.receive(message, env_.now());
+}
+
+Time PollLoop::run() {
+  CpuTime budget = kCpuSlice;
+  Time next_record = Time::never();
+  run_background();
+  for (bool moved = true; moved && !exited();) {
+    next_step_ = Time::never();
+    next_record = state_ == State::kCommittingFirst ? Time::never() : queue_.process(budget);
+    moved = step() || run_background();
+  }
+  return std::min({next_step_, next_record, consumer_.next_wake(), output_.next_wake()});
+}
+
+/// True if something that the loop may be waiting for has timed out.
+bool PollLoop::run_background() {
+  const auto failures = [this] { return std::pair(producer().state(), output_.database_failed()); };
+  const auto before = failures();
+  if (state_ == State::kPolling) consumer_.still_polling();
+  const bool timed_out = consumer_.run_background();
+  output_.poll(env_.now(), outbox_);
+  for (engine::BrokerMessage& request : outbox_)
+    directory_.route(std::move(request), env_.now(),
+                     [&](Address to, Message message) { env_.send(to, std::move(message)); });
+  outbox_.clear();
+  return timed_out || before != failures();
+}
+
+bool PollLoop::step() {
+  if (!thrown_ && handle_failure()) return true;
+  switch (state_) {
+    case State::kPreparing:
+      if (shutting_down_) return enter(State::kDraining);
+      if (env_.now() < resume_at_) next_step_ = resume_at_;
+      return env_.now() >= resume_at_ && producer().state() == ProducerState::kReady && enter(State::kPolling);
+    case State::kPolling:
+      return poll();
+    case State::kCommittingFirst:
+      if (consumer_.committing()) return false;
+      return consumer_.commit_succeeded() ? enter(State::kProcessing) : rewind();
+    case State::kProcessing:
+      return finish_poll();
+    case State::kCommitting:
+      return finish_commit();
+    case State::kDraining:
+      return drain();
+    case State::kClosing:
+      return consumer_.close(!thrown_) && enter(State::kExited);
+    case State::kExited:
+      break;
+  }
+  return false;
+}
+
+bool PollLoop::enter(State state) {
+  state_ = state;
+  if (state == State::kExited) env_.report(kExited());
+  return true;
+}
+
+bool PollLoop::handle_failure() {
+  if (const std::optional<uint32_t> vertex = queue_.thrown()) return throw_exception(Exception::kRecord, *vertex);
+  if (const std::optional<Exception> exception = consumer_.exception()) return throw_exception(*exception);
+  if (output_.database_failed()) return throw_exception(Exception::kDatabase);
+  if (producer().state() != ProducerState::kFailed) return false;
+  if (mode_ != CommitMode::kTransaction) {
+    if (config_.await_sends) return throw_exception(Exception::kSend);
+    env_.report(kSendFailed());
+    output_.replace_producer();
+    return true;
+  }
+  const KafkaError error = producer().error();
+  if (error == KafkaError::kFencedInstance) return throw_exception(Exception::kInstanceId);
+  env_.report(kAborted(error));
+  if (error == KafkaError::kUnknownMember || error == KafkaError::kIllegalGeneration)
+    producer().abort();
+  else
+    output_.replace_producer();
+  if (state_ < State::kDraining) return rewind();
+  return true;
+}
+
+bool PollLoop::rewind() {
+  queue_.clear();
+  consumer_.rewind();
+  resume_at_ = env_.now() + kRewindBackoff;
+  return enter(State::kPreparing);
+}
+
+bool PollLoop::throw_exception(Exception exception, uint32_t vertex) {
+  env_.report(kThrown(exception, vertex, queue_.size()));
+  thrown_ = true;
+  queue_.clear();
+  if (!config_.close_on_error) return enter(State::kExited);
+  if (mode_ == CommitMode::kTransaction && producer().state() == ProducerState::kReady) producer().abort();
+  return enter(State::kDraining);
+}
+
+bool PollLoop::poll() {
+  if (shutting_down_) return enter(State::kDraining);
+  if (idle() && std::exchange(busy_, false)) env_.report(kIdle());
+  const size_t records = consumer_.poll(queue_.runs());
+  if (records == 0) {
+    if (idle()) consumer_.report_finished();
+    next_step_ = consumer_.next_poll();
+    return consumer_.exception().has_value();
+  }
+  queue_.added(records);
+  busy_ = true;
+  env_.report(kPolled(records));
+  if (mode_ != CommitMode::kBefore) return enter(State::kProcessing);
+  consumer_.commit();
+  return enter(State::kCommittingFirst);
+}
+
+/// A loop that hands its records to another thread waits for no result.
+bool PollLoop::finish_poll() {
+  if (queue_.size() > handoff_) return false;
+  if (handoff_ == 0 && mode_ != CommitMode::kTransaction && config_.await_sends) {
+    producer().flush();
+    if (!producer().flushed()) return false;
+  }
+  if (handoff_ == 0 && !output_.stored()) return false;
+  if (mode_ == CommitMode::kAfter) {
+    consumer_.commit();
+  } else if (mode_ == CommitMode::kTransaction) {
+    env_.report(in_phase(kOffsetCommit(), kBegun));
+    producer().commit(consumer_.consumed(), consumer_.membership());
+  } else {
+    return enter(State::kPolling);
+  }
+  return enter(State::kCommitting);
+}
+
+bool PollLoop::finish_commit() {
+  if (consumer_.committing() || producer().state() != ProducerState::kReady) return false;
+  if (mode_ == CommitMode::kTransaction) env_.report(in_phase(kOffsetCommit(), kDone));
+  return enter(State::kPolling);
+}
+
+bool PollLoop::drain() {
+  if (queue_.size() != 0) return false;
+  producer().flush();
+  const bool sent = producer().state() == ProducerState::kFailed ||
+                    (producer().flushed() && producer().state() != ProducerState::kAborting);
+  return sent && (output_.stored() || output_.database_failed()) && enter(State::kClosing);
+}
+
+std::string PollLoop::describe() const {
+  constexpr std::string_view kStates[] = {"preparing",  "polling",  "committing", "processing",
+                                          "committing", "draining", "closing",    "exited"};
+  return fmt::format("consumer in generation {}: {}, {} partitions, {} polled records to process\n",
+                     consumer_.membership().generation, kStates[static_cast<size_t>(state_)], consumer_.partitions(),
+                     queue_.size());
+}
+
+}  // namespace wavetank::kafka_consumer
