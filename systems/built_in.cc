@@ -6,6 +6,7 @@
 #include "systems/active_replicas/kind.h"
 #include "systems/celery/system.h"
 #include "systems/fidelity.h"
+#include "systems/kafka_consumer/system.h"
 #include "systems/kafka_streams/system.h"
 #include "systems/pulsar/system.h"
 #include "systems/spark/system.h"
@@ -26,6 +27,7 @@ std::span<const SystemKind> built_in_systems() {
   static const std::vector<SystemKind> kSystems = with_fidelity({
       barrier::barrier_kind(),
       kafka_streams::kafka_streams_kind(),
+      kafka_consumer::kafka_consumer_kind(),
       spark::spark_kind(),
       storm::storm_kind(),
       active_replicas::active_replicas_kind(),

@@ -48,6 +48,7 @@ constexpr Fidelity kFidelity[] = {
      .situations = "2 broker kills, 2 broker pauses, 2 broker restarts",
      .fitted = "a broker's start-up time",
      .not_compared = "controller failures, losses, eligible leader replicas, network and disk faults"},
+    {.model = "kafka-consumer", .not_compared = "it follows the source and the defaults of Kafka 4.0's Java clients"},
     {.model = "zookeeper", .not_compared = "it follows ZooKeeper's documentation, with Raft in place of Zab"},
     {.model = "pulsar", .not_compared = "it follows the source and the defaults of Pulsar and BookKeeper"},
     {.model = "barrier", .not_compared = "it is Wavetank's own design"},

@@ -3,6 +3,8 @@
 
 #include <map>
 #include <memory>
+#include <string>
+#include <vector>
 
 #include "engine/config.h"
 #include "engine/job/plan.h"
@@ -33,6 +35,11 @@ struct Application {
   engine::CostConfig costs;
   engine::WeightConfig weight;
   engine::RequestConfig database_request;
+
+  /// "orders/3".
+  std::string name_of(engine::PartitionId id) const {
+    return topics.at(id.topic).vertex + "/" + std::to_string(id.partition);
+  }
 };
 
 /// The role of a worker: the application's process and its supervisor. `instance` counts the workers from 1.

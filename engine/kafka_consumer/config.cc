@@ -35,8 +35,6 @@ const OptionTable& consumer_options() {
               "(`max.poll.interval.ms`)."),
        option("max_poll_records", &C::max_poll_records, "Most records that one poll returns (`max.poll.records`)."),
        option("linger", &C::linger, "How long the producer waits to fill a batch (`linger.ms`)."),
-       option("delivery_timeout", &C::delivery_timeout,
-              "A send that is not acknowledged in this time fails (`delivery.timeout.ms`)."),
        option("transaction_timeout", &C::transaction_timeout,
               "The brokers abort a transaction that is open for longer (`transaction.timeout.ms`)."),
        option("await_sends", &C::await_sends,

@@ -22,7 +22,6 @@ struct ConsumerConfig {
   bool static_membership = false;
   // Properties of the producer.
   Duration linger = 5_ms;
-  Duration delivery_timeout = 120_s;
   Duration transaction_timeout = 60_s;
   // The application's code and deployment.
   std::string commit = "auto";

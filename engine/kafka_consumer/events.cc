@@ -47,7 +47,7 @@ const EventType kEvicted{.name = "consumer.evicted",
                          .summary = "A member gave up its membership because it had not polled in time.",
                          .level = EventLevel::kDecision};
 const EventType kThrown{.name = "consumer.exception",
-                        .values = {"exception", "vertex", "unprocessed"},
+                        .values = {"exception", "vertex", "topic", "partition", "offset"},
                         .summary = "An exception ended the poll loop.",
                         .level = EventLevel::kDecision};
 const EventType kExited{.name = "consumer.exited",
@@ -60,6 +60,13 @@ const EventType kFinished{.name = "consumer.finished",
 std::vector<EventType> consumer_events() {
   return {kStarted,      kAssigned, kPositioned, kReleased, kPolled, kProcessed, kIdle,
           kOffsetCommit, kAborted,  kSendFailed, kEvicted,  kThrown, kExited,    kFinished};
+}
+
+std::string_view reason_of(Exception exception) {
+  constexpr std::string_view kReasons[] = {"the code for a record threw", "a send failed",
+                                           "a write to the database failed", "another member has its instance id",
+                                           "a partition has no valid offset"};
+  return kReasons[static_cast<size_t>(exception)];
 }
 
 }  // namespace wavetank::kafka_consumer

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "engine/log/messages.h"
 #include "wavetank/vocabulary.h"
 
 namespace wavetank::kafka_consumer {
@@ -27,11 +28,18 @@ extern const EventType kOffsetCommit;  ///< error (a KafkaError)
 extern const EventType kAborted;       ///< error (a KafkaError)
 extern const EventType kSendFailed;    ///< no values
 extern const EventType kEvicted;       ///< member
-extern const EventType kThrown;        ///< exception, vertex, unprocessed
+extern const EventType kThrown;        ///< exception; for kRecord also vertex, topic, partition, offset
 extern const EventType kExited;        ///< no values
 extern const EventType kFinished;      ///< topic, partition
 
 std::vector<EventType> consumer_events();
+/// A clause: "a send failed".
+std::string_view reason_of(Exception exception);
+
+/// Of an event whose first values are a topic and a partition.
+inline engine::PartitionId partition_in(const Event& event) {
+  return {static_cast<uint32_t>(event.values[0]), static_cast<uint32_t>(event.values[1])};
+}
 
 inline Event in_generation(Event event, uint32_t generation) {
   event.attempt = generation;

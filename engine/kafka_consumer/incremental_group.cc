@@ -1,5 +1,6 @@
 // A member in the consumer protocol (KIP-848), as in Kafka's ConsumerMembershipManager.
 #include <algorithm>
+#include <iterator>
 
 #include "engine/kafka_consumer/group.h"
 
@@ -76,8 +77,11 @@ class IncrementalGroup final : public Group {
   Time poll_deadline() const { return heartbeating() ? last_poll_ + options_.max_poll_interval : Time::never(); }
   Time next_heartbeat() const { return heartbeating() && !call_.active() ? heartbeat_at_ : Time::never(); }
 
+  /// A partition that the next poll will take counts as owned, so that the coordinator does not give it away.
   void send(bool leaves) {
     leaves_ = leaves;
+    Partitions claimed;
+    std::ranges::set_union(owned_, assigned_, std::back_inserter(claimed));
     call_.start(options_.topics.of_group(self_.group),
                 kafka::ConsumerHeartbeat{{},
                                          self_,
@@ -86,7 +90,7 @@ class IncrementalGroup final : public Group {
                                          options_.session_timeout,
                                          options_.max_poll_interval,
                                          subscribed_,
-                                         owned_});
+                                         std::move(claimed)});
   }
 
   void lose(Change::Kind kind) {

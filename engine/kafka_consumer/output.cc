@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "engine/kafka/config.h"
+
 namespace wavetank::kafka_consumer {
 namespace {
 
@@ -21,7 +23,7 @@ Output::Output(const Application& application, uint64_t transactional_id, Random
                .linger = application.config.linger,
                .batch_bytes = std::max(1u, kBatchSize / application.weight.record),
                .weight = application.weight.record,
-               .delivery_timeout = application.config.delivery_timeout},
+               .delivery_timeout = application.layout.kafka->delivery_timeout},
       producer_(std::in_place, options_, random) {}
 
 void Output::write(const RecordHandler::Results& results, Time now) {
@@ -53,8 +55,16 @@ void Output::write(kafka::PartitionId partition, engine::Lane lane, engine::Batc
   unsent_ = true;
 }
 
+void Output::replace_producer() {
+  producer_.emplace(options_, random_);
+  block_ends_ = Time::never();
+  blocked_too_long_ = false;
+}
+
+bool Output::buffer_full() const { return producer_->buffered_bytes() * application_.weight.record > kBufferMemory; }
+
 bool Output::full() const {
-  return producer_->buffered_bytes() * application_.weight.record > kBufferMemory ||
+  return buffer_full() ||
          std::ranges::any_of(tables_, [](const auto& table) { return table.second.blocked(); });
 }
 
@@ -76,10 +86,12 @@ void Output::poll(Time now, kafka::Outbox& out) {
   producer_->poll(now, out);
   for (auto& [partition, table] : tables_) table.poll(now, random_, out);
   unsent_ = false;
+  blocked_too_long_ = blocked_too_long_ || (buffer_full() && now >= block_ends_);
+  block_ends_ = buffer_full() && !blocked_too_long_ ? std::min(block_ends_, now + options_.max_block) : Time::never();
 }
 
 Time Output::next_wake() const {
-  Time next = producer_->next_wake();
+  Time next = std::min(producer_->next_wake(), block_ends_);
   for (const auto& [partition, table] : tables_) next = std::min(next, table.next_wake());
   return next;
 }

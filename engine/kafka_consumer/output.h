@@ -24,16 +24,19 @@ class Output {
   /// Whether the database has acknowledged every write.
   bool stored() const;
   bool database_failed() const;
+  /// The producer has failed, or a send has waited for buffer memory for max.block.ms.
+  bool send_failed() const { return blocked_too_long_ || producer_->state() == kafka::Producer::State::kFailed; }
 
   kafka::Producer& producer() { return *producer_; }
   /// Closes the producer, with whatever it has not sent, and creates another.
-  void replace_producer() { producer_.emplace(options_, random_); }
+  void replace_producer();
 
   void receive(const Message& message, Time now);
   void poll(Time now, kafka::Outbox& out);
   Time next_wake() const;
 
  private:
+  bool buffer_full() const;
   void write(kafka::PartitionId partition, engine::Lane lane, engine::Batch rows, Time now);
 
   const Application& application_;
@@ -41,6 +44,8 @@ class Output {
   kafka::ProducerOptions options_;
   std::optional<kafka::Producer> producer_;
   std::map<kafka::PartitionId, engine::PlainSink> tables_;
+  Time block_ends_ = Time::never();
+  bool blocked_too_long_ = false;
   bool unsent_ = false;  ///< a table was written since the last poll()
   std::vector<engine::Rows> by_partition_;
 };

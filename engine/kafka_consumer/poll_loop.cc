@@ -50,7 +50,7 @@ Time PollLoop::run() {
 
 /// True if something that the loop may be waiting for has timed out.
 bool PollLoop::run_background() {
-  const auto failures = [this] { return std::pair(producer().state(), output_.database_failed()); };
+  const auto failures = [this] { return std::pair(output_.send_failed(), output_.database_failed()); };
   const auto before = failures();
   if (state_ == State::kPolling) consumer_.still_polling();
   const bool timed_out = consumer_.run_background();
@@ -95,25 +95,28 @@ bool PollLoop::enter(State state) {
 }
 
 bool PollLoop::handle_failure() {
-  if (const std::optional<uint32_t> vertex = queue_.thrown()) return throw_exception(Exception::kRecord, *vertex);
-  if (const std::optional<Exception> exception = consumer_.exception()) return throw_exception(*exception);
-  if (output_.database_failed()) return throw_exception(Exception::kDatabase);
-  if (producer().state() != ProducerState::kFailed) return false;
+  if (const std::optional<uint32_t> vertex = queue_.thrown()) {
+    const RecordRun& run = queue_.runs().front();
+    return throw_exception(
+        kThrown(Exception::kRecord, *vertex, run.partition.topic, run.partition.partition, run.offset));
+  }
+  if (const std::optional<Exception> exception = consumer_.exception()) return throw_exception(kThrown(*exception));
+  if (output_.database_failed()) return throw_exception(kThrown(Exception::kDatabase));
+  if (!output_.send_failed()) return false;
   if (mode_ != CommitMode::kTransaction) {
-    if (config_.await_sends) return throw_exception(Exception::kSend);
+    if (config_.await_sends) return throw_exception(kThrown(Exception::kSend));
     env_.report(kSendFailed());
     output_.replace_producer();
     return true;
   }
   const KafkaError error = producer().error();
-  if (error == KafkaError::kFencedInstance) return throw_exception(Exception::kInstanceId);
+  if (error == KafkaError::kFencedInstance) return throw_exception(kThrown(Exception::kInstanceId));
   env_.report(kAborted(error));
   if (error == KafkaError::kUnknownMember || error == KafkaError::kIllegalGeneration)
     producer().abort();
   else
     output_.replace_producer();
-  if (state_ < State::kDraining) return rewind();
-  return true;
+  return state_ >= State::kDraining || rewind();
 }
 
 bool PollLoop::rewind() {
@@ -123,8 +126,8 @@ bool PollLoop::rewind() {
   return enter(State::kPreparing);
 }
 
-bool PollLoop::throw_exception(Exception exception, uint32_t vertex) {
-  env_.report(kThrown(exception, vertex, queue_.size()));
+bool PollLoop::throw_exception(const Event& thrown) {
+  env_.report(thrown);
   thrown_ = true;
   queue_.clear();
   if (!config_.close_on_error) return enter(State::kExited);

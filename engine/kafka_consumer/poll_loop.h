@@ -43,7 +43,8 @@ class PollLoop {
   bool finish_poll();
   bool finish_commit();
   bool drain();
-  bool throw_exception(Exception exception, uint32_t vertex = 0);
+  /// `thrown` is a kThrown.
+  bool throw_exception(const Event& thrown);
   bool rewind();
   bool enter(State state);
 

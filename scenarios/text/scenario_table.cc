@@ -185,7 +185,8 @@ std::vector<Option> accounting_options() {
       option("deleted", &Limits::deleted,
              "Expected number of inputs in each run that were deleted unread, as by retention."),
       option("started_twice", &Limits::started_twice,
-             "Expected number of tasks in each run that started a second time, not counting retries."),
+             "Expected number of tasks, or of a plain Kafka consumer's records, in each run that started a second "
+             "time, not counting retries."),
   };
 }
 

@@ -17,6 +17,9 @@ constexpr std::string_view kSharedEngineKeys[] = {"costs",  "weight",    "reques
 constexpr const char* kBarrierOnly = "only the barrier engine has this setting";
 constexpr const char* kWithKafka = "with cluster.brokers.replication: kafka";
 constexpr const char* kWithoutKafka = "without cluster.brokers.replication: kafka";
+constexpr const char* kOneMemberPerWorker = "each worker runs one consumer; use cluster.workers.count";
+
+bool uses_coordinators(std::string_view system) { return system == "kafka-streams" || system == "kafka-consumer"; }
 
 struct SystemKey {
   std::string_view key;
@@ -37,6 +40,15 @@ const std::vector<SystemKey>& keys_of_some_systems() {
       {"job.sources.*.offset_reset", {"spark"}, "Spark manages its own offsets; use spark.fail_on_data_loss"},
       {"job.sources.*.discovery_interval", {"spark", "active-replicas"}, "each batch or round reads all partitions"},
       {"job.sinks.*.parallelism", {"kafka-streams", "spark"}, "a sink runs in the tasks of its input"},
+      {"cluster.coordinators", {"kafka-consumer"}, "the brokers coordinate the members"},
+      {"cluster.stores", {"kafka-consumer"}, "this system has no snapshot store"},
+      {"cluster.store_disk", {"kafka-consumer"}, "this system has no snapshot store"},
+      {"cluster.workers.slots", {"kafka-consumer"}, kOneMemberPerWorker},
+      {"job.sources.*.parallelism", {"kafka-consumer"}, kOneMemberPerWorker},
+      {"job.operators.*.parallelism", {"kafka-consumer"}, kOneMemberPerWorker},
+      {"job.sinks.*.parallelism", {"kafka-consumer"}, kOneMemberPerWorker},
+      {"job.max_parallelism", {"kafka-consumer"}, "this system has no key groups"},
+      {"job.sources.*.idle_timeout", {"kafka-consumer"}, "this system has no watermarks"},
   };
   return kKeys;
 }
@@ -60,10 +72,10 @@ void add_broker_keys(std::string_view system, const MachinesSpec& machines, std:
   // The coordinators of the other two elect their leader with these settings.
   if (system != scenarios::kDefaultSystem && system != "storm")
     keys.push_back({"engine.consensus", kWithKafka, "use kafka.controller_fetch_timeout"});
-  if (system == "kafka-streams") return;
+  if (uses_coordinators(system)) return;
   for (const char* key : {"kafka.transaction_sweep_interval", "kafka.initial_rebalance_delay", "kafka.segment_size",
                           "kafka.cleaner_interval"})
-    keys.push_back({key, "", "only Kafka Streams uses Kafka's group and transaction coordinators"});
+    keys.push_back({key, "", "only Kafka Streams and plain consumers use Kafka's group and transaction coordinators"});
 }
 
 }  // namespace
@@ -80,6 +92,9 @@ std::vector<IgnoredKey> PipelineSystem::ignored_keys(const scenarios::Scenario& 
     keys.push_back({"job.sinks.*.mode", "", "Storm's Kafka bolt has no transactions; use `plain`", "transactional"});
   if (system == "kafka-streams" && guarantee() != oracle::Guarantee::kExactlyOnce)
     keys.push_back({"job.sinks.*.mode", "without streams.processing_guarantee: exactly_once_v2", "", "transactional"});
+  if (system == "kafka-consumer" && guarantee() != oracle::Guarantee::kExactlyOnce &&
+      guarantee() != oracle::Guarantee::kUpsert)
+    keys.push_back({"job.sinks.*.mode", "without consumer.commit: transaction", "", "transactional"});
   return keys;
 }
 
@@ -93,7 +108,7 @@ std::vector<IgnoredFault> PipelineSystem::ignored_faults(const scenarios::Scenar
   for (const std::string_view kind : {"clock_skew", "clock_drift"}) {
     if (system == scenarios::kDefaultSystem || system == "active-replicas")
       faults.push_back({.kind = kind, .reason = "no node reads the wall clock", .immune = true});
-    else if (system == "kafka-streams" && guarantee() == oracle::Guarantee::kExactlyOnce)
+    else if (uses_coordinators(system) && guarantee() == oracle::Guarantee::kExactlyOnce)
       faults.push_back({kind,
                         "only the brokers' wall clocks are simulated",
                         {"worker", "client", "console", "controller", "preloader"}});

@@ -15,7 +15,7 @@ namespace wavetank::engine::barrier {
 namespace {
 
 /// Folders of engine/ whose messages are in other vocabularies.
-const std::set<std::string> kOtherSystems{"active_replicas", "celery", "kafka", "kafka_streams",
+const std::set<std::string> kOtherSystems{"active_replicas", "celery", "kafka", "kafka_consumer", "kafka_streams",
                                           "pulsar",          "spark",  "storm", "zookeeper"};
 
 /// The names that message structs of the barrier engine give themselves.

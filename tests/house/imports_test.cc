@@ -38,7 +38,7 @@ const std::map<std::string_view, std::vector<std::string_view>> kAllowed = {
 };
 
 /// Each has this name in engine/, systems/ and tests/, and as its namespace.
-const std::vector<std::string_view> kSystems = {"active_replicas", "barrier", "celery", "kafka",    "kafka_streams",
+const std::vector<std::string_view> kSystems = {"active_replicas", "barrier", "celery", "kafka", "kafka_consumer", "kafka_streams",
                                                 "pulsar",          "spark",   "storm",  "zookeeper"};
 
 /// The systems that others run as a service, and so may include.
@@ -89,6 +89,7 @@ const std::vector<std::string_view> kFloors[] = {
      "engine/pulsar",
      "engine/spark",
      "engine/kafka_streams",
+     "engine/kafka_consumer",
      "engine/barrier/control",
      "engine/barrier/roles",
      "engine/barrier/balancer"},

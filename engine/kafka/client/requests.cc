@@ -1,6 +1,7 @@
 // The tables of request and reply types.
 #include "engine/kafka/client/requests.h"
 
+#include "engine/kafka/protocol/group_heartbeat.h"
 #include "engine/kafka/protocol/group_messages.h"
 #include "engine/log/control.h"
 #include "engine/log/loss.h"
@@ -71,6 +72,7 @@ std::optional<ClientKind> classify(const Message& message) {
     case type_of<JoinGroup>:
     case type_of<SyncGroup>:
     case type_of<GroupHeartbeat>:
+    case type_of<ConsumerHeartbeat>:
     case type_of<LeaveGroup>:
     case type_of<FetchOffsets>:
       return ClientKind::kGroup;

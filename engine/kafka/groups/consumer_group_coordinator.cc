@@ -19,7 +19,8 @@ void ConsumerGroupCoordinator::heartbeat(Address from, const ConsumerHeartbeat& 
   const uint64_t id = request.from.member;
   Session& session = sessions_[id];
   if (request.sequence < session.sequence) return;
-  session.sequence = request.sequence;
+  // The member may still get the reply to the first transmission, so a second one must not take partitions from it.
+  const bool retransmitted = std::exchange(session.sequence, request.sequence) == request.sequence;
   ConsumerAssignment reply = reply_to(request);
   if (request.leaves)
     leave(id);
@@ -32,7 +33,7 @@ void ConsumerGroupCoordinator::heartbeat(Address from, const ConsumerHeartbeat& 
     }
     ConsumerRecord& member = group_.members.at(id);
     const Partitions revoking = member.revoking;
-    reconcile(member, request.owned);
+    if (!retransmitted || member.epoch == 0) reconcile(member, request.owned);
     if (member.revoking != revoking) session.revoking_since = now;
     session.heard = now;
     reply.epoch = member.epoch;

@@ -16,7 +16,7 @@ struct OwnedSection {
 };
 
 constexpr OwnedSection kOwnedSections[] = {
-    {"streams", "kafka-streams"}, {"spark", "spark"}, {"storm", "storm"}, {"replicas", "active-replicas"}};
+    {"streams", "kafka-streams"}, {"consumer", "kafka-consumer"}, {"spark", "spark"}, {"storm", "storm"}, {"replicas", "active-replicas"}};
 
 }  // namespace
 

@@ -1,0 +1,63 @@
+// Each difference, with the condition under which a run reaches it.
+#include "systems/kafka_consumer/caveats.h"
+
+#include <algorithm>
+
+#include "engine/kafka/config.h"
+#include "systems/pipeline/caveats.h"
+
+namespace wavetank::kafka_consumer {
+namespace {
+
+constexpr DifferenceName kConsumerAcks{
+    "consumer-acks",
+    "A broker was fenced, and the application's producer used acks=all although kafka.acks differs. A real producer "
+    "with that setting can lose output."};
+constexpr DifferenceName kConsumerFailedSends{
+    "consumer-failed-sends",
+    "A send that nobody awaited failed, and the producer dropped all its buffered records. Kafka's drops only those "
+    "that have expired."};
+constexpr DifferenceName kConsumerPollWeight{
+    "consumer-poll-weight",
+    "engine.weight.record exceeds consumer.max_poll_records, so each poll stood for more records than Kafka returns."};
+
+void add_timeout_limits(const ConsumerConfig& config, Details& details) {
+  const auto outside = [](Duration value, Duration least, Duration most) { return value < least || value > most; };
+  const auto add = [&](std::string_view limit) {
+    pipeline::add_caveat(pipeline::kKafkaTimeoutLimits,
+                         "By default, Kafka's brokers " + std::string(limit) + ". The simulated brokers accept any.",
+                         true, details);
+  };
+  if (config.classic() && outside(config.session_timeout, 6_s, 1800_s))
+    add("allow session timeouts of 6 s to 30 min (group.min.session.timeout.ms, group.max.session.timeout.ms)");
+  if (!config.classic() &&
+      (outside(config.session_timeout, 45_s, 60_s) || outside(config.effective_heartbeat_interval(), 5_s, 15_s)))
+    add("allow session timeouts of 45 s to 60 s and heartbeat intervals of 5 s to 15 s in the consumer protocol "
+        "(group.consumer.min.session.timeout.ms and related settings)");
+  if (config.commit_mode() == CommitMode::kTransaction && config.transaction_timeout > 900_s)
+    add("allow transaction timeouts of up to 15 min (transaction.max.timeout.ms)");
+}
+
+}  // namespace
+
+std::vector<DifferenceName> difference_names() {
+  return {pipeline::kKafkaTimeoutLimits, kConsumerAcks, kConsumerFailedSends, kConsumerPollWeight};
+}
+
+void add_caveats(const Application& application, const GroupHistory& history, Details& details) {
+  const ConsumerConfig& config = application.config;
+  const auto add = [&](const DifferenceName& name) {
+    pipeline::add_caveat(name, std::string(name.sentence), true, details);
+  };
+  add_timeout_limits(config, details);
+  const bool writes_topic = std::ranges::any_of(application.topics, [&](const engine::TopicPlan& topic) {
+    return !topic.input && !application.layout.in_database({topic.topic, 0});
+  });
+  if (application.layout.kafka->acks != "all" && history.totals().broker_fenced && writes_topic &&
+      config.commit_mode() != CommitMode::kTransaction)
+    add(kConsumerAcks);
+  if (history.totals().failed_sends != 0) add(kConsumerFailedSends);
+  if (application.weight.record > config.max_poll_records) add(kConsumerPollWeight);
+}
+
+}  // namespace wavetank::kafka_consumer

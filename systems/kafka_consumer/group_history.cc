@@ -1,0 +1,226 @@
+// Milestones, counters and lanes from the events of members and coordinators.
+#include "systems/kafka_consumer/group_history.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "engine/kafka/protocol/events.h"
+#include "engine/kafka/protocol/request.h"
+#include "engine/kafka/replication/events.h"
+#include "engine/kafka_consumer/events.h"
+#include "systems/pipeline/run/vocabulary.h"
+
+namespace wavetank::kafka_consumer {
+namespace {
+
+constexpr size_t kMostLanes = 32;
+
+}  // namespace
+
+/// The initial partitions are numbered as in the roster, and added ones follow.
+GroupHistory::GroupHistory(const Application& application, const Cluster& cluster)
+    : application_(application), cluster_(cluster) {
+  uint32_t units = 0;
+  for (const bool initial : {true, false})
+    for (const auto& [topic, input] : application.inputs)
+      for (uint32_t partition = 0; partition < input.counts.last(); ++partition)
+        if ((partition < input.counts.initial) == initial) partitions_[{topic, partition}].unit = ++units;
+}
+
+void GroupHistory::follow(const Event& event, std::vector<Milestone>& out) {
+  now_ = std::max(now_, event.at);
+  if (kAssigned.matches(event) || kPositioned.matches(event) || kProcessed.matches(event) ||
+      kFinished.matches(event) || kReleased.matches(event))
+    return follow_partition(event, out);
+  follow_member(event, out);
+  follow_brokers(event, out);
+}
+
+void GroupHistory::follow_partition(const Event& event, std::vector<Milestone>& out) {
+  const engine::PartitionId id = partition_in(event);
+  Partition& partition = partitions_.at(id);
+  if (kAssigned.matches(event)) return assign(partition, event, out);
+  if (kProcessed.matches(event))
+    count_processed(partition, static_cast<size_t>(event.values[2]), static_cast<size_t>(event.values[3]));
+  const auto claim = std::ranges::find(partition.claims, event.node, &Claim::node);
+  // A handoff queue outlives the claim.
+  if (claim == partition.claims.end() || claim->generation != event.attempt) return;
+  const bool owns = claim + 1 == partition.claims.end();
+  if (kReleased.matches(event)) {
+    interrupt(partition, *claim, event.phase == kLost ? Interruption::kFailure : Interruption::kRevocation, out);
+    release(id, event.node, out);
+  } else if (kFinished.matches(event)) {
+    claim->finished = true;
+  } else if (kProcessed.matches(event)) {
+    claim->position = event.values[3];
+    if (owns) out.push_back({Milestone::kRead, pipeline::input_unit(id), partition.epoch, claim->position});
+  } else {
+    claim->position = event.values[2];
+    claim->finished = false;
+    if (owns) serve(id, out);
+  }
+}
+
+void GroupHistory::assign(Partition& partition, const Event& event, std::vector<Milestone>& out) {
+  if (!partition.claims.empty()) interrupt(partition, partition.claims.back(), Interruption::kFailure, out);
+  std::erase_if(partition.claims, [&](const Claim& claim) { return !alive(claim.node, claim.incarnation); });
+  partition.claims.push_back({event.node, cluster_.incarnation(event.node), event.values[2], event.attempt});
+  out.push_back({Milestone::kAssigned, partition.unit, ++partition.epoch});
+  out.push_back({Milestone::kRestoring, partition.unit, partition.epoch});
+}
+
+void GroupHistory::serve(engine::PartitionId id, std::vector<Milestone>& out) {
+  Partition& partition = partitions_.at(id);
+  Claim& owner = partition.claims.back();
+  owner.interrupted = false;
+  totals_.restarts += std::exchange(partition.down, false) ? 1 : 0;
+  end_span(partition);
+  partition.spans.push_back({"consumed", now_, Time::never()});
+  out.push_back({Milestone::kServing, partition.unit, partition.epoch});
+  out.push_back({Milestone::kRead, pipeline::input_unit(id), partition.epoch, owner.position});
+}
+
+void GroupHistory::interrupt(Partition& partition, Claim& claim, Interruption why, std::vector<Milestone>& out) {
+  if (std::exchange(claim.interrupted, true) || &claim != &partition.claims.back()) return;
+  partition.interruption = why;
+  end_span(partition);
+  if (why != Interruption::kRevocation && !std::exchange(partition.down, true))
+    out.push_back({Milestone::kDetected, partition.unit, partition.epoch});
+}
+
+/// A member that was removed can take a partition after its true owner, which then is the owner again.
+void GroupHistory::release(engine::PartitionId id, NodeId node, std::vector<Milestone>& out) {
+  Partition& partition = partitions_.at(id);
+  const bool owned = !partition.claims.empty() && partition.claims.back().node == node;
+  std::erase_if(partition.claims, [&](const Claim& claim) { return claim.node == node; });
+  if (!owned || partition.claims.empty()) return;
+  const Claim& owner = partition.claims.back();
+  out.push_back({Milestone::kAssigned, partition.unit, ++partition.epoch});
+  if (owner.position >= 0 && alive(owner.node, owner.incarnation)) serve(id, out);
+}
+
+void GroupHistory::count_processed(Partition& partition, size_t from, size_t to) {
+  partition.processed.resize(std::max(partition.processed.size(), to));
+  uint64_t repeated = 0;
+  for (size_t offset = from; offset < to; ++offset)
+    if (uint8_t& times = partition.processed[offset]; times < 2 && ++times == 2) ++repeated;
+  if (repeated == 0) return;
+  totals_.processed_twice += repeated;
+  totals_.repeated_after[partition.interruption] += repeated;
+}
+
+void GroupHistory::interrupt_node(NodeId node, Interruption why, std::vector<Milestone>& out) {
+  for (auto& [id, partition] : partitions_)
+    for (Claim& claim : partition.claims) {
+      if (claim.node != node) continue;
+      interrupt(partition, claim, why, out);
+      claim.finished = false;
+      if (why == Interruption::kEviction || why == Interruption::kException) gave_up_.insert(claim.member);
+    }
+}
+
+void GroupHistory::follow_member(const Event& event, std::vector<Milestone>& out) {
+  if (kPolled.matches(event)) {
+    busy_[event.node] = cluster_.incarnation(event.node);
+  } else if (kIdle.matches(event)) {
+    busy_.erase(event.node);
+  } else if (kOffsetCommit.matches(event)) {
+    if (event.phase != kRefused) out.push_back({event.phase == kBegun ? Milestone::kSaving : Milestone::kCommitted});
+    if (event.phase != kBegun) ++(event.phase == kDone ? totals_.commits : totals_.failed_commits);
+  } else if (kStarted.matches(event) || kExited.matches(event)) {
+    busy_.erase(event.node);
+    interrupt_node(event.node, Interruption::kFailure, out);
+    for (const auto& [id, partition] : partitions_) release(id, event.node, out);
+  } else if (kEvicted.matches(event)) {
+    ++totals_.evictions;
+    interrupt_node(event.node, Interruption::kEviction, out);
+  } else if (kThrown.matches(event)) {
+    ++totals_.exceptions;
+    last_exception_ = event;
+    interrupt_node(event.node, Interruption::kException, out);
+  } else if (kAborted.matches(event)) {
+    ++totals_.aborts;
+    interrupt_node(event.node, Interruption::kAbort, out);
+  } else if (kSendFailed.matches(event)) {
+    ++totals_.failed_sends;
+  }
+}
+
+void GroupHistory::follow_brokers(const Event& event, std::vector<Milestone>& out) {
+  const auto& values = event.values;
+  if (kafka::kTransactionOpened.matches(event)) open_.emplace(values[0], values[1], values[2]);
+  if (kafka::kTransactionMarked.matches(event)) open_.erase({values[0], values[1], values[2]});
+  if (kafka::kGroupRebalancing.matches(event)) ++totals_.rebalances;
+  if (kafka::kBrokerFenced.matches(event)) totals_.broker_fenced = true;
+  if (kafka::kCoordinatorLoaded.matches(event) &&
+      partition_in(event) == kafka::coordinator_topics(application_.layout).of_group(kGroupId)) {
+    coordinator_ = event.node;
+    // The new coordinator knows no expiry that its predecessor had not stored.
+    for (const auto& [id, partition] : partitions_)
+      if (partition.down && partition.interruption == Interruption::kFailure && !partition.claims.empty())
+        if (const Claim& owner = partition.claims.back(); owner.position >= 0 && alive(owner.node, owner.incarnation))
+          serve(id, out);
+  }
+  if (event.node != coordinator_ || !kafka::kMemberExpired.matches(event)) return;
+  for (auto& [id, partition] : partitions_)
+    for (Claim& claim : partition.claims)
+      if (claim.member == values[1]) interrupt(partition, claim, Interruption::kFailure, out);
+}
+
+bool GroupHistory::alive(NodeId node, uint32_t incarnation) const {
+  return cluster_.state(node) != NodeState::kDown && cluster_.incarnation(node) == incarnation;
+}
+
+void GroupHistory::end_span(Partition& partition) const {
+  if (!partition.spans.empty()) partition.spans.back().to = std::min(partition.spans.back().to, now_);
+}
+
+std::string GroupHistory::not_running() const {
+  for (const auto& [id, partition] : partitions_) {
+    const auto owners = std::ranges::count_if(partition.claims,
+                                              [&](const Claim& claim) { return alive(claim.node, claim.incarnation); });
+    if (owners != 1 || partition.down || partition.claims.back().position < 0)
+      return fmt::format("{} member consumes {}", owners > 1 ? "more than one" : "no", application_.name_of(id));
+  }
+  return {};
+}
+
+std::string GroupHistory::not_finished() const {
+  if (std::string reason = not_running(); !reason.empty()) return reason;
+  for (const auto& [id, partition] : partitions_)
+    if (!partition.claims.back().finished)
+      return fmt::format("{} is not processed to its end", application_.name_of(id));
+  for (const auto& [node, incarnation] : busy_)
+    if (alive(node, incarnation)) return "a member is still processing or writing records";
+  for (const auto& [topic, partition, producer] : open_)
+    if (topic < std::ssize(application_.topics))
+      return fmt::format("a transaction of producer {} is still open in a sink", producer);
+  return {};
+}
+
+uint64_t GroupHistory::consumed() const {
+  int64_t sum = 0;
+  for (const auto& [id, partition] : partitions_)
+    if (!partition.claims.empty()) sum += std::max<int64_t>(partition.claims.back().position, 0);
+  return static_cast<uint64_t>(sum);
+}
+
+void GroupHistory::describe(Details& details) const {
+  details.counters.insert(details.counters.end(),
+                          {{"records processed twice", static_cast<int64_t>(totals_.processed_twice)},
+                           {"rebalances", totals_.rebalances},
+                           {"evictions", totals_.evictions},
+                           {"exceptions", totals_.exceptions},
+                           {"commits", totals_.commits},
+                           {"failed commits", totals_.failed_commits},
+                           {"aborted transactions", totals_.aborts}});
+  for (const auto& [id, partition] : partitions_) {
+    if (partition.unit > kMostLanes) continue;
+    std::vector<Details::Span> spans = partition.spans;
+    if (!spans.empty()) spans.back().to = std::min(spans.back().to, now_);
+    details.lanes.push_back({application_.name_of(id), std::move(spans)});
+  }
+}
+
+}  // namespace wavetank::kafka_consumer

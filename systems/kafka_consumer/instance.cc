@@ -1,0 +1,155 @@
+// One run of a consumer group on the shared log.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "engine/kafka/protocol/events.h"
+#include "engine/kafka/protocol/request.h"
+#include "engine/kafka_consumer/events.h"
+#include "engine/operators/log_source.h"
+#include "scenarios/run/spontaneous_failures.h"
+#include "systems/kafka/coordinators/invariants.h"
+#include "systems/kafka_consumer/causes.h"
+#include "systems/kafka_consumer/caveats.h"
+#include "systems/kafka_consumer/group_history.h"
+#include "systems/kafka_consumer/output_model.h"
+#include "systems/kafka_consumer/ownership.h"
+#include "systems/kafka_consumer/system.h"
+#include "systems/pipeline/guarantee.h"
+#include "systems/pipeline/run/pipeline_run.h"
+#include "systems/pipeline/workload/partitioning.h"
+
+namespace wavetank::kafka_consumer {
+namespace {
+
+/// Also adds the coordinators' topics to the deployment's layout.
+Application deploy_application(pipeline::Deployment& deployment, const ConsumerConfig& config) {
+  const std::vector<engine::TopicPlan>& topics = deployment.plan.topics;
+  engine::Layout& layout = deployment.layout;
+  kafka::add_coordinator_topics(layout, static_cast<uint32_t>(topics.size()),
+                                static_cast<uint32_t>(layout.brokers.size()));
+  std::map<uint32_t, SubscribedTopic> inputs;
+  for (const auto& [topic, counts] : pipeline::input_topics(*deployment.scenario)) {
+    const auto source = engine::settings_from<engine::LogSourceSettings>(
+        *std::ranges::find(deployment.job.vertices, topics[topic].vertex, &engine::VertexSpec::name));
+    inputs[topic] = {counts, engine::offset_reset_of(source.offset_reset, engine::OffsetReset::kLatest),
+                     source.discovery_interval.value_or(layout.kafka->metadata_max_age)};
+  }
+  const engine::EngineConfig& shared = pipeline::engine_of(*deployment.scenario);
+  return {config, deployment.job, topics, std::move(inputs), layout, shared.costs, shared.weight, shared.request};
+}
+
+class ConsumerGroupEngine final : public pipeline::StreamEngine {
+ public:
+  ConsumerGroupEngine(pipeline::PipelineContext& context, const ConsumerConfig& config)
+      : StreamEngine(context),
+        application_(deploy_application(deployment(), config)),
+        history_(application_, cluster()),
+        failures_(context.simulation, config.session_timeout + config.max_poll_interval + config.transaction_timeout) {}
+
+  void describe(Details& details) const override { history_.describe(details); }
+
+  std::string event_text(const Event& event) const override {
+    const auto partition = [&] { return application_.name_of(partition_in(event)); };
+    if (kAssigned.matches(event)) return fmt::format("takes {} in generation {}", partition(), event.attempt);
+    if (kPositioned.matches(event)) return fmt::format("continues {} at offset {}", partition(), event.values[2]);
+    if (kReleased.matches(event)) return (event.phase == kLost ? "has lost " : "releases ") + partition();
+    if (kEvicted.matches(event)) return "left the group, because it had not polled within max.poll.interval.ms";
+    if (kThrown.matches(event))
+      return fmt::format("the poll loop ended, because {}", reason_of(static_cast<Exception>(event.values[0])));
+    if (kAborted.matches(event))
+      return fmt::format("a transaction failed with {}", to_string(static_cast<kafka::KafkaError>(event.values[0])));
+    return {};
+  }
+
+ private:
+  std::unique_ptr<Actor> boot(const NodePlace& node) override { return make_member(application_, node.index + 1); }
+
+  void translate(const Event& event, std::vector<Milestone>& out) override {
+    history_.follow(event, out);
+    note_failure(event);
+  }
+
+  /// An exception of the job's own code is part of the scenario, and so are the timeouts that follow it.
+  void note_failure(const Event& event) {
+    const ConsumerConfig& config = application_.config;
+    const bool exited_abruptly = history_.totals().exceptions != 0 && !config.close_on_error;
+    if (kEvicted.matches(event))
+      failures_.add(event.at, {fmt::format("{} {}", roster().nodes.at(event.node).name, event_text(event)),
+                               cause_of_eviction()});
+    else if (kafka::kTransactionTimedOut.matches(event) && !exited_abruptly)
+      failures_.add(event.at, {"a transaction timed out",
+                               {"consumer.transaction_timeout",
+                                "The records of one poll took longer than transaction.timeout.ms. Raise "
+                                "consumer.transaction_timeout, or lower consumer.max_poll_records."}});
+    else if (kafka::kMemberExpired.matches(event) && Duration{event.values[3]} >= config.session_timeout &&
+             !history_.gave_up(event.values[1]) && !exited_abruptly)
+      failures_.add(event.at, {"a member's session expired",
+                               {"consumer.session_timeout",
+                                "Heartbeats took longer than session.timeout.ms to arrive. Raise "
+                                "consumer.session_timeout."}});
+  }
+
+  std::string missing(Stage stage) override {
+    if (stage == Stage::kDrain) return history_.not_finished();
+    if (std::string reason = history_.not_running(); !reason.empty()) return reason;
+    if (history_.consumed() >= input_records()) return {};
+    return fmt::format("the group has consumed {} of {} records", history_.consumed(), input_records());
+  }
+
+  std::unique_ptr<pipeline::OutputModel> output_model(const pipeline::ReadBack& run) override {
+    return run.finished ? make_output_model(deployment()) : nullptr;
+  }
+
+  std::vector<NamedInvariant> invariants(const pipeline::ReadBack& /*run*/) override {
+    std::vector<NamedInvariant> all;
+    all.push_back(check_ownership(application_));
+    all.push_back(failures_.invariant());
+    std::ranges::move(kafka::coordinator_invariants(application_.layout, application_.config.transaction_timeout),
+                      std::back_inserter(all));
+    return all;
+  }
+
+  /// A run whose guarantee allows its losses or repetitions has no violation to explain, so it gets notes.
+  void report(const pipeline::ReadBack& /*run*/, std::span<const Finding> findings,
+              scenarios::RunReport& out) override {
+    Accounting& accounting = out.details.accounting.value();
+    accounting.started_twice = history_.totals().processed_twice;
+    out.counts.restarts = static_cast<uint64_t>(history_.totals().restarts);
+    add_caveats(application_, history_, out.details);
+    if (std::ranges::count(findings, Verdict::kViolated, &Finding::verdict) != 0) return;
+    const auto note = [&](uint64_t records, std::string_view fate, const std::optional<Cause>& cause) {
+      if (records != 0 && cause)
+        out.caveats.push_back(
+            fmt::format("{} {} {}. {}", records, records == 1 ? "record was" : "records were", fate, cause->advice));
+    };
+    note(accounting.lost, "lost", cause_of_loss(application_, history_));
+    note(accounting.started_twice, "processed twice", cause_of_repetition(application_, history_));
+  }
+
+  std::optional<Cause> explain(const Finding& violation) const override {
+    if (violation.invariant == "convergence")
+      if (std::optional<Cause> cause = cause_of_standstill(application_, history_)) return cause;
+    if (std::optional<Cause> cause = failures_.explain(violation)) return cause;
+    if (violation.invariant == "accounting") {
+      std::optional<Cause> loss = cause_of_loss(application_, history_);
+      return loss && violation.summary.find("lost") != std::string::npos ? loss
+                                                                         : cause_of_repetition(application_, history_);
+    }
+    if (violation.invariant != pipeline::guarantee_invariant(scenario())) return {};
+    const bool loses = violation.lost != 0 && pipeline::judged_guarantee(scenario()) != oracle::Guarantee::kAtMostOnce;
+    return loses ? cause_of_loss(application_, history_) : cause_of_repetition(application_, history_);
+  }
+
+  Application application_;
+  GroupHistory history_;
+  scenarios::SpontaneousFailures failures_;
+};
+
+}  // namespace
+
+std::unique_ptr<Instance> make_run(Run& run, const ConsumerConfig& config) {
+  return pipeline::deploy_pipeline<ConsumerGroupEngine>(run, config);
+}
+
+}  // namespace wavetank::kafka_consumer

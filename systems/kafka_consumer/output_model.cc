@@ -1,0 +1,52 @@
+// Adds the semantics of tables and dead letters to the reference's output.
+#include "systems/kafka_consumer/output_model.h"
+
+#include <algorithm>
+#include <set>
+
+#include "engine/external/function.h"
+#include "engine/operators/log_sink.h"
+#include "systems/pipeline/checks/key_order.h"
+
+namespace wavetank::kafka_consumer {
+namespace {
+
+/// Whether one attempt at a record can end in a dead letter, and another in a result.
+bool has_transient_dead_letters(const engine::JobSpec& job) {
+  return std::ranges::any_of(job.vertices, [](const engine::VertexSpec& vertex) {
+    return engine::is_fallible(vertex) && engine::error_settings_of(vertex).on_error == "dead_letter" &&
+           engine::function_settings(vertex).exceptions != Probability::never();
+  });
+}
+
+/// The reference expects such a record as a dead letter, so its result is a second copy.
+void count_results_of_dead_letters(oracle::OutputEvidence& output) {
+  std::set<uint64_t> dead_letters;
+  for (const oracle::OutputRow& row : output.expected)
+    if (row.late) dead_letters.insert(row.fingerprint);
+  for (const oracle::OutputRow& row : output.committed)
+    if (!row.late && dead_letters.erase(row.fingerprint) != 0) {
+      output.expected.push_back(row);
+      ++output.reprocessed;
+    }
+}
+
+}  // namespace
+
+std::unique_ptr<pipeline::OutputModel> make_output_model(pipeline::Deployment& deployment) {
+  const engine::JobSpec& job = deployment.job;
+  const bool transient = has_transient_dead_letters(job);
+  engine::RunWitness nothing_witnessed;
+  auto gathered = std::make_shared<pipeline::Gathered>(*pipeline::gather_witnessed(deployment, nothing_witnessed));
+  for (auto& [sink, output] : gathered->outputs) {
+    const engine::VertexSpec& vertex = *std::ranges::find(job.vertices, sink, &engine::VertexSpec::name);
+    output.latest_by_key = engine::sink_settings(vertex).primary_key == "key";
+    output.dead_letters = std::ranges::any_of(job.vertices, engine::is_fallible);
+    // One thread runs the whole job, so no edge of a plan reorders records.
+    if (output.latest_by_key) output.order = pipeline::key_order_of(job, engine::Plan(), sink);
+    if (transient && output.guarantee == oracle::Guarantee::kAtLeastOnce) count_results_of_dead_letters(output);
+  }
+  return pipeline::reference_model(deployment, std::move(gathered), pipeline::ReplayedRows::kOfFailedAttempts);
+}
+
+}  // namespace wavetank::kafka_consumer

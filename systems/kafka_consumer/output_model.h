@@ -1,0 +1,13 @@
+// What a plain consumer's output is compared with.
+#pragma once
+
+#include <memory>
+
+#include "systems/pipeline/run/output_model.h"
+
+namespace wavetank::kafka_consumer {
+
+/// The reference over the final input log. It uses no event of the members. `deployment` outlives the model.
+std::unique_ptr<pipeline::OutputModel> make_output_model(pipeline::Deployment& deployment);
+
+}  // namespace wavetank::kafka_consumer

@@ -1,0 +1,182 @@
+// A plain consumer's settings, roles, refusals and search hints.
+#include "systems/kafka_consumer/system.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "engine/external/lookup.h"
+#include "engine/kafka/protocol/events.h"
+#include "engine/kafka/protocol/group_heartbeat.h"
+#include "engine/kafka_consumer/events.h"
+#include "engine/operators/log_sink.h"
+#include "engine/operators/log_source.h"
+#include "engine/operators/registry.h"
+#include "scenarios/run/spontaneous_failures.h"
+#include "systems/kafka/coordinators/invariants.h"
+#include "systems/kafka/replication/caveats.h"
+#include "systems/kafka_consumer/caveats.h"
+#include "systems/kafka_consumer/ownership.h"
+#include "systems/pipeline/stream_system.h"
+
+namespace wavetank::kafka_consumer {
+namespace {
+
+constexpr Duration kLongestDuration = 3600_s * 24 * 30;
+
+constexpr std::string_view kStarter =
+    R"(summary: A consumer is killed; the others take over its partitions and no record is lost.
+cluster:
+  workers: {count: 3}
+job:
+  sources:
+    orders: {partitions: 6}
+  operators:
+    handle: {from: orders, map: {cost: 2ms}}
+  sinks:
+    shipments: {from: handle}
+workload: {rate: 50/s, keys: {count: 100}, duration: 45s}
+consumer:
+  commit: auto  # or before_processing, after_processing, transaction
+  max_poll_records: 500
+  session_timeout: 10s
+faults:
+  - {at: 12s, kill: worker-2}
+expect:
+  guarantee: at_least_once  # exactly_once also rejects duplicates
+)";
+
+class KafkaConsumerSystem final : public pipeline::StreamSystem {
+ public:
+  std::vector<Section> sections() override {
+    std::vector<Section> all = StreamSystem::sections();
+    all.push_back({"consumer", &consumer_options(), &config_, "Settings of an application with a Kafka consumer."});
+    return all;
+  }
+
+  /// The units are the initial partitions of the sources, from 1.
+  void add_roles(Roster& roster) const override {
+    roster.add(worker_role());
+    if (pipeline.job.vertices.empty()) return;
+    roster.tasks.resize(1);
+    for (const engine::TopicPlan& topic : engine::make_plan(pipeline.job).topics)
+      for (uint32_t partition = 0; topic.input && partition < topic.partitions; ++partition)
+        roster.tasks.push_back({fmt::format("{}/{}", topic.vertex, partition)});
+  }
+
+  std::string refusal(const engine::VertexSpec& vertex) const override {
+    if (engine::type_of_vertex(vertex).keyed)
+      return fmt::format("a plain consumer has no state for the operator `{}`; use system: kafka-streams", vertex.type);
+    if (engine::is_fallible(vertex) && !engine::is_lookup(vertex)) return {};
+    return StreamSystem::refusal(vertex);
+  }
+
+  std::vector<SettingProblem> validate() const override {
+    std::vector<SettingProblem> problems = duration_problems();
+    if (config_.max_poll_records == 0) problems.push_back({"consumer.max_poll_records", "must be at least 1"});
+    if (!machines.replicates_as_kafka())
+      problems.push_back({"cluster.brokers.replication", "a consumer group needs Kafka's brokers", "use `kafka`"});
+    if (config_.commit_mode() != CommitMode::kTransaction) return problems;
+    if (config_.handoff_queue != 0)
+      problems.push_back({"consumer.handoff_queue", "a transaction cannot cover records that another thread processes",
+                          "use 0, or another consumer.commit"});
+    if (config_.commit_on_revoke)
+      problems.push_back({"consumer.commit_on_revoke", "with consumer.commit: transaction, only transactions commit",
+                          "remove consumer.commit_on_revoke"});
+    for (const std::string& sink : sinks_in_mode("plain"))
+      problems.push_back({fmt::format("job.sinks.{}.mode", sink),
+                          "with consumer.commit: transaction, the producer writes every topic in transactions",
+                          "remove `mode`"});
+    return problems;
+  }
+
+  std::vector<SettingProblem> advice() const override {
+    std::vector<SettingProblem> problems;
+    if (!config_.classic() && config_.assignment_strategy != ConsumerConfig{}.assignment_strategy)
+      problems.push_back({"consumer.partition_assignment_strategy",
+                          "has no effect with consumer.group_protocol: consumer, and Kafka's client rejects it"});
+    if (config_.commit_mode() == CommitMode::kTransaction)
+      for (const std::string& sink : sinks_in_mode("upsert"))
+        problems.push_back({fmt::format("job.sinks.{}.mode", sink),
+                            "a Kafka transaction does not cover writes to a database, so they can be repeated"});
+    return problems;
+  }
+
+  SearchHints hints() const override {
+    SearchHints hints{.timeout = config_.session_timeout};
+    hints.excluded_faults = {"replace", "corrupt_disk", "misread_disk", "second_instance"};
+    if (machines.workers.count > 1)
+      for (uint32_t i = 1; i <= machines.workers.count; ++i) hints.expendable.push_back(fmt::format("worker-{}", i));
+    return hints;
+  }
+
+  /// What the commit mode is chosen for. Other settings, such as a handoff queue, can break it.
+  oracle::Guarantee guarantee() const override {
+    if (config_.commit_mode() == CommitMode::kBefore) return oracle::Guarantee::kAtMostOnce;
+    const bool writes_topic = !sinks_in_mode("transactional").empty() || !sinks_in_mode("plain").empty();
+    if (writes_topic && config_.commit_mode() != CommitMode::kTransaction) return oracle::Guarantee::kAtLeastOnce;
+    return sinks_in_mode("upsert").empty() ? oracle::Guarantee::kExactlyOnce : oracle::Guarantee::kUpsert;
+  }
+  /// Output does not wait for a periodic commit.
+  Duration commit_interval() const override { return config_.linger; }
+  std::string_view commit_interval_key() const override { return {}; }
+  std::unique_ptr<Instance> deploy(Run& run) const override { return make_run(run, config_); }
+
+ private:
+  std::vector<std::string> sinks_in_mode(std::string_view mode) const {
+    std::vector<std::string> names;
+    for (const engine::VertexSpec& vertex : pipeline.job.vertices)
+      if (vertex.kind == engine::VertexKind::kSink && engine::sink_settings(vertex).mode == mode)
+        names.push_back(vertex.name);
+    return names;
+  }
+
+  std::vector<SettingProblem> duration_problems() const {
+    std::vector<SettingProblem> problems;
+    const auto check = [&](const char* key, Duration value, Duration least) {
+      if (value < least) problems.push_back({fmt::format("consumer.{}", key), "must be at least " + to_string(least)});
+      if (value > kLongestDuration) problems.push_back({fmt::format("consumer.{}", key), "must be at most 30d"});
+    };
+    const Duration heartbeat = config_.effective_heartbeat_interval();
+    check("auto_commit_interval", config_.auto_commit_interval, 10_ms);
+    check("session_timeout", config_.session_timeout, 100_ms);
+    check("heartbeat_interval", heartbeat, 10_ms);
+    check("max_poll_interval", config_.max_poll_interval, 100_ms);
+    check("transaction_timeout", config_.transaction_timeout, 10_ms);
+    check("linger", config_.linger, 0_s);
+    check("restart_delay", config_.restart_delay, 100_ms);
+    if (config_.session_timeout <= heartbeat)
+      problems.push_back({"consumer.session_timeout",
+                          "must be longer than consumer.heartbeat_interval, which is " + to_string(heartbeat)});
+    if (config_.linger >= kafka.delivery_timeout)
+      problems.push_back({"consumer.linger", "must be shorter than kafka.delivery_timeout, which is " +
+                                                 to_string(kafka.delivery_timeout)});
+    return problems;
+  }
+
+  ConsumerConfig config_;
+};
+
+}  // namespace
+
+const SystemKind& kafka_consumer_kind() {
+  static const SystemKind kKind = [] {
+    std::vector<EventType> events = consumer_events();
+    std::ranges::copy(kafka::coordinator_events(), std::back_inserter(events));
+    std::vector<MessageName> messages = kafka::coordinator_messages();
+    for (const std::string_view name : {kafka::ConsumerHeartbeat::kName, kafka::ConsumerAssignment::kName})
+      messages.push_back({.name = name, .frequent = true});
+    SystemKind kind = system_kind<KafkaConsumerSystem>("kafka-consumer", std::move(events), std::move(messages));
+    kind.summary = "A Kafka consumer group whose members poll, process, and write to a topic or a database.";
+    kind.differences = kafka::log_difference_names();
+    std::ranges::copy(difference_names(), std::back_inserter(kind.differences));
+    kind.invariants = {kPartitionOwnership, scenarios::SpontaneousFailures::kInvariant};
+    std::ranges::copy(kafka::coordinator_invariant_names(), std::back_inserter(kind.invariants));
+    kind.example = kStarter;
+    pipeline::add_shared_vocabulary(kind);
+    return kind;
+  }();
+  return kKind;
+}
+
+}  // namespace wavetank::kafka_consumer

@@ -1,0 +1,15 @@
+// The system `kafka-consumer`.
+#pragma once
+
+#include <memory>
+
+#include "engine/kafka_consumer/config.h"
+#include "wavetank/system.h"
+
+namespace wavetank::kafka_consumer {
+
+const SystemKind& kafka_consumer_kind();
+
+std::unique_ptr<Instance> make_run(Run& run, const ConsumerConfig& config);
+
+}  // namespace wavetank::kafka_consumer
