@@ -128,7 +128,7 @@ void GroupHistory::follow_member(const Event& event, std::vector<Milestone>& out
   } else if (kOffsetCommit.matches(event)) {
     if (event.phase != kRefused) out.push_back({event.phase == kBegun ? Milestone::kSaving : Milestone::kCommitted});
     if (event.phase != kBegun) ++(event.phase == kDone ? totals_.commits : totals_.failed_commits);
-  } else if (kStarted.matches(event) || kExited.matches(event)) {
+  } else if (kExited.matches(event)) {
     busy_.erase(event.node);
     interrupt_node(event.node, Interruption::kFailure, out);
     for (const auto& [id, partition] : partitions_) release(id, event.node, out);

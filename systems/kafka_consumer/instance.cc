@@ -6,6 +6,7 @@
 #include "engine/kafka/protocol/events.h"
 #include "engine/kafka/protocol/request.h"
 #include "engine/kafka_consumer/events.h"
+#include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/kafka/coordinators/invariants.h"

@@ -7,6 +7,9 @@
 #include "engine/external/function.h"
 #include "engine/operators/log_sink.h"
 #include "systems/pipeline/checks/key_order.h"
+#include "systems/pipeline/checks/late_records.h"
+#include "systems/pipeline/checks/replays.h"
+#include "systems/pipeline/guarantee.h"
 
 namespace wavetank::kafka_consumer {
 namespace {
@@ -17,6 +20,14 @@ bool has_transient_dead_letters(const engine::JobSpec& job) {
     return engine::is_fallible(vertex) && engine::error_settings_of(vertex).on_error == "dead_letter" &&
            engine::function_settings(vertex).exceptions != Probability::never();
   });
+}
+
+/// The reference emits nothing for a poison record. If the group has passed over one without a dead letter, it is lost.
+engine::JobSpec without_fatal_poison(engine::JobSpec job) {
+  for (engine::VertexSpec& vertex : job.vertices)
+    if (engine::is_fallible(vertex) && engine::error_settings_of(vertex).on_error != "dead_letter")
+      std::erase_if(vertex.settings, [](const auto& setting) { return setting.key == "poison"; });
+  return job;
 }
 
 /// The reference expects such a record as a dead letter, so its result is a second copy.
@@ -33,13 +44,20 @@ void count_results_of_dead_letters(oracle::OutputEvidence& output) {
 
 }  // namespace
 
-std::unique_ptr<pipeline::OutputModel> make_output_model(pipeline::Deployment& deployment) {
+std::unique_ptr<pipeline::OutputModel> make_output_model(const pipeline::Deployment& deployment) {
   const engine::JobSpec& job = deployment.job;
   const bool transient = has_transient_dead_letters(job);
-  engine::RunWitness nothing_witnessed;
-  auto gathered = std::make_shared<pipeline::Gathered>(*pipeline::gather_witnessed(deployment, nothing_witnessed));
+  const bool rewrites = pipeline::claimed_guarantee(*deployment.scenario) != oracle::Guarantee::kExactlyOnce;
+  oracle::LateRecords dead_letters = pipeline::find_late_records(deployment, pipeline::Replays(deployment, 0));
+  for (auto& [function, records] : dead_letters) {
+    std::ranges::sort(records, oracle::by_content);
+    if (rewrites) records.erase(std::unique(records.begin(), records.end()), records.end());
+  }
+  auto gathered = std::make_shared<pipeline::Gathered>(
+      pipeline::pair_outputs(deployment, pipeline::reference_of(deployment, without_fatal_poison(job), dead_letters, {})));
   for (auto& [sink, output] : gathered->outputs) {
     const engine::VertexSpec& vertex = *std::ranges::find(job.vertices, sink, &engine::VertexSpec::name);
+    output.rewrites = rewrites;
     output.latest_by_key = engine::sink_settings(vertex).primary_key == "key";
     output.dead_letters = std::ranges::any_of(job.vertices, engine::is_fallible);
     // One thread runs the whole job, so no edge of a plan reorders records.

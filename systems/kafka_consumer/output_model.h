@@ -8,6 +8,6 @@
 namespace wavetank::kafka_consumer {
 
 /// The reference over the final input log. It uses no event of the members. `deployment` outlives the model.
-std::unique_ptr<pipeline::OutputModel> make_output_model(pipeline::Deployment& deployment);
+std::unique_ptr<pipeline::OutputModel> make_output_model(const pipeline::Deployment& deployment);
 
 }  // namespace wavetank::kafka_consumer

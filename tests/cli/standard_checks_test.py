@@ -9,7 +9,7 @@ import unittest
 from pathlib import Path
 
 BINARY = str(Path(sys.argv[1]).resolve())
-ENGINES = ("barrier", "kafka-streams", "spark", "storm", "active-replicas")
+ENGINES = ("barrier", "kafka-streams", "kafka-consumer", "spark", "storm", "active-replicas")
 JOB = """version: 1
 name: job
 job: {sources: {events: {partitions: 2}}, sinks: {out: {from: events}}}

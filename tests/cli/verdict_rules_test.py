@@ -26,6 +26,7 @@ workload: {rate: 10/s, duration: 10s, keys: {count: 5}}
 SCENARIOS = {
     "barrier": PIPELINE,
     "kafka-streams": PIPELINE + "streams: {processing_guarantee: exactly_once_v2, session_timeout: 6s}\n",
+    "kafka-consumer": PIPELINE + "consumer: {commit: transaction, session_timeout: 6s}\n",
     "spark": PIPELINE + "spark: {trigger: 1s}\n",
     "storm": PIPELINE + "storm: {message_timeout: 5s}\n",
     "active-replicas": PIPELINE,
@@ -143,6 +144,8 @@ class Rules(unittest.TestCase):
         self.assertIn("expect.delivered", self.simulate(FAILED, f"expect.delivered={accounting['delivered'] + 1}.."))
 
     @rule(streams=Row(*LATE_WINDOWS, cause="late", says="arrived too late"),
+          kafka_consumer=Row(*operator("function: {poison: value > 80, on_error: dead_letter, retries: 0}"),
+                             cause="dead_letters", says="dead-lettered"),
           storm=Row(*LATE_WINDOWS, "storm.late_tuple_stream=true", cause="late", says="arrived too late"),
           celery=Row(*REJECTED_TASKS, "celery.service.errors=30%", cause="dead_letters", says="dead-lettered"),
           pulsar=Row("client.send_timeout=1s", faults("at: 3s, kill: brokers, restart_after: 4s"), cause="timed_out",
@@ -164,7 +167,8 @@ class Rules(unittest.TestCase):
         self.simulate(FAILED, f"expect.{cause}=..{count - 1}")
 
     @rule(streams=Exempt("records are not started"), pulsar=Exempt("messages are not started"),
-          zookeeper=Exempt("writes are not started"), celery=Row(KILL_WORKERS, "celery.task.duration=300ms"))
+          zookeeper=Exempt("writes are not started"), celery=Row(KILL_WORKERS, "celery.task.duration=300ms"),
+          kafka_consumer=Row("consumer.commit=auto", faults("at: 9s, kill: workers, restart_after: 2s")))
     def second_starts_can_be_limited(self):
         self.assertIn("started twice, but expect.started_twice is 0", self.simulate(FAILED, "expect.started_twice=0"))
         self.simulate(PASSED, f"expect.started_twice=..{self.result['accounting']['started_twice']}")
@@ -180,6 +184,8 @@ class Rules(unittest.TestCase):
                       name="flink-high-availability", harmless="cluster.coordinators=3"),
           kafka_streams=Row("streams.session_timeout=4s", name="kafka-timeout-limits",
                             harmless="streams.session_timeout=6s"),
+          kafka_consumer=Row("consumer.session_timeout=4s", name="kafka-timeout-limits",
+                             harmless="consumer.session_timeout=6s"),
           spark=Row(*operator("deduplicate: {within: 1s}"), LATE_INPUT, name="spark-late-duplicates",
                     harmless="workload.late.share=0%"),
           storm=Row(KAFKA_BROKERS, "kafka.acks=1", faults("at: 4s, kill: broker-1, restart_after: 12s"),
@@ -248,6 +254,7 @@ class Rules(unittest.TestCase):
 
     @rule(streams=Row(KILL_WORKERS, "workload.duration=60s"),
           kafka_streams=Row(faults("at: 10s, kill: workers, restart_after: 2s"), "workload.duration=60s"),
+          kafka_consumer=Row(faults("at: 10s, kill: workers, restart_after: 2s"), "workload.duration=60s"),
           celery=Row(KILL_WORKERS),
           pulsar=Row(faults("at: 4s, kill: brokers, restart_after: 2s")),
           zookeeper=Row(faults("at: 4s, kill: zookeepers, restart_after: 2s")))

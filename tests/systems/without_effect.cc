@@ -32,6 +32,15 @@ workload: {rate: 20/s, duration: 5s}
 celery: {service: {errors: 20%}, task: {max_retries: 0}}
 faults: [{at: 1s, kill_child: workers}, {at: 2s, kill: worker-1, restart_after: 1s}, {at: 3s, kill: broker-1, restart_after: 1s}]
 )";
+constexpr const char* kEffectConsumer = R"(
+cluster: {workers: {count: 2}, brokers: 3, replicas: 3}
+job:
+  sources: {s: {partitions: 2}}
+  operators: {o: {from: s, map: {}}}
+  sinks: {out: {from: o, partitions: 1}}
+workload: {rate: 10/s, keys: {count: 5}, duration: 10s}
+faults: [{at: 8s, kill: broker-1, restart_after: 1s}]
+)";
 
 struct EffectCase {
   const char* text;
@@ -44,6 +53,8 @@ const std::vector<EffectCase> kEffectCases{
     {kEffectPipeline, {"system=barrier", "cluster.replication=kafka", "cluster.coordinators=3"}},
     {kEffectPipeline, {"system=kafka-streams"}},
     {kEffectPipeline, {"system=kafka-streams", "streams.processing_guarantee=exactly_once_v2"}},
+    {kEffectConsumer, {"system=kafka-consumer"}},
+    {kEffectConsumer, {"system=kafka-consumer", "consumer.commit=transaction"}},
     {kEffectPipeline, {"system=spark", "spark.trigger=2s"}},
     {kEffectPipeline, {"system=spark", "spark.trigger=2s", "spark.shuffle.partitions=2", "cluster.replication=raft"}},
     {kEffectPipeline, {"system=storm"}},

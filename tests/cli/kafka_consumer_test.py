@@ -1,0 +1,148 @@
+#!/usr/bin/env python3
+"""Each failure of a plain Kafka consumer names a setting, and that setting prevents it.
+
+Usage: kafka_consumer_test.py BINARY CATALOGUE [TEST…]
+"""
+
+import json
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+BINARY = str(Path(sys.argv[1]).resolve())
+CATALOGUE = Path(sys.argv[2]).resolve() / "kafka-consumer"
+PASSED, FAILED, USAGE_ERROR, INCONCLUSIVE = 0, 1, 2, 6
+NOTHING_VIOLATED = "expect.violated=[]"
+PLAIN = """\
+version: 1
+name: plain
+system: kafka-consumer
+cluster: {workers: {count: 2}}
+job:
+  sources: {orders: {partitions: 4}}
+  operators: {handle: {from: orders, map: {}}}
+  sinks: {out: {from: handle}}
+workload: {rate: 10/s, duration: 30s}
+"""
+
+
+class Case(unittest.TestCase):
+    def simulate(self, code, scenario, *settings):
+        """Runs a catalogue scenario, or PLAIN if `scenario` is None. Sets `result` and `output`."""
+        with tempfile.TemporaryDirectory() as name:
+            folder = Path(name)
+            (folder / "plain.yaml").write_text(PLAIN)
+            path = next(CATALOGUE.glob(f"*/consumer-{scenario}.yaml")) if scenario else "plain.yaml"
+            overrides = [word for setting in settings for word in ("--set", setting)]
+            ran = subprocess.run([BINARY, "run", path, "--seed", "1", "--failures", "", "--json", "r.json", *overrides],
+                                 cwd=folder, capture_output=True, text=True, check=False)
+            self.output = " ".join((ran.stdout + ran.stderr).split())
+            self.assertEqual(ran.returncode, code, ran.stdout + ran.stderr)
+            if code != USAGE_ERROR:
+                self.result = json.loads((folder / "r.json").read_text())["runs"][0]
+                self.accounting = self.result["accounting"]
+
+    def assert_cause(self, invariant, setting, client_property):
+        finding = next(each for each in self.result["findings"] if each["invariant"] == invariant)
+        self.assertEqual((finding["verdict"], finding["setting"]), ("violated", setting), self.output)
+        self.assertIn(client_property, finding["advice"])
+        return finding
+
+
+class Offsets(Case):
+    def test_a_transaction_prevents_duplicates(self):
+        settings = ("expect={guarantee: exactly_once}", "consumer.session_timeout=6s", "workload.duration=25s")
+        self.simulate(FAILED, "auto-commit-duplicates", *settings)
+        finding = self.assert_cause("exactly-once", "consumer.commit", "transactional.id")
+        self.assertEqual(finding["doubled"], self.accounting["started_twice"])
+        self.simulate(PASSED, "auto-commit-duplicates", *settings, "consumer.commit=transaction")
+
+    def test_a_commit_after_processing_prevents_loss(self):
+        self.simulate(FAILED, "commit-before-processing", "expect={guarantee: at_least_once}")
+        finding = self.assert_cause("at-least-once", "consumer.commit", "enable.auto.commit")
+        self.assertEqual(finding["lost"], self.accounting["lost"])
+        self.simulate(PASSED, "commit-before-processing", "expect={lost: 0}", "consumer.commit=after_processing")
+
+    def test_processing_in_the_poll_loop_prevents_loss(self):
+        self.simulate(FAILED, "handoff-loses-records", NOTHING_VIOLATED)
+        self.assert_cause("at-least-once", "consumer.handoff_queue", "enable.auto.commit")
+        self.simulate(PASSED, "handoff-loses-records", NOTHING_VIOLATED, "consumer.handoff_queue=0")
+
+    def test_awaiting_sends_prevents_loss(self):
+        settings = ("consumer={commit: after_processing, linger: 2s, session_timeout: 6s}",
+                    "faults=[{at: 12s, kill: worker-1}]")
+        self.simulate(FAILED, None, *settings, "consumer.await_sends=false")
+        self.assert_cause("at-least-once", "consumer.await_sends", "flush()")
+        self.simulate(PASSED, None, *settings)
+
+    def test_a_new_group_skips_to_the_end(self):
+        self.simulate(FAILED, None, "consumer.new_group=true")
+        self.assert_cause("at-least-once", "job.sources.orders.offset_reset", "auto.offset.reset")
+        self.simulate(PASSED, None, "consumer.new_group=true", "job.sources.orders.offset_reset=earliest")
+
+    def test_added_partitions_are_skipped_until_they_are_discovered(self):
+        settings = ("faults=[{at: 10s, add_partitions: {source: orders, count: 2}}]", "kafka.metadata_max_age=20s")
+        for protocol in ("classic", "consumer"):
+            self.simulate(FAILED, None, *settings, f"consumer.group_protocol={protocol}")
+            self.assert_cause("at-least-once", "job.sources.orders.offset_reset", "auto.offset.reset")
+        self.simulate(PASSED, None, *settings, "job.sources.orders.offset_reset=earliest")
+
+
+class PoisonRecords(Case):
+    def test_dead_letters_end_the_restart_loop(self):
+        self.simulate(FAILED, "poison-record", NOTHING_VIOLATED)
+        setting = "job.operators.handle.function.on_error"
+        self.assert_cause("convergence", setting, "dead letter")
+        self.simulate(PASSED, "poison-record", NOTHING_VIOLATED, f"{setting}=dead_letter")
+        self.assertGreater(self.accounting["dead_letters"], 0)
+
+    def test_a_skipped_poison_record_is_lost(self):
+        self.simulate(FAILED, "close-commits-failed-poll", NOTHING_VIOLATED, "consumer.max_poll_records=1")
+        self.assert_cause("at-least-once", "consumer.commit", "enable.auto.commit")
+        self.assertEqual(self.accounting["filtered"], 0)
+
+    def test_a_record_can_be_both_a_result_and_a_dead_letter(self):
+        function = "{from: orders, function: {exceptions: 30%, on_error: dead_letter, retries: 0}}"
+        self.simulate(PASSED, None, f"job.operators={{handle: {function}}}", "consumer.session_timeout=6s",
+                      "faults=[{at: 14s, kill: worker-1}]")
+        self.assertGreater(self.accounting["started_twice"], 0)
+
+
+class Groups(Case):
+    def test_smaller_polls_prevent_a_rebalance_storm(self):
+        for protocol in ("classic", "consumer"):
+            self.simulate(FAILED, "rebalance-storm", "expect={converge_within: 10s}",
+                          f"consumer.group_protocol={protocol}")
+            self.assert_cause("undisturbed", "consumer.max_poll_records", "max.poll.records")
+        self.simulate(PASSED, "rebalance-storm", NOTHING_VIOLATED, "consumer.max_poll_records=50")
+
+    def test_only_an_eager_rebalance_stops_the_healthy_members(self):
+        self.simulate(FAILED, "incremental-rebalance", "consumer.group_protocol=classic")
+        self.assertIn("output-gap", self.output)
+        self.simulate(PASSED, "incremental-rebalance", "consumer={partition_assignment_strategy: cooperative_sticky}")
+
+    def test_a_clean_shutdown_repeats_nothing(self):
+        for group in ("partition_assignment_strategy: round_robin", "group_protocol: consumer",
+                      "partition_assignment_strategy: cooperative_sticky, commit_on_revoke: true"):
+            self.simulate(PASSED, None, f"consumer={{{group}}}", "expect={guarantee: exactly_once, started_twice: 0}",
+                          "faults=[{at: 13s, stop: worker-1, restart_after: 5s}]")
+
+
+class Limits(Case):
+    def test_a_stateful_job_is_refused(self):
+        self.simulate(USAGE_ERROR, None, "job.operators={handle: {from: orders, window: {tumbling: 1s}}}")
+        self.assertIn("use system: kafka-streams", self.output)
+
+    def test_a_transaction_refuses_a_handoff_queue(self):
+        self.simulate(USAGE_ERROR, None, "consumer={commit: transaction, handoff_queue: 10}")
+        self.assertIn("another thread", self.output)
+
+    def test_a_record_that_outweighs_a_poll_is_a_difference(self):
+        self.simulate(INCONCLUSIVE, None, "engine.weight.record=5", "consumer.max_poll_records=1")
+        self.assertEqual([each["name"] for each in self.result["differences"]], ["consumer-poll-weight"])
+
+
+if __name__ == "__main__":
+    unittest.main(argv=[sys.argv[0], *sys.argv[3:]])
