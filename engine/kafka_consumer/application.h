@@ -28,8 +28,8 @@ struct SubscribedTopic {
 /// Outlives all actors.
 struct Application {
   ConsumerConfig config;
-  engine::JobSpec job;                        ///< bound
-  std::vector<engine::TopicPlan> topics;      ///< by number
+  engine::JobSpec job;                         ///< bound
+  std::vector<engine::TopicPlan> topics;       ///< by number
   std::map<uint32_t, SubscribedTopic> inputs;  ///< by topic
   engine::Layout layout;
   engine::CostConfig costs;

@@ -20,7 +20,8 @@ namespace {
 std::vector<Partitions> assign_cooperatively(const Partitions& all, const std::vector<kafka::Subscriber>& members) {
   std::vector<OwnedPartitions> claims;
   claims.reserve(members.size());
-  for (const kafka::Subscriber& member : members) claims.push_back(decode<OwnedPartitions>(member.subscription).value());
+  for (const kafka::Subscriber& member : members)
+    claims.push_back(decode<OwnedPartitions>(member.subscription).value());
   std::vector<Partitions> previous(claims.size());
   for (size_t i = 0; i < claims.size(); ++i) {
     previous[i] = claims[i].owned;

@@ -71,8 +71,8 @@ bool Consumer::rebalance() {
     }
     const bool lost = change->kind == Group::Change::kLost;
     const bool revokes = !kafka::without(fetcher_.owned(), change->owned).empty();
-    const bool commits = (mode_ == CommitMode::kAuto && change->auto_commits) ||
-                         (config_.commit_on_revoke && revokes && uncommitted_);
+    const bool commits =
+        (mode_ == CommitMode::kAuto && change->auto_commits) || (config_.commit_on_revoke && revokes && uncommitted_);
     if (!lost && (commits || revoking_) && !committed_for_revocation()) return false;
     revoking_ = false;
     fetcher_.assign(change->owned, group_->membership(), lost);

@@ -50,7 +50,8 @@ class IncrementalGroup final : public Group {
   void receive(const Message& message, Time now) override {
     const std::optional<KafkaError> error = call_.receive(message, now);
     if (!error || leaves_) return;
-    if (*error != KafkaError::kNone) return lose(*error == KafkaError::kFencedInstance ? Change::kFenced : Change::kLost);
+    if (*error != KafkaError::kNone)
+      return lose(*error == KafkaError::kFencedInstance ? Change::kFenced : Change::kLost);
     kafka::ConsumerAssignment reply = decode<kafka::ConsumerAssignment>(message.head).value();
     self_.generation = reply.epoch;
     assigned_ = std::move(reply.assigned);
@@ -82,15 +83,14 @@ class IncrementalGroup final : public Group {
     leaves_ = leaves;
     Partitions claimed;
     std::ranges::set_union(owned_, assigned_, std::back_inserter(claimed));
-    call_.start(options_.topics.of_group(self_.group),
-                kafka::ConsumerHeartbeat{{},
-                                         self_,
-                                         ++sequence_,
-                                         leaves,
-                                         options_.session_timeout,
-                                         options_.max_poll_interval,
-                                         subscribed_,
-                                         std::move(claimed)});
+    call_.start(options_.topics.of_group(self_.group), kafka::ConsumerHeartbeat{{},
+                                                                                self_,
+                                                                                ++sequence_,
+                                                                                leaves,
+                                                                                options_.session_timeout,
+                                                                                options_.max_poll_interval,
+                                                                                subscribed_,
+                                                                                std::move(claimed)});
   }
 
   void lose(Change::Kind kind) {

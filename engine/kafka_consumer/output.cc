@@ -64,8 +64,7 @@ void Output::replace_producer() {
 bool Output::buffer_full() const { return producer_->buffered_bytes() * application_.weight.record > kBufferMemory; }
 
 bool Output::full() const {
-  return buffer_full() ||
-         std::ranges::any_of(tables_, [](const auto& table) { return table.second.blocked(); });
+  return buffer_full() || std::ranges::any_of(tables_, [](const auto& table) { return table.second.blocked(); });
 }
 
 /// After a poll(), a table that has no batch in flight has no buffered rows either.

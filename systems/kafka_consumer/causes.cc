@@ -22,9 +22,10 @@ Cause unawaited_sends(std::string_view what_happened) {
 
 Cause cause_of_eviction() {
   return {.setting = "consumer.max_poll_records",
-          .advice = "A member needed longer than max.poll.interval.ms for the records of one poll. It left the group "
-                    "and could not commit, so the next owner gets the same records, which can cause a rebalance storm. "
-                    "Lower consumer.max_poll_records (max.poll.records), or raise consumer.max_poll_interval.",
+          .advice =
+              "A member needed longer than max.poll.interval.ms for the records of one poll. It left the group "
+              "and could not commit, so the next owner gets the same records, which can cause a rebalance storm. "
+              "Lower consumer.max_poll_records (max.poll.records), or raise consumer.max_poll_interval.",
           .symptom = "members are evicted before they can commit"};
 }
 
@@ -58,7 +59,8 @@ std::optional<Cause> cause_of_repetition(const Application& application, const G
   const ConsumerConfig& config = application.config;
   const std::map<Interruption, uint64_t>& repeated = history.totals().repeated_after;
   if (repeated.empty() || config.commit_mode() == CommitMode::kBefore) return {};
-  const Interruption usual = std::ranges::max_element(repeated, {}, [](const auto& each) { return each.second; })->first;
+  const Interruption usual =
+      std::ranges::max_element(repeated, {}, [](const auto& each) { return each.second; })->first;
   if (usual == Interruption::kEviction) return cause_of_eviction();
   if (usual == Interruption::kRevocation && config.commit_mode() == CommitMode::kAuto && !config.commit_on_revoke)
     return Cause{"consumer.commit_on_revoke",
@@ -88,8 +90,8 @@ std::optional<Cause> cause_of_standstill(const Application& application, const G
                              "property skips a poison record: catch the exception and write the record to a dead "
                              "letter topic ({}: dead_letter).",
                              function, thrown->values[4],
-                             application.name_of({static_cast<uint32_t>(thrown->values[2]),
-                                                  static_cast<uint32_t>(thrown->values[3])}),
+                             application.name_of(
+                                 {static_cast<uint32_t>(thrown->values[2]), static_cast<uint32_t>(thrown->values[3])}),
                              setting),
                  "dead_letter", "a poison record ends every member that polls it"};
   }

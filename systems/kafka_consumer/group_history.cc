@@ -30,8 +30,8 @@ GroupHistory::GroupHistory(const Application& application, const Cluster& cluste
 
 void GroupHistory::follow(const Event& event, std::vector<Milestone>& out) {
   now_ = std::max(now_, event.at);
-  if (kAssigned.matches(event) || kPositioned.matches(event) || kProcessed.matches(event) ||
-      kFinished.matches(event) || kReleased.matches(event))
+  if (kAssigned.matches(event) || kPositioned.matches(event) || kProcessed.matches(event) || kFinished.matches(event) ||
+      kReleased.matches(event))
     return follow_partition(event, out);
   follow_member(event, out);
   follow_brokers(event, out);

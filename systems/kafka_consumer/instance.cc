@@ -76,8 +76,8 @@ class ConsumerGroupEngine final : public pipeline::StreamEngine {
     const ConsumerConfig& config = application_.config;
     const bool exited_abruptly = history_.totals().exceptions != 0 && !config.close_on_error;
     if (kEvicted.matches(event))
-      failures_.add(event.at, {fmt::format("{} {}", roster().nodes.at(event.node).name, event_text(event)),
-                               cause_of_eviction()});
+      failures_.add(event.at,
+                    {fmt::format("{} {}", roster().nodes.at(event.node).name, event_text(event)), cause_of_eviction()});
     else if (kafka::kTransactionTimedOut.matches(event) && !exited_abruptly)
       failures_.add(event.at, {"a transaction timed out",
                                {"consumer.transaction_timeout",

@@ -53,8 +53,8 @@ std::unique_ptr<pipeline::OutputModel> make_output_model(const pipeline::Deploym
     std::ranges::sort(records, oracle::by_content);
     if (rewrites) records.erase(std::unique(records.begin(), records.end()), records.end());
   }
-  auto gathered = std::make_shared<pipeline::Gathered>(
-      pipeline::pair_outputs(deployment, pipeline::reference_of(deployment, without_fatal_poison(job), dead_letters, {})));
+  auto gathered = std::make_shared<pipeline::Gathered>(pipeline::pair_outputs(
+      deployment, pipeline::reference_of(deployment, without_fatal_poison(job), dead_letters, {})));
   for (auto& [sink, output] : gathered->outputs) {
     const engine::VertexSpec& vertex = *std::ranges::find(job.vertices, sink, &engine::VertexSpec::name);
     output.rewrites = rewrites;

@@ -53,7 +53,8 @@ class PartitionOwnership final : public Invariant {
     const auto [place, first] = owners_.try_emplace(partition_in(event), taker);
     const Owner holder = std::exchange(place->second, taker);
     // A classic rebalance goes on without a static member that does not rejoin, and does not remove it.
-    const bool bypassed = application_.config.classic() && holder.instance != 0 && holder.generation != taker.generation;
+    const bool bypassed =
+        application_.config.classic() && holder.instance != 0 && holder.generation != taker.generation;
     if (first || bypassed || removed_.contains(holder.member)) return check_.pass();
     check_.expect(false, event.at,
                   fmt::format("member {} took {}, which member {} has not released", taker.member,

@@ -83,7 +83,7 @@ class Offsets(Case):
         self.simulate(PASSED, None, "consumer.new_group=true", "job.sources.orders.offset_reset=earliest")
 
     def test_added_partitions_are_skipped_until_they_are_discovered(self):
-        settings = ("faults=[{at: 10s, add_partitions: {source: orders, count: 2}}]", "kafka.metadata_max_age=20s")
+        settings = ("faults=[{at: 11s, add_partitions: {source: orders, count: 2}}]", "kafka.metadata_max_age=20s")
         for protocol in ("classic", "consumer"):
             self.simulate(FAILED, None, *settings, f"consumer.group_protocol={protocol}")
             self.assert_cause("at-least-once", "job.sources.orders.offset_reset", "auto.offset.reset")

@@ -38,8 +38,8 @@ const std::map<std::string_view, std::vector<std::string_view>> kAllowed = {
 };
 
 /// Each has this name in engine/, systems/ and tests/, and as its namespace.
-const std::vector<std::string_view> kSystems = {"active_replicas", "barrier", "celery", "kafka", "kafka_consumer", "kafka_streams",
-                                                "pulsar",          "spark",   "storm",  "zookeeper"};
+const std::vector<std::string_view> kSystems = {"active_replicas", "barrier", "celery", "kafka", "kafka_consumer",
+                                                "kafka_streams",   "pulsar",  "spark",  "storm", "zookeeper"};
 
 /// The systems that others run as a service, and so may include.
 const std::vector<std::string_view> kServices = {"kafka", "zookeeper"};

@@ -178,7 +178,7 @@ class GroupShard final : public Shard {
 
   PartitionWriter& writer_;
   Duration initial_delay_;
-  std::map<uint64_t, GroupCoordinator> groups_;  ///< by group_key()
+  std::map<uint64_t, GroupCoordinator> groups_;                   ///< by group_key()
   std::map<uint64_t, ConsumerGroupCoordinator> consumer_groups_;  ///< by consumer_group_key()
   OffsetStore offsets_;
   uint64_t position_ = 0;  ///< of the first record that `offsets_` lacks

@@ -15,8 +15,11 @@ struct OwnedSection {
   std::string_view system;
 };
 
-constexpr OwnedSection kOwnedSections[] = {
-    {"streams", "kafka-streams"}, {"consumer", "kafka-consumer"}, {"spark", "spark"}, {"storm", "storm"}, {"replicas", "active-replicas"}};
+constexpr OwnedSection kOwnedSections[] = {{"streams", "kafka-streams"},
+                                           {"consumer", "kafka-consumer"},
+                                           {"spark", "spark"},
+                                           {"storm", "storm"},
+                                           {"replicas", "active-replicas"}};
 
 }  // namespace
 
