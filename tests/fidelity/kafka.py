@@ -31,14 +31,16 @@ Row = dict[str, str]
 
 
 def longest_gaps(trace: pathlib.Path) -> dict[tuple[str, int], float]:
-    """By event and partition, in seconds."""
-    times = collections.defaultdict(list)
+    """By event and partition, in seconds. An event that repeats a position, as at the end of the input, is left out."""
+    reached: dict[tuple[str, int], dict[int, float]] = collections.defaultdict(dict)
     with open(trace) as lines:
         for line in lines:
             if '"event":"ingest.acknowledged"' in line or '"event":"source.progress"' in line:
                 step = json.loads(line)
-                times[step["event"], step["partition"]].append(step["at_ns"] / 1e9)
-    return {key: max(later - earlier for earlier, later in itertools.pairwise(each)) for key, each in times.items()}
+                position = step.get("records", step.get("offset"))
+                reached[step["event"], step["partition"]].setdefault(position, step["at_ns"] / 1e9)
+    return {key: max(later - earlier for earlier, later in itertools.pairwise(times.values()))
+            for key, times in reached.items()}
 
 
 def predict(program: str, row: Row, seed: int, seeds: int) -> list[float]:
