@@ -71,7 +71,8 @@ class Clients(ModelCase):
         self.expect(FAILED, outage, "kafka.delivery_timeout=30s", "expect.timed_out=0")
 
     def test_settings_that_kafka_refuses_are_errors(self):
-        self.assertIn("at least kafka.request_timeout", self.expect(INVALID, copy(), "kafka.delivery_timeout=5s").printed)
+        run = self.expect(INVALID, copy(), "kafka.delivery_timeout=5s")
+        self.assertIn("at least kafka.request_timeout", run.printed)
         self.assertIn("at least 1ms", self.expect(INVALID, copy(), "kafka.retry_backoff=0s").printed)
 
 
@@ -135,7 +136,8 @@ class Differences(ModelCase):
     def test_a_delayed_marker(self):
         self.reaches("kafka-delayed-marker",
                      copy("at: 6s, duplicate: {type: transaction.write-marker, after: 800ms}, for: 4s", duration="12s"),
-                     STREAMS, "streams={processing_guarantee: exactly_once_v2, commit_interval: 1s}", unless="faults=[]")
+                     STREAMS, "streams={processing_guarantee: exactly_once_v2, commit_interval: 1s}",
+                     unless="faults=[]")
 
     def test_a_transaction_log_with_one_replica_in_sync(self):
         self.reaches("kafka-transaction-log", copy("at: 6s, stop: [broker-2, broker-3], restart_after: 6s"), STREAMS,

@@ -211,7 +211,8 @@ class Rules(unittest.TestCase):
         self.assertEqual(self.result["differences"], [])
 
     @rule(streams=Row("cluster.brokers.replication=kafka", "workload.duration=40s",
-                      faults("at: 8s, fail_disk: broker-1, for: 2s"), name="kafka-broker-exit"),
+                      "kafka={request_timeout: 7s, connection_setup_timeout: 1s}",
+                      faults("at: 8s, pause: broker-1, for: 10s"), name="kafka-silent-broker"),
           celery=Row("cluster.brokers=3", "celery.broker.queue=quorum", "celery.heartbeat=1s",
                      faults("at: 4s, power_off: leader-of(brokers), restart_after: 5s"), name="quorum-election"),
           pulsar=Row(faults("at: 3s, kill: broker-3, restart_after: 5s", "at: 4s, stop: broker-1, restart_after: 4s"),
