@@ -170,8 +170,8 @@ class RunReport {
     }
     if (const std::string records = counts_text(counts, ""); !records.empty()) text += labelled("Records", records);
     // The line above is enough for a job that has delivered everything.
-    if (run_.accounting && (!counts.of_records || options_.verbose ||
-                            run_.accounting->delivered + run_.accounting->filtered != run_.accounting->input))
+    if (run_.accounting &&
+        (!counts.of_records || options_.verbose || run_.accounting->delivered != run_.accounting->input))
       text += labelled("Input", escape::terminal(scenarios::input_text(*run_.accounting)));
     // Duplicates that the guarantee allows are in no violation, which would show them.
     for (const faults::Finding& finding : run_.findings)
