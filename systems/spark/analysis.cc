@@ -27,24 +27,17 @@ bool follows_aggregate(const engine::JobSpec& job, const std::string& name) {
   return std::ranges::any_of(kAggregates, [&](std::string_view type) { return follows(job, name, type); });
 }
 
-std::optional<QueryRefusal> analyze_operator(const engine::JobSpec& job, const engine::VertexSpec& vertex,
-                                             bool updates) {
-  const auto refuse = [&](std::string_view reason, const char* remedy) {
-    return QueryRefusal{"job.operators." + vertex.name, fmt::format("{} {}", vertex.name, reason), remedy};
+std::optional<QueryRefusal> analyze_in_update_mode(const engine::JobSpec& job, const engine::VertexSpec& vertex) {
+  const auto refuse = [&](std::string_view reason) {
+    return QueryRefusal{"job.operators." + vertex.name, fmt::format("{} {}", vertex.name, reason),
+                        "split the query at a topic, or aggregate in a window"};
   };
-  constexpr const char* kSplit = "split the query at a topic, or aggregate in a window";
-  if (vertex.type == "join" && engine::settings_from<engine::JoinSettings>(vertex).type != "inner")
-    return refuse("is a stream-stream outer join, which is not supported without a watermark and a time range",
-                  "use an `interval_join` or a `window_join`");
-  if (!updates) return {};
   if (is_stateful_operation(vertex) && follows_aggregate(job, vertex.name))
     return refuse(
         "is a stateful operator after an aggregate in update mode, a possible correctness issue due to the global "
-        "watermark",
-        kSplit);
-  if (is_join(vertex)) return refuse("is a stream-stream join, which is not supported in update mode", kSplit);
-  if (vertex.type == "session_window")
-    return refuse("is a session window, which is not supported in update mode", kSplit);
+        "watermark");
+  if (is_join(vertex)) return refuse("is a stream-stream join, which is not supported in update mode");
+  if (vertex.type == "session_window") return refuse("is a session window, which is not supported in update mode");
   return {};
 }
 
@@ -61,12 +54,11 @@ bool follows(const engine::JobSpec& job, const std::string& name, std::string_vi
 
 std::optional<QueryRefusal> analyze(const engine::JobSpec& job) {
   for (const engine::VertexSpec& sink : job.vertices) {
-    if (sink.kind != engine::VertexKind::kSink) continue;
+    if (sink.kind != engine::VertexKind::kSink || !follows(job, sink.name, "running_aggregate")) continue;
     const std::map<std::string, uint64_t> query = oracle::ways_to(job, sink.name);
-    const bool updates = follows(job, sink.name, "running_aggregate");
     for (const engine::VertexSpec& vertex : job.vertices)
       if (vertex.kind == engine::VertexKind::kOperator && query.contains(vertex.name))
-        if (std::optional<QueryRefusal> refusal = analyze_operator(job, vertex, updates)) return refusal;
+        if (std::optional<QueryRefusal> refusal = analyze_in_update_mode(job, vertex)) return refusal;
   }
   return {};
 }

@@ -28,8 +28,7 @@ constexpr DifferenceName kSparkBatchMemory{
     "that caches, collects or converts it does."};
 constexpr DifferenceName kSparkJoinWatermark{
     "spark-join-watermark",
-    "An operator behind an interval join dropped rows, and the scenario expects a number of rows. Spark delays the "
-    "watermark behind such a join."};
+    "An operator behind an interval join used the watermark of the sources. Spark delays it by the join's bounds."};
 constexpr DifferenceName kSparkPartialAggregation{
     "spark-partial-aggregation", "All rows of an aggregate were shuffled. Spark combines them first, which is faster."};
 constexpr DifferenceName kSparkSharedQuery{
@@ -126,6 +125,38 @@ bool shares_watermark(const engine::JobSpec& job) {
   });
 }
 
+/// By how much Spark delays the watermark of a vertex for the interval joins before it.
+Duration join_delay(const engine::JobSpec& job, const engine::VertexSpec& vertex) {
+  const std::map<std::string, uint64_t> upstream = oracle::ways_to(job, vertex.name);
+  Duration delay;
+  for (const engine::VertexSpec& join : job.vertices) {
+    if (join.type != "interval_join" || !upstream.contains(join.name)) continue;
+    const auto bounds = engine::settings_from<engine::JoinSettings>(join);
+    delay += std::max(bounds.upper, 0_s - bounds.lower);
+  }
+  return delay;
+}
+
+void add_join_caveat(const FinishedQuery& query, bool counted, Details& details) {
+  const engine::JobSpec& job = query.deployment.job;
+  Duration delay;
+  bool dropped = false;
+  for (uint32_t number = 0; number < job.vertices.size(); ++number) {
+    if (!needs_watermark(job.vertices[number])) continue;
+    const Duration own = join_delay(job, job.vertices[number]);
+    delay = std::max(delay, own);
+    dropped |= own != 0_s && std::ranges::count(query.dropped, number, &DroppedRows::vertex) != 0;
+  }
+  if (delay == 0_s) return;
+  const std::string text =
+      "An operator behind an interval join used the watermark of the sources. Spark delays it by the join's bounds, so "
+      "results come later and fewer rows are late.";
+  if (dropped && counted)
+    pipeline::add_caveat(kSparkJoinWatermark, text, true, details);
+  else
+    pipeline::add_timing_caveat(kSparkJoinWatermark, text, {.slower = delay}, details);
+}
+
 void add_plan_caveats(const FinishedQuery& query, Details& details) {
   const engine::JobSpec& job = query.deployment.job;
   const bool counted = expects_row_counts(*query.deployment.scenario);
@@ -139,14 +170,7 @@ void add_plan_caveats(const FinishedQuery& query, Details& details) {
     else
       pipeline::add_timing_caveat(kSparkSharedQuery, text, {.faster = coupled ? pipeline::kUnbounded : 0_s}, details);
   }
-  const auto behind_join = [&](const DroppedRows& rows) {
-    return follows(job, job.vertices[rows.vertex].name, "interval_join");
-  };
-  if (std::ranges::any_of(query.dropped, behind_join))
-    pipeline::add_caveat(kSparkJoinWatermark,
-                         "Results of an interval join were dropped as late. Spark delays the watermark behind the "
-                         "join by its bounds, and can keep them.",
-                         counted, details);
+  add_join_caveat(query, counted, details);
   // Reported only if the rows take a batch longer than its planning does.
   const Duration overhead = query.application.config.batch_overhead;
   const Duration work = query.history.median_batch() - overhead;

@@ -220,19 +220,22 @@ class SparkEngine final : public pipeline::StreamEngine {
 
   std::optional<Cause> explain_standstill() const {
     if (const std::optional<QueryRefusal> refusal = analyze(deployment().job))
-      return Cause{refusal->key, fmt::format("Spark does not start this query; {}.", refusal->remedy),
-                   permanent_failure()};
+      return Cause{.setting = refusal->key,
+                   .advice = fmt::format("Spark does not start this query; {}.", refusal->remedy),
+                   .symptom = permanent_failure()};
     if (driver_lost())
-      return Cause{"spark.supervise",
-                   "Spark does not replace a lost driver. Run it under a supervisor (spark.supervise: true).",
-                   permanent_failure()};
+      return Cause{.setting = "spark.supervise",
+                   .advice = "Spark does not replace a lost driver. Run it under a supervisor (spark.supervise: true).",
+                   .symptom = permanent_failure()};
     if (out_of_memory_) return out_of_memory_;
     if (!history_.gave_up()) return {};
     if (history_.failed_for(QueryFailure::kExecutors))
-      return Cause{"spark.max_executor_failures",
-                   "Executor failures add up over the life of the application. Raise spark.max_executor_failures, let "
-                   "them expire (spark.executor_failures_validity), or restart the driver (spark.supervise: true).",
-                   history_.standstill()};
+      return Cause{
+          .setting = "spark.max_executor_failures",
+          .advice =
+              "Executor failures add up over the life of the application. Raise spark.max_executor_failures, let "
+              "them expire (spark.executor_failures_validity), or restart the driver (spark.supervise: true).",
+          .symptom = history_.standstill()};
     return Cause{
         .setting = "spark.supervise",
         .advice = "Spark does not restart a failed query. Run the driver under a supervisor (spark.supervise: true).",
@@ -250,13 +253,16 @@ class SparkEngine final : public pipeline::StreamEngine {
 
   Cause explain_memory(const Event& event) const {
     if (event.values[3] > event.values[2] || !state_fits(event))
-      return {"cluster.workers.memory",
+      return {
+          .setting = "cluster.workers.memory",
+          .advice =
               "Spark's default state store keeps all state on the heap. Raise cluster.workers.memory, or add workers.",
-              out_of_memory_text(event)};
-    return {"spark.max_offsets_per_trigger",
-            "A batch reads all available input, and every restart repeats its offsets. Limit batches with "
-            "spark.max_offsets_per_trigger, or raise cluster.workers.memory.",
-            out_of_memory_text(event)};
+          .symptom = out_of_memory_text(event)};
+    return {.setting = "spark.max_offsets_per_trigger",
+            .advice =
+                "A batch reads all available input, and every restart repeats its offsets. Limit batches with "
+                "spark.max_offsets_per_trigger, or raise cluster.workers.memory.",
+            .symptom = out_of_memory_text(event)};
   }
 
   std::optional<Cause> explain_overwrites() const {

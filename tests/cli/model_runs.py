@@ -49,6 +49,11 @@ class ModelCase(unittest.TestCase):
                 other = ModelRun(text, *settings, unless)
                 self.assertNotIn(name, other.differences(), other.printed)
 
+    def reaches_gap(self, name: str, margin_ms: int, text: str, *settings: str, unless: str = "") -> None:
+        """The same with a limit on the output gap that is `margin_ms` above the gap of the run."""
+        gap_ms = ModelRun(text, *settings).result["consumer"]["longest_gap"]["length_ns"] // 10**6
+        self.reaches(name, text, *settings, f"expect.output_gap={gap_ms + margin_ms}ms", unless=unless)
+
 
 def main() -> None:
     unittest.main(module="__main__", argv=sys.argv[:1] + sys.argv[3:])

@@ -37,7 +37,8 @@ class Driver(ModelCase):
             run = self.expect(FAILED, text, f"cluster.coordinators={coordinators}", UNSUPERVISED)
             self.assertEqual(run.violated()["convergence"]["setting"], "spark.supervise")
             self.assertEqual(run.differences(), [])
-        self.expect(PASSED, COPY + "faults: [{at: 10s, kill: coordinator-2, restart_after: 1s}]", STANDBYS, UNSUPERVISED)
+        self.expect(PASSED, COPY + "faults: [{at: 10s, kill: coordinator-2, restart_after: 1s}]", STANDBYS,
+                    UNSUPERVISED)
 
 
 class Executors(ModelCase):
@@ -96,11 +97,17 @@ class Analyzer(ModelCase):
             run = self.expect(FAILED, query(f"x: {{{first}}}, y: {{from: x, {self.SUM}}}", "y"))
             self.assertEqual(list(run.violated()), ["convergence"])
             self.assertIn(reason, run.violated()["convergence"]["summary"])
-        self.assertIn("outer join", self.expect(FAILED, query("x: {from: [a, b], join: {type: left}}", "x")).printed)
 
     def test_chains_that_spark_accepts_run(self):
         self.expect(PASSED, query("x: {from: a, window: 2s}, y: {from: x, window: 4s}", "y"))
         self.expect(PASSED, query(f"x: {{from: a, deduplicate: {{}}}}, y: {{from: x, {self.SUM}}}", "y"))
+
+
+class Report(ModelCase):
+    def test_filtered_input_is_shown(self):
+        printed = self.expect(PASSED, query("x: {from: a, deduplicate: {}}", "x").replace(", other: {from: [a, b]}", "")
+                              .replace(", b: {partitions: 1}", "")).printed
+        self.assertRegex(printed, r"Input +120 records in: 3 delivered, 117 filtered")
 
 
 class Differences(ModelCase):
@@ -130,11 +137,11 @@ class Differences(ModelCase):
     def test_of_the_plan(self):
         window = query("x: {from: a, window: 2s}", "x")
         self.reaches("spark-shared-query", window, "expect.late=0", unless="job.operators.x.from=[a, b]")
-        self.reaches("spark-partial-aggregation", window, "engine.costs.per_record=30ms", "expect.latency.p50=2s")
+        self.reaches_gap("spark-partial-aggregation", -200, window, "engine.costs.per_record=30ms")
         self.reaches("spark-aggregate-rows", query(f"x: {{from: a, {Analyzer.SUM}}}", "x"), "expect.results=1..")
-        joined = query("x: {from: [a, b], interval_join: {lower: 0s, upper: 3s, type: left}}, y: {from: x, window: 1s}",
-                       "y")
-        self.reaches("spark-join-watermark", joined, "workload.keys.count=100", "expect.late=0..")
+        joined = query("x: {from: [a, b], interval_join: {lower: 0s, upper: 5s}}, y: {from: x, window: 1s}", "y")
+        self.reaches("spark-join-watermark", joined, "expect.latency.max=5s",
+                     unless="job.operators.x.interval_join.upper=100ms")
 
 
 if __name__ == "__main__":
