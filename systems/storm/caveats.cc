@@ -20,6 +20,13 @@ constexpr Duration kNoticeableHeadStart = 1_s;
 
 constexpr DifferenceName kStormWorkerStartup{"storm-worker-startup",
                                              "A worker restarted in no time, because storm.worker.startup is not set."};
+constexpr DifferenceName kStormCheckpointRoute{
+    "storm-checkpoint-route",
+    "Tuples waited in a topology with a stateful bolt. In Storm its checkpoints wait in every bolt's queue too, so the "
+    "tuples can time out."};
+constexpr DifferenceName kStormReplayFromMemory{
+    "storm-replay-from-memory",
+    "A spout replayed a record that retention had deleted. Storm's Kafka spout fetches it again, and loses it."};
 constexpr DifferenceName kStormLoadAwareShuffle{
     "storm-load-aware-shuffle", "A slow worker got its full share of tuples. Storm's shuffle grouping sends it fewer."};
 constexpr DifferenceName kStormNimbusQuorum{
@@ -34,10 +41,9 @@ constexpr DifferenceName kStormSpoutActivation{
     "storm-spout-activation", "A restarted worker's spouts ran while another worker was missing. Storm's wait for it."};
 constexpr DifferenceName kStormStateCommit{
     "storm-state-commit", "A stateful bolt wrote its whole state to Redis. Storm writes only the changed keys."};
-constexpr DifferenceName kStormWindowBounds{
-    "storm-window-bounds",
-    "A record lay exactly between two windows, and the scenario expects a number of results. Storm puts it into the "
-    "earlier window."};
+constexpr DifferenceName kStormWindowBounds{"storm-window-bounds",
+                                            "Records in the first millisecond of a window changed an expected number "
+                                            "of results. Storm puts them into the window before."};
 
 bool has_component(const Setup& setup, ComponentKind kind) {
   return std::ranges::count(setup.topology.components, kind, &Component::kind) != 0;
@@ -122,11 +128,37 @@ void add_worker_caveats(const FinishedTopology& run, Details& details) {
     pipeline::add_caveat(kStormNimbusQuorum, text, true, details);
 }
 
+/// A tuple is acknowledged after it, a prepare tuple and a commit tuple have passed the queues one after the other.
+bool checkpoints_can_time_out(const FinishedTopology& run) {
+  const StormConfig& config = run.setup.config;
+  if (!config.acking || run.met.replayed || !has_component(run.setup, ComponentKind::kStateful) ||
+      !has_component(run.setup, ComponentKind::kStateless))
+    return false;
+  Duration held = config.state.checkpoint_interval;
+  for (const Component& window : run.setup.topology.components) held += window.length + window.slide + window.lag;
+  const Duration queued = run.met.longest_tuple_tree - held;
+  return queued > 0_s && held + queued * 3 > config.message_timeout;
+}
+
+void add_tuple_caveats(const FinishedTopology& run, Details& details) {
+  if (checkpoints_can_time_out(run))
+    pipeline::add_caveat(kStormCheckpointRoute,
+                         "Tuples waited for about a third of storm.message_timeout or more, and checkpoint tuples went "
+                         "straight to the stateful bolts. In Storm these pass through every bolt's queue, so the "
+                         "tuples can time out.",
+                         true, details);
+  if (run.met.replayed_deleted)
+    pipeline::add_caveat(kStormReplayFromMemory,
+                         "A spout replayed records from its memory after retention had deleted them. Storm's Kafka "
+                         "spout fetches a failed record again, so it loses these.",
+                         true, details);
+}
+
 void add_grouping_caveats(const FinishedTopology& run, Details& details) {
-  if (run.met.row_on_boundary && pipeline::expects_results(run.scenario))
+  if (run.met.bounds_matter)
     pipeline::add_caveat(kStormWindowBounds,
-                         "A record lay exactly on the boundary of two windows, and counted in the later one. Storm's "
-                         "windows exclude their start and include their end.",
+                         "Records in the first millisecond of a window changed the number of results. Storm's windows "
+                         "exclude their start and include their end.",
                          true, details);
   const std::vector<std::string>& speeds = pipeline::machines_of(run.scenario).workers.speed;
   const auto slows = [](const faults::LedgerEntry& fault) { return fault.kind == "slow_cpu" && fault.touched != 0; };
@@ -142,13 +174,15 @@ void add_grouping_caveats(const FinishedTopology& run, Details& details) {
 }  // namespace
 
 std::vector<DifferenceName> difference_names() {
-  return {kStormLoadAwareShuffle, kStormNimbusQuorum, kStormRedisOutage,  kStormRedisPersistence,
-          kStormSpoutActivation,  kStormStateCommit,  kStormWindowBounds, kStormWorkerStartup};
+  return {kStormCheckpointRoute,  kStormLoadAwareShuffle, kStormNimbusQuorum,    kStormRedisOutage,
+          kStormRedisPersistence, kStormReplayFromMemory, kStormSpoutActivation, kStormStateCommit,
+          kStormWindowBounds,     kStormWorkerStartup};
 }
 
 void add_caveats(const FinishedTopology& run, Details& details) {
   add_worker_caveats(run, details);
   add_redis_caveats(run, details);
+  add_tuple_caveats(run, details);
   add_grouping_caveats(run, details);
 }
 

@@ -8,18 +8,10 @@
 #include "faults/finding.h"
 #include "faults/history.h"
 #include "scenarios/scenario.h"
+#include "systems/storm/exposure.h"
 #include "wavetank/system.h"
 
 namespace wavetank::storm {
-
-/// What happened in a run, as far as a difference depends on it and the node marks do not show it.
-struct Exposure {
-  Time first_commit = Time::never();  ///< of a stateful bolt
-  Duration longest_commit;
-  Duration longest_head_start;  ///< for which a restarted worker ran while another was missing
-  bool worker_restarted = false;
-  bool row_on_boundary = false;  ///< of a window
-};
 
 struct FinishedTopology {
   const Setup& setup;

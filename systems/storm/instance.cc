@@ -33,7 +33,7 @@ class TallyModel final : public pipeline::OutputModel {
   Finding judge(oracle::Guarantee promised) const override { return judge_guarantee(facts_, config_, promised); }
   const pipeline::OutputTotals& totals() const override { return totals_; }
   pipeline::AbsentRows absent_rows(bool /*may_lack*/) const override {
-    pipeline::AbsentRows absent;
+    pipeline::AbsentRows absent{.all_late = true};
     for (const uint64_t fingerprint : late_) absent.late.push_back({.fingerprint = fingerprint});
     for (const auto& [sink, tally] : facts_.sinks)
       for (const auto& [fingerprint, loss] : tally.lost)
@@ -125,10 +125,7 @@ class StormEngine final : public pipeline::StreamEngine {
                     {"Nimbus missed a worker's heartbeats",
                      {"storm.nimbus.task_timeout", "Heartbeats took too long. Raise storm.nimbus.task_timeout."}});
     if (kTuplesLate.matches(event)) late_ += event.values[1];
-    if (kStateCommitted.matches(event)) {
-      met_.first_commit = std::min(met_.first_commit, event.at);
-      met_.longest_commit = std::max(met_.longest_commit, Duration{event.values[2]});
-    }
+    met_.observe(event, setup_.topology);
   }
 
   void advance(Stage stage) override {
@@ -161,10 +158,8 @@ class StormEngine final : public pipeline::StreamEngine {
       return;
     }
     workers_[worker] = {event.values[1], event.node, static_cast<uint32_t>(event.values[2])};
-    if (restarted) head_start_since_ = std::min(head_start_since_, event.at);
-    if (restarted && std::ranges::all_of(workers_, [&](const WorkerState& each) { return runs(each); }))
-      met_.longest_head_start =
-          std::max(met_.longest_head_start, event.at - std::exchange(head_start_since_, Time::never()));
+    if (restarted)
+      met_.worker_restarts(event.at, std::ranges::all_of(workers_, [&](const auto& each) { return runs(each); }));
     for (uint32_t task = worker + 1; task <= setup_.topology.tasks(); task += setup_.topology.workers) {
       finished_.erase(task);
       out.push_back({Milestone::kAssigned, task, static_cast<uint32_t>(event.values[1])});
@@ -227,16 +222,6 @@ class StormEngine final : public pipeline::StreamEngine {
         use(partition, run);
   }
 
-  bool has_row_on_boundary(const Derivation& derivation) const {
-    for (const uint32_t vertex : setup_.topology.order) {
-      const Component& window = setup_.topology.components[vertex];
-      if (window.kind != ComponentKind::kWindow) continue;
-      for (const engine::Record& row : derivation.stages[derivation.stages[vertex].inputs.front().stage].set.rows())
-        if (row.time_ns % window.slide.ns == 0 || (row.time_ns - window.length.ns) % window.slide.ns == 0) return true;
-    }
-    return false;
-  }
-
   void tally_sink(const Derivation& derivation, uint32_t sink, pipeline::OutputTotals& totals) {
     const Component& component = setup_.topology.components[sink];
     std::vector<CommittedRows> committed;
@@ -269,7 +254,7 @@ class StormEngine final : public pipeline::StreamEngine {
           facts_.records += run.run.count;
         });
     const Derivation derivation = derive(setup_.job, setup_.topology, input, log_, end_of_input_);
-    met_.row_on_boundary = pipeline::expects_results(scenario()) && has_row_on_boundary(derivation);
+    met_.bounds_matter = pipeline::expects_results(scenario()) && bounds_change_results(derivation, setup_.topology);
     facts_.invalid = derivation.invalid;
     pipeline::OutputTotals totals;
     totals.sizes = pipeline::expected_sizes(deployment());
@@ -311,8 +296,6 @@ class StormEngine final : public pipeline::StreamEngine {
 
   void report(const pipeline::ReadBack& run, std::span<const Finding> findings, scenarios::RunReport& out) override {
     out.counts.reread_records = std::max<uint64_t>(emitted_, input_records()) - input_records();
-    const auto restarted = [](const WorkerState& worker) { return worker.generation > 1 || worker.incarnation > 1; };
-    met_.worker_restarted = std::ranges::any_of(workers_, restarted);
     add_caveats({setup_, scenario(), met_, context().history.node_marks(), out.ledger, cluster().now(), run.finished},
                 out.details);
     if (out.counts.unread) return;
@@ -333,7 +316,6 @@ class StormEngine final : public pipeline::StreamEngine {
   TupleLog log_;
   EndOfInput end_of_input_{log_};
   Exposure met_;
-  Time head_start_since_ = Time::never();
   OutputFacts facts_;
   std::set<NodeId> booted_;
   std::vector<WorkerState> workers_;

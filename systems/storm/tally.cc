@@ -92,7 +92,7 @@ class Tallier {
       for (uint32_t back = 0; back < windows; ++back) all.require(cells[row * most_windows + back]);
       if (all.least < from.ways[row] && stages_[stage].refused[row]) {
         if (late[row] != 0 && !from.behind[row]) ++out_.diverted;
-        if (from.behind[row]) out_.late.push_back(from.set.rows()[row].fingerprint);
+        if (from.behind[row] || late[row] != 0) out_.late.push_back(from.set.rows()[row].fingerprint);
         out_.late_rows += std::min(late[row], from.ways[row] - all.least);
         if (window.late_outputs.empty()) all.loss = Loss::kLate;
         if (window.late_outputs.empty() && from.behind[row]) {

@@ -28,7 +28,7 @@ struct Tally {
   uint64_t dropped = 0;   ///< rows that were late in their partition, and that a window dropped
   /// Rows in the late output that a window's results lack. A replayed copy of a row that counted is not among them.
   uint64_t late_rows = 0;
-  std::vector<uint64_t> late;  ///< were late in their partition, and are missing from a window for that reason
+  std::vector<uint64_t> late;  ///< missing from a window, and late in their partition or in the late output
   std::vector<InvalidRow> invalid;
 };
 

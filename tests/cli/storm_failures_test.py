@@ -27,8 +27,7 @@ REDIS = "storm.state.provider=redis"
 
 class Supervisor(ModelCase):
     def test_restarts_its_workers_from_its_own_disk(self):
-        text = COPY + """expect: {converge_within: 30s}
-faults:
+        text = COPY + """faults:
   - {at: 5s, kill: coordinator-1, permanent: true}
   - {at: 10s, FAULT: worker-1, restart_after: 3s}
 """
@@ -55,26 +54,34 @@ class LateRecords(ModelCase):
 class Differences(ModelCase):
     def test_of_redis(self):
         crash = TOTALS + "faults: [{at: 10s, kill: store-1, restart_after: 2s}]"
-        self.reaches("storm-redis-persistence", crash, REDIS, unless="faults=[{at: 10s, stop: store-1, restart_after: 2s}]")
+        self.reaches("storm-redis-persistence", crash, REDIS,
+                     unless="faults=[{at: 10s, stop: store-1, restart_after: 2s}]")
         self.reaches("storm-redis-outage", TOTALS + "faults: [{at: 10s, pause: store-1, for: 4s}]", REDIS,
                      "expect.output_gap=20s", unless="faults=[{at: 10s, pause: store-1, for: 1s}]")
         self.reaches("storm-state-commit", TOTALS, REDIS, "engine.weight.state=500000", "expect.latency.max=100ms",
                      unless="engine.weight.state=1")
 
     def test_of_workers(self):
-        lost = COPY + """cluster: {coordinators: 2}
+        lost = COPY + """cluster: {coordinators: 3}
 expect: {converge_within: 70s}
-faults: [{at: 5s, kill: "coordinator-1, worker-1", permanent: true}]
+faults: [{at: 5s, kill: "coordinator-1, coordinator-2, worker-1", permanent: true}]
 """
-        self.reaches("storm-nimbus-quorum", lost, unless="cluster.coordinators=3")
+        self.reaches("storm-nimbus-quorum", lost, unless="cluster.coordinators=5")
         restarts = COPY + """expect: {output_gap: 12s}
 faults: [{at: 5s, kill: worker-1, restart_after: 1s}, {at: 5s, kill: worker-2, restart_after: 12s}]
 """
         self.reaches("storm-spout-activation", restarts, unless="faults=[{at: 5s, kill: workers, restart_after: 1s}]")
         self.reaches("storm-worker-startup", restarts, unless="storm.worker.startup=1s")
 
+    def test_of_tuples(self):
+        queued = TOTALS.replace("x: {from: events", "slow: {from: events, map: {cost: 120ms}}, x: {from: slow")
+        self.reaches("storm-checkpoint-route", queued, unless="storm.message_timeout=30s")
+        lost = COPY + "faults: [{at: 5s, partition: [[worker-1], [worker-2]], for: 12s}]"
+        self.reaches("storm-replay-from-memory", lost, "engine.retention.time=3s", unless="engine.retention.time=1h")
+
     def test_of_groupings(self):
-        self.reaches("storm-window-bounds", through("window: 2s"), "expect.results=1..")
+        self.reaches("storm-window-bounds", through("window: 10ms"), "expect.results=1..", "workload.rate=500/s",
+                     "workload.duration=2s", unless="workload.rate=2/s")
         slow = through("filter: {at_least: 0, cost: 20ms}, parallelism: 2")
         self.reaches("storm-load-aware-shuffle", slow, "cluster.workers.speed=[1, 0.5]", "expect.latency.max=10ms",
                      unless="cluster.workers.speed=0.5")

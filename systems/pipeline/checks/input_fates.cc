@@ -244,7 +244,9 @@ Accounting account_for_input(const Deployment& deployment, const faults::History
     if (!fates.mark(row, fate)) unidentified.add(row, fate);
     return true;
   };
-  for_each_committed(deployment, false, mark);
+  for_each_committed(deployment, false, [&](const engine::Record& row, Fate fate) {
+    return (fate == Fate::kLate && absent != nullptr && absent->all_late) || mark(row, fate);
+  });
   bool traced = false;  // every committed result has been followed to its records
   if (absent == nullptr) {
     for_each_committed(deployment, true, mark);

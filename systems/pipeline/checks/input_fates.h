@@ -19,6 +19,8 @@ struct AbsentRows {
   uint64_t lost_in_results = 0;              ///< input records that committed results lack
   uint64_t undecided_results = 0;            ///< results that differ by records which could not be identified
   bool merged_updates = false;               ///< a result with the fingerprint of one record can stand for several
+  /// `late` has all late records, because the late output also holds replayed copies of records that counted.
+  bool all_late = false;
 
   /// Adds what the committed rows of one sink lack.
   void compare(const oracle::OutputEvidence& output);
