@@ -29,6 +29,10 @@ inline constexpr DifferenceName kFlinkLeaderElection{"flink-leader-election",
                                                      "A coordinator failed over, or was paused beyond its lease. "
                                                      "Flink's lease can tolerate the first and restart the job "
                                                      "after the second."};
+inline constexpr DifferenceName kFlinkNetworkBuffers{"flink-network-buffers",
+                                                     "A barrier waited behind full buffers, of which Flink has another "
+                                                     "number. Set engine.channel.credits to 2 + 8 / the "
+                                                     "channels of an input."};
 inline constexpr DifferenceName kFlinkOvertakingWatermarks{
     "flink-overtaking-watermarks",
     "A job with windows restored an at-least-once checkpoint, and an upsert sink or an expected count would show the "
@@ -41,6 +45,9 @@ inline constexpr DifferenceName kFlinkRegistrationTimeout{
     "A worker ran for more than 5 min without a coordinator. Accept this if something restarts your TaskManagers."};
 inline constexpr DifferenceName kFlinkRegionDeployment{
     "flink-region-deployment", "All regions restarted where Flink restarts only the failed ones."};
+inline constexpr DifferenceName kFlinkRestoredWatermark{
+    "flink-restored-watermark",
+    "A restored task refused late records that Flink accepts, and an upsert sink or an expected count would show it."};
 inline constexpr DifferenceName kFlinkResubmission{
     "flink-resubmission", "A job was submitted again in no time after its savepoint. Set restart_after in the step."};
 inline constexpr DifferenceName kFlinkRetractions{
@@ -48,15 +55,23 @@ inline constexpr DifferenceName kFlinkRetractions{
     "A stateful operator treated updates and deletes as inserts, and the scenario expects a number of results."};
 inline constexpr DifferenceName kFlinkRpcTimeout{
     "flink-rpc-timeout", "Messages were lost or delayed. Flink's 10 s RPC timeout can restart the job."};
+inline constexpr DifferenceName kFlinkSavepointRead{
+    "flink-savepoint-read", "A rescaled task downloaded whole snapshots. Flink reads only its key groups."};
 inline constexpr DifferenceName kFlinkSavepointStop{
     "flink-savepoint-stop", "The job failed between its savepoint and its stop. Flink does not resume it by itself."};
 inline constexpr DifferenceName kFlinkSourceRetries{"flink-source-retries",
                                                     "A source task failed. Flink's KafkaSource retries indefinitely."};
+inline constexpr DifferenceName kFlinkStateTtl{
+    "flink-state-ttl",
+    "A job with a `ttl` or `within` was restored, and the scenario expects a number of results. Accept this if your "
+    "state expires by event-time timers."};
 inline constexpr DifferenceName kFlinkStorageRetries{
     "flink-storage-retries", "The snapshot store was unreachable. Flink's file system client can fail the job sooner."};
 inline constexpr DifferenceName kFlinkTableRead{
     "flink-table-read",
     "A table read was restarted, and the scenario expects a number of results. Flink CDC can emit fewer changes."};
+inline constexpr DifferenceName kFlinkTaskStart{
+    "flink-task-start", "Restored tasks waited for the slowest restore. Flink starts each when it is ready."};
 inline constexpr DifferenceName kFlinkWorkerReplacement{
     "flink-worker-replacement",
     "A restarted worker replaced its dead process at once. Accept this if yours have a fixed taskmanager.resource-id."};
@@ -75,11 +90,15 @@ inline constexpr DifferenceName kRocksDbCache{
     "rocksdb-cache", "State exceeded a worker's memory. RocksDB's cache does better with hot keys."};
 
 inline constexpr std::array kDifferenceNames{
-    kFlinkAdaptiveSlotTimeout, kFlinkCrashDetection, kFlinkHangTimeouts,   kFlinkHighAvailability,
-    kFlinkInFlightRestore,     kFlinkInlineState,    kFlinkLeaderElection, kFlinkOvertakingWatermarks,
-    kFlinkRegionDeployment,    kFlinkResubmission,   kFlinkRetractions,    kFlinkRpcTimeout,
-    kFlinkSavepointStop,       kFlinkSourceRetries,  kFlinkStorageRetries, kFlinkTableRead,
-    kFlinkWorkerReplacement,   kKafkaExpiryCheck,    kKafkaFailover,       kKafkaUnsyncedWrites,
-    kLoadBalancerState,        kRocksDbCache,        kFlinkProducerPool,   kFlinkRegistrationTimeout};
+    kFlinkAdaptiveSlotTimeout, kFlinkCrashDetection,   kFlinkHangTimeouts,
+    kFlinkHighAvailability,    kFlinkInFlightRestore,  kFlinkInlineState,
+    kFlinkLeaderElection,      kFlinkNetworkBuffers,   kFlinkOvertakingWatermarks,
+    kFlinkProducerPool,        kFlinkRegionDeployment, kFlinkRegistrationTimeout,
+    kFlinkRestoredWatermark,   kFlinkResubmission,     kFlinkRetractions,
+    kFlinkRpcTimeout,          kFlinkSavepointRead,    kFlinkSavepointStop,
+    kFlinkSourceRetries,       kFlinkStateTtl,         kFlinkStorageRetries,
+    kFlinkTableRead,           kFlinkTaskStart,        kFlinkWorkerReplacement,
+    kKafkaExpiryCheck,         kKafkaFailover,         kKafkaUnsyncedWrites,
+    kLoadBalancerState,        kRocksDbCache};
 
 }  // namespace wavetank::barrier

@@ -13,6 +13,7 @@ KEYED = """job:
   operators: {sums: {from: in, window: 2s, parallelism: 2}}
   sinks: {out: {from: sums}}
 """
+LARGE_STATE = KEYED.replace("window: 2s", "running_aggregate: {aggregate: sum, entry_size: 1MB}")
 OLD_FLINK = "engine.profile=flink-1.12"
 OWN_ENGINE = "engine.profile=wavetank"
 
@@ -37,8 +38,34 @@ class Limits(ModelCase):
                      "workload.rate=1/s", unless=f"faults=[{{{outage.format('290s')}}}]")
 
     def test_adaptive_slot_timeout(self):
-        self.reaches("flink-adaptive-slot-timeout", flink(COPY, "at: 10s, kill: workers, restart_after: 400s", duration="420s"),
+        self.reaches("flink-adaptive-slot-timeout",
+                     flink(COPY, "at: 10s, kill: workers, restart_after: 400s", duration="420s"),
                      "workload.rate=1/s", "engine.scheduler.mode=adaptive")
+
+    def test_network_buffers(self):
+        text = flink(KEYED.replace("window: 2s", "window: {tumbling: 2s, cost: 60ms}"), duration="10s")
+        self.reaches("flink-network-buffers", text, "workload.rate=50/s", "engine.channel={credits: 2, buffer: 1KB}",
+                     "engine.checkpoint.timeout=12s", unless="engine.channel.credits=6")
+
+
+class Restores(ModelCase):
+    KILL = "at: 15s, kill: workers, restart_after: 1s"
+
+    def test_restored_watermark(self):
+        self.reaches("flink-restored-watermark", flink(KEYED, self.KILL), "workload.late={share: 30%, by: 8s}",
+                     "expect.late=1..", unless="faults=[]")
+
+    def test_state_ttl(self):
+        text = flink(KEYED.replace("window: 2s", "deduplicate: {within: 5s}"), self.KILL)
+        self.reaches("flink-state-ttl", text, "expect.results=1..", unless="faults=[]")
+
+    def test_task_start(self):
+        self.reaches_gap("flink-task-start", -500, flink(LARGE_STATE, self.KILL), "engine.weight.state=100",
+                         unless="faults=[]")
+
+    def test_savepoint_read(self):
+        self.reaches_gap("flink-savepoint-read", -500, flink(LARGE_STATE), "engine.weight.state=100",
+                         "rescale=[{at: 15s, parallelism: 3, restart_after: 1s}]", unless="rescale=[]")
 
 
 class Workers(ModelCase):
@@ -51,13 +78,15 @@ class Workers(ModelCase):
                      "expect.output_gap=25s", unless=OWN_ENGINE)
 
     def test_region_deployment(self):
-        self.reaches("flink-region-deployment", flink(REGIONS, "on: {event: task.deployed}, kill: here, permanent: true"),
+        self.reaches("flink-region-deployment",
+                     flink(REGIONS, "on: {event: task.deployed}, kill: here, permanent: true"),
                      "cluster.workers={count: 3, slots: 1}", "expect.latency.max=5s")
 
     def test_in_flight_restore(self):
-        self.reaches("flink-in-flight-restore", flink(KEYED, "at: 15s, kill: owner-of(sums/0), restart_after: 1s"),
+        self.reaches_gap("flink-in-flight-restore", 500,
+                         flink(KEYED, "at: 15s, kill: owner-of(sums/0), restart_after: 1s"),
                      "engine.protocol=unaligned", "workload.rate=200/s", "workload.duration=20s",
-                     "job.operators.sums.window={tumbling: 2s, cost: 12ms}", "expect.output_gap=40s")
+                     "job.operators.sums.window={tumbling: 2s, cost: 12ms}")
 
     def test_rocksdb_cache(self):
         self.reaches("rocksdb-cache", flink(KEYED), "cluster.workers.memory=1KB", "engine.weight.state=1000",
@@ -86,20 +115,22 @@ class Timeouts(ModelCase):
         self.reaches("flink-inline-state", text, "engine.request.delivery_timeout=5s")
 
     def test_hang_timeouts(self):
-        text = flink(KEYED, "at: 10s, kill: owner-of(sums/0), restart_after: 1s", "at: 10s, pause: store-1, for: 25s")
+        text = flink(KEYED, "at: 10s, kill: owner-of(sums/0), restart_after: 1s",
+                     "on: {event: task.restoring}, pause: store-1, for: 25s")
         self.reaches("flink-hang-timeouts", text, "engine.deployment.timeout=5s", "expect.output_gap=2min",
                      unless="engine.deployment.timeout=1h")
 
 
 class Output(ModelCase):
     def test_retractions(self):
-        self.reaches("flink-retractions", flink(KEYED), "job.sources.in={cdc: chunked, table_rows: 5}",
+        self.reaches("flink-retractions", flink(KEYED), "job.sources.in={partitions: 1, cdc: chunked, table_rows: 5}",
                      "expect.results=1..")
 
     def test_overtaking_watermarks(self):
         text = flink(KEYED, "at: 0s, delay: {link: worker-1 <-> worker-2, add: 700ms}, for: 15s",
                      "at: 15s, kill: worker-1, restart_after: 1s")
-        self.reaches("flink-overtaking-watermarks", text, "cluster.workers={count: 2, slots: 1}", "workload.linger=50ms",
+        self.reaches("flink-overtaking-watermarks", text, "cluster.workers={count: 2, slots: 1}",
+                     "workload.linger=50ms",
                      "workload.rate=40/s", "engine.checkpoint.mode=at_least_once", "job.sinks.out.mode=plain",
                      "expect.results=1..")
 
@@ -112,13 +143,15 @@ class Rescaling(ModelCase):
                      unless="rescale=[{at: 15s, parallelism: 1, restart_after: 5s}]")
 
     def test_savepoint_stop(self):
-        self.reaches("flink-savepoint-stop", flink(KEYED, "on: {event: savepoint.completed}, kill: worker-1, restart_after: 1s"),
+        self.reaches("flink-savepoint-stop",
+                     flink(KEYED, "on: {event: savepoint.completed}, kill: worker-1, restart_after: 1s"),
                      self.STEP, unless="faults=[]")
 
 
 class Brokers(ModelCase):
     def test_failover(self):
-        self.reaches("kafka-failover", flink(COPY, "at: 10s, kill: broker-1, restart_after: 2s"), "expect.output_gap=30s",
+        self.reaches("kafka-failover", flink(COPY, "at: 10s, kill: broker-1, restart_after: 2s"),
+                     "expect.output_gap=30s",
                      unless="cluster.replication=kafka")
 
     def test_unsynced_writes(self):
@@ -126,7 +159,8 @@ class Brokers(ModelCase):
                      unless="faults=[{at: 10s, kill: broker-1, restart_after: 2s}]")
 
     def test_expiry_check(self):
-        self.reaches("kafka-expiry-check", flink(COPY), "engine.checkpoint.interval=10s", "engine.transaction_timeout=7s",
+        self.reaches("kafka-expiry-check", flink(COPY), "engine.checkpoint.interval=10s",
+                     "engine.transaction_timeout=7s",
                      unless="engine.transaction_timeout=1min")
 
 

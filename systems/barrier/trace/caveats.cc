@@ -17,6 +17,7 @@
 #include "systems/barrier/trace/external_caveats.h"
 #include "systems/barrier/trace/flink_caveats.h"
 #include "systems/barrier/trace/flink_limits.h"
+#include "systems/barrier/trace/flink_restores.h"
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/workload/event_table.h"
 
@@ -110,6 +111,7 @@ void add_caveats(const scenarios::Scenario& scenario, const FinishedRun& run, De
   if (!pipeline::engine_of(scenario).models_flink()) return;
   add_flink_caveats(scenario, run, details);
   add_exceeded_limits(scenario, run, details);
+  add_restore_caveats(scenario, run, details);
   add_external_caveats(scenario, run.history.outline(), details);
 }
 

@@ -1,8 +1,12 @@
-// The producer pool of FlinkKafkaProducer, and the registration timeout of a TaskManager.
+// The producer pool of FlinkKafkaProducer, the registration timeout of a TaskManager, and its network buffers.
 #include "systems/barrier/trace/flink_limits.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <array>
 #include <map>
+#include <optional>
 #include <set>
 
 #include "engine/events/events.h"
@@ -17,6 +21,11 @@ namespace {
 constexpr size_t kProducerPoolSize = 5;
 /// Flink's default for taskmanager.registration.timeout.
 constexpr Duration kRegistrationTimeout = 300_s;
+/// Flink's exclusive buffers of an input channel, and the floating ones that the channels of an input share.
+constexpr int64_t kBuffersPerChannel = 2;
+constexpr int64_t kFloatingBuffers = 8;
+/// Shorter waits of a barrier are not reported.
+constexpr Duration kNoticeableBarrierWait = 1_s;
 
 /// A transaction keeps its producer from its snapshot until that checkpoint or a later one completes, even if its own
 /// checkpoint is aborted.
@@ -78,6 +87,81 @@ bool outlived_registration(Duration limit, const FinishedRun& run) {
   return false;
 }
 
+/// The longest time from a checkpoint's first snapshot to its last, or to its expiry.
+struct BarrierWait {
+  Time from;
+  Duration length;
+  bool expired = false;
+};
+
+/// Such a fault holds up a barrier however many buffers are ahead of it.
+bool blocked_by_fault(Time from, Time until, const FinishedRun& run) {
+  static constexpr std::array<std::string_view, 7> kBlocking{"clog",  "drop",      "kill",   "partition",
+                                                             "pause", "power_off", "replace"};
+  return std::ranges::any_of(run.ledger, [&](const faults::LedgerEntry& fault) {
+    return fault.touched != 0 && fault.start <= until && (fault.ended ? fault.end : fault.start) >= from &&
+           std::ranges::count(kBlocking, fault.kind) != 0;
+  });
+}
+
+BarrierWait longest_barrier_wait(const FinishedRun& run) {
+  const faults::History& outline = run.history.outline();
+  std::map<int64_t, Time> begun;  // by checkpoint
+  BarrierWait longest;
+  for (size_t i = 0; i < outline.size(); ++i) {
+    const Event& event = outline[i];
+    const engine::EventKind kind = engine::kind_of(event);
+    const bool expired = kind == engine::EventKind::kCheckpointAborted &&
+                         engine::read<engine::events::CheckpointAborted>(event).reason ==
+                             static_cast<int64_t>(engine::AbortReason::kExpired);
+    if (kind != engine::EventKind::kSnapshotTaken && !expired) continue;
+    const Time from = begun.try_emplace(engine::checkpoint_of(event), event.at).first->second;
+    if (event.at - from > longest.length && !blocked_by_fault(from, event.at, run))
+      longest = {from, event.at - from, expired};
+  }
+  return longest;
+}
+
+/// Flink's buffers for a channel that was out of credit when the barrier entered it; nothing if none was.
+std::optional<int64_t> flink_buffers(const BarrierWait& wait, const FinishedRun& run) {
+  using engine::events::ChannelCredit;
+  for (size_t i = 0; i < run.history.size(); ++i) {
+    const Event& event = run.history[i];
+    if (engine::kind_of(event) != engine::EventKind::kChannelCredit || event.phase != ChannelCredit::kSender ||
+        event.at < wait.from || event.at > wait.from + wait.length)
+      continue;
+    const auto credit = engine::read<ChannelCredit>(event);
+    if (credit.moved < credit.granted) continue;
+    const auto full = std::ranges::find(run.plan.channels, credit.channel, &engine::ChannelPlan::channel);
+    if (full == run.plan.channels.end()) continue;
+    const int64_t sharing = std::ranges::count_if(run.plan.channels, [&](const engine::ChannelPlan& other) {
+      return other.edge == full->edge && other.to_task == full->to_task;
+    });
+    return kBuffersPerChannel + (kFloatingBuffers + sharing - 1) / sharing;
+  }
+  return {};
+}
+
+/// Under backpressure, an aligned barrier's wait is proportional to the buffers ahead of it.
+void add_buffer_caveat(const engine::EngineConfig& config, const FinishedRun& run, Details& details) {
+  if (config.protocol != "aligned") return;
+  const BarrierWait wait = longest_barrier_wait(run);
+  const std::optional<int64_t> buffers = wait.length > kNoticeableBarrierWait ? flink_buffers(wait, run) : std::nullopt;
+  const int64_t credits = config.channel.credits;
+  if (!buffers || *buffers == credits) return;
+  const Duration real = wait.length * *buffers / credits;
+  const std::string text = fmt::format(
+      "A barrier waited behind the {} full buffers of a channel. With its floating buffers, Flink has about {} there "
+      "(engine.channel.credits), and its checkpoints take {}.",
+      credits, *buffers, real > wait.length ? "longer" : "less time");
+  if (wait.expired != (real >= config.checkpoint.timeout))
+    pipeline::add_caveat(kFlinkNetworkBuffers, text, true, details);
+  else
+    pipeline::add_timing_caveat(
+        kFlinkNetworkBuffers, text,
+        {.slower = std::max(real - wait.length, 0_s), .faster = std::max(wait.length - real, 0_s)}, details);
+}
+
 }  // namespace
 
 void add_exceeded_limits(const scenarios::Scenario& scenario, const FinishedRun& run, Details& details) {
@@ -92,6 +176,7 @@ void add_exceeded_limits(const scenarios::Scenario& scenario, const FinishedRun&
                          "A worker ran for more than 5 min without a coordinator, and kept trying. A TaskManager then "
                          "exits, and a standalone cluster does not start it again.",
                          true, details);
+  add_buffer_caveat(config, run, details);
 }
 
 }  // namespace wavetank::barrier

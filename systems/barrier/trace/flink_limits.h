@@ -1,4 +1,4 @@
-// Limits at which Flink fails and the Flink profiles continue.
+// Limits of Flink that the Flink profiles do not have, or have at another size.
 #pragma once
 
 #include "systems/barrier/trace/caveats.h"

@@ -1,0 +1,133 @@
+// Watermarks, state TTL and the start of tasks after a restore.
+#include "systems/barrier/trace/flink_restores.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "engine/barrier/control/rescale_events.h"
+#include "engine/events/events.h"
+#include "engine/operators/keyed_types.h"
+#include "engine/operators/log_sink.h"
+#include "engine/record/watermarks.h"
+#include "systems/barrier/difference_names.h"
+#include "systems/pipeline/caveats.h"
+
+namespace wavetank::barrier {
+namespace {
+
+/// Shorter effects are not reported.
+constexpr Duration kNoticeableRestore = 1_s;
+
+/// What the restores of a run did.
+class RestoreScan {
+ public:
+  explicit RestoreScan(Duration watermark_interval) : watermark_interval_(watermark_interval) {}
+
+  void observe(const Event& event) {
+    using engine::EventKind;
+    if (engine::barrier::kSavepointCompleted.matches(event)) from_savepoint_ = true;
+    switch (engine::kind_of(event)) {
+      case EventKind::kJobDeploying:
+        quickest_ = pipeline::kUnbounded;
+        slowest_ = 0_s;
+        break;
+      case EventKind::kJobRunning:
+        from_savepoint_ = false;
+        break;
+      case EventKind::kTaskDeployed:
+        tasks_[engine::task_of(event)] = {.restoring = event.at};
+        break;
+      case EventKind::kTaskRestoring:
+        tasks_[engine::task_of(event)].restoring = event.at;
+        break;
+      case EventKind::kTaskRestored:
+        if (engine::checkpoint_of(event) != 0) restored(tasks_[engine::task_of(event)], event.at);
+        break;
+      case EventKind::kTaskRunning:
+        tasks_[engine::task_of(event)].running = event.at;
+        break;
+      case EventKind::kLateRecords: {
+        const auto late = engine::read<engine::events::LateRecords>(event);
+        const TaskStart& task = tasks_[late.task];
+        late_before_watermark |= task.restored && (late.watermark_ns == engine::kNoWatermark ||
+                                                   event.at - task.running <= watermark_interval_);
+        break;
+      }
+      default:
+        break;
+    }
+  }
+
+  bool any = false;
+  /// A restored task refused records before Flink's sources would have emitted their first watermark.
+  bool late_before_watermark = false;
+  Duration longest_wait;  ///< of a task for the restore of another
+  Duration longest_savepoint_read;
+
+ private:
+  struct TaskStart {
+    Time restoring = {};
+    Time running = {};
+    bool restored = false;
+  };
+
+  void restored(TaskStart& task, Time at) {
+    any = task.restored = true;
+    quickest_ = std::min(quickest_, at - task.restoring);
+    slowest_ = std::max(slowest_, at - task.restoring);
+    longest_wait = std::max(longest_wait, slowest_ - quickest_);
+    if (from_savepoint_) longest_savepoint_read = std::max(longest_savepoint_read, slowest_);
+  }
+
+  Duration watermark_interval_;
+  std::map<int64_t, TaskStart> tasks_;
+  Duration quickest_ = pipeline::kUnbounded;  // restore of the current deployment
+  Duration slowest_;
+  bool from_savepoint_ = false;
+};
+
+bool has_state_ttl(const engine::VertexSpec& vertex) {
+  if (vertex.type == "join") return engine::settings_from<engine::JoinSettings>(vertex).ttl != 0_s;
+  return vertex.type == "deduplicate" && engine::settings_from<engine::DeduplicateSettings>(vertex).within != 0_s;
+}
+
+bool is_upsert_sink(const engine::VertexSpec& vertex) {
+  return vertex.kind == engine::VertexKind::kSink && engine::sink_settings(vertex).mode == "upsert";
+}
+
+}  // namespace
+
+void add_restore_caveats(const scenarios::Scenario& scenario, const FinishedRun& run, Details& details) {
+  const engine::JobSpec& job = pipeline::job_of(scenario);
+  RestoreScan restores(pipeline::engine_of(scenario).watermark_interval);
+  const faults::History& outline = run.history.outline();
+  for (size_t i = 0; i < outline.size(); ++i) restores.observe(outline[i]);
+
+  const pipeline::ExpectedOutput& expect = pipeline::expected_output(scenario);
+  const bool counted = pipeline::expects_results(scenario);
+  const bool limits_late =
+      expect.late || std::ranges::any_of(expect.sinks, [](const auto& sink) { return sink.late.has_value(); });
+  if (restores.late_before_watermark)
+    pipeline::add_caveat(kFlinkRestoredWatermark,
+                         "A restored task refused late records at once. Flink does not restore watermarks, so it "
+                         "accepts such records, and a window fires a second time with only them.",
+                         counted || limits_late || std::ranges::any_of(job.vertices, is_upsert_sink), details);
+  if (restores.any && counted && std::ranges::any_of(job.vertices, has_state_ttl))
+    pipeline::add_caveat(kFlinkStateTtl,
+                         "State with a `ttl` or `within` expired in event time. Flink's state TTL is in processing "
+                         "time, so an outage and the catch-up after it change the results.",
+                         true, details);
+  if (restores.longest_wait > kNoticeableRestore)
+    pipeline::add_timing_caveat(kFlinkTaskStart,
+                                "Restored tasks waited for the slowest restore. In Flink, each starts to read and to "
+                                "commit when it is ready.",
+                                {.faster = restores.longest_wait}, details);
+  if (restores.longest_savepoint_read > kNoticeableRestore)
+    pipeline::add_timing_caveat(kFlinkSavepointRead,
+                                "A rescaled task downloaded every snapshot that has one of its key groups. From a "
+                                "canonical savepoint, Flink reads only those key groups.",
+                                {.faster = restores.longest_savepoint_read}, details);
+}
+
+}  // namespace wavetank::barrier
