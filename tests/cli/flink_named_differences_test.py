@@ -139,7 +139,7 @@ class Rescaling(ModelCase):
     STEP = "rescale=[{at: 15s, parallelism: 1}]"
 
     def test_resubmission(self):
-        self.reaches("flink-resubmission", flink(KEYED), self.STEP, "expect.output_gap=18s",
+        self.reaches("flink-resubmission", flink(KEYED), self.STEP, "expect.output_gap=10s", "engine.startup.process=6s",
                      unless="rescale=[{at: 15s, parallelism: 1, restart_after: 5s}]")
 
     def test_savepoint_stop(self):

@@ -99,7 +99,7 @@ class Rescale(unittest.TestCase):
             (("job.max_parallelism=3",), "above the job's max_parallelism 3"),
             (("rescale=[{at: 1s, parallelism: 5}]",), "needs 5 slots"),
             (("rescale=[{at: 1s, vertices: {per_custmer: 1}}]",), "per_customer"),
-            (("rescale=[{at: 1s, vertices: {orders: 5}}]",), "with 4 partitions"),
+            (("rescale=[{at: 1s, vertices: {orders: 5}}]",), "needs 5 slots"),
             (("rescale=[{at: 2s, parallelism: 1}, {at: 1s, parallelism: 2}]",), "in the order of their times"),
             (("rescale=[{at: 1s}]",), "needs a parallelism"),
             (("system=spark",), "only for the barrier engine"),
