@@ -143,6 +143,19 @@ class Limits(Case):
         self.simulate(INCONCLUSIVE, None, "engine.weight.record=5", "consumer.max_poll_records=1")
         self.assertEqual([each["name"] for each in self.result["differences"]], ["consumer-poll-weight"])
 
+    def test_weaker_acks_are_a_difference_when_a_broker_is_fenced(self):
+        self.simulate(INCONCLUSIVE, None, "cluster.brokers={count: 3, replicas: 3}", "kafka.acks=1",
+                      "workload.duration=15s", "faults=[{at: 8s, stop: broker-1, restart_after: 5s}]")
+        self.assertIn("consumer-acks", [each["name"] for each in self.result["differences"]])
+
+    def test_a_failed_send_that_nobody_awaits_is_lost(self):
+        settings = ("consumer.commit=after_processing", "kafka={request_timeout: 3s, delivery_timeout: 5s}",
+                    "faults=[{at: 10s, drop: {type: producer.produce, link: workers -> brokers}, for: 12s}]")
+        self.simulate(FAILED, None, *settings, "consumer.await_sends=false")
+        self.assert_cause("at-least-once", "consumer.await_sends", "delivery.timeout.ms")
+        self.assertIn("consumer-failed-sends", [each["name"] for each in self.result["differences"]])
+        self.simulate(PASSED, None, *settings)
+
 
 if __name__ == "__main__":
     unittest.main(argv=[sys.argv[0], *sys.argv[3:]])
