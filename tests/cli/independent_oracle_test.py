@@ -41,7 +41,7 @@ class KafkaStreams(unittest.TestCase):
         [result], _ = run(self, PASSED, "kafka-streams", """\
 cluster: {workers: {count: 2}}
 job:
-  sources: {events: {partitions: 4}}
+  sources: {events: {partitions: 4, partition_by: round_robin}}
   operators: {total: {from: events, running_aggregate: {aggregates: {n: count()}}, parallelism: 2}}
   sinks: {out: {from: total}}
 workload: {rate: 2000/s, keys: {count: 30000}, duration: 15s}
@@ -56,9 +56,11 @@ faults: [{on: {event: streams.state-flushed, nth: 6}, kill: any 1 of workers, re
 cluster: {workers: {count: 2}}
 job:
   sources: {events: {partitions: 1}}
-  operators: {per_key: {from: events, window: {tumbling: 5s, aggregate: count}}}
+  operators:
+    keyed: {from: events, key_by: id}
+    per_key: {from: keyed, window: {tumbling: 5s, aggregate: count}}
   sinks: {totals: {from: per_key}}
-workload: {rate: 10/s, keys: {count: 5}, duration: 90s}
+workload: {rate: 10/s, keys: {count: 5}, duration: 90s, columns: {id: key}}
 faults: [{at: 25s, kill: owner-of(events/0), permanent: true}]
 expect: {late: 0}
 """)

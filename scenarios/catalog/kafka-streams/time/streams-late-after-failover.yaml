@@ -7,7 +7,7 @@ name: streams-late-after-failover
 system: kafka-streams
 summary: Exactly-once holds, but a failover makes records miss their windows.
 tags: [kafka-streams, crash, late]
-cluster: {workers: {count: 3}}
+cluster: {workers: {count: 2}}
 job:
   sources: {events: {partitions: 4, out_of_order: 500ms}}
   operators:
