@@ -4,7 +4,6 @@
 #include "engine/kafka_streams/events.h"
 #include "engine/kafka_streams/group_client.h"
 #include "engine/kafka_streams/task_manager.h"
-#include "engine/kafka_streams/task_timeout.h"
 
 namespace wavetank::kafka_streams {
 namespace {
@@ -18,6 +17,36 @@ constexpr CpuTime kCpuSlice = CpuTime::of(50_ms);
 constexpr Duration kWriteThroughInterval = 100_ms;
 /// Kafka's buffer.memory: with so much unacknowledged, a send blocks.
 constexpr uint64_t kProducerBufferBytes = 32 << 20;
+
+/// Kafka's default.api.timeout.ms and max.block.ms: a blocking call of a client times out after this long.
+constexpr Duration kBlockingCallTimeout = 60_s;
+
+/// task.timeout.ms (KIP-572). The first call that times out starts the clock. One after the limit is fatal.
+class TaskTimeout {
+ public:
+  explicit TaskTimeout(Duration limit) : limit_(limit) {}
+
+  /// A call has timed out. True if that is fatal.
+  bool timed_out(Time now) {
+    deadline_ = std::min(deadline_, now + limit_);
+    return now >= deadline_;
+  }
+  /// A call, which is retried when it times out, is still unanswered. True if that is fatal.
+  bool waiting(Time now) {
+    const bool expired = now >= call_expires_;
+    if (expired || call_expires_ == Time::never()) call_expires_ = now + kBlockingCallTimeout;
+    return expired && timed_out(now);
+  }
+  void made_progress() { deadline_ = call_expires_ = Time::never(); }
+
+  /// When to call waiting() again.
+  Time next_wake() const { return call_expires_; }
+
+ private:
+  Duration limit_;
+  Time deadline_ = Time::never();
+  Time call_expires_ = Time::never();
+};
 
 class StreamThread final : public Actor {
  public:

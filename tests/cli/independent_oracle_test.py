@@ -75,7 +75,8 @@ cluster: {{workers: {{count: 1}}, brokers: {{count: 3, replicas: 3, min_in_sync:
 workload: {{rate: 10/s, duration: 5min, linger: 500ms}}
 faults: [{{at: 20s, {fault}, for: 4min}}]
 """, "1..3")
-            self.assertLess(max(map(longest_recovery, runs)), 20)
+            # Clients wait request.timeout.ms for the silent broker, but not for the end of the fault.
+            self.assertLess(max(map(longest_recovery, runs)), 60)
 
     def test_a_recovery_lasts_until_output_resumes(self):
         """The sources read on while no checkpoint can complete."""
