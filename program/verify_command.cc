@@ -94,6 +94,7 @@ Result<verify::Verification> supervised(const std::function<Result<verify::Verif
     progress.update(control, elapsed());
   if (stop != 0) {
     control.fail(verify::cancelled().value());
+    print_error("{}", interruption_text(control, elapsed()));
     // Only the reference and a request to a broker do not stop at once, and neither has a file with a name.
     if (running.wait_for(2s) != std::future_status::ready) ::_exit(kInterrupted);
   }
@@ -168,7 +169,7 @@ int run_verify(VerifyRequest& own, Request request) {
                                     : verify::verify_by_query(options, control);
   };
   Result<verify::Verification> verification = supervised(task, *stop, terminal(STDERR_FILENO, request));
-  if (*stop != 0) return print_error("interrupted"), kInterrupted;
+  if (*stop != 0) return kInterrupted;
   if (!verification) return verify_failure(verification.error());
   if (const Result<void> added = add_faults(own, *verification); !added) return verify_failure(added.error());
   verification->command = own.command_line;

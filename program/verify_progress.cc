@@ -10,15 +10,27 @@
 #include "reports/ink.h"
 
 namespace wavetank::cli {
+namespace {
+
+const char* phase_name(verify::Control::Phase phase) {
+  constexpr const char* kPhases[] = {"reading", "computing", "comparing"};
+  return kPhases[static_cast<size_t>(phase)];
+}
+
+}  // namespace
+
+std::string interruption_text(const verify::Control& control, Duration elapsed) {
+  return fmt::format("interrupted while {}, after {} in {}; there is no verdict, because it needs all records",
+                     phase_name(control.phase), reports::counted(control.records, "record"), for_people(elapsed));
+}
 
 VerifyProgress::~VerifyProgress() {
   if (shown_) std::fputs("\r\x1b[K", stderr);
 }
 
 std::string VerifyProgress::line(const verify::Control& control, Duration elapsed) const {
-  constexpr const char* kPhases[] = {"reading", "computing", "comparing"};
   constexpr size_t kBarWidth = 20;
-  const char* const phase = kPhases[static_cast<size_t>(phase_)];
+  const char* const phase = phase_name(phase_);
   const uint64_t records = control.records;
   const uint64_t total = control.total;
   const uint64_t done = std::min<uint64_t>(control.done, total);

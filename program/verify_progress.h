@@ -8,6 +8,9 @@
 
 namespace wavetank::cli {
 
+/// How far an interrupted verification came.
+std::string interruption_text(const verify::Control& control, Duration elapsed);
+
 class VerifyProgress {
  public:
   explicit VerifyProgress(bool live) : live_(live), next_(live ? 500_ms : 10_s) {}
