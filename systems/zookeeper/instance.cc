@@ -123,8 +123,8 @@ class ZooKeeperInstance final : public Instance {
   std::optional<Cause> explain(const Finding& violation) const override { return failures_.explain(violation); }
 
  private:
-  /// Of the writes to the registers or, without registers, to the counters. A client sends one write at a time, so it
-  /// has given up an unanswered one if it has sent another.
+  /// Of the writes to the registers or, without registers, to the counters. A client sends one write at a time, so an
+  /// unanswered write has timed out if the client has sent another.
   Accounting accounting() const {
     Accounting writes{.unit = "write"};
     if (settings_.workload.registers == 0) writes.input = writes.delivered = counter_writes_;

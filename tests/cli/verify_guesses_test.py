@@ -135,6 +135,9 @@ class Fields(Guesses):
             self.by_id(source, f"id;v;n\n{sink}\n", "id", "--compare", "v,n", status=6)
             self.assertIn(options[0], self.printed)
             self.by_id(source, f"id;v;n\n{sink}\n", "id", "--compare", "v,n", *options, status=0)
+        duplicated = "id,v\n1,1714694400\n1,1714694400\n"
+        self.by_id(source, duplicated, "id", "--compare", "v", status=1)
+        self.assertIn("v=time", self.printed)
         self.by_rows(source, "id,v,n\n1,45415,1.5\n", "--key", "id", status=2)
         self.by_rows(source, "id,v,n\n1,45415,1.5\n", "--key", "id", "--time-format", "spreadsheet", status=0)
 

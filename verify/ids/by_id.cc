@@ -177,8 +177,12 @@ Result<Verification> verify_by_id(const Options& options, Control& control) {
   const Counts& counts = result.counts;
   const uint64_t miscounted = counts.unexpected + (result.guarantee == Guarantee::kAtMostOnce ? 0 : counts.lost) +
                               (result.guarantee == Guarantee::kAtLeastOnce ? 0 : counts.extra_copies);
-  if (std::string doubt = input.hasher().doubt_beside(output.hasher()); !doubt.empty() && miscounted == 0)
-    result.source.may_cause.push_back(std::move(doubt));
+  if (std::string doubt = input.hasher().doubt_beside(output.hasher()); !doubt.empty()) {
+    if (miscounted == 0)
+      result.source.may_cause.push_back(std::move(doubt));
+    else if (counts.different != 0)
+      result.source.notes.push_back("the changed records may differ only in form, because " + doubt);
+  }
   join_ranges(result.ranges, kMostRanges);
   if (options.deduplicated || result.guarantee == Guarantee::kUpsert) result.counts.repeated_ids = 0;
   verification.outputs.push_back(std::move(result));

@@ -94,7 +94,7 @@ class Lister {
                                            why));
     };
     note(uncommitted_, "Spark's readers see only the files that _spark_metadata lists");
-    note(in_progress_, "a file in progress is committed by the next checkpoint");
+    note(in_progress_, "the records of a file in progress count as missing until a checkpoint commits it");
     return std::move(listing_);
   }
 
