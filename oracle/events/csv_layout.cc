@@ -112,7 +112,7 @@ std::vector<SampleRow> first_rows(const Text& text, char separator) {
     SampleRow& sample = rows.emplace_back(SampleRow{{}, row.problem, line - row.lines, line, at});
     for (const CsvCell& cell : row.cells) {
       std::string& name = sample.cells.emplace_back(cell.text);
-      if (cell.escaped) unescape(cell.text, name);
+      if (cell.escape != 0) unescape(cell, name);
       if (!is_utf8(name)) append_windows_1252(std::exchange(name, {}), name);
     }
   }

@@ -24,12 +24,19 @@ uint64_t count_line_breaks(std::string_view text) {
 }
 
 /// The closing quote of the cell whose text starts at `begin`; kNone if `text` has none.
-size_t closing_quote(std::string_view text, size_t begin, bool& escaped) {
+size_t closing_quote(std::string_view text, size_t begin, char& escape) {
   for (size_t at = text.find('"', begin); at != kNone; at = text.find('"', at + 2)) {
     if (at + 1 == text.size() || text[at + 1] != '"') return at;
-    escaped = true;
+    escape = '"';
   }
   return kNone;
+}
+
+/// The same if a backslash escapes quotes and backslashes, as in Spark's CSV.
+size_t closing_quote_after_backslashes(std::string_view text, size_t begin) {
+  size_t at = text.find_first_of("\"\\", begin);
+  while (at != kNone && text[at] != '"') at = text.find_first_of("\"\\", at + 2);
+  return at;
 }
 
 /// The first separator or line end from `at`, or the size of `text`. Tests eight bytes at a time.
@@ -94,28 +101,37 @@ bool split_row(std::string_view text, bool complete, char separator, CsvRow& row
     }
     const size_t begin = at = skip_spaces(text, at);
     if (at < text.size() && text[at] == '"') {
-      bool escaped = false;
-      const size_t quote = closing_quote(text, begin + 1, escaped);
+      const auto ends_cell = [&](size_t i) { return i == text.size() || text[i] == separator || ends_line(text[i]); };
+      char escape = 0;
+      size_t quote = closing_quote(text, begin + 1, escape);
+      if (quote != kNone && text[quote - 1] == '\\' && !ends_cell(skip_spaces(text, quote + 1))) {
+        quote = closing_quote_after_backslashes(text, begin + 1);
+        escape = '\\';
+      }
       if (quote == kNone && !complete) return false;
       at = quote == kNone ? kNone : skip_spaces(text, quote + 1);
-      if (at == kNone || (at < text.size() && text[at] != separator && !ends_line(text[at]))) {
+      if (at == kNone || !ends_cell(at)) {
         row.problem = at == kNone ? "a quoted field has no closing quote"
                                   : "text follows a closing quote; write a quote inside a quoted field as \"\"";
         return reject_row(text, complete, begin, row);
       }
-      row.cells.push_back({text.substr(begin + 1, quote - begin - 1), escaped});
+      row.cells.push_back({text.substr(begin + 1, quote - begin - 1), escape});
       row.lines += count_line_breaks(row.cells.back().text);
     } else {
       at = end_of_cell(text, at, separator);
-      row.cells.push_back({strip(text.substr(begin, at - begin)), false});
+      row.cells.push_back({strip(text.substr(begin, at - begin))});
     }
     if (at == text.size() || text[at] != separator) return end_row(text, complete, at, row);
   }
 }
 
-void unescape(std::string_view text, std::string& out) {
+void unescape(const CsvCell& cell, std::string& out) {
+  const std::string_view text = cell.text;
   out.clear();
-  for (size_t i = 0; i < text.size(); i += text[i] == '"' ? 2 : 1) out += text[i];
+  for (size_t i = 0; i < text.size(); ++i) {
+    if (text[i] == cell.escape && i + 1 < text.size() && (text[i + 1] == '"' || text[i + 1] == cell.escape)) ++i;
+    out += text[i];
+  }
 }
 
 CsvRecords::CsvRecords(Text& text, CsvLayout layout)
@@ -174,8 +190,8 @@ void CsvRecords::select_fields(uint64_t line) {
     if (layout_.columns[i] == CsvLayout::kAbsent) continue;
     const CsvCell& cell = row_.cells[layout_.columns[i]];
     std::string_view text = cell.text;
-    if (cell.escaped) {
-      unescape(text, unescaped_[i]);
+    if (cell.escape != 0) {
+      unescape(cell, unescaped_[i]);
       text = unescaped_[i];
     }
     if (!is_ascii(text) && !is_utf8(text)) {

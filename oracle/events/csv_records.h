@@ -11,7 +11,7 @@ namespace wavetank::event_files {
 
 struct CsvCell {
   std::string_view text;  ///< without enclosing quotes or surrounding spaces
-  bool escaped = false;   ///< quotes in `text` are still doubled
+  char escape = 0;        ///< precedes the quotes in `text`: a quote or a backslash; 0 if it has none
 };
 
 struct CsvRow {
@@ -29,7 +29,7 @@ std::string too_many_columns();
 /// Splits the first row off `text`. False if that needs more text, which cannot happen when `complete` is true.
 bool split_row(std::string_view text, bool complete, char separator, CsvRow& row);
 /// Writes the text of an escaped cell to `out`.
-void unescape(std::string_view text, std::string& out);
+void unescape(const CsvCell& cell, std::string& out);
 
 struct CsvLayout {
   static constexpr size_t kAbsent = SIZE_MAX;

@@ -42,7 +42,7 @@ std::vector<std::string> cells_of(const CsvRow& row) {
   std::vector<std::string> cells;
   for (const CsvCell& cell : row.cells) {
     cells.emplace_back(cell.text);
-    if (cell.escaped) unescape(cell.text, cells.back());
+    if (cell.escape != 0) unescape(cell, cells.back());
   }
   return cells;
 }
