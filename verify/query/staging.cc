@@ -169,8 +169,8 @@ Result<StagedInput> InputReader::stage() {
   }
   if (const Result<void> used = pending_.check_used(); !used) return tl::unexpected(used.error());
   const std::string all = fmt::format(
-      "SELECT {} FROM {}('/dev/fd/{}', sample_size=-1, {}) staged", selected, csv ? "read_csv" : "read_json",
-      file->number(),
+      "SELECT {} FROM {}('{}', sample_size=-1, {}) staged", selected, csv ? "read_csv" : "read_json",
+      path_for_duckdb(file->number()),
       csv ? R"(header=true, delim=',', quote='"', escape='"', comment='', skip=0)" + types
           : "format='newline_delimited', records=true, map_inference_threshold=-1, field_appearance_threshold=0");
   return StagedInput{std::move(*file), all, all + " WHERE _certain"};

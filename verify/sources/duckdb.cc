@@ -122,6 +122,14 @@ class DuckDbProcess final : public event_files::ByteStream {
 
 }  // namespace
 
+std::string path_for_duckdb(int descriptor) {
+  // The launcher of the PyPI package closes the descriptors that it inherits.
+  const std::string own = fmt::format("/proc/{}/fd/{}", ::getpid(), descriptor);
+  const std::string inherited = fmt::format("/dev/fd/{}", descriptor);
+  std::error_code ignored;
+  return std::filesystem::equivalent(own, inherited, ignored) ? own : inherited;
+}
+
 std::string sql_text(std::string_view text) { return sql_quoted(text, '\''); }
 std::string sql_name(std::string_view name) { return sql_quoted(name, '"'); }
 

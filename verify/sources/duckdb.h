@@ -14,7 +14,7 @@ namespace wavetank::verify {
 struct DuckDbScript {
   std::string setup;          ///< statements without results
   std::string sql;            ///< its result is the output
-  std::vector<int> shared;    ///< descriptors that the statements read as /dev/fd/N
+  std::vector<int> shared;    ///< descriptors that the statements read by path_for_duckdb()
   bool selects_json = false;  ///< the result has one column, with a JSON object for each row
 };
 
@@ -28,6 +28,9 @@ Result<event_files::StreamPointer> run_duckdb(const DuckDbScript& script, const 
 /// A table function that reads exactly these files: no name is a pattern, and no folder's name becomes a column.
 std::string read_parquet(const std::vector<std::string>& paths);
 /// A string literal.
+/// The path under which DuckDB opens a descriptor of this process.
+std::string path_for_duckdb(int descriptor);
+
 std::string sql_text(std::string_view text);
 /// A quoted identifier.
 std::string sql_name(std::string_view name);
