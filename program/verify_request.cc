@@ -74,7 +74,7 @@ Result<void> parse_tolerance(std::string text, verify::Tolerance& tolerance) {
     return invalid("--tolerance must be a number such as 0.005, or a percentage such as 0.01%");
   const double value = std::strtod(text.c_str(), nullptr);
   if (!std::isfinite(value)) return invalid("--tolerance is too large to be a number");
-  tolerance = relative ? verify::Tolerance{0, value / 100} : verify::Tolerance{value, 0};
+  tolerance = relative ? verify::Tolerance{0, value / 100, false} : verify::Tolerance{value, 0, false};
   return {};
 }
 

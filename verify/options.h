@@ -45,6 +45,7 @@ struct Reading {
 struct Tolerance {
   double absolute = 0;
   double relative = 1e-9;
+  bool is_default = true;  ///< then it does not apply to two amounts, such as 25000000.01 and 25000000.03
 };
 
 enum class ValueType : uint8_t { kText, kNumber, kTime };

@@ -88,6 +88,20 @@ class Windows:
         self.assertIn("1 record missing from closed windows, probably dropped as late", self.printed)
         self.check(late, totals(ORDERS), "--expect", "late=0", status=1)
 
+    def test_the_order_of_lines_does_not_excuse_a_loss(self):
+        self.write("in", lines([*ORDERS[:13], {"key": "a", "amount": 100, "ts": START + 5000}, *ORDERS[13:]]))
+        self.write("out", lines(totals(ORDERS)))
+        self.verify(*self.way(), *FILES, status=6)
+        self.verify(*self.way(), *FILES, "--order-by", "input=read", status=0)
+
+    def test_a_rolled_file_holds_no_window_open(self):
+        self.write("in", lines(ORDERS[:25]))
+        self.write("next", lines(ORDERS[25:]))
+        self.write("out", lines(totals(ORDERS)))
+        self.verify(*self.way(), *FILES, "--input", FILES[1].replace("in", "next"), status=0)
+        self.write("out", lines(totals(ORDERS)[:-1]))
+        self.verify(*self.way(), *FILES, "--input", FILES[1].replace("in", "next"), status=6)
+
     def test_windows_of_unconsumed_or_removed_input_are_counted_apart(self):
         self.assertEqual(
             self.check(ORDERS, totals(ORDERS, 20), "--committed", "0:25", status=0), {"open": 6, "pending": 17}
@@ -103,7 +117,7 @@ class Windows:
 
     def test_an_idle_partition_does_not_excuse_many_windows(self):
         source = [*log(ORDERS), Record(1, 0, START, "c", {"key": "c", "amount": 1, "ts": START})]
-        self.check(source, totals(ORDERS), status=0)
+        self.check(source, totals(ORDERS), status=6)
         self.assertIn("orders, partition 1 ends 41.0 s before", self.printed)
         self.assertEqual(self.check(source, totals(ORDERS)[1:], status=1)["lost"], 1)
         self.check(source, totals(ORDERS, 10), status=6)
@@ -217,6 +231,27 @@ class ExpectedRows(VerifyCase):
         self.check(expected, lines([{**row, "total": 0.301}]), "--key", "k", status=1)
         self.check(expected, lines([{**row, "total": 0.301}]), "--key", "k", "--tolerance", "1%", status=0)
         self.check(expected, lines([{**row, "big": row["big"] - 1}]), "--key", "k", "--tolerance", "1%", status=1)
+
+    def test_amounts_have_no_default_tolerance(self):
+        for expected, actual in ("25000000.01", "25000000.03"), ("12345678901234567.89", "12345678901234567.88"):
+            files = f"k,total\na,{expected}\n", f"k,total\na,{actual}\n", "--key", "k"
+            self.check(*files, status=1)
+            self.check(*files, "--tolerance", "0.05", status=0)
+            self.check(files[0], f"k,total\na,{expected}00\n", "--key", "k", status=0)
+
+    def test_a_larger_count_excuses_only_larger_values(self):
+        row = {"k": "a", "n": 5, "total": 50, "currency": "EUR"}
+        options = "--key", "k", "--guarantee", "at-least-once"
+        self.check(lines([row]), lines([{**row, "n": 6, "total": 60}]), *options, status=0)
+        for column, value in ("total", None), ("total", 0), ("currency", "USD"):
+            files = lines([row]), lines([{**row, "n": 6, column: value}])
+            self.check(*files, *options, status=6)
+            self.assertIn(f"--ignore {column}", self.printed)
+            self.check(*files, *options, "--ignore", column, status=0)
+
+    def test_quotes_may_be_escaped_as_spark_does(self):
+        expected = lines([{"k": "a", "v": 'say "hi", c:\\x'}, {"k": "b", "v": "c,\\"}])
+        self.check(expected, 'k,v\na,"say \\"hi\\", c:\\\\x"\nb,"c,\\"\n', "--key", "k", status=0)
 
     def test_spellings_of_times_and_numbers_do_not_matter(self):
         self.check(

@@ -245,7 +245,7 @@ class IdJoin {
     const uint32_t copy = tally.marked++;
     if (copy >= tally.output && copy < least(tally))
       input_.marks.set(entry.ordinal(), Marks::kUnmatched);
-    else if (copy == 0 && tally.output > most(tally))
+    else if (copy == 0 && tally.output > most(tally) && !(allows(tally) && is_changed(id)))
       input_.marks.set(entry.ordinal(), Marks::kDuplicated);
     else if (is_changed(id) && (upsert_ ? is_last(entry, id) : copy == 0))
       input_.marks.set(entry.ordinal(), Marks::kChanged);

@@ -43,6 +43,8 @@ class RowComparison {
         options_(options),
         control_(control),
         store_(options, control) {
+    if (expectation.guarantee == Guarantee::kAtLeastOnce) rules_.allowed = RowDifference::Kind::kTooLarge;
+    if (expectation.guarantee == Guarantee::kAtMostOnce) rules_.allowed = RowDifference::Kind::kTooSmall;
     rules_.upsert = expectation.guarantee == Guarantee::kUpsert;
     rules_.ordered = rules_.upsert || expectation.guarantee == Guarantee::kAtLeastOnce;
     rules_.has_certain = static_cast<bool>(expectation.certain_rows);
@@ -276,6 +278,20 @@ class RowComparison {
                       escape::excerpt(fmt::format("{}", fmt::join(others, ", ")), 200)));
   }
 
+  /// A partition that trails the others explains one missing window, unless the output has passed that window.
+  void add_held_open() {
+    const auto [partition, lag] = expectation_.input.slowest();
+    const bool explained = excused_.held_open.size() == 1 && rules_.latest_output <= *excused_.held_open.begin() &&
+                           !expectation_.input.several_files;
+    (explained ? result_.notes : result_.doubts)
+        .push_back(fmt::format(
+            "{} ends {} before the rest of the input, and rows of later windows are missing. They are still open "
+            "if the job waits for that partition, and lost if it does not.{}",
+            partition, for_people(lag),
+            explained ? ""
+                      : " Join files that continue each other, or leave those windows out with --from or --until."));
+  }
+
   void add_remarks() {
     add_guesses();
     note_uncompared_fields();
@@ -283,13 +299,11 @@ class RowComparison {
     if (expectation_.input.pending > 0) result_.counts.dropped_as_late = 0;
     const Counts& counts = result_.counts;
     if (expected_.source.summary().records == 0) result_.doubts.push_back(expected_.source.name() + " has no rows.");
-    const auto [partition, lag] = expectation_.input.slowest();
-    if (!excused_.held_open.empty())
-      (excused_.held_open.size() > 1 ? result_.doubts : result_.notes)
-          .push_back(fmt::format(
-              "{} ends {} before the rest of the input, and rows of later windows are missing. They are still open "
-              "if the job waits for that partition, and lost if it does not.",
-              partition, for_people(lag)));
+    if (!excused_.held_open.empty()) add_held_open();
+    if (counts.dropped_as_late > 0 && expectation_.input.line_order)
+      result_.doubts.emplace_back(
+          "The missing records are late only if the job read the input in the order of its lines. If it did, pass "
+          "--order-by input=read; to count them as lost, pass --expect late=0.");
     if (excused_.incomplete.size() > 2)
       result_.doubts.emplace_back(
           "An input partition starts late and after offset 0, and rows of several windows before that are too large. "

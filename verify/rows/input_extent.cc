@@ -16,6 +16,8 @@ std::optional<Time> InputExtent::add(const Source& source, const SourceRecord& r
     const Partition& partition = source.partitions()[record.partition];
     progress = &partitions_[{source.name(), record.partition}];
     progress->name = partition.source + (partition.number < 0 ? "" : fmt::format(", partition {}", partition.number));
+    several_files |= partition.number < 0 && record.partition > 0;
+    line_order |= partition.lines && source.part().address.order != kReadingOrder;
     trimmed |= source.is_trimmed(record.partition);
     if (source.is_trimmed(record.partition) && time != Time::never())
       retained_since = std::max(retained_since.value_or(time), time);

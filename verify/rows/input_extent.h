@@ -33,6 +33,8 @@ class InputExtent {
 
   bool trimmed = false;                ///< retention has removed the start of a partition
   std::optional<Time> retained_since;  ///< the latest first event time of those partitions
+  bool several_files = false;          ///< of one source, each of which was taken for a partition
+  bool line_order = false;             ///< the order of a file's lines was taken for the order of arrival
   uint64_t pending = 0;
   uint64_t late = 0;  ///< counted by the caller
   Duration disorder;  ///< the most that a record is behind an earlier one of its partition

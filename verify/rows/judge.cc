@@ -1,6 +1,8 @@
 // A key with one expected row is judged by its last output row; a key with several as a multiset.
 #include "verify/rows/judge.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 namespace wavetank::verify {
@@ -134,6 +136,13 @@ void RowJudge::judge_one(const StoredRow* expected, const StoredRow* certain, Ro
     } else if (open && rules_.upsert && reference->window_end > rules_.held_until &&
                values_.any_smaller(actual.values(), reference->values())) {
       ++counts.open;
+    } else if (const RowColumn* other = kind == rules_.allowed
+                                            ? values_.unexplained_column(actual.values(), reference->values(), kind)
+                                            : nullptr) {
+      undecided(fmt::format(
+          "The guarantee allows a row's count to differ, but the column {0} does not differ in the same direction. If "
+          "that is possible, as for an average or a last value, pass --ignore {0}.",
+          other->name));
     } else {
       ++(kind == Kind::kTooSmall ? counts.too_small : kind == Kind::kTooLarge ? counts.too_large : counts.different);
       counts.missing_records += records_missing(*reference, &actual);

@@ -50,8 +50,9 @@ inline constexpr size_t kMostLastRows = 32;
 /// What is known of the whole input and output before any key is judged.
 struct RowRules {
   bool upsert = false;
-  bool ordered = false;             ///< the verdict depends on which row of a key is the last
-  bool has_certain = false;         ///< there are rows of Version::kCertain
+  std::optional<RowDifference::Kind> allowed;  ///< the direction in which the guarantee lets a row be wrong
+  bool ordered = false;                        ///< the verdict depends on which row of a key is the last
+  bool has_certain = false;                    ///< there are rows of Version::kCertain
   bool one_uncertain = false;       ///< the two versions differ by a single record, so nothing lies between them
   bool marks_open = false;          ///< only expected rows that are marked are open
   Time open_after = Time::never();  ///< windows that end later may still be open

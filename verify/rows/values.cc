@@ -21,6 +21,22 @@ std::optional<double> double_in(std::string_view cell) {
 
 bool is_integer(std::string_view number) { return number.find_first_of(".eE") == std::string_view::npos; }
 
+/// Whether a number is written as an amount is, and as no rounding error of a double would be: with at most four
+/// decimals, and with too few or too many digits for a double's last place.
+bool is_amount(std::string_view number) {
+  const size_t point = std::min(number.find('.'), number.size());
+  const auto digits = std::ranges::count_if(number, is_digit);
+  return number.find_first_of("eE") == std::string_view::npos && number.size() - point <= 5 &&
+         (digits <= 13 || digits > 17);
+}
+
+/// 1.5 for 1.50, and 0 for -0.0.
+std::string_view without_trailing_zeros(std::string_view number) {
+  if (number.find('.') != std::string_view::npos) number = number.substr(0, number.find_last_not_of('0') + 1);
+  if (number.ends_with('.')) number.remove_suffix(1);
+  return number == "-0" ? "0" : number;
+}
+
 bool is_ordered(const RowColumn& column) {
   return column.type == RowColumn::Type::kNumber || column.type == RowColumn::Type::kTime;
 }
@@ -119,6 +135,8 @@ int ValueComparer::order_cells(size_t column, std::string_view a, std::string_vi
   const std::optional<double> y = double_in(b);
   if (!x || !y) return x ? 1 : y ? -1 : a.compare(b);
   if (is_integer(a) && is_integer(b) && (own.slack == 0 || !tolerant)) return order_integers(a, b);
+  if (own.slack == 0 && layout_.tolerance.is_default && is_amount(a) && is_amount(b))
+    return *x == *y ? without_trailing_zeros(a).compare(without_trailing_zeros(b)) : *x < *y ? -1 : 1;
   if (tolerant ? is_close(*x, *y, own.slack) : *x == *y) return 0;
   return *x < *y ? -1 : 1;
 }
@@ -184,6 +202,20 @@ RowDifference::Kind ValueComparer::direction(std::string_view actual, std::strin
   }
   if (other || smaller == larger) return RowDifference::Kind::kDifferent;
   return smaller ? RowDifference::Kind::kTooSmall : RowDifference::Kind::kTooLarge;
+}
+
+const RowColumn* ValueComparer::unexplained_column(std::string_view actual, std::string_view expected,
+                                                   RowDifference::Kind direction) const {
+  const bool larger = direction == RowDifference::Kind::kTooLarge;
+  for (size_t i = 0; i < columns_.size(); ++i) {
+    const std::string_view a = take_cell(actual);
+    const std::string_view e = take_cell(expected);
+    const int result = order_cells(i, a, e);
+    if (result == 0) continue;
+    const bool follows = is_ordered(*columns_[i]) && (a.empty() || is_plain_number(a)) && (result > 0) == larger;
+    if (!follows && (layout_.count_column.empty() || (larger && a.empty()))) return columns_[i];
+  }
+  return nullptr;
 }
 
 bool ValueComparer::any_smaller(std::string_view actual, std::string_view expected) const {

@@ -26,6 +26,10 @@ class ValueComparer {
   bool between(std::string_view actual, std::optional<std::string_view> none, std::string_view all) const;
   /// kTooSmall, kTooLarge or kDifferent. A column that counts records decides; else all numbers must agree.
   RowDifference::Kind direction(std::string_view actual, std::string_view expected) const;
+  /// A column whose difference does not follow from `direction`, kTooSmall or kTooLarge; else nullptr. The aggregates
+  /// of a job may take any value but null.
+  const RowColumn* unexplained_column(std::string_view actual, std::string_view expected,
+                                      RowDifference::Kind direction) const;
   /// Whether any number of `actual` is smaller than expected.
   bool any_smaller(std::string_view actual, std::string_view expected) const;
   /// The columns that differ. A side that is absent is shown as "".
