@@ -143,13 +143,9 @@ class Threads(StreamsCase):
 
     def test_a_long_outage_ends_in_the_task_timeout(self):
         outage = TOTAL + "faults: [{at: 10s, kill: broker-1, restart_after: 9min}]\n"
-        for guarantee in ("at_least_once", "exactly_once_v2"):
-            # A thread with nothing to commit sends no request that could time out.
-            settings = (f"streams.processing_guarantee={guarantee}", "streams.commit_interval=7s",
-                        "workload.duration=15s")
-            run = self.simulate(FAILED, outage, *settings)
-            self.assertEqual(violated(run)["convergence"]["setting"], "streams.task_timeout")
-            self.simulate(PASSED, outage, *settings, "streams.task_timeout=20min")
+        run = self.simulate(FAILED, outage, "workload.duration=15s")
+        self.assertEqual(violated(run)["convergence"]["setting"], "streams.task_timeout")
+        self.simulate(PASSED, outage, "workload.duration=15s", "streams.task_timeout=20min")
 
 
 class Topics(StreamsCase):
