@@ -7,8 +7,6 @@
 #include <algorithm>
 #include <sstream>
 
-#include "engine/operators/keyed_types.h"
-#include "engine/operators/log_source.h"
 #include "env/trimmed.h"
 #include "scenarios/text/review.h"
 #include "systems/built_in.h"
@@ -97,10 +95,8 @@ std::vector<std::string> common_topic_settings(const std::vector<ComparedSystem>
   if (!pipeline::partitions_by_key(scenario.system.kind().name) &&
       std::ranges::none_of(systems, pipeline::partitions_by_key, &ComparedSystem::kind))
     return settings;
-  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
-    if (vertex.kind == engine::VertexKind::kSource && pipeline::workload_of(scenario, vertex.name).file.empty() &&
-        engine::settings_from<engine::LogSourceSettings>(vertex).partition_by == "auto")
-      settings.push_back(fmt::format("job.sources.{}.partition_by=key", vertex.name));
+  for (const std::string& source : pipeline::sources_partitioned_by_system(scenario))
+    settings.push_back(fmt::format("job.sources.{}.partition_by=key", source));
   return settings;
 }
 

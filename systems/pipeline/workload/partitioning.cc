@@ -37,6 +37,15 @@ engine::InputTopics input_topics(const scenarios::Scenario& scenario) {
   return topics;
 }
 
+std::vector<std::string> sources_partitioned_by_system(const scenarios::Scenario& scenario) {
+  std::vector<std::string> sources;
+  for (const engine::VertexSpec& vertex : job_of(scenario).vertices)
+    if (vertex.kind == engine::VertexKind::kSource && workload_of(scenario, vertex.name).file.empty() &&
+        engine::settings_from<engine::LogSourceSettings>(vertex).partition_by == "auto")
+      sources.push_back(vertex.name);
+  return sources;
+}
+
 Partitioning partitioning_of(const scenarios::Scenario& scenario, const engine::VertexSpec& source) {
   const std::string by = engine::settings_from<engine::LogSourceSettings>(source).partition_by;
   Partitioning partitioning{.counts = partition_counts(scenario, source)};

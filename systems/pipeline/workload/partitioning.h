@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "engine/job/graph.h"
 #include "engine/log/input_topic.h"
@@ -32,6 +33,8 @@ bool partitions_by_key(std::string_view system);
 engine::PartitionCounts partition_counts(const scenarios::Scenario& scenario, const engine::VertexSpec& source);
 engine::InputTopics input_topics(const scenarios::Scenario& scenario);
 Partitioning partitioning_of(const scenarios::Scenario& scenario, const engine::VertexSpec& source);
+/// The sources whose partitioning follows the system's default.
+std::vector<std::string> sources_partitioned_by_system(const scenarios::Scenario& scenario);
 
 /// `job` with sources that have all the partitions that the scenario adds, and as many tasks as before.
 engine::JobSpec with_added_partitions(const scenarios::Scenario& scenario, engine::JobSpec job);
