@@ -84,9 +84,12 @@ class SinkRows {
     const bool by_key = sink.primary_key == "key";
     const bool exact_table = output_.guarantee == oracle::Guarantee::kUpsert;
     if (sink.mode == "upsert" && output_.guarantee != oracle::Guarantee::kAtMostOnce) find_collisions(by_key);
-    if (exact_table && by_key && output_.order == oracle::KeyOrder::kAny &&
-        has_one_writer_per_key(deployment_, topic_.vertex))
-      find_stale_rows();
+    if (exact_table && by_key) {
+      const bool ordered = output_.order != oracle::KeyOrder::kAny;
+      const bool one_writer = has_one_writer_per_key(deployment_, topic_.vertex);
+      if (!ordered && one_writer) find_stale_rows();
+      if (ordered || one_writer) find_overtaken_rows();
+    }
     if (output_.guarantee == oracle::Guarantee::kAtLeastOnce) find_unexplained_rows();
   }
 
@@ -126,6 +129,46 @@ class SinkRows {
       }
     }
     if (stale > 0) violate(stale, quantity(stale, "result") + " overwritten by an older row");
+  }
+
+  /// A log orders records only within a partition. Across partitions, the newer record is the one produced later.
+  void find_overtaken_rows() {
+    const engine::VertexSpec& producer = producer_of(deployment_.job, topic_.vertex);
+    const auto source = std::ranges::find(deployment_.inputs.sources, producer.name, &SourceInput::source);
+    if (source == deployment_.inputs.sources.end()) return;
+    uint32_t first_partition = 0;  // RecordPlace numbers the partitions of all sources
+    for (auto before = deployment_.inputs.sources.begin(); before != source; ++before)
+      first_partition += before->workload.partitions();
+    struct Version {
+      const OutputRow* row = nullptr;
+      uint32_t partition = 0;
+      Time produced;
+    };
+    std::map<uint64_t, std::pair<Version, Version>> keys;  // the newest and the last written
+    for (const OutputRow& row : output_.committed) {
+      const std::optional<oracle::RecordPlace> place = output_.place_of(row.fingerprint);
+      if (row.late || !place || place->source - first_partition >= source->workload.partitions()) continue;
+      const uint32_t partition = place->source - first_partition;
+      auto& [newest, last] = keys[row.key];
+      last = {&row, partition, source->workload.arrival(partition, place->index)};
+      if (newest.row == nullptr || last.produced >= newest.produced) newest = last;
+    }
+    uint64_t stale = 0;
+    for (const auto& [key, versions] : keys) {
+      const auto& [newest, last] = versions;
+      if (newest.partition == last.partition) continue;
+      ++stale;
+      witness(oracle::to_string({RowMismatch::Kind::kStale, *newest.row, *last.row}, output_));
+    }
+    if (stale == 0) return;
+    if (finding_.verdict != faults::Verdict::kViolated) {
+      finding_.setting = fmt::format("job.sinks.{}.primary_key", topic_.vertex);
+      finding_.advice = fmt::format(
+          "Records of one key are in several partitions of '{}', which are read in no common order. Partition the "
+          "input by key and add partitions only when there is no lag, or keep every version ({}: key_and_time).",
+          producer.name, finding_.setting);
+    }
+    violate(stale, quantity(stale, "result") + " overwritten by an older row from another partition");
   }
 
   /// Where timing matters, only the rows of the surviving history are known to be expected ones.
