@@ -58,6 +58,14 @@ class Clients(ModelCase):
         self.assertLess(gap(self.expect(PASSED, rebooted, STREAMS, "cluster.brokers=1", "cluster.replicas=1",
                                         "cluster.min_in_sync=1", "kafka.flush_interval=0s")), 20)
 
+    def test_input_that_times_out_counts_towards_the_output_gap(self):
+        for start, silence in ((10, 40), (0, 50)):
+            outage = copy(f"at: {start}s, kill: brokers, restart_after: 70s")
+            run = self.expect(FAILED, outage, "system=kafka-consumer", "engine={}", "kafka.delivery_timeout=30s",
+                              "expect.output_gap=10s")
+            self.assertAlmostEqual(gap(run), silence, delta=2)
+            self.assertIn("waited in its producer", run.violated()["output-gap"]["witnesses"][0])
+
     def test_the_producer_gives_records_up_after_its_delivery_timeout(self):
         outage = copy("at: 5s, stop: broker-2, restart_after: 60s", "at: 10s, stop: broker-3, restart_after: 55s",
                       duration="80s")

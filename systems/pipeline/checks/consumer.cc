@@ -9,8 +9,10 @@
 #include <utility>
 
 #include "engine/events/events.h"
+#include "engine/kafka/config.h"
 #include "engine/operators/log_sink.h"
 #include "oracle/reference/reference.h"
+#include "oracle/reference/ways.h"
 #include "systems/pipeline/checks/result_clock.h"
 
 namespace wavetank::pipeline {
@@ -56,6 +58,37 @@ oracle::ReferenceOutput expected_by(const Deployment& deployment, Time until) {
       input.push_back({source.source, p, arrived});
     }
   return oracle::evaluate(deployment.job, input, {});
+}
+
+/// An input record that waited in its producer until it timed out, and never reached the log.
+struct AbandonedInput {
+  Time arrival;
+  Time given_up;
+  Record record{};
+};
+
+/// That of the sources before `sink`, in the order of arrival.
+std::vector<AbandonedInput> abandoned_input(const Deployment& deployment, const std::string& sink, Time until) {
+  std::vector<AbandonedInput> abandoned;
+  if (deployment.layout.kafka == nullptr) return abandoned;
+  for (const auto& [id, progress] : deployment.ingest_before_reading) {
+    if (progress.timed_out.empty()) continue;
+    const SourceInput& source = *std::ranges::find(deployment.inputs.sources, id.topic, &SourceInput::topic);
+    if (!oracle::ways_to(deployment.job, sink).contains(source.source)) continue;
+    std::set<uint64_t> logged;
+    for (const ClientLog* log : {&deployment.whole, &deployment.archive})
+      if (const auto partition = log->partitions.find(id); partition != log->partitions.end())
+        for (const ReadRun& run : partition->second.runs)
+          for (const Record& record : run.span()) logged.insert(record.fingerprint);
+    for (const auto& [first, end] : progress.timed_out)
+      for (uint64_t index = first; index < end; ++index)
+        if (const Arrival input = source.workload.at(id.partition, index); !logged.contains(input.record.fingerprint))
+          abandoned.push_back({input.arrival,
+                               std::min(input.arrival + deployment.layout.kafka->delivery_timeout, until),
+                               input.record});
+  }
+  std::ranges::stable_sort(abandoned, {}, &AbandonedInput::arrival);
+  return abandoned;
 }
 
 class ConsumerMeter {
@@ -134,10 +167,32 @@ class ConsumerMeter {
     batches.push_back(held);
     if (expected_) batches.push_back(overdue(clock, expected_->sinks.at(topic.vertex), runs));
     std::erase_if(batches, [](const ResultBatch& batch) { return batch.due == Time::never(); });
-    if (batches.empty()) return;
     std::ranges::stable_sort(batches, {}, &ResultBatch::readable);
-    find_gaps(clock, topic.vertex, batches);
-    find_slowest(clock, batches);
+    if (!batches.empty()) find_slowest(clock, batches);
+    abandoned_ = abandoned_input(deployment_, topic.vertex, until_);
+    add_final_wait(batches);
+    if (!batches.empty()) find_gaps(clock, topic.vertex, batches);
+  }
+
+  /// The silence after the last result is a gap for as long as input waits in its producer.
+  void add_final_wait(std::vector<ResultBatch>& batches) const {
+    const Time last = batches.empty() ? Time{} : batches.back().readable;
+    const auto oldest = std::ranges::upper_bound(abandoned_, last, {}, &AbandonedInput::given_up);
+    if (oldest == abandoned_.end()) return;
+    batches.push_back({abandoned_.back().given_up, oldest->arrival, oldest->record, abandoned_.back().arrival > last});
+  }
+
+  /// For how much of [from, until) a producer held input that it later gave up.
+  Duration abandoned_wait(Time from, Time until) const {
+    Duration wait;
+    for (const AbandonedInput& input : abandoned_) {
+      const Time begin = std::max(from, input.arrival);
+      const Time end = std::min(until, input.given_up);
+      if (begin >= end) continue;
+      wait = wait + (end - begin);
+      from = end;
+    }
+    return wait;
   }
 
   void count(const Record& result, Time due, ResultBatch& batch) {
@@ -184,6 +239,7 @@ class ConsumerMeter {
     Candidate longest;
     Candidate open;
     Time last = waiting.front()->due;
+    if (!abandoned_.empty()) last = std::min(last, abandoned_.front().arrival + clock.longest_window());
     for (size_t i = 0; i < batches.size(); ++i) {
       const ResultBatch& batch = batches[i];
       for (Candidate* candidate : {&longest, &open})
@@ -199,6 +255,10 @@ class ConsumerMeter {
 
   faults::OutputGap explained(const ResultClock& clock, faults::OutputGap gap, const ResultBatch& oldest) const {
     const Time end = gap.began + gap.length;
+    if (abandoned_wait(gap.began, end) * 2 > gap.length) {
+      gap.cause = "input waited in its producer until it timed out";
+      return gap;
+    }
     const Time from = std::clamp(oldest.due, gap.began, end);
     gap.cause = cause_of(clock, oldest.oldest, from, end);
     const Duration idle = from - gap.began;
@@ -243,6 +303,7 @@ class ConsumerMeter {
   Time started_;                                     // when the job first ran, unless a fault came before that
   std::optional<oracle::ReferenceOutput> expected_;  // only if results may be missing
   std::vector<Duration> latencies_;                  // of every `stride_`th result
+  std::vector<AbandonedInput> abandoned_;            // of the sink that is being measured
   uint64_t stride_ = 1;
   uint64_t to_skip_ = 0;
   std::pair<bool, Duration> slowest_;  // whether censored, and how long
