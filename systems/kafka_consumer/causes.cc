@@ -18,15 +18,49 @@ Cause unawaited_sends(std::string_view what_happened) {
           "true"};
 }
 
+/// Adds the other changes without which a commit after processing still loses records, or never gets past one.
+Cause commit_after_processing(const Application& application, const GroupHistory& history, std::string advice) {
+  Cause cause{"consumer.commit", std::move(advice), "after_processing"};
+  const auto also = [&](std::string_view setting, std::string_view value, std::string_view otherwise) {
+    cause.value += fmt::format(" and {} to {}", setting, value);
+    cause.advice += fmt::format(" Also set {} to {}, or {}.", setting, value, otherwise);
+  };
+  if (application.config.handoff_queue != 0)
+    also("consumer.handoff_queue", "0", "the commit covers records that still wait for another thread");
+  if (!application.config.await_sends) also("consumer.await_sends", "true", "the commit covers unsent results");
+  for (const size_t index : history.totals().throwing_vertices) {
+    const engine::VertexSpec& vertex = application.job.vertices.at(index);
+    if (std::ranges::any_of(vertex.settings, [](const auto& setting) { return setting.key == "poison"; }))
+      also(fmt::format("job.operators.{}.function.on_error", vertex.name), "dead_letter",
+           "each restart fails on the same poison record");
+  }
+  return cause;
+}
+
 }  // namespace
 
-Cause cause_of_eviction() {
+Cause cause_of_eviction(const ConsumerConfig& config, const GroupHistory& history) {
+  constexpr const char* kSymptom = "members are evicted before they can commit";
+  if (history.totals().blocked_evictions * 2 > history.totals().evictions)
+    return {.setting = "consumer.max_poll_interval",
+            .advice =
+                "A member was blocked on a write or a commit, because a broker or the database was unavailable or "
+                "slow, until max.poll.interval.ms had passed. It left the group, so the next owner gets its "
+                "uncommitted records. Smaller polls do not help: raise consumer.max_poll_interval above the outage.",
+            .symptom = kSymptom};
+  if (config.max_poll_records == 1)
+    return {.setting = "consumer.max_poll_interval",
+            .advice =
+                "A member needed longer than max.poll.interval.ms for a single record. It left the group and could "
+                "not commit, so the next owner gets the same record. Raise consumer.max_poll_interval above the time "
+                "for the slowest record.",
+            .symptom = kSymptom};
   return {.setting = "consumer.max_poll_records",
           .advice =
               "A member needed longer than max.poll.interval.ms for the records of one poll. It left the group "
               "and could not commit, so the next owner gets the same records, which can cause a rebalance storm. "
               "Lower consumer.max_poll_records (max.poll.records), or raise consumer.max_poll_interval.",
-          .symptom = "members are evicted before they can commit"};
+          .symptom = kSymptom};
 }
 
 std::optional<Cause> cause_of_loss(const Application& application, const GroupHistory& history) {
@@ -35,10 +69,10 @@ std::optional<Cause> cause_of_loss(const Application& application, const GroupHi
   if (totals.failed_sends != 0) return unawaited_sends("Sends failed after delivery.timeout.ms");
   if (totals.restarts == 0 || config.commit_mode() == CommitMode::kTransaction) return {};
   if (config.commit_mode() == CommitMode::kBefore)
-    return Cause{"consumer.commit",
-                 "A member stopped between its commit and the processing of those records. Call commitSync() after "
-                 "processing, with enable.auto.commit=false (consumer.commit: after_processing).",
-                 "after_processing"};
+    return commit_after_processing(
+        application, history,
+        "A member stopped between its commit and the processing of those records. Call commitSync() after "
+        "processing, with enable.auto.commit=false (consumer.commit: after_processing).");
   if (config.handoff_queue != 0)
     return Cause{"consumer.handoff_queue",
                  "Offsets were committed while their records still waited for another thread, and the member then "
@@ -46,22 +80,27 @@ std::optional<Cause> cause_of_loss(const Application& application, const GroupHi
                  "enable.auto.commit=false and commit only the offsets of finished records.",
                  "0"};
   if (config.commit_mode() == CommitMode::kAuto && config.close_on_error && totals.exceptions != 0)
-    return Cause{"consumer.commit",
-                 "An exception ended the poll loop, and close() committed the whole poll, including its unfinished "
-                 "records. Set enable.auto.commit=false and commit after processing (consumer.commit: "
-                 "after_processing).",
-                 "after_processing"};
+    return commit_after_processing(
+        application, history,
+        "An exception ended the poll loop, and close() committed the whole poll, including its unfinished "
+        "records. Set enable.auto.commit=false and commit after processing (consumer.commit: "
+        "after_processing).");
   if (!config.await_sends) return unawaited_sends("A member stopped with unsent results in its producer");
   return {};
 }
 
-std::optional<Cause> cause_of_repetition(const Application& application, const GroupHistory& history) {
+std::optional<Cause> cause_of_repetition(const Application& application, const GroupHistory& history,
+                                         uint64_t after_stops) {
   const ConsumerConfig& config = application.config;
   const std::map<Interruption, uint64_t>& repeated = history.totals().repeated_after;
   if (repeated.empty() || config.commit_mode() == CommitMode::kBefore) return {};
+  if (after_stops * 2 > history.totals().processed_twice)
+    return Cause{"faults",
+                 "The `grace` of a `stop` fault ended before the member had committed. Raise the fault's "
+                 "`grace` (default 500ms) to the time that your deployment allows, such as `grace: 30s`."};
   const Interruption usual =
       std::ranges::max_element(repeated, {}, [](const auto& each) { return each.second; })->first;
-  if (usual == Interruption::kEviction) return cause_of_eviction();
+  if (usual == Interruption::kEviction) return cause_of_eviction(config, history);
   if (usual == Interruption::kRevocation && config.commit_mode() == CommitMode::kAuto && !config.commit_on_revoke)
     return Cause{"consumer.commit_on_revoke",
                  "A member released partitions in a rebalance without committing them. Call commitSync() in "
@@ -69,7 +108,7 @@ std::optional<Cause> cause_of_repetition(const Application& application, const G
                  "true"};
   if (!application.layout.tables.empty())
     return Cause{"consumer.commit",
-                 "A partition's next owner repeats everything since the last commit, and no client property fences "
+                 "A partition's next owner repeats everything since the last commit. No client property fences "
                  "writes to a database. Make each write idempotent and conditional on its offset or version. Only "
                  "consumer.commit: before_processing prevents the repetition, and it can lose records."};
   if (config.commit_mode() == CommitMode::kTransaction) return {};
@@ -78,6 +117,20 @@ std::optional<Cause> cause_of_repetition(const Application& application, const G
                "offsets with sendOffsetsToTransaction() (consumer.commit: transaction); readers need "
                "isolation.level=read_committed.",
                "transaction"};
+}
+
+std::optional<Cause> cause_of_stall(const ConsumerConfig& config, const GroupHistory& history) {
+  if (config.static_membership && !config.classic() && history.totals().refused_instances != 0)
+    return Cause{"consumer.group_protocol",
+                 "In the consumer protocol, a crashed static member holds its group.instance.id until its session "
+                 "expires (consumer.session_timeout), so a faster restart is only refused. With "
+                 "consumer.group_protocol: classic, the restarted member takes over at once.",
+                 "classic"};
+  if (config.static_membership || history.totals().outlived_sessions == 0) return {};
+  return Cause{"consumer.static_membership",
+               fmt::format("A restarted member joined as a new one, and its partitions waited for its old session to "
+                           "expire. Set group.instance.id (consumer.static_membership: true){}.",
+                           config.classic() ? "" : " and consumer.group_protocol: classic")};
 }
 
 std::optional<Cause> cause_of_standstill(const Application& application, const GroupHistory& history) {
@@ -101,7 +154,7 @@ std::optional<Cause> cause_of_standstill(const Application& application, const G
         return Cause{fmt::format("job.sources.{}.offset_reset", application.topics[topic].vertex),
                      "A partition has no committed offset, so poll() throws with auto.offset.reset=none.", "earliest",
                      "the members find no committed offset"};
-  if (history.totals().evictions > 1) return cause_of_eviction();
+  if (history.totals().evictions > 1) return cause_of_eviction(application.config, history);
   return {};
 }
 

@@ -8,10 +8,15 @@
 
 namespace wavetank::kafka_consumer {
 
-Cause cause_of_eviction();
-/// Each is empty unless the run has met what makes the setting matter.
+Cause cause_of_eviction(const ConsumerConfig& config, const GroupHistory& history);
+/// Each is empty unless the run has met what makes the setting matter. The advice's first sentence is the cause, and
+/// the remedy follows.
 std::optional<Cause> cause_of_loss(const Application& application, const GroupHistory& history);
-std::optional<Cause> cause_of_repetition(const Application& application, const GroupHistory& history);
+/// `after_stops` records were repeated because a `stop` fault killed a member that had not closed yet.
+std::optional<Cause> cause_of_repetition(const Application& application, const GroupHistory& history,
+                                         uint64_t after_stops);
+/// Why partitions were not consumed although their member had restarted.
+std::optional<Cause> cause_of_stall(const ConsumerConfig& config, const GroupHistory& history);
 /// Why the group does not reach the end of its input.
 std::optional<Cause> cause_of_standstill(const Application& application, const GroupHistory& history);
 

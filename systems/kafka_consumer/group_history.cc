@@ -30,6 +30,7 @@ GroupHistory::GroupHistory(const Application& application, const Cluster& cluste
 
 void GroupHistory::follow(const Event& event, std::vector<Milestone>& out) {
   now_ = std::max(now_, event.at);
+  follow_process(event);
   if (kAssigned.matches(event) || kPositioned.matches(event) || kProcessed.matches(event) || kFinished.matches(event) ||
       kReleased.matches(event))
     return follow_partition(event, out);
@@ -84,6 +85,7 @@ void GroupHistory::serve(engine::PartitionId id, std::vector<Milestone>& out) {
 void GroupHistory::interrupt(Partition& partition, Claim& claim, Interruption why, std::vector<Milestone>& out) {
   if (std::exchange(claim.interrupted, true) || &claim != &partition.claims.back()) return;
   partition.interruption = why;
+  partition.interrupted_owner = {claim.node, claim.incarnation};
   end_span(partition);
   if (why != Interruption::kRevocation && !std::exchange(partition.down, true))
     out.push_back({Milestone::kDetected, partition.unit, partition.epoch});
@@ -108,6 +110,39 @@ void GroupHistory::count_processed(Partition& partition, size_t from, size_t to)
   if (repeated == 0) return;
   totals_.processed_twice += repeated;
   totals_.repeated_after[partition.interruption] += repeated;
+  if (partition.interruption == Interruption::kFailure) processes_[partition.interrupted_owner].repeated += repeated;
+}
+
+uint64_t GroupHistory::repeated_after_death(NodeId node, Time at) const {
+  uint64_t repeated = 0;
+  for (const auto& [id, process] : processes_)
+    if (id.first == node && process.started <= at) repeated = process.exited ? 0 : process.repeated;
+  return repeated;
+}
+
+void GroupHistory::follow_process(const Event& event) {
+  const auto process = [&]() -> Process& { return processes_[{event.node, cluster_.incarnation(event.node)}]; };
+  const ConsumerConfig& config = application_.config;
+  if (kStarted.matches(event)) {
+    process().started = std::min(process().started, event.at);
+    process().exited = false;
+    for (const auto& [id, partition] : partitions_)
+      for (const Claim& claim : partition.claims)
+        if (claim.node == event.node) succeeded_.insert(claim.member);
+  } else if (kExited.matches(event)) {
+    process().exited = true;
+  } else if (kPolled.matches(event)) {
+    process().unprocessed = event.values[0];
+    process().waiting_since = config.commit_mode() == CommitMode::kBefore ? event.at : Time::never();
+  } else if (kProcessed.matches(event) && config.handoff_queue == 0) {
+    Process& member = process();
+    member.unprocessed -= event.values[3] - event.values[2];
+    member.waiting_since = member.unprocessed == 0 ? event.at : Time::never();
+  } else if (kOffsetCommit.matches(event) && event.phase != kBegun && config.commit_mode() == CommitMode::kBefore) {
+    process().waiting_since = Time::never();
+  } else if (kEvicted.matches(event) && process().waiting_since < event.at - config.max_poll_interval / 2) {
+    ++totals_.blocked_evictions;
+  }
 }
 
 void GroupHistory::interrupt_node(NodeId node, Interruption why, std::vector<Milestone>& out) {
@@ -138,6 +173,9 @@ void GroupHistory::follow_member(const Event& event, std::vector<Milestone>& out
   } else if (kThrown.matches(event)) {
     ++totals_.exceptions;
     last_exception_ = event;
+    const auto exception = static_cast<Exception>(event.values[0]);
+    if (exception == Exception::kInstanceId) ++totals_.refused_instances;
+    if (exception == Exception::kRecord) totals_.throwing_vertices.insert(static_cast<size_t>(event.values[1]));
     interrupt_node(event.node, Interruption::kException, out);
   } else if (kAborted.matches(event)) {
     ++totals_.aborts;
@@ -163,6 +201,7 @@ void GroupHistory::follow_brokers(const Event& event, std::vector<Milestone>& ou
           serve(id, out);
   }
   if (event.node != coordinator_ || !kafka::kMemberExpired.matches(event)) return;
+  if (succeeded_.erase(values[1]) != 0) ++totals_.outlived_sessions;
   for (auto& [id, partition] : partitions_)
     for (Claim& claim : partition.claims)
       if (claim.member == values[1]) interrupt(partition, claim, Interruption::kFailure, out);

@@ -26,11 +26,15 @@ class GroupHistory {
     int64_t aborts = 0;
     int64_t rebalances = 0;
     int64_t evictions = 0;
+    int64_t blocked_evictions = 0;  ///< of those, after mostly waiting for writes or a commit
     int64_t exceptions = 0;
-    int64_t failed_sends = 0;  ///< that the application only logged
-    int64_t restarts = 0;      ///< of partitions, after an interruption other than a revocation
+    int64_t refused_instances = 0;  ///< of those, because the group.instance.id was in use
+    int64_t outlived_sessions = 0;  ///< that expired only after their member's node had restarted
+    int64_t failed_sends = 0;       ///< that the application only logged
+    int64_t restarts = 0;           ///< of partitions, after an interruption other than a revocation
     uint64_t processed_twice = 0;
     std::map<Interruption, uint64_t> repeated_after = {};  ///< those records, by their cause
+    std::set<size_t> throwing_vertices = {};
     bool broker_fenced = false;
   };
 
@@ -50,6 +54,8 @@ class GroupHistory {
   const std::optional<Event>& last_exception() const { return last_exception_; }
   /// Whether the member had stopped its heartbeats itself, by an eviction or an exception.
   bool gave_up(int64_t member) const { return gave_up_.contains(member); }
+  /// The records that were processed again because the process that ran on `node` at `at` ended without closing.
+  uint64_t repeated_after_death(NodeId node, Time at) const;
   void describe(Details& details) const;
 
  private:
@@ -63,18 +69,28 @@ class GroupHistory {
     bool finished = false;
     bool interrupted = false;
   };
+  using ProcessId = std::pair<NodeId, uint32_t>;  ///< a node and its incarnation
+  struct Process {
+    Time started = Time::never();
+    bool exited = false;
+    int64_t unprocessed = 0;             ///< records of the latest poll
+    Time waiting_since = Time::never();  ///< for writes or a commit
+    uint64_t repeated = 0;               ///< records, after its failure
+  };
   struct Partition {
     uint32_t unit = 0;
     uint32_t epoch = 0;         ///< counts its owners; generations begin again if a broker loses the group
     std::vector<Claim> claims;  ///< the last one is the owner's
     bool down = false;          ///< from kDetected until kServing
     Interruption interruption = Interruption::kFailure;  ///< the latest
-    std::vector<uint8_t> processed;                      ///< by offset: how often, up to 2
+    ProcessId interrupted_owner;
+    std::vector<uint8_t> processed;  ///< by offset: how often, up to 2
     std::vector<Details::Span> spans;
   };
 
   void follow_partition(const Event& event, std::vector<Milestone>& out);
   void follow_member(const Event& event, std::vector<Milestone>& out);
+  void follow_process(const Event& event);
   void follow_brokers(const Event& event, std::vector<Milestone>& out);
   void assign(Partition& partition, const Event& event, std::vector<Milestone>& out);
   void count_processed(Partition& partition, size_t from, size_t to);
@@ -90,7 +106,9 @@ class GroupHistory {
   std::map<engine::PartitionId, Partition> partitions_;
   std::map<NodeId, uint32_t> busy_;                       ///< the incarnations that have unfinished records
   std::set<std::tuple<int64_t, int64_t, int64_t>> open_;  ///< topic, partition and producer of open transactions
+  std::map<ProcessId, Process> processes_;
   std::set<int64_t> gave_up_;
+  std::set<int64_t> succeeded_;  ///< dead members whose node has restarted
   Totals totals_;
   std::optional<Event> last_exception_;
   NodeId coordinator_ = kNoNode;

@@ -8,6 +8,7 @@
 #include "engine/kafka_consumer/events.h"
 #include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
+#include "faults/injector.h"
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/kafka/coordinators/invariants.h"
 #include "systems/kafka_consumer/causes.h"
@@ -76,8 +77,8 @@ class ConsumerGroupEngine final : public pipeline::StreamEngine {
     const ConsumerConfig& config = application_.config;
     const bool exited_abruptly = history_.totals().exceptions != 0 && !config.close_on_error;
     if (kEvicted.matches(event))
-      failures_.add(event.at,
-                    {fmt::format("{} {}", roster().nodes.at(event.node).name, event_text(event)), cause_of_eviction()});
+      failures_.add(event.at, {fmt::format("{} {}", roster().nodes.at(event.node).name, event_text(event)),
+                               cause_of_eviction(config, history_)});
     else if (kafka::kTransactionTimedOut.matches(event) && !exited_abruptly)
       failures_.add(event.at, {"a transaction timed out",
                                {"consumer.transaction_timeout",
@@ -119,27 +120,51 @@ class ConsumerGroupEngine final : public pipeline::StreamEngine {
     out.counts.restarts = static_cast<uint64_t>(history_.totals().restarts);
     add_caveats(application_, history_, out.details);
     if (std::ranges::count(findings, Verdict::kViolated, &Finding::verdict) != 0) return;
+    // A short report has room only for a brief first caveat, so that has the causes, and the remedies follow it.
+    std::vector<std::string> causes;
+    std::vector<std::string> notes;
     const auto note = [&](uint64_t records, std::string_view fate, const std::optional<Cause>& cause) {
-      if (records != 0 && cause)
-        out.caveats.push_back(
-            fmt::format("{} {} {}. {}", records, records == 1 ? "record was" : "records were", fate, cause->advice));
+      if (records == 0 || !cause) return;
+      const size_t end = cause->advice.find(". ");
+      causes.push_back(fmt::format("{} {} {}. {}.", records, records == 1 ? "record was" : "records were", fate,
+                                   cause->advice.substr(0, end)));
+      notes.push_back(cause->advice.substr(end + 2));
     };
     note(accounting.lost, "lost", cause_of_loss(application_, history_));
-    note(accounting.started_twice, "processed twice", cause_of_repetition(application_, history_));
+    note(accounting.started_twice, "processed twice", repetition());
+    if (const std::optional<Cause> stall = cause_of_stall(application_.config, history_)) {
+      causes.push_back(fmt::format("See {} for the stall after a restart.", stall->setting));
+      notes.push_back(stall->advice);
+    }
+    if (causes.empty()) return;
+    notes.insert(notes.begin(), fmt::format("{}", fmt::join(causes, " ")));
+    out.caveats.insert(out.caveats.begin(), notes.begin(), notes.end());
+  }
+
+  std::optional<Cause> repetition() const {
+    uint64_t after_stops = 0;
+    if (faults::Injector* const injector = context().simulation.injector())
+      for (size_t i = 0; i < injector->ledger().size(); ++i)
+        if (const faults::LedgerEntry& fault = injector->ledger()[i]; fault.kind == "stop" && fault.touched != 0)
+          for (const NodeId node : injector->harms()[i].nodes)
+            after_stops += history_.repeated_after_death(node, fault.start);
+    return cause_of_repetition(application_, history_, after_stops);
   }
 
   std::optional<Cause> explain(const Finding& violation) const override {
     if (violation.invariant == "convergence")
       if (std::optional<Cause> cause = cause_of_standstill(application_, history_)) return cause;
     if (std::optional<Cause> cause = failures_.explain(violation)) return cause;
+    if (violation.invariant == "recovery-time" || violation.invariant == "output-gap" ||
+        violation.invariant == "latency")
+      return cause_of_stall(application_.config, history_);
     if (violation.invariant == "accounting") {
       std::optional<Cause> loss = cause_of_loss(application_, history_);
-      return loss && violation.summary.find("lost") != std::string::npos ? loss
-                                                                         : cause_of_repetition(application_, history_);
+      return loss && violation.summary.find("lost") != std::string::npos ? loss : repetition();
     }
     if (violation.invariant != pipeline::guarantee_invariant(scenario())) return {};
     const bool loses = violation.lost != 0 && pipeline::judged_guarantee(scenario()) != oracle::Guarantee::kAtMostOnce;
-    return loses ? cause_of_loss(application_, history_) : cause_of_repetition(application_, history_);
+    return loses ? cause_of_loss(application_, history_) : repetition();
   }
 
   Application application_;

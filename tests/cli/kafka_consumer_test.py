@@ -15,6 +15,8 @@ BINARY = str(Path(sys.argv[1]).resolve())
 CATALOGUE = Path(sys.argv[2]).resolve() / "kafka-consumer"
 PASSED, FAILED, USAGE_ERROR, INCONCLUSIVE = 0, 1, 2, 6
 NOTHING_VIOLATED = "expect.violated=[]"
+TABLE = "job.sinks.out.mode=upsert"
+RESTART = "faults=[{at: 13s, kill: worker-1, restart_after: 2s}]"
 PLAIN = """\
 version: 1
 name: plain
@@ -88,6 +90,75 @@ class Offsets(Case):
             self.simulate(FAILED, None, *settings, f"consumer.group_protocol={protocol}")
             self.assert_cause("at-least-once", "job.sources.orders.offset_reset", "auto.offset.reset")
         self.simulate(PASSED, None, *settings, "job.sources.orders.offset_reset=earliest")
+
+
+class Tables(Case):
+    def test_a_key_in_two_partitions_can_end_with_a_stale_row(self):
+        lagging = (TABLE, "job.sinks.out.primary_key=key", "job.operators.handle.map.cost=400ms",
+                   "job.sources.orders={partitions: 2, offset_reset: earliest, discovery_interval: 5s}",
+                   "cluster.workers.count=3", "workload={rate: 8/s, keys: {count: 10}, duration: 25s}",
+                   "consumer.max_poll_records=2")
+        self.simulate(PASSED, None, *lagging)
+        for spread in ("faults=[{at: 20s, add_partitions: {source: orders, count: 1}}]",
+                       "job.sources.orders.partition_by=round_robin"):
+            self.simulate(FAILED, None, *lagging, spread)
+            self.assert_cause("upsert", "job.sinks.out.primary_key", "several partitions")
+
+    def test_a_slow_database_delays_each_record_only_in_polls_of_one(self):
+        slow = (TABLE, "workload={rate: 60/s, duration: 15s}", "expect.latency.max=2s",
+                "faults=[{at: 8s, slow_disk: {nodes: database-1, add: 50ms}, for: 6s}]")
+        self.simulate(PASSED, None, *slow)
+        self.simulate(FAILED, None, *slow, "consumer.max_poll_records=1")
+        self.assertIn("✗ latency", self.output)
+
+
+class Advice(Case):
+    def test_a_handoff_queue_must_go_with_the_early_commit(self):
+        settings = ("consumer={handoff_queue: 1000, commit: before_processing, session_timeout: 6s}", "expect.lost=0",
+                    "job.operators.handle.map.cost=300ms", "faults=[{at: 15s, kill: worker-1}]")
+        self.simulate(FAILED, None, *settings)
+        self.assert_cause("accounting", "consumer.commit", "consumer.handoff_queue to 0")
+        self.simulate(PASSED, None, *settings, "consumer.commit=after_processing", "consumer.handoff_queue=0")
+
+    def test_a_later_commit_needs_dead_letters_for_poison_records(self):
+        self.simulate(FAILED, "close-commits-failed-poll", NOTHING_VIOLATED)
+        self.assert_cause("at-least-once", "consumer.commit", "on_error to dead_letter")
+
+    def test_an_eviction_in_an_outage_is_not_blamed_on_the_size_of_polls(self):
+        settings = ("consumer={max_poll_interval: 20s, max_poll_records: 5, commit: after_processing}",
+                    "job.operators.handle.map.cost=400ms", "expect.guarantee=exactly_once", "workload.rate=4/s",
+                    "faults=[{at: 10s, kill: broker-1, restart_after: 30s}]")
+        self.simulate(FAILED, None, *settings)
+        self.assert_cause("exactly-once", "consumer.max_poll_interval", "outage")
+        self.simulate(PASSED, None, *settings, "consumer.max_poll_interval=60s")
+
+    def test_a_poll_of_one_record_cannot_be_smaller(self):
+        self.simulate(FAILED, None, "consumer={max_poll_records: 1, max_poll_interval: 10s}",
+                      "job.operators.handle.map.cost=12s", "workload={rate: 1/s, duration: 3s}",
+                      "expect.converge_within=30s")
+        self.assert_cause("undisturbed", "consumer.max_poll_interval", "a single record")
+
+    def test_a_short_grace_repeats_records(self):
+        busy = ("job.operators.handle.map.cost=300ms", "expect.started_twice=0", "consumer.session_timeout=6s")
+        self.simulate(FAILED, None, *busy, "faults=[{at: 12s, stop: worker-1}]")
+        self.assert_cause("accounting", "faults", "`grace`")
+        self.simulate(PASSED, None, *busy, "faults=[{at: 12s, stop: {nodes: worker-1, grace: 30s}}]")
+        self.simulate(FAILED, None, *busy, "faults=[{at: 12s, kill: worker-1}]")
+        self.assertNotIn("`grace`", self.output)
+
+    def test_a_crashed_static_member_is_refused_in_the_consumer_protocol(self):
+        settings = ("consumer={group_protocol: consumer, static_membership: true}", "expect.recovery_time.max=15s",
+                    "workload={rate: 3/s, duration: 70s}", RESTART)
+        self.simulate(FAILED, None, *settings)
+        self.assert_cause("recovery-time", "consumer.group_protocol", "until its session expires")
+        self.simulate(PASSED, None, *settings, "consumer.group_protocol=classic")
+
+    def test_a_short_report_explains_duplicates_and_a_stall(self):
+        self.simulate(PASSED, None, TABLE, RESTART)
+        self.assertIn("since the last commit", self.output)
+        self.assertIn("consumer.static_membership", self.output)
+        self.simulate(PASSED, None, TABLE, RESTART, "consumer.static_membership=true")
+        self.assertNotIn("for the stall", self.output)
 
 
 class PoisonRecords(Case):
