@@ -29,16 +29,16 @@ class AggregateReference {
         flush(step.entry == JournalEntry::kEnded ? INT64_MAX : closed_ns_);
       } else if (step.use != Step::kUntaken) {
         closed_ns_ = std::max(closed_ns_, step.row->time_ns - node_.grace.ns);
-        if (step.use == Step::kCounts && !add(*step.row)) drop(*step.row);
+        if (step.use == Step::kCounts && !add(step)) drop(*step.row);
         if (!node_.cached) flush(closed_ns_);
       } else if (windowed_) {
-        add(*step.row);
+        add(step);
       }
     }
     flush(INT64_MAX);
     // An update for each, so that the rows which were taken keep their values.
     for (const Step& step : steps)
-      if (step.use == Step::kUntaken && !windowed_ && add(*step.row)) flush(INT64_MAX);
+      if (step.use == Step::kUntaken && !windowed_ && add(step)) flush(INT64_MAX);
   }
 
  private:
@@ -48,6 +48,7 @@ class AggregateReference {
     int64_t start_ns;
     oracle::Totals totals;
     std::vector<Record> unsent = {};  ///< rows since the last update
+    Shortfall shortfall = {};         ///< its untaken rows count when it closes, so earlier updates keep their values
   };
 
   Duration slide() const { return settings_.slide == 0_s ? settings_.size : settings_.slide; }
@@ -60,30 +61,34 @@ class AggregateReference {
     out_.late_by = std::max(out_.late_by, Duration{closed_ns_ - end_ns + 1});
   }
 
-  bool add(const Record& row) {
-    if (settings_.gap != 0_s) return add_to_session(row);
+  bool add(const Step& step) {
+    const Record& row = *step.row;
+    if (settings_.gap != 0_s) return add_to_session(step);
     if (!windowed_) {
-      add_to(open({row.key, 0}, 0), row);
+      add_to(open({row.key, 0}, 0), step);
       return true;
     }
     bool added = false;
     for (int64_t start = oracle::window_end_ns(row.time_ns - settings_.size.ns, slide()); start <= row.time_ns;
          start += slide().ns) {
       if (start + settings_.size.ns <= closed_ns_) continue;
-      add_to(open({row.key, start + settings_.size.ns}, start), row);
+      add_to(open({row.key, start + settings_.size.ns}, start), step);
       added = true;
     }
     return added;
   }
 
-  bool add_to_session(const Record& row) {
+  bool add_to_session(const Step& step) {
+    const Record& row = *step.row;
     Window merged{row.time_ns, oracle::Totals(layout_)};
     int64_t end = row.time_ns + settings_.gap.ns;
     auto next = windows_.lower_bound({row.key, std::max(row.time_ns, closed_ns_ + 1)});
     while (next != windows_.end() && next->first.first == row.key && next->second.start_ns <= end) {
       merged.start_ns = std::min(merged.start_ns, next->second.start_ns);
       merged.totals.add(next->second.totals);
-      merged.unsent.insert(merged.unsent.end(), next->second.unsent.begin(), next->second.unsent.end());
+      std::ranges::copy(next->second.unsent, std::back_inserter(merged.unsent));
+      std::ranges::copy(next->second.shortfall.taken, std::back_inserter(merged.shortfall.taken));
+      std::ranges::copy(next->second.shortfall.untaken, std::back_inserter(merged.shortfall.untaken));
       end = std::max(end, next->first.second);
       by_end_.erase({next->first.second, row.key});
       changed_.erase(next->first);
@@ -92,7 +97,7 @@ class AggregateReference {
     if (end <= closed_ns_) return false;
     const auto session = open({row.key, end}, 0);
     session->second = std::move(merged);
-    add_to(session, row);
+    add_to(session, step);
     return true;
   }
 
@@ -102,7 +107,11 @@ class AggregateReference {
     return windows_.emplace(place, Window{start_ns, oracle::Totals(layout_)}).first;
   }
 
-  void add_to(std::map<Place, Window>::iterator window, const Record& row) {
+  void add_to(std::map<Place, Window>::iterator window, const Step& step) {
+    const Record& row = *step.row;
+    Shortfall& shortfall = window->second.shortfall;
+    if (windowed_ && step.use == Step::kUntaken) return shortfall.untaken.push_back(row);
+    if (!shortfall.untaken.empty()) shortfall.taken.push_back(row);
     window->second.totals.add(row);
     if (!node_.emits_updates) return;
     window->second.unsent.push_back(row);
@@ -113,12 +122,23 @@ class AggregateReference {
     for (const Place& place : std::exchange(changed_, {})) emit(place);
     while (!by_end_.empty() && by_end_.begin()->first <= watermark_ns) {
       const Place place{by_end_.begin()->second, by_end_.begin()->first};
-      if (!node_.emits_updates) emit(place);
+      if (!windows_.at(place).shortfall.untaken.empty())
+        emit_with_untaken(place);
+      else if (!node_.emits_updates)
+        emit(place);
       closed_.emplace(place, windows_.at(place).start_ns);
       windows_.erase(place);
       by_end_.erase(by_end_.begin());
     }
     flushed_ns_ = std::max(flushed_ns_, watermark_ns);
+  }
+
+  void emit_with_untaken(const Place& place) {
+    Window& window = windows_.at(place);
+    for (const Record& row : window.shortfall.untaken) window.totals.add(row);
+    window.unsent = window.shortfall.untaken;
+    emit(place);
+    out_.shortfalls[row_id(out_.rows.back())] = std::move(window.shortfall);
   }
 
   void emit(const Place& place) {

@@ -26,6 +26,10 @@ inline constexpr DifferenceName kSharedJoins{
     "shared-join",
     "A join that the Kafka Streams DSL does not have in this form dropped late records, and the scenario limits late "
     "records or results."};
+inline constexpr DifferenceName kCopartitioning{
+    "co-partitioning",
+    "A join reads topics with different numbers of partitions. Kafka Streams does not start, unless the application "
+    "repartitions one of them."};
 
 /// The differences that depend on the moment at which a task was lost.
 void add_crash_caveats(const CrashPoints& crashes, Details& details);

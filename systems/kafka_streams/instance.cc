@@ -11,7 +11,9 @@
 #include "scenarios/accounting.h"
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/kafka/coordinators/invariants.h"
+#include "systems/kafka_streams/absent_input.h"
 #include "systems/kafka_streams/caveats.h"
+#include "systems/kafka_streams/copartitioning.h"
 #include "systems/kafka_streams/group_history.h"
 #include "systems/kafka_streams/invariants.h"
 #include "systems/kafka_streams/late_records.h"
@@ -52,7 +54,8 @@ scenarios::ReportedFailure describe_error(FatalError error) {
   return {"an internal topic has fewer partitions than the input",
           {.advice = "Kafka Streams never resizes a changelog or a repartition topic. After partitions were added to "
                      "its input, the application must be reset (kafka-streams-application-reset.sh). To avoid that, "
-                     "keep all state behind a repartition topic with a fixed `parallelism`."}};
+                     "keep all state behind a repartition topic of a fixed size: put a `key_by` before the stateful "
+                     "operator, and set that operator's `parallelism`."}};
 }
 
 /// Also adds the internal topics to the deployment's layout.
@@ -140,13 +143,24 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
     note_failure(event);
   }
 
+  /// An instance in the state ERROR abandons its session and its transactions. The timeout of a transaction does not
+  /// name its instance.
+  bool follows_shutdown(const Event& event) const {
+    if (kafka::kMemberExpired.matches(event))
+      return history_.fatal_error(static_cast<NodeId>(event.values[2])).has_value();
+    return kafka::kTransactionTimedOut.matches(event) && fatal_error(false).has_value();
+  }
+
   void note_failure(const Event& event) {
     const auto slow_poll = [] {
       return Cause{"streams.max_poll_interval",
                    "A thread did not poll within streams.max_poll_interval, and was removed from the group. It polls "
                    "after half that time, but not within a record or a commit. Raise streams.max_poll_interval."};
     };
-    if (kafka::kTransactionTimedOut.matches(event))
+    if (follows_shutdown(event)) return;
+    if (kClientFailed.matches(event) && event.phase == kTaskTimedOut)
+      failures_.add(event.at, describe_error(kTaskTimedOut));
+    else if (kafka::kTransactionTimedOut.matches(event))
       failures_.add(event.at, {"a transaction timed out",
                                {"streams.transaction_timeout",
                                 "A transaction stayed open for longer than streams.transaction_timeout. Raise it, or "
@@ -208,6 +222,7 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
     expected_ = expected_run(deployment(), application_);
     late_.records = count_late(expected_);
     late_.late_by = expected_.late_by;
+    late_.undiscovered = count_undiscovered(expected_, deployment(), context().history);
     return make_output_model(deployment(), application_, expected_);
   }
 
@@ -227,9 +242,13 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
     return job;
   }
 
-  void report(const pipeline::ReadBack& /*run*/, std::span<const Finding> /*findings*/,
+  void report(const pipeline::ReadBack& run, std::span<const Finding> /*findings*/,
               scenarios::RunReport& out) override {
     out.counts.restarts = history_.restarts();
+    if (!run.finished && run.log_read)
+      if (const UpdateContents updates = updates_in_journals(application_.topology, witness().surviving());
+          !updates.empty())
+        out.details.accounting = account_for_unfinished(updates, deployment(), context().history);
     if (late_.records != 0)
       out.details.tables.push_back({std::string(scenarios::kLateRecordsTable),
                                     {"records", "caused by faults", "advice"},
@@ -237,6 +256,7 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
                                       late_.cause(application_.topology, context().history).advice}}});
     if (const std::optional<FatalError> error = fatal_error(false); error && !fatal_error(true))
       out.caveats.push_back(fmt::format("An instance has shut down and stays down: {}.", describe_error(*error).what));
+    add_copartitioning_caveats(application_.topology, out.details);
     add_crash_caveats(crashes_, out.details);
     add_output_caveats(application_.topology, expected_, scenario(), out.details);
     add_caveats(application_, history_, roster().nodes_of("worker").size(), out.details);

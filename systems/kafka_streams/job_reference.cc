@@ -122,7 +122,17 @@ class JobReference {
       if (duplicates.extract(row_id(row)).empty()) run_.late[node.vertex].push_back(row);
     for (const RowId& id : results.reopened) reopened_.emplace(id, node.vertex);
     run_.updates.merge(results.updates);
+    for (auto& [id, shortfall] : results.shortfalls) trace_to_input(shortfall.untaken);
+    run_.shortfalls.merge(results.shortfalls);
     return std::move(results.rows);
+  }
+
+  void trace_to_input(std::vector<engine::Record>& untaken) const {
+    for (const engine::Record& row : std::exchange(untaken, {}))
+      if (const auto earlier = run_.shortfalls.find(row_id(row)); earlier != run_.shortfalls.end())
+        std::ranges::copy(earlier->second.untaken, std::back_inserter(untaken));
+      else
+        untaken.push_back(row);
   }
 
   /// Only a state that was rolled back can have produced a row that is not owed at all. A key belongs to the first task
@@ -191,6 +201,23 @@ uint64_t late_in_journals(const Topology& topology, const engine::RunWitness::Su
     for (const engine::Record& row : results.late) fingerprints.insert(row.fingerprint);
   }
   return fingerprints.size();
+}
+
+UpdateContents updates_in_journals(const Topology& topology, const engine::RunWitness::Surviving& history) {
+  std::map<std::pair<uint32_t, uint64_t>, TaskSteps> journals;  // by vertex and task
+  std::map<uint32_t, uint64_t> current_tasks;                   // by vertex
+  for (const engine::TaskAttempt::NotedRows* noted : history.reprocessed) {
+    if (!topology.node_of(noted->vertex)->emits_updates) continue;
+    const auto entry = static_cast<JournalEntry>(noted->input);
+    if (entry == JournalEntry::kStarted) current_tasks[noted->vertex] = noted->rows.front().key;
+    TaskSteps& steps = journals[{noted->vertex, current_tasks[noted->vertex]}];
+    for (const engine::Record& row : noted->rows)
+      steps.push_back({entry, entry < JournalEntry::kStarted ? &row : nullptr});
+  }
+  UpdateContents updates;
+  for (const auto& [owner, steps] : journals)
+    updates.merge(evaluate_aggregate(topology.job, *topology.node_of(owner.first), {steps}).updates);
+  return updates;
 }
 
 }  // namespace wavetank::kafka_streams

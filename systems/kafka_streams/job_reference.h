@@ -23,7 +23,9 @@ struct ExpectedRun {
   /// By vertex: the rows that it counted again.
   std::map<uint32_t, uint64_t> duplicates;
   std::vector<ReopenedWindow> reopened;
-  std::map<RowId, std::vector<engine::Record>> updates;  ///< as in OperatorResults
+  UpdateContents updates;
+  /// As in OperatorResults, but an incomplete result of an earlier window is replaced by the records that it lacks.
+  std::map<RowId, Shortfall> shortfalls;
 };
 
 /// The journals in `history` give only the order of rows, and when caches were flushed and operators restarted. A row
@@ -33,5 +35,7 @@ ExpectedRun expected_run(const Topology& topology, std::span<const oracle::Input
 
 /// The late records by the journals alone, for a run whose logs were not read. It explains drops, and judges nothing.
 uint64_t late_in_journals(const Topology& topology, const engine::RunWitness::Surviving& history);
+/// The updates by the journals alone, for a job that did not finish, whose keys may have moved to other tasks.
+UpdateContents updates_in_journals(const Topology& topology, const engine::RunWitness::Surviving& history);
 
 }  // namespace wavetank::kafka_streams

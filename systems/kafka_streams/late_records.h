@@ -1,11 +1,14 @@
 // Why Kafka Streams dropped records as late: a fault, the topology, or the input's own disorder.
 #pragma once
 
+#include <map>
 #include <optional>
+#include <string>
 
 #include "engine/kafka_streams/topology.h"
 #include "faults/history.h"
 #include "systems/kafka_streams/job_reference.h"
+#include "systems/pipeline/run/deployment.h"
 #include "wavetank/instance.h"
 
 namespace wavetank::kafka_streams {
@@ -14,12 +17,16 @@ namespace wavetank::kafka_streams {
 bool mixes_partitions(const Topology& topology);
 /// A record that several operators dropped counts once.
 uint64_t count_late(const ExpectedRun& run);
+/// By source: the late records that arrived in an added partition before any task read it.
+std::map<std::string, uint64_t> count_undiscovered(const ExpectedRun& run, const pipeline::Deployment& deployment,
+                                                   const faults::History& history);
 
 /// The late records of a run, beside those of the same run without faults.
 struct LateRecords {
   uint64_t records = 0;
   Duration late_by;
   std::optional<uint64_t> fault_free;
+  std::map<std::string, uint64_t> undiscovered;  ///< count_undiscovered()
 
   uint64_t caused_by_faults() const { return fault_free && records > *fault_free ? records - *fault_free : 0; }
   Cause cause(const Topology& topology, const faults::History& history) const;

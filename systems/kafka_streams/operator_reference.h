@@ -32,6 +32,15 @@ using TaskSteps = std::vector<Step>;
 using RowId = std::pair<int64_t, uint64_t>;
 inline RowId row_id(const engine::Record& row) { return {row.time_ns, row.fingerprint}; }
 
+/// For each update of a window or from a cache, the input rows that no earlier update contains.
+using UpdateContents = std::map<RowId, std::vector<engine::Record>>;
+
+/// The rows of a window that has some which no task took.
+struct Shortfall {
+  std::vector<engine::Record> taken = {};    ///< in the order of the journal
+  std::vector<engine::Record> untaken = {};  ///< by time
+};
+
 struct OperatorResults {
   engine::Rows rows;
   /// Rows that a window dropped, or for which a join missed a pair.
@@ -40,8 +49,9 @@ struct OperatorResults {
   Duration late_by = {};
   /// Results for a window that had been closed and emitted before the task was restarted.
   std::vector<RowId> reopened = {};
-  /// For each update of a window or from a cache, the input rows that no earlier update contains.
-  std::map<RowId, std::vector<engine::Record>> updates = {};
+  UpdateContents updates = {};
+  /// By the last result of each window with untaken rows.
+  std::map<RowId, Shortfall> shortfalls = {};
 };
 
 OperatorResults evaluate_aggregate(const engine::JobSpec& job, const OperatorNode& node,

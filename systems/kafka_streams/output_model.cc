@@ -9,6 +9,7 @@
 #include "env/calendar.h"
 #include "oracle/reference/ways.h"
 #include "oracle/rows/row_difference.h"
+#include "systems/kafka_streams/absent_input.h"
 #include "systems/kafka_streams/late_records.h"
 #include "systems/pipeline/guarantee.h"
 #include "systems/pipeline/invariants/building.h"
@@ -91,8 +92,9 @@ pipeline::Gathered gather_run(const pipeline::Deployment& deployment, ExpectedRu
 /// The reference reopens a window where Kafka Streams does, so its second final result is judged here.
 class StreamsOutput final : public pipeline::OutputModel {
  public:
-  StreamsOutput(std::unique_ptr<OutputModel> rows, std::vector<std::string> emitted_again, bool merges_updates)
-      : rows_(std::move(rows)), emitted_again_(std::move(emitted_again)), merges_updates_(merges_updates) {}
+  StreamsOutput(std::unique_ptr<OutputModel> rows, std::vector<std::string> emitted_again,
+                std::shared_ptr<const pipeline::Gathered> gathered, const ExpectedRun& run)
+      : rows_(std::move(rows)), emitted_again_(std::move(emitted_again)), gathered_(std::move(gathered)), run_(run) {}
 
   Finding judge(oracle::Guarantee promised) const override {
     Finding finding = rows_->judge(promised);
@@ -110,8 +112,10 @@ class StreamsOutput final : public pipeline::OutputModel {
   }
   const pipeline::OutputTotals& totals() const override { return rows_->totals(); }
   pipeline::AbsentRows absent_rows(bool may_lack) const override {
-    pipeline::AbsentRows absent = rows_->absent_rows(may_lack);
-    absent.merged_updates = merges_updates_;
+    pipeline::AbsentRows absent = rows_->absent_rows(false);
+    absent.merged_updates = !run_.updates.empty();
+    for (const auto& [sink, output] : gathered_->outputs)
+      if (may_lack) add_absent_input(run_, output, absent);
     return absent;
   }
   std::vector<std::string> caveats() const override { return rows_->caveats(); }
@@ -119,7 +123,8 @@ class StreamsOutput final : public pipeline::OutputModel {
  private:
   std::unique_ptr<OutputModel> rows_;
   std::vector<std::string> emitted_again_;
-  bool merges_updates_;
+  std::shared_ptr<const pipeline::Gathered> gathered_;
+  const ExpectedRun& run_;
 };
 
 }  // namespace
@@ -141,6 +146,10 @@ std::unique_ptr<pipeline::OutputModel> make_output_model(const pipeline::Deploym
     const pipeline::Gathered other = gather_run(deployment, alternative);
     for (auto& [sink, output] : gathered->outputs) adopt_committed(output, other.outputs.at(sink));
   }
+  for (auto& [sink, output] : gathered->outputs)
+    output.difference_of = [&run](const oracle::OutputRow& expected, const oracle::OutputRow& actual) {
+      return lacking_input(run, expected, actual);
+    };
   std::vector<std::string> emitted_again;
   for (const ReopenedWindow& window : run.reopened)
     if (!application.topology.node_of(window.vertex)->emits_updates)
@@ -149,7 +158,7 @@ std::unique_ptr<pipeline::OutputModel> make_output_model(const pipeline::Deploym
           pipeline::key_names(deployment)(window.result.key), to_iso8601(window.result.time_ns)));
   return std::make_unique<StreamsOutput>(
       pipeline::reference_model(deployment, gathered, pipeline::ReplayedRows::kOfAnyState), std::move(emitted_again),
-      !run.updates.empty());
+      gathered, run);
 }
 
 }  // namespace wavetank::kafka_streams

@@ -13,7 +13,7 @@ namespace wavetank::kafka_streams {
 ExpectedRun expected_run(const pipeline::Deployment& deployment, const Application& application,
                          uint64_t interrupted = 0);
 
-/// `run` is expected_run() and loses its reference output. `deployment` and `application` outlive the model.
+/// `run` is expected_run() and loses its reference output. All three outlive the model.
 ///
 /// Under at_least_once, a changelog write that was interrupted may have reached the changelog for any of its keys. A
 /// result that depends on such a write may therefore be that of either state; all others must be exact.

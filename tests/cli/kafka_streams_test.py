@@ -88,6 +88,21 @@ faults: [{id: crash, at: 12500ms, kill: worker-1, permanent: true}]
         run = self.simulate(FAILED, self.FAILOVER, "job.sources.events.partition_by=round_robin", "expect.late=0")
         self.assertEqual(violated(run)["output-size"]["setting"], "streams.grace")
 
+    def test_input_that_is_not_partitioned_by_key_has_a_note(self):
+        settings = "job.sources.events={partitions: 3, partition_by: round_robin}", "workload.duration=5s"
+        self.simulate(PASSED, TOTAL, *settings)
+        self.assertIn("groupBy() or repartition()", self.printed)
+        self.simulate(PASSED, TOTAL, *settings, *self.key_by("{k: key}"))
+        self.assertNotIn("groupBy()", self.printed)
+
+    def test_a_join_needs_equal_partitions_or_a_new_key(self):
+        settings = "job.sources.right.partitions=2", "workload.duration=3s"
+        self.simulate(INCONCLUSIVE, StreamTime.JOIN, *settings)
+        self.assertIn("co-partitioning", self.printed)
+        self.simulate(PASSED, StreamTime.JOIN, *settings, "job.sources.left.partitions=2")
+        self.simulate(PASSED, StreamTime.JOIN, *settings, "job.operators.keyed={from: left, key_by: {k: key}}",
+                      "job.operators.pairs.from=[keyed, right]")
+
 
 class RecordCache(StreamsCase):
     def test_final_results_wait_for_the_commit(self):
@@ -159,10 +174,36 @@ class Topics(StreamsCase):
 
     def test_a_changelog_cannot_grow(self):
         run = self.simulate(FAILED, TOTAL + self.GROWTH, self.DISCOVERY)
-        self.assertIn("convergence", violated(run))
-        self.assertIn("fewer partitions than the input", self.printed)
+        self.assertEqual(list(violated(run)), ["convergence"])
+        self.assertRegex(self.printed, "fewer partitions than the input.* put a `key_by` before")
         self.simulate(PASSED, TOTAL + self.GROWTH, self.DISCOVERY, "job.sources.events.partition_by=round_robin",
                       "job.operators.per_key.parallelism=2")
+
+    def test_merged_updates_of_an_unfinished_job_are_delivered(self):
+        settings = "job.sources.events.discovery_interval=40s", "streams.emit=updates", "workload.duration=20s"
+        settings += "job.sources.events.partitions=2", "workload.keys.count=20"  # some keys move to the other task
+        for job in (TOTAL, COUNT):
+            cached, each = (self.simulate(FAILED, job + self.GROWTH, *settings, f"streams.cache={cache}")["accounting"]
+                            for cache in ("true", "false"))
+            self.assertGreater(cached["delivered"], 120)
+            self.assertEqual(cached, each)
+
+    def test_late_records_of_added_partitions_name_the_discovery_interval(self):
+        settings = (*Repartitioning.key_by("{k: key}"), "job.operators.per_key.parallelism=1", "workload.duration=30s",
+                    "streams.grace=6s", "expect.late=0")
+        run = self.simulate(FAILED, COUNT + self.GROWTH, *settings)
+        self.assertEqual(violated(run)["output-size"]["setting"], "job.sources.events.discovery_interval")
+        self.simulate(PASSED, COUNT + self.GROWTH, *settings, "job.sources.events.discovery_interval=1s")
+
+    def test_a_window_that_lacks_deleted_records_violates_the_guarantee(self):
+        text = COUNT.replace("tumbling: 5s", "tumbling: 1min")
+        text += "faults: [{at: 5s, kill: worker-1, restart_after: 20s}]\n"
+        settings = "streams.session_timeout=6s", "engine.retention.time=10s", "workload.duration=35s"
+        for more in ((), ("streams.emit=updates",), ("streams.emit=updates", "streams.cache=false")):
+            run = self.simulate(FAILED, text, *settings, *more)
+            self.assertEqual(violated(run)["at-least-once"]["setting"], "engine.retention.time")
+            self.assertEqual(run["accounting"]["pending"], 0)
+            self.assertGreater(run["accounting"]["deleted"], 100)
 
     def test_retention_deletes_unread_input(self):
         text = COPY + "faults: [{at: 5s, kill: worker-1, restart_after: 20s}]\n"
