@@ -139,8 +139,8 @@ class Rescaling(ModelCase):
     STEP = "rescale=[{at: 15s, parallelism: 1}]"
 
     def test_resubmission(self):
-        self.reaches("flink-resubmission", flink(KEYED), self.STEP, "expect.output_gap=10s", "engine.startup.process=6s",
-                     unless="rescale=[{at: 15s, parallelism: 1, restart_after: 5s}]")
+        self.reaches("flink-resubmission", flink(KEYED), self.STEP, "expect.output_gap=10s",
+                     "engine.startup.process=6s", unless="rescale=[{at: 15s, parallelism: 1, restart_after: 5s}]")
 
     def test_savepoint_stop(self):
         self.reaches("flink-savepoint-stop",
