@@ -2,9 +2,9 @@
 #include "systems/kafka_streams/absent_input.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <span>
-#include <unordered_map>
 
 #include "oracle/rows/row_guarantee.h"
 
@@ -49,7 +49,7 @@ std::optional<oracle::InputDifference> lacking_input(const ExpectedRun& run, con
   if (shortfall == run.shortfalls.end()) return {};
   const std::span<const engine::Record> untaken = shortfall->second.untaken;
   const std::span<const engine::Record> taken = shortfall->second.taken;
-  std::unordered_map<uint64_t, size_t> last_untaken{{0, 0}};  // how many, by the sum of their fingerprints
+  std::map<uint64_t, size_t> last_untaken{{0, 0}};  // how many, by the sum of their fingerprints
   uint64_t sum = 0;
   for (size_t count = 1; count <= untaken.size(); ++count) {
     sum += untaken[untaken.size() - count].fingerprint;

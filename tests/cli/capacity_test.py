@@ -79,6 +79,8 @@ class Speed(unittest.TestCase):
         for system in ("kafka-streams", "spark", "storm", "active-replicas"):
             settings = (f"system={system}", "workload.duration=5s", "cluster.workers.slots=4",
                         "job.operators.per_key.window.tumbling=1s", "job.sources.events.partitions=1")
+            if system == "kafka-streams":  # or both runs end with the commit at 30 s
+                settings += ("streams.commit_interval=500ms",)
             usual, slow = (run(*settings, f"cluster.workers.speed={speed}", faults=()) for speed in (2, 0.5))
             self.assertGreater(slow["virtual_time_ns"], usual["virtual_time_ns"] + 1e9, system)
 

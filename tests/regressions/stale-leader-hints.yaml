@@ -68,6 +68,7 @@ faults:
     must_touch: false
 expect:
   guarantee: exactly_once
+  accept: [spark-two-drivers]  # F1 separates the drivers
 reproduces:
   build: 0.1.0-4b8e0e0746932af1
   seed: 181
