@@ -254,6 +254,7 @@ Gathered gather(const Deployment& deployment, uint64_t checkpoint) {
   std::set<uint64_t> refused;
   for (const LateEvidence& one : gathered.late) {
     if (one.of_input) refused.insert(one.fingerprint);
+    if (one.watermark_ns < one.window_end_ns) continue;  // as for the first record of an added partition
     gathered.totals.late_by = std::max(gathered.totals.late_by, Duration{one.watermark_ns - one.window_end_ns + 1});
   }
   gathered.totals.late_inputs = refused.size();

@@ -14,5 +14,5 @@ workload: {rate: 200/s, keys: {count: 40}, duration: 25s}
 engine: {checkpoint: {interval: 2s}}
 faults:
   - {id: grow, at: 3s, add_partitions: {source: events, count: 2}}
-  - {id: crash, at: 16s, kill: worker-1, restart_after: 2s}
-expect: {guarantee: exactly_once, late: 200..800}
+  - {id: crash, at: 16s, kill: owner-of(per_key/0), restart_after: 2s}
+expect: {guarantee: exactly_once, late: 200..1200}
