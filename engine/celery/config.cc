@@ -7,7 +7,7 @@ namespace {
 constexpr Duration kHour = 60_min;
 /// TCP_USER_TIMEOUT counts from the first retransmission, which follows after Linux's minimum retransmission timeout.
 constexpr Duration kFirstRetransmission = 200_ms;
-/// Without that option, Linux gives up after tcp_retries2 retransmissions.
+/// Without that option, Linux aborts a connection after tcp_retries2 retransmissions.
 constexpr Duration kDefaultTcpTimeout = 924'600_ms;
 
 }  // namespace

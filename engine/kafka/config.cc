@@ -56,7 +56,7 @@ const OptionTable& kafka_options() {
               "A client closes a connection on which a request has had no response for this long "
               "(request.timeout.ms)."),
        option("delivery_timeout", &Config::delivery_timeout,
-              "A producer gives up a record that is not acknowledged within this time (delivery.timeout.ms)."),
+              "A producer drops a record that is not acknowledged within this time (delivery.timeout.ms)."),
        option("metadata_max_age", &Config::metadata_max_age,
               "A client refreshes its metadata after this time, even without an error (metadata.max.age.ms)."),
        option("retry_backoff", &Config::retry_backoff,

@@ -14,7 +14,7 @@ inline constexpr DifferenceName kDamagedLog{"zookeeper-damaged-log",
 inline constexpr DifferenceName kDiskError{
     "zookeeper-disk-error",
     "A ZooKeeper server retried after a disk error and kept its role. A real "
-    "one gives up its role and its clients, and may not serve again until it is restarted."};
+    "one leaves its role and disconnects its clients, and may not serve again until it is restarted."};
 inline constexpr DifferenceName kSlowFollower{
     "zookeeper-slow-follower",
     "A ZooKeeper server took longer than zookeeper.init_limit to catch up, or longer than zookeeper.sync_limit to "

@@ -8,9 +8,9 @@ namespace wavetank::kafka {
 
 // Both return `given` for any other log, and if the scenario sets engine.request.delivery_timeout.
 
-/// A producer gives up after kafka.delivery_timeout.
+/// A producer fails after kafka.delivery_timeout.
 engine::RequestConfig producer_requests(engine::RequestConfig given, const engine::Layout& layout, uint32_t topic);
-/// A consumer never gives up.
+/// A consumer retries without limit.
 engine::RequestConfig consumer_requests(engine::RequestConfig given, const engine::Layout& layout, uint32_t topic);
 
 }  // namespace wavetank::kafka
