@@ -143,6 +143,15 @@ struct ReachedDifference {
   friend bool operator==(const ReachedDifference&, const ReachedDifference&) = default;
 };
 
+/// A change that addresses what a run's faults cost. It was not simulated.
+struct Remedy {
+  std::string purpose;                          ///< follows "to": "shorten the restore"
+  std::string change;                           ///< an imperative clause: "enable local recovery"
+  std::vector<std::string> settings = {};       ///< as `--set` takes them
+  std::vector<std::string> configuration = {};  ///< the same for the real system, one line each
+};
+BOOST_DESCRIBE_STRUCT(Remedy, (), (purpose, change, settings, configuration))
+
 struct RunResult {
   std::string scenario;  ///< its name
   std::string path;      ///< its file
@@ -178,6 +187,7 @@ struct RunResult {
   Details details;                      ///< the system's own figures
   /// Of a run that is not a simulation: the command that repeats it; "" for a simulation.
   std::string command;
+  std::vector<Remedy> remedies = {};          ///< the most important first
   std::vector<CopyResult> copies = {};        ///< empty unless the pipeline has several copies
   std::optional<Accounting> accounting = {};  ///< none: the system does not account for its input
   std::vector<ReachedDifference> differences = {};
@@ -244,6 +254,22 @@ struct StatedFailures {
   std::string words;  ///< "one failure every 1h in the cluster"
 };
 
+/// A scenario in its user's words, for the sentences that open a report. Empty in results of earlier releases.
+struct Subject {
+  std::string system = {};                   ///< "Flink"
+  std::string load = {};                     ///< "30,000 records/s on 8 workers"
+  std::vector<std::string> faults = {};      ///< a clause for each: "worker-3 crashes and returns after 45s"
+  std::vector<std::string> guessed = {};     ///< keys whose values are guesses
+  std::vector<std::string> unmeasured = {};  ///< what was not measured on the real system: "executor loss"
+  std::optional<Duration> latency_p50_limit = {};
+  std::optional<Duration> latency_p99_limit = {};
+  std::optional<Duration> latency_max_limit = {};
+  std::optional<Duration> output_gap_limit = {};
+};
+BOOST_DESCRIBE_STRUCT(Subject, (),
+                      (system, load, faults, guessed, unmeasured, latency_p50_limit, latency_p99_limit,
+                       latency_max_limit, output_gap_limit))
+
 /// What a suite says of one scenario.
 struct ScenarioResult {
   enum class Conclusion : uint8_t { kPassed, kFailed, kInconclusive, kNotRun };
@@ -282,6 +308,7 @@ struct ScenarioResult {
   std::vector<std::string> guarantees = {};
   /// A search chose the faults, so a run that proves nothing does not make the scenario inconclusive.
   bool searched = false;
+  Subject subject = {};
 };
 
 /// Which program found something.
@@ -429,9 +456,9 @@ BOOST_DESCRIBE_STRUCT(CopyResult, (),
 BOOST_DESCRIBE_STRUCT(ReachedDifference, (), (name, text, accepted))
 BOOST_DESCRIBE_STRUCT(RunResult, (),
                       (scenario, path, seed, outcome, digest, payload_digest, virtual_time, wall_time, findings,
-                       episodes, takeovers, ledger, anchors, timeline, story, progress, steps, chronicle, encounters,
-                       event_kinds, reached, counts, trouble, options, reproducer, shrunk, consumer, caveats, system,
-                       details, command, copies, accounting, differences))
+                       remedies, episodes, takeovers, ledger, anchors, timeline, story, progress, steps, chronicle,
+                       encounters, event_kinds, reached, counts, trouble, options, reproducer, shrunk, consumer,
+                       caveats, system, details, command, copies, accounting, differences))
 BOOST_DESCRIBE_STRUCT(InvariantTally, (),
                       (invariant, sentence, held, violated, not_exercised, required, expected_violated, waived))
 BOOST_DESCRIBE_STRUCT(FaultTally, (), (id, kind, runs_started, runs_touched, touched, must_touch, vacuous))
@@ -443,7 +470,7 @@ BOOST_DESCRIBE_STRUCT(ScenarioResult, (),
                       (name, path, summary, conclusion, standing, reasons, runs, failing, failing_seeds,
                        expected_violations, invariants, faults, recovery, limits, recovery_limit, stated_failures, text,
                        late_expected, failed_over_suite, complete, consumer, caveats, system, counters, without_effect,
-                       accounting, differences, limited_counts, no_delivery_expected, guarantees, searched))
+                       accounting, differences, limited_counts, no_delivery_expected, guarantees, searched, subject))
 BOOST_DESCRIBE_STRUCT(Build, (), (version, identity))
 BOOST_DESCRIBE_STRUCT(FaultMeeting, (), (kind, phase))
 BOOST_DESCRIBE_STRUCT(UnmetEvent, (), (event, setting))

@@ -116,6 +116,7 @@ struct Scenario {
   std::vector<std::string> tags;
   /// Features of the real job that this scenario leaves out, one phrase each. Every run reports them.
   std::vector<std::string> not_simulated;
+  std::vector<std::string> guessed;  ///< dotted keys whose values are guesses
   SystemValue system;
   ClusterSpec cluster;
   faults::FaultPlan faults;

@@ -17,6 +17,10 @@
 
 namespace wavetank {
 
+namespace scenarios {
+class Adviser;
+}
+
 /// YAML keys of a system. The one table drives parsing, validation, `--set`, `explain` and the JSON Schema.
 struct Section {
   /// The top-level key. "cluster" and "expect" add keys to those sections, and "" adds top-level keys.
@@ -117,6 +121,7 @@ struct SystemKind {
   std::string_view fidelity = {};
   /// Every name that Details::differences and Details::timing_caveats may use.
   std::vector<DifferenceName> differences = {};
+  const scenarios::Adviser* adviser = nullptr;  ///< set only by the built-in systems
 };
 
 /// The kind for `T`, a System that is default-constructible and copyable. `name` is not copied.

@@ -129,6 +129,8 @@ std::vector<Option> header_options(const SystemKind& kind) {
       option("tags", &Scenario::tags, "Tags for selecting scenarios with `--tag`."),
       option("not_simulated", &Scenario::not_simulated,
              "Features of the real job that this scenario leaves out. Every run reports them."),
+      option("guessed", &Scenario::guessed,
+             "Keys whose values are guesses, such as `job.state`. Reports name them beside the figures."),
   };
 }
 
