@@ -133,6 +133,12 @@ struct ChannelConfig {
   bool reconnect = true;      ///< false: a broken connection fails the task
 };
 
+/// How a worker's transfers share its connection to an object store. Derived from the cluster: no key sets this.
+struct MultipartConfig {
+  uint64_t part_bytes = 0;  ///< weighted; 0: the store is no object store
+  Duration part_time = {};  ///< the longest that a part takes if all transfers of the worker run at once
+};
+
 /// Requests to brokers and to the snapshot store.
 struct RequestConfig {
   Duration timeout = 1_s;
@@ -140,6 +146,7 @@ struct RequestConfig {
   Duration backoff_max = 5_s;
   Duration delivery_timeout = 120_s;  ///< after this a request has failed and so has its task
   bool retry_storage_errors = true;   ///< false: a write that the store's disk refuses fails its checkpoint
+  MultipartConfig multipart = {};
 };
 
 /// How much may be repeated, by each task and each client: a token for each repetition, as in Finagle's retry budget.
@@ -209,6 +216,7 @@ struct EngineConfig {
   std::string refused_commit = "fail";   ///< or skip, skip_on_restore: the transaction's records are lost
   bool growing_timeouts = true;          ///< checkpoint and deployment timeouts double after each expiry
   uint32_t standby_workers = 0;          ///< so many of the workers load each completed snapshot and run no tasks
+  bool local_recovery = false;           ///< a task that restarts in its previous slot restores from a local copy
 
   /// Whether barriers may overtake buffered records, which the checkpoint then stores.
   bool unaligned() const { return protocol == "unaligned"; }

@@ -40,6 +40,10 @@ struct Role {
   std::optional<Bandwidth> disk_write = {};  ///< likewise
   bool child_processes = false;  ///< the actors that its nodes spawn are processes, which `kill_child` can kill
   std::vector<uint32_t> speeds_permille = {};  ///< of the nodes' CPUs, assigned round-robin; default: 1000
+  /// Makes the role a service that scales with its clients, like S3. Its disk has no limit of speed or size, and each
+  /// peer reaches it at this throughput, at most `cluster.network.bandwidth`. That includes round trips, so its links
+  /// add no latency.
+  std::optional<Bandwidth> per_client = {};
 };
 
 /// One node of a roster.

@@ -31,6 +31,12 @@ struct StoreDiskSpec {
   friend bool operator==(const StoreDiskSpec&, const StoreDiskSpec&) = default;
 };
 
+/// Checkpoint storage that scales with its clients, like S3.
+struct ObjectStoreSpec {
+  std::optional<Bandwidth> per_client;  ///< if not set, the stores are ordinary machines
+  friend bool operator==(const ObjectStoreSpec&, const ObjectStoreSpec&) = default;
+};
+
 /// The keys that a stream engine adds to `cluster`.
 struct MachinesSpec {
   uint32_t coordinators = 1;
@@ -43,6 +49,7 @@ struct MachinesSpec {
   StoreDiskSpec store_disk;
   std::string replication = "raft";  ///< or kafka
   uint32_t controllers = 1;          ///< of Kafka's replication
+  ObjectStoreSpec object_store = {};
 
   bool replicates_as_kafka() const { return replication == "kafka"; }
   friend bool operator==(const MachinesSpec&, const MachinesSpec&) = default;
