@@ -13,6 +13,7 @@
 #include "engine/operators/log_sink.h"
 #include "oracle/reference/reference.h"
 #include "oracle/reference/ways.h"
+#include "systems/pipeline/checks/output_lag.h"
 #include "systems/pipeline/checks/result_clock.h"
 
 namespace wavetank::pipeline {
@@ -109,6 +110,7 @@ class ConsumerMeter {
       if (!topic.input) add_sink(topic);
     faults::OutputLatency& latency = evidence_.view.latency;
     if (latency.results == 0) return evidence_;
+    evidence_.lag = lag_.points();
     const auto rank = [&](uint64_t percent) { return (latency.results * percent + 99) / 100; };
     const auto at = [&](uint64_t percent) {
       return latencies_.begin() + static_cast<std::ptrdiff_t>((latencies_.size() * percent + 99) / 100 - 1);
@@ -169,6 +171,7 @@ class ConsumerMeter {
     std::erase_if(batches, [](const ResultBatch& batch) { return batch.due == Time::never(); });
     std::ranges::stable_sort(batches, {}, &ResultBatch::readable);
     if (!batches.empty()) find_slowest(clock, batches);
+    for (const ResultBatch& batch : batches) lag_.add(batch.due, batch.readable);
     abandoned_ = abandoned_input(deployment_, topic.vertex, until_);
     add_final_wait(batches);
     if (!batches.empty()) find_gaps(clock, topic.vertex, batches);
@@ -300,6 +303,7 @@ class ConsumerMeter {
   const faults::History& history_;
   JobCourse job_;
   Time until_;
+  OutputLag lag_{until_};
   Time started_;                                     // when the job first ran, unless a fault came before that
   std::optional<oracle::ReferenceOutput> expected_;  // only if results may be missing
   std::vector<Duration> latencies_;                  // of every `stride_`th result

@@ -6,6 +6,7 @@
 
 #include "faults/consumer_view.h"
 #include "faults/finding.h"
+#include "wavetank/details.h"
 
 namespace wavetank::pipeline {
 
@@ -18,6 +19,8 @@ struct ConsumerEvidence {
 
   Duration longest_window;  ///< 0s: the job has no window
   Duration out_of_order;    ///< the largest of all sources
+
+  std::vector<Details::Point> lag = {};  ///< as OutputLag::points()
 
   /// The gap by which `output-gap` is judged.
   const faults::OutputGap& deciding_gap() const {

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "faults/injector.h"
+#include "scenarios/accounting.h"
 #include "systems/kafka/replication/caveats.h"
 #include "systems/kafka/replication/log.h"
 #include "systems/pipeline/checks/discovery_cause.h"
@@ -145,6 +146,8 @@ void PipelineRun::complete(std::span<const Finding> findings, scenarios::RunRepo
   sample_records(deployment(), report.progress);
   if (model_) std::ranges::move(model_->caveats(), std::back_inserter(report.caveats));
   engine_->report(*read_back_, findings, report);
+  if (!consumer_.lag.empty())
+    report.details.series.push_back({std::string(scenarios::kOutputLagSeries), "milliseconds", consumer_.lag});
 
   std::vector<std::string> left_out;
   for (const std::string& feature : deployment().scenario->not_simulated)
