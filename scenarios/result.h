@@ -258,7 +258,7 @@ struct StatedFailures {
 struct Subject {
   std::string system = {};                   ///< "Flink"
   std::string load = {};                     ///< "30,000 records/s on 8 workers"
-  std::vector<std::string> faults = {};      ///< a clause for each: "worker-3 crashes and returns after 45s"
+  std::vector<std::string> faults = {};      ///< a phrase for each: "a crash of worker-3 (back after 45s)"
   std::vector<std::string> guessed = {};     ///< keys whose values are guesses
   std::vector<std::string> unmeasured = {};  ///< what was not measured on the real system: "executor loss"
   std::optional<Duration> latency_p50_limit = {};
