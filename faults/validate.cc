@@ -6,6 +6,7 @@
 #include "faults/disk_match.h"
 #include "faults/kind.h"
 #include "faults/plan.h"
+#include "faults/rolling_deploy.h"
 
 namespace wavetank::faults {
 namespace {
@@ -120,6 +121,19 @@ class Validation {
     Settings settings(*this);
     effect->check(settings);
     if (fault.kind == "kill_child") check_children(fault);
+    if (fault.kind == kRollingDeploy) check_fixed_nodes(fault);
+  }
+
+  /// The nodes of a rolling deploy are chosen before the run.
+  void check_fixed_nodes(const Fault& fault) {
+    const std::vector<std::string>& texts = std::ranges::find(fault.arguments, "nodes", &Setting::key)->values;
+    if (texts.empty()) mistake("nodes", "`nodes` is empty", "name a role, such as `workers`");
+    for (const std::string& text : texts)
+      if (validate_selector(text, roster_, names_of(fault)) &&
+          (!validate_selector(text, roster_, {}) || text.find("leader-of") != std::string::npos ||
+           text.find("owner-of") != std::string::npos))
+        mistake("nodes", fmt::format("`{}` is known only during the run", text),
+                "select the nodes of a rolling deploy by name, pattern, role or zone");
   }
 
   /// A selector that is resolved only during the run, such as `here`, may mean any node.

@@ -32,7 +32,8 @@
   KIND(surge)                      \
   KIND(hot_key)                    \
   KIND(kill_child)                 \
-  KIND(add_partitions)
+  KIND(add_partitions)             \
+  KIND(rolling_deploy)
 
 namespace wavetank::faults {
 

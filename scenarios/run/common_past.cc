@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "faults/load_faults.h"
+#include "faults/rolling_deploy.h"
 #include "scenarios/run/extended_instance.h"
 #include "scenarios/run/fault_free_run.h"
 #include "scenarios/run/plan_split.h"
@@ -92,7 +93,8 @@ class Trunk {
     if (ExtendedInstance* const extension = extension_of(*simulation_)) extension->prepare(options_);
     std::vector<faults::FaultPlan> plans;
     for (const Scenario* member : members_)
-      plans.push_back(faults::expand(member->faults, simulation_->duration(), Random(seed_).child("faults")));
+      plans.push_back(faults::expand(member->faults, simulation_->roster(), simulation_->duration(),
+                                     Random(seed_).child("faults")));
     plans = split_plans(std::move(plans));
     for (const faults::FaultPlan& plan : plans) deadlines_.push_back(first_time_trigger(plan));
     // From the end of the load on, the driver depends on the plan.

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "env/check.h"
+#include "faults/rolling_deploy.h"
 #include "scenarios/run/extended_instance.h"
 #include "scenarios/text/roster.h"
 #include "wavetank/system.h"
@@ -82,7 +83,7 @@ void Simulation::add_nodes() {
 }
 
 faults::FaultPlan Simulation::plan() const {
-  return faults::expand(scenario_.faults, duration_, Random(seed_).child("faults"));
+  return faults::expand(scenario_.faults, roster_, duration_, Random(seed_).child("faults"));
 }
 
 faults::FaultPlan concrete_faults(const Scenario& scenario, uint64_t seed) {

@@ -43,9 +43,9 @@ void Coverage::describe(const Scenario& scenario, Exploration& exploration) cons
   // Only such a system reports the protocol phase that a fault has met.
   const auto kinds =
       std::ranges::count_if(faults::fault_kinds(), std::not_fn(faults::is_load_fault), &faults::FaultKind::name);
-  // None of them has child processes for `kill_child`.
+  // None of them has child processes for `kill_child`, and a rolling deploy runs as stops.
   if (extension != nullptr)
-    exploration.meetings_of = static_cast<size_t>(kinds - 1) * static_cast<size_t>(ProtocolPhase::kCount);
+    exploration.meetings_of = static_cast<size_t>(kinds - 2) * static_cast<size_t>(ProtocolPhase::kCount);
   exploration.events = events_.size();
   exploration.unmet.clear();
   for (const std::string& kind : all_kinds_of_events(scenario.system.kind().vocabulary))

@@ -45,7 +45,8 @@ Swarm some_swarm(const Reach& reach) {
   // What these take is gone for good: see some_loss().
   std::erase(kinds, "replace");
   std::erase(kinds, "corrupt_disk");
-  std::erase(kinds, "kill_child");  // a motif of the systems that have child processes
+  std::erase(kinds, "rolling_deploy");  // a sequence of stops
+  std::erase(kinds, "kill_child");      // a motif of the systems that have child processes
   std::erase_if(kinds, [&](const std::string& kind) { return is_excluded(kind, reach); });
   if (kinds.empty()) kinds = {"kill"};  // within_budget() removes it again
   Swarm swarm;

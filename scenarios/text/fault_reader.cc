@@ -110,10 +110,10 @@ class FaultReader {
 
   void read_lasting(const Node::Entry& entry) {
     if (kind_ != nullptr && entry.key != kind_->lasting_key) {
+      const std::string_view right = kind_->arguments->find("downtime") != nullptr ? "downtime" : kind_->lasting_key;
       reader_.report(place_of(entry),
-                     kind_->lasting_key.empty()
-                         ? fmt::format("{} is instantaneous and does not take '{}'", kind_->name, entry.key)
-                         : fmt::format("{} takes '{}', not '{}'", kind_->name, kind_->lasting_key, entry.key));
+                     right.empty() ? fmt::format("{} is instantaneous and does not take '{}'", kind_->name, entry.key)
+                                   : fmt::format("{} takes '{}', not '{}'", kind_->name, right, entry.key));
       return;
     }
     static const OptionTable table("fault", {option("for", &Trigger::at, "Duration of the fault.")});

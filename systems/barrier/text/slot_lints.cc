@@ -153,8 +153,10 @@ WorkerLoss worst_worker_loss(const scenarios::Scenario& scenario) {
     if (const auto groups = std::ranges::find(fault.arguments, "groups", &Setting::key);
         groups != fault.arguments.end() && groups->values.size() == 2 && groups->values.back() == "rest")
       nodes = {groups->values.front()};
+    const bool deploys = fault.kind == "rolling_deploy";
+    if (deploys) nodes = std::ranges::find(fault.arguments, "nodes", &Setting::key)->values;
     if (count_of("worker", nodes, roster) == 0) continue;
-    if (fault.kind == "kill" || fault.kind == "stop")
+    if (fault.kind == "kill" || fault.kind == "stop" || deploys)
       worst = std::max(worst, WorkerLoss::kCrash);
     else if (!fault.lasting || *fault.lasting >= pipeline::engine_of(scenario).heartbeat.timeout)
       worst = WorkerLoss::kSilent;

@@ -75,6 +75,7 @@ TEST(SearchAnySystem, plans_use_every_allowed_kind_and_no_other) {
   const std::vector<std::string> excluded = base.system->hints().excluded_faults;
   for (const faults::FaultKind& kind : faults::fault_kinds())
     EXPECT_NE(drawn.contains(std::string(kind.name)), faults::is_load_fault(kind.name) || kind.name == "kill_child" ||
+                                                          kind.name == "rolling_deploy" ||
                                                           std::ranges::count(excluded, kind.name) != 0)
         << kind.name;
 }
