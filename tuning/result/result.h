@@ -5,6 +5,7 @@
 #include <cmath>
 #include <cstdint>
 #include <limits>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -71,11 +72,15 @@ struct Candidate {
   std::vector<Metric> metrics;  ///< those that were measured
   Estimate objective = unmeasured();
   Estimate behind = unmeasured();  ///< objective minus the best candidate's, from paired runs; 0 for the best
-  bool indistinguishable = false;  ///< the interval of `behind` holds 0, and this is not the best
+  bool indistinguishable = false;  ///< about as good as the recommended one
   bool pareto = false;             ///< no other candidate is better both in the objective and in recovery time
   std::vector<LimitCheck> limits;
-  uint64_t runs = 0;      ///< worlds simulated for it
+  uint64_t runs = 0;      ///< plain runs behind its figures
   uint64_t failures = 0;  ///< failures among them
+  bool current = false;   ///< the scenario as it is
+  /// The `run` commands behind its figures. The first has the highest p99 latency, or the longest output gap.
+  std::vector<std::string> fault_free_commands = {};
+  std::vector<std::string> failure_commands = {};
 };
 
 /// One parameter: the scenario's key and how its values are spread.
@@ -127,13 +132,14 @@ struct Recommendation {
   bool given = false;
   size_t candidate = 0;                   ///< its place among the candidates
   Candidate fresh;                        ///< measured again on seeds that the search has not seen
-  bool separated = false;                 ///< its neighbours at a factor of 4 are worse with 95 % confidence
+  bool separated = false;                 ///< the search finished, and the confirmation agrees with it
   std::vector<std::string> words;         ///< the answer, in sentences; or why there is none, and what would change it
   std::vector<std::string> choice;        ///< as `--set` takes it: the chosen values, and what they need beside them
-  std::vector<std::string> quicker;       ///< settings of heartbeats and restarts that shorten recoveries by much
+  std::vector<std::string> quicker;       ///< only in files of earlier releases
   std::vector<std::string> engine_lines;  ///< the same as YAML, to paste into a scenario
   std::vector<std::string> flink_lines;   ///< YAML to paste into Flink's configuration
   std::string flink_version{};  ///< that `flink_lines` are for: "1.17"; "2.0, assumed" if the scenario names none
+  std::vector<std::string> configuration = {};  ///< for a system other than Flink: a heading, then lines to paste
 };
 
 /// Everything `wavetank tune` found.
@@ -153,14 +159,16 @@ struct Tuning {
   Recommendation recommendation;
   ClosedForms closed_forms;
   std::vector<SensitivityRow> sensitivity;
-  std::string sensitivity_method;  ///< how the rows were found
+  std::string sensitivity_method;  ///< both only in files of earlier releases
   std::vector<Calibration> calibration;
   std::vector<std::string> notes;  ///< what the reader must know: too little budget, failures interact, …
   uint64_t runs = 0;
   Duration wall_time;
   bool interrupted = false;
-  bool budget_spent = false;  ///< it ended because of its budget
-  std::string pause_model;    ///< in words; "" without pauses
+  bool budget_spent = false;              ///< it ended because of its budget
+  std::string pause_model;                ///< in words; "" without pauses
+  std::vector<std::string> answer = {};   ///< the two or three sentences with which reports begin
+  std::optional<Candidate> current = {};  ///< the scenario as it is, with the seeds of `recommendation.fresh`
 };
 
 /// A figure in its unit, for people: "2.1 %", "18.2 s", "40.1 kB"; "–" if it was not measured.
@@ -181,7 +189,7 @@ BOOST_DESCRIBE_STRUCT(Metric, (), (name, sentence, unit, estimate))
 BOOST_DESCRIBE_STRUCT(LimitCheck, (), (text, kind, reason, have, needed))
 BOOST_DESCRIBE_STRUCT(Candidate, (),
                       (values, with, positions, fate, trouble, metrics, objective, behind, indistinguishable, pareto,
-                       limits, runs, failures))
+                       limits, runs, failures, current, fault_free_commands, failure_commands))
 BOOST_DESCRIBE_STRUCT(Parameter, (), (key, unit, logarithmic, named))
 BOOST_DESCRIBE_STRUCT(CurvePoint, (), (position, value))
 BOOST_DESCRIBE_STRUCT(ClosedForms, (),
@@ -190,10 +198,10 @@ BOOST_DESCRIBE_STRUCT(SensitivityRow, (), (cost, factor, values, regret, over_li
 BOOST_DESCRIBE_STRUCT(Calibration, (), (figure, unit, measured, simulated, far))
 BOOST_DESCRIBE_STRUCT(Recommendation, (),
                       (given, candidate, fresh, separated, words, choice, quicker, engine_lines, flink_lines,
-                       flink_version))
+                       flink_version, configuration))
 BOOST_DESCRIBE_STRUCT(Tuning, (),
                       (scenario, path, summary, date, seed, settings, parameters, objective, objective_unit, limits,
                        failure_model, candidates, recommendation, closed_forms, sensitivity, sensitivity_method,
-                       calibration, notes, runs, wall_time, interrupted, budget_spent, pause_model))
+                       calibration, notes, runs, wall_time, interrupted, budget_spent, pause_model, answer, current))
 
 }  // namespace wavetank::tuning

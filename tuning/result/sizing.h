@@ -45,6 +45,8 @@ struct SizedSetup {
   std::vector<SizedLimit> limits;
   uint64_t fault_free_runs = 0;
   uint64_t failure_runs = 0;
+  uint32_t machines = 0;   ///< workers, coordinators, brokers and stores of all copies; 0: not recorded
+  bool near_miss = false;  ///< it misses a limit, but none by more than 10 %
 };
 
 /// The figures of a setup with more of one resource.
@@ -98,19 +100,24 @@ struct Sizing {
   Duration wall_time;
   bool search_complete = false;  ///< otherwise a cheaper setup may exist
   bool interrupted = false;
+  std::vector<std::string> answer = {};  ///< the sentences with which reports begin
+  std::optional<uint64_t> smallest_change =
+      {};  ///< the setup nearest to the current one that meets or nearly meets the limits
+  std::vector<std::string> commands = {};  ///< repeat the worst runs of the recommended or the closest setup
 };
 
 BOOST_DESCRIBE_STRUCT(SizedLimit, (), (text, unit, value, allowed, met))
 BOOST_DESCRIBE_STRUCT(SizedSetup, (),
                       (cores, copies, workers, spare_workers, parallelism, checkpoint_interval, checkpoint_mode,
                        heartbeat_interval, heartbeat_timeout, settings, current, verdict, trouble, latency_p99,
-                       recovery_time, limits, fault_free_runs, failure_runs))
+                       recovery_time, limits, fault_free_runs, failure_runs, machines, near_miss))
 BOOST_DESCRIBE_STRUCT(ResourceEffect, (), (resource, change, recovery_time_mean, latency_p99, throughput, gain))
 BOOST_DESCRIBE_STRUCT(Bottleneck, (), (resource, rate, effects, sentence))
 BOOST_DESCRIBE_STRUCT(LoadLimit, (), (met_at, missed_at, sentence))
 BOOST_DESCRIBE_STRUCT(Sizing, (),
                       (scenario, path, date, seed, settings, limits, failure_model, pause_model, rate, recovery_metric,
                        recovery_limit, setups, recommended, closest, words, bottleneck, load, engine_lines, flink_lines,
-                       flink_version, notes, setups_tried, runs, wall_time, search_complete, interrupted))
+                       flink_version, notes, setups_tried, runs, wall_time, search_complete, interrupted, answer,
+                       smallest_change, commands))
 
 }  // namespace wavetank::tuning
