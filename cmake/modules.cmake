@@ -69,14 +69,16 @@ wavetank_module(oracle WITHOUT oracle/events oracle/history BUSY oracle/*.cc USE
                 HEADERS_OF engine)
 wavetank_module(systems/pipeline BUSY systems/pipeline/workload/*.cc systems/pipeline/checks/*.cc
                                       systems/pipeline/run/*_client.cc systems/pipeline/run/pipeline_run.cc
-                USES scenarios scenarios_search engine oracle systems_kafka
+                USES scenarios scenarios_search engine oracle systems_kafka systems_keys
                 LINK yaml-cpp rapidcheck nlohmann_json::nlohmann_json
                 PRECOMPILE ${wavetank_harness_headers} ${wavetank_engine_headers} engine/events/events.h
                            scenarios/text/document.h systems/pipeline/machines.h systems/pipeline/workload/workload.h)
+wavetank_module(systems/keys USES env)
 wavetank_module(systems/kafka USES engine faults HEADERS_OF engine)
 wavetank_module(systems/barrier BUSY systems/barrier/world/*.cc systems/barrier/evidence/*.cc
                 USES systems_pipeline LINK rapidcheck HEADERS_OF systems_pipeline)
-wavetank_module(systems WITHOUT systems/pipeline systems/barrier systems/kafka USES systems_barrier oracle_history
+wavetank_module(systems WITHOUT systems/pipeline systems/barrier systems/kafka systems/keys
+                USES systems_barrier oracle_history
                 HEADERS_OF systems_pipeline)
 wavetank_module(tuning WITHOUT tuning/result USES tuning_result systems LINK muparser::muparser
                 HEADERS_OF systems_pipeline)
