@@ -114,7 +114,7 @@ Block* allocate_block(size_t capacity) {
   } else {
     memory = from_heap({size_class, bytes});
   }
-  return new (memory) Block{1, size_class, static_cast<uint32_t>(bytes - sizeof(Block)), 1};
+  return new (memory) Block{1, static_cast<uint16_t>(size_class), 0, static_cast<uint32_t>(bytes - sizeof(Block)), 1};
 }
 
 void release_block(Block* block) {

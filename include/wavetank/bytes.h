@@ -17,7 +17,8 @@ namespace detail {
 /// A pooled block: this header, then `capacity` bytes. Blocks belong to one thread, so counts are plain.
 struct Block {
   uint32_t references;
-  uint32_t size_class;
+  uint16_t size_class;
+  uint16_t recent_slot;  ///< where PackableBytes looks for the other holders of this block
   uint32_t capacity;
   uint32_t weight;
   std::byte* data() { return reinterpret_cast<std::byte*>(this + 1); }
@@ -84,6 +85,7 @@ class Bytes {
 
  private:
   friend class BytesBuilder;
+  friend class PackableBytes;
   Bytes(detail::Block* block, uint32_t size) : block_(block), size_(size) {}
 
   detail::Block* block_ = nullptr;

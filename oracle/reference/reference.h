@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <span>
 #include <string>
@@ -22,6 +23,9 @@ struct InputPartition {
   std::string source;  ///< the vertex's name
   uint32_t partition = 0;
   engine::Batch records;
+  /// For evaluate(), in place of `records`: produces `loaded_rows` rows, which are valid until `buffer` changes.
+  std::function<engine::Batch(engine::Rows& buffer)> load = {};
+  size_t loaded_rows = 0;
 };
 
 /// Records that a plain window (engine::is_plain_window) refused as late, by the operator's name: as they came to it,

@@ -22,6 +22,7 @@ struct IngestEvidence {
   std::vector<uint64_t> altered;                              ///< ids in the log whose content is not what was sent
   bool read = true;                                           ///< the final log could be read: else nothing is judged
   std::vector<std::pair<uint64_t, uint64_t>> timed_out = {};  ///< [first, second): given up, so not acknowledged
+  uint64_t intact = 0;  ///< the log begins with so many records exactly as sent; `logged` has only those after them
 };
 
 /// One partition of output as two readers of committed data saw it: one that followed it while it grew, and one that

@@ -2,7 +2,9 @@
 #pragma once
 
 #include <algorithm>
+#include <functional>
 #include <map>
+#include <memory>
 #include <utility>
 #include <vector>
 
@@ -12,13 +14,38 @@
 
 namespace wavetank::pipeline {
 
-/// A run of records and the bytes that hold them.
+/// Writes `count` rows of one input partition, from its `first` record on.
+using RowGenerator = std::function<void(uint64_t first, uint64_t count, engine::Record* out)>;
+
+/// A run of records and the bytes that hold them. Input that was compared with the workload and found identical may
+/// have a generator in place of its bytes.
 struct ReadRun {
   engine::FetchedRun run;
-  Bytes records;
+  mutable Bytes records;
   Time at{};        ///< when the client had it
   Time readable{};  ///< when a broker first told the client that all of it could be read: not later
-  engine::Batch span() const { return {records.data(), run.count, run.width}; }
+  std::shared_ptr<const RowGenerator> generator = {};
+  uint64_t first = 0;  ///< the generator's index of the first record
+
+  bool in_memory() const { return !generator || !records.empty() || run.count == 0; }
+  /// Valid as long as this run, which from now on keeps its bytes. For one pass over the input, prefer view().
+  engine::Batch span() const {
+    if (!in_memory()) {
+      BytesBuilder bytes;
+      (*generator)(first, run.count,
+                   reinterpret_cast<engine::Record*>(bytes.extend(run.count * engine::row_bytes(run.width))));
+      records = bytes.freeze();
+    }
+    return {records.data(), run.count, run.width};
+  }
+  /// `count` rows from the run's row `from`. Valid until `buffer` changes.
+  engine::Batch view(engine::Rows& buffer, size_t from, size_t count) const {
+    if (in_memory()) return span().subspan(from, count);
+    buffer.reset(run.width);
+    if (count != 0) (*generator)(first + from, count, &buffer.extend(count));
+    return buffer;
+  }
+  engine::Batch view(engine::Rows& buffer) const { return view(buffer, 0, run.count); }
 };
 
 struct ReadPartition {
@@ -68,8 +95,9 @@ struct ReadPartition {
       if (wanted(run.run.lane)) count += run.run.count;
     std::vector<engine::Record> records;
     records.reserve(count);
+    engine::Rows buffer;
     for (const ReadRun& run : runs)
-      if (wanted(run.run.lane)) engine::append_folded(run.span(), records);
+      if (wanted(run.run.lane)) engine::append_folded(run.view(buffer), records);
     return records;
   }
   std::vector<engine::Record> results() const {
