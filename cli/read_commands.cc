@@ -13,6 +13,7 @@
 #include "scenarios/run/trace/trace_difference.h"
 #include "scenarios/text/fields.h"
 #include "scenarios/text/review.h"
+#include "scenarios/text/scale_extension.h"
 #include "scenarios/text/vocabulary.h"
 
 namespace wavetank::cli {
@@ -37,8 +38,11 @@ int validate_scenarios(const Request& request) {
     case OutputFormat::kHuman:
       print_notes(loaded);
       complain(loaded);
-      for (const scenarios::Scenario& scenario : loaded.scenarios)
+      for (const scenarios::Scenario& scenario : loaded.scenarios) {
         fmt::print("{}: valid{}\n", escape::terminal(scenario.path), busiest_task(scenario));
+        if (const std::string estimate = scenarios::run_estimate_of(scenario); !estimate.empty())
+          fmt::print("  {}\n", estimate);
+      }
       break;
     case OutputFormat::kJson:
       fmt::print("{}", problems_as_json(loaded));

@@ -12,6 +12,7 @@
 #include "reports/ink.h"
 #include "scenarios/text/document.h"
 #include "scenarios/text/review.h"
+#include "scenarios/text/scale_extension.h"
 
 namespace wavetank::cli {
 namespace {
@@ -43,6 +44,9 @@ void print_warnings(const Request& request, const Plan& plan) {
   else
     print_error("{} in {}; --verbose or `wavetank validate` shows them", reports::counted(warnings.size(), "warning"),
                 reports::counted(warned, "scenario"));
+  if (plan.scenarios.size() != 1) return;
+  if (const std::string estimate = scenarios::run_estimate_of(plan.scenarios.front()); !estimate.empty())
+    fmt::print(stderr, "{}\n", estimate);
 }
 
 std::string place_of_finding(const std::string& path, const faults::Finding& finding,

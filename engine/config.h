@@ -186,6 +186,10 @@ struct WeightConfig {
 
   uint32_t record = 1;  ///< a record's CPU, and its bytes in buffers, messages and logs
   uint32_t state = 1;   ///< a key's state: bytes of snapshots, and CPU on them
+  uint32_t bytes = 0;   ///< derived from `workload.record_size`, for record_bytes(); no scenario key sets it
+
+  /// The real bytes for each simulated byte of a record.
+  uint32_t record_bytes() const { return bytes != 0 ? bytes : record; }
 };
 
 struct EngineConfig {

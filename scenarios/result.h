@@ -152,6 +152,23 @@ struct Remedy {
 };
 BOOST_DESCRIBE_STRUCT(Remedy, (), (purpose, change, settings, configuration))
 
+/// A number of the real job, and what the run made of it. Both are formatted, in real units.
+struct ReachedFigure {
+  std::string name;   ///< "state", "busy"
+  std::string asked;  ///< "": the scenario does not give it
+  std::string reached;
+};
+
+/// How a run stood for a real job. RunResult::counts, progress and accounting are already in real records, without the
+/// history. The texts of findings count simulated records.
+struct ScaleReport {
+  uint32_t record_weight = 1;  ///< real records for each simulated one
+  bool warm = false;           ///< the job was running at time 0
+  Duration history;            ///< of the input that it had processed by then
+  std::vector<ReachedFigure> figures;
+  std::vector<std::string> notes;  ///< one sentence each
+};
+
 struct RunResult {
   std::string scenario;  ///< its name
   std::string path;      ///< its file
@@ -191,6 +208,7 @@ struct RunResult {
   std::vector<CopyResult> copies = {};        ///< empty unless the pipeline has several copies
   std::optional<Accounting> accounting = {};  ///< none: the system does not account for its input
   std::vector<ReachedDifference> differences = {};
+  std::optional<ScaleReport> scale = {};  ///< none: the scenario ran as it is written
 };
 
 /// How one invariant fared over all runs of a scenario.
@@ -454,11 +472,13 @@ BOOST_DESCRIBE_STRUCT(Takeover, (),
 BOOST_DESCRIBE_STRUCT(CopyResult, (),
                       (copy, nodes, input_records, output_records, checkpoints, restarts, unhealthy, consumer))
 BOOST_DESCRIBE_STRUCT(ReachedDifference, (), (name, text, accepted))
+BOOST_DESCRIBE_STRUCT(ReachedFigure, (), (name, asked, reached))
+BOOST_DESCRIBE_STRUCT(ScaleReport, (), (record_weight, warm, history, figures, notes))
 BOOST_DESCRIBE_STRUCT(RunResult, (),
                       (scenario, path, seed, outcome, digest, payload_digest, virtual_time, wall_time, findings,
                        remedies, episodes, takeovers, ledger, anchors, timeline, story, progress, steps, chronicle,
                        encounters, event_kinds, reached, counts, trouble, options, reproducer, shrunk, consumer,
-                       caveats, system, details, command, copies, accounting, differences))
+                       caveats, system, details, command, copies, accounting, differences, scale))
 BOOST_DESCRIBE_STRUCT(InvariantTally, (),
                       (invariant, sentence, held, violated, not_exercised, required, expected_violated, waived))
 BOOST_DESCRIBE_STRUCT(FaultTally, (), (id, kind, runs_started, runs_touched, touched, must_touch, vacuous))

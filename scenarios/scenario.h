@@ -123,6 +123,11 @@ struct Scenario {
   FailureSpec failures;  ///< for `wavetank tune`; a run ignores it
   Expectations expect;
   Reproduction reproduces;
+  /// For how long the system runs before time 0, with free resources. A ScaleExtension sets it; no key does.
+  Duration warm_up;
+
+  /// Whether an event with this time belongs to the warm-up. No fault can be triggered by it.
+  bool in_warm_up(Time at) const { return warm_up != Duration{} && at == Time{}; }
 
   // Defined once, in a source: many files handle one, and each would compile these for itself.
   Scenario();

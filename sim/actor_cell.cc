@@ -39,7 +39,8 @@ void ActorCell::send(Address to, Message message, Delivery delivery) {
   CHECK(to.node == self_.node || message.head.size() + message.body.size() <= kMaxMessageBytes, "a message of {} bytes",
         message.size_bytes());
   if (!alive_) return;
-  if (!parts_.effect_observers.empty() && !announce({now(), self_.node, message.type, to.node, {}, {}})) [[unlikely]]
+  if (!parts_.effect_observers.empty() &&
+      !announce({parts_.kernel.to_cluster(now()), self_.node, message.type, to.node, {}, {}})) [[unlikely]]
     return;
   const bool leaves_later = spent_.ns != 0;
   const auto [wakeup, slot] =
@@ -74,14 +75,17 @@ void ActorCell::stop(ActorId actor) {
 
 void ActorCell::spend(CpuTime work) {
   CHECK(running_ && work.ps >= 0, "spend({} ps) {} a handler", work.ps, running_ ? "inside" : "outside");
-  if (!alive_) return;
+  if (!alive_ || parts_.kernel.warming_up()) return;
   if (const int64_t speed = nodes_.speed_permille(self_.node); speed != 1000) [[unlikely]]
     work.ps = work.ps / speed * 1000 + work.ps % speed * 1000 / speed;
   constexpr int64_t kPerNanosecond = 100'000;  // a picosecond at 1 %
   // In two parts, so that no product needs more than 64 bits.
   const int64_t percent = nodes_.cpu_percent(self_.node);
   const int64_t rest = work.ps % kPerNanosecond * percent + carried_spend_;
-  spent_.ns += work.ps / kPerNanosecond * percent + rest / kPerNanosecond;
+  const int64_t ns = work.ps / kPerNanosecond * percent + rest / kPerNanosecond;
+  spent_.ns += ns;
+  cpu_time_.ns += ns;
+  if (self_.actor != kRoleActor) parts_.table.status[self_.node].cpu_time.ns += ns;
   carried_spend_ = rest % kPerNanosecond;
 }
 
@@ -93,6 +97,7 @@ void ActorCell::report(Event event) {
   ++parts_.kernel.counters.events;
   parts_.kernel.digest.reported(event);
   if (parts_.kernel.sink) parts_.kernel.sink->reported(event);
+  event.at = parts_.kernel.to_cluster(event.at);
   for (size_t i = 0; i < parts_.observers.size(); ++i) parts_.observers[i]->observe(event);
 }
 
@@ -105,7 +110,8 @@ bool ActorCell::announce(const Effect& effect) {
 DiskOperation ActorCell::issue(DiskCall&& call) {
   const DiskOperation number = ++disk_order_.last_number;
   if (!alive_ || displaced_) return number;
-  if (!parts_.effect_observers.empty() && !announce({now(), self_.node, 0, kNoNode, call.kind, call.file}))
+  if (!parts_.effect_observers.empty() &&
+      !announce({parts_.kernel.to_cluster(now()), self_.node, 0, kNoNode, call.kind, call.file}))
     return number;
   const uint32_t taken = parts_.disks.take(std::move(call));
   DiskJob& job = parts_.disks[taken];

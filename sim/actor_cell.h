@@ -106,6 +106,7 @@ class ActorCell final : public Env, private Disk {
   uint32_t last_leaving_ = kNoSlot;  // of this handler, and when
   Time leaving_at_;
   int64_t carried_spend_ = 0;  // below a nanosecond, in units of 10^-14 s
+  Duration cpu_time_;          // by all handlers
   Timers timers_;
   DiskOrder disk_order_;
   Random random_;

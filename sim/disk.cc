@@ -102,12 +102,12 @@ void Disks::begin(uint32_t number, DiskOrder& order) {
   Device& device = devices_[job.node];
   device.free_at = std::max(device.free_at, kernel_.now);
   const Bandwidth speed = job.kind == DiskRequest::Kind::kRead ? device.speed.read : device.speed.write;
-  if (speed.bits_per_second != 0) {
+  if (speed.bits_per_second != 0 && !kernel_.warming_up()) {
     const auto bits = static_cast<unsigned __int128>(transferred_bytes(job)) * 8;
     device.free_at += {static_cast<int64_t>(bits * 1'000'000'000 / speed.bits_per_second)};
   }
   const Duration latency = latency_.quantile(device.latency.draw(device.operations++));
-  order.last_done = std::max(device.free_at + latency + verdict.delay, order.last_done + 1_ns);
+  order.last_done = std::max(device.free_at + kernel_.effective(latency) + verdict.delay, order.last_done + 1_ns);
   const uint32_t slot = kernel_.pool.take(Wakeup::Kind::kDiskDone);
   kernel_.pool[slot].disk = {job.cell, number};
   kernel_.schedule(order.last_done, slot);

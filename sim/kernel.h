@@ -1,6 +1,8 @@
 // Kernel: the clock of a world with its queue, its pool of wake-ups, and the digest of what happened.
 #pragma once
 
+#include <algorithm>
+
 #include "env/check.h"
 #include "sim/queue.h"
 #include "sim/trace_digest.h"
@@ -12,7 +14,8 @@ namespace wavetank::sim {
 /// What every part of a world shares. Plain members: the parts are one machine, taken apart only for reading.
 struct Kernel {
   explicit Kernel(const WorldOptions& options)
-      : digest(options.record_blocks, options.keep_block),
+      : origin{options.warm_up.ns},
+        digest(options.record_blocks, options.keep_block),
         payload_digest(false, std::nullopt),
         digest_payloads(options.digest_payloads),
         payloads_among_steps(options.record_blocks || options.keep_block),
@@ -33,7 +36,17 @@ struct Kernel {
     (payloads_among_steps ? digest : payload_digest).payload(now, parcel.from, parcel.to, mix64(head) + body);
   }
 
+  bool warming_up() const { return now < origin; }
+  /// Converts between the kernel's time, which actors see, and that of the Cluster.
+  Time to_cluster(Time at) const { return at < origin ? Time{} : Time{at.ns - origin.ns}; }
+  Time from_cluster(Time at) const {
+    return at.ns > Time::never().ns - origin.ns ? Time::never() : Time{at.ns + origin.ns};
+  }
+  /// A latency of the network or a disk. Hours of input must pass within the seconds of a warm-up.
+  Duration effective(Duration latency) const { return warming_up() ? std::min(latency, 10_us) : latency; }
+
   Time now;
+  Time origin;  ///< the end of the warm-up
   WakeupQueue queue;
   WakeupPool pool;
   TraceDigest digest;

@@ -137,7 +137,7 @@ void Network::deliver_at(Time at, uint32_t slot) {
   if (link.drawn_for != number) [[unlikely]]
     draw_latency(link, number);  // a stream has used the number
   const Time left = transmitted(link, wakeup.parcel.weighted_size());
-  const Time arrival = left + link.latency;
+  const Time arrival = left + kernel_.effective(link.latency);
   if (link.terms->calm && !link.ruled)
     deliver_at(arrival, slot);
   else
@@ -173,6 +173,8 @@ void Network::loop_back(uint32_t slot) {
 }
 
 Time Network::transmitted(Link& link, uint64_t size_bytes) {
+  if (kernel_.warming_up()) [[unlikely]]
+    return kernel_.now;
   const Time start = std::max(kernel_.now, link.free_at);
   const auto scaled = static_cast<unsigned __int128>(size_bytes) * link.terms->scaled_ns_per_byte;
   link.free_at = start + Duration{static_cast<int64_t>(scaled >> 32)};
@@ -229,7 +231,7 @@ void Network::corrupt(const Link& link, Parcel& parcel) {
 
 Fate Network::judge(Link& link, const Parcel& parcel) {
   const Message message{parcel.type, parcel.head, parcel.body};
-  const MessageInFlight flight{parcel.from, parcel.to, message, kernel_.now};
+  const MessageInFlight flight{parcel.from, parcel.to, message, kernel_.to_cluster(kernel_.now)};
   Fate fate;
   copies_.clear();
   for (MessageRule* rule : link.rules) {

@@ -24,6 +24,7 @@ struct NodeStatus {
   uint32_t incarnation = 0;       ///< counts starts of the process; 0: never started
   uint32_t boot = 1;              ///< grows with each power failure
   uint32_t second_processes = 0;  ///< that have displaced another: connections and cores stay as they are
+  Duration cpu_time = {};         ///< that spawned actors have spent
 
   uint32_t processes() const { return incarnation + second_processes; }  ///< as Env::incarnation
 };

@@ -89,6 +89,13 @@ std::vector<ActorId> Nodes::children(NodeId id) const {
   return running;
 }
 
+Duration Nodes::most_cpu_time(NodeId id) const {
+  Duration most;
+  for (const std::unique_ptr<ActorCell>& cell : nodes_[id].spawned)
+    if (cell != nullptr) most = std::max(most, cell->cpu_time_);
+  return most;
+}
+
 void Nodes::clear_mailbox(ActorCell& cell) {
   while (!cell.mailbox_.empty()) give_back(cell.mailbox_.pop(parts_.kernel.pool));
 }

@@ -64,7 +64,7 @@ bool Network::try_on_stream(Link& link, uint32_t slot) {
   const Duration latency = terms.latency.quantile(link.weather.draw(parcel.sequence, lane + 1));
   // A checksum turns corruption into loss; a second copy is recognised and ignored.
   if (fate.lost() || fate.corrupted || loss < terms.loss.ppb) return false;
-  const Time arrival = left + latency + fate.delay;
+  const Time arrival = left + kernel_.effective(latency) + fate.delay;
   stream.last_arrival = std::max(arrival, stream.last_arrival + 1_ns);
   deliver_at(stream.last_arrival, slot);
   return true;

@@ -94,7 +94,7 @@ class Simulation final : public World {
   void slow_cpu(NodeId node, uint32_t percent) override { nodes_.slow_cpu(checked(node), percent); }
   void reset_connections(NodeId a, NodeId b) override { parts_.network.reset_connections(checked(a), checked(b)); }
 
-  Time now() const override { return parts_.kernel.now; }
+  Time now() const override { return parts_.kernel.to_cluster(parts_.kernel.now); }
   Random random(std::string_view name) const override { return Random(parts_.seed).child(name); }
   void watch(Observer* observer) override { parts_.observers.push_back(observer); }
   void watch_effects(Observer* observer) override { parts_.effect_observers.push_back(observer); }
@@ -102,14 +102,14 @@ class Simulation final : public World {
     if (at == Time::never()) return;
     const uint32_t slot = parts_.kernel.pool.take(Wakeup::Kind::kCall);
     parts_.kernel.pool[slot].call = {observer, token};
-    parts_.kernel.schedule(std::max(at, now()), slot);
+    parts_.kernel.schedule(parts_.kernel.from_cluster(std::max(at, now())), slot);
   }
   uint64_t reserve_call() override { return parts_.kernel.tie_break.next(); }
   void call_reserved(uint64_t rank, Time at, Observer* observer, uint64_t token) override {
     CHECK(at >= now(), "a reserved call at {} ns, but it is {} ns", at.ns, now().ns);
     const uint32_t slot = parts_.kernel.pool.take(Wakeup::Kind::kCall);
     parts_.kernel.pool[slot].call = {observer, token};
-    parts_.kernel.queue.push(make_key(at, rank, slot));
+    parts_.kernel.queue.push(make_key(parts_.kernel.from_cluster(at), rank, slot));
   }
   std::vector<ActorId> children(NodeId node) const override { return nodes_.children(checked(node)); }
   void kill_child(NodeId node, ActorId child) override {
@@ -127,7 +127,7 @@ class Simulation final : public World {
     parcel.body = std::move(message.body);
     parcel.sequence = posted_++;
     // One nanosecond apart, since wake-ups of equal time are shuffled.
-    last_post_ = std::max(now(), last_post_ + 1_ns);
+    last_post_ = std::max(parts_.kernel.now, last_post_ + 1_ns);
     parts_.kernel.schedule(last_post_, slot);
   }
 
@@ -139,6 +139,9 @@ class Simulation final : public World {
     return parts_.kernel.digest_payloads ? parts_.kernel.payload_digest.digest() : Digest{};
   }
   WorldCounters counters() const override { return parts_.kernel.counters; }
+  std::pair<Duration, Duration> cpu_time(NodeId node) const override {
+    return {status(node).cpu_time, nodes_.most_cpu_time(node)};
+  }
   const std::vector<Digest>& blocks() const override { return parts_.kernel.digest.blocks(); }
   std::vector<TraceStep> kept_steps() const override { return parts_.kernel.digest.kept_steps(); }
   std::string inspect(NodeId node) const override { return nodes_.inspect(checked(node)); }
@@ -158,8 +161,8 @@ class Simulation final : public World {
 
   void note(NodeId node, NodeStep step) {
     const uint32_t incarnation = status(node).processes();
-    parts_.kernel.digest.changed(now(), node, incarnation, step);
-    if (parts_.kernel.sink) parts_.kernel.sink->changed(now(), node, incarnation, step);
+    parts_.kernel.digest.changed(parts_.kernel.now, node, incarnation, step);
+    if (parts_.kernel.sink) parts_.kernel.sink->changed(parts_.kernel.now, node, incarnation, step);
   }
   void end_process(NodeId node, NodeStep step) {
     status(node).state = NodeState::kDown;
@@ -235,6 +238,7 @@ bool Simulation::run_until(Time until) {
   running_ = true;
   stopped_ = false;
   Kernel& kernel = parts_.kernel;
+  until = kernel.from_cluster(until);
   while (!kernel.queue.empty() && !stopped_) {
     const WakeupKey key = peek();
     if (time_of(key) > until) break;

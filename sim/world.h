@@ -48,6 +48,9 @@ struct WorldOptions {
   bool record_blocks = false;          ///< keep the digest of each block, for locating a divergence
   std::optional<uint64_t> keep_block;  ///< keep the steps of this block and of the one before it
   TraceSink* sink = nullptr;           ///< not owned; outlives the world
+  /// The world runs this long before Cluster's time 0, with free CPU and bandwidth and short latencies. Actors' clocks
+  /// are ahead of Cluster's by this much, and Cluster reports all of the warm-up at time 0.
+  Duration warm_up = {};
 };
 
 struct WorldCounters {
@@ -67,6 +70,8 @@ class World : public Cluster {
   /// Stands for the bytes of all messages delivered so far; zero without `digest_payloads`.
   virtual Digest payload_digest() = 0;
   virtual WorldCounters counters() const = 0;
+  /// The CPU time that the node's spawned actors have spent: all together, and the most of one that is still running.
+  virtual std::pair<Duration, Duration> cpu_time(NodeId node) const = 0;
   /// The digests of the filled blocks of kStepsPerBlock records each, if `record_blocks` was asked for.
   virtual const std::vector<Digest>& blocks() const = 0;
   /// The steps of `keep_block`, preceded by those of the block before it, as far as the run got.

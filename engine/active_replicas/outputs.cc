@@ -55,7 +55,7 @@ void Outputs::emit(engine::Lane lane, engine::Batch rows) {
 
 void Outputs::stage(Channel& channel, engine::Lane lane, uint32_t width) const {
   channel.staged.push_back({{.lane = lane, .width = static_cast<uint16_t>(width)}, channel.buffer.freeze()});
-  channel.staged.back().rows.weigh(job_.weight.record);
+  channel.staged.back().rows.weigh(job_.weight.record_bytes());
 }
 
 uint64_t Outputs::end_round(uint64_t round, int64_t watermark_ns, Outbox& out) {
@@ -87,7 +87,7 @@ OutputsState Outputs::state() const {
 void Outputs::restore(OutputsState state) {
   for (size_t i = 0; i < channels_.size(); ++i) {
     OutputsState::Channel& channel = state.channels[i];
-    for (Frame& frame : channel.frames) frame.rows.weigh(job_.weight.record);
+    for (Frame& frame : channel.frames) frame.rows.weigh(job_.weight.record_bytes());
     channels_[i].sender.restore({channel.first, {channel.frames.begin(), channel.frames.end()}, channel.fastest});
   }
   for (size_t i = 0; i < edges_.size(); ++i) edges_[i].turn = state.turns[i];

@@ -221,7 +221,7 @@ Snapshot Replica::snapshot() {
   for (const Input& input : inputs_) progress.consumed.push_back(input.receiver.position().consumed);
   if (sink_) progress.sink = sink_->state();
   Snapshot snapshot{encode(progress), encode(chain_.snapshot())};
-  snapshot.progress.weigh(job_.weight.record);
+  snapshot.progress.weigh(job_.weight.record_bytes());
   snapshot.operators.weigh(job_.weight.state);
   return snapshot;
 }

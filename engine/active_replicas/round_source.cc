@@ -11,7 +11,7 @@ RoundSource::RoundSource(const Job& job, const std::vector<engine::PartitionId>&
   const std::vector<engine::PartitionId> inputs = job.inputs();
   for (const engine::PartitionId id : partitions) {
     engine::ReaderOptions options{.partition = id, .request = job.endless_request()};
-    options.max_bytes /= job.weight.record * static_cast<uint32_t>(partitions.size());
+    options.max_bytes /= job.weight.record_bytes() * static_cast<uint32_t>(partitions.size());
     const auto index = static_cast<size_t>(std::ranges::find(inputs, id) - inputs.begin());
     partitions_.push_back({engine::PartitionReader(options), index});
   }

@@ -21,7 +21,7 @@ uint64_t SharedSink::write(engine::Lane lane, engine::Batch rows) {
   while (!rows.empty()) {
     const engine::Batch part = rows.first(std::min(job_.batch_rows(rows.width()), rows.size()));
     Bytes bytes = Bytes::copy_of(std::span(reinterpret_cast<const std::byte*>(part.data()), part.size_bytes()));
-    bytes.weigh(job_.weight.record);
+    bytes.weigh(job_.weight.record_bytes());
     digest = mix64(digest) + hash_bytes(bytes.span());
     state_.pending.push_back({state_.next_sequence, static_cast<uint32_t>(part.size()), lane, std::move(bytes)});
     state_.next_sequence += part.size();
@@ -66,7 +66,7 @@ std::optional<engine::LogStatus> SharedSink::failure() const {
 
 void SharedSink::restore(SinkState state) {
   state_ = std::move(state);
-  for (SinkBatch& batch : state_.pending) batch.rows.weigh(job_.weight.record);
+  for (SinkBatch& batch : state_.pending) batch.rows.weigh(job_.weight.record_bytes());
 }
 
 }  // namespace wavetank::active_replicas

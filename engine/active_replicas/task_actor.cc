@@ -92,7 +92,7 @@ class TaskActor final : public Actor {
     const Snapshot snapshot = download_->assemble();
     replica_->restore(snapshot);
     const uint64_t bytes =
-        snapshot.progress.size() * job_.weight.record + snapshot.operators.size() * job_.weight.state;
+        snapshot.progress.size() * job_.weight.record_bytes() + snapshot.operators.size() * job_.weight.state;
     env_->report(kStateRestored(task_, replica_->round(), bytes, download_->donor_node()));
     download_.reset();
     apply_view();

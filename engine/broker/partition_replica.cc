@@ -28,7 +28,7 @@ PartitionReplica::PartitionReplica(PartitionId id, PartitionLog& log, std::vecto
                                    const EngineConfig& config, CongestionWindows& windows)
     : id_(id),
       log_(log),
-      weight_(config.weight.record),
+      weight_(config.weight.record_bytes()),
       heartbeat_(config.consensus.heartbeat),
       election_timeout_(config.consensus.election_timeout),
       reads_by_index_(config.consensus.reads == "index"),

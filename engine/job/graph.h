@@ -14,6 +14,8 @@ struct JobSpec {
   std::vector<VertexSpec> vertices;
   uint32_t max_parallelism = 0;  ///< number of key groups; 0: as many as key_groups() says
   int32_t decimals = 0;          ///< records hold values in units of the last of so many places
+  ByteSize state = {};           ///< of the real job; 0: not given. Engines read neither this nor `busy`.
+  Probability busy = {};         ///< the share of its capacity that the real job uses; 0: not given
 };
 
 /// A mistake in a job, at the vertex it is about.

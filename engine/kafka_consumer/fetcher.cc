@@ -11,7 +11,7 @@ namespace {
 /// Kafka's consumer retries a fetch indefinitely.
 engine::InputReader make_reader(const Application& application, PartitionId id) {
   return {{.partition = id,
-           .max_bytes = std::max(1u, engine::kMaxBatchBytes / application.weight.record),
+           .max_bytes = std::max(1u, engine::kMaxBatchBytes / application.weight.record_bytes()),
            .request = {.backoff_max = 1_s, .delivery_timeout = kafka::kNoTimeout}},
           application.inputs.at(id.topic).reset};
 }

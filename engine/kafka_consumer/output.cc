@@ -21,8 +21,8 @@ Output::Output(const Application& application, uint64_t transactional_id, Random
                .transactional_id = transactional_id,
                .transaction_timeout = application.config.transaction_timeout,
                .linger = application.config.linger,
-               .batch_bytes = std::max(1u, kBatchSize / application.weight.record),
-               .weight = application.weight.record,
+               .batch_bytes = std::max(1u, kBatchSize / application.weight.record_bytes()),
+               .weight = application.weight.record_bytes(),
                .delivery_timeout = application.layout.kafka->delivery_timeout},
       producer_(std::in_place, options_, random) {}
 
@@ -61,7 +61,9 @@ void Output::replace_producer() {
   blocked_too_long_ = false;
 }
 
-bool Output::buffer_full() const { return producer_->buffered_bytes() * application_.weight.record > kBufferMemory; }
+bool Output::buffer_full() const {
+  return producer_->buffered_bytes() * application_.weight.record_bytes() > kBufferMemory;
+}
 
 bool Output::full() const {
   return buffer_full() || std::ranges::any_of(tables_, [](const auto& table) { return table.second.blocked(); });

@@ -47,6 +47,16 @@ uint64_t KeyedOperator::state_bytes() const {
   return bytes;
 }
 
+StateEntries KeyedOperator::state_entries() const {
+  StateEntries entries;
+  for (const KeyedState& keyed : states_) {
+    const uint64_t count = keyed.entry_count();
+    entries.count += count;
+    entries.bytes += count * row_bytes(keyed.width());
+  }
+  return entries;
+}
+
 Bytes KeyedOperator::snapshot() {
   CHECK(all_fired_ && sent_ == due_.size(), "a snapshot while results are due");
   const uint64_t bytes = sizeof(KeyedHeader) + state_bytes();

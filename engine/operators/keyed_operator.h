@@ -19,6 +19,7 @@ class KeyedOperator : public Operator {
   int64_t watermark() const final { return watermark_ns_; }
   Bytes snapshot() final;
   uint64_t state_bytes() const final;
+  StateEntries state_entries() const final;
   void track_changes() final;
   Bytes changes(const Bytes& before, const Bytes& now) final;
   Bytes take_changes() final;

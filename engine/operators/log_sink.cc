@@ -60,7 +60,7 @@ LogSink::LogSink(const SinkOptions& options)
                .request = options.request,
                .budget = options.budget}),
       expiry_(options.expiry),
-      weight_(options.weight.record),
+      weight_(options.weight.record_bytes()),
       batch_bytes_(options.weight.batch(kBatchRecords) * sizeof(Record)),
       // Numbers of different attempts never meet.
       first_transaction_(uint64_t{options.attempt} << 32) {}

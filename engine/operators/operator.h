@@ -32,6 +32,12 @@ struct Account {
   uint64_t copied = 0;   ///< additional uses since it was made, where one input feeds several results
 };
 
+/// The state entries that `entry_size` applies to.
+struct StateEntries {
+  uint64_t count = 0;
+  uint64_t bytes = 0;  ///< without padding
+};
+
 /// What the results of an operator depend on, apart from the set of its input records.
 enum class Sensitivity : uint8_t {
   kNone,
@@ -63,6 +69,7 @@ class Operator {
   virtual Bytes snapshot() { return {}; }
   /// The size of the keyed state, as a snapshot would store it. May take time in proportion to the number of keys.
   virtual uint64_t state_bytes() const { return 0; }
+  virtual StateEntries state_entries() const { return {}; }
 
   /// Makes the operator remember which keys change or are deleted. Call it before the first record, and then either
   /// changes() or take_changes() regularly: they release that memory.

@@ -17,7 +17,7 @@ PlainSink::PlainSink(const SinkOptions& options)
                .request = options.request,
                .budget = options.budget}),
       attempt_(options.attempt),
-      weight_(options.weight.record),
+      weight_(options.weight.record_bytes()),
       batch_bytes_(options.weight.batch(LogSink::kBatchRecords) * sizeof(Record)) {}
 
 void PlainSink::write(Lane lane, Batch records) {

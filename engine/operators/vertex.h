@@ -24,6 +24,7 @@ struct VertexSpec {
   /// Of its output; of a sink: of the rows that it writes. A source's is declared; bind_schemas() derives the others.
   Schema schema = {};
   std::vector<Schema> input_schemas = {};  ///< parallel to `inputs`; set by bind_schemas()
+  ByteSize state = {};                     ///< as JobSpec::state; not transmitted
 
   /// The schema of an input. Valid in a deployed task too, where schemas without columns are not transmitted.
   Schema input_schema(size_t input, int decimals) const {

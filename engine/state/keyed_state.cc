@@ -159,10 +159,14 @@ void KeyedState::for_each_cell(Visit visit) const {
   }
 }
 
-uint64_t KeyedState::snapshot_bytes() const {
+uint64_t KeyedState::entry_count() const {
   uint64_t entries = 0;
   for (const Cell& cell : cells_) entries += cell.size;
-  return sizeof(uint64_t) + keys_ * sizeof(StoredKey) + entries * (row_bytes(width_) + padding_);
+  return entries;
+}
+
+uint64_t KeyedState::snapshot_bytes() const {
+  return sizeof(uint64_t) + keys_ * sizeof(StoredKey) + entry_count() * (row_bytes(width_) + padding_);
 }
 
 uint64_t KeyedState::fingerprint() const {

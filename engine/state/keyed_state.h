@@ -73,6 +73,9 @@ class KeyedState {
   Cell* pop_due(int64_t watermark_ns);
 
   size_t keys() const { return keys_; }
+  uint32_t width() const { return width_; }
+  /// Of all keys. Takes time in proportion to their number.
+  uint64_t entry_count() const;
   /// The fingerprints of all entries, added up.
   uint64_t fingerprint() const;
 

@@ -181,7 +181,7 @@ void Executor::send(MessageType type, Envelope envelope, std::span<const Anchor>
     if (!anchors.empty()) body.append(anchors.data() + first, envelope.count * sizeof(Anchor));
     if (!part.empty()) body.append(part.data(), part.size_bytes());
     Message message{type, encode(envelope), body.freeze()};
-    message.body.weigh(setup().engine.weight.record);
+    message.body.weigh(setup().engine.weight.record_bytes());
     if (node == env_->self().node)
       context_.machine->deliver(*env_, envelope, std::move(message));
     else

@@ -43,7 +43,7 @@ class KafkaBolt final : public Executor {
     if (batch.rows.empty()) return;
     const engine::Batch rows = batch.rows;
     Bytes body = Bytes::copy_of({reinterpret_cast<const std::byte*>(rows.data()), rows.size_bytes()});
-    body.weigh(setup().engine.weight.record);
+    body.weigh(setup().engine.weight.record_bytes());
     writer_.append(lane, 0, static_cast<uint32_t>(rows.size()), std::move(body));
     unconfirmed_.push_back(std::exchange(batch.anchors, {}));
     batch.rows.clear();

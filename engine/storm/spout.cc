@@ -95,7 +95,7 @@ class Spout final : public Executor {
   /// committed offset starts at its beginning (UNCOMMITTED_EARLIEST), unless the source asks for `latest`.
   void assign(uint32_t i) {
     engine::ReaderOptions options{.partition = id_of(i), .request = setup().engine.request};
-    options.max_bytes /= setup().engine.weight.record * static_cast<uint32_t>(partitions_.size());
+    options.max_bytes /= setup().engine.weight.record_bytes() * static_cast<uint32_t>(partitions_.size());
     const auto by_default = config().acking ? engine::OffsetReset::kEarliest : engine::OffsetReset::kLatest;
     engine::InputReader& reader =
         readers_.emplace_back(options, engine::offset_reset_of(settings_.offset_reset, by_default));

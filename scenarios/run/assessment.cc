@@ -19,6 +19,7 @@
 #include "scenarios/run/trace/anchor.h"
 #include "scenarios/run/trace/engine_steps.h"
 #include "scenarios/run/trace/overview.h"
+#include "scenarios/text/scale_extension.h"
 #include "scenarios/text/without_effect.h"
 #include "wavetank/system.h"
 
@@ -140,8 +141,11 @@ class Assessment {
 
     result_.takeovers = find_failovers(history_, simulation_.cluster().nodes(), availability,
                                        kTimeoutsToBeMissed * scenario_.system->hints().timeout);
+    const ScaleExtension* const scale = scale_extension_of(scenario_);
+    if (scale != nullptr) result_.scale = scale->scale_report();
     if (RunReport report(result_); extension_ != nullptr) extension_->complete(result_.findings, report);
     instance.describe(result_.details);
+    if (scale != nullptr) scale->convert_to_real(result_);
     classify_caveats(scenario_, simulation_.driver().convergence(), result_);
     result_.accounting = std::exchange(result_.details.accounting, {});
     if (std::optional<Finding> finding = check_accounting(result_.accounting, scenario_.expect.accounting))
@@ -159,7 +163,8 @@ class Assessment {
       gauges = [&](const Event& event, std::vector<Gauge>& out) { extension_->gauges(event, out); };
     }
     result_.timeline = tell_timeline(history_, narrator, timeline);
-    if (result_.outcome != Outcome::kHeld) result_.anchors = find_anchors(history_, result_.ledger);
+    if (result_.outcome != Outcome::kHeld)
+      result_.anchors = find_anchors(history_, result_.ledger, scenario_.warm_up != 0_s);
     if (options.keep_reached) {
       result_.event_kinds = kinds_of_events(history_);
       result_.reached = reached_places(history_, result_.ledger, gauges, &reached_at);

@@ -18,6 +18,7 @@
 #include "scenarios/run/process_fork.h"
 #include "scenarios/run/simulation.h"
 #include "scenarios/text/reader.h"
+#include "scenarios/text/scale_extension.h"
 
 namespace wavetank::scenarios {
 namespace {
@@ -88,6 +89,7 @@ class Trunk {
   };
 
   void begin() {
+    if (std::optional<Scenario> derived = derive_for_run(scenario_, seed_)) scenario_ = std::move(*derived);
     simulation_.emplace(scenario_, seed_,
                         SimulationOptions{.world = {.digest_payloads = options_.digest_payloads}, .hold_faults = true});
     if (ExtendedInstance* const extension = extension_of(*simulation_)) extension->prepare(options_);

@@ -45,6 +45,7 @@ struct RunReport {
         ledger(result.ledger),
         story(result.story),
         copies(result.copies),
+        scale(result.scale),
         trouble(result.trouble) {}
 
   RunCounts& counts;
@@ -58,6 +59,7 @@ struct RunReport {
   std::vector<faults::LedgerEntry>& ledger;
   std::vector<std::string>& story;
   std::vector<CopyResult>& copies;
+  std::optional<ScaleReport>& scale;
   std::string& trouble;
 };
 

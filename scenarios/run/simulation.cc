@@ -7,29 +7,32 @@
 #include "faults/rolling_deploy.h"
 #include "scenarios/run/extended_instance.h"
 #include "scenarios/text/roster.h"
+#include "scenarios/text/scale_extension.h"
 #include "wavetank/system.h"
 
 namespace wavetank::scenarios {
 
 Simulation::Simulation(const Scenario& scenario, uint64_t seed, const SimulationOptions& options)
-    : scenario_(scenario),
+    : derived_(derive_for_run(scenario, seed)),
+      scenario_(derived_ ? *derived_ : scenario),
       seed_(seed),
-      roster_(roster_of(scenario)),
-      history_(scenario.system.kind().vocabulary,
+      roster_(roster_of(scenario_)),
+      history_(scenario_.system.kind().vocabulary,
                [this](const Event& event, std::vector<Milestone>& out) {
                  instance_->observe(event);
                  instance_->translate(event, out);
                }),
-      world_(make_simulated_world(scenario, roster_, seed, options.world)) {
+      world_(make_simulated_world(scenario_, roster_, seed, options.world)) {
   Cluster& cluster = world_->cluster();
   cluster.watch(&history_);
   add_nodes();
-  instance_ = scenario.system->deploy(*this);
+  instance_ = scenario_.system->deploy(*this);
   CHECK(instance_ != nullptr, "System::deploy() returned no instance");
-  duration_ = instance_->duration().value_or(scenario.system->duration());
+  duration_ = instance_->duration().value_or(scenario_.system->duration());
   if (options.before_start) options.before_start(*instance_);
   world_->lay_disks();
   for (const NodePlace& node : roster_.nodes) cluster.start(node.id);
+  if (scenario_.warm_up != 0_s && !options.world.disks) cluster.run_until(Time{});
   if (options.faults) {
     injector_ = std::make_unique<faults::Injector>(cluster, options.hold_faults ? faults::FaultPlan() : plan(),
                                                    Random(seed).child("faults"), &history_, roster_);
@@ -44,7 +47,7 @@ Simulation::Simulation(const Scenario& scenario, uint64_t seed, const Simulation
       if (fault.trigger.kind == faults::Trigger::Kind::kTime) reserved_calls_.push_back(world_->reserve_call());
   std::ranges::reverse(reserved_calls_);
   driver_ = std::make_unique<RunDriver>(cluster, *instance_, injector_.get(),
-                                        RunDriver::Limits{duration_, scenario.expect.converge_within});
+                                        RunDriver::Limits{duration_, scenario_.expect.converge_within});
 }
 
 Simulation::~Simulation() = default;

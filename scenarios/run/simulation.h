@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "faults/history.h"
@@ -23,8 +24,8 @@ struct SimulationOptions {
   bool hold_faults = false;  ///< the injector starts with an empty plan; see Simulation::release()
 };
 
-/// No simulated time has passed when it is constructed. `scenario` must be valid and outlive it. Every Run that a
-/// system is given is a Simulation.
+/// It is at time 0 when it is constructed, which is after the warm-up. `scenario` must be valid and outlive it. Every
+/// Run that a system is given is a Simulation.
 class Simulation final : public Run {
  public:
   Simulation(const Scenario& scenario, uint64_t seed, const SimulationOptions& options = {});
@@ -45,6 +46,7 @@ class Simulation final : public Run {
   /// Continues as the fault-free run. Only with `hold_faults`, before any release and before the load has ended.
   void drop_faults();
 
+  /// With what a ScaleExtension has derived.
   const Scenario& scenario() const { return scenario_; }
   uint64_t seed() const { return seed_; }
   const faults::History& history() const { return history_; }
@@ -63,6 +65,7 @@ class Simulation final : public Run {
  private:
   void add_nodes();
 
+  std::optional<Scenario> derived_;
   const Scenario& scenario_;
   uint64_t seed_;
   Roster roster_;

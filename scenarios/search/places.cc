@@ -133,6 +133,7 @@ CalmRun run_calm(const Scenario& scenario, uint64_t seed, const Wanted& wanted) 
   const faults::History& history = simulation.history();
   for (size_t i = 0; i < history.size(); ++i) {
     const Event& event = history[i];
+    if (simulation.scenario().in_warm_up(event.at)) continue;
     const uint32_t nth = ++seen[{event.kind, event.phase}];
     const EventType& type = scenario.system.kind().vocabulary.type_of(event);
     if (roster.role_of(event.node).observer || !wanted.event(type)) continue;

@@ -62,6 +62,7 @@ Survey run_survey(const Scenario& scenario) {
   TimesByName events;
   for (size_t i = 0; i < history.size(); ++i) {
     const Event& event = history[i];
+    if (simulation.scenario().in_warm_up(event.at)) continue;
     const EventType& type = vocabulary.type_of(event);
     events[{std::string(type.name), std::string(type.phases.empty() ? "" : type.phases.at(event.phase))}].push_back(
         event.at);

@@ -12,6 +12,7 @@
 #include "scenarios/text/override.h"
 #include "scenarios/text/reading.h"
 #include "scenarios/text/retired_keys.h"
+#include "scenarios/text/scale_extension.h"
 #include "scenarios/text/syntax_extension.h"
 #include "scenarios/text/tree_writer.h"
 #include "scenarios/text/without_effect.h"
@@ -95,6 +96,10 @@ ReadResult read_scenario_text(std::span<const SystemKind> systems, const std::st
     reading.check_accepted(systems);
     if (result.problems.empty() && reader.reported() == 0) {
       record_ignored_settings(root, reader, scenario);
+      if (const ScaleExtension* const scale = scale_extension_of(scenario))
+        scale->derive_costs(reading, overrides, [&](const std::vector<std::string>& kept) {
+          return read_scenario_text(systems, path, text, kept).scenario;
+        });
       result.scenario = std::move(scenario);
     } else if (knows_inputs) {
       result.draft = std::move(scenario);

@@ -7,6 +7,7 @@
 #include <iterator>
 
 #include "scenarios/text/extends.h"
+#include "scenarios/text/scale_extension.h"
 #include "scenarios/text/section_reader.h"
 #include "scenarios/text/without_effect.h"
 #include "wavetank/system.h"
@@ -34,6 +35,8 @@ const ReviewExtension* review_extension_of(const Scenario& scenario) {
 std::vector<Problem> advice_on(const Scenario& scenario) {
   std::vector<Problem> advice = system_advice(scenario);
   std::ranges::move(advice_on_effects(scenario), std::back_inserter(advice));
+  if (const ScaleExtension* const scale = scale_extension_of(scenario))
+    std::ranges::move(scale->size_advice(scenario), std::back_inserter(advice));
   return advice;
 }
 

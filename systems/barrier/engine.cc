@@ -52,7 +52,8 @@ class BarrierEngine final : public pipeline::StreamEngine {
     std::vector<std::unique_ptr<Actor>> actors;
     actors.push_back(engine::barrier::make_console(pipeline::with_added_partitions(scenario(), deployment().job),
                                                    deployment().layout));
-    if (auto client = make_rescale_client(pipeline::pipeline_of(scenario()).rescale, deployment().layout))
+    if (auto client =
+            make_rescale_client(pipeline::pipeline_of(scenario()).rescale, deployment().layout, scenario().warm_up))
       actors.push_back(std::move(client));
     return actors;
   }
@@ -104,6 +105,14 @@ class BarrierEngine final : public pipeline::StreamEngine {
 
   scenarios::RecoveryContext recovery_context(const pipeline::ReadBack& run) const override {
     return recovery_context_of(deployment(), context().history, run);
+  }
+
+  std::optional<uint64_t> warm_state_bytes() const override {
+    const faults::History& outline = context().history.outline();
+    for (size_t i = 0; i < outline.size() && scenario().in_warm_up(outline[i].at); ++i)
+      if (engine::kind_of(outline[i]) == EventKind::kCheckpointCompleted)
+        return engine::read<engine::events::CheckpointCompleted>(outline[i]).bytes;
+    return {};
   }
 
   void report(const pipeline::ReadBack& run, std::span<const Finding> findings, scenarios::RunReport& out) override {

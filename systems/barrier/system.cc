@@ -144,8 +144,9 @@ const SystemKind& barrier_kind() {
     kind.vocabulary_version = engine::kEventVocabularyVersion;
     kind.summary = "A stream engine that checkpoints by barriers, as Flink does.";
     kind.differences = kafka::log_difference_names();
-    kind.differences.insert(kind.differences.end(), {pipeline::kKafkaTimeoutLimits, pipeline::kRocksDbDiskError,
-                                                     pipeline::kAddedPartitions, pipeline::kRetentionTiming});
+    kind.differences.insert(kind.differences.end(),
+                            {pipeline::kKafkaTimeoutLimits, pipeline::kRocksDbDiskError, pipeline::kAddedPartitions,
+                             pipeline::kRetentionTiming, pipeline::kScaledRun});
     std::ranges::copy(kDifferenceNames, std::back_inserter(kind.differences));
     kind.invariants = barrier_invariant_names();
     kind.example = kStarterScenario;

@@ -15,6 +15,8 @@ class BarrierSystem final : public pipeline::PipelineSystem, public scenarios::s
   std::unique_ptr<Instance> deploy(Run& run) const override;
   SearchHints hints() const override;
   oracle::Guarantee guarantee() const override;
+  pipeline::ScaleRules scale_rules() const override;
+  void apply_scale(scenarios::Scenario& scenario, uint64_t seed) override;
 
   std::span<const scenarios::RetiredKey> retired_keys() const override;
   bool read(scenarios::Reading& reading) const override;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -35,6 +36,15 @@ struct LateSpec {
   friend bool operator==(const LateSpec&, const LateSpec&) = default;
 };
 
+/// What a run derives for a generated workload from `scale` and `start`. No scenario key sets it.
+struct WorkloadScaling {
+  Duration history;          ///< records begin to arrive this long before time 0
+  uint64_t swept_keys = 0;   ///< the first so many records of the history have the keys 0, 1, 2 and so on
+  uint64_t folded_keys = 0;  ///< keys are taken modulo this number, which keeps the shares of hot keys; 0: they are not
+  Duration tolerated_lag;    ///< most records that are out of order by no more than this are put in order
+  friend bool operator==(const WorkloadScaling&, const WorkloadScaling&) = default;
+};
+
 /// A source's records: generated, or read from a file.
 struct WorkloadSpec {
   // Generated.
@@ -42,7 +52,7 @@ struct WorkloadSpec {
   KeysSpec keys;
   Duration duration = 30_s;
   Duration out_of_order;    ///< event times trail arrival by up to this much
-  Duration ahead;           ///< and run ahead of the run's own clock by this; only tunings set it
+  Duration ahead;           ///< and run ahead of the run's own clock by this; no scenario key sets it
   Duration linger = 50_ms;  ///< clients wait this long for more records before they send a batch
   bool bounded = false;     ///< the input ends behind the last record, whatever is wrong then
   SilentSpec silent;
@@ -64,6 +74,8 @@ struct WorkloadSpec {
   std::optional<uint32_t> decimals;   ///< values are rounded to this many places; default: only floats are rounded
   LateSpec late = {};
   std::vector<std::string> columns = {};  ///< each as "NAME = DEFINITION"
+  ByteSize record_size = {};              ///< 0: that of its columns
+  WorkloadScaling scaling = {};
   friend bool operator==(const WorkloadSpec&, const WorkloadSpec&) = default;
 };
 
@@ -112,6 +124,8 @@ struct RescaleStep {
   friend bool operator==(const RescaleStep&, const RescaleStep&) = default;
 };
 
+struct Scale;
+
 struct PipelineSpec {
   std::string flink_version;  ///< of the real job, such as "1.17.2"; "": unknown
   /// Flink options that the job sets itself, so that the cluster's configuration cannot change them.
@@ -121,6 +135,10 @@ struct PipelineSpec {
   std::vector<SourceWorkload> source_workloads;  ///< YAML `workload.sources`
   ExpectedOutput expect;
   std::vector<RescaleStep> rescale;  ///< in the order of their times
+  std::string scale = "none";        ///< or auto
+  std::string start = "auto";        ///< or warm, cold
+  /// Set only in the scenario that a run has derived from real numbers.
+  std::shared_ptr<const Scale> derived = {};
 };
 
 /// The scenario's system must be a stream engine, here and in the functions below.

@@ -12,6 +12,7 @@
 #include "scenarios/text/reading.h"
 #include "scenarios/text/roster.h"
 #include "systems/pipeline/input_review.h"
+#include "systems/pipeline/scale/scale.h"
 #include "systems/pipeline/text/machine_fields.h"
 #include "systems/pipeline/text/pipeline_reader.h"
 #include "systems/pipeline/worker_speed.h"
@@ -136,6 +137,10 @@ bool StreamSystem::read(scenarios::Reading& reading) const {
   reading.read_faults(valid_job && problems.empty() ? scenarios::roster_of(scenario) : faults::Roster());
   shared.check_size(std::max<uint64_t>(engine.weight.record, 1));
   return knows_inputs;
+}
+
+ScaleRules StreamSystem::scale_rules() const {
+  return {.warm_up = 20_s + commit_interval() * 2, .commit_interval = commit_interval()};
 }
 
 Duration StreamSystem::default_convergence() const {

@@ -34,6 +34,7 @@ class StreamSystem : public PipelineSystem, public scenarios::search::RelaxExten
   /// add_roles(), then the brokers and the clients.
   Roster roster() const final;
   Duration duration() const override { return pipeline.workload.duration; }
+  ScaleRules scale_rules() const override;
 
   std::span<const scenarios::RetiredKey> retired_keys() const override { return {}; }
   bool read(scenarios::Reading& reading) const override;

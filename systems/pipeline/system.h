@@ -6,6 +6,7 @@
 #include "engine/kafka/config.h"
 #include "oracle/guarantee.h"
 #include "scenarios/text/review.h"
+#include "scenarios/text/scale_extension.h"
 #include "scenarios/text/syntax_extension.h"
 #include "scenarios/text/without_effect.h"
 #include "systems/pipeline/machines.h"
@@ -13,9 +14,12 @@
 
 namespace wavetank::pipeline {
 
+struct ScaleRules;
+
 class PipelineSystem : public System,
                        public scenarios::SyntaxExtension,
                        public scenarios::ReviewExtension,
+                       public scenarios::ScaleExtension,
                        public scenarios::EffectExtension {
  public:
   /// The top-level keys of a real job, `job`, `workload`, `engine`, `kafka`, and the keys of `cluster` and `expect`.
@@ -35,6 +39,22 @@ class PipelineSystem : public System,
 
   std::vector<scenarios::IgnoredKey> ignored_keys(const scenarios::Scenario& scenario) const override;
   std::vector<scenarios::IgnoredFault> ignored_faults(const scenarios::Scenario& scenario) const override;
+
+  std::optional<scenarios::Scenario> derive(const scenarios::Scenario& scenario, uint64_t seed) const final;
+  void derive_costs(scenarios::Reading& reading, std::span<const std::string> overrides,
+                    const Reread& reread) const final;
+  std::string run_estimate(const scenarios::Scenario& scenario) const final;
+  std::vector<scenarios::Problem> size_advice(const scenarios::Scenario& scenario) const final;
+  std::optional<scenarios::ScaleReport> scale_report() const final;
+  void convert_to_real(scenarios::RunResult& result) const final;
+
+  /// What a scaled or warm run of this engine needs; see scale/scale.h.
+  virtual ScaleRules scale_rules() const = 0;
+  /// The share of its time that the busiest task or worker needs at `engine.costs`, if `rates[i]` real records a second
+  /// reach vertex i. The default suits an engine with one thread for each task of the plan.
+  virtual double busy_share(const scenarios::Scenario& scenario, std::span<const double> rates) const;
+  /// Called on the system of the derived `scenario`, last: adapts the engine's own settings to `pipeline.derived`.
+  virtual void apply_scale(scenarios::Scenario& /*scenario*/, uint64_t /*seed*/) {}
 
   /// What the engine promises with these settings.
   virtual oracle::Guarantee guarantee() const = 0;

@@ -37,7 +37,7 @@ Bytes encode_with_channel_state(TaskState state, ChannelState channels, const We
   const uint64_t record_bytes = totals_of(channels).bytes;
   const uint64_t size = state_bytes + encoded_size(channels);
   const uint64_t weighted =
-      state_bytes * weight.state + record_bytes * weight.record + size - state_bytes - record_bytes;
+      state_bytes * weight.state + record_bytes * weight.record_bytes() + size - state_bytes - record_bytes;
   const uint64_t heaviest = std::min<uint64_t>(weight.state * kMaxWeightRatio, UINT32_MAX);
   const uint64_t each = std::clamp<uint64_t>(weighted / size, 1, heaviest);
   if (const uint64_t missing = weighted / each - size; missing != 0) {

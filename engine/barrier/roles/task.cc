@@ -25,7 +25,7 @@ const VertexSpec* vertex_of(const DeployTask& deployment, VertexKind kind) {
 
 /// A task emits one buffer of results before it checks for backpressure.
 size_t emitted_at_once(const EngineConfig& config) {
-  return std::max<size_t>(config.channel.buffer.bytes / config.weight.record / sizeof(Record), 16);
+  return std::max<size_t>(config.channel.buffer.bytes / config.weight.record_bytes() / sizeof(Record), 16);
 }
 
 /// A short outage loses as many frames as each channel has credit for. The budget covers two retransmissions of each.
@@ -54,7 +54,7 @@ Task::Task(DeployTask deployment, const EngineConfig& config, const Layout& layo
       chain_(deployment_.vertices, deployment_.numbers, deployment_.decimals, emitted_at_once(config)),
       inputs_(deployment_.inputs, deployment_.attempt, config.channel, config.checkpoint.aligns()),
       outputs_(deployment_.outputs, deployment_.attempt, deployment_.max_parallelism, config.channel,
-               config.weight.record, &budget_),
+               config.weight.record_bytes(), &budget_),
       restore_(std::make_unique<StateRestore>(deployment_, config, layout.stores.size(), budget_)) {
   if (config.checkpoint.incremental) chain_.track_changes();
   if (arrivals != nullptr) chain_.log_arrivals(*arrivals, deployment_.attempt, deployment_.restore_checkpoint);
@@ -66,8 +66,8 @@ Task::Task(DeployTask deployment, const EngineConfig& config, const Layout& layo
     if (settings.offset_reset == "auto" && config.models_flink() && !settings.captures_changes())
       settings.offset_reset = config.profile == "flink-1.12" ? "latest" : "earliest";
     source_.emplace(deployment_.source_topic, deployment_.source_partitions, settings,
-                    kafka::consumer_requests(config.request, layout, deployment_.source_topic), config.weight.record,
-                    &budget_);
+                    kafka::consumer_requests(config.request, layout, deployment_.source_topic),
+                    config.weight.record_bytes(), &budget_);
     if (settings.captures_changes()) table_ = std::make_unique<CdcSource>(context_, settings, config.weight);
   }
   if (is_fallible(deployment_.vertices.front()))

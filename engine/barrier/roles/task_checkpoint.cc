@@ -110,7 +110,7 @@ void Task::enable_unaligned_checkpoints() {
   unaligned_ = std::make_unique<UnalignedCheckpoints>(context_, deployment_, config_, channels);
   // A trigger waits until the source's current batch is processed.
   const uint32_t width = deployment_.vertices.front().schema.width();
-  const size_t buffer = config_.channel.buffer.bytes / config_.weight.record / row_bytes(width);
+  const size_t buffer = config_.channel.buffer.bytes / config_.weight.record_bytes() / row_bytes(width);
   source_batch_limit_ = std::clamp<size_t>(buffer, 1, records_per_step(width));
 }
 

@@ -118,7 +118,7 @@ void Task::begin_batch(InputStep step) {
 }
 
 size_t Task::records_per_step(uint32_t width) const {
-  CpuTime each = cost_of(1, row_bytes(width)) + chain_.own_cost() * config_.weight.record;
+  CpuTime each = cost_of(1, row_bytes(width)) + chain_.own_cost() * config_.weight.record_bytes();
   if (calls_) each += calls_->cost_per_record();
   if (state_reads_) each += CpuTime::of(state_reads_->time_per_record());
   return static_cast<size_t>(std::max<int64_t>(CpuTime::of(kStep).ps / std::max<int64_t>(each.ps, 1), 1));

@@ -136,7 +136,7 @@ void UnalignedCheckpoints::upload(HeldSnapshot snapshot) {
     context_.report(
         kChannelStored(snapshot.checkpoint, context_.number(), channel, account.records, account.fingerprint));
   const StoredTotals totals = totals_of(in_flight);
-  const auto bytes = static_cast<int64_t>(totals.bytes * config_.weight.record);
+  const auto bytes = static_cast<int64_t>(totals.bytes * config_.weight.record_bytes());
   env.spend(config_.costs.per_snapshot_byte * bytes);
   if (bytes != 0) context_.report(kInFlightData(snapshot.checkpoint, context_.number(), totals.records, bytes));
   Bytes object = encode_with_channel_state(std::move(snapshot.state), std::move(in_flight), config_.weight);
@@ -148,11 +148,11 @@ Result<void> UnalignedCheckpoints::restore(std::vector<TaskState>& states, uint6
   Result<ChannelState> in_flight = take_channel_state(states, checkpoint);
   if (!in_flight) return tl::unexpected(in_flight.error());
   if (const StoredTotals totals = totals_of(*in_flight); totals.records != 0)
-    context_.report(kInFlightData(checkpoint, context_.number(), totals.records, totals.bytes * config_.weight.record),
-                    1);
+    context_.report(
+        kInFlightData(checkpoint, context_.number(), totals.records, totals.bytes * config_.weight.record_bytes()), 1);
   for (const StoredFrame& stored : in_flight->outputs) {
     Bytes records = Bytes::copy_of(stored.records.span());
-    records.weigh(config_.weight.record);
+    records.weigh(config_.weight.record_bytes());
     const auto count = static_cast<uint32_t>(records.size() / row_bytes(stored.width));
     const Frame frame{.channel = stored.channel, .lane = stored.lane, .width = stored.width, .count = count};
     if (!channels_.outputs.restore(frame, std::move(records)))

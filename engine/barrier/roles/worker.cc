@@ -19,7 +19,7 @@ constexpr Duration kRegistrationRetry = 250_ms;
 
 void Worker::start(Env& env) {
   env_ = &env;
-  connections_.emplace(env.self().node, options_.config.channel, options_.config.weight.record);
+  connections_.emplace(env.self().node, options_.config.channel, options_.config.weight.record_bytes());
   if (options_.memory.size.bytes != 0) memory_ = std::make_shared<StateMemory>(options_.memory);
   incarnation_.process = env.incarnation();
   const Duration startup = options_.config.startup.process;

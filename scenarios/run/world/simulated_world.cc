@@ -69,13 +69,14 @@ class TraceFile final : public sim::TraceSink {
       : file_(io::OutputFile::open(path)),
         vocabulary_(scenario.system.kind().vocabulary),
         scenario_(scenario.name),
-        seed_(seed) {}
+        seed_(seed),
+        warm_up_(scenario.warm_up) {}
 
   /// The world whose nodes are named; the nodes are there before the first step.
   void of(const Cluster& cluster) { cluster_ = &cluster; }
 
   void sent(Time at, const sim::MessageIdentity& m, Time arrival) override {
-    message(at, "sent", m, fmt::format(R"(,"arrival_ns":{})", arrival.ns));
+    message(at, "sent", m, fmt::format(R"(,"arrival_ns":{})", run_ns(arrival)));
   }
   void delivered(Time at, const sim::MessageIdentity& m) override { message(at, "delivered", m, ""); }
   void dropped(Time at, const sim::MessageIdentity& m, sim::DropReason reason) override {
@@ -83,7 +84,7 @@ class TraceFile final : public sim::TraceSink {
   }
   void reported(const Event& event) override {
     const EventType& kind = vocabulary_.type_of(event);
-    std::string line = fmt::format(R"({{"at_ns":{},"step":"event","at":"{}","event":"{}")", event.at.ns,
+    std::string line = fmt::format(R"({{"at_ns":{},"step":"event","at":"{}","event":"{}")", run_ns(event.at),
                                    actor({event.node, event.actor}), kind.name);
     if (event.phase < kind.phases.size()) line += fmt::format(R"(,"phase":"{}")", kind.phases[event.phase]);
     if (event.attempt != 0) line += fmt::format(R"(,"attempt":{})", event.attempt);
@@ -91,7 +92,7 @@ class TraceFile final : public sim::TraceSink {
     write(line + "}\n");
   }
   void changed(Time at, NodeId node, uint32_t incarnation, sim::NodeStep step) override {
-    write(fmt::format(R"({{"at_ns":{},"step":"node","at":"{}","incarnation":{},"now":"{}"}})", at.ns,
+    write(fmt::format(R"({{"at_ns":{},"step":"node","at":"{}","incarnation":{},"now":"{}"}})", run_ns(at),
                       actor({node, kRoleActor}), incarnation, sim::name_of(step)) +
           "\n");
   }
@@ -105,6 +106,8 @@ class TraceFile final : public sim::TraceSink {
   }
 
  private:
+  /// A sink is given the actors' time.
+  int64_t run_ns(Time at) const { return std::max<int64_t>(at.ns - warm_up_.ns, 0); }
   std::string actor(Address a) const { return actor_text(*cluster_, a); }
   const std::string& name_of(MessageType type) {
     std::string& name = names_[type];
@@ -112,8 +115,8 @@ class TraceFile final : public sim::TraceSink {
     return name;
   }
   void message(Time at, const char* step, const sim::MessageIdentity& m, const std::string& more) {
-    write(fmt::format(R"({{"at_ns":{},"step":"{}","from":"{}","to":"{}","type":"{}","bytes":{},"number":{}{}}})", at.ns,
-                      step, actor(m.from), actor(m.to), name_of(m.type), m.size_bytes, m.sequence, more) +
+    write(fmt::format(R"({{"at_ns":{},"step":"{}","from":"{}","to":"{}","type":"{}","bytes":{},"number":{}{}}})",
+                      run_ns(at), step, actor(m.from), actor(m.to), name_of(m.type), m.size_bytes, m.sequence, more) +
           "\n");
   }
   void write_head() {
@@ -134,6 +137,7 @@ class TraceFile final : public sim::TraceSink {
   const Vocabulary& vocabulary_;
   std::string scenario_;
   uint64_t seed_;
+  Duration warm_up_;
   const Cluster* cluster_ = nullptr;
   std::map<MessageType, std::string> names_;
   bool headed_ = false;
@@ -164,6 +168,7 @@ class World final : public SimulatedWorld {
     const NetworkSpec& network = scenario.cluster.network;
     sim::WorldOptions options;
     options.seed = seed;
+    options.warm_up = scenario.warm_up;
     options.link = {network.latency, network.bandwidth, network.loss, network.duplicate, network.reorder};
     options.disk_latency = scenario.cluster.disk.latency;
     options.disk_bandwidth = scenario.cluster.disk.bandwidth;
@@ -188,6 +193,11 @@ class World final : public SimulatedWorld {
     const sim::WorldCounters counters = world_->counters();
     return {world_->digest(), world_->payload_digest(), counters.wakeups, counters.messages_delivered,
             counters.bytes_delivered};
+  }
+  double busy_share(NodeId node) const override {
+    const auto [all, busiest] = world_->cpu_time(node);
+    const Duration busy = std::max(all / int64_t{world_->nodes()[node].cores}, busiest);
+    return static_cast<double>(busy.ns) / static_cast<double>(std::max<int64_t>(world_->now().ns, 1));
   }
   std::string inspect(NodeId node) const override { return world_->inspect(node); }
   const std::vector<Digest>& blocks() const override { return world_->blocks(); }

@@ -52,6 +52,9 @@ class SimulatedWorld {
   virtual ~SimulatedWorld() = default;
   virtual Cluster& cluster() = 0;
   virtual WorldStatistics statistics() = 0;
+  /// The share of the time since 0 for which the node's cores, or one of its tasks, have been busy, whichever is
+  /// larger.
+  virtual double busy_share(NodeId node) const = 0;
   /// The actors of a node as they describe themselves. For people.
   virtual std::string inspect(NodeId node) const = 0;
   virtual const std::vector<Digest>& blocks() const = 0;

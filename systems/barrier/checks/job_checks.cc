@@ -31,7 +31,9 @@ void JobChecks::prepare(const scenarios::RunOptions& options) {
   const uint64_t seed = context_.simulation.seed();
   probe_ = std::make_unique<RestoreProbe>(context_.simulation.world(), context_.deployment, seed, options.probe_every);
   // Where the job is expected not to come back, it may not from a checkpoint either: a disk may be lost.
-  const bool sampled = scenarios::is_sampled_for_probe(scenario, seed, options);
+  // The test restore of a large job would cost more than its run.
+  const bool sampled =
+      pipeline::pipeline_of(scenario).scale != "auto" && scenarios::is_sampled_for_probe(scenario, seed, options);
   const bool chosen =
       options.probe_restore || (sampled && std::ranges::count(scenario.expect.violated, "convergence") == 0);
   // All disks as they would be if every machine lost power: where brokers do not sync, nobody promises anything then.

@@ -37,6 +37,7 @@ std::vector<scenarios::Problem> BarrierSystem::fault_advice(const scenarios::Sce
 }
 
 std::string BarrierSystem::describe_load(const scenarios::Scenario& scenario) const {
+  if (pipeline.job.busy.ppb != 0) return "";
   const Utilisation load = utilisation_of(scenario);
   if (load.percent() == 0) return "";
   if (pipeline.rescale.empty()) return describe(load);

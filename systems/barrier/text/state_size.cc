@@ -36,6 +36,7 @@ std::vector<double> operator_state_bytes(const scenarios::Scenario& scenario) {
 }
 
 std::optional<uint64_t> mean_state_bytes(const scenarios::Scenario& scenario) {
+  if (const ByteSize given = pipeline::job_of(scenario).state; given.bytes != 0) return given.bytes;
   const std::vector<double> each = operator_state_bytes(scenario);
   const double bytes = std::accumulate(each.begin(), each.end(), 0.0);
   if (bytes == 0) return {};

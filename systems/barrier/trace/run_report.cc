@@ -24,7 +24,7 @@ void count_events(const faults::History& history, const engine::EngineConfig& co
     rescales += stops_for_rescale(event);
     switch (engine::kind_of(event)) {
       case EventKind::kCheckpointCompleted:
-        counts.checkpoints += event.phase == 0;
+        counts.checkpoints += event.phase == 0 && event.at > Time{};
         break;
       case EventKind::kCheckpointAborted:
         ++counts.aborted_checkpoints;

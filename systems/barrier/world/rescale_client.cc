@@ -15,8 +15,8 @@ namespace {
 
 class RescaleClient final : public Actor {
  public:
-  RescaleClient(const std::vector<pipeline::RescaleStep>& steps, const engine::Layout& layout)
-      : steps_(steps), directory_(layout) {}
+  RescaleClient(const std::vector<pipeline::RescaleStep>& steps, const engine::Layout& layout, Duration warm_up)
+      : steps_(steps), directory_(layout), warm_up_(warm_up) {}
 
   void start(Env& env) override {
     env_ = &env;
@@ -49,7 +49,7 @@ class RescaleClient final : public Actor {
     tries_ = 1;
     requested_ = false;
     if (step_ > steps_.size()) return env_->disarm(0);
-    env_->arm(0, std::max(Time{} + step().at, env_->now()));
+    env_->arm(0, std::max(Time{} + warm_up_ + step().at, env_->now()));
   }
 
   void request() {
@@ -75,6 +75,7 @@ class RescaleClient final : public Actor {
 
   const std::vector<pipeline::RescaleStep>& steps_;
   engine::Directory directory_;
+  Duration warm_up_;
   Env* env_ = nullptr;
   uint32_t step_ = 0;
   uint32_t tries_ = 1;
@@ -85,9 +86,9 @@ class RescaleClient final : public Actor {
 }  // namespace
 
 std::unique_ptr<Actor> make_rescale_client(const std::vector<pipeline::RescaleStep>& steps,
-                                           const engine::Layout& layout) {
+                                           const engine::Layout& layout, Duration warm_up) {
   if (steps.empty()) return nullptr;
-  return std::make_unique<RescaleClient>(steps, layout);
+  return std::make_unique<RescaleClient>(steps, layout, warm_up);
 }
 
 }  // namespace wavetank::barrier

@@ -13,6 +13,6 @@ namespace wavetank::barrier {
 /// Null without steps. To be spawned by the console. `steps` outlives the actor, which keeps nothing across a crash:
 /// the coordinator's answers show it where it was.
 std::unique_ptr<Actor> make_rescale_client(const std::vector<pipeline::RescaleStep>& steps,
-                                           const engine::Layout& layout);
+                                           const engine::Layout& layout, Duration warm_up);
 
 }  // namespace wavetank::barrier

@@ -100,9 +100,11 @@ class ConsumerMeter {
       return mark.kind == faults::FaultMark::Kind::kFirstEffect && mark.at <= job_.running;
     });
     if (job_.running != Time::never() && !delayed) started_ = job_.running;
+    if (deployment.scenario->in_warm_up(job_.running)) started_ = Time{} - deployment.scenario->warm_up;
     if (!job_.finished || !deployment.whole.complete()) expected_ = expected_by(deployment, until);
     const std::vector<ReadGrowth>& growth = deployment.tail.growth;
-    stride_ = std::max<uint64_t>(growth.empty() ? 0 : growth.back().records / kLatencySample, 1);
+    stride_ = std::max<uint64_t>(
+        growth.empty() ? 0 : (growth.back().records - deployment.tail.records_at(Time{})) / kLatencySample, 1);
   }
 
   ConsumerEvidence measure() {
@@ -146,8 +148,10 @@ class ConsumerMeter {
           count(row, due.at, held);
       };
       uint64_t previous = UINT64_MAX;
+      const bool warm_up = deployment_.scenario->in_warm_up(run->readable);
       for (const Record& result : run->span()) {
         if (rewrites && !written.emplace(result.fingerprint, result.key, result.time_ns).second) continue;
+        if (warm_up) continue;
         if (job_.rows_in_update) {
           const std::span<const Record> rows = job_.rows_in_update(result);
           for (const Record& row : rows) measure(row);
@@ -241,7 +245,7 @@ class ConsumerMeter {
     };
     Candidate longest;
     Candidate open;
-    Time last = waiting.front()->due;
+    Time last = std::max(waiting.front()->due, Time{});
     if (!abandoned_.empty()) last = std::min(last, abandoned_.front().arrival + clock.longest_window());
     for (size_t i = 0; i < batches.size(); ++i) {
       const ResultBatch& batch = batches[i];

@@ -61,6 +61,7 @@ void ResultClock::add_window_source(const SourceInput& input, const WorkloadSpec
   source.input = &input;
   source.bounded = spec.bounded;
   source.skips_idle = skips_idle;
+  source.history = spec.scaling.history;
   if (spec.file.empty()) source.epoch_ns = kEventEpochNs + spec.ahead.ns;
   if (waits_for_watermark_) out_of_order_ = std::max(out_of_order_, input.out_of_order);
   for (uint32_t p = 0; p < input.workload.partitions(); ++p) add_partition(source, p);
@@ -94,7 +95,7 @@ void ResultClock::add_partition(WindowSource& source, uint32_t partition) {
   if (source.bounded || !waits_for_watermark_) return;
   const int64_t watermark_ns = count == 0 ? INT64_MIN : latest_ns - source.input->out_of_order.ns;
   const Time last = count == 0 ? Time{} : workload.arrival(partition, count - 1);
-  const Duration mean_gap = (last - Time{}) / static_cast<int64_t>(std::max<uint64_t>(count, 1));
+  const Duration mean_gap = (last - Time{} + source.history) / static_cast<int64_t>(std::max<uint64_t>(count, 1));
   const bool idle = input_end_ - last > std::max(mean_gap * kIdleGaps, longest_gap * 2);
   if (idle && source.skips_idle) return;
   last_watermark_ns_ = std::min(last_watermark_ns_, watermark_ns);
@@ -103,7 +104,7 @@ void ResultClock::add_partition(WindowSource& source, uint32_t partition) {
 
 /// A file's event time advances evenly between two records, as it does for whoever produces them.
 Time ResultClock::reached(const WindowSource& source, int64_t time_ns) {
-  if (source.epoch_ns) return Time{std::max<int64_t>(time_ns - *source.epoch_ns, 0)};
+  if (source.epoch_ns) return Time{std::max<int64_t>(time_ns - *source.epoch_ns, -source.history.ns)};
   const auto after = std::ranges::lower_bound(source.rises, time_ns, {}, &Rise::time_ns);
   if (after == source.rises.end()) return Time::never();
   if (after == source.rises.begin()) return after->arrival;

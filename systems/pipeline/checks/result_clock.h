@@ -65,6 +65,7 @@ class ResultClock {
     bool bounded = false;
     bool skips_idle = false;          ///< it has an idle_timeout
     std::optional<int64_t> epoch_ns;  ///< generated: the event time at the start of the run
+    Duration history;                 // input before time 0
     std::vector<Rise> rises;          ///< from a file: each record with a new largest event time
   };
 

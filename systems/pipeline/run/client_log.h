@@ -119,6 +119,10 @@ struct ReadGrowth {
 struct ClientLog {
   std::map<engine::PartitionId, ReadPartition> partitions;
   std::vector<ReadGrowth> growth;  ///< ascending
+  uint64_t records_at(Time at) const {
+    const auto next = std::ranges::upper_bound(growth, at, {}, &ReadGrowth::at);
+    return next == growth.begin() ? 0 : std::prev(next)->records;
+  }
   bool complete() const {
     for (const auto& [id, partition] : partitions)
       if (!partition.complete || partition.reads_control) return false;

@@ -32,6 +32,7 @@ class ConsoleClient final : public Actor {
         tail_(logs.tail),
         whole_(logs.whole),
         archive_(logs.archive),
+        warm_up_(logs.warm_up),
         companions_(std::move(companions)) {}
 
   void start(Env& env) override {
@@ -75,6 +76,8 @@ class ConsoleClient final : public Actor {
   }
 
  private:
+  Time run_time() const { return std::max(env_->now() - warm_up_, Time{}); }
+
   enum Timer : TimerId { kRead, kCommit };
   struct Reading {
     ClientLog* log;
@@ -98,7 +101,7 @@ class ConsoleClient final : public Actor {
     // A reader that begins anew forgets how late answers come, and on a slow link would ask faster than they do.
     options.request.delivery_timeout =
         std::max(options.request.delivery_timeout, engine::RequestConfig{}.delivery_timeout);
-    options.max_bytes /= config_.weight.record;
+    options.max_bytes /= config_.weight.record_bytes();
     PartitionReader reader(options);
     reader.seek(offset);
     return reader;
@@ -183,14 +186,14 @@ class ConsoleClient final : public Actor {
     size_t place = 0;
     for (const engine::FetchedRun& run : fetched.reply.runs) {
       const size_t bytes = run.count * engine::row_bytes(run.width);
-      const Time readable = reading.into->readable_since(run.offset + run.count, env_->now());
-      reading.into->runs.push_back({run, fetched.records.slice(place, bytes), env_->now(), readable});
+      const Time readable = reading.into->readable_since(run.offset + run.count, run_time());
+      reading.into->runs.push_back({run, fetched.records.slice(place, bytes), run_time(), readable});
       place += bytes;
       records += run.count;
     }
-    if (place != 0) log.growth.push_back({env_->now(), records});
+    if (place != 0) log.growth.push_back({run_time(), records});
     reading.into->next_offset = fetched.reply.next_offset;
-    reading.into->note_end(fetched.reply.end_offset, env_->now());
+    reading.into->note_end(fetched.reply.end_offset, run_time());
     if (fetched.reply.sealed || fetched.reply.next_offset >= fetched.reply.end_offset) reading.into->complete = true;
     if (&log == &whole_ && reading.into->complete) reading.reader.pause();
   }
@@ -227,6 +230,7 @@ class ConsoleClient final : public Actor {
   ClientLog& tail_;
   ClientLog& whole_;
   ClientLog& archive_;
+  Duration warm_up_;
   std::vector<std::unique_ptr<Actor>> companions_;
   Env* env_ = nullptr;
   std::vector<Reading> readings_;

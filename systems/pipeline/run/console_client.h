@@ -25,6 +25,7 @@ struct ConsoleLogs {
   ClientLog& tail;     ///< the committed output as it appears
   ClientLog& whole;    ///< everything, once ReadEverything was said
   ClientLog& archive;  ///< where logs are trimmed: everything as it appears. `whole` takes from it what is gone by then
+  Duration warm_up = {};  ///< the console's clock is ahead of the logs' by this much
 };
 
 /// Input topics are read as they are, output topics as a reader of committed data sees them, and at the end also with

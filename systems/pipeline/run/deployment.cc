@@ -28,6 +28,7 @@
 #include "systems/pipeline/text/column_reader.h"
 #include "systems/pipeline/workload/load_changes.h"
 #include "systems/pipeline/workload/partitioning.h"
+#include "systems/pipeline/workload/scaled_source.h"
 
 namespace wavetank::pipeline {
 
@@ -201,7 +202,8 @@ std::unique_ptr<Actor> boot_log_role(Deployment& deployment, const NodePlace& no
     std::vector<IngestStream> streams;
     for (const SourceInput& source : deployment.inputs.sources) {
       const WorkloadSpec& workload = workload_of(scenario, source.source);
-      streams.push_back({source.source, source.topic, workload.linger, workload.bounded, source.workload});
+      streams.push_back({source.source, source.topic, workload.linger, workload.bounded,
+                         on_actors_clock(source.workload, scenario.warm_up)});
     }
     return make_ingest_client(std::move(streams), {node.index, spec.clients}, config, layout, deployment.ingest);
   }

@@ -122,7 +122,7 @@ class IngestClient final : public Producer {
   void limit_delivery(Partition& partition) {
     const engine::Layout& layout = directory_.layout();
     if (layout.kafka == nullptr || layout.in_database(partition.id())) return;
-    const uint64_t record = engine::row_bytes(partition.workload->width()) * config_.weight.record;
+    const uint64_t record = engine::row_bytes(partition.workload->width()) * config_.weight.record_bytes();
     const Duration timeout = kafka::producer_requests({}, layout, partition.id().topic).delivery_timeout;
     partition.buffer.emplace(*partition.workload, partition.id().partition,
                              SendBuffer::Limits{kBufferBytes / record / partitions_.size() + 1, timeout}, env_->now());
@@ -230,7 +230,7 @@ class IngestClient final : public Producer {
       BytesBuilder batch(bytes);
       partition.workload->fill_rows(number, partition.next, count, reinterpret_cast<Record*>(batch.extend(bytes)));
       Bytes body = batch.freeze();
-      body.weigh(config_.weight.record);
+      body.weigh(config_.weight.record_bytes());
       writer.append(engine::Lane::kResults, 0, static_cast<uint32_t>(count), std::move(body));
       partition.next += count;
     }

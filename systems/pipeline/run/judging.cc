@@ -16,6 +16,8 @@
 #include "systems/pipeline/guarantee.h"
 #include "systems/pipeline/invariants/invariants.h"
 #include "systems/pipeline/run/pipeline_run.h"
+#include "systems/pipeline/scale/shortages.h"
+#include "systems/pipeline/scale/warm_report.h"
 
 namespace wavetank::pipeline {
 namespace {
@@ -26,10 +28,8 @@ kafka::LogRun log_of(const PipelineContext& context) {
 
 /// Replaces the counts of commits by those of records.
 void sample_records(const Deployment& deployment, std::vector<scenarios::ProgressSample>& samples) {
-  const std::vector<ReadGrowth>& growth = deployment.tail.growth;
   for (scenarios::ProgressSample& sample : samples) {
-    const auto next = std::ranges::upper_bound(growth, sample.at, {}, &ReadGrowth::at);
-    sample.committed = next == growth.begin() ? 0 : std::prev(next)->records;
+    sample.committed = deployment.tail.records_at(sample.at);
     sample.committed_without_faults = 0;
     sample.offered = 0;
     for (const SourceInput& source : deployment.inputs.sources)
@@ -159,12 +159,14 @@ void PipelineRun::complete(std::span<const Finding> findings, scenarios::RunRepo
                          {report.ledger, findings, limits.output_gap || limits.latency != faults::LatencyLimits{}},
                          report.details);
   add_retention_caveat(deployment(), history(), report.details);
+  if (report.scale) report_scaled_run(deployment(), history(), {busy_, engine_->warm_state_bytes()}, report);
   if (!rows_file_.empty()) report.trouble = write_rows(deployment(), rows_file_);
 }
 
 std::optional<Cause> PipelineRun::explain(const Finding& violation) const {
   if (std::optional<Cause> cause = kafka::explain_by_log(log_of(context_), violation)) return cause;
   if (std::optional<Cause> cause = explain_unread_input(deployment(), history(), violation)) return cause;
+  if (std::optional<Cause> cause = explain_shortage(*deployment().scenario, violation)) return cause;
   if (std::optional<Cause> cause = engine_->explain(violation)) return cause;
   if (std::optional<Cause> cause = explain_discovery(deployment(), history(), violation)) return cause;
   return engine_->explain_wait(violation, consumer_);

@@ -42,7 +42,8 @@ std::unique_ptr<Actor> PipelineRun::boot(const NodePlace& node) {
   std::unique_ptr<Actor> role =
       node.role == "console"
           ? make_console_client(deployed.plan, engine_of(*deployed.scenario), deployed.layout,
-                                {deployed.tail, deployed.whole, deployed.archive}, engine_->console_actors())
+                                {deployed.tail, deployed.whole, deployed.archive, deployed.scenario->warm_up},
+                                engine_->console_actors())
           : boot_log_role(deployed, node);
   if (!role) role = engine_->boot(node);
   return kafka::with_network_clients(
@@ -98,6 +99,12 @@ void PipelineRun::advance(Stage stage) {
     deployment().ingest_before_reading = deployment().ingest;
   engine_->advance(stage);
   Cluster& cluster = context_.simulation.cluster();
+  if (stage == Stage::kLoad && history().marks().empty() && cluster.now() <= Time{} + context_.simulation.duration() &&
+      pipeline_of(*deployment().scenario).derived) {
+    busy_ = 0;
+    for (const NodeId worker : context_.roster.nodes_of("worker"))
+      busy_ = std::max(*busy_, context_.simulation.world().busy_share(worker));
+  }
   if (stage == Stage::kDrain)
     for (const NodeId client : deployment().clients)
       cluster.post({client, kRoleActor}, engine::with_checksum(make_message(EndInput{})));

@@ -65,6 +65,7 @@ class PipelineRun final : public scenarios::ExtendedInstance {
   std::unique_ptr<StreamEngine> engine_;
   size_t growth_seen_ = 0;  // of the log that is read back
   std::string rows_file_;
+  std::optional<double> busy_;  // of the busiest task or worker, until the first fault
 
   // Set by read_back().
   std::optional<ReadBack> read_back_;

@@ -92,6 +92,8 @@ class StreamEngine {
   /// Beside those of the input, the output and the log.
   virtual std::vector<NamedInvariant> invariants(const ReadBack& run) = 0;
   virtual scenarios::RecoveryContext recovery_context(const ReadBack& /*run*/) const { return {}; }
+  /// The real bytes of the job's state at time 0 of a warm start, if the engine measures them.
+  virtual std::optional<uint64_t> warm_state_bytes() const { return {}; }
   /// Adds counts, caveats and other figures that depend on how the run ended.
   virtual void report(const ReadBack& /*run*/, std::span<const Finding> /*findings*/, scenarios::RunReport& /*out*/) {}
   /// Asked unless the log's settings explain the violation.

@@ -9,6 +9,7 @@
 #include "engine/log/input_reader.h"
 #include "engine/log/message_names.h"
 #include "systems/kafka/replication/log.h"
+#include "systems/pipeline/caveats.h"
 #include "systems/pipeline/checks/unread_input.h"
 #include "systems/pipeline/invariants/invariants.h"
 #include "systems/pipeline/run/console_client.h"
@@ -161,6 +162,7 @@ void add_shared_vocabulary(SystemKind& kind) {
   std::ranges::move(kafka::replication_messages(), std::back_inserter(messages));
   kind.vocabulary = Vocabulary(std::move(events), std::move(messages));
   kind.differences.push_back(kRetentionTiming);
+  kind.differences.push_back(kScaledRun);
   static const std::vector<InvariantName> kOfOutput = output_invariant_names();
   kind.invariants.insert(kind.invariants.begin(), kOfOutput.begin(), kOfOutput.end());
   for (const InvariantName& invariant : kafka::log_invariant_names()) kind.invariants.push_back(invariant);

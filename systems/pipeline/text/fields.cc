@@ -27,6 +27,14 @@ const OptionTable& real_job_options() {
   static const OptionTable table(
       "a scenario",
       {
+          option("scale", &PipelineSpec::scale,
+                 "`auto`: choose weights that make the run cheap, start warm, and report real units. The cluster is "
+                 "not changed.")
+              .one_of({"none", "auto"}),
+          option("start", &PipelineSpec::start,
+                 "`warm`: at time 0 the job is running and its state is full. `cold`: it is submitted then. `auto`: "
+                 "warm with `scale: auto`, otherwise cold.")
+              .one_of({"auto", "warm", "cold"}),
           option("flink_version", &PipelineSpec::flink_version,
                  "Flink version of the real job, such as 1.20.1. `wavetank tune` prints the options of this version."),
           option(
@@ -80,6 +88,12 @@ const OptionTable& job_options() {
               "operators",
               "The job's operators, by name. Each has `from` and exactly one operator type with its settings."),
           scenarios::collection("sinks", "The job's sinks, by name.").must_be_given(),
+          option(
+              "state", &engine::JobSpec::state,
+              "Size of a full checkpoint, or of all state stores without replicas. 0B: it follows from the entries."),
+          option("busy", &engine::JobSpec::busy,
+                 "Share of its time that the busiest task or worker is busy without faults. engine.costs.per_record is "
+                 "derived from it. 0%: use that setting."),
           option("max_parallelism", &engine::JobSpec::max_parallelism,
                  "Number of key groups. With 0 it is derived as in Flink: 1.5 times the largest parallelism, rounded "
                  "up to a power of two, and at least 128."),
@@ -89,13 +103,16 @@ const OptionTable& job_options() {
 
 const OptionTable& vertex_options() {
   static const OptionTable table(
-      "vertex", {
-                    option("from", &VertexFields::from, "The source or operator to read from, or a list of them.")
-                        .must_be_given(),
-                    option("parallelism", &VertexFields::parallelism,
-                           "Number of parallel subtasks. 0 uses the parallelism of the input or, for a source, one "
-                           "subtask per partition."),
-                });
+      "vertex",
+      {
+          option("from", &VertexFields::from, "The source or operator to read from, or a list of them.")
+              .must_be_given(),
+          option("parallelism", &VertexFields::parallelism,
+                 "Number of parallel subtasks. 0 uses the parallelism of the input or, for a source, one "
+                 "subtask per partition."),
+          option("state", &VertexFields::state,
+                 "Size of the state of a stateful operator, over all its subtasks. 0B: its share of job.state."),
+      });
   return table;
 }
 

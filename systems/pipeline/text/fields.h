@@ -23,8 +23,13 @@ inline constexpr std::string_view kGeneratedWorkloadKeys[] = {"keys",   "duratio
 struct VertexFields {
   std::vector<std::string> from;
   uint32_t parallelism = 0;
+  ByteSize state;
 };
 const OptionTable& vertex_options();
+/// Whether a vertex of this kind has that one of vertex_options().
+inline bool vertex_takes(engine::VertexKind kind, std::string_view key) {
+  return key == "state" ? kind == engine::VertexKind::kOperator : key != "from" || kind != engine::VertexKind::kSource;
+}
 const OptionTable& job_options();  ///< for a JobSpec: the keys beside sources, operators and sinks
 
 }  // namespace wavetank::pipeline

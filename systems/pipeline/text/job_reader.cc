@@ -106,13 +106,17 @@ class JobReader {
     job_.vertices.push_back(std::move(vertex));
   }
 
-  /// `from` and `parallelism`; false for any other key.
+  /// `from`, `parallelism` and `state`; false for any other key.
   bool read_common(VertexSpec& vertex, const scenarios::Node::Entry& entry) {
     const Option* option = vertex_options().find(entry.key);
-    if (option == nullptr || (entry.key == "from" && vertex.kind == VertexKind::kSource)) return false;
+    if (option == nullptr || !vertex_takes(vertex.kind, entry.key)) return false;
     const size_t before = reader_.reported();
     VertexFields fields;
     reader_.read_value(*option, entry.value, scenarios::place_of(entry), &fields);
+    if (entry.key == "state") {
+      vertex.state = fields.state;
+      return true;
+    }
     if (entry.key == "parallelism") {
       vertex.parallelism = fields.parallelism;
       return true;

@@ -16,8 +16,7 @@ void add_vertex_fields(const std::string& path, engine::VertexKind kind, scenari
   const std::string name = path + ".NAME";
   fields.add(name, OptionType::kSection, "A name of your choice.");
   for (const Option& option : vertex_options().options())
-    if (option.name != "from" || kind != engine::VertexKind::kSource)
-      fields.add_option(option, name + "." + option.name);
+    if (vertex_takes(kind, option.name)) fields.add_option(option, name + "." + option.name);
   const OptionTable* options = nullptr;
   for (const engine::VertexType& type : engine::vertex_types()) {
     const bool is_operator = kind == engine::VertexKind::kOperator;
@@ -34,7 +33,7 @@ scenarios::SchemaJson vertex_schema(engine::VertexKind kind) {
   scenarios::SchemaJson one_type = scenarios::SchemaJson::array();
   const OptionTable* options = nullptr;
   for (const Option& option : vertex_options().options()) {
-    if (option.name == "from" && kind == engine::VertexKind::kSource) continue;
+    if (!vertex_takes(kind, option.name)) continue;
     map.properties[option.name] = scenarios::schema::described(scenarios::type_schema(option), option.summary);
     if (option.required) map.required.push_back(option.name);
   }

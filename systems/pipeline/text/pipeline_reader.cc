@@ -9,6 +9,7 @@
 
 #include "env/limits.h"
 #include "scenarios/text/fault_reader.h"
+#include "systems/pipeline/scale/scale.h"
 #include "systems/pipeline/spec.h"
 #include "systems/pipeline/text/column_reader.h"
 #include "systems/pipeline/text/fields.h"
@@ -184,6 +185,9 @@ void PipelineReader::check_expected_sinks() {
 }
 
 void PipelineReader::check_size(uint64_t weight) {
+  if (reader_.reported() == 0) check_real_numbers(reading_);
+  if (pipeline_.scale == "auto")
+    weight = reader_.reported() == 0 ? choose_weight(reading_.scenario()).weight : UINT32_MAX;
   if (const std::string wrong = too_many_records(pipeline_.workload, weight); !wrong.empty())
     reading_.report_at(reading_.find("workload.duration") != nullptr ? "workload.duration" : "workload.rate", wrong);
   for (size_t i = 0; i < pipeline_.source_workloads.size(); ++i)

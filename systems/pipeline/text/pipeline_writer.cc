@@ -80,6 +80,7 @@ class PipelineWriter {
     }
     out_.settings(is_operator ? 4 : 3, vertex.settings);
     if (vertex.parallelism != 0) out_.line(3, fmt::format("parallelism: {}", format_option(vertex.parallelism)));
+    if (vertex.state.bytes != 0) out_.line(3, "state: " + format_option(vertex.state));
   }
 
   scenarios::YamlWriter& out_;

@@ -33,7 +33,7 @@ std::string too_many_records(const WorkloadSpec& workload, uint64_t weight) {
   if (records <= limits::kGeneratedRecords) return {};
   return fmt::format(
       "{} for {} exceeds the limit of {} generated records; reduce rate or duration, or set "
-      "engine.weight.record so that each simulated record represents several real ones",
+      "`scale: auto` or engine.weight.record so that each simulated record represents several real ones",
       format_option(workload.rate), format_option(workload.duration), format_option(limits::kGeneratedRecords));
 }
 

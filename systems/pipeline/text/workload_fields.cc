@@ -50,6 +50,8 @@ const OptionTable& workload_options() {
       "workload",
       {
           option("rate", &W::rate, "Input rate of each source, summed over its partitions."),
+          option("record_size", &W::record_size,
+                 "Bytes of one record on the network and in the log. 0B: 32, and 8 for each column."),
           section("keys", &W::keys, keys_options(), "Keys of generated records."),
           option("duration", &W::duration, "Time for which records are generated."),
           option("out_of_order", &W::out_of_order, "Maximum random lag of event time behind arrival time."),

@@ -34,6 +34,9 @@ engine::InputTopics input_topics(const scenarios::Scenario& scenario) {
     if (vertex.kind == engine::VertexKind::kSource) topics[topic] = partition_counts(scenario, vertex);
     if (vertex.kind != engine::VertexKind::kOperator) ++topic;
   }
+  // The engines ask by their own clock.
+  for (auto& [number, counts] : topics)
+    for (engine::PartitionCounts::Step& step : counts.steps) step.at += scenario.warm_up;
   return topics;
 }
 

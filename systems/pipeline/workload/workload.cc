@@ -7,6 +7,7 @@
 #include "engine/record/schema.h"
 #include "env/check.h"
 #include "systems/pipeline/spec.h"
+#include "systems/pipeline/workload/scaled_source.h"
 #include "systems/pipeline/workload/table_source.h"
 #include "systems/pipeline/workload/workload_source.h"
 #include "wavetank/decimal.h"
@@ -97,7 +98,7 @@ std::string Workload::description() const { return source_->description(); }
 WorkloadResult make_workload(const WorkloadSpec& spec, WorkloadTarget target, const Random& stream,
                              const WorkloadContext& context) {
   WorkloadResult result;
-  SourcePointer source = spec.file.empty() ? make_shaped_source(spec, target, context.changes, stream)
+  SourcePointer source = spec.file.empty() ? make_scaled_source(spec, target, context.changes, stream)
                                            : make_file_source(spec, target, result);
   if (!source) return result;
   const std::optional<CapturedTable>& table = context.table;

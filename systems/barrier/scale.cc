@@ -1,0 +1,67 @@
+// The barrier engine's settings in a scaled or warm run.
+#include "systems/pipeline/scale/scale.h"
+
+#include "engine/job/plan.h"
+#include "engine/operators/log_sink.h"
+#include "systems/barrier/system.h"
+#include "systems/pipeline/scale/job_shape.h"
+
+namespace wavetank::barrier {
+namespace {
+
+/// Of the warm-up: to deploy the job and process the history, and to complete and commit a checkpoint.
+constexpr Duration kTimeForHistory = 8_s;
+constexpr Duration kTimeForCheckpoint = 100_ms;
+/// CPU time of the simulation, in seconds.
+constexpr double kCostOfChannelFlush = 0.4e-6;
+constexpr double kCostOfChannelBarrier = 4e-6;
+
+Time first_checkpoint(const engine::StartupConfig& startup) {
+  return Time{} + startup.first_tasks + startup.warmup + kTimeForHistory;
+}
+
+/// Output that waits for a checkpoint hardly notices if buffers and watermarks are sent less often.
+Duration unnoticed_delay(const BarrierSystem& system) {
+  const bool waits = std::ranges::all_of(system.pipeline.job.vertices, [](const engine::VertexSpec& vertex) {
+    return vertex.kind != engine::VertexKind::kSink || engine::is_transactional(vertex);
+  });
+  return waits && system.pipeline.scale == "auto" ? std::min(system.engine.checkpoint.interval / 10, 2_s) : 0_s;
+}
+
+/// A frame holds at least one record, however heavy. Fewer credits keep the bytes in flight, which a barrier waits for.
+uint32_t credits_for(const engine::EngineConfig& config) {
+  const uint64_t frame = uint64_t{config.weight.record_bytes()} * sizeof(engine::Record);
+  const uint64_t credits = config.channel.credits;
+  return static_cast<uint32_t>(std::clamp<uint64_t>(credits * config.channel.buffer.bytes / frame, 1, credits));
+}
+
+}  // namespace
+
+pipeline::ScaleRules BarrierSystem::scale_rules() const {
+  const auto channels = static_cast<double>(engine::make_plan(pipeline.job).channels.size());
+  const Duration interval = engine.checkpoint.interval;
+  const Duration flush = std::max({engine.channel.buffer_timeout, unnoticed_delay(*this), 1_ms});
+  return {
+      .warm_up = first_checkpoint(engine.startup) - Time{} + engine.startup.snapshot + kTimeForCheckpoint + interval,
+      .commit_interval = interval,
+      .cold_because = copies.count > 1 ? "pipeline copies" : "",
+      .idle_cost = channels * (kCostOfChannelFlush / pipeline::seconds_in(flush) +
+                               kCostOfChannelBarrier / pipeline::seconds_in(interval)),
+      .checkpoints_to_store = true};
+}
+
+void BarrierSystem::apply_scale(scenarios::Scenario& scenario, uint64_t seed) {
+  if (pipeline.derived->warm) {
+    engine.checkpoint.first_trigger = first_checkpoint(engine.startup);
+    // Each seed starts at another phase of the checkpoint cycle.
+    const auto interval = static_cast<uint64_t>(engine.checkpoint.interval.ns);
+    scenario.warm_up = scenario.warm_up -
+                       Duration{static_cast<int64_t>(Random::scale(Random(seed).child("warm-up").next(), interval))};
+  }
+  if (pipeline.derived->weight == 1) return;
+  engine.channel.credits = credits_for(engine);
+  engine.channel.buffer_timeout = std::max(engine.channel.buffer_timeout, unnoticed_delay(*this));
+  engine.watermark_interval = std::max(engine.watermark_interval, unnoticed_delay(*this));
+}
+
+}  // namespace wavetank::barrier

@@ -1,0 +1,208 @@
+// Following a job's edges from its operators back to its sources.
+#include "systems/pipeline/scale/job_shape.h"
+
+#include <fmt/format.h>
+
+#include <set>
+
+#include "engine/expression/syntax.h"
+#include "engine/job/plan.h"
+#include "engine/operators/keyed_types.h"
+#include "engine/operators/log_source.h"
+#include "env/trimmed.h"
+
+namespace wavetank::pipeline {
+
+namespace {
+
+/// So many records for each key leave 5 % of uniformly drawn keys unseen.
+constexpr double kDrawsToSeeKeys = 3;
+
+const engine::VertexSpec& vertex_named(const engine::JobSpec& job, const std::string& name) {
+  return *std::ranges::find(job.vertices, name, &engine::VertexSpec::name);
+}
+
+/// The vertex and all those before it; with `until_key_by`, none before a key_by.
+std::set<std::string> ancestors(const engine::JobSpec& job, const std::string& name, bool until_key_by = false) {
+  std::set<std::string> found;
+  for (std::vector<std::string> open{name}; !open.empty();) {
+    const engine::VertexSpec& vertex = vertex_named(job, open.back());
+    open.pop_back();
+    if (found.insert(vertex.name).second && !(until_key_by && vertex.type == "key_by"))
+      open.insert(open.end(), vertex.inputs.begin(), vertex.inputs.end());
+  }
+  return found;
+}
+
+/// The arguments if `text` is one call of `function` without nested parentheses.
+std::vector<std::string> call_arguments(const std::string& text, const std::string& function) {
+  if (!text.starts_with(function + "(") || text.find(')') != text.size() - 1) return {};
+  std::vector<std::string> arguments(1);
+  for (const char c : text.substr(function.size() + 1))
+    if (c == ',')
+      arguments.emplace_back();
+    else if (c != ' ' && c != '\'' && c != ')')
+      arguments.back() += c;
+  return arguments;
+}
+
+std::optional<KeyOrigin> origin_of_column(const scenarios::Scenario& scenario, const std::string& source,
+                                          const engine::NamedText& column) {
+  if (column.text == "key") return KeyOrigin{source, "", workload_of(scenario, source).keys};
+  if (const auto call = call_arguments(column.text, "key_of"); call.size() == 1)
+    return KeyOrigin{source, column.name, workload_of(scenario, call[0]).keys};
+  uint64_t first = 0;
+  uint64_t last = 0;
+  if (const auto call = call_arguments(column.text, "zipf"); call.size() == 2 && parse_option(call[0], last))
+    return KeyOrigin{source, column.name, {last, fmt::format("zipf({})", call[1])}};
+  if (const auto call = call_arguments(column.text, "uniform");
+      call.size() == 2 && column.text.find('.') == std::string::npos && parse_option(call[0], first) &&
+      parse_option(call[1], last))
+    return KeyOrigin{source, column.name, {last - first + 1}};
+  return {};
+}
+
+/// COUNT if the key_by computes that column as `EXPRESSION % COUNT`, otherwise 0.
+uint64_t modulus_of(const engine::VertexSpec& key_by, const std::string& column) {
+  for (const std::string& item : std::ranges::find(key_by.settings, "columns", &Setting::key)->values) {
+    const size_t sign = item.rfind('%');
+    uint64_t count = 0;
+    if (engine::split_name(item).name == column && sign != std::string::npos &&
+        parse_option(trimmed(std::string_view(item).substr(sign + 1)), count))
+      return count;
+  }
+  return 0;
+}
+
+std::vector<KeyOrigin> origins_of_key_by(const scenarios::Scenario& scenario, const engine::VertexSpec& key_by) {
+  std::vector<KeyOrigin> largest;
+  for (const std::string& key : key_by.schema.key) {
+    std::vector<KeyOrigin> origins;
+    for (const std::string& name : ancestors(job_of(scenario), key_by.name)) {
+      if (vertex_named(job_of(scenario), name).kind != engine::VertexKind::kSource) continue;
+      for (const std::string& item : workload_of(scenario, name).columns)
+        if (const engine::NamedText column = engine::split_name(item); column.name == key)
+          if (auto origin = origin_of_column(scenario, name, column)) origins.push_back(std::move(*origin));
+    }
+    if (const uint64_t count = modulus_of(key_by, key); count != 0) origins = {{key_by.name, key, {count}}};
+    if (!origins.empty() && (largest.empty() || origins.front().active() > largest.front().active()))
+      largest = std::move(origins);
+  }
+  return largest;
+}
+
+/// For how long an operator keeps a record of its input `side`. State that only grows gets a history as long as the
+/// run.
+Duration retention_of(const engine::VertexSpec& vertex, size_t side, const WorkloadSpec& workload) {
+  const auto or_run = [&](Duration kept) { return kept != 0_s ? kept : workload.duration; };
+  if (vertex.type == "deduplicate") return or_run(engine::settings_from<engine::DeduplicateSettings>(vertex).within);
+  if (vertex.type == "join") return or_run(engine::settings_from<engine::JoinSettings>(vertex).ttl);
+  if (vertex.type == "interval_join") {
+    const auto join = engine::settings_from<engine::JoinSettings>(vertex);
+    return side == 0 ? join.upper : 0_s - join.lower;
+  }
+  Duration kept = engine::window_length(vertex);
+  if (vertex.type.ends_with("window"))
+    kept = kept + engine::settings_from<engine::AggregateSettings>(vertex).allowed_lateness;
+  if (vertex.type != "session_window" && vertex.type != "timeout") return kept;
+  return kept + (workload.keys.active != 0 ? workload.keys.burst : kept);
+}
+
+bool keeps_every_key(const engine::VertexSpec& vertex, size_t side) {
+  return vertex.type == "running_aggregate" || (vertex.type == "temporal_join" && side == 1) ||
+         (vertex.type == "top_n" && engine::window_length(vertex) == 0_s);
+}
+
+void add_reader(const scenarios::Scenario& scenario, const engine::VertexSpec& vertex, size_t side,
+                SourceShape& shape) {
+  const std::string& source = shape.vertex->name;
+  shape.horizon = std::max(shape.horizon, retention_of(vertex, side, workload_of(scenario, source)));
+  if (engine::waits_for_watermark(vertex)) {
+    const Duration wait = std::max(engine::window_length(vertex), 5_s);
+    shape.shortest_wait = shape.shortest_wait == 0_s ? wait : std::min(shape.shortest_wait, wait);
+  }
+  shape.is_table |= vertex.type == "temporal_join" && side == 1;
+  if (!keeps_every_key(vertex, side) || shape.rate == 0) return;
+  for (const KeyOrigin& origin : key_origins(scenario, vertex))
+    if (origin.source == source && origin.column.empty())
+      shape.kept_keys = origin.keys.count;
+    else if (origin.source == source || vertex_named(job_of(scenario), origin.source).type == "key_by")
+      shape.horizon =
+          std::max(shape.horizon, of_seconds(kDrawsToSeeKeys * static_cast<double>(origin.keys.count) / shape.rate));
+}
+
+}  // namespace
+
+std::vector<KeyOrigin> key_origins(const scenarios::Scenario& scenario, const engine::VertexSpec& vertex) {
+  if (!engine::type_of_vertex(vertex).keyed) return {};
+  std::vector<KeyOrigin> origins;
+  for (const std::string& name : ancestors(job_of(scenario), vertex.name, true)) {
+    const engine::VertexSpec& before = vertex_named(job_of(scenario), name);
+    if (before.kind == engine::VertexKind::kSource) {
+      if (!workload_of(scenario, name).file.empty()) return {};
+      origins.push_back({name, "", workload_of(scenario, name).keys});
+    } else if (before.type == "key_by") {
+      const std::vector<KeyOrigin> columns = origins_of_key_by(scenario, before);
+      if (columns.empty()) return {};
+      origins.insert(origins.end(), columns.begin(), columns.end());
+    }
+  }
+  return origins;
+}
+
+bool depends_on_key_frequency(const engine::VertexSpec& vertex) {
+  const std::string& type = vertex.type;
+  return (type.ends_with("join") && type != "temporal_join") || type == "session_window" || type == "timeout" ||
+         type == "deduplicate";
+}
+
+double SourceShape::history_records() const { return rate * seconds_in(horizon) + static_cast<double>(kept_keys); }
+
+std::vector<SourceShape> source_shapes(const scenarios::Scenario& scenario) {
+  const engine::JobSpec& job = job_of(scenario);
+  std::vector<SourceShape> shapes;
+  for (const engine::VertexSpec& vertex : job.vertices) {
+    if (vertex.kind != engine::VertexKind::kSource) continue;
+    const WorkloadSpec& workload = workload_of(scenario, vertex.name);
+    const uint64_t bytes =
+        workload.record_size.bytes != 0 ? workload.record_size.bytes : engine::row_bytes(vertex.schema.width());
+    shapes.push_back({&vertex, workload.file.empty() ? static_cast<double>(workload.rate.per_hour) / 3600 : 0,
+                      static_cast<double>(bytes), engine::settings_from<engine::LogSourceSettings>(vertex).partitions});
+  }
+  for (const engine::VertexSpec& vertex : job.vertices)
+    for (size_t side = 0; engine::type_of_vertex(vertex).keyed && side < vertex.inputs.size(); ++side) {
+      const std::set<std::string> before = ancestors(job, vertex.inputs[side]);
+      for (SourceShape& shape : shapes)
+        if (before.contains(shape.vertex->name)) add_reader(scenario, vertex, side, shape);
+    }
+  return shapes;
+}
+
+std::vector<uint32_t> tasks_by_vertex(const engine::JobSpec& job) {
+  std::vector<uint32_t> tasks(job.vertices.size());
+  const engine::Plan plan = engine::make_plan(job);
+  for (const engine::ChainPlan& chain : plan.chains)
+    for (const uint32_t vertex : chain.vertices) tasks[vertex] = chain.parallelism;
+  return tasks;
+}
+
+Duration tumbling_size(const engine::VertexSpec& vertex) {
+  const bool tumbles = vertex.type == "window" || vertex.type == "window_join" || vertex.type == "top_n";
+  return tumbles ? engine::window_length(vertex) : 0_s;
+}
+
+WorkloadSpec& own_workload(scenarios::Scenario& scenario, const std::string& source) {
+  std::vector<SourceWorkload>& all = pipeline_of(scenario).source_workloads;
+  const auto own = std::ranges::find(all, source, &SourceWorkload::source);
+  return (own != all.end() ? *own : all.emplace_back(SourceWorkload{source, workload_of(scenario)})).workload;
+}
+
+std::string rounded_bytes(double bytes) {
+  for (const char* unit : {"B", "kB", "MB", "GB"}) {
+    if (bytes < 999.5) return fmt::format("{:.3g} {}", bytes, unit);
+    bytes /= 1000;
+  }
+  return fmt::format("{:.2f} TB", bytes);
+}
+
+}  // namespace wavetank::pipeline

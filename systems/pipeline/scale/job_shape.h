@@ -1,0 +1,56 @@
+// The sources of a job, the origins of its keys, and how much input its state depends on.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "systems/pipeline/spec.h"
+
+namespace wavetank::pipeline {
+
+/// The values from which a keyed operator's keys are drawn.
+struct KeyOrigin {
+  std::string source;  ///< or the key_by that computes the column as `EXPRESSION % COUNT`
+  std::string column;  ///< "": the source's own keys
+  KeysSpec keys;
+  /// Those that receive records at one time.
+  uint64_t active() const { return keys.active != 0 ? keys.active : keys.count; }
+};
+
+/// Empty unless the operator is keyed and all its inputs have generated keys, or a key column that is `uniform` or
+/// `zipf` of constants, `key` or `key_of`. Of several key columns, the one with the most values counts.
+std::vector<KeyOrigin> key_origins(const scenarios::Scenario& scenario, const engine::VertexSpec& vertex);
+
+/// Whether the operator's results depend on how often each key occurs, as the matches of a join do.
+bool depends_on_key_frequency(const engine::VertexSpec& vertex);
+
+struct SourceShape {
+  const engine::VertexSpec* vertex = nullptr;
+  double rate = 0;  ///< real records a second; 0 for a file
+  double record_bytes = 0;
+  uint32_t partitions = 1;
+  Duration horizon = {};        ///< the longest that an operator keeps one of its records
+  uint64_t kept_keys = 0;       ///< the number of its own keys, if an operator keeps state for each of them forever
+  Duration shortest_wait = {};  ///< of the windows that wait for its watermark; 0s: there are none
+  bool is_table = false;        ///< it feeds the table of a temporal join
+
+  /// The input that fills the job's state, in real records.
+  double history_records() const;
+};
+/// The results point into `scenario`.
+std::vector<SourceShape> source_shapes(const scenarios::Scenario& scenario);
+
+/// The tasks of each vertex.
+std::vector<uint32_t> tasks_by_vertex(const engine::JobSpec& job);
+/// 0s unless the operator has tumbling windows.
+Duration tumbling_size(const engine::VertexSpec& vertex);
+/// The workload of that source, which is first made its own.
+WorkloadSpec& own_workload(scenarios::Scenario& scenario, const std::string& source);
+
+inline double seconds_in(Duration duration) { return static_cast<double>(duration.ns) / 1e9; }
+/// At most ten years.
+inline Duration of_seconds(double seconds) { return {static_cast<int64_t>(std::min(seconds, 3e8) * 1e9)}; }
+/// "200 GB", with three digits.
+std::string rounded_bytes(double bytes);
+
+}  // namespace wavetank::pipeline

@@ -1,0 +1,151 @@
+// One instance of each operator processes the input in slices of time.
+#include "systems/pipeline/scale/pilot.h"
+
+#include "engine/external/fallible_operator.h"
+#include "engine/operators/operator.h"
+#include "engine/operators/registry.h"
+#include "systems/pipeline/run/deployment.h"
+#include "systems/pipeline/scale/job_shape.h"
+
+namespace wavetank::pipeline {
+
+namespace {
+
+constexpr int64_t kHistorySlices = 16;
+/// A prime, so that the samples fall on different phases of a window.
+constexpr int64_t kMeasuredSlices = 23;
+
+class Pilot {
+ public:
+  Pilot(engine::JobSpec job, const engine::Plan& plan, const Inputs& inputs)
+      : job_(std::move(job)),
+        inputs_(inputs),
+        operators_(job_.vertices.size()),
+        emitted_(job_.vertices.size()),
+        loads_(job_.vertices.size()) {
+    job_.decimals = inputs.decimals;
+    engine::bind_schemas(job_);
+    for (const engine::ChainPlan& chain : plan.chains)
+      order_.insert(order_.end(), chain.vertices.begin(), chain.vertices.end());
+    for (const uint32_t index : order_)
+      if (const engine::VertexSpec& vertex = job_.vertices[index];
+          vertex.kind == engine::VertexKind::kOperator && !engine::is_fallible(vertex))
+        operators_[index] = engine::type_of_vertex(vertex).make(vertex, job_.decimals);
+  }
+
+  std::vector<VertexLoad> run(Duration history) {
+    read_until_ = Time{} - history - 1_ns;
+    for (int64_t left = kHistorySlices - 1; history != 0_s && left >= 0; --left)
+      process_until(Time{} - history / kHistorySlices * left);
+    std::ranges::fill(loads_, VertexLoad{});
+    const Duration slice = (inputs_.end() - Time{}) / kMeasuredSlices + 1_ns;
+    for (int64_t done = 1; done <= kMeasuredSlices; ++done) {
+      process_until(Time{} + slice * done);
+      sample_state();
+    }
+    for (VertexLoad& load : loads_) {
+      load.rate /= seconds_in(slice * kMeasuredSlices);
+      load.output_rate /= seconds_in(slice * kMeasuredSlices);
+    }
+    return loads_;
+  }
+
+ private:
+  void process_until(Time until) {
+    for (const uint32_t index : order_) {
+      emitted_[index].clear();
+      emitted_[index].results.reset(job_.vertices[index].schema.width());
+    }
+    for (const SourceInput& source : inputs_.sources) read(source, until);
+    read_until_ = until;
+    for (const uint32_t index : order_) {
+      process(index);
+      loads_[index].output_rate += static_cast<double>(emitted_[index].results.size());
+    }
+  }
+
+  void read(const SourceInput& source, Time until) {
+    const size_t index = index_of(source.source);
+    engine::Rows& rows = emitted_[index].results;
+    for (uint32_t p = 0; p < source.workload.partitions(); ++p) {
+      const uint64_t first = source.workload.arrived_by(p, read_until_);
+      if (const uint64_t count = source.workload.arrived_by(p, until) - first; count != 0)
+        source.workload.fill_rows(p, first, count, &rows.extend(count));
+    }
+    for (const engine::Record& row : rows)
+      watermark_ns_ = std::max(watermark_ns_, row.time_ns - source.out_of_order.ns);
+    loads_[index].rate += static_cast<double>(rows.size());
+  }
+
+  void process(uint32_t index) {
+    const engine::VertexSpec& vertex = job_.vertices[index];
+    engine::Operator* const op = operators_[index].get();
+    engine::Emitted& out = emitted_[index];
+    for (size_t side = 0; side < vertex.inputs.size(); ++side) {
+      const engine::Rows& rows = emitted_[index_of(vertex.inputs[side])].results;
+      loads_[index].rate += static_cast<double>(rows.size());
+      if (rows.empty() || vertex.kind == engine::VertexKind::kSink) continue;
+      if (op == nullptr)
+        pass_on(rows, out.results);
+      else if (side == 1 && engine::type_of_vertex(vertex).two_inputs)
+        op->process_second(rows, out);
+      else
+        op->process(rows, out);
+    }
+    constexpr size_t kRoom = 1 << 16;
+    while (op != nullptr && watermark_ns_ != engine::kNoWatermark && !op->advance(watermark_ns_, kRoom, out)) continue;
+  }
+
+  /// For a function or a lookup, whose answers are spread evenly from 0 to 99.
+  static void pass_on(const engine::Rows& rows, engine::Rows& out) {
+    for (const engine::Record& row : rows) {
+      int64_t* const added = std::copy_n(engine::columns_of(row), rows.width(), engine::columns_of(out.push_back(row)));
+      std::fill_n(added, out.width() - rows.width(), static_cast<int64_t>(row.fingerprint % 100));
+    }
+  }
+
+  void sample_state() {
+    for (const uint32_t index : order_) {
+      if (!operators_[index]) continue;
+      const engine::StateEntries entries = operators_[index]->state_entries();
+      loads_[index].state_bytes += static_cast<double>(operators_[index]->state_bytes()) / kMeasuredSlices;
+      loads_[index].entries += static_cast<double>(entries.count) / kMeasuredSlices;
+      loads_[index].entry_bytes += static_cast<double>(entries.bytes) / kMeasuredSlices;
+    }
+  }
+
+  size_t index_of(const std::string& name) const {
+    return static_cast<size_t>(std::ranges::find(job_.vertices, name, &engine::VertexSpec::name) -
+                               job_.vertices.begin());
+  }
+
+  engine::JobSpec job_;
+  const Inputs& inputs_;
+  std::vector<uint32_t> order_;  // topological
+  std::vector<std::unique_ptr<engine::Operator>> operators_;
+  std::vector<engine::Emitted> emitted_;
+  std::vector<VertexLoad> loads_;
+  Time read_until_;
+  int64_t watermark_ns_ = engine::kNoWatermark;
+};
+
+}  // namespace
+
+std::vector<VertexLoad> run_pilot(scenarios::Scenario scenario) {
+  scenario.faults = {};
+  engine::JobSpec& job = job_of(scenario);
+  Duration history;
+  for (engine::VertexSpec& vertex : job.vertices) {
+    if (vertex.kind != engine::VertexKind::kSource || !workload_of(scenario, vertex.name).file.empty()) continue;
+    history = std::max(history, workload_of(scenario, vertex.name).scaling.history);
+    // Routing by key costs time and memory, and changes no rate.
+    std::erase_if(vertex.settings, [](const Setting& setting) { return setting.key == "partition_by"; });
+    vertex.settings.push_back({"partition_by", {"round_robin"}});
+  }
+  const engine::Plan plan = engine::make_plan(job);
+  const Inputs inputs = make_inputs(scenario, plan, 1);
+  if (!inputs.problems.empty()) return std::vector<VertexLoad>(job.vertices.size());
+  return Pilot(job, plan, inputs).run(history);
+}
+
+}  // namespace wavetank::pipeline

@@ -1,0 +1,160 @@
+// Deriving the scenario that a run simulates from the one with real numbers.
+#include "systems/pipeline/scale/scale.h"
+
+#include <fmt/format.h>
+
+#include "engine/external/table_read.h"
+#include "engine/operators/registry.h"
+#include "systems/pipeline/scale/job_shape.h"
+#include "systems/pipeline/scale/pilot.h"
+#include "systems/pipeline/scale/scaled_input.h"
+#include "systems/pipeline/scale/shortages.h"
+#include "systems/pipeline/scale/state_sizes.h"
+
+namespace wavetank::pipeline {
+
+namespace {
+
+constexpr double kSketchRecords = 60'000;
+
+/// Applies the weights of `scale` to a copy of `real`, and measures the result.
+scenarios::Scenario piloted(const scenarios::Scenario& real, Duration warm_up, Scale& scale) {
+  scenarios::Scenario derived = real;
+  derived.warm_up = warm_up;
+  scale_input(real, scale, derived);
+  remove_padding(job_of(derived));
+  scale.loads = run_pilot(derived);
+  scale.real_state = real_state_bytes(real, scale);
+  return derived;
+}
+
+/// One factor serves all streams: that of the sources' mean size.
+void weigh_record_bytes(scenarios::Scenario& derived) {
+  double real = 0;
+  double simulated = 0;
+  for (const SourceShape& source : source_shapes(derived)) {
+    real += std::max(source.rate, 1.0) * source.record_bytes;
+    simulated += std::max(source.rate, 1.0) * static_cast<double>(engine::row_bytes(source.vertex->schema.width()));
+  }
+  engine::WeightConfig& weight = engine_of(derived).weight;
+  weight.bytes = static_cast<uint32_t>(std::clamp(weight.record * real / simulated + 0.5, 1.0, 1e6));
+}
+
+/// A window emits one result for each key; other operators emit in proportion to their input.
+double output_weight_of(const engine::JobSpec& job, const Scale& scale) {
+  double real = 0;
+  double simulated = 0;
+  for (size_t sink = 0; sink < job.vertices.size(); ++sink) {
+    if (job.vertices[sink].kind != engine::VertexKind::kSink) continue;
+    auto vertex = job.vertices.begin() + static_cast<ptrdiff_t>(sink);
+    while (!vertex->inputs.empty() && engine::window_length(*vertex) == 0_s)
+      vertex = std::ranges::find(job.vertices, vertex->inputs.front(), &engine::VertexSpec::name);
+    const double rate = std::max(scale.loads[sink].rate, 1e-9);
+    simulated += rate;
+    real += rate * (vertex->inputs.empty() ? scale.weight
+                                           : scale.key_weights[static_cast<size_t>(vertex - job.vertices.begin())]);
+  }
+  return real / simulated;
+}
+
+/// The checks of the output count simulated records.
+void scale_expected_counts(ExpectedOutput& expect, uint32_t weight) {
+  const auto divide = [&](std::optional<CountRange>& range) {
+    if (!range) return;
+    range->least = (range->least + weight - 1) / weight;
+    if (range->most != CountRange().most) range->most /= weight;
+  };
+  divide(expect.late);
+  divide(expect.dead_letters);
+  for (SinkExpectation& sink : expect.sinks) {
+    divide(sink.late);
+    divide(sink.dead_letters);
+  }
+}
+
+bool gives_state(const engine::JobSpec& job) {
+  return job.state.bytes != 0 ||
+         std::ranges::any_of(job.vertices, [](const auto& vertex) { return vertex.state.bytes != 0; });
+}
+
+}  // namespace
+
+bool has_real_numbers(const scenarios::Scenario& scenario) {
+  const PipelineSpec& pipeline = pipeline_of(scenario);
+  return pipeline.scale == "auto" || pipeline.start == "warm" || gives_state(pipeline.job) ||
+         pipeline.job.busy.ppb != 0 || pipeline.workload.record_size.bytes != 0 ||
+         std::ranges::any_of(pipeline.source_workloads,
+                             [](const auto& own) { return own.workload.record_size.bytes != 0; });
+}
+
+std::string why_cold(const scenarios::Scenario& scenario) {
+  for (const engine::VertexSpec& vertex : job_of(scenario).vertices) {
+    if (vertex.kind != engine::VertexKind::kSource) continue;
+    if (!workload_of(scenario, vertex.name).file.empty()) return "an event file";
+    if (engine::uses_database(vertex)) return "change data capture";
+  }
+  return system_of(scenario).scale_rules().cold_because;
+}
+
+bool starts_warm(const scenarios::Scenario& scenario) {
+  const PipelineSpec& pipeline = pipeline_of(scenario);
+  return (pipeline.start == "auto" ? pipeline.scale == "auto" : pipeline.start == "warm") && why_cold(scenario).empty();
+}
+
+Scale sketch_scale(const scenarios::Scenario& scenario) {
+  if (const auto& derived = pipeline_of(scenario).derived) return *derived;
+  double records = 0;
+  double largest = 1e6 / engine_of(scenario).weight.record;
+  for (const SourceShape& source : source_shapes(scenario)) {
+    records += source.history_records() + source.rate * seconds_in(workload_of(scenario, source.vertex->name).duration);
+    // Rates are whole records an hour.
+    largest = std::min(largest, source.is_table ? largest : source.rate * 100);
+  }
+  for (const engine::VertexSpec& vertex : job_of(scenario).vertices)
+    if (depends_on_key_frequency(vertex))
+      for (const KeyOrigin& origin : key_origins(scenario, vertex))
+        largest = std::min(largest, static_cast<double>(origin.active()) / 4);
+  Scale scale;
+  scale.weight = static_cast<uint32_t>(
+      std::max(std::min(records / engine_of(scenario).weight.record / kSketchRecords, largest), 1.0));
+  scale.warm = why_cold(scenario).empty();
+  scale.key_weights = choose_key_weights(scenario, scale.weight, std::vector<double>(job_of(scenario).vertices.size()));
+  piloted(scenario, 0_s, scale);
+  return scale;
+}
+
+std::vector<double> real_rates(const scenarios::Scenario& scenario, const Scale& scale) {
+  const double weight = engine_of(scenario).weight.record * (pipeline_of(scenario).derived ? 1.0 : scale.weight);
+  std::vector<double> rates;
+  for (const VertexLoad& load : scale.loads) rates.push_back(load.rate * weight);
+  return rates;
+}
+
+std::optional<scenarios::Scenario> PipelineSystem::derive(const scenarios::Scenario& scenario, uint64_t seed) const {
+  if (pipeline.derived || !has_real_numbers(scenario)) return {};
+  const auto scale = std::make_shared<Scale>();
+  if (pipeline.scale == "auto") scale->weight = choose_weight(scenario).weight;
+  scale->warm = starts_warm(scenario);
+  if (!scale->warm && pipeline.start != "cold" && (pipeline.scale == "auto" || pipeline.start == "warm"))
+    scale->notes.push_back(fmt::format("A job with {} starts cold, with empty state.", why_cold(scenario)));
+  scale->key_weights =
+      choose_key_weights(scenario, scale->weight,
+                         scale->weight > 1 ? real_rates(scenario, sketch_scale(scenario)) : std::vector<double>());
+
+  scenarios::Scenario derived = piloted(scenario, scale->warm ? scale_rules().warm_up : 0_s, *scale);
+  if (pipeline.scale == "auto" || gives_state(pipeline.job)) {
+    scale->reached_state = fit_state(*scale, derived);
+  } else {
+    job_of(derived) = pipeline.job;
+    scale->reached_state = scale->real_state;
+  }
+  scale->output_weight = output_weight_of(pipeline.job, *scale);
+  weigh_record_bytes(derived);
+  scale_expected_counts(expected_output(derived), scale->weight);
+  pipeline_of(derived).derived = scale;
+  for (const Shortage& shortage : find_shortages(derived, *scale)) scale->notes.push_back(shortage.sentence());
+  dynamic_cast<PipelineSystem&>(*derived.system.get()).apply_scale(derived, seed);
+  return derived;
+}
+
+}  // namespace wavetank::pipeline

@@ -1,0 +1,74 @@
+// Scale: what a run derives from the real numbers of a job.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "systems/pipeline/system.h"
+
+namespace wavetank::pipeline {
+
+/// What an engine needs of a scaled or warm run.
+struct ScaleRules {
+  Duration warm_up;  ///< enough to start, process the history and commit it, with free resources
+  Duration commit_interval;
+  uint32_t largest_weight = UINT32_MAX;
+  std::string weight_limit = {};  ///< the key behind `largest_weight`
+  std::string cold_because = {};  ///< "pipeline copies"; "": it can start warm
+  /// For the choice of the weight and the estimate: seconds of CPU that the simulation takes
+  double history_record_cost = 4e-6;  ///< for a record of the history,
+  double live_record_cost = 16e-6;    ///< for a later record that travels alone,
+  double idle_cost = 0;               ///< and for a simulated second of the engine's periodic work
+  bool checkpoints_to_store = false;
+};
+
+/// What a pilot has measured at one vertex, in simulated units.
+struct VertexLoad {
+  double rate = 0;  ///< input records a second; of a source: its records
+  double output_rate = 0;
+  double state_bytes = 0;  ///< without padding; the mean over the run, like the next two
+  double entries = 0;      ///< to which `entry_size` applies
+  double entry_bytes = 0;  ///< their part of `state_bytes`
+};
+
+struct Scale {
+  uint32_t weight = 1;  ///< the one that `scale: auto` chose; 1 without it
+  bool warm = false;
+  Duration history;  ///< the longest of any source
+  /// These are indexed like JobSpec::vertices.
+  std::vector<VertexLoad> loads;
+  std::vector<uint32_t> key_weights;  ///< real keys for each simulated key of a keyed operator
+  std::vector<double> real_state;     ///< bytes, as asked or as the entries make it
+  std::vector<double> reached_state;  ///< bytes, as simulated
+  double output_weight = 1;           ///< real results for each simulated one
+  std::vector<std::string> notes;
+  std::vector<std::string> differences;  ///< these make a run inconclusive
+};
+
+/// All functions of this folder take a valid scenario.
+inline const PipelineSystem& system_of(const scenarios::Scenario& scenario) {
+  return dynamic_cast<const PipelineSystem&>(*scenario.system.get());
+}
+
+/// Whether the scenario has `scale: auto`, `start: warm`, `state`, `busy` or `record_size`.
+bool has_real_numbers(const scenarios::Scenario& scenario);
+/// Reports those that contradict the job or each other.
+void check_real_numbers(scenarios::Reading& reading);
+
+/// Why the job cannot start warm, as a noun phrase; "" if it can.
+std::string why_cold(const scenarios::Scenario& scenario);
+bool starts_warm(const scenarios::Scenario& scenario);
+
+struct WeightChoice {
+  uint32_t weight = 1;
+  std::string limit = {};  ///< what kept it below the weight of a cheap run; "": nothing
+};
+/// The weight of `scale: auto`.
+WeightChoice choose_weight(const scenarios::Scenario& scenario);
+
+/// The loads and the state of the warm job, from a small pilot. Takes milliseconds.
+Scale sketch_scale(const scenarios::Scenario& scenario);
+/// The real records a second that reach each vertex. `scale` is a sketch of `scenario`, or what it was derived with.
+std::vector<double> real_rates(const scenarios::Scenario& scenario, const Scale& scale);
+
+}  // namespace wavetank::pipeline

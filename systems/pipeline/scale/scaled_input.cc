@@ -1,0 +1,150 @@
+// Keys are divided like the rate, so that each simulated key has the traffic of a real one.
+#include "systems/pipeline/scale/scaled_input.h"
+
+#include <fmt/format.h>
+
+#include "engine/expression/syntax.h"
+#include "engine/operators/keyed_types.h"
+#include "engine/operators/log_source.h"
+#include "systems/pipeline/scale/weight.h"
+
+namespace wavetank::pipeline {
+
+namespace {
+
+/// Of an operator that sees the whole input. Its busiest task then has about a tenth more keys than the average.
+constexpr double kBalancedKeysPerTask = 256;
+constexpr double kMostHistoryRecords = 4e6;
+
+uint64_t divided(uint64_t count, uint32_t weight) { return count == 0 ? 0 : (count - 1) / weight + 1; }
+
+bool share_keys(const std::vector<KeyOrigin>& left, const std::vector<KeyOrigin>& right) {
+  return std::ranges::find_first_of(left, right, [](const KeyOrigin& a, const KeyOrigin& b) {
+           return a.source == b.source && a.column == b.column;
+         }) != left.end();
+}
+
+void fold_column(std::vector<std::string>& columns, const std::string& name, uint64_t count) {
+  for (std::string& column : columns)
+    if (engine::split_name(column).name == name) column += fmt::format(" % {}", count);
+}
+
+void scale_keys(const KeyOrigin& origin, uint32_t weight, scenarios::Scenario& derived) {
+  const uint64_t count = divided(origin.keys.count, weight);
+  engine::VertexSpec& vertex = *std::ranges::find(job_of(derived).vertices, origin.source, &engine::VertexSpec::name);
+  if (vertex.kind != engine::VertexKind::kSource)
+    return fold_column(std::ranges::find(vertex.settings, "columns", &Setting::key)->values, origin.column, count);
+  WorkloadSpec& workload = own_workload(derived, origin.source);
+  if (!origin.column.empty()) {
+    fold_column(workload.columns, origin.column, count);
+  } else if (origin.keys.active == 0) {
+    workload.scaling.folded_keys = count;
+  } else {
+    workload.keys.count = count;
+    workload.keys.active = divided(origin.keys.active, weight);
+  }
+}
+
+void scale_all_keys(const scenarios::Scenario& real, Scale& scale, scenarios::Scenario& derived) {
+  const std::vector<engine::VertexSpec>& vertices = job_of(real).vertices;
+  for (size_t i = 0; i < vertices.size(); ++i) {
+    const std::vector<KeyOrigin> origins = key_origins(real, vertices[i]);
+    for (const KeyOrigin& origin : origins)
+      if (scale.key_weights[i] > 1)
+        scale_keys(origin, scale.key_weights[i], workload_of(real, origin.source),
+                   own_workload(derived, origin.source));
+    if (origins.empty() && depends_on_key_frequency(vertices[i]))
+      scale.differences.push_back(
+          fmt::format("The keys of '{}' could not be scaled with the rate, so its results and its state may differ "
+                      "from the real job's. Key it by a column that is key, key_of(), uniform() or zipf().",
+                      vertices[i].name));
+  }
+}
+
+void scale_rates(const scenarios::Scenario& real, Scale& scale, scenarios::Scenario& derived) {
+  for (const SourceShape& source : source_shapes(real)) {
+    WorkloadSpec& workload = own_workload(derived, source.vertex->name);
+    if (workload.out_of_order != 0_s)
+      workload.scaling.tolerated_lag = engine::settings_from<engine::LogSourceSettings>(*source.vertex).out_of_order;
+    // More versions of a table's rows change no match.
+    const double rate = std::max(source.rate, source.is_table ? least_simulated_rate(source) * scale.weight : 0);
+    if (rate > source.rate) {
+      workload.rate.per_hour = static_cast<uint64_t>(rate * 3600);
+      scale.notes.push_back(
+          fmt::format("The table '{}' is updated {:.0f} times a second, so that its watermark advances.",
+                      source.vertex->name, rate));
+    }
+    if (const Duration gap = of_seconds(source.partitions * (scale.weight - 1.0) / std::max(rate, 1e-6));
+        source.shortest_wait != 0_s && gap >= 500_ms)
+      scale.notes.push_back(
+          fmt::format("The few simulated records of '{}' delay its watermark, and so the results, by about {}.",
+                      source.vertex->name, for_people(gap)));
+  }
+}
+
+void add_history(const scenarios::Scenario& real, Scale& scale, scenarios::Scenario& derived) {
+  // A tumbling window that is longer than the run ends with it, so that it is nearly full.
+  Duration ahead;
+  for (const engine::VertexSpec& vertex : job_of(real).vertices)
+    ahead = std::max(ahead, tumbling_size(vertex) - workload_of(real).duration);
+  for (const SourceShape& source : source_shapes(real)) {
+    WorkloadSpec& workload = own_workload(derived, source.vertex->name);
+    WorkloadScaling& scaling = workload.scaling;
+    const double rate =
+        static_cast<double>(std::max<uint64_t>(workload.rate.per_hour / engine_of(derived).weight.record, 1)) / 3600;
+    if (source.kept_keys != 0)
+      scaling.swept_keys = scaling.folded_keys != 0 ? scaling.folded_keys : workload.keys.count;
+    const Duration lag = engine::settings_from<engine::LogSourceSettings>(*source.vertex).out_of_order;
+    const Duration needed = source.horizon + lag + of_seconds(static_cast<double>(scaling.swept_keys) / rate);
+    const Duration history = std::min(needed, of_seconds(kMostHistoryRecords / rate));
+    if (history < needed) {
+      scaling.swept_keys = std::min(scaling.swept_keys, static_cast<uint64_t>(kMostHistoryRecords));
+      scale.differences.push_back(
+          fmt::format("The state needs {} of input from '{}', but a warm start generates only {} at this weight.",
+                      for_people(needed), source.vertex->name, for_people(history)));
+    }
+    scaling.history = history + derived.warm_up;
+    workload.ahead = ahead;
+    scale.history = std::max(scale.history, history);
+  }
+}
+
+}  // namespace
+
+std::vector<uint32_t> choose_key_weights(const scenarios::Scenario& real, uint32_t weight,
+                                         std::span<const double> rates) {
+  const std::vector<engine::VertexSpec>& vertices = job_of(real).vertices;
+  const std::vector<uint32_t> tasks = tasks_by_vertex(job_of(real));
+  std::vector<std::vector<KeyOrigin>> origins;
+  std::vector<uint32_t> weights;  // 0: exactly `weight`, whatever other operators prefer
+  for (size_t i = 0; i < vertices.size(); ++i) {
+    origins.push_back(key_origins(real, vertices[i]));
+    // Imbalance hardly matters at an operator with little load, whose additional keys would overstate its state.
+    const double share = rates.empty() ? 1 : rates[i] / std::max(std::ranges::max(rates), 1e-9);
+    const double fewest = std::max(kBalancedKeysPerTask * tasks[i] * share * share * share, 1.0);
+    double most = origins[i].empty() ? 1 : weight;
+    for (const KeyOrigin& origin : origins[i])
+      most = std::clamp(static_cast<double>(origin.active()) / fewest, 1.0, most);
+    weights.push_back(depends_on_key_frequency(vertices[i]) ? 0 : static_cast<uint32_t>(most));
+  }
+  for (bool changed = true; std::exchange(changed, false);)
+    for (size_t a = 0; a < vertices.size(); ++a)
+      for (size_t b = 0; b < vertices.size(); ++b)
+        if (weights[b] < weights[a] && share_keys(origins[a], origins[b])) {
+          weights[a] = weights[b];
+          changed = true;
+        }
+  std::ranges::replace(weights, 0U, weight);
+  return weights;
+}
+
+void scale_input(const scenarios::Scenario& real, Scale& scale, scenarios::Scenario& derived) {
+  engine_of(derived).weight.record *= scale.weight;
+  if (scale.weight > 1) {
+    scale_all_keys(real, scale, derived);
+    scale_rates(real, scale, derived);
+  }
+  if (scale.warm) add_history(real, scale, derived);
+}
+
+}  // namespace wavetank::pipeline

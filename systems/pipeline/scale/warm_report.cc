@@ -1,0 +1,154 @@
+// Comparing a derived scenario with its real numbers, and converting its counts.
+#include "systems/pipeline/scale/warm_report.h"
+
+#include <fmt/format.h>
+
+#include <numeric>
+
+#include "systems/pipeline/caveats.h"
+#include "systems/pipeline/scale/job_shape.h"
+#include "systems/pipeline/scale/scale.h"
+
+namespace wavetank::pipeline {
+
+namespace {
+
+uint64_t input_until(const Deployment& deployment, Time until) {
+  uint64_t records = 0;
+  for (const SourceInput& source : deployment.inputs.sources)
+    for (uint32_t p = 0; p < source.workload.partitions(); ++p) records += source.workload.arrived_by(p, until);
+  return records;
+}
+
+/// Returns how much of `amount` there was to subtract.
+uint64_t deduct(uint64_t& count, uint64_t amount) {
+  amount = std::min(count, amount);
+  count -= amount;
+  return amount;
+}
+
+/// The history is taken from the harmless fates in proportion, so that no loss is hidden.
+void deduct_history(Accounting& accounting, uint64_t history) {
+  const uint64_t harmless = accounting.delivered + accounting.filtered + accounting.pending;
+  if (harmless == 0) return;
+  const auto share = [&](uint64_t count) {
+    return static_cast<uint64_t>(static_cast<unsigned __int128>(history) * count / harmless);
+  };
+  uint64_t deducted = deduct(accounting.filtered, share(accounting.filtered));
+  deducted += deduct(accounting.pending, share(accounting.pending));
+  deducted += deduct(accounting.delivered, history - deducted);
+  accounting.input -= deducted;
+}
+
+void leave_out_history(const Deployment& deployment, scenarios::RunReport& report) {
+  const uint64_t input = input_until(deployment, Time{});
+  const uint64_t output = deployment.tail.records_at(Time{});
+  deduct(report.counts.input_records, input);
+  deduct(report.counts.output_records, output);
+  for (scenarios::ProgressSample& sample : report.progress) {
+    for (uint64_t* count : {&sample.read, &sample.read_without_faults, &sample.offered}) deduct(*count, input);
+    deduct(sample.committed, output);
+  }
+  if (report.details.accounting) deduct_history(*report.details.accounting, input);
+}
+
+void check_warm_start(const Deployment& deployment, const faults::History& history, Details& details) {
+  const uint64_t due = input_until(deployment, Time{} - deployment.scenario->warm_up);
+  const auto read = static_cast<uint64_t>(faults::progress_of(history).at(Time{}));
+  if (read < due)
+    add_caveat(kScaledRun,
+               fmt::format("The warm start is incomplete: at time 0, the job had read {} % of its history. Set `start: "
+                           "cold` to see how it starts.",
+                           100 * read / due),
+               true, details);
+}
+
+void add_input_figures(const Deployment& deployment, std::vector<scenarios::ReachedFigure>& figures) {
+  const scenarios::Scenario& scenario = *deployment.scenario;
+  const engine::WeightConfig& weight = engine_of(scenario).weight;
+  double rate = 0;
+  double asked = 0;
+  double reached = 0;
+  bool sized = false;
+  for (const SourceShape& source : source_shapes(scenario)) {
+    sized |= workload_of(scenario, source.vertex->name).record_size.bytes != 0;
+    rate += source.rate;
+    asked += source.rate * source.record_bytes;
+    reached += source.rate * static_cast<double>(engine::row_bytes(source.vertex->schema.width())) *
+               weight.record_bytes() / weight.record;
+  }
+  if (sized && rate > 0)
+    figures.push_back({"mean record size", rounded_bytes(asked / rate), rounded_bytes(reached / rate)});
+}
+
+void add_state_figures(const engine::JobSpec& job, const Scale& scale, std::optional<uint64_t> measured,
+                       std::vector<scenarios::ReachedFigure>& figures) {
+  const auto asked = [](ByteSize size) {
+    return size.bytes == 0 ? "" : rounded_bytes(static_cast<double>(size.bytes));
+  };
+  const double mean = std::accumulate(scale.reached_state.begin(), scale.reached_state.end(), 0.0);
+  if (mean > 0) figures.push_back({"mean state", asked(job.state), rounded_bytes(mean)});
+  for (size_t i = 0; i < job.vertices.size(); ++i)
+    if (const engine::VertexSpec& vertex = job.vertices[i]; vertex.state.bytes != 0)
+      figures.push_back({"state of " + vertex.name, asked(vertex.state), rounded_bytes(scale.reached_state[i])});
+  if (mean > 0 && measured)
+    figures.push_back({"state at the start", "", rounded_bytes(static_cast<double>(*measured))});
+}
+
+}  // namespace
+
+void report_scaled_run(const Deployment& deployment, const faults::History& history, MeasuredLoad measured,
+                       scenarios::RunReport& report) {
+  const scenarios::Scenario& scenario = *deployment.scenario;
+  const Scale& scale = *pipeline_of(scenario).derived;
+  const engine::JobSpec& job = job_of(scenario);
+  std::vector<scenarios::ReachedFigure>& figures = report.scale->figures;
+  figures.clear();
+  add_input_figures(deployment, figures);
+  add_state_figures(job, scale, measured.state_bytes, figures);
+  if (measured.busy)
+    figures.push_back({"busy", job.busy.ppb == 0 ? "" : fmt::format("{:g} %", job.busy.ppb / 1e7),
+                       fmt::format("{:.0f} %", 100 * *measured.busy)});
+  if (job.busy.ppb != 0)
+    figures.push_back(
+        {"CPU time per record and operator", "", for_people({engine_of(scenario).costs.per_record.ps / 1000})});
+  if (!scale.warm) return;
+  check_warm_start(deployment, history, report.details);
+  leave_out_history(deployment, report);
+}
+
+std::optional<scenarios::ScaleReport> PipelineSystem::scale_report() const {
+  if (!pipeline.derived) return {};
+  const Scale& scale = *pipeline.derived;
+  return scenarios::ScaleReport{scale.weight, scale.warm, scale.history, {}, scale.notes};
+}
+
+void PipelineSystem::convert_to_real(scenarios::RunResult& result) const {
+  if (!pipeline.derived) return;
+  const Scale& scale = *pipeline.derived;
+  for (const std::string& text : scale.differences) add_caveat(kScaledRun, text, true, result.details);
+  const auto inputs = [&](auto&... counts) { ((counts *= scale.weight), ...); };
+  const auto outputs = [&](uint64_t& count) {
+    count = static_cast<uint64_t>(static_cast<double>(count) * scale.output_weight);
+  };
+  scenarios::RunCounts& counts = result.counts;
+  inputs(counts.input_records, counts.late_records, counts.late_inputs, counts.dead_letters, counts.reread_records);
+  outputs(counts.output_records);
+  for (scenarios::ProgressSample& sample : result.progress) {
+    inputs(sample.read, sample.read_without_faults, sample.offered);
+    outputs(sample.committed);
+  }
+  for (scenarios::CopyResult& copy : result.copies) {
+    inputs(copy.input_records);
+    outputs(copy.output_records);
+  }
+  if (result.consumer) {
+    outputs(result.consumer->latency.results);
+    outputs(result.consumer->latency.censored);
+  }
+  if (std::optional<Accounting>& a = result.details.accounting)
+    inputs(a->input, a->delivered, a->filtered, a->pending, a->lost, a->late, a->refused, a->timed_out, a->dead_letters,
+           a->deleted);
+}
+
+}  // namespace wavetank::pipeline

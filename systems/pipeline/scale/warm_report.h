@@ -1,0 +1,18 @@
+// Reporting a scaled or warm run: what it reached, and its counts without the history.
+#pragma once
+
+#include "scenarios/run/extended_instance.h"
+#include "systems/pipeline/run/deployment.h"
+
+namespace wavetank::pipeline {
+
+struct MeasuredLoad {
+  std::optional<double> busy;
+  std::optional<uint64_t> state_bytes;
+};
+
+/// `report` must have a scale, and its counts must be complete.
+void report_scaled_run(const Deployment& deployment, const faults::History& history, MeasuredLoad measured,
+                       scenarios::RunReport& report);
+
+}  // namespace wavetank::pipeline

@@ -1,0 +1,101 @@
+// The weight is the smallest that makes a run cheap, unless it would distort the job.
+#include "systems/pipeline/scale/weight.h"
+
+#include <fmt/format.h>
+
+#include "engine/external/lookup.h"
+#include "engine/operators/keyed_types.h"
+#include "engine/operators/log_source.h"
+#include "systems/pipeline/scale/scale.h"
+
+namespace wavetank::pipeline {
+
+namespace {
+
+/// The CPU time that the records of one run may cost.
+constexpr double kRecordBudgetSeconds = 4.5;
+/// Fewer keys would load the tasks too unevenly.
+constexpr double kFewestKeysPerTask = 32;
+/// A record cannot be divided, so it must not block a task or a link for long.
+constexpr double kLongestRecordSeconds = 1;
+constexpr double kLargestRecordBytes = 4e6;
+/// Of a lookup, so that rounding changes its capacity by a fifth at most.
+constexpr double kFewestRequests = 5;
+
+class WeightLimit {
+ public:
+  void at_most(double weight, std::string reason) {
+    if (weight >= largest_) return;
+    largest_ = weight;
+    reason_ = std::move(reason);
+  }
+
+  /// Weights are round numbers, so that small changes to a scenario keep its input.
+  WeightChoice nearest(double wanted) const {
+    uint32_t chosen = 1;
+    for (uint32_t power = 1;; power *= 10)
+      for (const uint32_t digit : {2U, 3U, 5U, 10U}) {
+        if (chosen >= wanted) return {chosen};
+        if (digit * power > largest_) return {chosen, reason_};
+        chosen = digit * power;
+      }
+  }
+
+ private:
+  double largest_ = 100'000;
+  std::string reason_ = "the largest weight";
+};
+
+void limit_by_operators(const scenarios::Scenario& scenario, WeightLimit& limit) {
+  const engine::JobSpec& job = job_of(scenario);
+  const std::vector<uint32_t> tasks = tasks_by_vertex(job);
+  for (size_t i = 0; i < job.vertices.size(); ++i) {
+    const engine::VertexSpec& vertex = job.vertices[i];
+    const int64_t cost = std::max({engine::own_cost(vertex).ps, engine_of(scenario).costs.per_record.ps, int64_t{1}});
+    limit.at_most(kLongestRecordSeconds * 1e12 / static_cast<double>(cost), "the CPU time per record");
+    if (engine::is_lookup(vertex)) {
+      const engine::LookupSettings lookup = engine::lookup_settings(vertex);
+      for (const uint32_t capacity : {lookup.capacity, lookup.service_capacity})
+        if (capacity != 0)
+          limit.at_most(capacity / kFewestRequests, fmt::format("the capacity of the lookup '{}'", vertex.name));
+    }
+    if (!depends_on_key_frequency(vertex)) continue;
+    for (const KeyOrigin& origin : key_origins(scenario, vertex))
+      limit.at_most(static_cast<double>(origin.active()) / tasks[i] / kFewestKeysPerTask,
+                    fmt::format("the small number of keys of '{}' ({})", vertex.name, origin.active()));
+  }
+}
+
+}  // namespace
+
+double least_simulated_rate(const SourceShape& source) {
+  if (source.shortest_wait == 0_s) return 0;
+  Duration gap = std::min(source.shortest_wait / 10, 5_s);
+  if (const Duration idle = engine::settings_from<engine::LogSourceSettings>(*source.vertex).idle_timeout; idle != 0_s)
+    gap = std::min(gap, idle / 4 + 1_ns);
+  return std::min(source.partitions / seconds_in(gap), source.rate);
+}
+
+WeightChoice choose_weight(const scenarios::Scenario& scenario) {
+  const ScaleRules rules = system_of(scenario).scale_rules();
+  WeightLimit limit;
+  limit.at_most(rules.largest_weight, rules.weight_limit);
+  limit_by_operators(scenario, limit);
+  const bool warm = starts_warm(scenario);
+  double cost = 0;
+  for (const SourceShape& source : source_shapes(scenario)) {
+    const std::string& name = source.vertex->name;
+    if (source.rate == 0) limit.at_most(1, fmt::format("the event file of '{}'", name));
+    limit.at_most(kLargestRecordBytes / source.record_bytes, "the record size");
+    if (const double least = least_simulated_rate(source); least > 0 && !source.is_table)
+      limit.at_most(source.rate / least,
+                    fmt::format("the low rate per partition of '{}', whose watermark must advance", name));
+    cost += source.rate * seconds_in(workload_of(scenario, name).duration) * rules.live_record_cost;
+    const auto table_rows =
+        static_cast<double>(engine::settings_from<engine::LogSourceSettings>(*source.vertex).table_rows);
+    cost += (warm ? source.history_records() : table_rows) * rules.history_record_cost;
+  }
+  return limit.nearest(cost / kRecordBudgetSeconds);
+}
+
+}  // namespace wavetank::pipeline
