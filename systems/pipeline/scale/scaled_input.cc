@@ -50,9 +50,7 @@ void scale_all_keys(const scenarios::Scenario& real, Scale& scale, scenarios::Sc
   for (size_t i = 0; i < vertices.size(); ++i) {
     const std::vector<KeyOrigin> origins = key_origins(real, vertices[i]);
     for (const KeyOrigin& origin : origins)
-      if (scale.key_weights[i] > 1)
-        scale_keys(origin, scale.key_weights[i], workload_of(real, origin.source),
-                   own_workload(derived, origin.source));
+      if (scale.key_weights[i] > 1) scale_keys(origin, scale.key_weights[i], derived);
     if (origins.empty() && depends_on_key_frequency(vertices[i]))
       scale.differences.push_back(
           fmt::format("The keys of '{}' could not be scaled with the rate, so its results and its state may differ "
