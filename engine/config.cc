@@ -440,6 +440,10 @@ const OptionTable& engine_options() {
               "standby_workers", &EngineConfig::standby_workers,
               "So many of `cluster.workers` run no tasks and load each completed snapshot, and the others keep their "
               "own. A restart then needs no download. Flink has no such setting."),
+          option("local_recovery", &EngineConfig::local_recovery,
+                 "Like Flink's execution.state-recovery.from-local: workers keep a copy of their tasks' keyed state, "
+                 "and a task that restarts in its previous slot does not download it. The copies are lost with the "
+                 "worker's process."),
       });
   return table;
 }

@@ -25,8 +25,10 @@ std::vector<FileInfo> valid_copies(std::vector<FileInfo> files) {
 
 }  // namespace
 
-FileClient::FileClient(const std::vector<NodeId>& stores, Duration timeout, uint64_t first_request)
-    : stores_(stores), timeout_(timeout), request_{.request = first_request} {}
+FileClient::FileClient(const std::vector<NodeId>& stores, Duration timeout, uint64_t first_request, Duration part_time)
+    : stores_(stores), timeout_(timeout), part_time_(part_time), request_{.request = first_request} {}
+
+bool FileClient::uses(NodeId node) const { return std::ranges::count(stores_, node) != 0; }
 
 void FileClient::begin(FileRequest request, Bytes body, uint64_t size_bytes, Time now) {
   CHECK(targets_.empty(), "a file operation is in progress");
@@ -36,7 +38,7 @@ void FileClient::begin(FileRequest request, Bytes body, uint64_t size_bytes, Tim
   targets_.assign(stores_.size(), {.send_at = now});
   successes_ = failures_ = 0;
   files_.clear();
-  const Duration allowance = kAllowancePerByte * static_cast<int64_t>(size_bytes);
+  const Duration allowance = part_time_ != 0_s ? part_time_ : kAllowancePerByte * static_cast<int64_t>(size_bytes);
   patience_ = kResendAfter + allowance;
   deadline_ = now + timeout_ + allowance;
 }
@@ -99,6 +101,12 @@ Time FileClient::next_wake() const {
   for (const Target& target : targets_)
     if (!target.answered) wake = std::min(wake, target.send_at);
   return wake;
+}
+
+void FileClient::progressed(Time now) {
+  deadline_ = now + timeout_ + part_time_;
+  for (Target& target : targets_)
+    if (target.send_at != Time::never()) target.send_at = now + patience_;
 }
 
 void FileClient::disconnected(NodeId node, Time now) {

@@ -22,8 +22,10 @@ struct FileResult {
 class FileClient {
  public:
   /// `stores` outlives the client. Requests are numbered from `first_request`, which must be random: a store tells the
-  /// drivers that open the same run apart by it.
-  FileClient(const std::vector<NodeId>& stores, Duration timeout, uint64_t first_request);
+  /// drivers that open the same run apart by it. `part_time` is that of an object store, or 0s.
+  FileClient(const std::vector<NodeId>& stores, Duration timeout, uint64_t first_request, Duration part_time = {});
+
+  bool uses(NodeId node) const;
 
   void open(uint32_t run, Time now);
   void list(uint32_t unit, Time now);
@@ -35,6 +37,8 @@ class FileClient {
   std::vector<std::pair<NodeId, Message>> poll(Time now);
   Time next_wake() const;
   void receive(NodeId from, const Message& reply);
+  /// A part has been transferred, so the timeouts start again.
+  void progressed(Time now);
   /// The connection to a node broke.
   void disconnected(NodeId node, Time now);
   /// The result of the operation, once. After kFailed or kTimedOut, a write may have taken effect.
@@ -53,6 +57,7 @@ class FileClient {
 
   const std::vector<NodeId>& stores_;
   Duration timeout_;
+  Duration part_time_;
   FileRequest request_;
   Bytes body_;
   std::vector<Target> targets_;  ///< parallel to `stores_`; empty between operations

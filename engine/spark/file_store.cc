@@ -42,6 +42,8 @@ StoredCopy parse_copy(std::string_view name) {
 
 class FileStore final : public Actor {
  public:
+  explicit FileStore(uint64_t part_bytes) : transfers_(part_bytes) {}
+
   void start(Env& env) override {
     env_ = &env;
     serial_ = uint64_t{env.incarnation()} << 32;
@@ -50,7 +52,7 @@ class FileStore final : public Actor {
   void wake(TimerId /*timer*/) override { scan_ = env_->disk().list(""); }
 
   void receive(Address from, Message part) override {
-    std::optional<Message> message = reassembly_.receive(from, std::move(part));
+    std::optional<Message> message = transfers_.receive(*env_, from, std::move(part));
     if (!message || message->type != type_of<FileRequest>) return;
     if (!ready_) return early_.push_back({from, std::move(*message)});
     const Job job{from, head_of<FileRequest>(*message)};
@@ -114,8 +116,8 @@ class FileStore final : public Actor {
   }
 
   void reply(const Job& job, FileStatus status, Bytes body = {}) {
-    send_on_connection(*env_, job.client,
-                       make_message(FileReply{job.request.request, status, latest_run_}, std::move(body)));
+    transfers_.send(*env_, job.client,
+                    make_message(FileReply{job.request.request, status, latest_run_}, std::move(body)));
   }
 
   Bytes listing(uint32_t unit) const {
@@ -168,12 +170,13 @@ class FileStore final : public Actor {
         continue;
       }
       env_->disk().remove(file->second.name());
+      if (transfers_.multipart()) env_->disk().sync(file->second.name());
       file = files_.erase(file);
     }
   }
 
   Env* env_ = nullptr;
-  Reassembly reassembly_;
+  FileTransfers transfers_;
   DiskOperation scan_ = 0;
   bool ready_ = false;
   std::vector<std::pair<Address, Message>> early_;  ///< requests that arrived during the scan
@@ -186,6 +189,6 @@ class FileStore final : public Actor {
 
 }  // namespace
 
-std::unique_ptr<Actor> make_file_store() { return std::make_unique<FileStore>(); }
+std::unique_ptr<Actor> make_file_store(uint64_t part_bytes) { return std::make_unique<FileStore>(part_bytes); }
 
 }  // namespace wavetank::spark

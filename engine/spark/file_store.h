@@ -8,6 +8,7 @@
 namespace wavetank::spark {
 
 /// Answers FileRequest. A file is listed only when all of it is on the disk, and is verified when it is read.
-std::unique_ptr<Actor> make_file_store();
+/// Unless `part_bytes` is 0, it is an object store: files travel in parts of that size, and deletions are durable.
+std::unique_ptr<Actor> make_file_store(uint64_t part_bytes);
 
 }  // namespace wavetank::spark

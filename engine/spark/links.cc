@@ -8,13 +8,17 @@ namespace wavetank::spark {
 Links::Links(Env& env, const Application& application, engine::Directory& directory)
     : env_(env),
       directory_(directory),
-      files_(application.stores, application.config.storage_timeout, env.random().next()) {}
+      files_(application.stores, application.config.storage_timeout, env.random().next(),
+             application.request.multipart.part_time),
+      transfers_(application.request.multipart.part_bytes) {}
 
 std::optional<Message> Links::receive(Address from, Message message) {
   directory_.answered(from.node);
   if (message.type == type_of<engine::NotLeading> && !engine::follow_redirection(directory_, env_, from, message))
     return {};
-  std::optional<Message> whole = reassembly_.receive(from, std::move(message));
+  if (!files_.uses(from.node)) return reassembly_.receive(from, std::move(message));
+  if (transfers_.multipart() && message.type == type_of<Chunk>) files_.progressed(env_.now());
+  std::optional<Message> whole = transfers_.receive(env_, from, std::move(message));
   if (!whole || whole->type != type_of<FileReply>) return whole;
   files_.receive(from.node, *whole);
   return {};
@@ -44,7 +48,7 @@ void Links::poll(engine::PartitionWriter& writer) {
 }
 
 void Links::poll_files() {
-  for (auto& [store, request] : files_.poll(env_.now())) send_on_connection(env_, {store}, std::move(request));
+  for (auto& [store, request] : files_.poll(env_.now())) transfers_.send(env_, {store}, std::move(request));
   wake_by(files_.next_wake());
 }
 

@@ -34,7 +34,8 @@ class Links {
   Env& env_;
   engine::Directory& directory_;
   FileClient files_;
-  Reassembly reassembly_;
+  FileTransfers transfers_;
+  Reassembly reassembly_;  ///< of shuffle blocks
   Time wake_ = Time::never();
   Time armed_ = Time::never();
 };

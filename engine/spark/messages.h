@@ -117,6 +117,7 @@ struct FetchedBlocks {
 };
 
 /// A part of a message that is too large for the network. Body: a part of that message's body.
+/// Without a body, it asks for the part at `offset` of a multipart transfer.
 struct Chunk {
   static constexpr std::string_view kName = "stream.chunk";
   MessageType type = 0;

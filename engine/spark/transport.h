@@ -22,4 +22,31 @@ class Reassembly {
   std::map<Address, BytesBuilder> bodies_;
 };
 
+/// One actor's end of its connections with the checkpoint storage. An object store's files travel one part at a time,
+/// so that the transfers of an executor share its bandwidth: a delta does not wait for a whole snapshot.
+class FileTransfers {
+ public:
+  /// `part_bytes` is weighted. With 0, a file is sent at once.
+  explicit FileTransfers(uint64_t part_bytes) : part_bytes_(part_bytes) {}
+
+  bool multipart() const { return part_bytes_ != 0; }
+  /// A message of several parts replaces an unfinished one to the same address.
+  void send(Env& env, Address to, Message message);
+  /// As Reassembly::receive. Requests or sends the next part.
+  std::optional<Message> receive(Env& env, Address from, Message message);
+
+ private:
+  struct Outgoing {
+    Message message;
+    size_t sent = 0;
+  };
+
+  size_t part_size(const Bytes& body) const;
+  void send_part(Env& env, Address to, size_t offset);
+
+  uint64_t part_bytes_;
+  std::map<Address, Outgoing> outgoing_;
+  Reassembly reassembly_;
+};
+
 }  // namespace wavetank::spark

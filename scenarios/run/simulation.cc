@@ -72,7 +72,7 @@ void Simulation::add_nodes() {
     const Role& role = roster_.role_of(node.id);
     CHECK(role.cores > 0, "the role `{}` has no cores", role.name);
     NodeSpec spec{.name = node.name, .role = node.role, .index = node.index, .cores = role.cores, .zone = node.zone};
-    if (capacity != 0 && !role.client) spec.disk_capacity_bytes = capacity;
+    if (capacity != 0 && !role.client && !role.per_client) spec.disk_capacity_bytes = capacity;
     if (const std::vector<uint32_t>& speeds = role.speeds_permille; !speeds.empty())
       spec.speed_permille = speeds[node.index % speeds.size()];
     spec.boot = [this, &node] {

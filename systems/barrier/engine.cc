@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "engine/barrier/roles/roles.h"
+#include "engine/barrier/store/transfer.h"
 #include "engine/events/events.h"
 #include "env/check.h"
 #include "systems/barrier/checks/declared_services.h"
@@ -20,6 +21,7 @@
 #include "systems/barrier/world/job_progress.h"
 #include "systems/barrier/world/rescale_client.h"
 #include "systems/barrier/world/vocabulary.h"
+#include "systems/pipeline/object_store.h"
 #include "systems/pipeline/workload/partitioning.h"
 
 namespace wavetank::barrier {
@@ -30,22 +32,28 @@ using engine::EventKind;
 class BarrierEngine final : public pipeline::StreamEngine {
  public:
   explicit BarrierEngine(pipeline::PipelineContext& context)
-      : StreamEngine(context), input_topics_(pipeline::input_topics(scenario())), progress_(context), checks_(context) {
+      : StreamEngine(context),
+        config_(pipeline::engine_of(scenario())),
+        input_topics_(pipeline::input_topics(scenario())),
+        progress_(context),
+        checks_(context) {
     deployment().layout.coordinator = roster().nodes_of("coordinator").front();
+    const uint64_t tasks = pipeline::machines_of(scenario()).workers.slots * deployment().plan.chains.size();
+    config_.request.multipart = pipeline::multipart_config(scenario(), tasks * config_.checkpoint.max_concurrent,
+                                                           engine::barrier::kDigestBytes * config_.weight.state);
   }
 
   std::unique_ptr<Actor> boot(const NodePlace& node) override {
     pipeline::Deployment& job = deployment();
-    const engine::EngineConfig& config = pipeline::engine_of(scenario());
     const pipeline::WorkersSpec& workers = pipeline::machines_of(scenario()).workers;
-    if (node.role == "coordinator") return engine::barrier::make_coordinator(config, job.layout, job.variants);
+    if (node.role == "coordinator") return engine::barrier::make_coordinator(config_, job.layout, job.variants);
     if (node.role == "worker")
-      return engine::barrier::make_worker(workers.slots, config, job.layout, job.lineage, &job.arrivals,
+      return engine::barrier::make_worker(workers.slots, config_, job.layout, job.lineage, &job.arrivals,
                                           {workers.memory, scenario().cluster.disk.bandwidth}, &input_topics_);
-    if (node.role == "store") return engine::barrier::make_store(config, job.layout);
+    if (node.role == "store") return engine::barrier::make_store(config_, job.layout);
     CHECK(node.role == "service", "the barrier engine has no role `{}`", node.role);
     return engine::barrier::make_service(job.job.vertices[std::next(job.layout.services.begin(), node.index)->first],
-                                         config);
+                                         config_);
   }
 
   std::vector<std::unique_ptr<Actor>> console_actors() override {
@@ -179,6 +187,7 @@ class BarrierEngine final : public pipeline::StreamEngine {
   }
 
  private:
+  engine::EngineConfig config_;
   engine::InputTopics input_topics_;
   JobProgress progress_;
   BarrierMilestones milestones_;

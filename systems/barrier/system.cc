@@ -98,7 +98,8 @@ Roster BarrierSystem::roster() const {
       .add({.name = "store",
             .count = machines.stores,
             .disk_read = machines.store_disk.read,
-            .disk_write = machines.store_disk.write})
+            .disk_write = machines.store_disk.write,
+            .per_client = machines.object_store.per_client})
       .add({.name = "client", .count = machines.clients, .client = true, .needed_peers = std::vector<std::string>()})
       .add({.name = "console",
             .client = true,

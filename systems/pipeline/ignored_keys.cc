@@ -32,6 +32,10 @@ const std::vector<SystemKey>& keys_of_some_systems() {
       {"cluster.coordinators", {"kafka-streams"}, "the brokers coordinate the instances"},
       {"cluster.stores", {"kafka-streams", "active-replicas"}, "this system has no snapshot store"},
       {"cluster.store_disk", {"kafka-streams", "active-replicas"}, "this system has no snapshot store"},
+      {"cluster.object_store",
+       {"kafka-streams", "kafka-consumer", "active-replicas"},
+       "this system has no snapshot store"},
+      {"cluster.object_store", {"storm"}, "Storm keeps its state in a database; use cluster.store_disk"},
       {"cluster.workers.slots", {"kafka-streams"}, "use streams.threads"},
       {"cluster.workers.slots", {"spark"}, "an executor runs one task per core; use cluster.workers.cores"},
       {"cluster.workers.slots", {"storm"}, "use storm.workers"},
@@ -102,7 +106,8 @@ std::vector<IgnoredFault> PipelineSystem::ignored_faults(const scenarios::Scenar
   const std::string_view system = scenario.system.kind().name;
   constexpr std::string_view kNoCpuTime = "the selected nodes spend no simulated CPU time";
   std::vector<IgnoredFault> faults{{"slow_cpu", kNoCpuTime, {"client", "console", "controller"}, true}};
-  if (system == "spark") faults.push_back({"slow_cpu", kNoCpuTime, {"client", "console", "controller", "store"}});
+  if (system == "spark" || machines.object_store.per_client)
+    faults.push_back({"slow_cpu", kNoCpuTime, {"client", "console", "controller", "store"}});
   if (system == "storm")
     faults.push_back({"slow_cpu", kNoCpuTime, {"client", "console", "controller", "store", "coordinator"}});
   for (const std::string_view kind : {"clock_skew", "clock_drift"}) {

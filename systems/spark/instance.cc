@@ -15,6 +15,7 @@
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/pipeline/checks/gathering.h"
 #include "systems/pipeline/checks/unread_input.h"
+#include "systems/pipeline/object_store.h"
 #include "systems/pipeline/run/pipeline_run.h"
 #include "systems/pipeline/workload/partitioning.h"
 #include "systems/spark/analysis.h"
@@ -36,6 +37,10 @@ Config in_simulated_records(Config config, uint32_t weight) {
 Application application_of(const pipeline::Deployment& deployment, const Roster& roster, const Config& config,
                            StateWitness* witness) {
   const engine::EngineConfig& shared = pipeline::engine_of(*deployment.scenario);
+  const uint32_t cores = pipeline::machines_of(*deployment.scenario).workers.cores;
+  engine::RequestConfig request = shared.request;
+  // Each task has one transfer at a time, and so has the state store's maintenance.
+  request.multipart = pipeline::multipart_config(*deployment.scenario, uint64_t{cores} + 1, shared.weight.state);
   return {.config = in_simulated_records(config, shared.weight.record),
           .stages = make_stages(pipeline::with_added_partitions(*deployment.scenario, deployment.job),
                                 config.shuffle.partitions),
@@ -43,10 +48,10 @@ Application application_of(const pipeline::Deployment& deployment, const Roster&
           .coordinators = roster.nodes_of("coordinator"),
           .workers = roster.nodes_of("worker"),
           .stores = roster.nodes_of("store"),
-          .cores = pipeline::machines_of(*deployment.scenario).workers.cores,
+          .cores = cores,
           .costs = shared.costs,
           .weight = shared.weight,
-          .request = shared.request,
+          .request = request,
           .witness = witness,
           .executor_memory = pipeline::machines_of(*deployment.scenario).workers.memory,
           .refused = analyze(deployment.job).has_value()};
@@ -125,7 +130,8 @@ class SparkEngine final : public pipeline::StreamEngine {
 
  private:
   std::unique_ptr<Actor> boot(const NodePlace& node) override {
-    if (node.role == "store") return engine::behind_checksums(make_file_store());
+    if (node.role == "store")
+      return engine::behind_checksums(make_file_store(application_.request.multipart.part_bytes));
     return engine::behind_checksums(node.role == "worker" ? make_executor(application_) : make_driver(application_));
   }
 

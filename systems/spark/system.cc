@@ -67,7 +67,8 @@ class SparkSystem final : public pipeline::StreamSystem, public pipeline::Tunabl
               .count = machines.stores,
               .redundancy = Redundancy::kQuorum,
               .disk_read = machines.store_disk.read,
-              .disk_write = machines.store_disk.write});
+              .disk_write = machines.store_disk.write,
+              .per_client = machines.object_store.per_client});
     if (pipeline.job.vertices.empty() || config_.shuffle.partitions > kMaxShufflePartitions) return;
     roster.tasks.resize(1);
     for (const Stage& stage : make_stages(grown_job_.value_or(pipeline.job), config_.shuffle.partitions).all)

@@ -107,7 +107,8 @@ void Execution::watch_slot_request(Time now, Actions& actions) {
 std::vector<NodeId> Execution::place() {
   const bool spread = config_.load_balance == "slots";
   const bool standbys = config_.standby_workers != 0;
-  if (!config_.slots.retained && !standbys) return blocklist_.place(plan_, roster_.workers(), attempt_, spread);
+  if (!config_.slots.retained && !standbys && !config_.local_recovery)
+    return blocklist_.place(plan_, roster_.workers(), attempt_, spread);
   std::vector<NodeId> nodes = blocklist_.blocks_any() ? blocklist_.place(plan_, roster_.workers(), attempt_, spread)
                               : standbys              ? standbys_.place(plan_, roster_.workers(), held_, spread)
                                                       : place_in_held_slots(plan_, roster_.workers(), held_, spread);
@@ -261,7 +262,7 @@ Execution::Actions Execution::run(Time now, Running how) {
   late_orders_ = 0;
   running_since_ = now;
   checkpointed_ = false;
-  if (how.taken_over && config_.standby_workers != 0) {
+  if (how.taken_over && (config_.standby_workers != 0 || config_.local_recovery)) {
     held_.resize(plan_.slots);
     for (size_t i = 0; i < tasks_.size(); ++i) held_[plan_.tasks[i].subtask] = {tasks_[i].node, tasks_[i].worker};
   }

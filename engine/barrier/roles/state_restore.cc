@@ -40,6 +40,24 @@ void StateRestore::add_local_copy(Bytes object) {
   local_copies_.push_back(std::move(object));
 }
 
+bool StateRestore::read_local(LocalState& local, Disk& disk) {
+  local_ = &local;
+  const std::vector<SnapshotHandle>& parts = deployment_.restore;
+  if (!local.open(deployment_.task, parts) || redistributed()) return false;
+  local_copies_.resize(parts.size());
+  if (config_.checkpoint.incremental) {
+    for (size_t i = 0; i < parts.size(); ++i)
+      if (local_copies_[i].empty()) local_copies_[i] = local.linked(parts[i].object);
+    return false;
+  }
+  disk.read(LocalState::file_of(parts.back().object), 0, parts.back().bytes);
+  return true;
+}
+
+void StateRestore::accept_local(const Result<Bytes>& outcome) {
+  if (outcome && object_digest(outcome->span()) == deployment_.restore.back().digest) local_copies_.back() = *outcome;
+}
+
 Result<void> StateRestore::load() {
   CHECK(!download_, "the previous download has not been accepted");
   while (parts_.size() < local_copies_.size() && !local_copies_[parts_.size()].empty())
@@ -74,6 +92,7 @@ Result<void> StateRestore::accept_download() {
   CHECK(download_finished());
   const Bytes object = download_->take();
   download_.reset();
+  if (local_ != nullptr) local_->downloaded(deployment_.task, deployment_.restore[parts_.size()].object, object);
   return add_part(object);
 }
 

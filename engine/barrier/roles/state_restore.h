@@ -6,6 +6,7 @@
 
 #include "engine/barrier/control/messages.h"
 #include "engine/barrier/store/copies.h"
+#include "engine/barrier/store/local_state.h"
 #include "engine/checkpoint/task_state.h"
 #include "engine/config.h"
 #include "engine/operators/chain.h"
@@ -38,6 +39,10 @@ class StateRestore {
 
   /// Before load(), for each part in turn: the worker's copy, or empty if it must be downloaded.
   void add_local_copy(Bytes object);
+  /// Before load(), for local recovery; `local` outlives this. True if a read was started, for accept_local().
+  bool read_local(LocalState& local, Disk& disk);
+  /// If the copy is unreadable or damaged, load() falls back to the store.
+  void accept_local(const Result<Bytes>& outcome);
   /// Decodes local copies up to the next missing part, and starts its download. Fails if a copy does not decode.
   Result<void> load();
   bool loaded() const { return parts_.size() == deployment_.restore.size(); }
@@ -67,6 +72,7 @@ class StateRestore {
   const EngineConfig& config_;
   size_t stores_;
   RetryBudget& budget_;
+  LocalState* local_ = nullptr;
   std::vector<Bytes> local_copies_;
   std::optional<AnyCopy> download_;
   std::vector<TaskState> parts_;

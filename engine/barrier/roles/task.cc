@@ -84,6 +84,10 @@ void Task::share(std::shared_ptr<Warmup> warmup, std::shared_ptr<StateMemory> me
   if (memory) state_reads_ = std::make_unique<StateReads>(std::move(memory), config_.weight, kStateRead);
 }
 
+void Task::use_local_state(std::shared_ptr<LocalState> local) {
+  if (type_of_vertex(deployment_.vertices.front()).keyed) local_ = std::move(local);
+}
+
 // Lifecycle.
 
 void Task::start(Env& env) {
@@ -98,6 +102,16 @@ void Task::start(Env& env) {
 /// The sink opens first. Loading the state can outlast its transactions, and other sinks may have begun to commit.
 void Task::begin_restore() {
   open_sink();
+  if (local_ && restore_->read_local(*local_, env().disk())) return flush();
+  continue_restore();
+}
+
+/// A task's only disk operation is the read of its local copy.
+void Task::completed(DiskOperation /*operation*/, Result<Bytes> outcome) {
+  if (state_ != State::kRestoring) return;
+  begin_turn();
+  needs_flush_ = true;
+  restore_->accept_local(outcome);
   continue_restore();
 }
 

@@ -47,6 +47,8 @@ class Task final : public Actor {
 
   /// Before start(), for each of DeployTask::restore in turn: the worker's copy, or empty if it must be downloaded.
   void add_local_snapshot(Bytes object) { restore_->add_local_copy(std::move(object)); }
+  /// Before start(). Only a task with keyed state uses it.
+  void use_local_state(std::shared_ptr<LocalState> local);
   /// Before start(): what the task shares with the other tasks of its process. Either may be null.
   void share(std::shared_ptr<Warmup> warmup, std::shared_ptr<StateMemory> memory);
   /// Before start(). `topics` outlives the task; null: every partition exists from the start.
@@ -55,6 +57,7 @@ class Task final : public Actor {
   void start(Env& env) override;
   void receive(Address from, Message message) override;
   void wake(TimerId timer) override;
+  void completed(DiskOperation operation, Result<Bytes> outcome) override;
   void unreachable(NodeId peer, uint32_t incarnation) override;
   void disconnected(NodeId peer) override;
   std::string inspect() const override;
@@ -201,6 +204,7 @@ class Task final : public Actor {
   Chain chain_;
   Inputs inputs_;
   Outputs outputs_;
+  std::shared_ptr<LocalState> local_;
   std::shared_ptr<Warmup> warmup_;
   std::unique_ptr<StateReads> state_reads_;  ///< null if the worker's memory is unlimited
   std::optional<LogSource> source_;

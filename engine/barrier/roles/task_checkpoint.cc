@@ -213,6 +213,8 @@ void Task::complete(uint64_t checkpoint) {
   if (abandon_upload) abandon_uploads(checkpoint);
   if (confirm) send_to_coordinator(ConfirmComplete{deployment_.attempt, *confirm, deployment_.task});
   if (commit && sink_) sink_->commit(*commit);
+  const std::optional<CheckpointParticipant::Base>& base = participant_.base();
+  if (local_) local_->confirm(deployment_.task, checkpoint, base ? base->parts : std::span<const StatePart>());
 }
 
 void Task::abandon_uploads(uint64_t up_to) {
@@ -249,6 +251,7 @@ void Task::commit_offsets(uint64_t oldest) {
 
 /// Afterwards the task sends nothing for this checkpoint or an older one, even if its trigger arrives late.
 void Task::abort(uint64_t checkpoint) {
+  if (local_) local_->abort(deployment_.task, checkpoint);
   if (unaligned_) unaligned_->abort(checkpoint);
   const uint64_t aligning = inputs_.aligning();
   inputs_.abort(checkpoint);

@@ -21,6 +21,8 @@ void Worker::start(Env& env) {
   env_ = &env;
   connections_.emplace(env.self().node, options_.config.channel, options_.config.weight.record_bytes());
   if (options_.memory.size.bytes != 0) memory_ = std::make_shared<StateMemory>(options_.memory);
+  if (options_.config.local_recovery)
+    local_ = std::make_shared<LocalState>(env, options_.config.checkpoint.incremental);
   incarnation_.process = env.incarnation();
   const Duration startup = options_.config.startup.process;
   if (startup > Duration{} && incarnation_.process > 1) return env_->arm(kJoin, env_->now() + startup);
@@ -43,6 +45,7 @@ Duration Worker::snapshot_startup() const {
 /// A new life: whatever ran here before is gone, and what is still said of it is old.
 void Worker::join() {
   end_tasks();
+  if (local_) local_->release();
   registered_ = false;
   ++incarnation_.registration;
   heard_ = env_->now();
@@ -151,7 +154,10 @@ void Worker::receive(Address from, Message message) {
   }
 }
 
-void Worker::completed(DiskOperation operation, Result<Bytes> /*outcome*/) { memory_->completed(*env_, operation); }
+void Worker::completed(DiskOperation operation, Result<Bytes> outcome) {
+  if (local_ && local_->completed(operation, outcome)) return upload();
+  if (memory_) memory_->completed(*env_, operation);
+}
 
 /// Its tasks go on under a coordinator that has taken over.
 void Worker::introduce(NodeId coordinator, const RegisterAgain& asked) {
@@ -202,6 +208,7 @@ bool Worker::deploy(NodeId coordinator, const DeployTask& deployment) {
   if (!warmup_ && first_attempt_ != 1 && options_.config.startup.warmup != 0_s)
     warmup_ = std::make_shared<Warmup>(options_.config.startup);
   task->share(warmup_, memory_);
+  if (local_) task->use_local_state(local_);
   task->set_input_topics(options_.input_topics);
   snapshots_.stop_loading();
   for (const SnapshotHandle& snapshot : deployment.restore) task->add_local_snapshot(snapshots_.find(snapshot));
@@ -253,6 +260,7 @@ void Worker::begin_upload(Address task, const Message& message) {
   const uint64_t checkpoint = checkpoint_of_object(order->object);
   abandon_uploads(order->task, checkpoint - std::min<uint64_t>(checkpoint, options_.config.checkpoint.max_concurrent));
   if (options_.config.standby_workers != 0) snapshots_.uploaded(order->object, message.body);
+  if (local_) local_->store(order->task, order->object, message.body);
   const size_t stores = directory_.layout().stores.size();
   if (first_snapshot_at_ == Time::never()) first_snapshot_at_ = env_->now() + snapshot_startup();
   const CpuTime work = options_.config.checkpoint.async_cost * static_cast<int64_t>(message.body.weighted_size());
@@ -284,7 +292,7 @@ void Worker::upload() {
                               attempt_));
     }
     const Copies& copies = upload.copies;
-    if (copies.done() && !upload.serialising.done()) {
+    if (copies.done() && (!upload.serialising.done() || (local_ && local_->writing(copies.upload().name())))) {
       next = std::min({next, copies.next_wake(), env_->now() + BackgroundWork::kSlice});
       ++at;
       continue;

@@ -13,6 +13,7 @@
 #include "engine/barrier/roles/state_memory.h"
 #include "engine/barrier/roles/warmup.h"
 #include "engine/barrier/store/copies.h"
+#include "engine/barrier/store/local_state.h"
 #include "engine/config.h"
 #include "engine/log/directory.h"
 #include "engine/log/input_topic.h"
@@ -98,6 +99,7 @@ class Worker final : public Actor {
   SnapshotCache snapshots_{options_.config, options_.layout.stores.size()};  ///< empty without standby workers
   std::shared_ptr<Warmup> warmup_;       ///< null in a process that ran the job's first attempt
   std::shared_ptr<StateMemory> memory_;  ///< null if memory is unlimited
+  std::shared_ptr<LocalState> local_;    ///< null without local recovery
   std::vector<StoreMessage> store_out_;
   uint64_t held_back_reported_ = 0;
   std::optional<Connections> connections_;  ///< from start() on

@@ -25,7 +25,8 @@ void IncomingObjects::put(Address from, const PutRequest& request, const Bytes& 
   } else if (finished_.contains(request.upload)) {
     answer(asker, StoreStatus::kOk, request.size, true);
   } else {
-    take_chunk(arriving != uploads_.end() ? arriving->second : begin(key, request.size, chunk_bytes(chunk.weight())),
+    take_chunk(arriving != uploads_.end() ? arriving->second
+                                          : begin(key, request.size, chunk_bytes(chunk.weight(), multipart_)),
                asker, request, chunk);
   }
 }

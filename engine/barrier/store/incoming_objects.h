@@ -25,8 +25,9 @@ constexpr std::string_view kIncomingFiles = "incoming/";
 class IncomingObjects {
  public:
   /// Uploads that nothing was heard of for `idle` are dropped by clean_up(), which is due when `timer` is.
-  IncomingObjects(StoredObjects& stored, DiskContinuations& disk, Duration idle, TimerId timer)
-      : stored_(stored), disk_(disk), idle_(idle), timer_(timer) {}
+  IncomingObjects(StoredObjects& stored, DiskContinuations& disk, Duration idle, TimerId timer,
+                  MultipartConfig multipart = {})
+      : stored_(stored), disk_(disk), idle_(idle + multipart.part_time), timer_(timer), multipart_(multipart) {}
   void start(Env& env) { env_ = &env; }
 
   /// Takes the chunk in, and answers when it is on disk, or refuses it.
@@ -85,6 +86,7 @@ class IncomingObjects {
   DiskContinuations& disk_;
   Duration idle_;
   TimerId timer_;
+  MultipartConfig multipart_;
   Env* env_ = nullptr;
   std::map<Key, Upload> uploads_;
   std::set<std::string> undeleted_;  ///< files that the disk has refused to remove

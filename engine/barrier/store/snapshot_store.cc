@@ -31,7 +31,7 @@ class SnapshotStore final : public Actor {
       : config_(std::move(config)),
         stores_(std::move(stores)),
         backoff_(backoff_of(config_.request)),
-        incoming_(objects_, disk_, config_.request.delivery_timeout, kCleanUp),
+        incoming_(objects_, disk_, config_.request.delivery_timeout, kCleanUp, config_.request.multipart),
         operations_(Queue::kStoreOperations, config_.queues.store_operations) {
     if (const StoreConfig& store = config_.store; store.requests_per_second > 0)
       rate_.emplace(store.requests_per_second, store.burst);
@@ -306,6 +306,11 @@ class SnapshotStore final : public Actor {
 }  // namespace
 
 std::unique_ptr<Actor> make_snapshot_store(EngineConfig config, std::vector<NodeId> stores) {
+  // An object store has as many servers as its clients need.
+  if (config.request.multipart.part_bytes != 0) {
+    config.costs.per_message = config.costs.per_byte_serialised = {};
+    config.queues.store_operations = UINT32_MAX;
+  }
   return std::make_unique<SnapshotStore>(std::move(config), std::move(stores));
 }
 

@@ -26,6 +26,13 @@ bool of_this_try(uint64_t request, uint64_t base, uint64_t before) { return requ
 
 uint64_t draw_base(Time now, Random& random) { return mix64(random.next() + static_cast<uint64_t>(now.ns)); }
 
+/// Waiting for the worker's other transfers is no silence of the store.
+RequestConfig with_part_time(RequestConfig config) {
+  config.timeout += config.multipart.part_time;
+  config.delivery_timeout += config.multipart.part_time;
+  return config;
+}
+
 }  // namespace
 
 void ObjectDigest::add(std::span<const std::byte> chunk) {
@@ -46,8 +53,9 @@ Digest object_digest(std::span<const std::byte> object) {
 Upload::Upload(std::string name, Bytes object, const RequestConfig& config, RetryBudget* budget)
     : name_(std::move(name)),
       object_(std::move(object)),
+      chunk_bytes_(chunk_bytes(object_.weight(), config.multipart)),
       digest_(object_digest(object_.span())),
-      attempts_(config, budget),
+      attempts_(with_part_time(config), budget),
       retry_storage_errors_(config.retry_storage_errors) {}
 
 std::optional<Message> Upload::poll(Time now, Random& random) {
@@ -61,7 +69,7 @@ std::optional<Message> Upload::poll(Time now, Random& random) {
   if (base_ == 0) base_ = draw_base(now, random);
   outstanding_ = base_ + ++requests_;
   attempts_.sent_in_bulk(now, random);
-  const uint64_t size = std::min<uint64_t>(chunk_bytes(object_.weight()), object_.size() - offset_);
+  const uint64_t size = std::min<uint64_t>(chunk_bytes_, object_.size() - offset_);
   return make_message(PutRequest{outstanding_, base_, name_, digest_, object_.size(), offset_},
                       object_.slice(offset_, size));
 }
@@ -109,8 +117,8 @@ void Upload::start_over(StoreStatus why) {
 
 Download::Download(std::string name, const RequestConfig& config, uint32_t weight, RetryBudget* budget)
     : name_(std::move(name)),
-      chunk_bytes_(chunk_bytes(weight)),
-      attempts_(config, budget),
+      chunk_bytes_(chunk_bytes(weight, config.multipart)),
+      attempts_(with_part_time(config), budget),
       refusal_holds_(config.delivery_timeout * 3 / 4) {}
 
 std::optional<Message> Download::poll(Time now, Random& random) {

@@ -1,6 +1,7 @@
 // Transfer: what clients say to the snapshot store, and the pure cores that upload and download one object.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <span>
 #include <string>
@@ -16,9 +17,9 @@ constexpr uint64_t kChunkBytes = 512 * 1024;
 /// What is digested in one step: chunks are a multiple of it.
 constexpr uint64_t kDigestBytes = 1024;
 /// Heavy objects travel in smaller chunks, so that a chunk does not stand for more than it can help.
-constexpr uint64_t chunk_bytes(uint32_t weight) {
-  const uint64_t fitting = kChunkBytes / weight / kDigestBytes * kDigestBytes;
-  return fitting == 0 ? kDigestBytes : fitting;
+constexpr uint64_t chunk_bytes(uint32_t weight, const MultipartConfig& multipart) {
+  const uint64_t fitting = (multipart.part_bytes != 0 ? multipart.part_bytes : kChunkBytes) / weight;
+  return std::clamp(fitting / kDigestBytes * kDigestBytes, kDigestBytes, kChunkBytes);
 }
 
 /// Grows chunk by chunk into the digest of a whole object: each step digests the last value and the next kDigestBytes.
@@ -142,6 +143,7 @@ class Upload {
 
   std::string name_;
   Bytes object_;
+  uint64_t chunk_bytes_;
   Digest digest_;
   Attempts attempts_;
   bool retry_storage_errors_;

@@ -161,6 +161,23 @@ struct Images final : DiskImages {
   Time at;
 };
 
+/// Applies Role::per_client.
+void limit_service_links(const Roster& roster, sim::WorldOptions& options) {
+  std::map<std::string, sim::LinkOptions> links;
+  for (const Role& role : roster.roles) {
+    if (!role.per_client) continue;
+    sim::LinkOptions& link = links[role.name] = options.link;
+    link.latency = Distribution::constant(options.loopback);
+    uint64_t& bits = link.bandwidth.bits_per_second;
+    if (const uint64_t own = role.per_client->bits_per_second; own != 0 && (bits == 0 || own < bits)) bits = own;
+  }
+  if (links.empty()) return;
+  options.link_override = [links](const NodeSpec& from, const NodeSpec& to) {
+    const auto link = links.find(links.contains(from.role) ? from.role : to.role);
+    return link == links.end() ? std::nullopt : std::optional(link->second);
+  };
+}
+
 class World final : public SimulatedWorld {
  public:
   World(const Scenario& scenario, const Roster& roster, uint64_t seed, const WorldOptions& world_options)
@@ -175,8 +192,10 @@ class World final : public SimulatedWorld {
     options.disk_override = [roles = roster.roles, usual = options.disk_bandwidth](const NodeSpec& node) {
       const auto role = std::ranges::find(roles, node.role, &Role::name);
       if (role == roles.end()) return std::optional<sim::DiskSpeed>();
+      if (role->per_client) return std::optional(sim::DiskSpeed{});
       return std::optional(sim::DiskSpeed{role->disk_read.value_or(usual), role->disk_write.value_or(usual)});
     };
+    limit_service_links(roster, options);
     options.digest_payloads = world_options.digest_payloads;
     options.record_blocks = world_options.record_blocks;
     if (world_options.keep_block >= 0) options.keep_block = static_cast<uint64_t>(world_options.keep_block);

@@ -25,6 +25,7 @@
 #include "systems/barrier/text/planned_load.h"
 #include "systems/barrier/text/spill.h"
 #include "systems/barrier/text/utilisation.h"
+#include "systems/pipeline/object_store.h"
 #include "systems/pipeline/plan_variants.h"
 #include "systems/pipeline/worker_speed.h"
 
@@ -49,6 +50,7 @@ uint64_t largest_entry_bytes(const scenarios::Scenario& scenario) {
 
 /// The bits a second at which a store gives out what it has; never 0.
 uint64_t store_speed(const scenarios::Scenario& scenario) {
+  if (const auto per_client = pipeline::object_store_bandwidth(scenario)) return per_client->bits_per_second;
   const scenarios::ClusterSpec& cluster = scenario.cluster;
   const uint64_t disk =
       pipeline::machines_of(scenario).store_disk.read.value_or(cluster.disk.bandwidth).bits_per_second;

@@ -32,6 +32,7 @@ struct MachineChecker {
                          "a group of 3 tolerates one failure, a group of 5 tolerates two");
       machines_.stores = 1;
     }
+    check_object_store();
     check_in_sync();
     if (cluster.replicates_as_kafka()) {
       check_kafka();
@@ -57,6 +58,21 @@ struct MachineChecker {
     limit_machines("cluster.workers.count", machines_.workers.count);
     limit_machines("cluster.brokers", machines_.brokers);
     limit_machines("cluster.clients", machines_.clients);
+  }
+
+  void check_object_store() {
+    std::optional<Bandwidth>& per_client = machines_.object_store.per_client;
+    if (!per_client) return;
+    if (machines_.store_disk != StoreDiskSpec{})
+      reading_.report_at("cluster.store_disk", "an object store has no disk bandwidth that its clients share",
+                         "remove either cluster.store_disk or cluster.object_store");
+    if (machines_.stores != 1)
+      reading_.report_at("cluster.stores", "an object store is one service, so stores must be 1",
+                         "remove either cluster.stores or cluster.object_store");
+    if (per_client->bits_per_second != 0) return;
+    reading_.report_at("cluster.object_store.per_client", "per_client must be a limited bandwidth above 0",
+                       "for example `per_client: 150MB/s`");
+    per_client.reset();
   }
 
   void check_speeds() {

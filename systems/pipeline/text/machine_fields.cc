@@ -42,6 +42,14 @@ const OptionTable& store_disk_options() {
   return table;
 }
 
+const OptionTable& object_store_options() {
+  static const OptionTable table("object_store",
+                                 {option("per_client", &ObjectStoreSpec::per_client,
+                                         "Throughput of each worker in each direction, such as 150MB/s. The worker's "
+                                         "tasks share it, and `cluster.network.bandwidth` limits it.")});
+  return table;
+}
+
 }  // namespace
 
 const OptionTable& machines_options() {
@@ -70,6 +78,8 @@ const OptionTable& machines_options() {
           option("clients", &MachinesSpec::clients, "Number of clients that produce the input."),
           section("store_disk", &MachinesSpec::store_disk, store_disk_options(),
                   "Disk bandwidth of the snapshot stores, if it differs from `cluster.disk`."),
+          section("object_store", &MachinesSpec::object_store, object_store_options(),
+                  "Makes the checkpoint storage scale with its clients, like S3. For the barrier engine and Spark."),
       });
   return table;
 }
