@@ -20,11 +20,11 @@ uint64_t some_block_of(const FileBytes& file, Random& chance) {
 void FileBytes::append(Bytes bytes) {
   if (bytes.empty()) return;
   ends_.push_back(size() + bytes.size());
-  chunks_.push_back(std::move(bytes));
+  chunks_.emplace_back(std::move(bytes));
 }
 
 void FileBytes::append(const FileBytes& other) {
-  for (const Bytes& chunk : other.chunks_) append(chunk);
+  for (const PackableBytes& chunk : other.chunks_) append(chunk.get());
 }
 
 void FileBytes::cut(uint64_t size) {
@@ -32,7 +32,7 @@ void FileBytes::cut(uint64_t size) {
   while (!ends_.empty()) {
     const uint64_t start = ends_.back() - chunks_.back().size();
     if (start < size) {
-      chunks_.back() = chunks_.back().slice(0, size - start);
+      chunks_.back() = PackableBytes(chunks_.back().get().slice(0, size - start));
       ends_.back() = size;
       return;
     }
@@ -47,13 +47,13 @@ Bytes FileBytes::read(uint64_t offset, uint64_t size) const {
   const uint64_t end = size < this->size() - offset ? offset + size : this->size();
   auto i = static_cast<size_t>(std::upper_bound(ends_.begin(), ends_.end(), offset) - ends_.begin());
   const uint64_t start = ends_[i] - chunks_[i].size();
-  if (end <= ends_[i]) return chunks_[i].slice(offset - start, end - offset);
+  if (end <= ends_[i]) return chunks_[i].get().slice(offset - start, end - offset);
   BytesBuilder builder(end - offset);
   const uint32_t weight = chunks_[i].weight();
   for (uint64_t at = offset; at < end; ++i) {
     const uint64_t chunk_start = ends_[i] - chunks_[i].size();
     const uint64_t chunk_end = std::min(ends_[i], end);
-    builder.append(chunks_[i].data() + (at - chunk_start), chunk_end - at);
+    builder.append(chunks_[i].get().data() + (at - chunk_start), chunk_end - at);
     at = chunk_end;
   }
   Bytes bytes = builder.freeze();
@@ -79,7 +79,7 @@ FileBytes FileBytes::tail(uint64_t offset) const {
     if (ends_[i] <= offset) continue;
     const uint64_t start = ends_[i] - chunks_[i].size();
     const uint64_t skipped = offset > start ? offset - start : 0;
-    rest.append(chunks_[i].slice(skipped, chunks_[i].size() - skipped));
+    rest.append(chunks_[i].get().slice(skipped, chunks_[i].size() - skipped));
   }
   return rest;
 }
@@ -90,11 +90,11 @@ void FileBytes::overwrite(uint64_t offset, std::string_view bytes) {
     const uint64_t from = std::max(start, offset);
     const uint64_t end = std::min<uint64_t>(ends_[i], offset + bytes.size());
     if (from >= end) continue;
-    std::string copy(chunks_[i].text());  // others share the chunk
+    std::string copy(chunks_[i].get().text());  // others share the chunk
     copy.replace(from - start, end - from, bytes.substr(from - offset, end - from));
-    const uint32_t weight = chunks_[i].weight();
-    chunks_[i] = Bytes::copy_of(copy);
-    chunks_[i].weigh(weight);
+    Bytes changed = Bytes::copy_of(copy);
+    changed.weigh(chunks_[i].weight());
+    chunks_[i] = PackableBytes(std::move(changed));
   }
 }
 
@@ -110,7 +110,7 @@ Result<void> DiskContents::append(std::string_view file, Bytes bytes) {
   if (number == 0) {
     number = ++last_number_;
     cached_names_.emplace(file, number);
-    unsynced_.push_back({number, "", std::string(file)});
+    add_unsynced({number, "", std::string(file)});
   }
   used_ += bytes.weighted_size();
   files_[number].cached.append(std::move(bytes));
@@ -123,38 +123,34 @@ Result<Bytes> DiskContents::read(std::string_view file, uint64_t offset, uint64_
   return files_.at(number).cached.read(offset, size);
 }
 
+void DiskContents::add_unsynced(NameChange change) {
+  unsynced_by_file_.emplace(change.file, ++last_change_);
+  if (!change.from.empty()) unsynced_by_name_.emplace(hash_name(change.from), last_change_);
+  if (!change.to.empty()) unsynced_by_name_.emplace(hash_name(change.to), last_change_);
+  unsynced_.emplace(last_change_, std::move(change));
+}
+
 void DiskContents::make_names_durable(std::string_view name) {
-  const FileNumber number = number_of(name);
-  const auto concerns = [&](const NameChange& each) {
-    return each.file == number || each.from == name || each.to == name;
+  std::map<uint64_t, NameChange> taken;
+  const auto take = [&](auto& index, uint64_t key, uint64_t last) {
+    for (auto entry = index.lower_bound({key, 0}); entry != index.end() && *entry <= std::pair(key, last);
+         entry = index.erase(entry))
+      taken.insert(unsynced_.extract(entry->second));
   };
-  if (std::ranges::none_of(unsynced_, concerns)) return;
-  std::vector<FileNumber> files;
-  std::vector<std::string_view> names{name};
-  if (number != 0) files.push_back(number);
-  const auto among = [](const auto& list, const auto& item) {
-    return std::find(list.begin(), list.end(), item) != list.end();
-  };
+  take(unsynced_by_file_, number_of(name), last_change_);
+  take(unsynced_by_name_, hash_name(name), last_change_);
   // Backwards, so that what a change builds upon is taken along with it.
-  std::vector<bool> taken(unsynced_.size());
-  for (size_t i = unsynced_.size(); i-- > 0;) {
-    const NameChange& change = unsynced_[i];
-    taken[i] = among(files, change.file) || among(names, change.from) || among(names, change.to);
-    if (!taken[i]) continue;
-    files.push_back(change.file);
-    if (!change.from.empty()) names.push_back(change.from);
-    if (!change.to.empty()) names.push_back(change.to);
+  for (auto next = taken.end(); next != taken.begin();) {
+    const auto& [order, change] = *--next;
+    take(unsynced_by_file_, change.file, order);
+    take(unsynced_by_name_, hash_name(change.from), order);
+    take(unsynced_by_name_, hash_name(change.to), order);
   }
-  size_t left = 0;
-  for (size_t i = 0; i < unsynced_.size(); ++i) {
+  for (const auto& [order, change] : taken) {
     // No power failure brings a file back whose removal is durable.
-    if (taken[i] && unsynced_[i].to.empty()) files_[unsynced_[i].file] = {};
-    if (taken[i])
-      apply(unsynced_[i], durable_names_);
-    else if (left++ != i)
-      unsynced_[left - 1] = std::move(unsynced_[i]);
+    if (change.to.empty()) files_[change.file] = {};
+    apply(change, durable_names_);
   }
-  unsynced_.resize(left);
 }
 
 Result<void> DiskContents::sync(std::string_view name) {
@@ -198,7 +194,7 @@ Result<void> DiskContents::rename(std::string_view from, std::string_view to) {
   if (const FileNumber replaced = number_of(to); replaced != 0) used_ -= files_[replaced].cached.weighted_size();
   cached_names_.erase(cached_names_.find(from));
   cached_names_.insert_or_assign(std::string(to), number);
-  unsynced_.push_back({number, std::string(from), std::string(to)});
+  add_unsynced({number, std::string(from), std::string(to)});
   return {};
 }
 
@@ -207,7 +203,7 @@ Result<void> DiskContents::remove(std::string_view name) {
   if (number == 0) return make_error(ErrorCode::kNotFound, std::string(name));
   used_ -= files_[number].cached.weighted_size();
   cached_names_.erase(cached_names_.find(name));
-  unsynced_.push_back({number, std::string(name), ""});
+  add_unsynced({number, std::string(name), ""});
   return {};
 }
 
@@ -237,11 +233,13 @@ void DiskContents::apply(const NameChange& change, Names& names) const {
 }
 
 void DiskContents::lose_power(Random chance) {
-  for (const NameChange& change : unsynced_) {
+  for (const auto& [order, change] : unsynced_) {
     const bool kept = chance.below(2) == 0;
     if (kept) apply(change, durable_names_);
   }
   unsynced_.clear();
+  unsynced_by_file_.clear();
+  unsynced_by_name_.clear();
   for (auto& [number, file] : files_) {
     const bool truncation_lost = file.cut_tail.size() != 0 && chance.below(2) == 0;
     const uint64_t unsynced = file.cached.size() - file.durable_size;
@@ -301,7 +299,7 @@ void DiskContents::forget_unreachable() {
   std::vector<FileNumber> named;
   for (const auto& [name, number] : cached_names_) named.push_back(number);
   for (const auto& [name, number] : durable_names_) named.push_back(number);
-  for (const NameChange& change : unsynced_) named.push_back(change.file);
+  for (const auto& [order, change] : unsynced_) named.push_back(change.file);
   std::sort(named.begin(), named.end());
   std::erase_if(files_,
                 [&](const auto& entry) { return !std::binary_search(named.begin(), named.end(), entry.first); });

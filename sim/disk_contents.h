@@ -3,10 +3,12 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "env/packable_bytes.h"
 #include "wavetank/bytes.h"
 #include "wavetank/cluster.h"
 #include "wavetank/codec.h"
@@ -34,7 +36,7 @@ class FileBytes {
   void overwrite(uint64_t offset, std::string_view bytes);
 
  private:
-  std::vector<Bytes> chunks_;
+  std::vector<PackableBytes> chunks_;
   std::vector<uint64_t> ends_;  // ends_[i] is where chunk i ends in the file
 };
 
@@ -86,6 +88,7 @@ class DiskContents {
   };
 
   FileNumber number_of(std::string_view file) const;  // 0: no such file
+  void add_unsynced(NameChange change);
   void make_names_durable(std::string_view name);
   void forget_unreachable();
   std::string some_block(Random& chance) const;
@@ -98,7 +101,11 @@ class DiskContents {
   std::map<FileNumber, File> files_;
   Names cached_names_;
   Names durable_names_;
-  std::vector<NameChange> unsynced_;
+  // Changes are numbered in their order. Removals that are never synced pile up, so a sync must not visit them all.
+  uint64_t last_change_ = 0;
+  std::map<uint64_t, NameChange> unsynced_;
+  std::set<std::pair<FileNumber, uint64_t>> unsynced_by_file_;
+  std::set<std::pair<uint64_t, uint64_t>> unsynced_by_name_;  // by the hash of `from` and of `to`
 };
 
 }  // namespace wavetank::sim

@@ -155,15 +155,20 @@ void PartitionLog::index(const BatchHeader& batch, uint32_t piece, size_t positi
 }
 
 void PartitionLog::close_piece() {
-  pieces_.push_back(unwritten_.freeze());
-  pieces_.back().weigh(std::exchange(unwritten_weight_, 1));
+  Bytes piece = unwritten_.freeze();
+  piece.weigh(std::exchange(unwritten_weight_, 1));
+  const RowLayout rows{kFrameBytes, static_cast<uint16_t>(row_slots(entries_.back().width)),
+                       offsetof(Record, fingerprint) / sizeof(int64_t)};
+  // Each read of a batch would unpack its whole piece, so only pieces of one batch are packed.
+  pieces_.push_back(entries_.back().position == 0 ? PackableBytes(std::move(piece), rows)
+                                                  : PackableBytes(std::move(piece)));
   closed_ends_.push_back(end_offset_);
 }
 
 Bytes PartitionLog::take_unwritten() {
   if (closed_ends_.empty() && !unwritten_.empty()) close_piece();
   if (closed_ends_.empty()) return {};
-  const Bytes& piece = pieces_[pieces_.size() - closed_ends_.size()];
+  Bytes piece = pieces_[pieces_.size() - closed_ends_.size()].get();
   taken_end_ = closed_ends_.front();
   taken_bytes_ += piece.size();
   closed_ends_.erase(closed_ends_.begin());
@@ -187,7 +192,7 @@ void PartitionLog::roll_back(Time now) {
   end_offset_ = start_offset_;
   for (uint32_t piece = 0; piece < pieces_.size(); ++piece)
     for (size_t position = 0; position < pieces_[piece].size();) {
-      const BatchFrame frame = frame_at(pieces_[piece], position);
+      const BatchFrame frame = frame_at(pieces_[piece].get(), position);
       index(frame.batch, piece, position, now);
       position += kFrameBytes + frame.body_bytes;
     }
@@ -222,7 +227,7 @@ size_t PartitionLog::replicate(const Bytes& piece, Time now) {
     position += kFrameBytes + frame->body_bytes;
   }
   if (position == 0) return 0;
-  pieces_.push_back(piece.slice(0, position));
+  pieces_.emplace_back(piece.slice(0, position));
   taken_end_ = end_offset_;
   taken_bytes_ += position;
   return position;
@@ -257,7 +262,7 @@ bool PartitionLog::trim(uint64_t offset) {
   if (gone == 0) return false;
   Transactions trimmed = trimmed_transactions(Time{});
   for (const Entry& entry : std::span(entries_).first(gone))
-    trimmed.apply(frame_at(pieces_[entry.piece], entry.position).batch, entry.base_offset, Time{});
+    trimmed.apply(frame_at(pieces_[entry.piece].get(), entry.position).batch, entry.base_offset, Time{});
   const Entry last = entries_[gone - 1];
   start_offset_ = last.next();
   // Padded, for records are read where they lie.
@@ -271,8 +276,8 @@ bool PartitionLog::trim(uint64_t offset) {
   start_batch_ = start.freeze();
 
   const auto cut = static_cast<uint32_t>(last.position + bytes_of(last));
-  Bytes& first = pieces_[last.piece];
-  first = first.slice(cut, first.size() - cut);
+  PackableBytes& first = pieces_[last.piece];
+  first = PackableBytes(first.get().slice(cut, first.size() - cut));
   pieces_.erase(pieces_.begin(), pieces_.begin() + last.piece);
   durable_pieces_ -= last.piece;
   entries_.erase(entries_.begin(), entries_.begin() + static_cast<std::ptrdiff_t>(gone));
@@ -298,8 +303,8 @@ Bytes PartitionLog::rewritten() const {
   BytesBuilder file;
   file.append(start_batch_.data(), start_batch_.size());
   uint32_t weight = 1;
-  for (const Bytes& piece : std::span(pieces_).first(durable_pieces_)) {
-    if (!piece.empty()) file.append(piece.data(), piece.size());
+  for (const PackableBytes& piece : std::span(pieces_).first(durable_pieces_)) {
+    if (piece.size() != 0) file.append(piece.get().data(), piece.size());
     weight = std::max(weight, piece.weight());
   }
   Bytes bytes = file.freeze();
@@ -393,7 +398,7 @@ void PartitionLog::read_control(const ControlRequest& request, ControlReply& rep
     const Entry& entry = entries_[i];
     if (is_control(entry)) {
       if (reply.records.size() == kMaxControlRecords) return;
-      const BatchHeader header = frame_at(pieces_[entry.piece], entry.position).batch;
+      const BatchHeader header = frame_at(pieces_[entry.piece].get(), entry.position).batch;
       reply.records.push_back({entry.base_offset, header.kind, header.producer, header.epoch, header.transaction});
     }
     reply.next_offset = entry.next();
@@ -422,8 +427,8 @@ Bytes PartitionLog::gather(const FetchReply& reply, size_t first_entry, size_t b
 
 Bytes PartitionLog::body_of(const Entry& entry, uint64_t from_offset) const {
   const uint64_t skipped = from_offset - entry.base_offset;
-  return pieces_[entry.piece].slice(entry.position + kFrameBytes + skipped * row_bytes(entry.width),
-                                    (entry.count - skipped) * row_bytes(entry.width));
+  return pieces_[entry.piece].get().slice(entry.position + kFrameBytes + skipped * row_bytes(entry.width),
+                                          (entry.count - skipped) * row_bytes(entry.width));
 }
 
 bool PartitionLog::readable(const FetchRequest& request) const {

@@ -9,6 +9,7 @@
 #include "engine/log/control.h"
 #include "engine/log/messages.h"
 #include "engine/log/transactions.h"
+#include "env/packable_bytes.h"
 
 namespace wavetank::engine {
 
@@ -165,7 +166,7 @@ class PartitionLog {
   uint64_t salt_;
   Transactions transactions_;
   std::vector<Entry> entries_;
-  std::vector<Bytes> pieces_;          ///< of the file, frames and bodies, as they were written or read back
+  std::vector<PackableBytes> pieces_;  ///< of the file, frames and bodies, as they were written or read back
   std::vector<uint64_t> closed_ends_;  ///< the end offsets of the last pieces, which have yet to be taken
   BytesBuilder unwritten_;             ///< will be the piece after pieces_
   uint32_t unwritten_weight_ = 1;      ///< of its heaviest batch

@@ -21,18 +21,9 @@ class FilterEvaluator final : public Evaluator {
     if (!settings_.where.empty())
       condition_ = engine::parse_condition(settings_.where, vertex.input_schema(0, decimals)).value();
   }
+  engine::Rows results() override { return std::move(results_); }
   void take(engine::Batch batch) override {
-    input_.push_back(batch);
-    rows_ += batch.size();
-  }
-  engine::Rows results() override {
-    if (!condition_) results_.reserve(rows_);
-    for (const engine::Batch& batch : input_) keep_matching(batch);
-    return std::move(results_);
-  }
-
- private:
-  void keep_matching(engine::Batch batch) {
+    if (!condition_) results_.reserve(results_.size() + batch.size());
     const int64_t at_least = saturated_to(settings_.at_least, decimals_);
     const int64_t at_most = saturated_to(settings_.at_most, decimals_);
     const int64_t modulo = saturated_to(settings_.modulo, decimals_);
@@ -49,6 +40,7 @@ class FilterEvaluator final : public Evaluator {
     }
   }
 
+ private:
   int64_t field_of(const Record& record) const {
     if (of_key_) return static_cast<int64_t>(record.key);
     return of_time_ ? record.time_ns : record.value;
@@ -57,9 +49,7 @@ class FilterEvaluator final : public Evaluator {
   engine::FilterSettings settings_;
   bool of_key_ = settings_.field == "key";
   bool of_time_ = settings_.field == "time";
-  int decimals_;                      // of that field
-  std::vector<engine::Batch> input_;  // the caller's until results(), which then allocates only once
-  size_t rows_ = 0;
+  int decimals_;  // of that field
   engine::Rows results_;
   std::optional<engine::Term> condition_;
 };

@@ -1,4 +1,4 @@
-// The reference evaluator: one vertex after the other, whole inputs in, whole outputs out.
+// The reference evaluator: input passes stateless operators in slices, and only the other operators' results are kept.
 #include "oracle/reference/reference.h"
 
 #include <algorithm>
@@ -25,6 +25,15 @@ bool needs_schedule(const VertexSpec& vertex) {
          !engine::is_plain_window(vertex);
 }
 
+bool takes_slices(const VertexSpec& vertex) {
+  const engine::VertexType& type = engine::type_of_vertex(vertex);
+  return !type.keyed && type.make != nullptr;
+}
+
+Batch rows_of(const InputPartition& partition, Rows& buffer) {
+  return partition.load ? partition.load(buffer) : partition.records;
+}
+
 class Evaluation {
  public:
   Evaluation(const JobSpec& job, std::span<const InputPartition> input, const LateRecords& late,
@@ -39,13 +48,11 @@ class Evaluation {
       if (vertex.kind != VertexKind::kSink) continue;
       if (options_.by_schedule_only) {
         Rows& rows = output_.rows.emplace(vertex.name, vertex.schema.width()).first->second;
-        for (const Part& part : input_of(vertex)) rows.append(part.rows);
+        read_input(vertex, [&](const Part& part) { rows.append(part.rows); });
         continue;
       }
       Records& rows = output_.sinks[vertex.name];
-      const std::vector<Part> parts = input_of(vertex);
-      rows.reserve(rows_in_all(parts));
-      for (const Part& part : parts) engine::append_folded(part.rows, rows);
+      read_input(vertex, [&](const Part& part) { engine::append_folded(part.rows, rows); });
       std::sort(rows.begin(), rows.end(), [](const Record& a, const Record& b) {
         if (a.key != b.key) return a.key < b.key;
         return a.time_ns != b.time_ns ? a.time_ns < b.time_ns : by_content(a, b);
@@ -63,8 +70,10 @@ class Evaluation {
  private:
   struct Part {
     Batch rows;
-    uint32_t input = 0;  ///< its place in the reader's `from` list
+    uint32_t input = 0;   ///< its place in the reader's `from` list
+    bool lasting = true;  ///< otherwise `rows` is valid only during the visit
   };
+  using Visit = std::function<void(const Part&)>;
 
   static size_t rows_in_all(const std::vector<Part>& parts) {
     size_t rows = 0;
@@ -79,24 +88,28 @@ class Evaluation {
     CHECK(false, "no vertex {}", name);
   }
 
-  /// Everything that comes to a vertex, in parts. An operator's result is kept for all who read it.
-  std::vector<Part> input_of(const VertexSpec& reader) {
-    std::vector<Part> parts;
+  bool has_one_reader(const std::string& name) const {
+    ptrdiff_t readers = 0;
+    for (const VertexSpec& each : job_.vertices) readers += std::ranges::count(each.inputs, name);
+    return readers == 1;
+  }
+
+  /// Visits everything that comes to a vertex. Each operator is evaluated once.
+  void read_input(const VertexSpec& reader, const Visit& visit) {
     for (uint32_t input = 0; input < reader.inputs.size(); ++input) {
-      const std::string& name = reader.inputs[input];
-      const VertexSpec& from = vertex(name);
+      const VertexSpec& from = vertex(reader.inputs[input]);
       if (from.kind == VertexKind::kSource) {
+        Rows buffer;
         for (const InputPartition& partition : input_)
-          if (partition.source == name) parts.push_back({partition.records, input});
-        continue;
+          if (partition.source == from.name) visit({rows_of(partition, buffer), input, !partition.load});
+      } else if (takes_slices(from) && has_one_reader(from.name)) {
+        evaluate_slices(from, [&](Batch rows) { visit({rows, input, false}); });
+      } else {
+        for (const Rows& rows : kept_results_of(from)) visit({rows, input});
       }
-      auto known = results_.find(name);
-      if (known == results_.end()) known = results_.emplace(name, results_of(from)).first;
-      for (const Rows& rows : known->second) parts.push_back({rows, input});
     }
     for (const ExtraInput& extra : options_.extra)
-      if (extra.vertex == number_of(reader)) parts.push_back({extra.rows, extra.input});
-    return parts;
+      if (extra.vertex == number_of(reader)) visit({extra.rows, extra.input});
   }
 
   /// Late records pass every later vertex as they are. All windows before `reader` must have their results.
@@ -106,37 +119,49 @@ class Evaluation {
         for (const Record& record : refused->second) late.insert(late.end(), ways, record);
   }
 
-  /// A stateless operator takes its input in small pieces: one buffer for all results would be copied as it grows.
-  std::vector<Rows> results_of(const VertexSpec& vertex) {
-    constexpr size_t kPieceRows = 4096;
-    const engine::VertexType& type = engine::type_of_vertex(vertex);
-    const bool stateless = !type.keyed && type.make != nullptr;
-    std::vector<Rows> results;
-    std::vector<Part> piece;
-    size_t rows = 0;
-    for (const Part& part : input_of(vertex)) {
-      if (stateless && rows >= kPieceRows) {
-        results.emplace_back(result_of(vertex, std::exchange(piece, {})).batch());
-        rows = 0;
+  void evaluate_slices(const VertexSpec& vertex, const std::function<void(Batch)>& emit) {
+    constexpr size_t kSliceRows = 4096;
+    Rows slice;
+    const auto flush = [&] {
+      const std::unique_ptr<Evaluator> evaluator = evaluator_for(vertex);
+      evaluator->take(slice);
+      emit(finish(vertex, *evaluator));
+      slice.clear();
+    };
+    read_input(vertex, [&](const Part& part) {
+      for (size_t first = 0; first < part.rows.size(); first += kSliceRows) {
+        slice.append(part.rows.subspan(first, std::min(kSliceRows, part.rows.size() - first)));
+        if (slice.size() >= kSliceRows) flush();
       }
-      piece.push_back(part);
-      rows += part.rows.size();
+    });
+    if (!slice.empty()) flush();
+  }
+
+  const std::vector<Rows>& kept_results_of(const VertexSpec& vertex) {
+    const auto [known, first] = results_.try_emplace(vertex.name);
+    std::vector<Rows>& results = known->second;
+    if (!first) return results;
+    if (takes_slices(vertex)) {
+      evaluate_slices(vertex, [&](Batch rows) { results.emplace_back(rows); });
+    } else if (options_.by_schedule_only ? evaluator_of(vertex).make_keyed != nullptr : needs_schedule(vertex)) {
+      results.push_back(scheduled_result_of(vertex));
+    } else {
+      const std::unique_ptr<Evaluator> evaluator = evaluator_for(vertex);
+      read_input(vertex, [&](const Part& part) { evaluator->take(part.rows); });
+      results.push_back(finish(vertex, *evaluator));
     }
-    results.push_back(result_of(vertex, piece));
     return results;
   }
 
-  Rows result_of(const VertexSpec& vertex, const std::vector<Part>& input) {
-    const EvaluatorKind& kind = evaluator_of(vertex);
-    if (options_.by_schedule_only ? kind.make_keyed != nullptr : needs_schedule(vertex))
-      return scheduled_result_of(vertex, input);
+  std::unique_ptr<Evaluator> evaluator_for(const VertexSpec& vertex) const {
     const auto late = late_.find(vertex.name);
-    const std::unique_ptr<Evaluator> evaluator =
-        kind.make(vertex, job_.decimals, late == late_.end() ? Records{} : late->second);
-    for (const Part& part : input) evaluator->take(part.rows);
-    if (Records refused = evaluator->refused(); !refused.empty()) refused_[vertex.name] = std::move(refused);
-    if (evaluator->truncated() > 0) output_.truncated[vertex.name] += evaluator->truncated();
-    Rows results = evaluator->results();
+    return evaluator_of(vertex).make(vertex, job_.decimals, late == late_.end() ? Records{} : late->second);
+  }
+
+  Rows finish(const VertexSpec& vertex, Evaluator& evaluator) {
+    if (Records refused = evaluator.refused(); !refused.empty()) refused_[vertex.name] = std::move(refused);
+    if (evaluator.truncated() > 0) output_.truncated[vertex.name] += evaluator.truncated();
+    Rows results = evaluator.results();
     if (traces() && engine::is_plain_window(vertex)) trace_plain_window(vertex, results);
     return results;
   }
@@ -151,7 +176,12 @@ class Evaluation {
           {row.time_ns, row.fingerprint, window_end_ns(row.time_ns, size), true});
   }
 
-  Rows scheduled_result_of(const VertexSpec& vertex, const std::vector<Part>& parts) {
+  Rows scheduled_result_of(const VertexSpec& vertex) {
+    std::vector<Rows> copies;
+    std::vector<Part> parts;
+    read_input(vertex, [&](const Part& part) {
+      parts.push_back({part.lasting ? part.rows : copies.emplace_back(part.rows).batch(), part.input});
+    });
     const bool two_inputs = engine::type_of_vertex(vertex).two_inputs;
     OperatorInput input{.vertex = number_of(vertex)};
     input.arrivals.reserve(rows_in_all(parts));
@@ -192,10 +222,11 @@ class Bucket {
   }
   ReferenceOutput evaluate(const JobSpec& job, std::span<const InputPartition> input, const LateRecords& late,
                            const EvaluationOptions& options) const {
+    Rows buffer;
     std::vector<Rows> kept;
     std::vector<InputPartition> own;
     for (const InputPartition& partition : input) {
-      kept.push_back(of(partition.records));
+      kept.push_back(of(rows_of(partition, buffer)));
       own.push_back({partition.source, partition.partition, kept.back()});
     }
     LateRecords own_late;
@@ -221,7 +252,7 @@ void append(Lists& all, const Lists& more) {
 ReferenceOutput evaluate(const JobSpec& job, std::span<const InputPartition> input, const LateRecords& late,
                          const EvaluationOptions& options) {
   uint64_t records = 0;
-  for (const InputPartition& partition : input) records += partition.records.size();
+  for (const InputPartition& partition : input) records += partition.records.size() + partition.loaded_rows;
   const bool by_key = std::ranges::all_of(job.vertices, [](const VertexSpec& vertex) {
     return vertex.kind != VertexKind::kOperator || evaluator_of(vertex).by_key;
   });

@@ -44,6 +44,7 @@ const std::vector<Forbidden>& allowed() {
   static const std::vector<Forbidden> list = {
       {R"(^env/bytes\.cc: +thread_local .*(free_blocks|Owner).*$)",
        "a place to keep memory, no state that a run could read"},
+      {R"(^env/packable_bytes\.cc: +thread_local .*(ring|slot).*$)", "decides only how bytes are held in memory"},
       {R"(^env/distribution\.cc: +thread_local std::map<std::pair<Duration, Duration>, Distribution> cache;$)",
        "results of a pure function; a hit and a miss give the same table"},
       {R"(^env/calendar\.cc: #include <chrono>$)", "the calendar's arithmetic, and none of its clocks"},

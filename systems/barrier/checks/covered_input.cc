@@ -85,10 +85,13 @@ class Prefix {
 
   void advance(uint64_t end) {
     for (; run_ < runs_.size() && runs_[run_].run.offset + place_ < end; ++run_, place_ = 0) {
-      const engine::Batch records = runs_[run_].span();
-      for (; place_ < records.size() && runs_[run_].run.offset + place_ < end; ++place_, ++count_)
-        latest_ns_ = std::max(latest_ns_, records[place_].time_ns);
-      if (place_ < records.size()) return;
+      const pipeline::ReadRun& read = runs_[run_];
+      const size_t covered = std::min<uint64_t>(read.run.count, end - read.run.offset) - place_;
+      for (const engine::Record& record : read.view(buffer_, place_, covered))
+        latest_ns_ = std::max(latest_ns_, record.time_ns);
+      place_ += covered;
+      count_ += covered;
+      if (place_ < read.run.count) return;
     }
   }
   uint64_t count() const { return count_; }
@@ -97,6 +100,7 @@ class Prefix {
 
  private:
   const std::vector<pipeline::ReadRun>& runs_;
+  engine::Rows buffer_;
   size_t run_ = 0;
   size_t place_ = 0;
   uint64_t count_ = 0;

@@ -20,9 +20,10 @@ OnTimeRecords::Partition OnTimeRecords::read(engine::PartitionId id) const {
                                         [](const pipeline::SourceInput& input) { return input.topic; });
   if (log == deployment_.whole.partitions.end() || source == deployment_.inputs.sources.end()) return partition;
   std::optional<int64_t> largest;
+  engine::Rows buffer;
   for (const pipeline::ReadRun& run : log->second.runs) {
     uint64_t offset = run.run.offset;
-    for (const engine::Record& record : run.span()) {
+    for (const engine::Record& record : run.view(buffer)) {
       if (!largest || record.time_ns >= *largest - source->out_of_order.ns) {
         while (!partition.empty() && partition.back().time_ns > record.time_ns) partition.pop_back();
         partition.push_back({offset, record.time_ns});

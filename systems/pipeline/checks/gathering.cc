@@ -183,8 +183,14 @@ oracle::ReferenceOutput reference_of(const Deployment& deployment, const engine:
   std::vector<oracle::InputPartition> input;
   for (const SourceInput& source : deployment.inputs.sources)
     for (uint32_t p = 0; p < source.workload.partitions(); ++p)
-      for (const ReadRun& run : read_of(deployment, {source.topic, p}).runs)
-        if (run.run.lane == engine::Lane::kResults) input.push_back({source.source, p, run.span()});
+      for (const ReadRun& run : read_of(deployment, {source.topic, p}).runs) {
+        if (run.run.lane != engine::Lane::kResults) continue;
+        if (run.in_memory())
+          input.push_back({source.source, p, run.span()});
+        else
+          input.push_back(
+              {source.source, p, {}, [&run](engine::Rows& buffer) { return run.view(buffer); }, run.run.count});
+      }
   const oracle::RecordedSchedule schedule(deployment.arrivals);
   return oracle::evaluate(job, input, late, {.schedule = &schedule, .extra = extra});
 }

@@ -27,18 +27,26 @@ IngestEvidence ingest_of(const Deployment& deployment, const SourceInput& source
   const auto read = deployment.whole.partitions.find(place);
   evidence.read = read != deployment.whole.partitions.end() && read->second.complete;
   if (!evidence.read) return evidence;
-  evidence.logged.reserve(evidence.attempted);
+  engine::Rows buffer;
   engine::Rows sent(source.workload.width());
   for (const ReadRun& run : read->second.runs) {
     if (run.run.lane != engine::Lane::kResults) continue;
-    const engine::Batch batch = run.span();
-    const size_t first = evidence.logged.size();
-    const size_t count = batch.size();
+    const size_t first = evidence.intact + evidence.logged.size();
+    const size_t count = run.run.count;
+    if (run.generator && run.first == first && first + count <= evidence.attempted && evidence.logged.empty()) {
+      evidence.intact += count;  // compared when it was read
+      continue;
+    }
+    const engine::Batch batch = run.view(buffer);
     sent.clear();
     const size_t known = first >= evidence.attempted ? 0 : std::min<size_t>(count, evidence.attempted - first);
     if (known > 0) source.workload.fill_rows(partition, first, known, &sent.extend(known));
     const bool identical = known == count && count > 0 && batch.width() == sent.width() &&
                            std::memcmp(batch.data(), sent.batch().data(), batch.size_bytes()) == 0;
+    if (identical && evidence.logged.empty()) {
+      evidence.intact += count;
+      continue;
+    }
     for (size_t i = 0; i < count; ++i) {
       const Record& record = batch[i];
       // The evidence numbers records by their place in the workload, which for a copy is only a share of the input.

@@ -91,11 +91,12 @@ std::optional<uint64_t> InputFingerprints::below(engine::PartitionId id, uint64_
   auto run = std::partition_point(runs.begin(), runs.end(), [from = from](const ReadRun& read) {
     return read.run.offset + read.run.count <= from;
   });
+  engine::Rows buffer;
   for (; run != runs.end() && run->run.offset < offset; ++run) {
     const uint64_t first = run->run.offset;
     const uint64_t begin = std::max(first, from);
     const uint64_t end = std::min(first + run->run.count, offset);
-    sum += engine::fingerprint_sum(run->span().subspan(begin - first, end - begin));
+    sum += engine::fingerprint_sum(run->view(buffer, begin - first, end - begin));
   }
   known[offset] = sum;
   return sum;

@@ -56,13 +56,14 @@ class Ingest final : public Invariant {
 
   void judge_partition(const IngestEvidence& partition) {
     std::vector<uint8_t> seen(partition.attempted);
-    uint64_t highest = 0;  // one past the highest index so far
-    for (size_t offset = 0; offset < partition.logged.size(); ++offset) {
-      const uint64_t index = partition.logged[offset] - partition.first_id;  // wraps far out of range for strangers
+    std::fill_n(seen.begin(), partition.intact, 1);
+    uint64_t highest = partition.intact;  // one past the highest index so far
+    for (size_t offset = partition.intact; offset < partition.intact + partition.logged.size(); ++offset) {
+      const uint64_t id = partition.logged[offset - partition.intact];
+      const uint64_t index = id - partition.first_id;  // wraps far out of range for strangers
       if (index >= partition.attempted) {
         ++unsent_;
-        violations_.add(fmt::format("{} offset {}: record id {:x} was never sent", partition.partition, offset,
-                                    partition.logged[offset]));
+        violations_.add(fmt::format("{} offset {}: record id {:x} was never sent", partition.partition, offset, id));
       } else if (seen[index]) {
         ++doubled_;
         violations_.add(fmt::format("{} offset {}: record {} is duplicated", partition.partition, offset, index));

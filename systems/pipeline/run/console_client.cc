@@ -11,6 +11,7 @@
 #include "engine/log/directory.h"
 #include "engine/log/reader.h"
 #include "engine/retry/deadlines.h"
+#include "systems/pipeline/checks/sent_input.h"
 #include "wavetank/env.h"
 
 namespace wavetank::pipeline {
@@ -21,6 +22,8 @@ using engine::PartitionReader;
 
 /// As Kafka's consumers commit every five seconds.
 constexpr Duration kCommitInterval = 1_s;
+/// A log keeps the bytes of its first records, because each check would otherwise generate them again.
+constexpr uint64_t kRecordsInMemory = 250'000;
 
 class ConsoleClient final : public Actor {
  public:
@@ -33,6 +36,7 @@ class ConsoleClient final : public Actor {
         whole_(logs.whole),
         archive_(logs.archive),
         warm_up_(logs.warm_up),
+        sent_(logs.sent),
         companions_(std::move(companions)) {}
 
   void start(Env& env) override {
@@ -187,7 +191,11 @@ class ConsoleClient final : public Actor {
     for (const engine::FetchedRun& run : fetched.reply.runs) {
       const size_t bytes = run.count * engine::row_bytes(run.width);
       const Time readable = reading.into->readable_since(run.offset + run.count, run_time());
-      reading.into->runs.push_back({run, fetched.records.slice(place, bytes), run_time(), readable});
+      ReadRun read{run, fetched.records.slice(place, bytes), run_time(), readable};
+      if (records > kRecordsInMemory) sent_.drop_bytes(reading.reader.partition(), read);
+      // The archive keeps the boundaries of batches, for take_runs_from().
+      std::vector<ReadRun>& runs = reading.into->runs;
+      if (&log == &archive_ || runs.empty() || !join_runs(runs.back(), read)) runs.push_back(std::move(read));
       place += bytes;
       records += run.count;
     }
@@ -231,6 +239,7 @@ class ConsoleClient final : public Actor {
   ClientLog& whole_;
   ClientLog& archive_;
   Duration warm_up_;
+  SentInput sent_;
   std::vector<std::unique_ptr<Actor>> companions_;
   Env* env_ = nullptr;
   std::vector<Reading> readings_;

@@ -13,6 +13,8 @@
 
 namespace wavetank::pipeline {
 
+struct Inputs;
+
 /// To the console: read every partition of every topic from its beginning to its present end. May be said often.
 struct ReadEverything {
   static constexpr std::string_view kName = "client.read-everything";
@@ -25,6 +27,7 @@ struct ConsoleLogs {
   ClientLog& tail;     ///< the committed output as it appears
   ClientLog& whole;    ///< everything, once ReadEverything was said
   ClientLog& archive;  ///< where logs are trimmed: everything as it appears. `whole` takes from it what is gone by then
+  const Inputs& sent;  ///< not filled: a long log refers to these records where it has identical ones
   Duration warm_up = {};  ///< the console's clock is ahead of the logs' by this much
 };
 

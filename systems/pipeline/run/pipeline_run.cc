@@ -42,7 +42,7 @@ std::unique_ptr<Actor> PipelineRun::boot(const NodePlace& node) {
   std::unique_ptr<Actor> role =
       node.role == "console"
           ? make_console_client(deployed.plan, engine_of(*deployed.scenario), deployed.layout,
-                                {deployed.tail, deployed.whole, deployed.archive, deployed.scenario->warm_up},
+                                {deployed.tail, deployed.whole, deployed.archive, deployed.inputs, deployed.scenario->warm_up},
                                 engine_->console_actors())
           : boot_log_role(deployed, node);
   if (!role) role = engine_->boot(node);
