@@ -44,6 +44,7 @@ int64_t BatchPlanner::next_watermark() const {
 
 /// Each partition gets its share of the limit, and at least one offset.
 void BatchPlanner::limit(const Source& source, OffsetEntry& entry) const {
+  if (config_.preload && entry.batch == 0) return;
   uint64_t available = 0;
   for (uint32_t p = source.first; p < source.first + source.partitions; ++p) available += entry.to[p] - entry.from[p];
   if (config_.max_offsets_per_trigger == 0 || available <= config_.max_offsets_per_trigger) return;

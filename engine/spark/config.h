@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "wavetank/option.h"
@@ -24,6 +25,12 @@ struct ShuffleConfig {
   uint32_t partitions = 0;
   uint32_t max_retries = 3;
   Duration retry_wait = 5_s;
+};
+
+/// Batch 0 builds the state that a long-running query would have, so it has no limit of rate or memory.
+struct Preload {
+  Time batch;     ///< when all earlier input is in the log; sooner, the fastest partition would make the others late
+  Time snapshot;  ///< the first round of maintenance, which snapshots every unit
 };
 
 struct Config {
@@ -50,6 +57,7 @@ struct Config {
   ShuffleConfig shuffle;
   StateStoreConfig state;
   StartupTimes startup;
+  std::optional<Preload> preload;  ///< of a warm start; no scenario key sets it
 };
 
 const OptionTable& config_options();

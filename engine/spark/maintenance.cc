@@ -19,7 +19,8 @@ class Maintenance final : public Actor {
   void start(Env& env) override {
     env_ = &env;
     links_ = std::make_unique<Links>(env, memory_->application, memory_->directory);
-    env.arm(kRound, env.now() + config_.state.maintenance_interval);
+    const Time preloaded = config_.preload.value_or(Preload{}).snapshot;
+    env.arm(kRound, env.now() < preloaded ? preloaded : env.now() + config_.state.maintenance_interval);
   }
   void receive(Address from, Message message) override {
     links_->receive(from, std::move(message));
@@ -61,7 +62,8 @@ class Maintenance final : public Actor {
     if (held == memory_->states.end()) return true;
     if (!held->second) return false;
     VersionedState& state = *held->second;
-    if (state.version() - state.snapshot_version() <= config_.state.min_deltas_for_snapshot) return true;
+    const bool preloaded = config_.preload && state.snapshot_version() == 0;
+    if (!preloaded && state.version() - state.snapshot_version() <= config_.state.min_deltas_for_snapshot) return true;
     Bytes snapshot = state.snapshot();
     file_ = {.id = {unit, FileKind::kSnapshot, state.version()}, .size_bytes = snapshot.weighted_size()};
     env_->spend(memory_->application.costs.per_snapshot_byte * static_cast<int64_t>(file_.size_bytes));

@@ -130,7 +130,7 @@ void Query::opened(const std::vector<FileInfo>& files) {
 void Query::recovered() {
   repeats_ = planner_.open();
   report(env_, run_, kQueryStarted(planner_.batch(), repeats_));
-  due_ = env_.now();
+  due_ = std::max(env_.now(), application_.config.preload.value_or(Preload{}).batch);
   step_ = Step::kTrigger;
 }
 

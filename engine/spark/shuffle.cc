@@ -50,7 +50,7 @@ Message ShuffleFiles::serve(const FetchBlocks& request) const {
     if (!block->empty()) all.append(block->data(), block->size());
   }
   Bytes body = all.freeze();
-  body.weigh(application_.weight.record);
+  body.weigh(application_.weight.record_bytes());
   return make_message(reply, std::move(body));
 }
 

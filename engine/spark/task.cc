@@ -175,7 +175,8 @@ class TaskRunner final : public Actor {
   }
 
   bool input_fits(engine::Batch rows) {
-    const uint64_t bytes = (rows.size_bytes() + rows.size() * Heap::kSourceRowOverhead) * application_.weight.record;
+    const uint64_t bytes = rows.size_bytes() * application_.weight.record_bytes() +
+                           rows.size() * Heap::kSourceRowOverhead * application_.weight.record;
     held_bytes_ += bytes;
     memory_->heap.hold_input(bytes);
     return heap_suffices();
@@ -183,7 +184,8 @@ class TaskRunner final : public Actor {
 
   bool heap_suffices() {
     const Heap& heap = memory_->heap;
-    if (!heap.exhausted()) return true;
+    // Batch 1 evicts what has expired of a preload.
+    if (!heap.exhausted() || (application_.config.preload && task_.batch <= 1)) return true;
     log(kOutOfMemory(task_.batch, task_.unit, heap.input_bytes(), heap.state_bytes()));
     fail(TaskOutcome::kOutOfMemory);
     return false;
@@ -199,7 +201,7 @@ class TaskRunner final : public Actor {
     engine::ReaderOptions options{
         .partition = {application_.stages.sources[*stage_.source].topic, application_.stages.partition_of(task_.unit)},
         .request = application_.request};
-    options.max_bytes /= application_.weight.record;
+    options.max_bytes /= application_.weight.record_bytes();
     reader_ = std::make_unique<engine::InputReader>(
         options, application_.config.fail_on_data_loss ? engine::OffsetReset::kNone : engine::OffsetReset::kEarliest);
     reader_->seek(task_.from);
@@ -260,9 +262,10 @@ class TaskRunner final : public Actor {
     engine::Chain& chain = state_->chain();
     const size_t operators = std::max<size_t>(chain.length(), chain.own_cost().ps == 0 ? 1 : 0);
     const engine::CostConfig& costs = application_.costs;
-    env_->spend((costs.per_record * static_cast<int64_t>(rows.size() * operators) + chain.take_spent() +
-                 costs.per_byte_serialised * static_cast<int64_t>(rows.size_bytes())) *
-                application_.weight.record);
+    env_->spend((costs.per_record * static_cast<int64_t>(rows.size() * operators) + chain.take_spent()) *
+                    application_.weight.record +
+                costs.per_byte_serialised *
+                    static_cast<int64_t>(rows.size_bytes() * application_.weight.record_bytes()));
   }
 
   // Output.

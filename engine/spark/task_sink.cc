@@ -34,7 +34,7 @@ void TaskSink::write(engine::Batch rows) {
   while (!rows.empty()) {
     const engine::Batch part = rows.first(std::min(most, rows.size()));
     Bytes body = Bytes::copy_of(std::span(reinterpret_cast<const std::byte*>(part.data()), part.size_bytes()));
-    body.weigh(application_.weight.record);
+    body.weigh(application_.weight.record_bytes());
     waiting_.emplace_back(static_cast<uint32_t>(part.size()), std::move(body));
     rows = rows.subspan(part.size());
   }

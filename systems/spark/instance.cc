@@ -17,6 +17,7 @@
 #include "systems/pipeline/checks/unread_input.h"
 #include "systems/pipeline/object_store.h"
 #include "systems/pipeline/run/pipeline_run.h"
+#include "systems/pipeline/scale/scale.h"
 #include "systems/pipeline/workload/partitioning.h"
 #include "systems/spark/analysis.h"
 #include "systems/spark/caveats.h"
@@ -97,7 +98,16 @@ class SparkEngine final : public pipeline::StreamEngine {
     options.slack = std::max(options.slack, application_.config.batch_overhead * 2 + 100_ms);
   }
 
-  void describe(Details& details) const override { history_.describe(details); }
+  void describe(Details& details) const override {
+    const auto& scale = pipeline::pipeline_of(scenario()).derived;
+    history_.describe(details, scale ? scale->weight : 1);
+  }
+
+  std::optional<uint64_t> warm_state_bytes() const override {
+    std::optional<uint64_t> sum;
+    for (const auto& [unit, bytes] : warm_snapshots_) sum = sum.value_or(0) + bytes;
+    return sum;
+  }
 
   std::string event_text(const Event& event) const override {
     constexpr std::string_view kLosses[] = {"it exited", "its connection broke", "its heartbeats stopped"};
@@ -139,6 +149,10 @@ class SparkEngine final : public pipeline::StreamEngine {
 
   void translate(const Event& event, std::vector<Milestone>& out) override {
     history_.follow(event, out);
+    if (scenario().in_warm_up(event.at)) {
+      history_.leave_out(event);
+      if (kStateSnapshot.matches(event)) warm_snapshots_[event.values[0]] = static_cast<uint64_t>(event.values[2]);
+    }
     if (kDriverLost.matches(event) && driver_lost()) history_.lose_driver(out);
     silent_driver_ |= kDriverLost.matches(event) && !driver_lost();
     skipped_input_ = skipped_input_ || engine::kSourceSkipped.matches(event);
@@ -302,7 +316,8 @@ class SparkEngine final : public pipeline::StreamEngine {
   scenarios::SpontaneousFailures failures_;
   std::shared_ptr<const pipeline::Gathered> gathered_;
   std::vector<DroppedRows> dropped_;
-  std::optional<Cause> out_of_memory_;  // of the batch that is not committed yet
+  std::optional<Cause> out_of_memory_;          // of the batch that is not committed yet
+  std::map<int64_t, uint64_t> warm_snapshots_;  // the size of each unit's last one in the warm-up
   bool input_overflow_ = false;
   bool silent_driver_ = false;
   bool skipped_input_ = false;

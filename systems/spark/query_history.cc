@@ -58,6 +58,11 @@ void QueryHistory::follow(const Event& event, std::vector<Milestone>& out) {
   }
 }
 
+void QueryHistory::leave_out(const Event& event) {
+  unreported_ = committed_;
+  if (kStateSnapshot.matches(event)) --counts_[event.kind];
+}
+
 void QueryHistory::fail(std::vector<Milestone>& out) {
   if (!finished_) out.push_back({Milestone::kDetected, 0, run_});
   serving_ = false;
@@ -162,7 +167,7 @@ bool QueryHistory::abandoned_tasks() const { return restarts_ != 0 || count(kTas
 
 std::vector<Duration> QueryHistory::batch_durations() const {
   std::vector<Duration> durations;
-  for (const Batch& each : batches_)
+  for (const Batch& each : std::span(batches_).subspan(unreported_))
     if (each.runs != 0 && each.committed != Time::never()) durations.push_back(each.committed - each.started);
   std::ranges::sort(durations);
   return durations;
@@ -173,14 +178,14 @@ Duration QueryHistory::median_batch() const {
   return durations.empty() ? 0_s : durations[durations.size() / 2];
 }
 
-void QueryHistory::describe(Details& details) const {
+void QueryHistory::describe(Details& details, uint32_t weight) const {
   uint64_t largest = 0;
   int64_t repeated = 0;
-  for (const Batch& each : batches_) {
-    largest = std::max(largest, each.rows());
+  for (const Batch& each : std::span(batches_).subspan(unreported_)) {
+    largest = std::max(largest, each.rows() * weight);
     repeated += each.runs > 1 ? 1 : 0;
   }
-  details.counters.insert(details.counters.end(), {{"batches", static_cast<int64_t>(committed_)},
+  details.counters.insert(details.counters.end(), {{"batches", static_cast<int64_t>(committed_ - unreported_)},
                                                    {"repeated batches", repeated},
                                                    {"rows in the largest batch", static_cast<int64_t>(largest)},
                                                    {"failed tasks", count(kTaskAttemptFailed)},
@@ -188,25 +193,25 @@ void QueryHistory::describe(Details& details) const {
                                                    {"query failures", failures_},
                                                    {"state loads", count(kStateLoaded)},
                                                    {"state snapshots", count(kStateSnapshot)}});
-  describe_batches(details);
+  describe_batches(details, weight);
 }
 
-void QueryHistory::describe_batches(Details& details) const {
+void QueryHistory::describe_batches(Details& details, uint32_t weight) const {
   Details::Table table{"Batches", {"batch", "started", "took", "input rows", "runs"}};
   Details::Series sizes{"batch size", "rows"};
   const size_t stride = batches_.size() / kMaxPoints + 1;
-  for (size_t i = 0; i < batches_.size(); ++i) {
+  for (size_t i = unreported_; i < batches_.size(); ++i) {
     const Batch& each = batches_[i];
     if (each.runs == 0) continue;
     const bool timed = each.committed != Time::never();
     if (i % stride == 0 || sizes.points.empty()) sizes.points.push_back({each.started, 0});
-    sizes.points.back().value = std::max(sizes.points.back().value, static_cast<int64_t>(each.rows()));
-    if (i >= kMaxTableRows && each.runs == 1) continue;
+    sizes.points.back().value = std::max(sizes.points.back().value, static_cast<int64_t>(each.rows() * weight));
+    if (i >= unreported_ + kMaxTableRows && each.runs == 1) continue;
     table.rows.push_back({std::to_string(i), to_string(each.started),
-                          timed ? for_people(each.committed - each.started) : "-", std::to_string(each.rows()),
+                          timed ? for_people(each.committed - each.started) : "-", std::to_string(each.rows() * weight),
                           std::to_string(each.runs)});
   }
-  if (batches_.size() > kMaxTableRows)
+  if (batches_.size() > unreported_ + kMaxTableRows)
     table.title = fmt::format("The first {} batches, and repeated ones", kMaxTableRows);
   const std::vector<Duration> durations = batch_durations();
   if (durations.empty()) return;

@@ -22,6 +22,8 @@ class QueryHistory {
   QueryHistory(const Application& application, std::vector<uint32_t> partition_units);
 
   void follow(const Event& event, std::vector<Milestone>& out);
+  /// After follow(), for an event of the warm-up: reports count neither its batch nor its snapshot.
+  void leave_out(const Event& event);
 
   /// The driver is dead, and nothing will start another.
   void lose_driver(std::vector<Milestone>& out);
@@ -49,7 +51,8 @@ class QueryHistory {
   /// The median duration of the committed batches; 0s if there is none.
   Duration median_batch() const;
 
-  void describe(Details& details) const;
+  /// Each row stands for `weight` real ones.
+  void describe(Details& details, uint32_t weight) const;
 
  private:
   struct Range {
@@ -72,14 +75,15 @@ class QueryHistory {
   void serve(std::vector<Milestone>& out);
   void fail(std::vector<Milestone>& out);
   std::vector<Duration> batch_durations() const;
-  void describe_batches(Details& details) const;
+  void describe_batches(Details& details, uint32_t weight) const;
 
   const Application& application_;
   std::vector<uint32_t> partition_units_;
   std::vector<Batch> batches_;
   std::vector<NodeId> owners_;  ///< by unit
   std::map<uint16_t, int64_t> counts_;
-  size_t committed_ = 0;  ///< batches
+  size_t committed_ = 0;   ///< batches
+  size_t unreported_ = 0;  ///< batches of the warm-up
   uint32_t run_ = 0;
   uint64_t restarts_ = 0;
   uint64_t reread_rows_ = 0;

@@ -20,6 +20,7 @@
 #include "systems/spark/analysis.h"
 #include "systems/spark/caveats.h"
 #include "systems/spark/invariants.h"
+#include "systems/spark/scale.h"
 
 namespace wavetank::spark {
 namespace {
@@ -176,6 +177,14 @@ class SparkSystem final : public pipeline::StreamSystem, public pipeline::Tunabl
   Duration commit_interval() const override { return std::max(config_.trigger, config_.batch_overhead); }
   std::string_view commit_interval_key() const override { return "spark.trigger"; }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_instance(run, config_); }
+
+  pipeline::ScaleRules scale_rules() const override { return scale_rules_of(*this, config_); }
+  double busy_share(const scenarios::Scenario& scenario, std::span<const double> rates) const override {
+    return stage_busy_share(scenario, config_, rates);
+  }
+  void apply_scale(scenarios::Scenario& scenario, uint64_t seed) override {
+    if (pipeline.derived->warm) scenario.warm_up = plan_warm_up(config_, seed);
+  }
 
   std::vector<std::string> tuning_parameters() const override { return {"spark.trigger=0s,1s,2s,5s,10s,30s"}; }
   engine::HeartbeatConfig failure_detection() const override {

@@ -39,12 +39,12 @@ PipelineRun::PipelineRun(scenarios::Simulation& simulation, const Roster& roster
 
 std::unique_ptr<Actor> PipelineRun::boot(const NodePlace& node) {
   Deployment& deployed = context_.deployment;
-  std::unique_ptr<Actor> role =
-      node.role == "console"
-          ? make_console_client(deployed.plan, engine_of(*deployed.scenario), deployed.layout,
-                                {deployed.tail, deployed.whole, deployed.archive, deployed.inputs, deployed.scenario->warm_up},
-                                engine_->console_actors())
-          : boot_log_role(deployed, node);
+  std::unique_ptr<Actor> role = node.role == "console"
+                                    ? make_console_client(deployed.plan, engine_of(*deployed.scenario), deployed.layout,
+                                                          {deployed.tail, deployed.whole, deployed.archive,
+                                                           deployed.inputs, deployed.scenario->warm_up},
+                                                          engine_->console_actors())
+                                    : boot_log_role(deployed, node);
   if (!role) role = engine_->boot(node);
   return kafka::with_network_clients(
       std::move(role), deployed.layout,

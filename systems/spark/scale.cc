@@ -1,0 +1,103 @@
+// A warm-up: the history arrives, one batch reads it, the next evicts what has expired, and the state is snapshotted.
+#include "systems/spark/scale.h"
+
+#include <algorithm>
+
+#include "engine/operators/registry.h"
+#include "engine/spark/stages.h"
+#include "systems/pipeline/scale/job_shape.h"
+#include "systems/pipeline/worker_speed.h"
+
+namespace wavetank::spark {
+namespace {
+
+using pipeline::seconds_in;
+
+constexpr Duration kTimeForHistory = 8_s;
+/// For the large batch, and again for the snapshots.
+constexpr Duration kTimeForState = 1_s;
+constexpr int64_t kMostWarmUpBatches = 600;
+/// A trigger without input runs no batch.
+constexpr double kFewestRecordsPerBatch = 2;
+/// A batch waits for its slowest task, so one record may take only this share of the interval, or of a second.
+constexpr double kLongestRecordShare = 0.05;
+/// CPU time of the simulation, in seconds.
+constexpr double kCostOfTask = 20e-6;
+
+Duration batch_interval(const Config& config) {
+  return std::max({config.trigger, config.batch_overhead, config.polling_delay});
+}
+
+Preload preload_of(const Config& config) {
+  const Time batch = Time{} + kTimeForHistory;
+  return {batch, batch + batch_interval(config) * 2 + kTimeForState};
+}
+
+/// The time between two snapshots of a unit, which decides how many deltas a recovery reads.
+Duration snapshot_cycle(const Config& config) {
+  const Duration interval = batch_interval(config);
+  const Duration round = config.state.maintenance_interval;
+  const int64_t deltas = std::min<int64_t>(config.state.min_deltas_for_snapshot, kMostWarmUpBatches);
+  return std::min(round * (interval * deltas / round + 1), interval * kMostWarmUpBatches);
+}
+
+Duration shortest_warm_up(const Config& config) { return preload_of(config).snapshot - Time{} + kTimeForState; }
+
+}  // namespace
+
+pipeline::ScaleRules scale_rules_of(const pipeline::PipelineSystem& system, const Config& config) {
+  const pipeline::PipelineSpec& spec = system.pipeline;
+  const double interval = seconds_in(batch_interval(config));
+  uint64_t per_hour = spec.workload.rate.per_hour;
+  for (const auto& own : spec.source_workloads) per_hour = std::max(per_hour, own.workload.rate.per_hour);
+  int64_t cost_ps = std::max<int64_t>(system.engine.costs.per_record.ps, 1);
+  for (const engine::VertexSpec& vertex : spec.job.vertices) cost_ps = std::max(cost_ps, engine::own_cost(vertex).ps);
+  const Stages stages = make_stages(spec.job, config.shuffle.partitions);
+
+  pipeline::ScaleRules rules{.warm_up = shortest_warm_up(config) + snapshot_cycle(config),
+                             .commit_interval = batch_interval(config),
+                             .idle_cost = stages.units * kCostOfTask / interval};
+  const auto limit = [&](double weight, const char* key) {
+    if (weight >= rules.largest_weight) return;
+    rules.largest_weight = static_cast<uint32_t>(std::max(weight, 1.0));
+    rules.weight_limit = key;
+  };
+  limit(static_cast<double>(per_hour) / 3600 * interval / kFewestRecordsPerBatch, "spark.trigger");
+  limit(std::max(interval, 1.0) * kLongestRecordShare * 1e12 / static_cast<double>(cost_ps), "spark.trigger");
+  // Each partition's share of the limit is rounded down to whole records, which may cost a tenth of it.
+  if (config.max_offsets_per_trigger != 0)
+    limit(static_cast<double>(config.max_offsets_per_trigger) / stages.input_partitions / 10,
+          "spark.max_offsets_per_trigger");
+  return rules;
+}
+
+double stage_busy_share(const scenarios::Scenario& scenario, const Config& config, std::span<const double> rates) {
+  const pipeline::WorkersSpec& workers = pipeline::machines_of(scenario).workers;
+  double speed = 0;
+  for (uint32_t worker = 0; worker < workers.count; ++worker)
+    speed += pipeline::worker_speed(workers, worker) / workers.count;
+  const auto each = static_cast<double>(pipeline::engine_of(scenario).costs.per_record.ps);
+  double share = 0;
+  for (const Stage& stage : make_stages(pipeline::job_of(scenario), config.shuffle.partitions).all) {
+    double own = 0;
+    double operators = 0;
+    for (size_t i = 0; i < stage.vertices.size(); ++i) {
+      const int64_t cost = engine::own_cost(stage.vertices[i]).ps;
+      own += rates[stage.numbers[i]] * static_cast<double>(cost);
+      if (cost == 0 && stage.vertices[i].kind == engine::VertexKind::kOperator) ++operators;
+    }
+    const double cores = (own + rates[stage.numbers.front()] * std::max(operators, own == 0 ? 1.0 : 0.0) * each) / 1e12;
+    const uint64_t waves = (stage.partitions - 1) / (uint64_t{workers.count} * workers.cores) + 1;
+    share += cores / stage.partitions * static_cast<double>(waves) / speed;
+  }
+  return share;
+}
+
+Duration plan_warm_up(Config& config, uint64_t seed) {
+  config.preload = preload_of(config);
+  const auto cycle = static_cast<uint64_t>(snapshot_cycle(config).ns);
+  return shortest_warm_up(config) +
+         Duration{static_cast<int64_t>(Random::scale(Random(seed).child("warm-up").next(), cycle))};
+}
+
+}  // namespace wavetank::spark

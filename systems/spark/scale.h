@@ -1,0 +1,19 @@
+// Spark in a scaled or warm run.
+#pragma once
+
+#include <span>
+
+#include "engine/spark/config.h"
+#include "systems/pipeline/scale/scale.h"
+
+namespace wavetank::spark {
+
+pipeline::ScaleRules scale_rules_of(const pipeline::PipelineSystem& system, const Config& config);
+
+/// The share of the time that the stages spend on rows, one after the other. At 1, the batches grow without bound.
+double stage_busy_share(const scenarios::Scenario& scenario, const Config& config, std::span<const double> rates);
+
+/// Sets `config.preload`, and returns a warm-up that ends at the seed's phase of the triggers and snapshots.
+Duration plan_warm_up(Config& config, uint64_t seed);
+
+}  // namespace wavetank::spark

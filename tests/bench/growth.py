@@ -1,0 +1,82 @@
+"""Runs every system at one and ten times its duration, and `smoke` for 3,000 s.
+
+Exits with 1 if a row could not be measured; a missed goal is not an error.
+"""
+
+import argparse
+import sys
+import tempfile
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+from measuring import NotMeasured, Usage, measure  # noqa: E402
+
+MOST_GROWTH = 12
+LONG_SECONDS, MOST_MEGABYTES = 3000, 250
+# A scenario of the catalogue, and a duration in seconds at which starting the program is a small part of the cost.
+SYSTEMS = {
+    "barrier": ("smoke", 120),
+    "flink": ("flink-local-recovery", 300),
+    "kafka-streams": ("streams-instance-killed", 120),
+    "kafka-consumer": ("consumer-static-membership", 200),
+    "spark": ("spark-executor-killed", 200),
+    "storm": ("storm-worker-crash", 120),
+    "active-replicas": ("replicas-worker-crash", 120),
+    "kafka": ("kafka-broker-crash", 120),
+    "celery": ("celery-safe-settings", 300),
+    "zookeeper": ("zookeeper-lock-holder-killed", 200),
+    "pulsar": ("pulsar-deduplication", 120),
+}
+
+
+def run(program: Path, scenario: str, seconds: int, rounds: int) -> Usage:
+    """The cheapest round, because other work on the machine only ever adds time."""
+    options = ["-j", "1", "--failures", "", "--set", f"workload.duration={seconds}s"]
+    with tempfile.TemporaryDirectory() as folder:
+        usages = [measure([program, "run", scenario, *options], Path(folder)) for _ in range(rounds)]
+    return min(usages, key=lambda usage: usage.cpu_seconds)
+
+
+def megabytes(usage: Usage) -> float:
+    return usage.peak_mib * 2**20 / 1e6
+
+
+def verdict(value: float, goal: float) -> str:
+    return f"goal {goal}: {'met' if value <= goal else 'missed'}"
+
+
+def row(program: Path, name: str, rounds: int) -> str:
+    if name == "memory":
+        peak = megabytes(run(program, "smoke", LONG_SECONDS, 1))
+        return f"smoke for {LONG_SECONDS} s: {peak:.0f} MB  {verdict(peak, MOST_MEGABYTES)}"
+    scenario, seconds = SYSTEMS[name]
+    short, long = (run(program, scenario, times * seconds, rounds) for times in (1, 10))
+    cpu, memory = long.cpu_seconds / short.cpu_seconds, long.peak_mib / short.peak_mib
+    return (
+        f"CPU {short.cpu_seconds:5.2f} to {long.cpu_seconds:5.2f} s ({cpu:4.1f} x)  "
+        f"memory {megabytes(short):3.0f} to {megabytes(long):4.0f} MB ({memory:4.1f} x)  "
+        + verdict(max(cpu, memory), MOST_GROWTH)
+    )
+
+
+def main() -> int:
+    rows = [*SYSTEMS, "memory"]
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("program", type=Path)
+    parser.add_argument("rows", nargs="*", default=rows, metavar="ROW", help=f"{', '.join(rows)} (default: all)")
+    parser.add_argument("--rounds", type=int, default=3, choices=range(1, 10), metavar="N", help="default: 3")
+    options = parser.parse_args()
+    if unknown := [name for name in options.rows if name not in rows]:
+        parser.error(f"unknown row '{unknown[0]}'; choose from {', '.join(rows)}")
+    status = 0
+    for name in options.rows:
+        try:
+            print(f"{name:16} {row(options.program.resolve(), name, options.rounds)}", flush=True)
+        except NotMeasured as error:
+            print(f"{name:16} not measured: {error}", flush=True)
+            status = 1
+    return status
+
+
+if __name__ == "__main__":
+    sys.exit(main())
