@@ -27,7 +27,6 @@ std::shared_ptr<Replicator> kafka_replicator(const BrokerOptions& broker, const 
                                       .controllers = layout.controllers,
                                       .initial = kafka::initial_metadata(layout.brokers, std::move(partitions)),
                                       .min_in_sync = std::max(layout.min_in_sync, 1U),
-                                      .weight = broker.config.weight.record_bytes(),
                                       .costs = broker.config.costs});
 }
 

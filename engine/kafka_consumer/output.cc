@@ -21,7 +21,7 @@ Output::Output(const Application& application, uint64_t transactional_id, Random
                .transactional_id = transactional_id,
                .transaction_timeout = application.config.transaction_timeout,
                .linger = application.config.linger,
-               .batch_bytes = std::max(1u, kBatchSize / application.weight.record_bytes()),
+               .batch_bytes = kBatchSize,
                .weight = application.weight.record_bytes(),
                .delivery_timeout = application.layout.kafka->delivery_timeout},
       producer_(std::in_place, options_, random) {}
@@ -62,7 +62,7 @@ void Output::replace_producer() {
 }
 
 bool Output::buffer_full() const {
-  return producer_->buffered_bytes() * application_.weight.record_bytes() > kBufferMemory;
+  return producer_->buffered_bytes() > kBufferMemory;
 }
 
 bool Output::full() const {

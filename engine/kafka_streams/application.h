@@ -1,6 +1,7 @@
 // Application: what every instance of a Kafka Streams application is configured with.
 #pragma once
 
+#include <map>
 #include <set>
 
 #include "engine/config.h"
@@ -14,6 +15,15 @@ class RunWitness;
 
 namespace wavetank::kafka_streams {
 
+/// The metrics of the active tasks' stores, in real units.
+struct StateMeter {
+  std::map<engine::PartitionId, uint64_t> store_bytes;  ///< by changelog
+  uint64_t bytes = 0;  ///< their sum
+  uint64_t peak_bytes = 0;
+  uint64_t written_records = 0;  ///< to the changelogs
+  uint64_t written_bytes = 0;
+};
+
 /// Outlives all actors.
 struct Application {
   StreamsConfig config;
@@ -24,6 +34,7 @@ struct Application {
   engine::RunWitness* witness = nullptr;  ///< written for the reference evaluator, and never read
   /// The input begins with the application, so the first start of a task is at offset 0, whatever auto.offset.reset.
   const std::set<TaskId>* started_tasks = nullptr;
+  StateMeter* meter = nullptr;  ///< written for the reports
 };
 
 }  // namespace wavetank::kafka_streams

@@ -57,9 +57,10 @@ void poll_reader(Reader& reader, Time now, Random& random, kafka::Outbox& out) {
 /// Kafka's ListOffsets: asks for the high watermarks, which count records of open transactions too. A pure core.
 class EndOffsets {
  public:
-  explicit EndOffsets(const std::vector<engine::PartitionId>& partitions) {
+  /// The query is a fetch from `offset`.
+  EndOffsets(const std::vector<engine::PartitionId>& partitions, uint64_t offset) {
     for (const engine::PartitionId partition : partitions)
-      readers_.push_back(patient_reader({.partition = partition, .max_bytes = 0, .max_wait = 0_s}, 0));
+      readers_.push_back(patient_reader({.partition = partition, .max_bytes = 0, .max_wait = 0_s}, offset));
   }
 
   void receive(const Message& message) {

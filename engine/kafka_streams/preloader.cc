@@ -4,9 +4,13 @@
 #include "engine/kafka_streams/broker_link.h"
 #include "engine/kafka_streams/events.h"
 #include "engine/kafka_streams/process.h"
+#include "engine/kafka_streams/weights.h"
 
 namespace wavetank::kafka_streams {
 namespace {
+
+/// With many more, weighted requests would queue on the link until they are retransmitted.
+constexpr uint64_t kStoresInFlight = 16;
 
 class Preloader final : public Actor {
  public:
@@ -18,10 +22,8 @@ class Preloader final : public Actor {
     if (done_) return;
     producer_.emplace(
         kafka::ProducerOptions{
-            .linger = 0_s, .weight = application_.weight.state, .delivery_timeout = kafka::kNoTimeout},
+            .linger = 0_s, .delivery_timeout = kafka::kNoTimeout},
         env.random());
-    for (TaskId task = 1; task <= application_.topology.tasks; ++task)
-      if (application_.topology.subtopology_of(task).has_preloaded_store) fill(task);
     wake(0);
   }
 
@@ -35,6 +37,8 @@ class Preloader final : public Actor {
 
   void wake(TimerId /*timer*/) override {
     if (done_) return;
+    for (; next_task_ <= application_.topology.tasks && producer_->buffered_bytes() <= kStoresInFlight * store_bytes_; ++next_task_)
+      if (application_.topology.subtopology_of(next_task_).has_preloaded_store) fill(next_task_);
     producer_->poll(env_->now(), link_.outbox);
     link_.send(*env_);
     done_ = producer_->flushed();
@@ -44,17 +48,21 @@ class Preloader final : public Actor {
 
  private:
   void fill(TaskId task) {
-    Rows rows(application_.topology.subtopology_of(task).changelogs.back().width);
+    const Changelog& changelog = application_.topology.subtopology_of(task).changelogs.back();
+    Rows rows(changelog.width);
     for (uint32_t entry = 0; entry < application_.config.preload.entries; ++entry) {
       append_row(rows, changelog_head(entry));
       digests_[task] += digest_of(rows.back(), rows.width());
     }
-    producer_->send(application_.topology.changelogs_of(task).back(), engine::Lane::kResults, rows, env_->now());
+    store_bytes_ = changelog_bytes(application_, changelog, rows.size() * entry_weight(application_));
+    producer_->send(application_.topology.changelogs_of(task).back(), engine::Lane::kResults, rows, env_->now(), store_bytes_);
   }
 
   const Application& application_;
   BrokerLink link_;
   bool done_;
+  TaskId next_task_ = 1;
+  uint64_t store_bytes_ = 0;
   Env* env_ = nullptr;
   std::optional<kafka::Producer> producer_;
   std::map<TaskId, uint64_t> digests_;

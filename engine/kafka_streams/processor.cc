@@ -225,9 +225,7 @@ Batch Processor::flush(uint64_t id) {
     node.attempt->save(id);
   }
   last_flush_ = id;
-  const Batch rows = store_->flush(progress_, id);
-  spent_ += application_.costs.per_snapshot_byte * static_cast<int64_t>(rows.size_bytes()) * application_.weight.state;
-  return rows;
+  return store_->flush(progress_, id);
 }
 
 void Processor::committed() {

@@ -7,6 +7,7 @@
 #include "engine/kafka_streams/broker_link.h"
 #include "engine/kafka_streams/events.h"
 #include "engine/kafka_streams/process.h"
+#include "engine/kafka_streams/weights.h"
 
 namespace wavetank::kafka_streams {
 namespace {
@@ -69,7 +70,7 @@ class StateUpdater final : public Actor {
     std::vector<engine::PartitionReader> readers;  ///< by store, while it is updated
     std::optional<EndOffsets> ends;                ///< of a restore
     bool announced = false;                        ///< that the restore has begun
-    uint64_t records = 0;                          ///< applied by the restore
+    uint64_t records = 0;                          ///< real ones, applied by the restore
     uint64_t checkpointed = 0;                     ///< the offset sum of its checkpoint file
     Time next_checkpoint;
   };
@@ -165,9 +166,11 @@ class StateUpdater final : public Actor {
       return hand_over(task, entry);
     if (env_->now() < entry.next_checkpoint) return;
     entry.next_checkpoint = env_->now() + application_.config.effective_commit_interval();
-    if (offset_sum(*entry.stores) > entry.checkpointed + kCheckpointDistance)
+    if (offset_sum(*entry.stores) > entry.checkpointed + changelog_offsets(application_, kCheckpointDistance))
       checkpoint(task, entry, image_of(*entry.stores));
   }
+
+  const Changelog& changelog(TaskId task, size_t store) const { return application_.topology.subtopology_of(task).changelogs[store]; }
 
   void start_reading(TaskId task, Entry& entry) {
     const std::vector<engine::PartitionId> partitions = application_.topology.changelogs_of(task);
@@ -176,10 +179,10 @@ class StateUpdater final : public Actor {
       entry.readers.push_back(
           patient_reader({.partition = partitions[store],
                           .committed_only = application_.config.exactly_once(),
-                          .max_bytes = std::max(1u, engine::kMaxBatchBytes / application_.weight.state),
+                          .max_bytes = changelog_fetch_bytes(application_, changelog(task, store)),
                           .max_wait = active ? kRestoreFetchWait : kStandbyFetchWait},
                          (*entry.stores)[store].offset));
-    if (active) entry.ends.emplace(partitions);
+    if (active) entry.ends.emplace(partitions, end_query_offset(application_));
     entry.announced = false;
     entry.records = 0;
     entry.next_checkpoint = env_->now() + application_.config.effective_commit_interval();
@@ -234,9 +237,10 @@ class StateUpdater final : public Actor {
     const Batch rows = engine::rows_in(fetched.records.span(), store.width());
     store.apply(rows);
     store.offset = entry.readers[index].position();
-    entry.records += rows.size();
+    const uint64_t records = changelog_records(application_, changelog(task, index), fetched.records.weighted_size());
+    entry.records += records;
     process_->offset_sums[task] = offset_sum(*entry.stores);
-    owed_ += application_.config.costs.restore * static_cast<int64_t>(rows.size()) * application_.weight.state;
+    owed_ += application_.config.costs.restore * static_cast<int64_t>(records);
   }
 
   void checkpoint(TaskId task, Entry& entry, const StoreImage& image) {

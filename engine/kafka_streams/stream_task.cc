@@ -3,6 +3,7 @@
 
 #include "engine/kafka_streams/events.h"
 #include "engine/kafka_streams/process.h"
+#include "engine/kafka_streams/weights.h"
 
 namespace wavetank::kafka_streams {
 namespace {
@@ -49,6 +50,7 @@ StreamTask::StreamTask(Context context, const kafka::Offsets& committed)
   }
   if (context_.stores) checkpointed_ = offset_sum(*context_.stores);
   if (subtopology_.has_preloaded_store) overwritten_.reset(context_.stores->back().width());
+  for (size_t store = 0; store < changelogs_.size(); ++store) meter_store(store);
   report(kTaskRunning(context_.task, position(), digest(), processor_.restored_whole()));
   report_progress();
   processor_.start();
@@ -123,6 +125,7 @@ bool StreamTask::process() {
     processor_.process(input, run.lane, run.rows);
     queue.pop(count);
     left -= count;
+    unflushed_records_ += count;
   }
   const bool sealed = seal_drained_sources();
   if (left == quantum_ && !sealed) return false;
@@ -165,7 +168,26 @@ void StreamTask::overwrite_preloaded(const InputQueue::Run& run) {
     *append_row(overwritten_, changelog_head((run.offset + i) % entries)) =
         static_cast<int64_t>(run.rows[i].fingerprint);
   context_.stores->back().apply(overwritten_);
-  context_.producer->send(changelogs_.back(), engine::Lane::kResults, overwritten_, context_.env->now());
+  write_changelog(changelogs_.size() - 1, overwritten_, overwritten_.size() * context_.application->weight.record);
+}
+
+uint64_t StreamTask::write_changelog(size_t store, Batch rows, uint64_t records) {
+  const Application& application = *context_.application;
+  const uint64_t bytes = changelog_bytes(application, subtopology_.changelogs[store], records);
+  context_.producer->send(changelogs_[store], engine::Lane::kResults, rows, context_.env->now(), bytes);
+  application.meter->written_records += records;
+  application.meter->written_bytes += bytes;
+  return bytes;
+}
+
+void StreamTask::meter_store(size_t store) const {
+  const Application& application = *context_.application;
+  uint64_t entries = (*context_.stores)[store].size();
+  if (store == 0 && subtopology_.has_operator_state && entries != 0) --entries;  // the row that identifies the flush
+  const uint64_t bytes = changelog_bytes(application, subtopology_.changelogs[store], entries * entry_weight(application));
+  StateMeter& meter = *application.meter;
+  meter.bytes = meter.bytes + bytes - std::exchange(meter.store_bytes[changelogs_[store]], bytes);
+  meter.peak_bytes = std::max(meter.peak_bytes, meter.bytes);
 }
 
 void StreamTask::report_progress() {
@@ -178,11 +200,17 @@ void StreamTask::report_progress() {
   }
 }
 
+/// The last row identifies the flush, so it has no weight.
 void StreamTask::flush_state() {
   if (!std::exchange(state_changed_, false)) return;
+  const Application& application = *context_.application;
+  const uint64_t before = std::max<uint64_t>(context_.stores->front().size(), 1);
   const Batch rows = processor_.flush(context_.env->random().next() | 1);
-  context_.producer->send(changelogs_.front(), engine::Lane::kResults, rows, context_.env->now());
-  report(kStateFlushed(context_.task, rows.size(), digest()));
+  const uint64_t after = context_.stores->front().size();
+  const uint64_t records = 1 + real_records(application, {.rows = rows.size() - 1, .growth = std::max(before, after) - std::min(before, after), .entries = after - 1, .processed = std::exchange(unflushed_records_, 0)});
+  spent_ += application.costs.per_snapshot_byte * static_cast<int64_t>(write_changelog(0, rows, records));
+  meter_store(0);
+  report(kStateFlushed(context_.task, records, digest()));
 }
 
 bool StreamTask::finished() const {
@@ -210,7 +238,7 @@ void StreamTask::committed() {
 
 std::optional<StoreImage> StreamTask::due_checkpoint() {
   if (!context_.stores || context_.application->config.exactly_once() ||
-      offset_sum(*context_.stores) <= checkpointed_ + kCheckpointDistance)
+      offset_sum(*context_.stores) <= checkpointed_ + changelog_offsets(*context_.application, kCheckpointDistance))
     return {};
   checkpointed_ = offset_sum(*context_.stores);
   return image_of(*context_.stores);

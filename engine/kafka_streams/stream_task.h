@@ -38,7 +38,7 @@ class StreamTask {
 
   /// Processes a few milliseconds' worth of released records, oldest first. False if it could do nothing.
   bool process();
-  CpuTime take_spent() { return processor_.take_spent(); }
+  CpuTime take_spent() { return processor_.take_spent() + std::exchange(spent_, {}); }
 
   /// In simulated bytes.
   uint64_t cached_bytes() const { return processor_.cached_bytes(); }
@@ -63,6 +63,9 @@ class StreamTask {
   /// The input whose next record is the oldest, and how many of its records precede those of the others.
   std::optional<std::pair<uint32_t, size_t>> next_run(size_t most) const;
   void overwrite_preloaded(const InputQueue::Run& run);
+  /// `rows` stand for `records` real records. Returns their real size.
+  uint64_t write_changelog(size_t store, Batch rows, uint64_t records);
+  void meter_store(size_t store) const;
   bool seal_drained_sources();
   void report_progress();
   void report_results();
@@ -78,6 +81,8 @@ class StreamTask {
   Time next_report_;
   size_t quantum_;
   Rows overwritten_;
+  CpuTime spent_;  ///< on flushes
+  uint64_t unflushed_records_ = 0;
   uint64_t checkpointed_ = 0;
   bool state_changed_ = false;
   bool commit_needed_ = false;

@@ -182,7 +182,7 @@ class StreamThread final : public Actor {
 
   bool blocked() {
     const kafka::Producer* producer = tasks_->producer();
-    return producer != nullptr && producer->buffered_bytes() * application_.weight.record > kProducerBufferBytes;
+    return producer != nullptr && producer->buffered_bytes() > kProducerBufferBytes;
   }
 
   bool process_round() {

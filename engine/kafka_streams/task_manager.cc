@@ -105,7 +105,7 @@ void TaskManager::replace_producer() {
   kafka::ProducerOptions options{.topics = kafka::coordinator_topics(application_.layout),
                                  .transaction_timeout = config.transaction_timeout,
                                  .linger = config.linger,
-                                 .batch_bytes = std::max(1024u, kProducerBatchBytes / application_.weight.record),
+                                 .batch_bytes = kProducerBatchBytes,
                                  .weight = application_.weight.record,
                                  .delivery_timeout = application_.layout.kafka->delivery_timeout};
   if (config.exactly_once()) {

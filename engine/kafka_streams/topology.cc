@@ -261,22 +261,25 @@ class TopologyBuilder {
 
   void add_changelogs(Subtopology& subtopology) {
     uint32_t width = 0;
+    uint32_t used = 0;
     std::string name;
     for (const OperatorNode& node : subtopology.operators) {
       if (node.entry_widths.empty()) continue;
       const auto slots = static_cast<uint32_t>(engine::row_slots(std::ranges::max(node.entry_widths)));
-      width = std::max({width, kEntryColumn + slots, columns_for({node.entry_bytes})});
+      used = std::max(used, kEntryColumn + slots);
+      width = std::max({width, used, columns_for({node.entry_bytes})});
       if (name.empty()) name = job_.vertices[node.vertex].name;
     }
     subtopology.has_operator_state = width != 0;
     if (subtopology.has_operator_state)
-      subtopology.changelogs.push_back({add_topic(name + "-changelog", subtopology.tasks, true), width});
+      subtopology.changelogs.push_back({add_topic(name + "-changelog", subtopology.tasks, true), width, used});
     const auto source = std::ranges::find_if(subtopology.inputs, &TopicInput::is_source);
     subtopology.has_preloaded_store = config_.preload.entries != 0 && source != subtopology.inputs.end();
     if (subtopology.has_preloaded_store)
       subtopology.changelogs.push_back(
           {add_topic(job_.vertices[source->vertex].name + "-changelog", subtopology.tasks, true),
-           std::max(1u, columns_for(config_.preload.entry_size))});
+           std::max(1u, columns_for(config_.preload.entry_size)), 1});
+    for (Changelog& changelog : subtopology.changelogs) changelog.row_bytes = engine::row_bytes(changelog.width);
   }
 
   engine::JobSpec job_;
@@ -301,6 +304,11 @@ uint32_t Subtopology::tasks_at(Time metadata) const {
 uint32_t Subtopology::partition_of(TaskId task) const {
   if (task >= first_added_task) return initial_tasks + (task - first_added_task);
   return task >= first_task && task < first_task + initial_tasks ? task - first_task : tasks;
+}
+
+void Topology::remove_padding() {
+  for (Subtopology& subtopology : subtopologies)
+    for (Changelog& changelog : subtopology.changelogs) changelog.width = changelog.used_width;
 }
 
 const OperatorNode* Topology::node_of(uint32_t vertex) const {

@@ -69,6 +69,8 @@ inline int64_t before_grace(int64_t stream_time_ns, Duration grace) {
 struct Changelog {
   uint32_t topic = 0;
   uint32_t width = 0;
+  uint32_t used_width = 0;  ///< without padding
+  uint64_t row_bytes = 0;  ///< with padding, even after Topology::remove_padding()
 };
 
 struct Subtopology {
@@ -101,6 +103,9 @@ struct Topology {
   std::vector<engine::InternalTopic> internal_topics;
   uint32_t tasks = 0;
   Duration metadata_max_age = {};  ///< the shortest discovery interval of the topics that grow; 0s: none
+
+  /// For heavily weighted state, whose weight can stand for the padding of changelog rows, too.
+  void remove_padding();
 
   /// Null for a source or a sink.
   const OperatorNode* node_of(uint32_t vertex) const;

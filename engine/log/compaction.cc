@@ -17,10 +17,10 @@ constexpr size_t kMaxCompactedRuns = 4096;
 size_t records_in_run(const RecordRun& run) { return run.rows.size() / row_bytes(run.width); }
 
 /// A copy, so that the memory of the removed records is released.
-RecordRun part_of_run(const RecordRun& run, size_t first, size_t count) {
+RecordRun part_of_run(const RecordRun& run, size_t first, size_t count, uint32_t weight) {
   const size_t bytes = row_bytes(run.width);
   Bytes rows = Bytes::copy_of(run.rows.span().subspan(first * bytes, count * bytes));
-  rows.weigh(run.rows.weight());
+  rows.weigh(weight);
   return {run.offset + first, run.lane, run.width, std::move(rows)};
 }
 
@@ -29,7 +29,9 @@ RecordRun part_of_run(const RecordRun& run, size_t first, size_t count) {
 void CompactedRecords::add(std::span<const RecordRun> runs) {
   runs_.insert(runs_.end(), runs.begin(), runs.end());
   std::map<uint64_t, uint64_t> latest;
+  uint32_t weight = 1;  // the last record of a key stands for all real keys, however few of them it updated
   for (const RecordRun& run : runs_) {
+    weight = std::max(weight, run.rows.weight());
     uint64_t offset = run.offset;
     for (const Record& row : rows_in(run.rows.span(), run.width)) latest[row.key] = offset++;
   }
@@ -39,7 +41,7 @@ void CompactedRecords::add(std::span<const RecordRun> runs) {
     size_t first = 0;
     for (size_t i = 0; i <= rows.size(); ++i) {
       if (i < rows.size() && latest.at(rows[i].key) == run.offset + i) continue;
-      if (i > first) kept.push_back(part_of_run(run, first, i - first));
+      if (i > first) kept.push_back(part_of_run(run, first, i - first, weight));
       first = i + 1;
     }
   }

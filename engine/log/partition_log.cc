@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "engine/log/mean_weight.h"
 #include "engine/record/batch.h"
 #include "env/check.h"
 
@@ -414,15 +415,13 @@ Bytes PartitionLog::gather(const FetchReply& reply, size_t first_entry, size_t b
   };
   if (reply.runs.size() == 1) return body_of(holder_of(reply.runs[0]), reply.runs[0].offset);
   BytesBuilder all(bytes);
-  uint32_t weight = 1;
+  uint64_t weighted = 0;
   for (const FetchedRun& run : reply.runs) {
     const Bytes part = body_of(holder_of(run), run.offset);
     all.append(part.data(), part.size());
-    weight = std::max(weight, part.weight());
+    weighted += part.weighted_size();
   }
-  Bytes gathered = all.freeze();
-  gathered.weigh(weight);
-  return gathered;
+  return freeze_weighted(all, weighted);
 }
 
 Bytes PartitionLog::body_of(const Entry& entry, uint64_t from_offset) const {

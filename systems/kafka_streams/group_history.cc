@@ -148,6 +148,7 @@ std::optional<FatalError> GroupHistory::fatal_error(NodeId node) const {
 }
 
 std::string GroupHistory::not_running() const {
+  if (!preloaded_) return "the changelogs of streams.preload are not written yet";
   for (TaskId id = 1; id < tasks_.size(); ++id)
     if (tasks_[id].threads.empty()) return fmt::format("task {} is not running", application_.topology.name_of(id));
   return {};

@@ -19,6 +19,7 @@
 #include "systems/kafka_streams/late_records.h"
 #include "systems/kafka_streams/output_model.h"
 #include "systems/kafka_streams/partition_output.h"
+#include "systems/kafka_streams/state_costs.h"
 #include "systems/kafka_streams/system.h"
 #include "systems/pipeline/checks/gathering.h"
 #include "systems/pipeline/run/pipeline_run.h"
@@ -26,6 +27,9 @@
 
 namespace wavetank::kafka_streams {
 namespace {
+
+/// From this weight on, a whole number as the weight of an unpadded row is accurate enough.
+constexpr uint32_t kUnpaddedWeight = 8;
 
 /// Tells the measurement of latency that an idle partition holds no window open, since stream time is a maximum. The
 /// exception is a partition that falls silent while its own task has windows.
@@ -69,6 +73,7 @@ Application deploy_application(pipeline::Deployment& deployment, const StreamsCo
   kafka::add_coordinator_topics(layout, first_topic + static_cast<uint32_t>(layout.internal_topics.size()),
                                 static_cast<uint32_t>(layout.brokers.size()));
   const engine::EngineConfig& shared = pipeline::engine_of(*deployment.scenario);
+  if (shared.weight.state >= kUnpaddedWeight) topology.remove_padding();
   return {config, std::move(topology), layout, shared.costs, shared.weight, &witness};
 }
 
@@ -97,17 +102,20 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
       : StreamEngine(context),
         application_(deploy_application(deployment(), config, witness())),
         history_(application_, &pipeline::input_unit, cluster()),
-        crashes_(application_),
+        crashes_(application_), costs_(application_, scenario()),
         failures_(context.simulation, config.session_timeout + config.max_poll_interval + config.transaction_timeout) {
     application_.started_tasks = &history_.started_tasks();
   }
 
   void advance(Stage stage) override {
-    if (stage == Stage::kDrain) input_ended_ = std::min(input_ended_, cluster().now());
+    if (stage != Stage::kDrain) return;
+    input_ended_ = std::min(input_ended_, cluster().now());
+    costs_.end_load();
   }
 
   void describe(Details& details) const override {
     history_.describe(details);
+    costs_.describe(duration(), details);
     describe_partition_output(deployment(), details);
   }
 
@@ -140,6 +148,7 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
   void translate(const Event& event, std::vector<Milestone>& out) override {
     history_.follow(event, out);
     crashes_.follow(event);
+    costs_.follow(event);
     note_failure(event);
   }
 
@@ -265,6 +274,8 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
   std::optional<Cause> explain(const Finding& violation) const override {
     if (const std::optional<FatalError> error = fatal_error(false); error && violation.invariant == "convergence")
       return describe_error(*error).cause;
+    if (violation.invariant == "convergence" && !costs_.started())
+      if (std::optional<Cause> cause = costs_.slow_start(duration())) return cause;
     if (std::optional<Cause> cause = failures_.explain(violation)) return cause;
     if (late_.records != 0 && violation.invariant == "output-size" &&
         violation.summary.find("late records") != std::string::npos)
@@ -291,6 +302,7 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
   Application application_;
   GroupHistory history_;
   CrashPoints crashes_;
+  StateCosts costs_;
   ExpectedRun expected_;
   LateRecords late_;
   scenarios::SpontaneousFailures failures_;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/kafka/protocol/group_messages.h"
+#include "engine/log/mean_weight.h"
 #include "env/check.h"
 
 namespace wavetank::kafka {
@@ -12,6 +13,9 @@ namespace {
 
 /// Kafka's max.in.flight.requests.per.connection.
 constexpr size_t kBatchesInFlight = 5;
+/// A request carries this many weighted rows, which is cheaper to simulate, unless they would block a link for long.
+constexpr uint64_t kWeightedRequestRows = 16;
+constexpr uint64_t kWeightedRequestBytes = 2 << 20;
 
 }  // namespace
 
@@ -28,25 +32,30 @@ Producer::Producer(const ProducerOptions& options, Random& random)
               InitProducerId{{}, options.transactional_id, options.transaction_timeout});
 }
 
-void Producer::send(PartitionId partition, engine::Lane lane, engine::Batch rows, Time now) {
+void Producer::send(PartitionId partition, engine::Lane lane, engine::Batch rows, Time now, uint64_t real_bytes) {
   if (rows.empty() || state_ == State::kFailed) return;
   CHECK(state_ == State::kReady || state_ == State::kInitializing, "a send while a transaction is ending");
   auto place = destinations_.find(partition);
   if (place == destinations_.end()) place = destinations_.try_emplace(partition, Call(*random_)).first;
   std::deque<QueuedBatch>& queue = place->second.queue;
-  const size_t limit = std::min<size_t>(options_.batch_bytes * kBatchesInFlight, engine::kMaxBatchBytes);
-  const size_t row = engine::row_bytes(rows.width());
+  const uint64_t row = engine::row_bytes(rows.width());
+  const uint64_t real_row = std::max(row, real_bytes / rows.size());
+  uint64_t limit = std::min<uint64_t>(options_.batch_bytes * kBatchesInFlight, engine::kMaxBatchBytes);
+  if (real_row >= kWeightedRequestRows * row)
+    limit = std::max(limit, std::min(kWeightedRequestRows * real_row, kWeightedRequestBytes));
   in_transaction_ = options_.transactional_id != 0;
-  buffered_bytes_ += rows.size_bytes();
+  buffered_bytes_ += rows.size() * real_row;
   while (!rows.empty()) {
     if (queue.empty() || queue.back().lane != lane || queue.back().width != rows.width() ||
-        queue.back().rows.size() + row > limit)
+        queue.back().real_bytes + real_row > limit)
       queue.push_back(
           {lane, static_cast<uint16_t>(rows.width()), now + options_.linger, now + options_.delivery_timeout, {}});
     QueuedBatch& batch = queue.back();
-    const size_t count = std::clamp<size_t>((limit - batch.rows.size()) / row, 1, rows.size());
+    const size_t count = std::clamp<size_t>((limit - batch.real_bytes) / real_row, 1, rows.size());
     batch.rows.append(rows.data(), count * row);
-    if (batch.rows.size() >= options_.batch_bytes) batch.due = {};
+    batch.real_bytes += count * real_row;
+    // The other records that the last row stands for would arrive only until the next row does.
+    if (batch.real_bytes - (real_row - row) >= options_.batch_bytes) batch.due = {};
     rows = rows.subspan(count);
   }
 }
@@ -118,7 +127,8 @@ void Producer::batch_answered(PartitionId partition, Destination& to, KafkaError
   }
   if (error != KafkaError::kNone) return fail(error);
   to.end_offset = std::max(to.end_offset, decode<BatchProduced>(message.head).value().end_offset);
-  buffered_bytes_ -= std::exchange(to.sent_rows, {}).size();
+  buffered_bytes_ -= to.sent.real_bytes;
+  to.sent_rows = {};
   if (step_ == Step::kFlush && flushed()) send_offsets();
 }
 
@@ -162,8 +172,7 @@ void Producer::poll(Time now, Outbox& out) {
     if (!to.call.active() && !to.queue.empty() && to.queue.front().due <= now) {
       to.sent = std::move(to.queue.front());
       to.queue.pop_front();
-      to.sent_rows = to.sent.rows.freeze();
-      to.sent_rows.weigh(options_.weight);
+      to.sent_rows = engine::freeze_weighted(to.sent.rows, to.sent.real_bytes);
       send_batch(partition, to);
     }
     if (to.call.active() && now >= to.sent.expires) return fail(KafkaError::kTimedOut);

@@ -16,7 +16,7 @@ struct ProducerOptions {
   uint64_t transactional_id = 0;        ///< transactional.id; 0: no transactions
   Duration transaction_timeout = 60_s;  ///< transaction.timeout.ms
   Duration linger = 5_ms;               ///< linger.ms
-  uint32_t batch_bytes = 16 * 1024;     ///< batch.size, in simulated bytes
+  uint32_t batch_bytes = 16 * 1024;     ///< batch.size, in real bytes
   uint32_t weight = 1;                  ///< of the records' bytes; see Bytes::weight()
   Duration delivery_timeout = 120_s;    ///< delivery.timeout.ms: the producer then fails with kTimedOut
   Duration max_block = 60_s;            ///< max.block.ms: for initialization, and each step of a commit or abort
@@ -38,7 +38,10 @@ class Producer {
   Producer(const ProducerOptions& options, Random& random);
 
   /// Buffers a copy of `rows`. Allowed while initializing or ready; ignored after a failure.
-  void send(PartitionId partition, engine::Lane lane, engine::Batch rows, Time now);
+  void send(PartitionId partition, engine::Lane lane, engine::Batch rows, Time now) {
+ send(partition, lane, rows, now, rows.size_bytes() * options_.weight); }
+  /// The same for rows that stand for `real_bytes`, whatever ProducerOptions::weight.
+  void send(PartitionId partition, engine::Lane lane, engine::Batch rows, Time now, uint64_t real_bytes);
   /// Sends what is buffered without waiting for the linger time.
   void flush();
   /// Whether every record has been acknowledged.
@@ -65,7 +68,7 @@ class Producer {
   /// With epoch(), identifies the current transaction in the coordinators' events.
   uint64_t id() const { return id_; }
   uint32_t epoch() const { return epoch_; }
-  /// Of records that are not acknowledged yet, in simulated bytes.
+  /// Of records that are not acknowledged yet, in real bytes.
   size_t buffered_bytes() const { return buffered_bytes_; }
   /// The offset after the last record whose offset the broker has reported; 0 if there is none. It does not report
   /// the offset of a duplicate, so this may be too low.
@@ -78,6 +81,7 @@ class Producer {
     Time due;      ///< when its linger time ends
     Time expires;  ///< delivery_timeout after its first record
     BytesBuilder rows;
+    uint64_t real_bytes = 0;
   };
   /// One request is in flight at a time. It is as large as Kafka's five batches in flight.
   struct Destination {

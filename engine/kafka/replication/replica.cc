@@ -24,7 +24,7 @@ void Replica::open(Env& env) {
   chunks_.truncate(0);
   file_.emplace(env, chunks_,
                 ReplicaFile::Options{fmt::format("log/{}-{}", id_.topic, id_.partition),
-                                     broker_->config->flush_interval, broker_->weight});
+                                     broker_->config->flush_interval});
 }
 
 void Replica::close() {
@@ -256,9 +256,11 @@ std::optional<FetchedPartition> Replica::serve(NodeId follower, size_t room, std
     fetched.end = start.end;
     fetched.total_bytes = start.frame.size();
   } else if (chunks_.up_to(asked.offset).end == asked.offset) {
+    uint64_t real = 0;
     for (const LogChunk& chunk : chunks_.after(asked.offset)) {
+      real += real_size(chunk.frame);
       const uint64_t size = fetched.bytes + chunk.frame.size();
-      if (fetched.bytes != 0 && (size > room || size * chunk.frame.weight() > kPartitionFetchBytes)) break;
+      if (fetched.bytes != 0 && (size > room || real > kPartitionFetchBytes)) break;
       body.push_back(chunk.frame);
       fetched.bytes = static_cast<uint32_t>(size);
     }

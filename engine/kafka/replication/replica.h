@@ -17,7 +17,6 @@ namespace wavetank::kafka {
 struct BrokerState {
   const engine::KafkaConfig* config = nullptr;
   uint32_t min_in_sync = 1;
-  uint32_t weight = 1;  ///< of records
   Env* env = nullptr;
   std::optional<BrokerLifecycle> lifecycle;  ///< once all logs are loaded
   std::map<NodeId, FetchSession> sessions;   ///< by follower

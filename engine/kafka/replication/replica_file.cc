@@ -58,7 +58,7 @@ void ReplicaFile::go_on() {
 Bytes ReplicaFile::take(bool with_start) {
   const std::span<const LogChunk> chunks = log_->after(with_start ? 0 : taken_end_);
   taken_end_ = log_->end();
-  if (chunks.size() == 1 && !with_start) return chunks.front().frame;
+  if (chunks.size() == 1 && !with_start) return concatenated({&chunks.front().frame, 1});
   std::vector<Bytes> frames;
   if (with_start && log_->start()) frames.push_back(log_->start()->frame);
   for (const LogChunk& chunk : chunks) frames.push_back(chunk.frame);
@@ -101,11 +101,7 @@ ReplicaFile::Outcome ReplicaFile::written() {
 }
 
 ReplicaFile::Outcome ReplicaFile::read(const Result<Bytes>& outcome) {
-  Bytes frames = outcome.value_or(Bytes());
-  if (!frames.empty() && frames.weight() != options_.weight) {
-    frames = Bytes::copy_of(frames.span());
-    frames.weigh(options_.weight);
-  }
+  const Bytes frames = outcome.value_or(Bytes());
   const size_t sound = log_->extend(frames);
   read_bytes_ += sound;
   const Bytes rest = frames.slice(sound, frames.size() - sound);

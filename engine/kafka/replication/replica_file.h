@@ -17,7 +17,6 @@ class ReplicaFile {
   struct Options {
     std::string name;
     Duration flush_interval;  ///< 0: nothing counts as written before it is synced
-    uint32_t weight = 1;      ///< of records
   };
 
   /// Begins to read the file into `log`, which is empty. `env` and `log` outlive this.

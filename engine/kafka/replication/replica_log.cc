@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cstring>
 
+#include "engine/log/mean_weight.h"
+#include "engine/log/partition_log.h"
 #include "env/check.h"
 
 namespace wavetank::kafka {
@@ -15,7 +17,7 @@ struct ChunkHeader {
   uint64_t base = 0;
   uint64_t end = 0;
   uint64_t content = 0;  ///< the hash of the batches
-  uint64_t history = 0;  ///< of a start: the digest of the log that it stands for
+  uint64_t history = 0;  ///< of a start: the digest of the log that it stands for; otherwise the weight - 1
   uint32_t size = 0;
   uint32_t epoch = 0;
 };
@@ -51,7 +53,7 @@ Bytes LogChunk::batches() const { return frame.slice(sizeof(ChunkHeader), frame.
 
 void ReplicaLog::append(uint32_t epoch, uint64_t end, const Bytes& batches) {
   CHECK(end > last().end && epoch >= last().epoch, "offset {} of epoch {} does not follow the log", end, epoch);
-  ChunkHeader header{.base = last().end, .end = end, .epoch = epoch};
+  ChunkHeader header{.base = last().end, .end = end, .history = batches.weight() - 1, .epoch = epoch};
   Bytes frame = framed(header, batches, salt_);
   chunks_.push_back({std::move(frame), epoch, end, mix64(last().digest + header.checksum)});
 }
@@ -65,6 +67,10 @@ size_t ReplicaLog::extend(const Bytes& frames) {
     LogChunk chunk{frames.slice(position, size), header->epoch, header->end,
                    is_start ? header->history : mix64(last().digest + header->checksum)};
     if (hash_bytes(chunk.batches().span()) != header->content) break;
+    if (const auto weight = static_cast<uint32_t>(is_start ? 1 : header->history + 1); frames.weight() != weight) {
+      chunk.frame = Bytes::copy_of(chunk.frame.span());
+      chunk.frame.weigh(weight);
+    }
     if (is_start)
       start_ = std::move(chunk);
     else
@@ -115,20 +121,29 @@ uint64_t ReplicaLog::common_end(EpochEnd leader) const {
   return within_start ? 0 : up_to(common).end;
 }
 
+uint64_t real_size(const Bytes& frame) {
+  uint64_t records = 0;
+  for (size_t position = sizeof(ChunkHeader); frame.weight() != 1 && position < frame.size();) {
+    uint32_t body_bytes = 0;
+    std::memcpy(&body_bytes, frame.data() + position + sizeof(engine::BatchFrame::checksum), sizeof body_bytes);
+    records += body_bytes;
+    position += engine::kFrameBytes + body_bytes;
+  }
+  return frame.size() + records * (frame.weight() - 1);
+}
+
 Bytes concatenated(std::span<const Bytes> parts) {
   if (parts.empty()) return {};
-  if (parts.size() == 1) return parts.front();
+  if (parts.size() == 1 && parts.front().weight() == 1) return parts.front();
   size_t size = 0;
-  uint32_t weight = 1;
+  uint64_t real = 0;
   for (const Bytes& part : parts) {
     size += part.size();
-    weight = std::max(weight, part.weight());
+    real += real_size(part);
   }
   BytesBuilder builder(size);
   for (const Bytes& part : parts) builder.append(part.data(), part.size());
-  Bytes all = builder.freeze();
-  all.weigh(weight);
-  return all;
+  return engine::freeze_weighted(builder, real);
 }
 
 }  // namespace wavetank::kafka

@@ -61,7 +61,9 @@ class ReplicaLog {
   std::vector<LogChunk> chunks_;
 };
 
-/// One after the other, as heavy as the heaviest.
+/// Of a LogChunk::frame or a part of a start. Only its records have its weight: headers and markers do not.
+uint64_t real_size(const Bytes& frame);
+/// One after the other, weighted to the sum of their real sizes. ReplicaLog::extend() restores each chunk's weight.
 Bytes concatenated(std::span<const Bytes> parts);
 
 }  // namespace wavetank::kafka

@@ -25,7 +25,7 @@ class ReplicaManager final : public engine::Replicator {
  public:
   explicit ReplicaManager(ReplicaManagerOptions options)
       : options_(std::move(options)),
-        broker_{.config = options_.config, .min_in_sync = options_.min_in_sync, .weight = options_.weight} {}
+        broker_{.config = options_.config, .min_in_sync = options_.min_in_sync} {}
 
   std::unique_ptr<engine::PartitionStorage> storage(PartitionId id, engine::PartitionLog& log) override {
     CHECK(options_.initial.partitions.at(replicas_.size()).id == id, "partitions are not created in ascending order");
@@ -268,11 +268,13 @@ class ReplicaManager final : public engine::Replicator {
   void respond(NodeId follower, FetchSession& session) {
     FollowerFetched response{.number = session.respond()};
     size_t bytes = 0;
+    uint64_t real = 0;
+    size_t counted = 0;
     parts_.clear();
     while (const std::optional<size_t> index = session.next_offer()) {
       // The first chunk is sent in any case: a message has room for the largest.
       const bool full = response.partitions.size() == kResponsePartitions ||
-                        bytes * options_.weight > kResponseWeightedBytes ||
+                        real > kResponseWeightedBytes ||
                         (bytes != 0 && bytes + replicas_[*index]->least_bytes_for(follower) > kResponseBytes);
       if (full) {
         session.put_back(*index);
@@ -280,6 +282,7 @@ class ReplicaManager final : public engine::Replicator {
       }
       if (const auto fetched = replicas_[*index]->serve(follower, kResponseBytes - bytes, parts_)) {
         bytes += fetched->bytes;
+        for (; counted < parts_.size(); ++counted) real += real_size(parts_[counted]);
         response.partitions.push_back(*fetched);
       }
     }

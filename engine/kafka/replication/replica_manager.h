@@ -16,7 +16,6 @@ struct ReplicaManagerOptions {
   std::vector<NodeId> controllers;
   Metadata initial;  ///< with this broker's partitions only
   uint32_t min_in_sync = 1;
-  uint32_t weight = 1;  ///< of records
   engine::CostConfig costs;
 };
 

@@ -1,0 +1,53 @@
+// What an application's state costs: in standbys, in restores that a standby did not avoid, and at a cold start.
+#pragma once
+
+#include <map>
+#include <optional>
+
+#include "engine/kafka_streams/application.h"
+#include "scenarios/scenario.h"
+#include "wavetank/details.h"
+#include "wavetank/instance.h"
+
+namespace wavetank::kafka_streams {
+
+class StateCosts {
+ public:
+  /// Both outlive this. It becomes the application's meter.
+  StateCosts(Application& application, const scenarios::Scenario& scenario);
+  StateCosts(const StateCosts&) = delete;
+  StateCosts& operator=(const StateCosts&) = delete;
+
+  void follow(const Event& event);
+  /// Rates leave out what the tasks have written so far.
+  void begin_load() { meter_.written_records = meter_.written_bytes = 0; }
+  /// Rates leave out what follows, such as the deletion of the last windows.
+  void end_load();
+
+  /// Adds counters in real units, and notes. `load` is the duration of the workload.
+  void describe(Duration load, Details& details) const;
+  /// The resource that keeps the preloaded stores from being ready within the first tenth of `load`, if one does.
+  std::optional<Cause> slow_start(Duration load) const;
+  /// Whether every task of the initial partitions has been restored once.
+  bool started() const;
+
+ private:
+  struct Restore {
+    TaskId task = 0;
+    uint64_t records = 0;
+    Duration took = {};
+  };
+
+  uint32_t standbys() const;
+  std::string standby_note() const;
+
+  const Application& application_;
+  const scenarios::Scenario& scenario_;
+  StateMeter meter_;
+  std::optional<StateMeter> after_load_;
+  std::map<std::pair<NodeId, TaskId>, Time> restoring_since_;
+  std::map<TaskId, Time> first_restored_;
+  Restore longest_;  ///< other than a task's first
+};
+
+}  // namespace wavetank::kafka_streams
