@@ -19,6 +19,7 @@
 #include "reports/terminal.h"
 #include "reports/tune_json.h"
 #include "reports/tune_terminal.h"
+#include "reports/variants.h"
 #include "reports/verdict.h"
 #include "reports/verification/verification.h"
 
@@ -67,6 +68,24 @@ int report_tuning(const Request& request, const Result<Found>& tuning) {
   return write_or_complain(request.documents.at("html"), page) ? kHeld : kOwnFailure;
 }
 
+int report_variants(const Request& request, const reports::JsonValue& document) {
+  const std::string& path = request.paths.front();
+  const Result<reports::VariantTable> table = reports::read_variants(document);
+  if (!table) return complain_of(path + ": " + table.error().message);
+  if (!request.report.baseline.empty() || !request.history.file.empty())
+    return complain_of(path + " is a comparison; --baseline and --history apply only to results of runs");
+  for (const auto& [format, file] : request.documents)
+    if (!file.empty() && format != "html")
+      return complain_of(
+          fmt::format("{} is a comparison, which cannot be written with --{}; use --html", path, format));
+  say(request.format == OutputFormat::kJson ? reports::to_text(document)
+                                            : reports::render_variants(*table, colors(request), columns(request)));
+  if (wants_document(request, "html") &&
+      !write_or_complain(request.documents.at("html"), reports::html_page(*table, version_line())))
+    return kOwnFailure;
+  return request.report.fail_on_verdict ? table->exit_code : kHeld;
+}
+
 /// 4 for what only the merging could find; the rest is for those who ask for it.
 int exit_code_of(const Request& request, const reports::Contents& contents) {
   const int verdict = reports::verdict_of(contents).exit_code;
@@ -109,6 +128,7 @@ int report_file(const Request& request) {
   if (!document) return complain_of(document.error().message);
   if (reports::kTuningSchema.is_kind_of(*document)) return report_tuning(request, reports::read_tuning(*document));
   if (reports::kSizingSchema.is_kind_of(*document)) return report_tuning(request, reports::read_sizing(*document));
+  if (reports::kVariantsSchema.is_kind_of(*document)) return report_variants(request, *document);
   const Result<StoredResults> results = results_in(path, *document);
   if (!results) return complain_of(results.error().message);
   Result<std::optional<reports::Comparison>> comparison = reports::read_comparison(*document);

@@ -1,5 +1,6 @@
 // `wavetank compare`: runs one scenario under several systems or settings, with the same seeds.
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -14,7 +15,9 @@
 #include "program/commands.h"
 #include "program/compared_systems.h"
 #include "program/variant_runs.h"
+#include "reports/progress.h"
 #include "reports/variants.h"
+#include "scenarios/suite/pool.h"
 #include "tuning/parameter.h"
 
 namespace wavetank::cli {
@@ -143,12 +146,40 @@ std::optional<std::vector<PlannedVariant>> plan_variants(const Request& request,
   return planned;
 }
 
-/// In the order of scenarios::exit_code().
-int worst_exit_code(const std::vector<reports::VariantRuns>& variants) {
-  for (const int code : {kOwnFailure, kNotDeterministic, kDifferent, kNothingRan, kInconclusive})
-    for (const reports::VariantRuns& variant : variants)
-      if (scenarios::exit_code(variant.with_faults) == code) return code;
-  return kHeld;
+/// One progress line for the runs of all variants, with and without their faults.
+class CompareProgress final : public scenarios::SuiteObserver {
+ public:
+  CompareProgress(bool live, uint64_t planned) : progress_(stderr, live, true), planned_(planned) {}
+
+  void run_finished(const scenarios::Scenario& /*scenario*/, const scenarios::RunResult& /*result*/, bool failing,
+                    uint64_t finished, uint64_t planned) override {
+    ++finished_;
+    failing_ += failing;
+    tick(finished, planned);
+  }
+  void tick(uint64_t /*finished*/, uint64_t /*planned*/) override {
+    progress_.update(finished_, planned_, failing_, scenarios::wall_clock() - began_);
+  }
+
+ private:
+  reports::Progress progress_;
+  uint64_t planned_;
+  uint64_t finished_ = 0;
+  uint64_t failing_ = 0;
+  decltype(scenarios::wall_clock()) began_ = scenarios::wall_clock();
+};
+
+/// Ends with the variant that is interrupted.
+std::vector<reports::VariantRuns> run_variants(const std::vector<PlannedVariant>& planned,
+                                               const scenarios::SuiteOptions& options, bool live) {
+  CompareProgress progress(live, 2 * planned.size() * options.seeds.size());
+  std::vector<reports::VariantRuns> variants;
+  for (const PlannedVariant& variant : planned) {
+    if (!live) fmt::print(stderr, "running variant {} of {}\n", variants.size() + 1, planned.size());
+    variants.push_back(run_variant(variant, options, scenarios::FaultFreeExtent::kWhole, &progress));
+    if (variants.back().interrupted()) break;
+  }
+  return variants;
 }
 
 int compare_variants(const Request& request, const CompareRequest& own) {
@@ -162,17 +193,12 @@ int compare_variants(const Request& request, const CompareRequest& own) {
   std::optional<std::vector<PlannedVariant>> planned = plan_variants(request, own);
   if (!planned) return kUsageError;
 
-  std::vector<reports::VariantRuns> variants;
-  for (PlannedVariant& variant : *planned) {
-    fmt::print(stderr, "running variant {} of {}\n", variants.size() + 1, planned->size());
-    variants.push_back(run_variant(std::move(variant), options));
-    if (variants.back().interrupted()) break;
-  }
-  const reports::VariantTable table = reports::tabulate(variants, planned->size());
+  const reports::VariantTable table =
+      reports::tabulate(run_variants(*planned, options, terminal(STDERR_FILENO, request)), planned->size());
   say(reports::render_variants(table, colors(request), columns(request)));
   const bool written = write_variant_files(table, own.json, own.html);
   if (table.interrupted) return kInterrupted;
-  return written ? worst_exit_code(variants) : kOwnFailure;
+  return written ? table.exit_code : kOwnFailure;
 }
 
 }  // namespace

@@ -46,13 +46,6 @@ const SystemKind& kind_named(std::string_view name) {
   return *std::ranges::find(systems::built_in_systems(), name, &SystemKind::name);
 }
 
-/// Whether the file or an override sets the dotted `key`, or a key below it.
-bool is_given(const scenarios::Scenario& scenario, const std::vector<std::string>& given, std::string_view key) {
-  return scenarios::AdviceList(scenario).has_key(key) || std::ranges::any_of(given, [&](const std::string& setting) {
-           return setting.starts_with(fmt::format("{}=", key)) || setting.starts_with(fmt::format("{}.", key));
-         });
-}
-
 ComparedSystem set_up(const SystemChoice& choice, const scenarios::Scenario& scenario,
                       const std::vector<std::string>& given) {
   ComparedSystem system{
@@ -116,6 +109,12 @@ bool understands(const ComparedSystem& system, const faults::Trigger& trigger) {
 }
 
 }  // namespace
+
+bool is_given(const scenarios::Scenario& scenario, const std::vector<std::string>& given, std::string_view key) {
+  return scenarios::AdviceList(scenario).has_key(key) || std::ranges::any_of(given, [&](const std::string& setting) {
+           return setting.starts_with(fmt::format("{}=", key)) || setting.starts_with(fmt::format("{}.", key));
+         });
+}
 
 Result<std::vector<ComparedSystem>> compared_systems(const std::string& list, const scenarios::Scenario& scenario,
                                                      const std::vector<std::string>& given) {

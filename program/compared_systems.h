@@ -17,6 +17,9 @@ struct ComparedSystem {
   std::vector<std::string> notes;     ///< which settings it runs with, and what was checked against the real system
 };
 
+/// Whether the file or an override sets the dotted `key`, or a key below it.
+bool is_given(const scenarios::Scenario& scenario, const std::vector<std::string>& given, std::string_view key);
+
 /// The systems in the comma-separated `list`, set up to run `scenario`, which has the overrides `given`. Fails for an
 /// unknown or repeated name, and for a scenario without a stream job.
 Result<std::vector<ComparedSystem>> compared_systems(const std::string& list, const scenarios::Scenario& scenario,

@@ -9,6 +9,7 @@
 #include "cli/output.h"
 #include "cli/run_one.h"
 #include "env/escape.h"
+#include "program/deciding_settings.h"
 #include "reports/page/page.h"
 #include "scenarios/text/without_effect.h"
 #include "systems/fidelity.h"
@@ -38,16 +39,19 @@ bool varies_something(const std::vector<PlannedVariant>& variants) {
 }
 
 reports::VariantRuns run_variant(PlannedVariant variant, scenarios::SuiteOptions options,
-                                 scenarios::FaultFreeExtent extent) {
+                                 scenarios::FaultFreeExtent extent, scenarios::SuiteObserver* observer) {
   options.settings = variant.settings;
   scenarios::SuiteObserver silent;
+  if (observer == nullptr) observer = &silent;
   reports::VariantRuns runs{.varied = variant.varied, .notes = variant.notes};
+  runs.deciding = deciding_settings(variant.scenario, variant.settings);
+  runs.sink = transactional_sink(variant.scenario);
   runs.fidelity = systems::fidelity_text(variant.scenario);
   if (const auto* const pipeline = dynamic_cast<const pipeline::PipelineSystem*>(variant.scenario.system.get()))
     runs.guarantee = oracle::setting_of(pipeline->guarantee());
-  runs.with_faults = scenarios::run_suite({variant.scenario}, options, run_one_with({.fault_free = extent}), silent);
+  runs.with_faults = scenarios::run_suite({variant.scenario}, options, run_one_with({.fault_free = extent}), *observer);
   variant.scenario.faults.faults.clear();
-  runs.fault_free = scenarios::run_suite({variant.scenario}, options, run_one_with({}), silent);
+  runs.fault_free = scenarios::run_suite({variant.scenario}, options, run_one_with({}), *observer);
   return runs;
 }
 

@@ -26,7 +26,8 @@ bool varies_something(const std::vector<PlannedVariant>& variants);
 
 /// Runs the variant with its faults and without them. `extent` is of the reference for the recovery times.
 reports::VariantRuns run_variant(PlannedVariant variant, scenarios::SuiteOptions options,
-                                 scenarios::FaultFreeExtent extent = scenarios::FaultFreeExtent::kWhole);
+                                 scenarios::FaultFreeExtent extent = scenarios::FaultFreeExtent::kWhole,
+                                 scenarios::SuiteObserver* observer = nullptr);
 
 /// Writes the files that have a name. False if one could not be written, which is printed.
 bool write_variant_files(const reports::VariantTable& table, const std::string& json, const std::string& html);

@@ -54,7 +54,13 @@ std::string late_advice(const scenarios::RunResult& run) {
   for (const Details::Table& table : run.details.tables)
     if (table.title == scenarios::kLateRecordsTable && !table.rows.empty() && !table.rows.front().empty())
       return fmt::format("{} {} Or accept them with {}.", dropped, table.rows.front().back(), limit);
-  return fmt::format("{} Raise `job.sources.NAME.out_of_order`{} to include them, or accept them with {}.", dropped,
+  std::vector<std::string> keys;
+  for (const scenarios::Remedy& remedy : run.remedies)
+    for (const std::string& setting : remedy.settings)
+      if (remedy.purpose == scenarios::kIncludeLateRecords)
+        keys.push_back(fmt::format("`{}`", setting.substr(0, setting.find('='))));
+  if (keys.empty()) keys.emplace_back("the sources' `out_of_order`");
+  return fmt::format("{} Raise {}{} to include them, or accept them with {}.", dropped, fmt::join(keys, " and "),
                      late_by > Duration{} ? " by " + for_people(late_by) : "", limit);
 }
 

@@ -12,6 +12,7 @@ namespace wavetank::reports {
 namespace {
 
 constexpr Duration kLiveInterval = 100_ms;
+constexpr uint64_t kProgressCells = 20;
 constexpr Duration kFirstLine = 10_s;
 constexpr Duration kLongestInterval = 10_min;
 
@@ -23,8 +24,12 @@ size_t columns_of(std::FILE* out) {
 
 }  // namespace
 
-Progress::Progress(std::FILE* out, bool live)
-    : out_(out), live_(live), next_(live ? Duration{} : kFirstLine), interval_(live ? kLiveInterval : kFirstLine) {}
+Progress::Progress(std::FILE* out, bool live, bool bar)
+    : out_(out),
+      live_(live),
+      bar_(live && bar),
+      next_(live ? Duration{} : kFirstLine),
+      interval_(live ? kLiveInterval : kFirstLine) {}
 
 Progress::~Progress() { clear(); }
 
@@ -36,6 +41,8 @@ void Progress::update(uint64_t finished, uint64_t planned, uint64_t failing, Dur
   if (finished > 0 && finished < planned)
     line += fmt::format(", about {} left", for_people(elapsed / static_cast<int64_t>(finished) *
                                                       static_cast<int64_t>(planned - finished)));
+  if (bar_ && planned > 0)
+    line = fmt::format("[{:<{}}] {}", std::string(kProgressCells * finished / planned, '#'), kProgressCells, line);
   // A line that wraps could not be taken away again.
   const size_t columns = live_ ? columns_of(out_) : 0;
   if (columns > 0 && line.size() >= columns) line.resize(columns - 1);

@@ -11,8 +11,8 @@ namespace wavetank::reports {
 /// Writes to `out`, which it does not own. Times come from the caller.
 class Progress {
  public:
-  /// `live`: `out` is a terminal; the line is then redrawn in place.
-  Progress(std::FILE* out, bool live);
+  /// `live`: `out` is a terminal; the line is then redrawn in place, and with `bar` it begins with one.
+  Progress(std::FILE* out, bool live, bool bar = false);
   ~Progress();
   Progress(const Progress&) = delete;
   Progress& operator=(const Progress&) = delete;
@@ -25,6 +25,7 @@ class Progress {
  private:
   std::FILE* out_;
   bool live_;
+  bool bar_;
   bool shown_ = false;
   Duration next_;      ///< when the next line is due, or the live line may be redrawn
   Duration interval_;  ///< between lines; grows

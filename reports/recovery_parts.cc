@@ -110,6 +110,12 @@ std::vector<RecoveryPart> parts_of(const scenarios::SuiteResult& suite) {
   return without_empty(sums);
 }
 
+RecoveryPart part_named(const std::string& name, Duration length) {
+  size_t part = 0;
+  while (part < kUnfinished && named(part, length).name != name) ++part;
+  return named(part, length);
+}
+
 Duration wait_for_fault(const scenarios::RunResult& run, const faults::Episode& episode) {
   return lengths_of(episode, longest_fault(run, episode))[kWait];
 }

@@ -25,6 +25,9 @@ std::vector<RecoveryPart> parts_of(const scenarios::RunResult& run, const faults
 /// The same of all recoveries of a suite together: where its recovery time goes.
 std::vector<RecoveryPart> parts_of(const scenarios::SuiteResult& suite);
 
+/// The part of a suite's recoveries with this name, as read from a file.
+RecoveryPart part_named(const std::string& name, Duration length);
+
 /// How long `episode`, if it took no restart, waited for the end of its fault: a part of `phases.catch_up`.
 Duration wait_for_fault(const scenarios::RunResult& run, const faults::Episode& episode);
 

@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include "env/escape.h"
+#include "reports/answer/answer.h"
 #include "reports/comparison_table.h"
 #include "reports/consumer_text.h"
 #include "reports/format_remarks.h"
@@ -58,6 +59,7 @@ std::string consumer_figures(const std::optional<scenarios::ConsumerView>& consu
 
 void add_headline(Pieces& pieces, const Contents& contents) {
   pieces.push_back(fmt::format("## Wavetank: {}\n\n", markdown(verdict_of(contents).in_a_sentence())));
+  for (const std::string& line : opening_of(contents.suite).lines()) pieces.push_back(markdown(line) + "\n");
   for (const std::string& sentence : summary_of(contents)) pieces.push_back(markdown(sentence) + "\n");
 }
 

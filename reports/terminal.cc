@@ -5,6 +5,8 @@
 #include <set>
 
 #include "env/escape.h"
+#include "reports/answer/answer.h"
+#include "reports/answer/scale.h"
 #include "reports/comparison_table.h"
 #include "reports/consumer_text.h"
 #include "reports/exploration_text.h"
@@ -113,6 +115,10 @@ std::string table(const SuiteResult& suite, const TerminalOptions& options) {
         scenario->failing,
         figures(recovery_cell(scenario->recovery), gap_length(view.longest_gap), latency_p99(view.latency)));
     text += "\n" + wrapped(scenario_notes(*scenario, ink), options.width());
+    const auto run = std::ranges::find(suite.runs, scenario->name, &RunResult::scenario);
+    if (run != suite.runs.end() && (options.verbose || suite.scenarios.size() == 1))
+      for (const std::string& line : scale_lines(*run))
+        text += wrapped(fmt::format("    {}\n", escape::terminal(line)), options.width());
     if (options.verbose) text += check_tallies(suite, *scenario);
   }
   if (const size_t passed = suite.scenarios.size() - listed.size(); passed > 0)
@@ -207,6 +213,11 @@ std::string render_suite(const Contents& contents, const TerminalOptions& option
   std::string told;
   for (const FailureGroup& group : failure_groups(suite)) told += failure_group(group, suite, options);
   std::string text = (suite.sweep ? matrix(*suite.sweep, options) : table(suite, options)) + told;
+  if (const RunResult* const run = quoted_run(suite)) {
+    text.insert(0, opening_text(opening_of(suite), options.width()) + "\n");
+    if (suite.scenarios.size() == 1 && !run->remedies.empty())
+      text += "\n" + remedies_text(run->remedies, options.width());
+  }
   if (suite.exploration) {
     text += "\n" + ink.strong("Exploration") + "\n";
     for (const std::string& sentence : exploration_sentences(*suite.exploration))

@@ -7,6 +7,8 @@
 #include <vector>
 
 #include "env/escape.h"
+#include "reports/answer/answer.h"
+#include "reports/answer/scale.h"
 #include "reports/caveats.h"
 #include "reports/changes.h"
 #include "reports/consumer_text.h"
@@ -27,7 +29,8 @@ namespace {
 using scenarios::Outcome;
 using scenarios::RunResult;
 
-/// A passing run takes 25 lines, of which the command may have used two, for the seed and an event file.
+/// Besides its answer, remedies and scale, a passing run takes 25 lines, of which the command may have used two, for
+/// the seed and an event file.
 constexpr size_t kPassingLines = 23;
 /// A passing run gets the first of these that fits.
 constexpr auto kDetails = std::to_array<RunDetail>({{},
@@ -88,16 +91,18 @@ class RunReport {
     if (options_.verbose || options_.all_timeline) return with({});
     if (fails_) return with(kFailingDetail);
     std::string text;
+    const auto lines = [](const std::string& part) { return static_cast<size_t>(std::ranges::count(part, '\n')); };
     for (const RunDetail& detail : kDetails) {
       text = with(detail);
-      if (static_cast<size_t>(std::ranges::count(text, '\n')) <= kPassingLines + copies_lines(run_).size()) break;
+      if (lines(text) <= kPassingLines + copies_lines(run_).size() + lines(answer() + remedies() + fitted(scale())))
+        break;
     }
     return text;
   }
 
  private:
   std::string with(const RunDetail& detail) const {
-    std::string text = fmt::format("{}: {}\n", run_title(run_, ink_), verdict());
+    std::string text = fmt::format("{}: {}\n", run_title(run_, ink_), verdict()) + answer();
     if (scenario_ != nullptr && !scenario_->summary.empty())
       text += fitted(escape::terminal(scenario_->summary) + "\n");
     const auto add = [&](const std::string& section) { text += section.empty() ? "" : "\n" + section; };
@@ -108,13 +113,29 @@ class RunReport {
       if (fails_ || options_.verbose) add(story_section(run_, options_, 0));
       if (options_.verbose) add(fitted(checks_section(run_, ink_)));
       add(copies());
-      add(fitted(figures() + caveats(detail) + checks_line() + labelled("Digest", to_string(run_.digest))));
+      add(fitted(figures() + scale() + caveats(detail) + checks_line() + labelled("Digest", to_string(run_.digest))));
     }
     add(fitted(ignored()));
     add(indented_lines(run_.trouble, 2));
     if (fails_ || options_.verbose) add(violations_text(run_, options_, 0));
-    text += changes_text(contents_, options_);
+    text += remedies() + changes_text(contents_, options_);
     return text + "\n" + fitted(remarks()) + ending() + verdict() + "\n";
+  }
+
+  std::string answer() const {
+    const std::string text = opening_text(opening_of(contents_.suite), options_.width());
+    return text + (text.empty() || scenario_->summary.empty() ? "" : "\n");
+  }
+
+  std::string remedies() const {
+    return run_.remedies.empty() ? "" : "\n" + remedies_text(run_.remedies, options_.width());
+  }
+
+  std::string scale() const {
+    std::string text;
+    for (const std::string& line : scale_lines(run_))
+      text += labelled(text.empty() ? "Scale" : "", escape::terminal(line));
+    return text;
   }
 
   std::string copies() const {
@@ -176,7 +197,7 @@ class RunReport {
     // Duplicates that the guarantee allows are in no violation, which would show them.
     for (const faults::Finding& finding : run_.findings)
       if (finding.verdict != faults::Verdict::kViolated && finding.doubled > 0)
-        text += labelled("Duplicates", fmt::format("{}, allowed by {}", grouped(finding.doubled),
+        text += labelled("Duplicates", fmt::format("{}, allowed by {}", grouped(finding.doubled * record_weight(run_)),
                                                    escape::terminal(finding.invariant)));
     text += region_restarts();
     if (!run_.details.counters.empty())

@@ -9,10 +9,13 @@
 #include <cmath>
 #include <numeric>
 
+#include "reports/answer/scale.h"
+#include "reports/compare/conclusion.h"
 #include "reports/drops.h"
 #include "reports/ink.h"
 #include "reports/verdict.h"
 #include "reports/words.h"
+#include "scenarios/accounting.h"
 
 namespace wavetank::reports {
 namespace {
@@ -52,6 +55,11 @@ Measured p99_latency_of(const RunResult& run) {
   return in_seconds(run.consumer->latency.p99, run.consumer->latency.p99_censored);
 }
 
+Measured max_latency_of(const RunResult& run) {
+  if (!run.consumer || run.consumer->latency.results == 0) return std::nullopt;
+  return in_seconds(run.consumer->latency.max, run.consumer->latency.censored > 0);
+}
+
 /// A job that did not finish was checked only up to its last commit.
 template <uint64_t faults::Finding::*kCount>
 Measured deviations_of(const RunResult& run) {
@@ -59,7 +67,8 @@ Measured deviations_of(const RunResult& run) {
   RunFigure figure{.lower_bound = std::ranges::any_of(run.findings, [](const faults::Finding& finding) {
                      return finding.invariant == "convergence" && finding.verdict == faults::Verdict::kViolated;
                    })};
-  for (const faults::Finding& finding : run.findings) figure.value += static_cast<double>(finding.*kCount);
+  for (const faults::Finding& finding : run.findings)
+    figure.value += static_cast<double>(finding.*kCount * record_weight(run));
   return figure;
 }
 
@@ -85,6 +94,7 @@ constexpr FigureKind kFigureKinds[] = {
     {"recovery_time", "Longest recovery", FigureUnit::kSeconds, longest_recovery_of},
     {"latency_p50", "Latency p50", FigureUnit::kSeconds, median_latency_of},
     {"latency_p99", "Latency p99", FigureUnit::kSeconds, p99_latency_of},
+    {"latency_max", "Slowest result", FigureUnit::kSeconds, max_latency_of},
     {"fault_free_latency_p50", "Fault-free latency p50", FigureUnit::kSeconds, median_latency_of, true},
     {"fault_free_latency_p99", "Fault-free latency p99", FigureUnit::kSeconds, p99_latency_of, true},
     {"lost", "Lost records", FigureUnit::kCount, lost_records_of},
@@ -121,12 +131,19 @@ struct OwnFigure {
   double value;
 };
 
+FigureUnit counter_unit(std::string_view name) {
+  const std::optional<Resource> resource = resource_of(name);
+  if (!resource) return FigureUnit::kCount;
+  if (resource->unit == "bytes") return FigureUnit::kBytes;
+  return resource->unit == "bytes/s" ? FigureUnit::kBytesPerSecond : FigureUnit::kMillicores;
+}
+
 std::vector<OwnFigure> own_figures_of(const RunResult& run) {
   std::vector<OwnFigure> figures;
   for (const auto& [name, value] : run.details.measures)
     figures.push_back({name, FigureUnit::kSeconds, static_cast<double>(value.ns) / 1e9});
   for (const auto& [name, value] : run.details.counters)
-    figures.push_back({name, FigureUnit::kCount, static_cast<double>(value)});
+    figures.push_back({name, counter_unit(name), static_cast<double>(value)});
   return figures;
 }
 
@@ -141,10 +158,7 @@ void add_own_figures(const std::vector<VariantRuns>& variants, std::vector<Varia
         const auto place =
             static_cast<size_t>(std::ranges::find(figures, name, &VariantFigure::name) - figures.begin());
         if (place == figures.size()) {
-          figures.push_back({name, own.name, own.unit});
-          if (!own.name.empty())
-            figures.back().label.front() =
-                static_cast<char>(std::toupper(static_cast<unsigned char>(own.name.front())));
+          figures.push_back({name, figure_label(name), own.unit});
           values.emplace_back(variants.size());
         }
         values[place - first][i].push_back(own.value);
@@ -154,21 +168,71 @@ void add_own_figures(const std::vector<VariantRuns>& variants, std::vector<Varia
       figures[place].estimates.push_back(estimate_mean(of_variant));
 }
 
+void add_highest_lag(const scenarios::SuiteResult& suite, Variant& variant) {
+  int64_t highest = -1;
+  for (const RunResult& run : suite.runs) {
+    const auto lag = std::ranges::find(run.details.series, scenarios::kOutputLagSeries, &Details::Series::name);
+    if (lag == run.details.series.end() || lag->points.empty()) continue;
+    const int64_t peak = std::ranges::max(lag->points, {}, &Details::Point::value).value;
+    if (peak <= highest) continue;
+    highest = peak;
+    variant.lag = lag->points;
+    variant.lag_seed = run.seed;
+    variant.fault_times.clear();
+    for (const faults::LedgerEntry& entry : run.ledger)
+      if (entry.started) variant.fault_times.push_back(entry.start);
+  }
+}
+
+std::optional<bool> passes_fault_free(const scenarios::SuiteResult& suite) {
+  bool known = !suite.runs.empty();
+  for (const RunResult& run : suite.runs) {
+    known &= !scenarios::has_no_result(run.outcome);
+    for (const Finding& finding : run.findings) {
+      // A limit on counts may demand the drops that the faults cause.
+      if (finding.invariant == "accounting" || finding.invariant == "output-size") continue;
+      if (finding.verdict == Verdict::kViolated) return false;
+      if (finding.invariant == "latency" || finding.invariant == "output-gap")
+        known &= finding.verdict == Verdict::kHolds;
+    }
+  }
+  return known ? std::optional(true) : std::nullopt;
+}
+
+/// In the order of scenarios::exit_code().
+int worst_exit_code(const std::vector<VariantRuns>& variants) {
+  using namespace scenarios::exit_codes;
+  if (variants.back().interrupted()) return kInterrupted;
+  for (const int code : {kOwnFailure, kNotDeterministic, kDifferent, kNothingRan, kInconclusive})
+    for (const VariantRuns& variant : variants)
+      if (scenarios::exit_code(variant.with_faults) == code) return code;
+  return kHeld;
+}
+
 Variant describe_variant(const VariantRuns& runs, size_t number) {
   const scenarios::SuiteResult& suite = runs.with_faults;
   const scenarios::ScenarioResult& scenario = suite.scenarios.front();
   const SuiteVerdict verdict = verdict_of({suite});
   Variant variant{.name = std::string(1, static_cast<char>('A' + number)),
                   .varied = runs.varied,
-                  .verdict = verdict.word,
-                  .tone = verdict.tone,
+                  .verdict = std::string(verdict.word),
+                  .tone = std::string(verdict.tone),
                   .reasons = scenario.reasons,
                   .caveats = scenario.caveats,
                   .phases = parts_of(suite),
                   .notes = runs.notes,
                   .guarantee = runs.guarantee,
                   .without_effect = scenario.without_effect,
-                  .fidelity = runs.fidelity};
+                  .fidelity = runs.fidelity,
+                  .subject = scenario.subject,
+                  .deciding = runs.deciding,
+                  .passes_fault_free = passes_fault_free(runs.fault_free)};
+  add_highest_lag(suite, variant);
+  if (const RunResult* const run = quoted_run(suite)) {
+    variant.harm = in_prose(harm_clauses(*run));
+    variant.remedies = run->remedies;
+    for (std::string& line : scale_lines(*run)) variant.notes.push_back(std::move(line));
+  }
   if (!verdict.but.empty()) variant.reasons.push_back(verdict.but);
   const auto failed = std::ranges::find_if(suite.runs, [&](const RunResult& run) { return failing(suite, run); });
   if (failed != suite.runs.end()) {
@@ -190,6 +254,22 @@ std::vector<std::string> Variant::other_caveats() const {
   for (const std::string& reason : reasons)
     std::erase_if(others, [&](const std::string& caveat) { return reason.find(caveat) != std::string::npos; });
   return others;
+}
+
+FigureGroup group_of(const VariantFigure& figure) {
+  if (figure.name.starts_with("fault_free_")) return FigureGroup::kNormal;
+  if (figure.name == "network" || figure.name == "machines" || resource_of(figure.name)) return FigureGroup::kResources;
+  return figure.name.starts_with("system.") ? FigureGroup::kOwn : FigureGroup::kFailure;
+}
+
+std::string figure_label(std::string_view name) {
+  for (const FigureKind& kind : kFigureKinds)
+    if (kind.name == name) return std::string(kind.label);
+  name.remove_prefix(name.find('.') + 1);
+  const std::optional<Resource> resource = resource_of(name);
+  std::string label = resource ? resource->name : std::string(name);
+  if (!label.empty()) label.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(label.front())));
+  return label;
 }
 
 MeanEstimate estimate_mean(const std::vector<double>& values) {
@@ -221,6 +301,8 @@ VariantTable tabulate(const std::vector<VariantRuns>& variants, size_t planned) 
     add_own_figures(variants, table.figures);
   for (const VariantRuns& variant : variants)
     table.variants.push_back(describe_variant(variant, table.variants.size()));
+  table.unequal = unequal_conditions(variants, table);
+  table.exit_code = worst_exit_code(variants);
   return table;
 }
 

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "reports/json_schema.h"
 #include "reports/recovery_parts.h"
 #include "scenarios/result.h"
 
@@ -20,6 +21,8 @@ struct VariantRuns {
   std::string fidelity;             ///< what its system was compared with
   scenarios::SuiteResult with_faults;
   scenarios::SuiteResult fault_free;
+  std::vector<std::string> deciding = {};  ///< the settings that decide its figures, as "KEY: VALUE"
+  std::string sink = {};                   ///< what its transactional sinks stand for
 
   bool interrupted() const { return with_faults.interrupted || fault_free.interrupted; }
 };
@@ -36,19 +39,30 @@ struct MeanEstimate {
 MeanEstimate estimate_mean(const std::vector<double>& values);
 
 struct VariantFigure {
-  enum class Unit : uint8_t { kSeconds, kCount, kBytes };
-  BOOST_DESCRIBE_NESTED_ENUM(Unit, kSeconds, kCount, kBytes)
+  enum class Unit : uint8_t { kSeconds, kCount, kBytes, kBytesPerSecond, kMillicores };
+  BOOST_DESCRIBE_NESTED_ENUM(Unit, kSeconds, kCount, kBytes, kBytesPerSecond, kMillicores)
   std::string name;   ///< in JSON
   std::string label;  ///< for people
   Unit unit = Unit::kCount;
   std::vector<MeanEstimate> estimates;  ///< one per variant
 };
 
+enum class FigureGroup : uint8_t { kNormal, kFailure, kResources, kOwn };
+inline constexpr std::pair<FigureGroup, std::string_view> kFigureGroups[] = {
+    {FigureGroup::kNormal, "Normal operation"},
+    {FigureGroup::kFailure, "With the faults"},
+    {FigureGroup::kResources, "Resources"},
+    {FigureGroup::kOwn, "The system's own figures"},
+};
+FigureGroup group_of(const VariantFigure& figure);
+/// The label of the figure with this name.
+std::string figure_label(std::string_view name);
+
 struct Variant {
   std::string name;  ///< "A"
   std::vector<std::string> varied;
-  std::string_view verdict;          ///< "Passed"
-  std::string_view tone;             ///< "good", "bad" or "doubt"
+  std::string verdict;               ///< "Passed"
+  std::string tone;                  ///< "good", "bad" or "doubt"
   std::vector<std::string> reasons;  ///< why it did not pass
   std::string reproduce;             ///< the command for its first failing run, or ""
   std::vector<std::string> caveats;
@@ -57,6 +71,16 @@ struct Variant {
   std::string guarantee;
   std::vector<std::string> without_effect;
   std::string fidelity;
+  scenarios::Subject subject = {};
+  std::vector<std::string> deciding = {};
+  std::optional<bool> passes_fault_free = {};  ///< none: not known
+  // These are of the run that `run` would quote.
+  std::string harm = {};  ///< what was lost, dropped or duplicated, as a clause
+  std::vector<scenarios::Remedy> remedies = {};
+  // These are of the run with the highest lag among those that kept it.
+  std::vector<Details::Point> lag = {};  ///< in milliseconds
+  uint64_t lag_seed = 0;
+  std::vector<Time> fault_times = {};
 
   /// Those that `reasons` do not already contain.
   std::vector<std::string> other_caveats() const;
@@ -84,6 +108,8 @@ struct VariantTable {
   std::optional<VariantRecommendation> recommendation;
   size_t planned = 0;  ///< variants, including those that never started
   bool interrupted = false;
+  std::vector<std::string> unequal = {};  ///< where the variants are not comparable, one sentence each
+  int exit_code = 0;                      ///< the worst of all variants
 };
 
 constexpr size_t kMostVariants = 26;
@@ -94,9 +120,10 @@ VariantTable tabulate(const std::vector<VariantRuns>& variants, size_t planned);
 /// The sentence that says how far an interrupted command came.
 std::string interruption_text(const VariantTable& table);
 
-/// "A", or "A flink".
-std::string column_title(const Variant& variant);
+/// "A", or "A flink"; with an asterisk if the figures of `group` rest on guesses or unmeasured behaviour.
+std::string column_title(const Variant& variant, FigureGroup group = FigureGroup::kOwn);
 
+std::string figure_value_text(double value, VariantFigure::Unit unit);
 /// "1.20 s ± 40.0 ms", "≥ 30.0 s", "0" or "–". Names the number of runs if fewer than `seeds` have the figure.
 std::string estimate_text(const MeanEstimate& estimate, VariantFigure::Unit unit, uint64_t seeds);
 /// Explains the notation of estimate_text().
@@ -110,6 +137,10 @@ std::string render_variants(const VariantTable& table, bool color, size_t column
 std::string goal_text(const VariantRecommendation& recommendation);
 /// `table` has a recommendation.
 std::string render_recommendation(const VariantTable& table, bool color, size_t columns);
+
+inline constexpr JsonSchema kVariantsSchema{"wavetank.variants", 1, "wavetank compare --json FILE"};
 std::string to_json(const VariantTable& table);
+/// Reads all but the recommendation. The error names the member that is wrong.
+Result<VariantTable> read_variants(const JsonValue& document);
 
 }  // namespace wavetank::reports

@@ -1,11 +1,12 @@
-// The comparison of variants for the terminal and as JSON.
+// The comparison of variants for the terminal.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 
 #include "env/escape.h"
-#include "reports/described_json.h"
+#include "reports/compare/conclusion.h"
 #include "reports/ink.h"
 #include "reports/variants.h"
 #include "reports/words.h"
@@ -15,12 +16,6 @@ namespace wavetank::reports {
 namespace {
 
 using TextColumn = std::vector<std::string>;
-
-std::string figure_value_text(double value, VariantFigure::Unit unit) {
-  if (unit == VariantFigure::Unit::kSeconds) return for_people(Duration{std::llround(value * 1e9)});
-  if (unit == VariantFigure::Unit::kBytes) return fmt::format("{:.2f} MB", value / 1e6);
-  return value >= 99.5 ? grouped(static_cast<uint64_t>(std::llround(value))) : fmt::format("{:.2g}", value);
-}
 
 /// In the order of a recovery, as far as the variants agree on it.
 std::vector<std::string> phase_names(const VariantTable& table) {
@@ -35,32 +30,39 @@ std::vector<std::string> phase_names(const VariantTable& table) {
   return names;
 }
 
-/// The labels, then one column per variant.
+/// The labels, then one column per variant. Each group of figures has its own heading.
 std::vector<TextColumn> variant_columns(const VariantTable& table) {
-  const std::vector<std::string> phases = phase_names(table);
-  std::vector<TextColumn> columns{{""}};
-  const bool guarantees = !table.variants.front().guarantee.empty();
-  if (guarantees) columns.front().emplace_back("Guarantee");
-  for (const VariantFigure& figure : table.figures) columns.front().emplace_back(figure.label);
-  if (!phases.empty()) columns.front().emplace_back("Mean recovery by phase");
-  for (const std::string& phase : phases) columns.front().push_back("  " + phase);
-  for (size_t i = 0; i < table.variants.size(); ++i) {
-    const Variant& variant = table.variants[i];
-    TextColumn& column = columns.emplace_back(TextColumn{column_title(variant)});
-    if (guarantees) column.push_back(variant.guarantee);
+  std::vector<TextColumn> columns(table.variants.size() + 1);
+  const auto add_row = [&](std::string_view label, const std::function<std::string(size_t)>& cell) {
+    columns.front().push_back(escape::terminal(label));
+    for (size_t i = 0; i < table.variants.size(); ++i) columns[i + 1].push_back(cell ? escape::terminal(cell(i)) : "");
+  };
+  for (const auto& each : kFigureGroups) {
+    const FigureGroup group = each.first;
+    if (std::ranges::count(table.figures, group, group_of) == 0) continue;
+    if (!columns.front().empty()) add_row("", {});
+    add_row(each.second, [&](size_t i) { return column_title(table.variants[i], group); });
+    if (group == FigureGroup::kFailure && !table.variants.front().guarantee.empty())
+      add_row("  Guarantee", [&](size_t i) { return table.variants[i].guarantee; });
     for (const VariantFigure& figure : table.figures)
-      column.push_back(estimate_text(figure.estimates[i], figure.unit, table.seeds));
-    if (!phases.empty()) column.emplace_back();
-    for (const std::string& name : phases) {
-      const auto phase = std::ranges::find(variant.phases, name, &RecoveryPart::name);
-      column.push_back(phase == variant.phases.end() ? "–" : for_people(phase->length));
-    }
+      if (group_of(figure) == group)
+        add_row("  " + figure.label,
+                [&](size_t i) { return estimate_text(figure.estimates[i], figure.unit, table.seeds); });
+    const std::vector<std::string> names = phase_names(table);
+    if (group != FigureGroup::kFailure || names.empty()) continue;
+    add_row("  Mean recovery by phase", {});
+    for (const std::string& name : names)
+      add_row("    " + name, [&](size_t i) {
+        const auto phase = std::ranges::find(table.variants[i].phases, name, &RecoveryPart::name);
+        return phase == table.variants[i].phases.end() ? "–" : for_people(phase->length);
+      });
   }
   return columns;
 }
 
 /// Variants that do not fit into `width` continue in another block.
 std::string variant_blocks(std::vector<TextColumn> columns, size_t width) {
+  if (columns.front().empty()) return {};
   for (TextColumn& column : columns) {
     const size_t widest = width_of(std::ranges::max(column, {}, width_of));
     for (std::string& cell : column) cell = padded(cell, widest + 3);
@@ -102,58 +104,19 @@ std::string variant_remarks(const VariantTable& table) {
   return text;
 }
 
-JsonValue variant_json(const VariantTable& table, size_t number) {
-  const Variant& variant = table.variants[number];
-  JsonValue::Object figures;
-  for (const VariantFigure& figure : table.figures) {
-    const MeanEstimate& estimate = figure.estimates[number];
-    if (estimate.runs == 0) continue;
-    JsonValue::Object members{{"unit", as_json(figure.unit)}};
-    members.push_back({"mean", as_json(estimate.mean)});
-    members.push_back({"margin", as_json(estimate.margin)});
-    members.push_back({"runs", as_json(estimate.runs)});
-    members.push_back({"lower_bound", as_json(estimate.lower_bound)});
-    figures.push_back({figure.name, {std::move(members)}});
-  }
-  JsonValue::Object phases;
-  for (const RecoveryPart& phase : variant.phases)
-    phases.push_back({phase.name, as_json(static_cast<double>(phase.length.ns) / 1e9)});
-  return {JsonValue::Object{{"name", as_json(variant.name)},
-                            {"settings", as_json(variant.varied)},
-                            {"verdict", as_json(in_small_letters(variant.verdict))},
-                            {"reasons", as_json(variant.reasons)},
-                            {"reproduce", as_json(variant.reproduce)},
-                            {"caveats", as_json(variant.caveats)},
-                            {"without_effect", as_json(variant.without_effect)},
-                            {"fidelity", as_json(variant.fidelity)},
-                            {"notes", as_json(variant.notes)},
-                            {"guarantee", as_json(variant.guarantee)},
-                            {"figures", {std::move(figures)}},
-                            {"phase_seconds", {std::move(phases)}}}};
-}
-
-JsonValue recommendation_json(const VariantTable& table) {
-  if (!table.recommendation) return {};
-  const VariantRecommendation& recommendation = *table.recommendation;
-  JsonValue::List candidates;
-  for (const auto& [objective, obstacle] : recommendation.candidates)
-    candidates.push_back(
-        {JsonValue::Object{{"objective", as_json(std::isfinite(objective) ? std::optional(objective) : std::nullopt)},
-                           {"obstacle", as_json(obstacle)}}});
-  const std::optional<size_t> chosen = recommendation.chosen;
-  return {JsonValue::Object{{"objective", as_json(recommendation.objective)},
-                            {"limits", as_json(recommendation.limits)},
-                            {"candidates", {std::move(candidates)}},
-                            {"settings", chosen ? as_json(table.variants[*chosen].varied) : JsonValue{}},
-                            {"sentences", as_json(recommendation.sentences)},
-                            {"configuration", as_json(recommendation.configuration)}}};
-}
-
 }  // namespace
 
-std::string column_title(const Variant& variant) {
+std::string figure_value_text(double value, VariantFigure::Unit unit) {
+  if (unit == VariantFigure::Unit::kSeconds) return for_people(Duration{std::llround(value * 1e9)});
+  if (unit == VariantFigure::Unit::kBytes) return resource_text(value, "bytes");
+  if (unit == VariantFigure::Unit::kBytesPerSecond) return resource_text(value, "bytes/s");
+  if (unit == VariantFigure::Unit::kMillicores) return resource_text(value, "millicores");
+  return value >= 99.5 ? grouped(static_cast<uint64_t>(std::llround(value))) : fmt::format("{:.2g}", value);
+}
+
+std::string column_title(const Variant& variant, FigureGroup group) {
   const bool named = !variant.varied.empty() && variant.varied.front().find('=') == std::string::npos;
-  return named ? fmt::format("{} {}", variant.name, variant.varied.front()) : variant.name;
+  return variant.name + (named ? " " + variant.varied.front() : "") + (is_marked(variant, group) ? "*" : "");
 }
 
 std::string estimate_text(const MeanEstimate& estimate, VariantFigure::Unit unit, uint64_t seeds) {
@@ -186,31 +149,28 @@ std::vector<std::string> shared_remarks(const VariantTable& table) {
 
 std::string render_variants(const VariantTable& table, bool color, size_t columns) {
   const Ink ink(color);
-  std::string head = fmt::format("{}: {}\n\n", table.scenario, counted(table.variants.size(), "variant"));
+  std::string head = opening_text(opening_of(table), 0) + "\n";
+  std::string details = "\n" + estimate_legend(table.seeds) + "\n";
+  if (!table.unequal.empty()) details += "\n" + ink.strong("Unequal conditions") + "\n";
+  for (const std::string& sentence : table.unequal) details += fmt::format("  - {}\n", escape::terminal(sentence));
+  const auto add = [&](const std::string& line) { details += fmt::format("   {}\n", escape::terminal(line)); };
   for (const Variant& variant : table.variants) {
-    head += fmt::format("{}  {}: {}\n", ink.strong(variant.name),
-                        escape::terminal(fmt::format("{}", fmt::join(variant.varied, " "))),
-                        ink.toned(variant.tone, in_small_letters(variant.verdict)));
-    if (!variant.notes.empty())
-      head += fmt::format("   {}\n", escape::terminal(fmt::format("{}", fmt::join(variant.notes, " "))));
-    for (const std::string& reason : variant.reasons) head += fmt::format("   {}\n", escape::terminal(reason));
-    if (!variant.reproduce.empty()) head += fmt::format("   Reproduce: {}\n", escape::terminal(variant.reproduce));
+    const std::string title = fmt::format("{}  {}", ink.strong(escape::terminal(variant.name)),
+                                          escape::terminal(fmt::to_string(fmt::join(variant.varied, " "))));
+    head +=
+        fmt::format("{}: {}\n", title, ink.toned(variant.tone, escape::terminal(in_small_letters(variant.verdict))));
+    details += fmt::format("\n{}\n", title);
+    if (!variant.deciding.empty()) add(fmt::format("Deciding settings: {}", fmt::join(variant.deciding, ", ")));
+    if (!variant.notes.empty()) add(fmt::to_string(fmt::join(variant.notes, " ")));
+    for (const std::string& reason : variant.reasons) add(reason);
+    for (const scenarios::Remedy& remedy : variant.remedies) {
+      add(remedy_sentence(remedy));
+      for (const std::string& line : remedy.configuration) add("  " + line);
+    }
+    if (!variant.reproduce.empty()) add("Reproduce: " + variant.reproduce);
   }
   return wrapped(head, columns) + variant_blocks(variant_columns(table), columns) +
-         wrapped("\n" + estimate_legend(table.seeds) + "\n" + variant_remarks(table) +
-                     (table.interrupted ? interruption_text(table) + "\n" : ""),
-                 columns);
-}
-
-std::string to_json(const VariantTable& table) {
-  JsonValue::List variants;
-  for (size_t i = 0; i < table.variants.size(); ++i) variants.push_back(variant_json(table, i));
-  return to_text({JsonValue::Object{{"schema", as_json("wavetank.variants/1")},
-                                    {"scenario", as_json(table.scenario)},
-                                    {"runs_per_variant", as_json(table.seeds)},
-                                    {"interrupted", as_json(table.interrupted)},
-                                    {"variants", {std::move(variants)}},
-                                    {"recommendation", recommendation_json(table)}}});
+         wrapped(details + "\n" + variant_remarks(table), columns);
 }
 
 }  // namespace wavetank::reports

@@ -39,12 +39,33 @@ std::string counts_text(const scenarios::RunCounts& counts, std::string_view nou
                      counted(counts.restarts, "restart"));
 }
 
+std::optional<Resource> resource_of(std::string_view counter) {
+  for (const std::string_view unit : {"bytes/s", "bytes", "millicores"})
+    if (const size_t at = counter.find(fmt::format(" {}", unit)); at != std::string_view::npos)
+      return Resource{std::string(counter).replace(at, unit.size() + 1, unit == "millicores" ? " CPU" : ""), unit};
+  return std::nullopt;
+}
+
+std::string resource_text(double value, std::string_view unit) {
+  if (unit == "millicores") return fmt::format("{:.2f} cores", value / 1000);
+  std::string_view prefix;
+  for (const std::string_view larger : {"k", "M", "G", "T"}) {
+    if (value < 999.5) break;
+    value /= 1000;
+    prefix = larger;
+  }
+  return fmt::format("{:.3g} {}B{}", value, prefix, unit == "bytes" ? "" : "/s");
+}
+
 std::string counters_text(const std::vector<Details::Counter>& counters) {
   std::string text;
   for (const Details::Counter& counter : counters) {
     const auto size = static_cast<uint64_t>(counter.value);
-    text += fmt::format("{}{}: {}", text.empty() ? "" : ", ", counter.name,
-                        counter.value < 0 ? "-" + grouped(0 - size) : grouped(size));
+    text += text.empty() ? "" : ", ";
+    if (const std::optional<Resource> resource = resource_of(counter.name))
+      text += fmt::format("{}: {}", resource->name, resource_text(static_cast<double>(counter.value), resource->unit));
+    else
+      text += fmt::format("{}: {}", counter.name, counter.value < 0 ? "-" + grouped(0 - size) : grouped(size));
   }
   return text;
 }

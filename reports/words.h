@@ -45,6 +45,14 @@ const char* subject_of(const scenarios::SuiteResult& suite);
 /// "12,000 records in, 300 out, 0 late; 5 checkpoints completed, 0 aborted; 1 restart", as far as it applies to the
 /// system; "" if none of it does. `noun` is the unit of the first number, or "".
 std::string counts_text(const scenarios::RunCounts& counts, std::string_view noun);
+/// A counter with a unit in its name, such as "state bytes on disk".
+struct Resource {
+  std::string name;       ///< "state on disk"
+  std::string_view unit;  ///< "bytes", "bytes/s" or "millicores"
+};
+std::optional<Resource> resource_of(std::string_view counter);
+/// "30 GB", "12.5 MB/s", "0.50 cores".
+std::string resource_text(double value, std::string_view unit);
 /// "elections: 3, decided slots: 1,200".
 std::string counters_text(const std::vector<Details::Counter>& counters);
 

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "systems/active_replicas/kind.h"
+#include "systems/advice/adviser.h"
 #include "systems/celery/system.h"
 #include "systems/fidelity.h"
 #include "systems/kafka_consumer/system.h"
@@ -16,15 +17,18 @@
 namespace wavetank::systems {
 namespace {
 
-std::vector<SystemKind> with_fidelity(std::vector<SystemKind> kinds) {
-  for (SystemKind& kind : kinds) kind.fidelity = fidelity_text(kind.name);
+std::vector<SystemKind> with_fidelity_and_advice(std::vector<SystemKind> kinds) {
+  for (SystemKind& kind : kinds) {
+    kind.fidelity = fidelity_text(kind.name);
+    kind.adviser = &built_in_adviser();
+  }
   return kinds;
 }
 
 }  // namespace
 
 std::span<const SystemKind> built_in_systems() {
-  static const std::vector<SystemKind> kSystems = with_fidelity({
+  static const std::vector<SystemKind> kSystems = with_fidelity_and_advice({
       barrier::barrier_kind(),
       kafka_streams::kafka_streams_kind(),
       kafka_consumer::kafka_consumer_kind(),

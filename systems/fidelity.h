@@ -15,6 +15,7 @@ struct Fidelity {
   std::string_view situations = {};  ///< counts of real runs: "16 worker kills, 2 worker pauses"
   std::string_view fitted = {};      ///< the model's inputs that come from the same runs
   std::string_view not_compared;     ///< a list, or without a version the reason as a clause
+  std::string_view measured = {};    ///< the faults of `situations`, each as KIND:ROLE
 };
 
 std::span<const Fidelity> fidelity_table();

@@ -7,6 +7,7 @@
 #include <charconv>
 
 #include "env/escape.h"
+#include "reports/answer/answer.h"
 #include "reports/described_json.h"
 #include "reports/json_schema.h"
 #include "reports/summary.h"
@@ -59,6 +60,7 @@ std::string to_json(const Contents& contents) {
   members.insert(members.begin(), {{"schema", {kResultsSchema.name()}},
                                    {"exit_code", as_json(verdict.exit_code)},
                                    {"verdict", {in_small_letters(verdict.word)}},
+                                   {"answer", as_json(opening_of(suite).lines())},
                                    {"summary", as_json(summary_of(contents))}});
   if (contents.verification) members.push_back({"verification", as_json(*contents.verification)});
   if (contents.comparison) members.push_back({"comparison", as_json(*contents.comparison)});

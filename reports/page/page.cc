@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "env/program_name.h"
+#include "reports/answer/scale.h"
 #include "reports/glossary.h"
 #include "reports/ink.h"
 #include "reports/page/assets.h"
@@ -150,17 +151,7 @@ std::string clock_text(Time time) {
   return time == Time::never() ? "–" : to_string(time, 3);  // as timelines have it
 }
 
-std::string size_text(uint64_t bytes) {
-  if (bytes < 1000) return fmt::format("{} B", bytes);
-  double size = static_cast<double>(bytes);
-  const char* unit = "B";
-  for (const char* larger : {"kB", "MB", "GB", "TB"}) {
-    if (size < 999.5) break;
-    size /= 1000;
-    unit = larger;
-  }
-  return fmt::format("{:.3g} {}", size, unit);
-}
+std::string size_text(uint64_t bytes) { return resource_text(static_cast<double>(bytes), "bytes"); }
 
 void write_copyable(Html& html, const std::string& text) {
   html.in("div", {{"class", "command"}}, [&] {
@@ -184,6 +175,7 @@ std::string html_page(const Contents& page) {
     write_failures(html, page);
     write_comparison(html, page);
     write_scenarios(html, page);
+    write_scale(html, page.suite);
     write_accounting(html, page);
     write_checks(html, page);
     write_depths(html, depth);

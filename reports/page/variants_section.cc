@@ -1,8 +1,10 @@
-// The page of `compare`: each variant's verdict, the table of figures, and charts.
+// The page of `compare`: the answer, the figures, each variant's setup, and charts.
 #include <fmt/format.h>
 
 #include <algorithm>
 
+#include "reports/compare/conclusion.h"
+#include "reports/compare/lag_chart.h"
 #include "reports/ink.h"
 #include "reports/page/recovery_share.h"
 #include "reports/page/sections.h"
@@ -16,69 +18,63 @@ std::string variant_label(const Variant& variant) {
   return fmt::format("{}: {}", variant.name, fmt::join(variant.varied, ", "));
 }
 
-void write_variant_recommendation(Html& html, const VariantTable& table) {
-  const VariantRecommendation& recommendation = *table.recommendation;
-  if (recommendation.chosen)
-    html.element("p", {{"class", "sentence"}}, "Recommended: " + variant_label(table.variants[*recommendation.chosen]));
-  html.element("p", {{"class", "remark"}}, fmt::format("Goal: {}.", goal_text(recommendation)));
-  for (const std::string& sentence : recommendation.sentences) html.element("p", {{"class", "remark"}}, sentence);
-  if (recommendation.configuration.empty()) return;
-  html.element("p", {{"class", "remark"}}, recommendation.configuration.front());
-  write_copyable(html, fmt::format("{}", fmt::join(recommendation.configuration.begin() + 1,
-                                                   recommendation.configuration.end(), "\n")));
+void write_variant_setup(Html& html, const Variant& variant) {
+  html.in("h3", {}, [&] {
+    html.text(variant_label(variant) + " ");
+    html.element("span", {{"class", fmt::format("badge {}", variant.tone)}}, in_small_letters(variant.verdict));
+  });
+  if (!variant.deciding.empty())
+    html.in("ul", {}, [&] {
+      for (const std::string& setting : variant.deciding) html.element("li", setting);
+    });
+  if (!variant.notes.empty())
+    html.in("p", {{"class", "remark quiet"}}, [&] { html.prose(fmt::format("{}", fmt::join(variant.notes, " "))); });
+  for (const std::string& reason : variant.reasons) html.element("p", {{"class", "remark"}}, reason);
+  if (!variant.reproduce.empty()) write_copyable(html, variant.reproduce);
+  write_remedies(html, variant.remedies);
+  for (const std::string& caveat : variant.other_caveats())
+    html.element("p", {{"class", "remark quiet"}}, "Caveat: " + caveat);
 }
 
-void write_variant_verdicts(Html& html, const VariantTable& table, const std::string& build) {
-  html.in("section", {{"class", "verdict"}, {"id", "verdict"}, {"aria-labelledby", "verdict-title"}}, [&] {
-    html.element("h1", {{"id", "verdict-title"}, {"class", "long"}},
-                 fmt::format("{} of {}", counted(table.variants.size(), "variant"), table.scenario));
-    if (table.interrupted) html.element("p", {{"class", "sentence"}}, interruption_text(table));
-    if (table.recommendation) write_variant_recommendation(html, table);
-    for (const Variant& variant : table.variants) {
-      html.in("p", {{"class", "sentence"}}, [&] {
-        html.text(variant_label(variant) + " ");
-        html.element("span", {{"class", fmt::format("badge {}", variant.tone)}}, in_small_letters(variant.verdict));
-      });
-      if (!variant.notes.empty())
-        html.in("p", {{"class", "remark"}}, [&] { html.prose(fmt::format("{}", fmt::join(variant.notes, " "))); });
-      if (table.recommendation)
-        if (const std::string& obstacle = table.recommendation->candidates[&variant - table.variants.data()].obstacle;
-            !obstacle.empty())
-          html.element("p", {{"class", "remark"}}, "Not recommended: " + obstacle);
-      for (const std::string& reason : variant.reasons) html.element("p", {{"class", "remark"}}, reason);
-      if (!variant.reproduce.empty()) write_copyable(html, variant.reproduce);
-      for (const std::string& caveat : variant.other_caveats())
-        html.element("p", {{"class", "remark quiet"}}, "Caveat: " + caveat);
-    }
+void write_variant_setups(Html& html, const VariantTable& table, const std::string& build) {
+  if (!table.unequal.empty())
+    html.in("section", {{"id", "conditions"}, {"aria-labelledby", "conditions-title"}}, [&] {
+      write_heading(html, "conditions", "Unequal conditions", "");
+      for (const std::string& sentence : table.unequal) html.in("p", {}, [&] { html.prose(sentence); });
+    });
+  html.in("section", {{"id", "variants"}, {"aria-labelledby", "variants-title"}}, [&] {
+    write_heading(html, "variants", "Deciding settings and verdicts", "");
+    for (const Variant& variant : table.variants) write_variant_setup(html, variant);
+    html.element("h3", "What the models rest on");
     for (const std::string& remark : shared_remarks(table)) html.element("p", {{"class", "remark"}}, remark);
     html.element("p", {{"class", "remark quiet"}}, build);
   });
 }
 
-void write_variant_figures(Html& html, const VariantTable& table) {
+void write_figure_group(Html& html, const VariantTable& table, FigureGroup group, const std::string& title) {
+  if (std::ranges::count(table.figures, group, group_of) == 0) return;
   const auto head = [&] {
     html.element("th", {{"scope", "col"}}, "Figure");
     for (const Variant& variant : table.variants)
       html.element("th", {{"scope", "col"}, {"class", "number"}, {"title", variant_label(variant)}},
-                   column_title(variant));
+                   column_title(variant, group));
   };
   const auto body = [&] {
-    if (!table.variants.front().guarantee.empty())
+    if (group == FigureGroup::kFailure && !table.variants.front().guarantee.empty())
       html.in("tr", {}, [&] {
         html.element("th", {{"scope", "row"}}, "Guarantee");
         for (const Variant& variant : table.variants) html.element("td", {{"class", "number"}}, variant.guarantee);
       });
     for (const VariantFigure& figure : table.figures)
-      html.in("tr", {}, [&] {
-        html.element("th", {{"scope", "row"}}, figure.label);
-        for (const MeanEstimate& estimate : figure.estimates)
-          html.element("td", {{"class", "number"}}, estimate_text(estimate, figure.unit, table.seeds));
-      });
+      if (group_of(figure) == group)
+        html.in("tr", {}, [&] {
+          html.element("th", {{"scope", "row"}}, figure.label);
+          for (const MeanEstimate& estimate : figure.estimates)
+            html.element("td", {{"class", "number"}}, estimate_text(estimate, figure.unit, table.seeds));
+        });
   };
-  html.in("section", {{"id", "figures"}, {"aria-labelledby", "figures-title"}}, [&] {
-    write_heading(html, "figures", "Figures", estimate_legend(table.seeds));
-    write_table(html, "Table of figures", "The figures of each variant", head, body);
-  });
+  html.element("h3", title);
+  write_table(html, title, "The figures of each variant", head, body);
 }
 
 void write_estimate_bars(Html& html, const VariantTable& table, const VariantFigure& figure) {
@@ -124,8 +120,20 @@ void write_variant_phases(Html& html, const VariantTable& table) {
 }  // namespace
 
 void write_variants(Html& html, const VariantTable& table, const std::string& build) {
-  write_variant_verdicts(html, table, build);
-  write_variant_figures(html, table);
+  html.in("section", {{"class", "verdict"}, {"id", "verdict"}, {"aria-labelledby", "verdict-title"}}, [&] {
+    html.element("h1", {{"id", "verdict-title"}, {"class", "long"}},
+                 fmt::format("{} of {}", counted(table.variants.size(), "variant"), table.scenario));
+    write_opening(html, opening_of(table));
+    html.in("ul", {{"class", "legend marks"}}, [&] {
+      for (const Variant& variant : table.variants) html.element("li", variant_label(variant));
+    });
+  });
+  write_lag_chart(html, table);
+  html.in("section", {{"id", "figures"}, {"aria-labelledby", "figures-title"}}, [&] {
+    write_heading(html, "figures", "Figures", estimate_legend(table.seeds));
+    for (const auto& [group, title] : kFigureGroups) write_figure_group(html, table, group, std::string(title));
+  });
+  write_variant_setups(html, table, build);
   html.in("section", {{"id", "charts"}, {"aria-labelledby", "charts-title"}}, [&] {
     write_heading(html, "charts", "Charts", "A bar is the mean, and the line at its end the confidence interval.");
     for (const VariantFigure& figure : table.figures)

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <set>
 
+#include "reports/answer/answer.h"
+#include "reports/answer/scale.h"
 #include "reports/consumer_text.h"
 #include "reports/drops.h"
 #include "reports/ink.h"
@@ -148,8 +150,8 @@ std::vector<Tile> tiles_of(const SuiteResult& suite) {
   }
   for (const RunResult& run : suite.runs)
     for (const faults::Finding& finding : run.findings) {
-      lost += finding.lost;
-      doubled += finding.doubled;
+      lost += finding.lost * record_weight(run);
+      doubled += finding.doubled * record_weight(run);
       duplicates_allowed &= finding.doubled == 0 || finding.verdict != faults::Verdict::kViolated;
     }
   Accounting input;
@@ -187,10 +189,13 @@ std::vector<Tile> tiles_of(const SuiteResult& suite) {
 void write_summary(Html& html, const Contents& page, const SuiteVerdict& verdict) {
   const std::vector<std::string> sentences = summary_of(page);
   std::string sent = fmt::format("{}: {}.", title_of(page.suite), verdict.in_a_sentence());
+  const Opening opening = opening_of(page.suite);
+  for (const std::string& line : opening.lines()) sent += "\n" + line;
+  write_opening(html, opening);
   for (const std::string& sentence : sentences) sent += "\n" + sentence;
   html.in("div", {{"class", "in-short"}}, [&] {
     for (size_t i = 0; i < sentences.size(); ++i)
-      html.in("p", i == 0 ? Html::Attributes{{"class", "sentence"}} : Html::Attributes{},
+      html.in("p", i == 0 && opening.sentences.empty() ? Html::Attributes{{"class", "sentence"}} : Html::Attributes{},
               [&] { html.prose(sentences[i]); });
     html.element("button", {{"type", "button"}, {"class", "copy"}, {"data-copy", sent}, {"hidden", ""}},
                  "Copy this summary");
@@ -223,6 +228,13 @@ void write_verdict(Html& html, const Contents& page) {
     });
     write_recovery_share(html, page.suite);
     write_facts(html, page);
+  });
+  const RunResult* const run = quoted_run(page.suite);
+  if (run == nullptr || run->remedies.empty()) return;
+  html.in("section", {{"id", "remedies"}, {"aria-labelledby", "remedies-title"}}, [&] {
+    write_heading(html, "remedies", "Remedies",
+                  fmt::format("For {}. They have not been simulated yet.", run_name(*run)));
+    write_remedies(html, run->remedies);
   });
 }
 

@@ -152,6 +152,7 @@ class Assessment {
       add_standard(std::move(*finding));
     result_.outcome = outcome_of(result_.findings);
     explain_violations(instance, result_.findings);
+    advise(scenario_, result_);
   }
 
   void describe(const RunOptions& options, std::vector<EventOccurrence>& reached_at) {

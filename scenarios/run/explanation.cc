@@ -3,7 +3,9 @@
 
 #include <fmt/format.h>
 
+#include "scenarios/adviser.h"
 #include "scenarios/run/standard_checks.h"
+#include "wavetank/system.h"
 
 namespace wavetank::scenarios {
 
@@ -19,6 +21,14 @@ void explain_violations(const Instance& instance, std::span<Finding> findings) {
     finding.setting = cause->setting;
     if (!cause->advice.empty()) finding.advice = cause->advice;
   }
+}
+
+void advise(const Scenario& scenario, RunResult& result) {
+  const Adviser* const adviser = scenario.system.kind().adviser;
+  if (adviser == nullptr) return;
+  result.remedies = adviser->remedies(scenario, result);
+  for (Finding& finding : result.findings)
+    if (!finding.advice.empty()) finding.advice = adviser->with_real_keys(scenario, finding.advice);
 }
 
 }  // namespace wavetank::scenarios

@@ -3,6 +3,8 @@
 
 #include <span>
 
+#include "scenarios/result.h"
+#include "scenarios/scenario.h"
 #include "wavetank/finding.h"
 #include "wavetank/instance.h"
 
@@ -10,5 +12,8 @@ namespace wavetank::scenarios {
 
 /// Calls Instance::explain() for each violation that names no setting, and records the cause. No verdict changes.
 void explain_violations(const Instance& instance, std::span<Finding> findings);
+
+/// Adds the remedies and the real keys that the system's adviser knows. Changes no verdict.
+void advise(const Scenario& scenario, RunResult& result);
 
 }  // namespace wavetank::scenarios

@@ -10,6 +10,7 @@
 #include <set>
 #include <utility>
 
+#include "scenarios/accounting.h"
 #include "scenarios/run/common_past.h"
 #include "scenarios/run/world/progress.h"
 #include "scenarios/suite/pool.h"
@@ -311,8 +312,14 @@ class Suite {
     last.timeline = {};
     last.progress = {};
     last.chronicle = {};
-    last.details = {.counters = last.details.counters, .measures = last.details.measures};
+    keep_figures(last.details);
     whole.erase(std::prev(whole.end()));
+  }
+
+  /// Drops what only a run in depth shows.
+  static void keep_figures(Details& details) {
+    std::erase_if(details.tables, [](const Details::Table& table) { return table.title != kLateRecordsTable; });
+    details = {.counters = details.counters, .tables = details.tables, .measures = details.measures};
   }
 
   /// Of runs that hold, each scenario keeps the depth of one: that with the slowest recovery, the first of equals.
@@ -327,7 +334,7 @@ class Suite {
     RunResult& loser = plan_[slower ? slowest->second : place].result;
     loser.progress = {};
     loser.chronicle = {};
-    loser.details = {.counters = loser.details.counters, .measures = loser.details.measures};
+    keep_figures(loser.details);
     if (slower) slowest->second = place;
   }
 

@@ -12,6 +12,7 @@
 #include "scenarios/suite/doubts.h"
 #include "scenarios/suite/failure_model.h"
 #include "scenarios/suite/order_statistics.h"
+#include "scenarios/suite/subject.h"
 #include "scenarios/text/review.h"
 #include "scenarios/text/without_effect.h"
 #include "wavetank/check.h"
@@ -289,6 +290,7 @@ ScenarioResult asked_of(const Scenario& scenario) {
   asked.path = scenario.path;
   asked.summary = scenario.summary;
   asked.without_effect = without_effect(scenario);
+  asked.subject = subject_of(scenario);
   asked.text = scenario.text;
   asked.expected_violations = scenario.expect.violated;
   asked.stated_failures = stated_failures(scenario);
@@ -337,6 +339,7 @@ ScenarioResult judge(const ScenarioResult& asked, const Runs& runs, bool complet
   result.limits = asked.limits;
   result.recovery_limit = asked.recovery_limit;
   result.stated_failures = asked.stated_failures;
+  result.subject = asked.subject;
   result.text = asked.text;
   result.late_expected = asked.late_expected;
   result.limited_counts = asked.limited_counts;

@@ -81,6 +81,38 @@ class Compare(unittest.TestCase):
         self.assertLess(flink["figures"]["fault_free_latency_p99"]["mean"], 5)
         self.assertGreater(spark["figures"]["fault_free_latency_p99"]["mean"], 6)
 
+    def test_the_answer_separates_normal_operation_and_names_unequal_conditions(self):
+        job = JOB.replace("engine: {checkpoint: {interval: 2s}}", "expect: {latency: {p99: 12s}}")
+        (self.folder / "job.yaml").write_text(job)
+        result = self.wavetank("compare", "--systems", "flink,spark", "--html", "r.html", status=1)
+        self.assertTrue(self.printed.startswith("This is a simulation of `job`"))
+        self.assertIn("In normal operation, both meet the p99 latency limit", result["answer"][1])
+        self.assertRegex(result["answer"][2], r"\* with Spark and [^*]* with Flink")
+        self.assertIn("executor crashes", result["answer"][-1])
+        self.assertIn("Spark cannot write to Kafka exactly once", result["unequal_conditions"][0])
+        flink = result["variants"][0]
+        self.assertIn("execution.checkpointing.interval: 5s (assumed; Flink has no default)", flink["deciding_settings"])
+        self.assertIn(">p99 latency limit 12.0 s<", (self.folder / "r.html").read_text())
+
+    def test_the_lag_peaks_at_the_slowest_result(self):
+        variant = self.wavetank("compare", "--vary", "cluster.workers.count=2,3")["variants"][0]
+        (run,) = (run for run in self.wavetank("run")["runs"] if run["seed"] == variant["lag_seed"])
+        peak = max(point["value"] for point in variant["lag_ms"])
+        self.assertEqual(peak, run["consumer"]["latency"]["max_ns"] // 10**6)
+
+    def test_report_shows_the_same_comparison(self):
+        result = self.wavetank("compare", "--vary", "engine.restart.strategy=none,fixed", "--html", "r.html", status=1)
+        words = [BINARY, "report", "r.json", "--html", "again.html", "--fail-on-verdict"]
+        done = subprocess.run(words, cwd=self.folder, capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, 1, done.stderr)
+        self.assertIn(done.stdout, self.printed)
+        self.assertEqual((self.folder / "again.html").read_text(), (self.folder / "r.html").read_text())
+        result["variants"][1]["figures"] = []
+        (self.folder / "r.json").write_text(json.dumps(result))
+        done = subprocess.run(words, cwd=self.folder, capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("variants[1].figures: expected an object", done.stderr)
+
     def test_an_event_of_one_system_is_refused_with_a_milestone(self):
         (self.folder / "job.yaml").write_text(JOB.replace("at: 9s", "on: {event: checkpoint.completed, nth: 3}"))
         self.wavetank("compare", "--systems", "flink,spark", status=2)

@@ -209,7 +209,8 @@ TEST(Imports, no_system_includes_a_sibling_and_shared_code_includes_no_system) {
 TEST(Imports, every_folder_of_systems_is_a_listed_system_or_the_pipeline) {
   for (const SourceFile* file : room_files({"systems"}))
     EXPECT_TRUE(!system_of(file->path).empty() || file->path.starts_with("systems/pipeline/") ||
-                folder_of(file->path) == "systems/keys" || folder_of(file->path) == "systems")
+                folder_of(file->path) == "systems/keys" || folder_of(file->path) == "systems/advice" ||
+                folder_of(file->path) == "systems")
         << file->path;
 }
 

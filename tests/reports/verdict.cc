@@ -113,7 +113,7 @@ TEST(Verdict, records_that_came_too_late_are_told_beside_it_and_fail_nothing) {
   const std::string advice =
       "In scenario `worker-dies`, seed 7, 2,400 of 60,000 records arrived after their windows had closed and are "
       "missing from the "
-      "results. Raise `job.sources.NAME.out_of_order` by 7.96 s to include them, or accept them with `expect: {late: "
+      "results. Raise the sources' `out_of_order` by 7.96 s to include them, or accept them with `expect: {late: "
       "..2400}`.";
   for (std::string text : {render_run({suite}, {}), render_suite({suite}, {})}) {
     std::ranges::replace(text, '\n', ' ');

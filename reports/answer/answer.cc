@@ -1,0 +1,188 @@
+// The sentences of the answer. All their figures come from one run, so that they fit together.
+#include "reports/answer/answer.h"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cctype>
+#include <tuple>
+
+#include "reports/answer/scale.h"
+#include "reports/drops.h"
+#include "reports/ink.h"
+#include "reports/words.h"
+#include "scenarios/accounting.h"
+
+namespace wavetank::reports {
+namespace {
+
+using scenarios::RunResult;
+using scenarios::ScenarioResult;
+using scenarios::SuiteResult;
+
+const faults::Episode* slowest_episode(const RunResult& run) {
+  const auto found = std::ranges::max_element(
+      run.episodes, {}, [](const faults::Episode& episode) { return std::pair(episode.censored, episode.total()); });
+  return found == run.episodes.end() ? nullptr : &*found;
+}
+
+bool has_verdict(const RunResult& run, std::string_view invariant, Verdict verdict) {
+  const auto finding = std::ranges::find(run.findings, invariant, &Finding::invariant);
+  return finding != run.findings.end() && finding->verdict == verdict;
+}
+
+std::vector<std::string> time_clauses(const RunResult& run) {
+  std::vector<std::string> clauses;
+  const auto length = [](Duration time, bool censored) { return (censored ? "at least " : "") + for_people(time); };
+  if (run.consumer && run.consumer->latency.results > 0) {
+    const auto& [gap, latency] = *run.consumer;
+    if (run.ledger.empty())
+      clauses.push_back("the p99 latency was " + length(latency.p99, latency.p99_censored));
+    else if (latency.max > gap.length * 2)  // some tasks kept writing, so the gap understates the outage
+      clauses.push_back("the slowest result took " + length(latency.max, latency.censored > 0));
+    else
+      clauses.push_back("the longest pause in the output was " + length(gap.length, gap.censored));
+  }
+  if (const faults::Episode* const episode = slowest_episode(run))
+    clauses.push_back(fmt::format("the {}recovery {} {}", run.episodes.size() > 1 ? "longest " : "",
+                                  episode->censored ? "was unfinished after" : "took", for_people(episode->total())));
+  return clauses;
+}
+
+/// "" unless the run has checked it.
+std::string harmless_clause(const RunResult& run) {
+  if (!run.accounting || run.accounting->pending > 0 || run.accounting->delivered == 0 ||
+      !has_verdict(run, "convergence", Verdict::kHolds))
+    return {};
+  if (has_verdict(run, "exactly-once", Verdict::kHolds)) return "no record was lost or duplicated";
+  const bool checked = run.counts.of_records ? has_verdict(run, "at-least-once", Verdict::kHolds)
+                                             : run.outcome == scenarios::Outcome::kHeld;
+  return checked ? fmt::format("no {} was lost", run.accounting->unit) : "";
+}
+
+std::string verdict_clause(const RunResult& run, const ScenarioResult& scenario) {
+  if (run.outcome == scenarios::Outcome::kNondeterministic) return "the run is not deterministic";
+  std::vector<std::string> violated = scenarios::violated_by(run, scenario.expected_violations);
+  const bool expected = violated.empty();
+  if (expected && scenario.conclusion != ScenarioResult::Conclusion::kPassed && !scenario.reasons.empty())
+    return scenario.failed_over_suite ? "a check over all runs fails" : "the result is inconclusive";
+  if (expected) violated = scenarios::violated_by(run);
+  if (violated.empty()) return {};
+  for (std::string& name : violated) name = fmt::format("`{}`", name);
+  return fmt::format("the run fails the check{} {}{}", violated.size() > 1 ? "s" : "", in_prose(violated, 3),
+                     expected ? ", as the scenario expects" : "");
+}
+
+std::string cost_clause(const RunResult& run, const ScenarioResult& scenario) {
+  if (scenarios::has_no_result(run.outcome)) return "the simulation ended without a result";
+  std::vector<std::string> clauses = time_clauses(run);
+  const std::vector<std::string> harm = harm_clauses(run);
+  clauses.insert(clauses.end(), harm.begin(), harm.end());
+  if (harm.empty()) clauses.push_back(harmless_clause(run));
+  std::erase(clauses, "");
+  std::string verdict = verdict_clause(run, scenario);
+  if (!clauses.empty()) return in_prose(clauses) + (verdict.empty() ? "" : "; " + verdict);
+  return verdict.empty() ? "no check failed" : verdict;
+}
+
+std::string with_faults(const scenarios::Subject& subject) {
+  return subject.faults.empty() ? "without faults" : "with " + in_prose(subject.faults, 3);
+}
+
+std::string which_run(const SuiteResult& suite, const RunResult& run, const ScenarioResult& scenario) {
+  if (suite.scenarios.size() > 1) return fmt::format("In `{}`, {}, ", scenario.name, with_faults(scenario.subject));
+  if (suite.runs.size() == 1) return {};
+  if (scenario.failing == 0) return fmt::format("In the worst of {}, ", counted(scenario.runs, "run"));
+  return fmt::format("With seed {} ({} of {} fail), ", run.seed, scenario.failing, counted(scenario.runs, "run"));
+}
+
+}  // namespace
+
+std::string in_prose(std::vector<std::string> items, size_t most) {
+  if (items.size() > most) {
+    items[most - 1] = fmt::format("{} more", items.size() - most + 1);
+    items.resize(most);
+  }
+  if (items.size() < 2) return items.empty() ? "" : items.front();
+  return fmt::format("{} and {}", fmt::join(items.begin(), items.end() - 1, ", "), items.back());
+}
+
+std::string setting_sentence(const std::string& name, const scenarios::Subject& subject) {
+  std::vector<std::string> facts{subject.system, subject.load};
+  std::erase(facts, "");
+  return fmt::format("This is a simulation of `{}`{} {}.", name,
+                     facts.empty() ? "" : fmt::format(" ({})", fmt::join(facts, ", ")), with_faults(subject));
+}
+
+std::string basis_note(const scenarios::Subject& subject) {
+  std::vector<std::string> parts;
+  if (!subject.guessed.empty()) parts.push_back(fmt::format("guessed values ({})", in_prose(subject.guessed, 6)));
+  if (!subject.unmeasured.empty())
+    parts.push_back(
+        fmt::format("behaviour that was not measured on the real system ({})", in_prose(subject.unmeasured, 4)));
+  return parts.empty() ? "" : fmt::format("These figures rest on {}.", fmt::join(parts, " and on "));
+}
+
+std::vector<std::string> harm_clauses(const RunResult& run) {
+  const Accounting accounting = accounting_of(run);
+  std::vector<std::string> clauses;
+  for (const scenarios::AccountedCount& each : scenarios::accounted_counts())
+    if (accounting.*each.count != 0 &&
+        (each.kind != scenarios::AccountedCount::Kind::kFate || each.count == &Accounting::lost))
+      clauses.push_back(scenarios::share_text(each, accounting, clauses.empty()));
+  uint64_t duplicates = 0;
+  for (const Finding& finding : run.findings) duplicates = std::max(duplicates, finding.doubled * record_weight(run));
+  if (duplicates > 0)
+    clauses.push_back(fmt::format("{} {} duplicated", counted(duplicates, "result"), duplicates == 1 ? "was" : "were"));
+  return clauses;
+}
+
+std::string remedy_sentence(const scenarios::Remedy& remedy) {
+  return fmt::format("To {}, {}.", remedy.purpose, remedy.change);
+}
+
+const RunResult* quoted_run(const SuiteResult& suite) {
+  if (suite.exploration || suite.sweep || suite.runs.empty()) return nullptr;
+  auto run = std::ranges::find_if(suite.runs, [&](const RunResult& one) { return failing(suite, one); });
+  if (run == suite.runs.end())
+    run = std::ranges::max_element(suite.runs, {}, [&](const RunResult& one) {
+      const ScenarioResult* const scenario = scenario_of(suite, one);
+      const faults::Episode* const episode = slowest_episode(one);
+      return std::tuple(scenario != nullptr && scenario->conclusion != ScenarioResult::Conclusion::kPassed,
+                        harm_clauses(one).size(), episode != nullptr && episode->censored,
+                        episode != nullptr ? episode->total() : 0_s, one.consumer ? one.consumer->latency.p99 : 0_s);
+    });
+  const ScenarioResult* const scenario = scenario_of(suite, *run);
+  return scenario == nullptr || scenario->subject.system.empty() ? nullptr : &*run;
+}
+
+Opening opening_of(const SuiteResult& suite) {
+  const RunResult* const run = quoted_run(suite);
+  if (run == nullptr) return {};
+  const ScenarioResult& scenario = *scenario_of(suite, *run);
+  const auto passed =
+      std::ranges::count(suite.scenarios, ScenarioResult::Conclusion::kPassed, &ScenarioResult::conclusion);
+  Opening opening;
+  opening.sentences.push_back(
+      suite.scenarios.size() == 1
+          ? setting_sentence(scenario)
+          : fmt::format("This is a simulation of {} scenarios, of which {} passed.", suite.scenarios.size(), passed));
+  std::string cost = which_run(suite, *run, scenario) + cost_clause(*run, scenario) + ".";
+  cost.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(cost.front())));
+  if (const std::string basis = basis_note(scenario.subject);
+      !basis.empty() && !scenarios::has_no_result(run->outcome)) {
+    cost += "*";
+    opening.footnotes.push_back("* " + basis);
+  }
+  opening.sentences.push_back(std::move(cost));
+  if (!run->remedies.empty()) opening.sentences.push_back(remedy_sentence(run->remedies.front()));
+  return opening;
+}
+
+std::vector<std::string> Opening::lines() const {
+  std::vector<std::string> all = sentences;
+  all.insert(all.end(), footnotes.begin(), footnotes.end());
+  return all;
+}
+
+}  // namespace wavetank::reports

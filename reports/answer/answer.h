@@ -1,0 +1,52 @@
+// The answer that opens a report: which job, which fault, what it cost and what to change.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "scenarios/result.h"
+
+namespace wavetank::reports {
+
+class Html;
+
+/// Backticks enclose code. No text is escaped.
+struct Opening {
+  std::vector<std::string> sentences = {};
+  std::vector<std::string> footnotes = {};  ///< what the figures with an asterisk rest on
+
+  std::vector<std::string> lines() const;
+};
+
+/// Empty for a search, and for results that do not describe their scenarios.
+Opening opening_of(const scenarios::SuiteResult& suite);
+
+/// The run that the answer quotes: the first failing one, or else the costliest. Null if the answer is empty.
+const scenarios::RunResult* quoted_run(const scenarios::SuiteResult& suite);
+
+/// "This is a simulation of `orders` (Flink, 500 records/s on 2 workers) with a crash of worker-1."
+std::string setting_sentence(const std::string& name, const scenarios::Subject& subject);
+inline std::string setting_sentence(const scenarios::ScenarioResult& scenario) {
+  return setting_sentence(scenario.name, scenario.subject);
+}
+
+/// The sentence that names the guesses and the unmeasured behaviour; "" if there are none.
+std::string basis_note(const scenarios::Subject& subject);
+
+/// A clause for each kind of loss, drop or duplicate: "36 of 2,400 tasks were lost".
+std::vector<std::string> harm_clauses(const scenarios::RunResult& run);
+
+/// "To shorten the replay, take checkpoints twice as often."
+std::string remedy_sentence(const scenarios::Remedy& remedy);
+
+/// "a, b and c"; beyond `most` items, "a, b and 3 more".
+std::string in_prose(std::vector<std::string> items, size_t most = SIZE_MAX);
+
+/// For a terminal: escaped and wrapped.
+std::string opening_text(const Opening& opening, size_t columns);
+std::string remedies_text(const std::vector<scenarios::Remedy>& remedies, size_t columns);
+
+void write_opening(Html& html, const Opening& opening);
+void write_remedies(Html& html, const std::vector<scenarios::Remedy>& remedies);
+
+}  // namespace wavetank::reports

@@ -1,0 +1,21 @@
+// Adviser: what only a model of a real system can add to a result, in the terms of that system's users.
+#pragma once
+
+#include "scenarios/result.h"
+#include "scenarios/scenario.h"
+
+namespace wavetank::scenarios {
+
+class Adviser {
+ public:
+  virtual ~Adviser() = default;
+
+  /// Sets the system's name, the load and the unmeasured behaviour.
+  virtual void describe(const Scenario& scenario, Subject& subject) const = 0;
+  /// The most important first.
+  virtual std::vector<Remedy> remedies(const Scenario& scenario, const RunResult& run) const = 0;
+  /// `advice`, followed by the real system's names of the scenario keys in it.
+  virtual std::string with_real_keys(const Scenario& scenario, const std::string& advice) const = 0;
+};
+
+}  // namespace wavetank::scenarios

@@ -1,0 +1,86 @@
+// A clause for each fault, and the limits that reports draw.
+#include "scenarios/suite/subject.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "scenarios/adviser.h"
+#include "scenarios/text/review.h"
+#include "wavetank/system.h"
+
+namespace wavetank::scenarios {
+namespace {
+
+struct FaultPhrase {
+  std::string_view kind;
+  std::string_view words;  ///< a noun phrase; {} stands for the nodes
+};
+
+constexpr FaultPhrase kFaultPhrases[] = {
+    {"kill", "a crash of {}"},
+    {"power_off", "a power failure of {}"},
+    {"replace", "the loss of {} with its disk"},
+    {"stop", "a shutdown of {}"},
+    {"pause", "a freeze of {}"},
+    {"kill_child", "a crash of a child process on {}"},
+    {"rolling_deploy", "a rolling deploy"},
+    {"partition", "a network partition"},
+    {"drop", "message loss"},
+    {"delay", "network delay"},
+    {"limit_bandwidth", "a slow network"},
+    {"reset_connections", "a connection reset"},
+    {"slow_cpu", "a slow CPU on {}"},
+    {"slow_disk", "a slow disk on {}"},
+    {"stall_disk", "a stalled disk on {}"},
+    {"fail_disk", "disk errors on {}"},
+    {"load", "a change of load"},
+};
+
+std::string selector_words(const std::string& selector) {
+  for (const std::string_view relation : {"owner", "leader"})
+    if (const std::string opening = fmt::format("{}-of(", relation);
+        selector.starts_with(opening) && selector.find(')') == selector.size() - 1)
+      return fmt::format("the {} of {}", relation,
+                         selector.substr(opening.size(), selector.size() - opening.size() - 1));
+  if (selector == "any 1 of workers" || selector == "any 1 of owner-of(*)") return "one worker";
+  return selector;
+}
+
+std::string fault_phrase(const faults::Fault& fault) {
+  std::vector<std::string> nodes;
+  if (const auto given = std::ranges::find(fault.arguments, "nodes", &Setting::key); given != fault.arguments.end())
+    for (const std::string& selector : given->values) nodes.push_back(selector_words(selector));
+  const auto* const phrase = std::ranges::find(kFaultPhrases, fault.kind, &FaultPhrase::kind);
+  std::string text = phrase == std::end(kFaultPhrases)
+                         ? fmt::format("the fault `{}`", fault.kind)
+                         : fmt::format(fmt::runtime(phrase->words), fmt::to_string(fmt::join(nodes, " and ")));
+  if (fault.trigger.kind == faults::Trigger::Kind::kPeriod) text += " every " + format_option(fault.trigger.period);
+  if (fault.permanent) return text + " (permanent)";
+  if (!fault.lasting) return text;
+  const faults::FaultKind* const kind = faults::find_fault_kind(fault.kind);
+  return kind != nullptr && kind->lasting_key == "restart_after"
+             ? fmt::format("{} (back after {})", text, format_option(*fault.lasting))
+             : fmt::format("{} for {}", text, format_option(*fault.lasting));
+}
+
+}  // namespace
+
+Subject subject_of(const Scenario& scenario) {
+  if (scenario.system.get() == nullptr) return {};
+  const SystemKind& kind = scenario.system.kind();
+  Subject subject{.system = std::string(kind.name), .guessed = scenario.guessed};
+  for (const faults::Fault& fault : scenario.faults.faults) subject.faults.push_back(fault_phrase(fault));
+  if (const ReviewExtension* const review = review_extension_of(scenario)) {
+    const SystemExpectations limits = review->expectations();
+    subject.latency_p50_limit = limits.latency.p50;
+    subject.latency_p99_limit = limits.latency.p99;
+    subject.latency_max_limit = limits.latency.max;
+    subject.output_gap_limit = limits.output_gap;
+  }
+  if (kind.adviser != nullptr) kind.adviser->describe(scenario, subject);
+  return subject;
+}
+
+}  // namespace wavetank::scenarios

@@ -1,0 +1,78 @@
+// Settings are read through the option tables, so that advice includes no particular system.
+#include "systems/advice/settings.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "faults/possible_nodes.h"
+#include "scenarios/text/roster.h"
+
+namespace wavetank::systems {
+
+ScenarioSettings::ScenarioSettings(const scenarios::Scenario& scenario)
+    : scenario_(scenario), table_(scenario.system.kind()) {}
+
+std::string ScenarioSettings::text(std::string_view key) const {
+  // Entering a section only takes an address.
+  void* object = const_cast<scenarios::Scenario*>(&scenario_);
+  for (const OptionTable* table = &table_.top(); table != nullptr;) {
+    const size_t dot = key.find('.');
+    const Option* const option = table->find(key.substr(0, dot));
+    if (option == nullptr) break;
+    if (dot == std::string_view::npos) return option->get ? option->get(object) : "";
+    if (!option->enter) break;
+    object = option->enter(object);
+    table = option->section;
+    key.remove_prefix(dot + 1);
+  }
+  return {};
+}
+
+std::string ScenarioSettings::title() const {
+  if (!has_real_keys()) return "Wavetank's own engine";
+  const keys::KeyTable* const table = keys::table_of(system());
+  return std::string(table != nullptr ? table->title : system());
+}
+
+keys::RealContext ScenarioSettings::context() const {
+  std::string version = is_flink() ? text("flink_version") : "";
+  if (version.empty() && is_flink() && text("engine.profile") == "flink-1.12") version = "1.12";
+  return {version, [this](std::string_view key) { return text(key); }};
+}
+
+std::string ScenarioSettings::real_name(std::string_view key) const {
+  return has_real_keys() ? keys::real_name(system(), key, context()) : "";
+}
+
+void ScenarioSettings::set(scenarios::Remedy& remedy, std::string_view key, const std::string& value) const {
+  remedy.settings.push_back(fmt::format("{}={}", key, value));
+  const std::optional<keys::RealSetting> real = keys::to_real(system(), key, value, context());
+  if (!real || !has_real_keys()) return;
+  const bool in_job = text("flink_set_in_job").find(real->key) != std::string::npos;
+  const std::string line = (in_job ? "# In the job's code, which overrides the cluster: " : "") + real->line;
+  if (std::ranges::count(remedy.configuration, line) == 0) remedy.configuration.push_back(line);
+}
+
+std::string given_value(const std::vector<Setting>& settings, std::string_view key) {
+  const auto found = std::ranges::find(settings, key, &Setting::key);
+  return found == settings.end() || found->values.empty() ? "" : found->values.front();
+}
+
+std::vector<std::string> victim_roles(const scenarios::Scenario& scenario, const faults::Fault& fault) {
+  const auto nodes = std::ranges::find(fault.arguments, "nodes", &Setting::key);
+  if (nodes == fault.arguments.end()) return {};
+  const Roster roster = scenarios::roster_of(scenario);
+  std::vector<std::string> roles;
+  const auto add = [&](const std::string& role) {
+    if (std::ranges::count(roles, role) == 0) roles.push_back(role);
+  };
+  for (const std::string& selector : nodes->values)
+    if (selector.find("owner-of(") != std::string::npos)
+      add("worker");
+    else
+      for (const NodeId node : faults::possible_nodes(selector, roster)) add(roster.nodes[node].role);
+  return roles;
+}
+
+}  // namespace wavetank::systems

@@ -1,0 +1,53 @@
+// A scenario's settings by their dotted keys, and in the real system's terms.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/result.h"
+#include "scenarios/text/scenario_table.h"
+#include "systems/keys/real_keys.h"
+#include "wavetank/system.h"
+
+namespace wavetank::systems {
+
+class ScenarioSettings {
+ public:
+  /// `scenario` must outlive this object.
+  explicit ScenarioSettings(const scenarios::Scenario& scenario);
+
+  const scenarios::Scenario& scenario() const { return scenario_; }
+  std::string_view system() const { return scenario_.system.kind().name; }
+  bool is_flink() const { return text("engine.profile").starts_with("flink") && system() == scenarios::kDefaultSystem; }
+
+  /// As a scenario writes it; "" for a key that the system does not have, or one of the job or a fault.
+  std::string text(std::string_view key) const;
+  template <class T>
+  T get(std::string_view key) const {
+    T value{};
+    return parse_option(text(key), value) ? value : T{};
+  }
+
+  /// "Flink".
+  std::string title() const;
+  /// "" if the real system has no such key, or if it has no effect with these settings.
+  std::string real_name(std::string_view key) const;
+  /// Adds the setting to `remedy`, and its line for the real system.
+  void set(scenarios::Remedy& remedy, std::string_view key, const std::string& value) const;
+
+ private:
+  bool has_real_keys() const { return system() != scenarios::kDefaultSystem || is_flink(); }
+  keys::RealContext context() const;
+
+  const scenarios::Scenario& scenario_;
+  scenarios::ScenarioTable table_;
+};
+
+/// The value of `key` among the settings of a fault or a vertex; "" if it is not given.
+std::string given_value(const std::vector<Setting>& settings, std::string_view key);
+
+/// The roles of the nodes that `fault` can select, each once.
+std::vector<std::string> victim_roles(const scenarios::Scenario& scenario, const faults::Fault& fault);
+
+}  // namespace wavetank::systems

@@ -1,0 +1,80 @@
+// Celery's remedies come as a set, because late acknowledgement alone turns lost tasks into repeated ones.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "systems/advice/remedies.h"
+
+namespace wavetank::systems {
+namespace {
+
+/// Whether the run attributes a lost or repeated task to `key`.
+bool blames_setting(const scenarios::RunResult& run, std::string_view key) {
+  for (const Details::Table& table : run.details.tables)
+    for (const std::vector<std::string>& row : table.rows)
+      if (!row.empty() && row.back() == key) return true;
+  return false;
+}
+
+/// The next whole minute or second.
+Duration just_above(Duration time) {
+  const Duration unit = time >= 1_min ? 1_min : 1_s;
+  return unit * ((time + unit / 2) / unit + 1);
+}
+
+scenarios::Remedy redelivery_timeout(const ScenarioSettings& settings, Duration task) {
+  const std::string transport = settings.text("celery.broker.transport");
+  const std::string name = transport == "rabbitmq" ? "consumer" : "visibility";
+  const std::string key = fmt::format("celery.broker.{}_timeout", name);
+  auto timeout = settings.get<Duration>(key);
+  if (timeout == 0_s) timeout = transport == "redis" ? 60_min : 30_min;
+  const Duration held = task * std::max(settings.get<uint32_t>("celery.prefetch_multiplier"), 1U) +
+                        settings.get<Duration>("workload.countdown");
+  scenarios::Remedy remedy{"keep the broker from redelivering a running task",
+                           fmt::format("keep the {} timeout above the longest task and its wait in the worker", name)};
+  if (timeout <= held) settings.set(remedy, key, format_option(just_above(held)));
+  return remedy;
+}
+
+scenarios::Remedy grace_period(const ScenarioSettings& settings, Duration task) {
+  scenarios::Remedy remedy{"let running tasks finish at a shutdown",
+                           "give workers a grace period above the longest task"};
+  for (const faults::Fault& fault : settings.scenario().faults.faults) {
+    if (fault.kind != "stop" && fault.kind != "rolling_deploy") continue;
+    Duration grace;
+    const bool given = parse_option(given_value(fault.arguments, "grace"), grace).has_value();
+    if (grace > task || std::ranges::count(victim_roles(settings.scenario(), fault), "worker") == 0) continue;
+    const std::string prefix = fmt::format("faults.{}.", fault.id);
+    // Setting a key within the short form `stop: NODES` replaces the nodes.
+    if (!given) settings.set(remedy, prefix + fault.kind + ".nodes", given_value(fault.arguments, "nodes"));
+    settings.set(remedy, prefix + fault.kind + ".grace", format_option(just_above(task)));
+    if (fault.lasting)
+      settings.set(remedy, prefix + "restart_after",
+                   format_option(just_above(task) + std::max(*fault.lasting - grace, 1_s)));
+  }
+  return remedy;
+}
+
+}  // namespace
+
+std::vector<scenarios::Remedy> task_remedies(const ScenarioSettings& settings, const scenarios::RunResult& run) {
+  std::vector<scenarios::Remedy> remedies;
+  const bool early = blames_setting(run, "celery.acks_late");
+  if (early || blames_setting(run, "celery.reject_on_worker_lost")) {
+    remedies.push_back({"stop losing tasks", early ? "acknowledge them after they have run (`task_acks_late`)"
+                                                   : "requeue those whose process dies"});
+    for (const std::string_view key : {"celery.acks_late", "celery.reject_on_worker_lost"})
+      if (!settings.get<bool>(key)) settings.set(remedies.back(), key, "true");
+  }
+  if (remedies.empty() && (!run.accounting || run.accounting->started_twice == 0)) return {};
+  const Duration task = settings.get<Distribution>("celery.task.duration").quantile(UINT64_MAX / 10'000 * 9'999);
+  for (const scenarios::Remedy& remedy : {grace_period(settings, task), redelivery_timeout(settings, task)})
+    if (!remedy.settings.empty()) remedies.push_back(remedy);
+  if (!settings.get<bool>("celery.task.idempotency_key"))
+    remedies.push_back({"make a repeated start harmless",
+                        "make the task idempotent; otherwise check for repeats with `expect: {started_twice: 0}`",
+                        {"celery.task.idempotency_key=true"}});
+  return remedies;
+}
+
+}  // namespace wavetank::systems

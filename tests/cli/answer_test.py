@@ -1,0 +1,118 @@
+#!/usr/bin/env python3
+"""Reports open with the answer, and their remedies work. Usage: answer_test.py BINARY CATALOGUE."""
+
+import json
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+BINARY = str(Path(sys.argv[1]).resolve())
+JOB = """version: 1
+name: job
+cluster: {workers: {count: 1}}
+job:
+  sources: {clicks: {partitions: 2}}
+  operators: {sums: {from: clicks, window: {tumbling: 2s}}}
+  sinks: {out: {from: sums}}
+workload: {rate: 10/s, keys: {count: 4}, duration: 150s, linger: 500ms}
+faults: [{at: 15s, kill: owner-of(sums/1), restart_after: 100s}]
+"""
+FLINK = JOB + "engine: {profile: flink-2, slots: {provider: on_demand}}\n"
+TASKS = """version: 1
+name: tasks
+system: celery
+cluster: {workers: {count: 3, concurrency: 2}}
+workload: {rate: 20/h, duration: 2h}
+celery:
+  task: {duration: "uniform(2min, 20min)"}
+  broker: {transport: redis, visibility_timeout: 1h}
+faults: [{every: 30min, stop: {nodes: any 1 of workers, grace: 30s}, restart_after: 90s}]
+expect: {started_twice: 0}
+"""
+
+
+def recovery(run):
+    return max(episode["total_ns"] for episode in run["episodes"])
+
+
+class Answers(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+
+    def wavetank(self, *words):
+        done = subprocess.run([BINARY, *words], cwd=self.folder, capture_output=True, text=True, check=False)
+        self.assertIn(done.returncode, (0, 1, 6), done.stdout + done.stderr)
+        return " ".join(done.stdout.split())
+
+    def simulate(self, text, *settings, seeds="1"):
+        (self.folder / "s.yaml").write_text(text)
+        options = [word for setting in settings for word in ("--set", setting)]
+        self.printed = self.wavetank("run", "s.yaml", "--seeds", seeds, "--json", "r.json", *options)
+        self.results = json.loads((self.folder / "r.json").read_text())
+        self.answer = " ".join(self.results["answer"])
+        return self.results["runs"][0]
+
+    def assert_remedy_helps(self, text, line, *settings):
+        before = self.simulate(text, *settings)
+        self.assertIn(line, self.printed)
+        (remedy,) = (one for one in before["remedies"] if line in "".join(one["configuration"]))
+        self.assertLess(recovery(self.simulate(text, *settings, *remedy["settings"])), 0.8 * recovery(before))
+
+    def test_run_and_report_open_with_the_job_the_fault_and_the_cost(self):
+        self.simulate(FLINK, seeds="2")
+        for part in ("simulation of `job` (Flink, 10 records/s on 1 worker)", "a crash of", "the recovery took"):
+            self.assertIn(part, self.answer)
+        self.assertNotIn("*", self.answer)
+        self.assertTrue(self.printed.startswith(self.answer), self.printed)
+        self.assertTrue(self.wavetank("report", "r.json", "--html", "r.html").startswith(self.answer))
+        self.assertIn("This is a simulation of <code>job</code>", (self.folder / "r.html").read_text())
+
+    def test_guesses_and_unmeasured_faults_are_marked(self):
+        self.simulate(FLINK.replace("kill: owner-of(sums/1)", "kill: coordinator-1") + "guessed: [workload.rate]\n")
+        self.assertTrue(self.results["answer"][1].endswith("*"))
+        self.assertRegex(self.answer, r"guessed values \(workload.rate\).*not measured.*JobManager crashes")
+
+    def test_a_job_that_never_recovers_is_not_said_to_lose_nothing(self):
+        self.simulate(FLINK, "engine.restart.strategy=none")
+        self.assertIn("fails the check", self.answer)
+        self.assertNotIn("no record was lost", self.answer)
+
+    def test_a_spare_has_a_key_only_where_flink_starts_task_managers(self):
+        self.assert_remedy_helps(FLINK, "slotmanager.redundant-taskmanager-num: 1")
+        self.simulate(FLINK, "engine.slots.provider=standalone")
+        self.assertNotIn("redundant-taskmanager-num", self.printed)
+
+    def test_the_remedies_for_a_lost_worker_shorten_the_recovery(self):
+        two = "cluster.workers.count=2"
+        silent = JOB.replace("kill", "power_off")
+        self.assert_remedy_helps(silent, "heartbeat.timeout: 25000", two, "engine.profile=flink-2")
+        streams = two, "system=kafka-streams"
+        self.assert_remedy_helps(JOB, "session.timeout.ms=22500", *streams)
+        self.assert_remedy_helps(JOB, "group.instance.id", *streams, "faults.F1.restart_after=5s")
+        longer = "faults.F1.restart_after=4min", "workload.duration=5min"
+        self.assert_remedy_helps(silent, "spark.network.timeout=1min", two, "system=spark", "spark.trigger=5s", *longer)
+
+    def test_late_records_name_their_source(self):
+        late = "faults=[]", "workload.out_of_order=5s"
+        (remedy,) = self.simulate(JOB, *late)["remedies"]
+        self.assertIn("Raise `job.sources.clicks.out_of_order`", self.printed)
+        self.assertEqual(self.simulate(JOB, *late, *remedy["settings"])["accounting"]["late"], 0)
+
+    def test_celerys_remedies_end_losses_and_repeats(self):
+        remedies = self.simulate(TASKS)["remedies"]
+        for line in ("task_acks_late = True", '"visibility_timeout": 4860', "terminationGracePeriodSeconds: 1260"):
+            self.assertIn(line, self.printed)
+        self.assertIn("celery.acks_late is `task_acks_late`", self.printed)
+        self.assertGreater(self.simulate(TASKS, *remedies[0]["settings"])["accounting"]["started_twice"], 0)
+        self.assertEqual(self.results["verdict"], "failed")
+        self.assertIn("grace period", self.answer)
+        run = self.simulate(TASKS, *(setting for remedy in remedies for setting in remedy["settings"]))
+        self.assertEqual((self.results["verdict"], run["remedies"]), ("passed", []))
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])
