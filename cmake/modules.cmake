@@ -92,7 +92,7 @@ wavetank_module(verify WITHOUT verify/result verify/job BUSY verify/ids/*.cc ver
 # Both libraries are loaded at run time.
 target_include_directories(${wavetank_prefix}verify SYSTEM PRIVATE ${CURL_INCLUDE_DIRS} ${WAVETANK_LIBPQ_HEADERS})
 wavetank_module(verify/job BUSY verify/job/job_input.cc USES verify systems_pipeline HEADERS_OF systems_pipeline)
-wavetank_module(import APART import/job_manager.cc USES systems LINK nlohmann_json::nlohmann_json ${CMAKE_DL_LIBS}
+wavetank_module(import APART import/flink/job_manager.cc USES systems LINK nlohmann_json::nlohmann_json ${CMAKE_DL_LIBS}
                 HEADERS_OF systems_pipeline)
 target_include_directories(${wavetank_prefix}import SYSTEM PRIVATE ${CURL_INCLUDE_DIRS})  # loaded at run time
 wavetank_module(program WITHOUT program/main.cc USES verify_job cli tuning import

@@ -10,7 +10,7 @@
 
 #include "env/limits.h"
 
-namespace wavetank::flink {
+namespace wavetank::imports {
 namespace {
 
 using nlohmann::json;
@@ -122,4 +122,4 @@ Json Json::with_strings(const Rewrite& rewrite) const {
 
 std::string Json::quote(const std::string& text) { return dumped(json(text), -1); }
 
-}  // namespace wavetank::flink
+}  // namespace wavetank::imports

@@ -11,7 +11,7 @@
 
 #include "wavetank/result.h"
 
-namespace wavetank::flink {
+namespace wavetank::imports {
 
 /// No accessor fails: a missing field is null, and a value of another type reads as empty. Copies share the document.
 class Json {
@@ -59,4 +59,4 @@ class Json {
   std::shared_ptr<const void> node_;  ///< the library's type, which is too slow to compile for a header
 };
 
-}  // namespace wavetank::flink
+}  // namespace wavetank::imports

@@ -1,6 +1,8 @@
 // Rounding: figures that were measured once have three digits at most.
 #pragma once
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cmath>
 #include <optional>
@@ -8,7 +10,7 @@
 
 #include "wavetank/time.h"
 
-namespace wavetank::flink {
+namespace wavetank::imports {
 
 inline double rounded(double value) {
   if (!(value > 0)) return 0;
@@ -19,6 +21,14 @@ inline Duration rounded(Duration value) { return {std::llround(rounded(static_ca
 
 inline double in_seconds(Duration duration) { return static_cast<double>(duration.ns) / 1e9; }
 
+inline std::string size_text(uint64_t bytes) {
+  const auto size = static_cast<double>(bytes);
+  const double shown = rounded(size);
+  return shown >= 1e9   ? fmt::format("{:g}GB", shown / 1e9)
+         : shown >= 1e6 ? fmt::format("{:g}MB", shown / 1e6)
+                        : fmt::format("{:g}kB", shown / 1e3);
+}
+
 /// The lower one of two in the middle; nothing without values.
 template <class T>
 std::optional<T> median(std::vector<T> values) {
@@ -27,4 +37,4 @@ std::optional<T> median(std::vector<T> values) {
   return values[(values.size() - 1) / 2];
 }
 
-}  // namespace wavetank::flink
+}  // namespace wavetank::imports

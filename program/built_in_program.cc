@@ -1,5 +1,6 @@
 // What the `wavetank` program adds to the library.
-#include "import/secrets.h"
+#include "import/file_import.h"
+#include "import/flink/secrets.h"
 #include "program/commands.h"
 #include "systems/barrier/search/job_generator.h"
 #include "systems/built_in.h"
@@ -9,6 +10,7 @@
 namespace wavetank::cli {
 
 const Program& built_in_program() {
+  scenarios::use_real_systems(imports::built_in_real_systems());
   static const Program kProgram{
       .systems = systems::built_in_systems(),
       .built_in = true,
@@ -16,9 +18,10 @@ const Program& built_in_program() {
       .generate_scenario = [](uint64_t seed) { return barrier::generate_job(seed); },
       .explain =
           [](const std::string& term) {
-            return term == "fidelity" ? systems::explain_fidelity() : tuning::explain_metric(term);
+            return term == "fidelity" ? systems::explain_fidelity()
+                                      : tuning::explain_metric(term) + keys::explain_real_key(term);
           },
-      .redact = [](std::string_view text) { return flink::redact(text); },
+      .redact = [](std::string_view text) { return imports::redact(text); },
   };
   return kProgram;
 }

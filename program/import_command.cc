@@ -1,5 +1,6 @@
-// `wavetank import flink`: creates a scenario from the REST API of a real job.
+// `wavetank import`: creates a scenario from a real system's files, or from the REST API of a Flink job.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
@@ -10,8 +11,9 @@
 #include "cli/output.h"
 #include "cli/run_one.h"
 #include "env/escape.h"
-#include "import/job_manager.h"
-#include "import/rest_client.h"
+#include "import/flink/job_manager.h"
+#include "import/flink/rest_client.h"
+#include "import/text.h"
 #include "io/output_file.h"
 #include "program/commands.h"
 #include "program/import_text.h"
@@ -27,15 +29,18 @@ struct ImportRequest {
   std::string timeout;
   std::string save;
   bool trial = true;
+  bool link = false;
+  const imports::Importer* importer = nullptr;
 };
 
 constexpr uint64_t kSeeds = 3;  ///< of the scenario are tried
 
 void progress(const std::string& what) { fmt::print(stderr, "{} …\n", what); }
 
-Result<flink::Answers> answers_of(const std::string& source, const ImportRequest& own) {
-  if (!flink::is_url(source)) return flink::read_saved_answers(source);
-  flink::JobManagerOptions options;
+Result<imports::Answers> answers_of(const std::vector<std::string>& sources, const ImportRequest& own) {
+  const std::string& source = sources.front();
+  if (!imports::is_url(source)) return imports::read_saved_answers(source, {sources.begin() + 1, sources.end()});
+  imports::JobManagerOptions options;
   options.job = own.job;
   for (const auto& [flag, text, value] :
        {std::tuple("--timeout", &own.timeout, &options.timeout), std::tuple("--watch", &own.watch, &options.watch)})
@@ -43,7 +48,7 @@ Result<flink::Answers> answers_of(const std::string& source, const ImportRequest
       if (auto read = parse_option(*text, *value); !read)
         return make_error(ErrorCode::kInvalid, fmt::format("{}: {}", flag, read.error().message));
   options.progress = &progress;
-  return flink::ask_job_manager(source, options);
+  return imports::ask_job_manager(source, options);
 }
 
 int complain(const Error& error) {
@@ -58,29 +63,15 @@ void warn_of_version(const std::string& version) {
 }
 
 /// The next two commands, with what the real job has measured.
-std::string next_steps(const std::string& file, const std::vector<flink::Comparison>& rows) {
+std::string next_steps(const std::string& file, const std::vector<imports::Comparison>& rows) {
   std::string measured;
-  for (const flink::Comparison& row : rows)
+  for (const imports::Comparison& row : rows)
     if (!row.measured.empty()) measured += (measured.empty() ? "" : ",") + row.measured;
   return fmt::format("\nNext:\n  wavetank run {0}\n  wavetank tune {0}{1}\n", escape::shell(file),
                      measured.empty() ? "" : " --measured " + measured);
 }
 
-void describe_import(CLI::App& outer, ImportRequest& own, Request& request) {
-  outer.require_subcommand(1);
-  outer.footer("Run `wavetank import flink --help` for options and examples.");
-  CLI::App& command = *outer.add_subcommand("flink", "Create a scenario from a running or recorded Flink job");
-  // Surplus arguments are accepted here and refused later: the parser's message would quote a URL with its password.
-  command
-      .add_option("DIR|ARCHIVE|URL", request.paths,
-                  "A folder of saved REST responses, a HistoryServer archive, or the URL of a JobManager (read only)")
-      ->required()
-      ->type_name("");
-  add_scenario_output(command, "-o,--output", own.output,
-                      "Write the scenario to this file; replaces only an earlier import")
-      ->required();
-  command.add_option("--job", own.job, "Select one of several jobs by its name or by a prefix of its id")
-      ->type_name("JOB");
+void describe_rest_options(CLI::App& command, ImportRequest& own, Request& request) {
   command.add_option("--watch", own.watch, "Sample a running job's metrics for this long (default: 25s; 0s: once)")
       ->type_name("TIME");
   command.add_option("--timeout", own.timeout, "Timeout for each request, including retries (default: 10s)")
@@ -92,63 +83,130 @@ void describe_import(CLI::App& outer, ImportRequest& own, Request& request) {
   command.add_option("-j,--jobs", request.jobs, "Number of trial runs in parallel (default: one per processor)")
       ->type_name("N")
       ->check(CLI::Range(0u, 1024u).description(""));
-  command.add_option("--set", request.settings, "Override a key of the scenario; can be repeated")
-      ->type_name("KEY=VALUE")
-      ->allow_extra_args(false);
-  command.footer(
-      "Environment:\n"
-      "  WAVETANK_FLINK_TOKEN                              bearer token\n"
-      "  WAVETANK_FLINK_CERTIFICATE, WAVETANK_FLINK_KEY    client certificate and key files\n"
-      "  CURL_CA_BUNDLE, SSL_CERT_FILE                     file of trusted certificate authorities\n"
-      "\n"
-      "Examples:\n"
-      "  wavetank import flink http://jobmanager:8081 -o job.yaml\n"
-      "  wavetank import flink https://flink.example.org --job orders -o orders.yaml --save orders-responses\n"
-      "  wavetank import flink orders-responses -o orders.yaml --set failures.mtbf=3d\n"
-      "\n"
-      "Exit codes:\n"
-      "  0 imported   2 usage error, or the job cannot be reached or imported   3 internal error");
 }
 
-int import_flink_job(const Request& request, const ImportRequest& own) {
-  if (request.paths.size() != 1) return complain({.message = "import flink takes exactly one folder, archive or URL"});
-  const std::string& source = request.paths.front();
+constexpr const char* kFlinkHelp =
+    "  wavetank import flink http://jobmanager:8081 -o job.yaml\n"
+    "  wavetank import flink https://flink.example.org --job orders -o orders.yaml --save orders-responses\n"
+    "  wavetank import flink orders-responses -o orders.yaml --set failures.mtbf=3d\n"
+    "\n"
+    "Environment:\n"
+    "  WAVETANK_FLINK_TOKEN                              bearer token\n"
+    "  WAVETANK_FLINK_CERTIFICATE, WAVETANK_FLINK_KEY    client certificate and key files\n"
+    "  CURL_CA_BUNDLE, SSL_CERT_FILE                     file of trusted certificate authorities\n";
+
+void describe_importer(CLI::App& outer, const imports::Importer& importer, ImportRequest& own, Request& request) {
+  const bool flink = importer.name == "flink";
+  CLI::App& command = *outer.add_subcommand(std::string(importer.name), fmt::format("From {}", importer.files));
+  command.callback([&] { own.importer = &importer; });
+  command
+      .add_option(
+          flink ? "FILE|DIR|URL" : "FILE", request.paths,
+          fmt::format(
+              "Such files, Kubernetes manifests and the output of `kafka-topics --describe`{}",
+              flink ? "; a folder of saved responses, a HistoryServer archive, or a JobManager (read only)" : ""))
+      ->required()
+      ->type_name("");
+  add_scenario_output(command, "-o,--output", own.output,
+                      "Write the scenario to this file; replaces only an earlier import")
+      ->required();
+  command.add_option("--set", request.settings, "Set a key of the scenario or of the real system; can be repeated")
+      ->type_name("KEY=VALUE")
+      ->allow_extra_args(false);
+  command.add_flag("--link", own.link,
+                   "Refer to the configuration files and manifests instead of copying their settings");
+  command
+      .add_option("--job", own.job,
+                  flink ? "Select one of several jobs by its name or by a prefix of its id"
+                        : "Select one of several workloads or queries by its name")
+      ->type_name("JOB");
+  if (flink) describe_rest_options(command, own, request);
+  command.footer(
+      fmt::format("Examples:\n  wavetank import {} {}\n{}\nExit codes:\n"
+                  "  0 imported   2 usage error, or the job cannot be reached or imported   3 internal error",
+                  importer.name, imports::replaced(std::string(importer.example), "job.yaml ", "job.yaml \\\n    "),
+                  flink ? kFlinkHelp : ""));
+}
+
+void describe_import(CLI::App& outer, ImportRequest& own, Request& request) {
+  outer.require_subcommand(1);
+  outer.footer("Run `wavetank import SYSTEM --help` for options and examples.");
+  for (const imports::Importer& importer : imports::importers()) describe_importer(outer, importer, own, request);
+}
+
+bool write_import(const std::string& path, const std::string& text) {
+  const Result<void> written = io::write_file(path, text);
+  if (!written) print_error("{}", escape::terminal(written.error().message));
+  return written.has_value();
+}
+
+int import_from_files(const Request& request, const ImportRequest& own) {
+  if (!own.save.empty() || !own.watch.empty())
+    return complain({.message = "--save and --watch need the URL of a JobManager"});
+  const Result<imports::FileImport> done =
+      imports::import_files(*own.importer, {request.paths, request.settings, own.job, own.output, own.link});
+  if (!done) return complain(done.error());
+  if (!spares_inputs() || !spares_other_scenario(own.output, kImportedComment)) return kUsageError;
+  const std::string files = escape::terminal(fmt::to_string(fmt::join(request.paths, ", ")));
+  if (!write_import(own.output, fmt::format("{}{}.\n{}{}", kImportedComment, files,
+                                            guess_comments(done->summary.choices), done->yaml)))
+    return kOwnFailure;
+  say(render_import(done->summary, {.color = colors(request)}), columns(request));
+  std::string next = "\nNext:\n  wavetank run {}\n";
+  for (const std::string& step : done->next_steps) next += "  wavetank " + step + "\n";
+  say(imports::replaced(next, "{}", escape::shell(own.output)));
+  return kHeld;
+}
+
+/// `request` has the paths of the files that accompany the responses in `sources`.
+int import_flink_job(const Request& request, const ImportRequest& own, const std::vector<std::string>& sources) {
+  if (sources.size() > 1 && std::ranges::any_of(sources, imports::is_url))
+    return complain({.message = "import flink takes either one URL or saved responses"});
+  const Result<imports::RealInputs> files = imports::read_inputs(*own.importer, request.paths, own.job);
+  if (!files) return complain(files.error());
+  const std::string& source = sources.front();
+  if (own.link) return complain({.message = "--link needs existing files, and does not apply to REST responses"});
   // Sampling a running job takes long, so refuse first. Saved responses are known as inputs only once they are read.
-  if (flink::is_url(source) && !spares_other_scenario(own.output, kImportedComment)) return kUsageError;
-  const Result<flink::Answers> answers = answers_of(source, own);
+  if (imports::is_url(source) && !spares_other_scenario(own.output, kImportedComment)) return kUsageError;
+  const Result<imports::Answers> answers = answers_of(sources, own);
   if (!answers) return complain(answers.error());
   if (!spares_inputs() || !spares_other_scenario(own.output, kImportedComment)) return kUsageError;
   if (!own.save.empty())
-    if (const Result<void> saved = flink::save_answers(*answers, own.save); !saved) {
+    if (const Result<void> saved = imports::save_answers(*answers, own.save); !saved) {
       print_error("--save: {}", saved.error().message);
       return saved.error().code == ErrorCode::kInvalid ? kUsageError : kOwnFailure;
     }
-  const Result<std::string> id = flink::choose_job(*answers, own.job);
+  const Result<std::string> id = imports::choose_job(*answers, own.job);
   if (!id) return complain(id.error());
-  const Result<flink::FlinkJob> job = flink::read_job(*answers, *id);
+  const Result<imports::FlinkJob> job = imports::read_job(*answers, *id);
   if (!job) return complain(job.error());
   warn_of_version(job->version);
-  const Result<flink::Mapping> mapping = flink::map_job(*job, request.settings);
+  const Result<imports::Mapping> mapping = imports::map_job(*job, request.settings, *files);
   if (!mapping) return complain(mapping.error());
-  const std::string text = scenario_file(*job, *mapping, answers->where());
-  if (const Result<void> written = io::write_file(own.output, text); !written) {
-    print_error("{}", escape::terminal(written.error().message));
-    return kOwnFailure;
-  }
+  if (!write_import(own.output, scenario_file(*job, *mapping, answers->where()))) return kOwnFailure;
   const reports::TerminalOptions options{.color = colors(request)};
   say(render_mapping(*job, *mapping, options), columns(request));
-  std::vector<flink::Comparison> rows;
+  std::vector<imports::Comparison> rows;
   if (own.trial) {
     progress(fmt::format("wrote {}; comparing the scenario with the job", escape::terminal(own.output)));
     const uint32_t jobs = request.jobs == 0 ? processors() : request.jobs;
-    const flink::Trial trial = flink::try_out(mapping->scenario, kSeeds, jobs);
-    rows = flink::compare(*job, *mapping, trial);
-    const flink::Trial other =
-        trial.recovery ? flink::try_out(flink::with_another_weight(mapping->scenario), kSeeds, jobs) : flink::Trial{};
-    say(render_comparison(rows, trial, other, options), columns(request));
+    const imports::Trial trial = imports::try_out(mapping->scenario, kSeeds, jobs);
+    rows = imports::compare(*job, *mapping, trial);
+    say(render_comparison(rows, trial, options), columns(request));
   }
   say(next_steps(own.output, rows));
   return kHeld;
+}
+
+int import_job(Request request, const ImportRequest& own) {
+  const Result<std::vector<std::string>> settings = imports::with_scenario_keys(own.importer->system, request.settings);
+  if (!settings) return complain(settings.error());
+  request.settings = *settings;
+  std::vector<std::string> responses;
+  for (std::string& path : std::exchange(request.paths, {}))
+    (own.importer->name == "flink" && imports::holds_answers(path) ? responses : request.paths)
+        .push_back(std::move(path));
+  return responses.empty() ? import_from_files(request, own) : import_flink_job(request, own, responses);
 }
 
 }  // namespace
@@ -156,10 +214,10 @@ int import_flink_job(const Request& request, const ImportRequest& own) {
 ExtraCommand import_command() {
   const auto own = std::make_shared<ImportRequest>();
   return {.name = "import",
-          .summary = "Create a scenario from a Flink job",
+          .summary = "Create a scenario from a real job's files or from Flink",
           .after = "init",
           .describe = [own](CLI::App& outer, Request& request, OptionTexts&) { describe_import(outer, *own, request); },
-          .run = [own](const Request& request) { return import_flink_job(request, *own); }};
+          .run = [own](const Request& request) { return import_job(request, *own); }};
 }
 
 }  // namespace wavetank::cli

@@ -13,8 +13,8 @@
 namespace wavetank::cli {
 namespace {
 
-using flink::Basis;
-using flink::Choice;
+using imports::Basis;
+using imports::Choice;
 using reports::Ink;
 using reports::padded;
 using reports::width_of;
@@ -25,9 +25,9 @@ std::string_view name_of_basis(Basis basis) {
 }
 
 /// "orders: RUNNING on Flink 2.0.2, 8 tasks in 2 vertices"
-std::string heading(const flink::FlinkJob& job) {
+std::string heading(const imports::FlinkJob& job) {
   uint32_t tasks = 0;
-  for (const flink::FlinkVertex& vertex : job.vertices) tasks += vertex.parallelism;
+  for (const imports::FlinkVertex& vertex : job.vertices) tasks += vertex.parallelism;
   return fmt::format("{}: {} on Flink{}, {} in {} {}", job.name, job.state,
                      job.version.empty() ? " (version unknown)" : " " + job.version, reports::counted(tasks, "task"),
                      job.vertices.size(), job.vertices.size() == 1 ? "vertex" : "vertices");
@@ -35,41 +35,46 @@ std::string heading(const flink::FlinkJob& job) {
 
 }  // namespace
 
-std::string render_mapping(const flink::FlinkJob& job, const flink::Mapping& mapping,
+std::string render_mapping(const imports::FlinkJob& job, const imports::Mapping& mapping,
                            const reports::TerminalOptions& options) {
+  return render_import(
+      {heading(job), mapping.vertices, mapping.choices, mapping.scenario.not_simulated, mapping.remarks}, options);
+}
+
+std::string render_import(const imports::ImportSummary& summary, const reports::TerminalOptions& options) {
   const Ink ink(options.color);
-  std::string text = ink.strong(heading(job)) + "\n\nVertices:\n";
-  for (const flink::ImportedVertex& vertex : mapping.vertices)
+  std::string text = ink.strong(summary.heading) + (summary.vertices.empty() ? "\n" : "\n\nVertices:\n");
+  for (const imports::ImportedVertex& vertex : summary.vertices)
     text += fmt::format("  {}\n    {} {}\n", vertex.real, ink.faint("simulated as"), vertex.simulated);
   text += "\nSettings (override any with --set KEY=VALUE):\n";
   size_t keys = 0;
   size_t values = 0;
-  for (const Choice& choice : mapping.choices) {
+  for (const Choice& choice : summary.choices) {
     keys = std::max(keys, width_of(choice.key));
     values = std::max(values, width_of(choice.value));
   }
-  for (const Choice& choice : mapping.choices) {
+  for (const Choice& choice : summary.choices) {
     const std::string basis = padded(std::string(name_of_basis(choice.basis)), 7);
     text += fmt::format("  {}  {}  {}  {}\n", padded(choice.key, keys), padded(escape::terminal(choice.value), values),
                         choice.basis == Basis::kGuessed ? ink.doubt(basis) : basis, ink.faint(choice.from));
   }
-  if (!mapping.scenario.not_simulated.empty()) text += "\n" + ink.doubt("Not simulated:") + "\n";
-  for (const std::string& phrase : mapping.scenario.not_simulated) text += "  - " + escape::terminal(phrase) + "\n";
-  for (const std::string& remark : mapping.remarks) text += "\n" + remark + "\n";
+  if (!summary.not_simulated.empty()) text += "\n" + ink.doubt("Not simulated:") + "\n";
+  for (const std::string& phrase : summary.not_simulated) text += "  - " + escape::terminal(phrase) + "\n";
+  for (const std::string& remark : summary.remarks) text += "\n" + remark + "\n";
   return text;
 }
 
-std::string render_comparison(const std::vector<flink::Comparison>& rows, const flink::Trial& trial,
-                              const flink::Trial& other_weight, const reports::TerminalOptions& options) {
+std::string render_comparison(const std::vector<imports::Comparison>& rows, const imports::Trial& trial,
+                              const reports::TerminalOptions& options) {
   const Ink ink(options.color);
   size_t whats = 0;
   size_t figures = width_of("simulated");
-  for (const flink::Comparison& row : rows) {
+  for (const imports::Comparison& row : rows) {
     whats = std::max(whats, width_of(row.what));
     figures = std::max({figures, width_of(row.simulated), width_of(row.reported)});
   }
   std::string text = fmt::format("\n  {}  {}  real\n", padded("", whats), padded("simulated", figures));
-  for (const flink::Comparison& row : rows) {
+  for (const imports::Comparison& row : rows) {
     const std::string real = row.reported.empty() ? "unknown" : row.reported;
     text += fmt::format("{} {}  {}  {}\n",
                         row.reported.empty() ? " "
@@ -82,19 +87,20 @@ std::string render_comparison(const std::vector<flink::Comparison>& rows, const 
   if (!trial.trouble.empty()) text += ink.bad(fmt::format("A trial run failed: {}.", trial.trouble)) + "\n";
   if (!trial.recovery) return text;
   text += fmt::format("After a worker is killed, the simulated job catches up in {}.\n", for_people(*trial.recovery));
-  if (other_weight.recovery && flink::far_apart(*trial.recovery, *other_weight.recovery))
-    text += ink.doubt(fmt::format(
-                "With a different engine.weight.record it takes {}. Lower the weight for a more precise result.",
-                for_people(*other_weight.recovery))) +
-            "\n";
   return text;
 }
 
-std::string scenario_file(const flink::FlinkJob& job, const flink::Mapping& mapping, const std::string& where) {
-  std::string text = fmt::format("{}{}: the Flink job '{}' ({}).\n", kImportedComment, where, job.name, job.id);
-  for (const Choice& choice : mapping.choices)
+std::string guess_comments(const std::vector<Choice>& choices) {
+  std::string text;
+  for (const Choice& choice : choices)
     if (choice.basis == Basis::kGuessed)
       text += fmt::format("# Guessed: {} = {} ({})\n", choice.key, choice.value, choice.from);
+  return text;
+}
+
+std::string scenario_file(const imports::FlinkJob& job, const imports::Mapping& mapping, const std::string& where) {
+  std::string text = fmt::format("{}{}: the Flink job '{}' ({}).\n", kImportedComment, where, job.name, job.id);
+  text += guess_comments(mapping.choices);
   // The phrases are long, so each gets a line of its own.
   scenarios::Scenario scenario = mapping.scenario;
   const std::vector<std::string> phrases = std::exchange(scenario.not_simulated, {});

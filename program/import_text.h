@@ -5,7 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "import/trial.h"
+#include "import/file_import.h"
+#include "import/flink/trial.h"
 #include "reports/terminal.h"
 
 namespace wavetank::cli {
@@ -14,15 +15,18 @@ namespace wavetank::cli {
 inline constexpr std::string_view kImportedComment = "# Imported from ";
 
 /// A line for each vertex, for each setting with its origin, and for everything that is not simulated.
-std::string render_mapping(const flink::FlinkJob& job, const flink::Mapping& mapping,
+std::string render_import(const imports::ImportSummary& summary, const reports::TerminalOptions& options);
+std::string render_mapping(const imports::FlinkJob& job, const imports::Mapping& mapping,
                            const reports::TerminalOptions& options);
 
-/// The simulated job beside the real one, with the reason where they differ; and its recovery, also as it is with
-/// records of another weight.
-std::string render_comparison(const std::vector<flink::Comparison>& rows, const flink::Trial& trial,
-                              const flink::Trial& other_weight, const reports::TerminalOptions& options);
+/// The simulated job beside the real one, with the reason where they differ; and its recovery.
+std::string render_comparison(const std::vector<imports::Comparison>& rows, const imports::Trial& trial,
+                              const reports::TerminalOptions& options);
+
+/// A comment line for each guess, with its reason.
+std::string guess_comments(const std::vector<imports::Choice>& choices);
 
 /// The text of the scenario file. `where` is the origin of the responses, without credentials.
-std::string scenario_file(const flink::FlinkJob& job, const flink::Mapping& mapping, const std::string& where);
+std::string scenario_file(const imports::FlinkJob& job, const imports::Mapping& mapping, const std::string& where);
 
 }  // namespace wavetank::cli

@@ -9,10 +9,12 @@
 
 #include "env/limits.h"
 #include "scenarios/text/catalogue.h"
+#include "scenarios/text/real_settings.h"
 #include "scenarios/text/scenario_table.h"
 #include "scenarios/text/section_reader.h"
 #include "scenarios/text/syntax_extension.h"
 #include "scenarios/text/tree_writer.h"
+#include "wavetank/system.h"
 
 namespace wavetank::scenarios {
 namespace {
@@ -197,8 +199,10 @@ void point_to_source(Problem& problem, const Scenario& scenario) {
   if (problem.file != path || problem.line == 0) return;
   Sources sources{{parse_scenario_document(path, text_of_regular_file(path))}};
   std::vector<Problem> ignored;
-  if (!read_bases(sources, ignored) || sources.files.size() == 1) return;
-  const Node merged = merged_tree(sources, scenario);
+  if (!read_bases(sources, ignored)) return;
+  Node merged = merged_tree(sources, scenario);
+  merge_real_files(merged, sources, scenario.system.kind().name, {});
+  if (sources.files.size() == 1) return;
   const Place place = twin_place(parse_document(path, yaml_of(merged)).root, merged, problem).value_or(Place{});
   problem = sources.problem(place.line, place.column, std::move(problem.message), std::move(problem.hint));
 }

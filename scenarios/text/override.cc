@@ -36,27 +36,27 @@ Node& enter_map(Node& map, const std::string& key, int line, int column) {
   return map.entries.back().value;
 }
 
-/// Items without an id are called F1, F2, … by their place.
-std::string id_of(const Node& item, size_t place) {
-  const Node* id = item.find("id");
-  return id != nullptr ? id->text : fmt::format("F{}", place + 1);
-}
-
 Node* find_item(Node& list, const std::string& id) {
   for (size_t i = 0; i < list.items.size(); ++i)
-    if (id_of(list.items[i], i) == id) return &list.items[i];
+    if (id_of_item(list.items[i], i) == id) return &list.items[i];
   return nullptr;
 }
 
 /// What could have been meant.
 std::string ids_of(const Node& list) {
   std::string ids;
-  for (size_t i = 0; i < list.items.size(); ++i) ids += (ids.empty() ? "" : ", ") + id_of(list.items[i], i);
-  return ids.empty() ? ""
-                     : fmt::format("known ids: {}; for example faults.{}.at=5s", ids, id_of(list.items.front(), 0));
+  for (size_t i = 0; i < list.items.size(); ++i) ids += (ids.empty() ? "" : ", ") + id_of_item(list.items[i], i);
+  return ids.empty()
+             ? ""
+             : fmt::format("known ids: {}; for example faults.{}.at=5s", ids, id_of_item(list.items.front(), 0));
 }
 
 }  // namespace
+
+std::string id_of_item(const Node& item, size_t place) {
+  const Node* id = item.find("id");
+  return id != nullptr ? id->text : fmt::format("F{}", place + 1);
+}
 
 void apply_override(Node& root, const std::string& text, int number, std::vector<Problem>& problems) {
   const size_t equals = text.find('=');

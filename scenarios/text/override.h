@@ -13,4 +13,7 @@ namespace wavetank::scenarios {
 /// Values in [] or {} are read as YAML. On failure `problems` tells why.
 void apply_override(Node& root, const std::string& text, int number, std::vector<Problem>& problems);
 
+/// Items without an id are called F1, F2, … by their place.
+std::string id_of_item(const Node& item, size_t place);
+
 }  // namespace wavetank::scenarios

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <fnmatch.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -11,6 +12,7 @@
 #include "scenarios/text/extends.h"
 #include "scenarios/text/override.h"
 #include "scenarios/text/reading.h"
+#include "scenarios/text/real_settings.h"
 #include "scenarios/text/retired_keys.h"
 #include "scenarios/text/scale_extension.h"
 #include "scenarios/text/syntax_extension.h"
@@ -63,11 +65,21 @@ void prepare_tree(Node& root, const Scenario& scenario, std::span<const std::str
                   ReadResult& result) {
   if (const SyntaxExtension* const syntax = syntax_extension_of(scenario)) {
     syntax->apply_overrides(root, overrides, reader, result.problems);
-    result.notes = remove_retired_keys(root, syntax->retired_keys(), reader);
+    std::ranges::move(remove_retired_keys(root, syntax->retired_keys(), reader), std::back_inserter(result.notes));
     return;
   }
   for (size_t i = 0; i < overrides.size(); ++i)
     apply_override(root, overrides[i], static_cast<int>(i) + 1, result.problems);
+}
+
+/// A value that an override sets, by its key or with a whole section, is no longer a guess.
+void forget_guesses(Scenario& scenario, std::span<const std::string> overrides) {
+  for (const std::string& setting : overrides) {
+    const std::string key = setting.substr(0, setting.find('='));
+    std::erase_if(scenario.guessed, [&](const std::string& guess) {
+      return guess.starts_with(key + ".") || ::fnmatch(guess.c_str(), key.c_str(), 0) == 0;
+    });
+  }
 }
 
 }  // namespace
@@ -82,28 +94,35 @@ ReadResult read_scenario_text(std::span<const SystemKind> systems, const std::st
   ReadResult result;
   Sources sources{{parse_scenario_document(path, text)}};
   result.problems = sources.files.front().problems;
-  SectionReader reader(sources, overrides);
+  SectionReader first_reader(sources, overrides);
   const bool complete = sources.files.front().root.kind == Node::Kind::kMap && read_bases(sources, result.problems);
-  if (const SystemKind* const kind = complete ? choose_system(systems, sources, overrides, reader) : nullptr) {
-    Scenario scenario(*kind);
-    Node root = merged_tree(sources, scenario);
-    scenario.path = path;
-    scenario.text = sources.files.size() == 1 ? std::string(text) : yaml_of(root);
-    reader.suggest_keys_of(*kind);
-    prepare_tree(root, scenario, overrides, reader, result);
-    Reading reading(root, reader, std::filesystem::path(path).parent_path(), scenario);
-    const bool knows_inputs = reading.read();
-    reading.check_accepted(systems);
-    if (result.problems.empty() && reader.reported() == 0) {
-      record_ignored_settings(root, reader, scenario);
-      if (const ScaleExtension* const scale = scale_extension_of(scenario))
-        scale->derive_costs(reading, overrides, [&](const std::vector<std::string>& kept) {
-          return read_scenario_text(systems, path, text, kept).scenario;
-        });
-      result.scenario = std::move(scenario);
-    } else if (knows_inputs) {
-      result.draft = std::move(scenario);
-    }
+  const SystemKind* const kind = complete ? choose_system(systems, sources, overrides, first_reader) : nullptr;
+  std::ranges::move(first_reader.problems(), std::back_inserter(result.problems));
+  if (kind == nullptr) return result;
+  Scenario scenario(*kind);
+  Node root = merged_tree(sources, scenario);
+  RealFileReport linked = merge_real_files(root, sources, kind->name, overrides);
+  if (!linked.problems.empty()) return {std::nullopt, std::move(linked.problems)};
+  result.notes = std::move(linked.notes);
+  const std::vector<std::string> settings = translate_overrides(root, kind->name, overrides, result.problems);
+  SectionReader reader(sources, settings);
+  scenario.path = path;
+  scenario.text = sources.files.size() == 1 ? std::string(text) : yaml_of(root);
+  reader.suggest_keys_of(*kind);
+  prepare_tree(root, scenario, settings, reader, result);
+  Reading reading(root, reader, std::filesystem::path(path).parent_path(), scenario);
+  const bool knows_inputs = reading.read();
+  reading.check_accepted(systems);
+  forget_guesses(scenario, settings);
+  if (result.problems.empty() && reader.reported() == 0) {
+    record_ignored_settings(root, reader, scenario);
+    if (const ScaleExtension* const scale = scale_extension_of(scenario))
+      scale->derive_costs(reading, settings, [&](const std::vector<std::string>& kept) {
+        return read_scenario_text(systems, path, text, kept).scenario;
+      });
+    result.scenario = std::move(scenario);
+  } else if (knows_inputs) {
+    result.draft = std::move(scenario);
   }
   result.problems.insert(result.problems.end(), reader.problems().begin(), reader.problems().end());
   sort_by_position(result.problems);

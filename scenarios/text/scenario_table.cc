@@ -59,6 +59,18 @@ Option extends_option() {
   return option;
 }
 
+/// Like `extends`, it is resolved earlier.
+Option settings_from_option() {
+  Option option;
+  option.name = "settings_from";
+  option.type = OptionType::kTextList;
+  option.get_list = [](const void*) { return std::vector<std::string>(); };
+  option.summary =
+      "Configuration files and Kubernetes manifests of the real system, relative to this file. Their settings apply "
+      "unless the scenario sets the same key.";
+  return option;
+}
+
 /// The system is chosen before its table is made, so there is nothing left to set.
 Option system_option(const SystemKind& kind) {
   Option option;
@@ -126,6 +138,7 @@ std::vector<Option> header_options(const SystemKind& kind) {
       option("name", &Scenario::name, "The scenario's name: lowercase letters, digits and hyphens.").must_be_given(),
       option("summary", &Scenario::summary, "One sentence that describes the scenario."),
       system_option(kind),
+      settings_from_option(),
       option("tags", &Scenario::tags, "Tags for selecting scenarios with `--tag`."),
       option("not_simulated", &Scenario::not_simulated,
              "Features of the real job that this scenario leaves out. Every run reports them."),

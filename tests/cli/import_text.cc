@@ -7,11 +7,11 @@ namespace wavetank::cli {
 namespace {
 
 TEST(ImportText, has_a_line_for_each_setting_and_each_remark) {
-  const flink::FlinkJob job{
+  const imports::FlinkJob job{
       .version = "2.0.2", .name = "orders", .state = "RUNNING", .vertices = {{.parallelism = 4}, {.parallelism = 2}}};
-  flink::Mapping mapping;
-  mapping.choices = {{"workload.rate", "4k/s", flink::Basis::kDerived, "read-records"},
-                     {"failures.mtbf", "7d", flink::Basis::kGuessed, "none was seen"}};
+  imports::Mapping mapping;
+  mapping.choices = {{"workload.rate", "4k/s", imports::Basis::kDerived, "read-records"},
+                     {"failures.mtbf", "7d", imports::Basis::kGuessed, "none was seen"}};
   mapping.vertices = {{"Source: a", "source a"}};
   mapping.scenario.not_simulated = {"unaligned checkpoints"};
   mapping.remarks = {"This job does not restart."};
@@ -33,18 +33,17 @@ TEST(ImportText, has_a_line_for_each_setting_and_each_remark) {
 }
 
 TEST(ImportText, says_why_the_simulated_job_differs) {
-  const std::vector<flink::Comparison> rows = {
+  const std::vector<imports::Comparison> rows = {
       {.what = "checkpoint duration", .simulated = "200 ms", .reported = "180 ms", .reason = "see x"},
       {.what = "restart", .simulated = "1.00 s", .reported = "9.00 s", .differs = true, .reason = "see y"}};
-  const flink::Trial trial{.recovery = 10_s};
-  EXPECT_EQ(render_comparison(rows, trial, {.recovery = 14_s}, {}),
+  const imports::Trial trial{.recovery = 10_s};
+  EXPECT_EQ(render_comparison(rows, trial, {}),
             "\n"
             "                       simulated  real\n"
             "✓ checkpoint duration  200 ms     180 ms\n"
             "≠ restart              1.00 s     9.00 s     see y\n"
             "\n"
-            "After a worker is killed, the simulated job catches up in 10.0 s.\n"
-            "With a different engine.weight.record it takes 14.0 s. Lower the weight for a more precise result.\n");
+            "After a worker is killed, the simulated job catches up in 10.0 s.\n");
 }
 
 }  // namespace

@@ -49,7 +49,7 @@ const std::vector<std::pair<std::string_view, std::string_view>> kOtherNamespace
     {"engine/barrier/", "engine::barrier"},
     {"engine/kafka/config.", "engine"},  // a member of every Layout
     {"oracle/events/", "event_files"},
-    {"import/", "flink"},
+    {"import/", "imports"},
     {"program/", "cli"},
     {"systems/keys/", "keys"},
 };

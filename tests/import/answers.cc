@@ -1,15 +1,15 @@
 // Answers in folders, files and archives, and what is said of those that cannot be read.
-#include "import/answers.h"
+#include "import/flink/answers.h"
 
 #include <gtest/gtest.h>
 
 #include <filesystem>
 #include <fstream>
 
-#include "import/flink_job.h"
+#include "import/flink/flink_job.h"
 #include "tests/where.h"
 
-namespace wavetank::flink {
+namespace wavetank::imports {
 namespace {
 
 /// A folder of its own, gone with the test.
@@ -98,4 +98,4 @@ TEST(Answers, are_nested_in_a_hundred_levels_at_most) {
 }
 
 }  // namespace
-}  // namespace wavetank::flink
+}  // namespace wavetank::imports

@@ -1,10 +1,10 @@
 // Failures and restart times from the exception history.
-#include "import/failures.h"
+#include "import/flink/failures.h"
 
 #include "systems/barrier/spec.h"
 #include "tests/import/fixture.h"
 
-namespace wavetank::flink {
+namespace wavetank::imports {
 namespace {
 
 /// A job that is `age` seconds old, with an entry at each of `seconds`.
@@ -43,10 +43,10 @@ TEST(Failures, include_the_attempts_that_waited_for_slots_in_vain) {
   const FlinkJob job{.age = 3600_s,
                      .exceptions = {{100'000, "RemoteTransportException"}, {401'000, "NoResourceAvailableException"}},
                      .all_running_ms = 420'000};
-  Choices choices(job, {});
+  FlinkChoices choices(job, {});
   EXPECT_EQ(choose_failures(job, choices), 320_s);
   EXPECT_EQ(choices.value_of("failures.mtbf", 0_s), 3600_s);
 }
 
 }  // namespace
-}  // namespace wavetank::flink
+}  // namespace wavetank::imports

@@ -1,11 +1,11 @@
 // The load and the state size that import, validate and tune compute from a scenario.
-#include "import/trial.h"
+#include "import/flink/trial.h"
 #include "systems/barrier/text/state_size.h"
 #include "systems/barrier/text/utilisation.h"
 #include "systems/built_in.h"
 #include "tests/import/fixture.h"
 
-namespace wavetank::flink {
+namespace wavetank::imports {
 namespace {
 
 /// Four sources and four windows, each busy for half of the time.
@@ -56,4 +56,4 @@ TEST(StateSize, is_the_mean_size_of_the_checkpoints_of_a_run) {
 }
 
 }  // namespace
-}  // namespace wavetank::flink
+}  // namespace wavetank::imports

@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
-#include "import/mapping.h"
+#include "import/flink/mapping.h"
 
-namespace wavetank::flink {
+namespace wavetank::imports {
 
 struct TestVertex {
   std::string name;
@@ -101,4 +101,4 @@ inline testing::AssertionResult names(const Mapping& mapping, const std::string&
   return contains(fmt::to_string(fmt::join(mapping.scenario.not_simulated, "\n")), part);
 }
 
-}  // namespace wavetank::flink
+}  // namespace wavetank::imports

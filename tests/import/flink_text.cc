@@ -1,11 +1,11 @@
 // Durations and names as Flink writes them.
-#include "import/flink_text.h"
+#include "import/flink/flink_text.h"
 
 #include <gtest/gtest.h>
 
-#include "import/operators.h"
+#include "import/flink/operators.h"
 
-namespace wavetank::flink {
+namespace wavetank::imports {
 namespace {
 
 TEST(FlinkText, durations_are_read_in_all_their_forms) {
@@ -43,4 +43,4 @@ TEST(FlinkText, windows_are_found_in_descriptions_of_streams_and_of_sql) {
 }
 
 }  // namespace
-}  // namespace wavetank::flink
+}  // namespace wavetank::imports

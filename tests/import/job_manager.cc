@@ -1,9 +1,9 @@
 // What is said of an address where no JobManager answers; tests/cli/import_test.py has one that does.
-#include "import/job_manager.h"
+#include "import/flink/job_manager.h"
 
 #include <gtest/gtest.h>
 
-namespace wavetank::flink {
+namespace wavetank::imports {
 namespace {
 
 TEST(JobManager, that_cannot_be_reached_is_named_with_the_reason) {
@@ -16,4 +16,4 @@ TEST(JobManager, that_cannot_be_reached_is_named_with_the_reason) {
 }
 
 }  // namespace
-}  // namespace wavetank::flink
+}  // namespace wavetank::imports

@@ -1,11 +1,11 @@
 // Rates and busy times: measured where Flink has them, and asked for where it does not.
-#include "import/load.h"
+#include "import/flink/load.h"
 
-#include "import/source_rates.h"
+#include "import/flink/source_rates.h"
 #include "systems/barrier/text/utilisation.h"
 #include "tests/import/fixture.h"
 
-namespace wavetank::flink {
+namespace wavetank::imports {
 namespace {
 
 std::string imported_rate(const TestJob& job) { return choice_of(job.imported(), "workload.rate").value; }
@@ -105,7 +105,7 @@ TEST(Load, of_a_task_that_started_late_is_spread_over_the_time_of_the_source) {
 
 TEST(SourceRates, keep_an_idle_source_from_stalling_the_watermark_and_say_so) {
   const FlinkJob job{.vertices = {{.operators = {{"Source: orders"}}}, {.operators = {{"Source: rules"}}}}};
-  Choices choices(job, {});
+  FlinkChoices choices(job, {});
   const auto rates = choose_source_rates(job, {.vertices = {{.in = 2000}, {.in = 0}}}, choices);
   ASSERT_TRUE(rates);
   EXPECT_EQ(rates->at(0).rate, 2000);
@@ -114,4 +114,4 @@ TEST(SourceRates, keep_an_idle_source_from_stalling_the_watermark_and_say_so) {
 }
 
 }  // namespace
-}  // namespace wavetank::flink
+}  // namespace wavetank::imports

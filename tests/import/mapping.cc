@@ -1,14 +1,14 @@
 // From responses to a scenario: a recorded job of Flink 2.0.2, and small jobs with one feature each.
-#include "import/cluster.h"
-#include "import/graph_omissions.h"
-#include "import/job_graph.h"
+#include "import/flink/cluster.h"
+#include "import/flink/graph_omissions.h"
+#include "import/flink/job_graph.h"
 #include "systems/barrier/spec.h"
 #include "systems/barrier/text/state_size.h"
 #include "systems/barrier/text/utilisation.h"
 #include "tests/import/fixture.h"
 #include "tests/where.h"
 
-namespace wavetank::flink {
+namespace wavetank::imports {
 namespace {
 
 Result<Mapping> recorded_job(const std::vector<std::string>& settings = {}) {
@@ -124,11 +124,11 @@ TEST(Mapping, shares_a_given_rate_among_the_sources) {
 }
 
 TEST(Mapping, folds_a_large_job_and_keeps_its_selectivity) {
-  const TestJob job{.vertices = {{"Source: in", {}, R"("write-records": 8000000)", "", 64},
-                                 {"Enrich", {0}, R"("read-records": 8000000, "write-records": 4000000)", "", 64},
+  const TestJob job{.vertices = {{"Source: in", {}, R"("write-records": 8000000)", "", 256},
+                                 {"Enrich", {0}, R"("read-records": 8000000, "write-records": 4000000)", "", 256},
                                  {"Sink: out", {1}, R"("read-records": 4000000)", "", 4}}};
   const Mapping mapping = job.imported();
-  EXPECT_TRUE(names(mapping, "parallelism 64"));
+  EXPECT_TRUE(names(mapping, "parallelism 256"));
   EXPECT_TRUE(names(mapping, "the HASH exchange from 'Source: in' to 'Enrich'"));
   EXPECT_NEAR(barrier::input_rates(mapping.scenario).back(), 4000, 1);
 }
@@ -138,19 +138,19 @@ TEST(Mapping, refuses_a_batch_job) {
   EXPECT_TRUE(contains(job.refusal(), "is a batch job"));
 }
 
-TEST(Cluster, of_a_large_job_is_folded_into_a_few_workers) {
-  FlinkJob job{.vertices = {{.parallelism = 64}}};
-  job.workers.assign(16, {.slots = 4, .runs_this_job = true});
+TEST(Cluster, of_a_large_job_is_folded_into_fewer_workers) {
+  FlinkJob job{.vertices = {{.parallelism = 512}}};
+  job.workers.assign(128, {.slots = 4, .runs_this_job = true});
   job.workers.insert(job.workers.end(), 3, {.slots = 4, .free_slots = 4});
   const ClusterSize size = size_of_cluster(job);
-  EXPECT_EQ(size.workers, 8u);
+  EXPECT_EQ(size.workers, 64u);
   EXPECT_EQ(size.spare, 1u);
   EXPECT_EQ(size.tasks_as_one, 8);
 }
 
 TEST(JobGraph, gives_a_task_that_costs_three_times_as_much_three_operators) {
   const FlinkJob job = read_job(job_with_window("Window(TumblingEventTimeWindows(1000))").answers(), "ab").value();
-  Choices choices(job, {});
+  FlinkChoices choices(job, {});
   const JobLoad load{.vertices = {{100, 100, 0.2}, {100, 0, 0.6}}};
   const JobGraph graph = map_graph(job, load, {{0, "in", 100, 100}}, 1, choices);
   ASSERT_EQ(graph.tasks.size(), 2u);
@@ -162,7 +162,7 @@ TEST(GraphOmissions, name_a_broadcast_and_a_repeated_edge) {
   const FlinkJob job{
       .vertices = {{.id = "a", .operators = {{"a"}}},
                    {.operators = {{"b"}}, .parallelism = 2, .inputs = {{"a", "BROADCAST"}}, .edges = 2}}};
-  Choices choices(job, {});
+  FlinkChoices choices(job, {});
   name_edges(job, job.vertices[1], {}, choices);
   EXPECT_EQ(choices.omissions(),
             (std::vector<std::string>{"a repeated or cyclic input of 'b'",
@@ -170,4 +170,4 @@ TEST(GraphOmissions, name_a_broadcast_and_a_repeated_edge) {
 }
 
 }  // namespace
-}  // namespace wavetank::flink
+}  // namespace wavetank::imports

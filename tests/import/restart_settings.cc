@@ -2,7 +2,7 @@
 #include "systems/barrier/spec.h"
 #include "tests/import/fixture.h"
 
-namespace wavetank::flink {
+namespace wavetank::imports {
 namespace {
 
 /// "strategy=fixed attempts=3 initial=1s "
@@ -65,4 +65,4 @@ TEST(RestartSettings, that_nobody_has_set_are_those_of_the_version) {
 }
 
 }  // namespace
-}  // namespace wavetank::flink
+}  // namespace wavetank::imports

@@ -1,10 +1,10 @@
 // Credentials in URLs, options and free text.
-#include "import/secrets.h"
+#include "import/flink/secrets.h"
 
-#include "import/rest_client.h"
+#include "import/flink/rest_client.h"
 #include "tests/import/fixture.h"
 
-namespace wavetank::flink {
+namespace wavetank::imports {
 namespace {
 
 TEST(Secrets, are_removed_from_text) {
@@ -45,4 +45,4 @@ TEST(Secrets, are_split_off_a_url) {
 }
 
 }  // namespace
-}  // namespace wavetank::flink
+}  // namespace wavetank::imports

@@ -2,7 +2,7 @@
 #include "systems/barrier/spec.h"
 #include "tests/import/fixture.h"
 
-namespace wavetank::flink {
+namespace wavetank::imports {
 namespace {
 
 TEST(Settings, of_checkpoints_are_named_unless_the_simulation_has_them) {
@@ -102,9 +102,9 @@ TEST(Settings, mark_the_incremental_state_size_of_an_old_flink_as_a_lower_bound)
   TestJob job{.version = "1.12.7", .options = {{"state.backend", "rocksdb"}, {"state.backend.incremental", "true"}}};
   job.checkpoints("", R"("state_size": 5000000)");
   const Mapping mapping = job.imported();
-  EXPECT_EQ(choice_of(mapping, "engine.weight.state").basis, Basis::kGuessed);
+  EXPECT_EQ(choice_of(mapping, "job.state").basis, Basis::kGuessed);
   EXPECT_TRUE(names(mapping, "the full state size"));
 }
 
 }  // namespace
-}  // namespace wavetank::flink
+}  // namespace wavetank::imports

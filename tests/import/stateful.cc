@@ -1,10 +1,11 @@
 // Flink's descriptions of stateful operators become the same operators, with the real state size.
-#include "import/trial.h"
+#include "import/flink/trial.h"
 #include "systems/barrier/text/state_size.h"
 #include "systems/barrier/text/utilisation.h"
+#include "systems/pipeline/scale/scale.h"
 #include "tests/import/fixture.h"
 
-namespace wavetank::flink {
+namespace wavetank::imports {
 namespace {
 
 /// A job with 1 GB of state in the operator "op"; a join has two sources.
@@ -69,7 +70,7 @@ TEST(Stateful, the_state_is_shared_as_the_details_of_the_checkpoint_say) {
   job.checkpoints("", R"("state_size": 1000000000)");
   job.responses["/checkpoints/details/9"] =
       R"({"tasks": {"v1": {"state_size": 900000000}, "v2": {"state_size": 100000000}}})";
-  std::vector<double> sizes = barrier::operator_state_bytes(job.imported().scenario);
+  std::vector<double> sizes = pipeline::sketch_scale(job.imported().scenario).real_state;
   std::erase(sizes, 0.0);
   ASSERT_EQ(sizes.size(), 2u);
   EXPECT_NEAR(sizes[0], 0.9e9, 0.01e9);
@@ -86,4 +87,4 @@ TEST(Stateful, a_vertex_that_multiplies_records_gets_a_flat_map_and_a_writer_wit
 }
 
 }  // namespace
-}  // namespace wavetank::flink
+}  // namespace wavetank::imports

@@ -1,5 +1,5 @@
 // How a simulated job is held against the real one.
-#include "import/trial.h"
+#include "import/flink/trial.h"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 
 #include "systems/barrier/spec.h"
 
-namespace wavetank::flink {
+namespace wavetank::imports {
 namespace {
 
 Comparison row_named(const std::vector<Comparison>& rows, const std::string& what) {
@@ -41,18 +41,5 @@ TEST(Trial, compares_only_the_start_of_a_job_that_never_failed) {
   EXPECT_EQ(row.measured, "");
 }
 
-TEST(Trial, with_another_weight_stands_for_the_same_job) {
-  scenarios::Scenario scenario = barrier::barrier_scenario();
-  pipeline::engine_of(scenario).weight = {.record = 10, .state = 800};
-  pipeline::workload_of(scenario).keys.count = 200;
-  const scenarios::Scenario lighter = with_another_weight(scenario);
-  EXPECT_EQ(pipeline::engine_of(lighter).weight.record, 5u);
-  EXPECT_EQ(pipeline::engine_of(lighter).weight.state * pipeline::workload_of(lighter).keys.count, 800u * 200u);
-  pipeline::pipeline_of(scenario).source_workloads = {{"orders", pipeline::workload_of(scenario)}};
-  EXPECT_EQ(pipeline::pipeline_of(with_another_weight(scenario)).source_workloads[0].workload.keys.count, 400u);
-  pipeline::engine_of(scenario).weight.record = 1;
-  EXPECT_EQ(pipeline::engine_of(with_another_weight(scenario)).weight.record, 2u);
-}
-
 }  // namespace
-}  // namespace wavetank::flink
+}  // namespace wavetank::imports

@@ -1,0 +1,204 @@
+// Assembles the scenario's tree from the draft and the choices, and reads it back to validate it.
+#include "import/file_import.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+
+#include "env/escape.h"
+#include "import/text.h"
+#include "scenarios/text/name.h"
+#include "scenarios/text/override.h"
+#include "scenarios/text/tree_writer.h"
+#include "systems/built_in.h"
+
+namespace wavetank::imports {
+namespace {
+
+namespace fs = std::filesystem;
+using scenarios::Node;
+
+void choose_from_files(const Importer& importer, RealInputs& inputs, Choices& choices) {
+  importer.choose_settings(inputs, choices);
+  for (const std::string& phrase : inputs.omissions) choices.not_simulated(phrase);
+}
+
+Result<std::vector<std::string>> translate_setting(std::string_view system, const std::string& setting,
+                                                   const scenarios::KeyLookup& scenario) {
+  const size_t equals = setting.find('=');
+  const std::string name = setting.substr(0, equals);
+  const keys::RealKey* const row = keys::find_real(system, name);
+  if (row == nullptr || equals == std::string::npos) return std::vector{setting};
+  const std::string text = setting.substr(equals + 1);
+  const Result<std::string> value = keys::to_ours(*row, text.substr(0, text.find("://")));
+  if (!value) return make_error(ErrorCode::kInvalid, name + ": " + value.error().message);
+  const std::vector<keys::RealKey>& rows = keys::table_of(system)->keys;
+  // A scenario key that several real keys share would take effect where this one has none.
+  if (scenario && !row->when.empty() && std::ranges::count(rows, row->ours, &keys::RealKey::ours) > 1) {
+    const std::string_view key = row->when.substr(0, row->when.find('='));
+    if (!row->when.ends_with("=" + (scenario(key).empty() ? default_of_key(key) : scenario(key))))
+      return make_error(ErrorCode::kInvalid,
+                        fmt::format("{} takes effect only with {}; set that first", name, row->when));
+  }
+  std::vector<std::string> settings;
+  for (const keys::RealKey& each : rows)
+    if (each.real == row->real && each.form == row->form) settings.push_back(fmt::format("{}={}", each.ours, *value));
+  return settings;
+}
+
+/// Choice::from begins with the file and the line, if it has any.
+scenarios::RealValue located(const Choice& choice, const std::vector<std::string>& paths) {
+  scenarios::RealValue value{.key = choice.key, .value = choice.value, .guessed = choice.basis == Basis::kGuessed};
+  for (size_t i = 0; i < paths.size(); ++i)
+    if (const std::string prefix = escape::terminal(paths[i]) + ":"; choice.from.starts_with(prefix)) {
+      value.file = i;
+      value.line = std::atoi(choice.from.c_str() + prefix.size());
+    }
+  return value;
+}
+
+Result<scenarios::RealFiles> read_linked_files(std::string_view system, const std::vector<std::string>& paths,
+                                               std::span<const std::string> overrides,
+                                               const scenarios::KeyLookup& scenario) {
+  const auto importer = std::ranges::find(importers(), system, &Importer::system);
+  if (importer == importers().end())
+    return make_error(ErrorCode::kInvalid, fmt::format("the files of {} cannot be read", system));
+  // Opening a named pipe would block.
+  for (const std::string& path : paths)
+    if (std::error_code ignored; fs::is_other(path, ignored))
+      return make_error(ErrorCode::kInvalid, path + " is not a regular file");
+  Result<RealInputs> inputs = read_inputs(*importer, paths, scenario("name"));
+  if (!inputs)
+    return make_error(ErrorCode::kInvalid,
+                      replaced(inputs.error().message, "with --job", "with the scenario's `name`"));
+  if (!inputs->graphs.empty() || !inputs->topics.by_name.empty())
+    return make_error(ErrorCode::kInvalid,
+                      "only configuration files and manifests can be named here; import plans, topologies, progress "
+                      "reports and topics");
+  std::vector<std::string> given(overrides.begin(), overrides.end());
+  if (!scenario("flink_version").empty()) given.insert(given.begin(), "flink_version=" + scenario("flink_version"));
+  Choices choices(given);
+  choose_from_files(*importer, *inputs, choices);
+  scenarios::RealFiles files{.not_simulated = choices.omissions()};
+  for (const Choice& choice : choices.all())
+    if (choice.basis != Basis::kGiven) files.values.push_back(located(choice, paths));
+  for (const Choice& question : choices.questions()) {
+    scenarios::RealValue& value = files.values.emplace_back(located(question, paths));
+    value.unreadable = question.from.substr(value.line != 0 ? question.from.find(": ") + 2 : 0);
+  }
+  return files;
+}
+
+class ScenarioTree {
+ public:
+  void set(const std::string& pattern) {
+    for (const std::string& setting : scenarios::expand_wildcard(root_, pattern))
+      scenarios::apply_override(root_, setting, 1, problems);
+  }
+
+  void add_list(const std::string& key, const std::vector<std::string>& items) {
+    Node list{.kind = Node::Kind::kList};
+    for (const std::string& item : items) list.items.push_back({Node::Kind::kScalar, item});
+    if (!items.empty() && root_.find(key) == nullptr) root_.entries.push_back({.key = key, .value = std::move(list)});
+  }
+
+  std::string yaml() {
+    static const std::vector<std::string> kLast = {"faults", "failures", "expect", "guessed", "not_simulated"};
+    std::ranges::stable_sort(root_.entries, {}, [](const Node::Entry& entry) {
+      const auto last = std::ranges::find(kLast, entry.key);
+      return std::pair(last == kLast.end() ? -1 : last - kLast.begin(), place_in_reference(entry.key));
+    });
+    return scenarios::yaml_of(root_);
+  }
+
+  std::vector<scenarios::Problem> problems;
+
+ private:
+  Node root_;
+};
+
+/// Those of the request's files that hold settings, relative to the scenario.
+std::vector<std::string> linked_paths(const Importer& importer, const FileImportRequest& request) {
+  std::vector<std::string> paths;
+  std::error_code ignored;
+  for (const std::string& path : request.paths)
+    if (const Result<RealInputs> alone = read_inputs(importer, {path}, request.job);
+        !alone || (alone->graphs.empty() && alone->topics.by_name.empty()))
+      paths.push_back(fs::proximate(path, fs::absolute(request.output, ignored).parent_path(), ignored).string());
+  return paths;
+}
+
+/// Adds `choices`, except for those that the `linked` files supply.
+void add_choices(const Choices& choices, const Choices& linked, ScenarioTree& tree) {
+  const std::vector<Choice> supplied = linked.all();
+  std::vector<Choice> own = choices.all();
+  std::erase_if(own, [&](const Choice& choice) {
+    return choice.basis != Basis::kGiven && std::ranges::count(supplied, choice) != 0;
+  });
+  std::ranges::stable_sort(own, {}, [](const Choice& choice) {
+    return std::pair(choice.basis == Basis::kGiven, !mentions(choice.key, "*"));
+  });
+  for (const Choice& choice : own) tree.set(choice.key + "=" + choice.value);
+  std::vector<std::string> guessed = choices.guessed_keys();
+  std::erase_if(guessed, [&](const std::string& key) { return std::ranges::count(own, key, &Choice::key) == 0; });
+  tree.add_list("guessed", guessed);
+  std::vector<std::string> omissions = choices.omissions();
+  for (const std::string& phrase : linked.omissions()) std::erase(omissions, phrase);
+  tree.add_list("not_simulated", omissions);
+}
+
+}  // namespace
+
+Result<std::vector<std::string>> with_scenario_keys(std::string_view system, const std::vector<std::string>& settings) {
+  std::vector<std::string> all;
+  for (const std::string& setting : settings) {
+    if (!mentions(setting, "=")) return make_error(ErrorCode::kInvalid, "--set: expected KEY=VALUE");
+    const Result<std::vector<std::string>> translated = translate_setting(system, setting, {});
+    if (!translated) return make_error(ErrorCode::kInvalid, "--set " + translated.error().message);
+    all.insert(all.end(), translated->begin(), translated->end());
+  }
+  return all;
+}
+
+scenarios::RealSystems built_in_real_systems() { return {&translate_setting, &read_linked_files}; }
+
+Result<FileImport> import_files(const Importer& importer, const FileImportRequest& request) {
+  Result<RealInputs> inputs = read_inputs(importer, request.paths, request.job);
+  if (!inputs) return tl::unexpected(inputs.error());
+  Choices choices(request.settings);
+  choose_from_files(importer, *inputs, choices);
+  const Choices linked = request.link ? choices : Choices(request.settings);
+  JobDraft job(inputs->topics, choices);
+  if (const Result<void> done = importer.draft_job(*inputs, choices, job).and_then([&] { return choices.answered(); });
+      !done)
+    return tl::unexpected(done.error());
+
+  std::string name = scenarios::as_scenario_name(inputs->name.substr(0, 60));
+  if (name.empty()) name = scenarios::as_scenario_name(fs::path(request.output).stem().string());
+  if (name.empty()) name = "imported";
+  ScenarioTree tree;
+  tree.set("version=1");
+  tree.set("name=" + name);
+  if (importer.system != scenarios::kDefaultSystem) tree.set(fmt::format("system={}", importer.system));
+  for (const std::string& setting : job.structure()) tree.set(setting);
+  add_choices(choices, linked, tree);
+  if (request.link) {
+    const std::vector<std::string> paths = linked_paths(importer, request);
+    if (paths.empty()) return make_error(ErrorCode::kInvalid, "--link needs a configuration file or a manifest");
+    tree.add_list("settings_from", paths);
+  }
+  const std::string yaml = tree.yaml();
+  if (tree.problems.empty()) tree.problems = systems::read_scenario_text(request.output, yaml).problems;
+  if (!tree.problems.empty())
+    return make_error(ErrorCode::kInvalid,
+                      "the imported settings are not a valid scenario; correct them with --set:\n" +
+                          scenarios::render(tree.problems));
+  return FileImport{{fmt::format("{}: {}", name, keys::table_of(importer.system)->title), job.vertices(), choices.all(),
+                     choices.omissions(), choices.remarks()},
+                    yaml,
+                    job.next_steps};
+}
+
+}  // namespace wavetank::imports

@@ -1,0 +1,164 @@
+// Text files, Java properties, YAML and embedded JSON.
+#include "import/files/syntax.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+
+#include "env/escape.h"
+#include "env/limits.h"
+#include "import/flink/secrets.h"
+#include "import/text.h"
+#include "io/inputs.h"
+
+namespace wavetank::imports {
+namespace {
+
+constexpr uint64_t kLargestFile = 8 * limits::kMiB;
+
+std::string without_colours(std::string_view text) {
+  std::string plain;
+  for (size_t i = 0; i < text.size(); ++i)
+    if (text.substr(i, 2) == "\x1b[")
+      i = std::min(text.find_first_not_of("0123456789;", i + 2), text.size());
+    else if (text[i] != '\r')
+      plain += text[i];
+  return plain;
+}
+
+/// No setting that is read has a character outside ASCII.
+std::string unescaped(std::string_view text) {
+  std::string plain;
+  for (size_t i = 0; i < text.size(); ++i) {
+    if (text[i] != '\\' || i + 1 == text.size()) {
+      plain += text[i];
+    } else if (text[++i] == 'u') {
+      const long code = std::strtol(std::string(text.substr(i + 1, 4)).c_str(), nullptr, 16);
+      plain += code > 0 && code < 128 ? static_cast<char>(code) : '?';
+      i += 4;
+    } else {
+      plain += mentions("tnrf", text.substr(i, 1)) ? ' ' : text[i];
+    }
+  }
+  return plain;
+}
+
+bool is_continued(std::string_view line) { return (line.size() - (line.find_last_not_of('\\') + 1)) % 2 == 1; }
+
+/// The offset after the brace that closes the one at `begin`; npos if there is none.
+size_t end_of_object(std::string_view text, size_t begin) {
+  size_t depth = 0;
+  bool in_string = false;
+  for (size_t i = begin; i < text.size(); ++i) {
+    if (text[i] == '"') in_string = !in_string;
+    if (in_string && text[i] == '\\') ++i;
+    if (in_string) continue;
+    if (text[i] == '{') ++depth;
+    if (text[i] == '}' && --depth == 0) return i + 1;
+  }
+  return std::string_view::npos;
+}
+
+}  // namespace
+
+Result<TextFile> read_text_file(const std::string& path) {
+  TextFile file{.name = escape::terminal(redact(path))};
+  std::error_code ignored;
+  if (std::filesystem::is_directory(path, ignored)) return file.error(0, "this is a folder; name its files");
+  std::ifstream in(path, std::ios::binary);
+  if (!in) return file.error(0, "cannot read the file");
+  io::protect_input(path);
+  for (char block[4096]; in;) {
+    in.read(block, sizeof block);
+    file.text.append(block, static_cast<size_t>(in.gcount()));
+    if (file.text.size() > kLargestFile)
+      return file.error(0, fmt::format("it is larger than the limit of {} MiB", kLargestFile / limits::kMiB));
+  }
+  file.text = replaced(replaced(without_colours(scenarios::as_utf8(file.text)), "\xEF\xBB\xBF", ""), "\xC2\xA0", " ");
+  if (file.text.find('\0') != std::string::npos) return file.error(0, "this is binary or compressed data, not text");
+  return file;
+}
+
+std::vector<TextFile> split_documents(const TextFile& file, std::string_view separator) {
+  std::vector<TextFile> parts{{file.name, "", file.lines_before}};
+  int number = file.lines_before;
+  for (const std::string& line : lines_of(file.text)) {
+    ++number;
+    if (!line.starts_with(separator) || trimmed(line.substr(0, line.find(" #"))) != separator)
+      parts.back().text.append(line.starts_with("%YAML") ? "" : line).append("\n");
+    else if (parts.back().text.empty())
+      parts.back().lines_before = number;
+    else
+      parts.push_back({file.name, "", number});
+  }
+  return parts;
+}
+
+std::vector<Property> parse_java_properties(const TextFile& file) {
+  std::vector<Property> properties;
+  const std::vector<std::string> lines = lines_of(file.text);
+  for (size_t i = 0; i < lines.size(); ++i) {
+    std::string line = trimmed(lines[i]);
+    if (line.empty() || line.front() == '#' || line.front() == '!') continue;
+    const int first = static_cast<int>(i) + 1;
+    while (is_continued(lines[i]) && i + 1 < lines.size()) {
+      line.pop_back();
+      line += trimmed(lines[++i]);
+    }
+    size_t end = 0;
+    while (end < line.size() && !mentions("=: \t\f", line.substr(end, 1))) end += line[end] == '\\' ? 2 : 1;
+    std::string value = trimmed(line.substr(std::min(end, line.size())));
+    if (value.starts_with('=') || value.starts_with(':')) value.erase(0, 1);
+    properties.push_back({unescaped(line.substr(0, end)), trimmed(unescaped(value)), file.place(first)});
+  }
+  return properties;
+}
+
+Result<scenarios::Node> parse_yaml(const TextFile& file) {
+  // Maven replaces @name@ in Spring's files; YAML reserves the character.
+  scenarios::Document document = scenarios::parse_document(file.name, replaced(file.text, ": @", ": $"));
+  for (const scenarios::Problem& problem : document.problems) {
+    if (problem.message.starts_with("duplicate key")) continue;
+    if (mentions(file.text, "{{"))
+      return file.error(problem.line, "this is a template; render it first, as with `helm template`");
+    const std::string message = problem.message.starts_with("invalid YAML") ? "invalid YAML" : problem.message;
+    return file.error(problem.line, problem.hint.empty() ? message : message + "; " + problem.hint);
+  }
+  return std::move(document.root);
+}
+
+std::vector<Property> flattened(const scenarios::Node& map, const TextFile& file, const std::string& prefix) {
+  std::vector<Property> properties;
+  for (const scenarios::Node::Entry& entry : map.entries) {
+    Property property{prefix + entry.key.substr(0, 200), entry.value.text, file.place(entry.line)};
+    for (const scenarios::Node& item : entry.value.items)
+      property.value += (property.value.empty() ? "" : ",") + item.text;
+    if (entry.value.kind == scenarios::Node::Kind::kMap)
+      std::ranges::move(flattened(entry.value, file, property.key + "."), std::back_inserter(properties));
+    else if (entry.value.kind != scenarios::Node::Kind::kNull)
+      properties.push_back(std::move(property));
+  }
+  return properties;
+}
+
+Result<std::vector<TextFile>> json_objects_in(const TextFile& file, std::string_view marker) {
+  std::vector<TextFile> objects;
+  const std::string& text = file.text;
+  int lines = 0;
+  for (size_t i = 0; i < text.size(); ++i) {
+    lines += text[i] == '\n' ? 1 : 0;
+    if (text[i] != '{' || text[std::min(text.find_first_not_of(" \t\n", i + 1), text.size())] != '"') continue;
+    const size_t end = end_of_object(text, i);
+    if (end == std::string::npos) return file.error(lines + 1, "the JSON object that begins here is incomplete");
+    const std::string object = text.substr(i, end - i);
+    if (mentions(object, marker)) objects.push_back({file.name, object, file.lines_before + lines});
+    lines += static_cast<int>(std::ranges::count(object, '\n'));
+    i = end - 1;
+  }
+  return objects;
+}
+
+}  // namespace wavetank::imports

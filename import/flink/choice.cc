@@ -1,0 +1,38 @@
+// Flink's options become choices by the key table.
+#include "import/flink/choice.h"
+
+#include <fmt/format.h>
+
+#include "env/escape.h"
+#include "import/flink/flink_text.h"
+
+namespace wavetank::imports {
+
+std::optional<std::string> converted(std::string_view name, const std::string& value) {
+  const keys::RealKey& row = *keys::find_real("flink", name);
+  // A JVM describes a restart strategy with the decimal mark of its locale.
+  const Result<std::string> ours = keys::to_ours(row, replaced(value, ",", "."));
+  return ours ? std::optional(*ours) : std::nullopt;
+}
+
+bool FlinkChoices::import_option(std::string_view name) {
+  const std::optional<Property> set = options_.take(name);
+  if (!set) return false;
+  const std::optional<std::string> value = converted(name, set->value);
+  if (value)
+    choose(std::string(keys::find_real("flink", name)->ours), *value, set->basis(), set->from());
+  else
+    not_simulated(fmt::format("{}: {} (this value is not supported)", set->key, escape::excerpt(set->value)));
+  return value.has_value();
+}
+
+void FlinkChoices::choose_default(const std::string& key, const std::string& value) {
+  if (!options_.known())
+    choose(key, value, Basis::kGuessed, "Flink's default; the cluster's configuration is unknown");
+  else if (job_.version.empty())
+    choose(key, value, Basis::kGuessed, "the default of Flink 2.0; the version is unknown");
+  else
+    choose(key, value, Basis::kDerived, "Flink's default");
+}
+
+}  // namespace wavetank::imports

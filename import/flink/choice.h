@@ -1,0 +1,61 @@
+// The choices of a Flink import, with the options of the cluster.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "import/flink/flink_job.h"
+#include "wavetank/option.h"
+
+namespace wavetank::imports {
+
+class FlinkChoices : public Choices {
+ public:
+  /// Continues `earlier`. `job` must outlive this object.
+  explicit FlinkChoices(const FlinkJob& job, Choices earlier = {})
+      : Choices(std::move(earlier)), job_(job), options_(job.configuration) {}
+
+  /// Records that the job overrides this Flink option of the cluster.
+  void set_in_job(std::string option) { set_in_job_.push_back(std::move(option)); }
+
+  /// The cluster's configuration. name_remaining_settings() names every option that was not taken from it.
+  Configuration& options() { return options_; }
+  /// Chooses the scenario's key for the option `name` if that is set, and returns whether it was. A value that the key
+  /// table cannot convert is named as not simulated.
+  bool import_option(std::string_view name);
+  /// Chooses Flink's default for an option that is not set. It is a guess if the version or configuration is unknown.
+  void choose_default(const std::string& key, const std::string& value);
+
+  const std::vector<std::string>& options_set_in_job() const { return set_in_job_; }
+
+ private:
+  const FlinkJob& job_;
+  Configuration options_;
+  std::vector<std::string> set_in_job_;
+};
+
+/// The scenario's value for `value` of the option `name`, which must be in the key table.
+std::optional<std::string> converted(std::string_view name, const std::string& value);
+
+/// The checkpoint settings of a job of which only the configuration is known.
+void choose_configured_checkpoints(const FlinkJob& job, FlinkChoices& choices);
+/// For a store whose speed was not measured.
+void guess_object_store(Choices& choices);
+/// Checkpoint settings and the speed of the store. One simulated task stands for `tasks_as_one` real ones.
+void choose_checkpoints(const FlinkJob& job, double tasks_as_one, FlinkChoices& choices);
+/// Whether Flink's `state_size` may leave out the files of earlier incremental checkpoints, as it does before 1.15.
+bool state_size_is_partial(const FlinkJob& job);
+
+void choose_restart(const FlinkJob& job, FlinkChoices& choices);
+/// The profile, heartbeats, slots and high availability.
+void choose_runtime(const FlinkJob& job, FlinkChoices& choices);
+/// Names the modes of the cluster that are not simulated, such as the adaptive scheduler.
+void name_modes(FlinkChoices& choices);
+/// Names every option that no other step has accounted for. Called last.
+void name_other_options(FlinkChoices& choices);
+/// The same, and what the REST API does not report.
+void name_remaining_settings(const FlinkJob& job, FlinkChoices& choices);
+
+}  // namespace wavetank::imports

@@ -1,0 +1,34 @@
+// Configuration: the options that are set on a Flink cluster, and which of them the import has accounted for.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "import/properties.h"
+
+namespace wavetank::imports {
+
+/// Options are looked up by their name in Flink 2.0, and are also found under their earlier names.
+class Configuration {
+ public:
+  void add(const Property& option) { values_.add(option); }
+
+  /// Whether the importer has a use for the value of `key`. The values of all other keys are redacted.
+  static bool reads_value_of(std::string_view key);
+
+  /// Whether the cluster's configuration is known at all.
+  bool known() const { return !values_.all().empty(); }
+  bool has_key(const std::string& key) const { return values_.all().contains(key); }
+
+  /// The option, if it is set. CHECKs reads_value_of(name).
+  std::optional<Property> find(std::string_view name) const;
+  /// The same, and the caller accounts for the option: it imports it or names it as not simulated.
+  std::optional<Property> take(std::string_view name);
+  const Properties& properties() const { return values_; }
+
+ private:
+  Properties values_;
+};
+
+}  // namespace wavetank::imports

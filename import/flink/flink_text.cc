@@ -1,0 +1,78 @@
+// Each parser accepts the spellings of Flink 1.10 to 2.x.
+#include "import/flink/flink_text.h"
+
+#include <algorithm>
+#include <cctype>
+#include <cmath>
+#include <cstdlib>
+
+namespace wavetank::imports {
+namespace {
+
+constexpr std::string_view kOutputMeter = ".numRecordsOutPerSecond";
+
+}  // namespace
+
+std::optional<double> parse_flink_number(std::string_view text) {
+  const std::string digits = replaced(std::string(text), ",", ".");
+  char* end = nullptr;
+  const double number = std::strtod(digits.c_str(), &end);
+  return digits.empty() || *end != '\0' || !std::isfinite(number) ? std::nullopt : std::optional(number);
+}
+
+std::string without_entities(std::string text) {
+  constexpr std::pair<std::string_view, std::string_view> kEntities[] = {
+      {"&gt;", ">"}, {"&lt;", "<"}, {"&quot;", "\""}, {"&#39;", "'"}, {"&amp;", "&"}};
+  for (const auto& [entity, character] : kEntities) text = replaced(std::move(text), entity, character);
+  return text;
+}
+
+std::vector<std::string> flink_ids_in(std::string_view text) {
+  constexpr size_t kDigits = 32;
+  std::vector<std::string> ids;
+  size_t digits = 0;
+  for (size_t i = 0; i < text.size(); ++i) {
+    digits = std::isxdigit(static_cast<unsigned char>(text[i])) != 0 ? digits + 1 : 0;
+    if (digits == kDigits) ids.emplace_back(text.substr(i + 1 - kDigits, kDigits));
+  }
+  return ids;
+}
+
+std::string short_name(std::string_view chained) {
+  constexpr size_t kLongest = 40;
+  for (std::string_view role : {"Source: ", "Sink: "})
+    if (chained.starts_with(role)) chained.remove_prefix(role.size());
+  for (std::string_view role : {": Writer", ": Committer", ": Global Committer"})
+    if (chained.ends_with(role)) chained.remove_suffix(role.size());
+  chained = chained.substr(0, std::min(chained.find_first_of("([{"), kLongest));
+  std::string name;
+  for (const char c : chained) {
+    const bool plain = std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_';
+    if (plain) name += c;
+    if (!plain && !name.empty() && name.back() != '_') name += '_';
+  }
+  while (name.ends_with('_')) name.pop_back();
+  return name.substr(std::min(name.find_first_not_of("-_"), name.size()));
+}
+
+std::string source_meter_of(std::string_view source) {
+  constexpr size_t kLongestOperatorName = 80;
+  std::string name(source.substr(0, kLongestOperatorName));
+  std::ranges::replace_if(
+      name, [](char c) { return c == ' ' || c == '.' || c == ':' || c == ','; }, '_');
+  return name.append(kOutputMeter);
+}
+
+bool is_source_meter(std::string_view metric) {
+  return metric.starts_with("Source__") && metric.ends_with(kOutputMeter) && std::ranges::count(metric, '.') == 1;
+}
+
+bool says_checkpointing_is_off(const Json& response) {
+  return std::ranges::any_of(response["errors"].items(), [](const Json& error) {
+    const std::string text = error.text();
+    return text.find("Checkpointing is not enabled") != std::string::npos ||
+           text.find("Checkpointing has not been enabled") != std::string::npos;
+  });
+}
+
+}  // namespace wavetank::imports

@@ -1,0 +1,40 @@
+// JobGraph: a Flink job's vertices as simulated sources, operators and sinks with the same load and selectivity.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/job/graph.h"
+#include "import/flink/source_rates.h"
+
+namespace wavetank::imports {
+
+/// The parallel tasks of one simulated chain.
+struct SimulatedTask {
+  std::string head;  ///< its first simulated vertex
+  uint32_t operators = 1;
+  uint32_t parallelism = 1;
+  std::optional<double> load;  ///< share of the time for which the real tasks were busy
+};
+
+struct JobGraph {
+  engine::JobSpec job;
+  std::vector<ImportedVertex> vertices;
+  std::vector<SimulatedTask> tasks;
+  double utilisation = 0;          ///< of the busiest real tasks; 0: not measured
+  std::string busiest;             ///< their name
+  uint32_t tasks_of_a_slot = 1;    ///< simulated tasks that share a slot
+  std::optional<Duration> window;  ///< the shortest
+  std::optional<uint64_t> keys;    ///< results of one real window
+  double least_keys = 0;           ///< real keys with which joins, sessions and deduplications emit at their real rate
+  std::map<std::string, uint64_t> state_bytes;  ///< by stateful simulated operator: of the real vertex, if reported
+};
+
+/// One simulated task stands for `tasks_as_one` real ones. Every operator and edge that the graph does not reproduce is
+/// named in `choices`.
+JobGraph map_graph(const FlinkJob& job, const JobLoad& load, const std::vector<SourceRate>& sources,
+                   double tasks_as_one, FlinkChoices& choices);
+
+}  // namespace wavetank::imports

@@ -1,0 +1,263 @@
+// Chooses every setting, builds the scenario, and then fits its costs to the real job with the same
+// functions that `validate` and `tune` use.
+#include "import/flink/mapping.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "engine/operators/keyed_types.h"
+#include "import/flink/cluster.h"
+#include "import/flink/failures.h"
+#include "import/rounding.h"
+#include "import/systems/flink_files.h"
+#include "scenarios/text/name.h"
+#include "systems/barrier/text/utilisation.h"
+#include "systems/built_in.h"
+
+namespace wavetank::imports {
+namespace {
+
+constexpr double kKeysOfATask = 200;  ///< fewer keys are distributed too unevenly
+constexpr double kMostKeys = 4e9;
+constexpr double kGuessedLoad = 0.5;
+constexpr double kLoadDifference = 0.1;  ///< a task whose load differs by more is named
+
+double total_rate(const std::vector<SourceRate>& sources, double SourceRate::*rate) {
+  double total = 0;
+  for (const SourceRate& source : sources) total += source.*rate;
+  return total;
+}
+
+class Mapper {
+ public:
+  Mapper(const FlinkJob& job, const RealInputs& files, const Choices& given)
+      : job_(job), files_(files), load_(measure_load(job)), size_(size_of_cluster(job)), choices_(job, given) {}
+
+  Result<Mapping> map() {
+    Result<std::vector<SourceRate>> sources = choose_source_rates(job_, load_, choices_);
+    if (!sources) return tl::unexpected(sources.error());
+    sources_ = std::move(*sources);
+    rate_ = total_rate(sources_, &SourceRate::rate);
+    rate_factor_ = rate_ / total_rate(sources_, &SourceRate::measured);
+    // A run prints only the first omissions, so those that matter most come first.
+    name_modes(choices_);
+    choose_checkpoints(job_, size_.tasks_as_one, choices_);
+    graph_ = map_graph(job_, load_, sources_, size_.tasks_as_one, choices_);
+    choose_workers();
+    choose_workload();
+    choose_buffers(job_, size_, choices_);
+    choose_state();
+    choices_.import_option("execution.buffer-timeout.interval");
+    choices_.import_option("pipeline.auto-watermark-interval");
+    choose_runtime(job_, choices_);
+    choose_restart(job_, choices_);
+    const std::optional<Duration> restart = choose_failures(job_, choices_);
+
+    choose_from_files();
+    const Result<scenarios::Scenario> draft = choices_.answered().and_then([&] { return build(); });
+    if (!draft) return tl::unexpected(draft.error());
+    fit_costs(*draft);
+    name_remaining_settings(job_, choices_);
+    Result<scenarios::Scenario> scenario = build();
+    if (!scenario) return tl::unexpected(scenario.error());
+    Mapping mapping{std::move(*scenario), graph_.vertices, choices_.all(), choices_.remarks(), {}, {}, restart};
+    if (graph_.utilisation > 0 && load_.doubt.empty() && std::abs(rate_factor_ - 1) < 0.1)
+      mapping.utilisation = graph_.utilisation;
+    if (mapping.utilisation && size_.cores > 0) mapping.core_utilisation = busy_cores_ / size_.cores;
+    return mapping;
+  }
+
+ private:
+  void choose_workers() {
+    WorkerDemand demand{.tasks_of_a_slot = graph_.tasks_of_a_slot};
+    uint32_t key_groups = 0;
+    for (size_t i = 0; i < job_.vertices.size(); ++i) {
+      demand.busy_cores += load_.vertices[i].busy.value_or(0) * job_.vertices[i].parallelism / size_.real_workers;
+      key_groups = std::max(key_groups, job_.vertices[i].max_parallelism);
+    }
+    busy_cores_ = demand.busy_cores;
+    choose_cluster(job_, size_, demand, choices_);
+    if (key_groups >= size_.tasks && size_.tasks_as_one == 1 && key_groups != engine::key_groups(graph_.job))
+      choices_.choose("job.max_parallelism", std::to_string(key_groups), Basis::kRead, "/jobs/ID: maxParallelism");
+  }
+
+  /// Flink reports the cores of a machine and not the limit of a pod, and nothing about topics.
+  void choose_from_files() {
+    if (size_.tasks_as_one == 1) choose_cpu(files_.pods.fields.find({"cpu"}), choices_);
+    for (const SourceRate& source : sources_) {
+      const bool only = sources_.size() == 1 && files_.topics.by_name.size() == 1;
+      choose_topic(files_.topics, only ? files_.topics.by_name.begin()->first : source.name,
+                   "job.sources." + source.name, choices_);
+    }
+    if (!files_.graphs.empty()) choices_.remark("The plan is not used: the responses have the job's graph.");
+    for (const std::string& phrase : files_.omissions) choices_.not_simulated(phrase);
+  }
+
+  Duration interval() const { return std::max(choices_.value_of("engine.checkpoint.interval", 5_s), 1_s); }
+
+  /// A worker dies after so many checkpoints, whose durations the trial compares.
+  uint32_t checkpoints_before_failure() const {
+    return static_cast<uint32_t>(std::clamp<int64_t>((40_s + interval() - 1_ns) / interval(), 1, 4));
+  }
+
+  /// Until the failure, until the job has caught up, and two more checkpoints.
+  Duration duration() const {
+    const double busy = std::min(graph_.utilisation > 0 ? graph_.utilisation * rate_factor_ : kGuessedLoad, 0.9);
+    const double checkpoints = in_seconds(interval()) * (checkpoints_before_failure() + 2);
+    const double restoring = job_.checkpoints ? in_seconds(median(job_.checkpoints->durations).value_or(0_s)) : 0;
+    const double backlog = in_seconds(interval()) + restoring + kUsualDowntime;
+    return static_cast<int64_t>(std::ceil(std::min(checkpoints + backlog / (1 - busy), 3e7) / 10)) * 10_s;
+  }
+
+  void choose_workload() {
+    choices_.choose("workload.duration", format_option(duration()), Basis::kDerived,
+                    "long enough for one failure and its recovery");
+    if (!choices_.given("engine.weight.record") && !choices_.given("engine.weight.state"))
+      choices_.choose("scale", "auto", Basis::kDerived, "each run chooses its weights");
+    choose_keys();
+    choices_.choose("engine.costs.per_byte_serialised", "1ps", Basis::kDerived, "included in the cost per record");
+    choices_.choose("expect.converge_within", format_option(std::max(600_s, interval() * 5)), Basis::kGuessed,
+                    "how long a run waits for the job to catch up");
+    if (std::ranges::any_of(graph_.job.vertices, engine::combines_records))
+      choices_.choose("expect.late", "0", Basis::kDerived, "the generated input is in order, so no record may be late");
+  }
+
+  /// As many results per window as the real job has, but enough keys for an even load if a window sees them all.
+  void choose_keys() {
+    const double all_seen = rate_ * in_seconds(graph_.window.value_or(60_s)) / 3;
+    const auto results = static_cast<double>(graph_.keys.value_or(0));
+    const double even =
+        std::max(10.0 * size_.tasks, graph_.keys ? std::min(kKeysOfATask * size_.tasks, all_seen) : all_seen);
+    const double keys = std::max({results, even, graph_.least_keys});
+    const bool derived = graph_.keys && keys != graph_.least_keys;
+    choices_.choose(
+        "workload.keys.count", fmt::format("{:.0f}", std::min(rounded(keys), kMostKeys)),
+        derived ? Basis::kDerived : Basis::kGuessed,
+        derived ? fmt::format("{}{:.0f} results per window", keys > results ? "enough for an even load; " : "", results)
+        : keys == even ? "Flink does not report the number of keys"
+                       : "for the output rate of joins, sessions and deduplications");
+  }
+
+  /// Sets the cost per record so that the busiest task has the real job's load at the measured rates.
+  void fit_costs(scenarios::Scenario scenario) {
+    const std::string key = "engine.costs.per_record";
+    if (choices_.given(key) || choices_.given("job.busy")) return;
+    const bool measured = graph_.utilisation > 0;
+    pipeline::pipeline_of(scenario).source_workloads.clear();
+    for (const SourceRate& source : sources_) {
+      pipeline::pipeline_of(scenario).source_workloads.push_back({source.name, pipeline::workload_of(scenario)});
+      const double rate = measured ? source.measured : source.rate;
+      pipeline::pipeline_of(scenario).source_workloads.back().workload.rate = {
+          static_cast<uint64_t>(std::clamp(rate * 3600, 1.0, 1e18))};
+    }
+    pipeline::engine_of(scenario).costs.per_record = CpuTime::of(1_ms);
+    const barrier::Utilisation unit = barrier::utilisation_of(scenario);
+    const double seconds =
+        std::min(1e-3 * (measured ? graph_.utilisation / unit.task : kGuessedLoad / unit.share()), 1e4);
+    choices_.choose(key, format_option(CpuTime{std::max(1ll, std::llround(rounded(seconds) * 1e12))}),
+                    measured ? Basis::kDerived : Basis::kGuessed,
+                    measured ? fmt::format("busy time per record of {}", graph_.busiest)
+                             : "for a load of 50 %; Flink reports no busy time");
+    if (measured) name_load_differences(scenario, seconds);
+    if (graph_.utilisation > 0.95 && load_.doubt.empty())
+      choices_.remark(
+          fmt::format("{} is busy {:.0f} % of the time. If the job is falling behind, its input rate is higher than "
+                      "the measured one.",
+                      graph_.busiest, 100 * graph_.utilisation));
+  }
+
+  void name_load_differences(const scenarios::Scenario& scenario, double cost) {
+    const std::vector<double> rates = barrier::input_rates(scenario);
+    const auto& vertices = pipeline::job_of(scenario).vertices;
+    for (const SimulatedTask& task : graph_.tasks) {
+      const auto head = std::ranges::find(vertices, task.head, &engine::VertexSpec::name);
+      if (head == vertices.end()) continue;
+      const double load =
+          rates[static_cast<size_t>(head - vertices.begin())] * task.operators * cost / task.parallelism;
+      if (!task.load)
+        choices_.not_simulated(fmt::format("the load of '{}' (unknown: Flink reports no busy time for it)", task.head));
+      else if (std::abs(load - *task.load) > kLoadDifference)
+        choices_.not_simulated(fmt::format("the load of '{}' ({:.0f} % in Flink, {:.0f} % in the simulation)",
+                                           task.head, 100 * *task.load, 100 * load));
+    }
+  }
+
+  /// The largest operator gets the state that the others leave.
+  void choose_state() {
+    const uint64_t total = job_.checkpoints ? job_.checkpoints->state_bytes : 0;
+    if (total == 0 || graph_.state_bytes.empty() || choices_.given("job.state") ||
+        choices_.given("engine.weight.state"))
+      return;
+    const bool partial = state_size_is_partial(job_);
+    choices_.choose(
+        "job.state", size_text(total), partial ? Basis::kGuessed : Basis::kDerived,
+        partial ? "a lower bound: state_size of one checkpoint" : "/checkpoints: latest.completed.state_size");
+    if (partial)
+      choices_.not_simulated(
+          "the full state size (before 1.15, Flink counts only the new files of an incremental checkpoint; set "
+          "job.state to the size of a savepoint)");
+    const auto largest = std::ranges::max_element(graph_.state_bytes, {}, [](const auto& each) { return each.second; });
+    for (const auto& [name, bytes] : graph_.state_bytes)
+      if (bytes != 0 && bytes < total && name != largest->first)
+        choices_.choose("job.operators." + name + ".state", size_text(bytes), Basis::kRead,
+                        "/checkpoints/details: state_size");
+  }
+
+  /// A worker dies half an interval after a checkpoint.
+  std::string faults() const {
+    return fmt::format(
+        "faults:\n  - {{id: worker-dies, on: {{event: checkpoint.completed, nth: {}, after: {}}}, "
+        "kill: any 1 of owner-of(*), restart_after: {}}}\n",
+        checkpoints_before_failure(), format_option(rounded(interval() / 2)),
+        format_option(choices_.value_of("failures.restart_after", 30_s)));
+  }
+
+  Result<scenarios::Scenario> build() const {
+    scenarios::Scenario bare = barrier::barrier_scenario();
+    bare.name = scenarios::as_scenario_name(job_.name);
+    if (bare.name.empty()) bare.name = "imported";
+    bare.summary = fmt::format("The Flink job '{}' loses a worker.", job_.name);
+    pipeline::job_of(bare) = graph_.job;
+    std::vector<std::string> settings;
+    for (const Choice& choice : choices_.all()) settings.push_back(choice.key + "=" + choice.value);
+    scenarios::ReadResult read =
+        systems::read_scenario_text("the imported job", scenarios::write_scenario(bare) + faults(), settings);
+    if (!read.scenario)
+      return make_error(ErrorCode::kInvalid,
+                        "the imported settings are not a valid scenario; correct them with --set:\n" +
+                            scenarios::render(read.problems));
+    std::ranges::copy(choices_.omissions(), std::back_inserter(read.scenario->not_simulated));
+    read.scenario->guessed = choices_.guessed_keys();
+    if (!choices_.given("flink_set_in_job"))
+      pipeline::pipeline_of(*read.scenario).flink_set_in_job = choices_.options_set_in_job();
+    return std::move(*read.scenario);
+  }
+
+  static constexpr double kUsualDowntime = 50;  ///< seconds: detection, a new worker, and the restart
+
+  const FlinkJob& job_;
+  const RealInputs& files_;
+  const JobLoad load_;
+  const ClusterSize size_;
+  FlinkChoices choices_;
+  std::vector<SourceRate> sources_;
+  JobGraph graph_;
+  double busy_cores_ = 0;   ///< of a real worker
+  double rate_ = 0;         ///< records per second of all sources together
+  double rate_factor_ = 1;  ///< that rate as a multiple of the one at which the load was measured
+};
+
+}  // namespace
+
+Result<Mapping> map_job(const FlinkJob& job, const std::vector<std::string>& settings, const RealInputs& files) {
+  // Flink's defaults depend on the version, so a given version applies before anything is chosen.
+  FlinkJob versioned = job;
+  Choices choices(settings);
+  versioned.version = choices.value_of("flink_version", job.version);
+  add_flink_files(files, versioned, choices);
+  return Mapper(versioned, files, choices).map();
+}
+
+}  // namespace wavetank::imports

@@ -1,0 +1,88 @@
+// Whatever no step has imported is named. The tables here only improve the wording: an option that is in neither of
+// them is named by its key.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <set>
+
+#include "env/escape.h"
+#include "import/flink/choice.h"
+#include "import/flink/flink_text.h"
+
+namespace wavetank::imports {
+namespace {
+
+/// An option that selects a mode, and the value with which Flink behaves as the simulation does.
+struct ModeOption {
+  const char* name;
+  std::string_view simulated;
+  const char* feature;
+  const char* remedy = "";
+};
+
+constexpr ModeOption kModeOptions[] = {
+    {"jobmanager.scheduler", "default", "the scheduler", "; engine.scheduler.mode can simulate it"},
+    {"scheduler-mode", "", "reactive rescaling", "; engine.scheduler.mode can simulate it"},
+    {"taskmanager.network.memory.buffer-debloat.enabled", "false", "buffer debloating"},
+};
+
+/// Options about deployment, of which a cluster has dozens. They are named by these patterns.
+constexpr const char* kOptionFamilies[] = {"blob.*",
+                                           "env.*",
+                                           "historyserver.*",
+                                           "jobmanager.memory.*",
+                                           "jobmanager.rpc.*",
+                                           "kubernetes.*",
+                                           "metrics.*",
+                                           "rest.*",
+                                           "security.*",
+                                           "taskmanager.memory.*",
+                                           "web.*",
+                                           "yarn.*",
+                                           "$internal.*",
+                                           "*host",
+                                           "*port"};
+
+void name_execution_config(const FlinkJob& job, FlinkChoices& choices) {
+  // The graph has the parallelism, and the measured cost of a record includes the effect of object reuse.
+  const std::set<std::string> kAccounted = {"restart-strategy", "job-parallelism", "object-reuse-mode", "user-config"};
+  for (const std::string& field : job.execution_config.fields())
+    if (!kAccounted.contains(field) && job.execution_config[field].text() != "PIPELINED")
+      choices.not_simulated(fmt::format("the job's execution setting {}", escape::excerpt(field)));
+  std::vector<std::string> parameters = job.execution_config["user-config"].fields();
+  for (std::string& parameter : parameters) parameter = escape::excerpt(parameter, 100);
+  if (!parameters.empty()) choices.not_simulated(fmt::format("job parameters: {}", fmt::join(parameters, ", ")));
+}
+
+}  // namespace
+
+void name_other_options(FlinkChoices& choices) {
+  name_remaining("Flink", choices.options().properties(), kOptionFamilies, choices);
+}
+
+void name_modes(FlinkChoices& choices) {
+  for (const ModeOption& mode : kModeOptions) {
+    const auto set = choices.options().take(mode.name);
+    if (!set) continue;
+    const std::string value = escape::excerpt(lower_case(set->value));
+    // "ng" is the earlier name of the default scheduler.
+    if (value == mode.simulated || value == "ng") continue;
+    const std::string feature = mode.simulated == "default" ? fmt::format("the {} scheduler", value) : mode.feature;
+    choices.not_simulated(fmt::format("{} ({}: {}{})", feature, set->key, value, mode.remedy));
+  }
+}
+
+void name_remaining_settings(const FlinkJob& job, FlinkChoices& choices) {
+  name_execution_config(job, choices);
+  choices.not_simulated(
+      "settings that Flink does not report: the connectors' guarantees and transaction timeout, watermark strategies, "
+      "and other options set in the job");
+  // /taskmanagers and the job graph have the values that are in effect.
+  for (const char* name : {"taskmanager.numberOfTaskSlots", "parallelism.default"}) choices.options().take(name);
+  name_other_options(choices);
+  if (!job.missing.empty())
+    choices.not_simulated(fmt::format("whatever these missing responses contain: {}", fmt::join(job.missing, ", ")));
+}
+
+}  // namespace wavetank::imports

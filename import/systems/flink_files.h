@@ -1,0 +1,12 @@
+// A Flink job's configuration files and manifests, alone or beside its REST responses.
+#pragma once
+
+#include "import/flink/flink_job.h"
+#include "import/importer.h"
+
+namespace wavetank::imports {
+
+/// Adds the options and the version that `job` lacks. A value that is unknown or malformed is asked for.
+void add_flink_files(const RealInputs& inputs, FlinkJob& job, Choices& choices);
+
+}  // namespace wavetank::imports

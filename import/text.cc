@@ -1,0 +1,58 @@
+// Small text functions that all readers use.
+#include "import/text.h"
+
+#include <algorithm>
+#include <cctype>
+
+namespace wavetank::imports {
+
+std::string lower_case(std::string_view text) {
+  std::string lower(text);
+  for (char& c : lower) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  return lower;
+}
+
+std::string replaced(std::string text, std::string_view what, std::string_view with) {
+  std::string out;
+  size_t from = 0;
+  for (size_t at = text.find(what); at != std::string::npos; at = text.find(what, from)) {
+    out.append(text, from, at - from).append(with);
+    from = at + what.size();
+  }
+  return from == 0 ? std::move(text) : out.append(text, from);
+}
+
+std::optional<std::string> between(std::string_view text, std::string_view before, std::string_view after) {
+  const size_t place = text.find(before);
+  if (place == std::string_view::npos) return {};
+  text.remove_prefix(place + before.size());
+  const size_t end = text.find(after);
+  if (end == std::string_view::npos) return {};
+  return std::string(text.substr(0, end));
+}
+
+std::string trimmed(std::string_view text) {
+  text.remove_prefix(std::min(text.find_first_not_of(" \t\f\n"), text.size()));
+  return std::string(text.substr(0, text.find_last_not_of(" \t\f\n") + 1));
+}
+
+std::vector<std::string> lines_of(std::string_view text) {
+  std::vector<std::string> lines;
+  while (!text.empty()) {
+    lines.emplace_back(text.substr(0, text.find('\n')));
+    text.remove_prefix(std::min(text.size(), lines.back().size() + 1));
+  }
+  return lines;
+}
+
+std::vector<std::string> words_of(std::string_view text, std::string_view separators) {
+  std::vector<std::string> words;
+  while (!text.empty()) {
+    const std::string_view word = text.substr(0, text.find_first_of(separators));
+    if (!word.empty()) words.emplace_back(word);
+    text.remove_prefix(std::min(text.size(), word.size() + 1));
+  }
+  return words;
+}
+
+}  // namespace wavetank::imports
