@@ -126,6 +126,8 @@ int report_file(const Request& request) {
   const std::string& path = request.paths.front();
   const Result<reports::JsonValue> document = read_json_file(path);
   if (!document) return complain_of(document.error().message);
+  if (const reports::JsonValue* const tuning = document->find("tuning"))
+    return report_tuning(request, reports::read_tuning(*tuning));
   if (reports::kTuningSchema.is_kind_of(*document)) return report_tuning(request, reports::read_tuning(*document));
   if (reports::kSizingSchema.is_kind_of(*document)) return report_tuning(request, reports::read_sizing(*document));
   if (reports::kVariantsSchema.is_kind_of(*document)) return report_variants(request, *document);

@@ -5,7 +5,7 @@
 #include "systems/barrier/search/job_generator.h"
 #include "systems/built_in.h"
 #include "systems/fidelity.h"
-#include "tuning/figures.h"
+#include "tuning/measure/metrics.h"
 
 namespace wavetank::cli {
 

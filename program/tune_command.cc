@@ -15,9 +15,8 @@
 #include "cli/output.h"
 #include "env/escape.h"
 #include "program/commands.h"
-#include "program/tune_by_runs.h"
 #include "program/tune_progress.h"
-#include "program/variant_runs.h"
+#include "program/tune_variants.h"
 #include "reports/page/page.h"
 #include "reports/sizing.h"
 #include "reports/tune_json.h"
@@ -46,6 +45,7 @@ struct TuneRequest {
   std::string objective;
   std::vector<std::string> limits;
   bool size = false;
+  bool copies = false;
   bool backfill = false;
   std::string budget;
   uint64_t most_runs = 0;
@@ -63,13 +63,15 @@ void describe_tune(CLI::App& tune, TuneRequest& own, Request& request, OptionTex
                   "A scenario key and the values to try; repeatable (default: a range of checkpoint intervals)")
       ->type_name("KEY=A..B|a,b,c")
       ->allow_extra_args(false);
-  tune.add_option("--objective", own.objective, "The metric or formula to minimise (default: capacity_lost)")
+  tune.add_option("--objective", own.objective,
+                  "The metric or formula to minimise (default: capacity_lost, or recovery time plus latency)")
       ->type_name("EXPR");
   tune.add_option("--subject-to", own.limits, "A limit that the recommendation must meet; repeatable")
       ->type_name("\"A < B\"")
       ->allow_extra_args(false);
   tune.add_flag("--size", own.size,
-                "Find the cheapest workers, parallelism, copies, checkpoints and heartbeats that meet the limits");
+                "Find the cheapest workers, parallelism, checkpoints and heartbeats that meet the limits");
+  tune.add_flag("--copies", own.copies, "With --size, also try several independent copies of the pipeline");
   tune.add_option("--measured", own.measured,
                   "Measurements of the real job to compare with: checkpoint_duration, state, restart, utilisation")
       ->type_name("NAME=VALUE,...");
@@ -87,11 +89,9 @@ void describe_tune(CLI::App& tune, TuneRequest& own, Request& request, OptionTex
   tune.add_option("--worlds", own.worlds,
                   "Cache simulation results in DIR, to resume after an interruption or share the work among machines")
       ->type_name("DIR");
-  tune.add_option("--shard", texts.shard,
-                  "This machine's number among those that share --worlds; used to estimate the remaining time")
+  tune.add_option("--shard", texts.shard, "This machine's number among those that share --worlds")
       ->type_name("2/4|auto");
-  tune.add_flag("-v,--verbose", request.verbose,
-                "Also print every column, the sensitivity table and the analytical optimum");
+  tune.add_flag("-v,--verbose", request.verbose, "Also print every column and the analytical optimum");
   add_output(tune, "--json", own.json, "Write the results as JSON");
   add_output(tune, "--html", own.html, "Write the results as an HTML report");
   add_settings(tune, request);
@@ -157,7 +157,7 @@ std::vector<std::string> advice(const std::string& file, const std::vector<std::
                                 const std::optional<barrier::CheckpointDurations>& durations) {
   const scenarios::ReadResult read = systems::read_scenario(file, settings);
   std::vector<std::string> sentences;
-  if (read.scenario)
+  if (read.scenario && barrier::is_barrier(*read.scenario))
     for (const scenarios::Problem& problem : barrier::job_lints(*read.scenario, durations))
       sentences.push_back(fmt::format("{}; {}.", problem.message, problem.hint));
   if (read.scenario) std::ranges::move(scenarios::without_effect(*read.scenario), std::back_inserter(sentences));
@@ -209,14 +209,15 @@ int exit_code(const Sizing& sizing) {
 
 /// Prints a tuning or a sizing, writes its files, and returns the exit code.
 template <class Found>
-int publish_tuning(const Request& request, const TuneRequest& own, Found& found) {
+int publish_tuning(const Request& request, const TuneRequest& own, Found& found,
+                   const std::function<std::string()>& as_json) {
   found.date = date_of_run();
   if (dates_are_fixed()) found.wall_time = {};
   // Only sentences are wrapped: a broken line of configuration could not be pasted.
   say(reports::render_tuning(found,
                              {.color = colors(request), .verbose = request.verbose, .columns = columns(request)}),
       0);
-  const bool json = own.json.empty() || write_or_complain(own.json, reports::to_json(found));
+  const bool json = own.json.empty() || write_or_complain(own.json, as_json());
   const bool html = own.html.empty() || write_or_complain(own.html, reports::html_page(found, version_line()));
   const int code = exit_code(found);
   return code == kInterrupted || (json && html) ? code : kOwnFailure;
@@ -235,22 +236,25 @@ int size_scenario(const Request& request, const TuneRequest& own, const std::str
     std::ranges::copy(sizing.setups[*sizing.recommended].settings, std::back_inserter(settings));
   }
   std::ranges::move(advice(file, settings, std::nullopt), std::back_inserter(sizing.notes));
-  return publish_tuning(request, own, sizing);
+  return publish_tuning(request, own, sizing, [&] { return reports::to_json(sizing); });
 }
 
-int tune_other_system(const Request& request, const TuneRequest& own, const scenarios::Scenario& scenario,
-                      TuneOptions options) {
-  if (own.size) {
-    print_error("--size applies only to the barrier engine; try sizes of {} with --param cluster.workers.count=A,B",
-                scenario.system.kind().name);
-    return kUsageError;
+/// Why these options do not apply to the scenario; "" if they do.
+std::string tune_refusal(const TuneRequest& own, const scenarios::Scenario& scenario) {
+  if (!barrier::is_barrier(scenario)) {
+    if (own.size)
+      return fmt::format(
+          "--size applies only to the barrier engine; try sizes of {} with --param cluster.workers.count=A,B",
+          scenario.system.kind().name);
+    return own.backfill || !own.measured.empty() ? "--backfill and --measured apply only to the barrier engine" : "";
   }
-  if (own.backfill || !own.measured.empty() || !own.worlds.empty()) {
-    print_error("--backfill, --measured and --worlds apply only to the barrier engine");
-    return kUsageError;
-  }
-  options.objective = own.objective;
-  return tune_by_runs(request, scenario, options, own.json, own.html);
+  if (!own.size && tuning::setup_of(scenario).size.copies > 1)
+    return "without --size, tune simulates a single copy of a pipeline; add --size, use `wavetank compare --vary`, or "
+           "tune one copy with --set copies.count=1 and its share of workload.rate";
+  if (!own.size && pipeline::can_rescale(pipeline::pipeline_of(scenario), pipeline::engine_of(scenario)))
+    return "without --size, tune assumes a fixed parallelism; add --size, use `wavetank compare --vary`, or add --set "
+           "'rescale=[]' --set engine.scheduler.mode=default";
+  return {};
 }
 
 int tune_scenario(const Request& request, const TuneRequest& own) {
@@ -260,7 +264,8 @@ int tune_scenario(const Request& request, const TuneRequest& own) {
   const std::string file = scenario_file(request);
   if (file.empty()) return kUsageError;
   options.parameters = own.parameters;
-  if (!own.objective.empty()) options.objective = own.objective;
+  options.objective = own.objective;
+  options.copies = own.copies;
   options.limits = own.limits;
   options.settings = request.settings;
   options.backfill = own.backfill;
@@ -269,39 +274,28 @@ int tune_scenario(const Request& request, const TuneRequest& own) {
   options.jobs =
       request.jobs != 0 ? request.jobs : static_cast<uint32_t>(std::clamp(::sysconf(_SC_NPROCESSORS_ONLN), 1l, 1024l));
   options.worlds = own.worlds;
-  options.machines = request.shard.count;
   if (!options.worlds.empty()) options.program = build_identity();
   options.stop = stop;
   if (const scenarios::ReadResult read = systems::read_scenario(file, request.settings); read.scenario) {
     protect_scenario_files(*read.scenario);
     if (!spares_inputs()) return kUsageError;
-    if (!barrier::is_barrier(*read.scenario)) return tune_other_system(request, own, *read.scenario, options);
-    if (!own.size && tuning::setup_of(*read.scenario).size.copies > 1) {
-      print_error(
-          "without --size, tune simulates a single copy of a pipeline; add --size, use `wavetank compare --vary`, or "
-          "tune one copy with --set copies.count=1 and its share of workload.rate");
+    if (const std::string refusal = tune_refusal(own, *read.scenario); !refusal.empty()) {
+      print_error("{}", refusal);
       return kUsageError;
     }
-    if (!own.size &&
-        pipeline::can_rescale(pipeline::pipeline_of(*read.scenario), pipeline::engine_of(*read.scenario))) {
-      print_error(
-          "without --size, tune assumes a fixed parallelism; add --size, use `wavetank compare --vary`, or add --set "
-          "'rescale=[]' --set engine.scheduler.mode=default");
-      return kUsageError;
-    }
-  } else if (read.draft && !barrier::is_barrier(*read.draft)) {
-    fmt::print(stderr, "{}", scenarios::render(read.problems));
-    return kUsageError;
   }
   if (own.size) return size_scenario(request, own, file, options);
   const PlannedTune planned = plan_tune(file, options);
   if (refused(planned)) return kUsageError;
-  Tuning tuning = [&] {
+  tuning::TuneOutcome outcome = [&] {
     TuneProgress progress(stderr, terminal(STDERR_FILENO, request));
     return tuning::tune(*planned.plan, options, progress);
   }();
-  std::ranges::move(advice(file, tuning), std::back_inserter(tuning.notes));
-  return publish_tuning(request, own, tuning);
+  std::ranges::move(advice(file, outcome.tuning), std::back_inserter(outcome.tuning.notes));
+  return publish_tuning(request, own, outcome.tuning, [&] {
+    return barrier::is_barrier(planned.plan->base) ? reports::to_json(outcome.tuning)
+                                                   : variants_json(*planned.plan, outcome);
+  });
 }
 
 }  // namespace
@@ -319,6 +313,7 @@ ExtraCommand tune_command() {
                 (!own->parameters.empty() || !own->objective.empty() || !own->measured.empty() || own->backfill))
               return "--size chooses its own parameters and minimises cores, so it takes no --param, --objective, "
                      "--measured or --backfill; use --set to change the scenario";
+            if (own->copies && !own->size) return "--copies needs --size";
             return request.shard_given && own->worlds.empty()
                        ? "--shard needs --worlds DIR, a directory that all shards share"
                        : "";

@@ -32,15 +32,10 @@ std::string progress_text(const TuneStep& step) {
       fmt::format("{}: {} of {}", step.what, step.finished, reports::counted(step.planned, "simulation"));
   // Less than a second starts no world; those under way still come to their end.
   if (step.most && *step.most < 1_s) return text + "; the budget has run out";
-  if (step.then && step.finished > 0) {
-    const Duration each = step.elapsed / static_cast<int64_t>(step.finished);
-    Duration left = each * static_cast<int64_t>(step.planned - step.finished) + *step.then;
-    if (step.most) left = std::min(left, *step.most);
-    text += fmt::format("; about {} left", for_people(left));
-    if (step.most && *step.most > left) text += fmt::format(", at most {}", for_people(*step.most));
-  } else if (step.most) {
-    text += fmt::format("; at most {} left", for_people(*step.most));
-  }
+  if (step.finished > 0 && step.finished < step.planned)
+    text += fmt::format("; about {} for this step", for_people(step.elapsed / static_cast<int64_t>(step.finished) *
+                                                               static_cast<int64_t>(step.planned - step.finished)));
+  if (step.most) text += fmt::format("; at most {} left", for_people(*step.most));
   return text;
 }
 

@@ -9,7 +9,7 @@
 
 namespace wavetank::cli {
 
-/// "simulating 8 failures for 5 candidates: 12 of 40 simulations; about 90 s left, at most 200 s".
+/// "simulating 8 failures for 5 candidates: 12 of 40 simulations; at most 200 s left".
 std::string progress_text(const tuning::TuneStep& step);
 
 /// Writes to `out`, which it does not own.

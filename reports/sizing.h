@@ -25,7 +25,8 @@ Result<tuning::Sizing> read_sizing(const JsonValue& document);
 // What the terminal and the page have in common. A table's first row is its header.
 using SizingTable = std::vector<std::vector<std::string>>;
 inline constexpr std::string_view kSetupLegend =
-    "Cost is the cores of all workers. 2+1 is two workers and a spare; 2 × 3 is two copies of three.";
+    "Cores are those of the workers; machines include coordinators, brokers and stores. 2+1 is two workers and a "
+    "spare.";
 
 /// "3 workers (1 spare), parallelism 4, aligned checkpoints every 4s, heartbeat every 1s with a timeout of 15s".
 std::string setup_words(const tuning::SizedSetup& setup);
@@ -38,7 +39,6 @@ SizingTable setup_table(const tuning::Sizing& sizing);
 SizingTable resource_table(const tuning::Bottleneck& bottleneck);
 /// The largest recovery time on a chart's axis; 0 if no setup has one.
 double charted_recovery(const tuning::Sizing& sizing);
-/// The command that runs the recommended setup with other seeds.
-std::string sizing_check_command(const tuning::Sizing& sizing);
+inline constexpr const char* kSizingCommandsTitle = "To repeat the worst runs, with and without a failure";
 
 }  // namespace wavetank::reports

@@ -33,6 +33,10 @@ class SizingReport {
         columns_(options.columns == 0 ? kSizingColumns : std::min(options.columns, kSizingColumns)) {}
 
   std::string render() && {
+    if (!sizing_.answer.empty()) {
+      line(fmt::format("{}", fmt::join(sizing_.answer, " ")));
+      text_ += "\n";
+    }
     text_ += wrapped(
         ink_.strong(escape::terminal(sizing_.scenario)) +
             escape::terminal(fmt::format(": the cheapest setup for {}, subject to {}",
@@ -49,9 +53,7 @@ class SizingReport {
     for (const std::string& note : sizing_.notes) line("  - " + note);
     verbatim("Scenario settings", sizing_.engine_lines);
     verbatim(flink_title(sizing_.flink_version), sizing_.flink_lines);
-    if (sizing_.recommended)
-      verbatim("To check the recovery time, and the latency without failures",
-               {sizing_check_command(sizing_), sizing_check_command(sizing_) + " --set 'faults=[]'"});
+    verbatim(kSizingCommandsTitle, sizing_.commands);
     text_ += fmt::format("\n{}, {}, ", counted(sizing_.setups_tried, "setup"), counted(sizing_.runs, "simulation"));
     if (sizing_.wall_time > Duration{}) text_ += fmt::format("{} wall time, ", for_people(sizing_.wall_time));
     return text_ + fmt::format("seed {}\n", sizing_.seed);
@@ -100,7 +102,7 @@ class SizingReport {
     if (sizing_.setups.empty()) return;
     section("The best setup of each size");
     table(setup_table(sizing_));
-    text_ += ink_.faint(fmt::format("  {}", kSetupLegend)) + "\n";
+    text_ += wrapped(ink_.faint(fmt::format("  {}", kSetupLegend)) + "\n", columns_);
     std::map<std::string, std::vector<std::string>> rejected;
     for (size_t place = 0; place < sizing_.setups.size(); ++place)
       if (const std::string& trouble = sizing_.setups[place].trouble;

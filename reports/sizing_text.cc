@@ -5,8 +5,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "env/escape.h"
-#include "env/program_name.h"
 #include "reports/ink.h"
 #include "reports/sizing.h"
 #include "wavetank/option.h"
@@ -40,7 +38,8 @@ std::string setup_verdict(const Sizing& sizing, size_t place) {
   else if (setup.verdict == SizedSetup::Verdict::kRejected)
     text = setup.trouble.starts_with("cannot keep up") ? "✗ cannot keep up" : "✗ rejected";
   else if (setup.verdict == SizedSetup::Verdict::kMisses)
-    text = missed.empty() ? "? not measured" : fmt::format("✗ {}", fmt::join(missed, ", "));
+    text = missed.empty() ? "? not measured"
+                          : fmt::format("{} {}", setup.near_miss ? "≈ near miss:" : "✗", fmt::join(missed, ", "));
   else
     text = setup.verdict == SizedSetup::Verdict::kUnconfirmed ? "? not confirmed" : "✓";
   return text + (sizing.closest == place ? " (closest)" : "") + (setup.current ? " (current)" : "");
@@ -69,7 +68,7 @@ std::string setup_label(size_t place) {
 
 SizingTable setup_table(const Sizing& sizing) {
   const std::string statistic = sizing.recovery_metric.substr(sizing.recovery_metric.find('.') + 1);
-  SizingTable rows{{"", "cores", "workers", "parallelism", "checkpoints", "heartbeat", "latency p99",
+  SizingTable rows{{"", "cores", "machines", "workers", "parallelism", "checkpoints", "heartbeat", "latency p99",
                     "recovery " + statistic, "limits"}};
   for (size_t place = 0; place < sizing.setups.size(); ++place) {
     const SizedSetup& setup = sizing.setups[place];
@@ -77,7 +76,9 @@ SizingTable setup_table(const Sizing& sizing) {
     if (setup.spare_workers > 0) workers += fmt::format("+{}", setup.spare_workers);
     if (setup.copies > 1)
       workers = fmt::format("{} × {}", setup.copies, setup.spare_workers > 0 ? fmt::format("({})", workers) : workers);
-    rows.push_back({setup_label(place), std::to_string(setup.cores), workers, std::to_string(setup.parallelism),
+    rows.push_back({setup_label(place), std::to_string(setup.cores),
+                    setup.machines == 0 ? "–" : std::to_string(setup.machines), workers,
+                    std::to_string(setup.parallelism),
                     format_option(setup.checkpoint_interval) +
                         (setup.checkpoint_mode == "aligned" ? "" : " " + setup.checkpoint_mode),
                     format_option(setup.heartbeat_interval) + "/" + format_option(setup.heartbeat_timeout),
@@ -104,13 +105,6 @@ double charted_recovery(const Sizing& sizing) {
   const double limit = sizing.recovery_limit.value_or(0);
   // One hopeless setup must not squeeze the others together.
   return 1.05 * std::clamp(times.back(), limit, std::max(2.5 * times[times.size() / 2], 1.5 * limit));
-}
-
-std::string sizing_check_command(const Sizing& sizing) {
-  std::string command = fmt::format("{} run {} --seeds 30", program_command(), escape::shell(sizing.path));
-  for (const auto* settings : {&sizing.settings, &sizing.setups[*sizing.recommended].settings})
-    for (const std::string& setting : *settings) command += " --set " + escape::shell(setting);
-  return command;
 }
 
 }  // namespace wavetank::reports

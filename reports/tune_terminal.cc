@@ -46,7 +46,7 @@ class CandidateTable {
       for (const std::string& value : candidate.values) row.push_back(escape::terminal(value));
       row.resize(leading_);
       if (candidate.metrics.empty())
-        row.emplace_back(candidate.fate == Candidate::Fate::kBroken ? "rejected" : "not measured");
+        row.emplace_back(candidate.fate == Candidate::Fate::kUnmeasured ? "not measured" : "rejected");
       else
         std::ranges::move(candidate_cells(tuning, candidate), std::back_inserter(row));
     }
@@ -115,7 +115,9 @@ class TuningReport {
         columns_(options.columns == 0 ? kTuningColumns : std::min(options.columns, kTuningColumns)) {}
 
   std::string render() && {
+    if (!tuning_.answer.empty()) line(in_one_line(tuning_.answer) + "\n");
     heading();
+    confirmation();
     if (!recommendation_.given) {
       text_ += "\n" + ink_.bad("No recommendation") + "\n";
       sentences(recommendation_.words);
@@ -127,8 +129,8 @@ class TuningReport {
     if (verbose_) closed_forms();
     if (!tuning_.notes.empty()) section("Notes");
     sentences(tuning_.notes);
-    lines_to_paste("Scenario settings", recommendation_.engine_lines);
-    lines_to_paste(flink_title(recommendation_.flink_version), recommendation_.flink_lines);
+    for (const auto& [title, lines] : configuration_lines(tuning_)) lines_to_paste(title, lines);
+    for (const auto& [title, lines] : repeat_commands(tuning_)) lines_to_paste(title, lines);
     text_ += fmt::format("\n{}, ", counted(tuning_.runs, "simulation"));
     if (tuning_.wall_time > Duration{}) text_ += fmt::format("{} wall time, ", for_people(tuning_.wall_time));
     text_ += fmt::format("seed {}\n", tuning_.seed);
@@ -150,6 +152,16 @@ class TuningReport {
     if (!tuning_.pause_model.empty()) line("GC pauses: " + escape::terminal(tuning_.pause_model));
   }
 
+  void confirmation() {
+    const std::vector<std::vector<std::string>> rows = confirmation_table(tuning_);
+    if (!rows.empty()) section("Confirmed by plain runs with new seeds");
+    for (const std::vector<std::string>& row : rows) {
+      const std::string text =
+          fmt::format("  {}{}{}", padded(row[0], 31), row.size() > 2 ? padded(row[1], 12) : "", row.back());
+      text_ += (&row == &rows.front() ? ink_.faint(text) : text) + "\n";
+    }
+  }
+
   void table() {
     if (std::ranges::all_of(tuning_.candidates, [](const Candidate& one) { return one.metrics.empty(); })) return;
     CandidateTable table(tuning_);
@@ -158,7 +170,8 @@ class TuningReport {
       for (const std::string_view name : kOptionalColumns)
         if (table.width() > columns_) table.remove(name);
     }
-    text_ += "\n" + table.text(ink_);
+    section("Candidates, with the seeds of the search");
+    text_ += table.text(ink_);
     static constexpr std::pair<std::string_view, std::string_view> kMarks[] = {
         {"→", "recommended"}, {"≈", "about as good"}, {"?", "limit undecided"}, {"✗", "rejected"}};
     std::string legend;
@@ -173,7 +186,7 @@ class TuningReport {
   void answer() {
     section("Recommendation");
     sentences(recommendation_.words);
-    if (was_measured_again(tuning_))
+    if (!measured_again(tuning_).empty())
       sentences({verbose_ ? measured_again(tuning_) : "This figure includes a second measurement with new seeds."});
     if (const std::string apart = separation(tuning_); !apart.empty() && (verbose_ || !recommendation_.separated))
       sentences({apart});

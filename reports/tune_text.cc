@@ -35,6 +35,16 @@ std::string value_of(const Candidate& candidate, const char* name) {
   return metric == nullptr ? "–" : in_words(metric->unit, metric->estimate.value);
 }
 
+bool has_checkpoints(const Tuning& tuning) {
+  return std::ranges::any_of(tuning.candidates,
+                             [](const Candidate& one) { return find_metric(one, "overhead") != nullptr; });
+}
+
+void remove_checkpoint_columns(std::vector<std::string>& row) {
+  row.erase(row.end() - 2);
+  row.erase(row.begin() + 1);
+}
+
 bool tunes_heartbeats(const Tuning& tuning) {
   return std::ranges::any_of(tuning.parameters, [](const auto& parameter) {
     return parameter.key.starts_with("engine.heartbeat.") || parameter.key.starts_with("failures.pauses.");
@@ -67,7 +77,9 @@ std::string_view candidate_mark(const Tuning& tuning, size_t place) {
 }
 
 std::vector<std::string> candidate_columns(const Tuning& tuning) {
-  std::vector<std::string> names{tuning.objective == "capacity_lost" ? "capacity lost" : tuning.objective,
+  std::vector<std::string> names{tuning.objective == "capacity_lost" ? "capacity lost"
+                                 : tuning.objective.size() > 24      ? "objective"
+                                                                     : tuning.objective,
                                  "overhead",
                                  "downtime",
                                  "rework",
@@ -76,6 +88,7 @@ std::vector<std::string> candidate_columns(const Tuning& tuning) {
                                  "output gap",
                                  "checkpoint",
                                  "simulations"};
+  if (!has_checkpoints(tuning)) remove_checkpoint_columns(names);
   if (tunes_heartbeats(tuning)) names.insert(names.begin() + 1, "GC failovers");
   return names;
 }
@@ -91,6 +104,7 @@ std::vector<std::string> candidate_cells(const Tuning& tuning, const Candidate& 
       value_of(candidate, "output_gap"),
       value_of(candidate, "checkpoint_duration.p50"),
       std::to_string(candidate.runs)};
+  if (!has_checkpoints(tuning)) remove_checkpoint_columns(cells);
   if (tunes_heartbeats(tuning)) cells.insert(cells.begin() + 1, value_of(candidate, "pause_failovers_per_year"));
   return cells;
 }
@@ -113,13 +127,55 @@ std::string sensitivity_case(const SensitivityRow& row) {
   return row.cost == "your figures" ? "your measurements" : fmt::format("{} × {:g}", row.cost, row.factor);
 }
 
+std::vector<std::vector<std::string>> confirmation_table(const Tuning& tuning) {
+  if (!was_measured_again(tuning) || !tuning.current) return {};
+  static constexpr std::pair<const char*, const char*> kRows[] = {
+      {"longest output gap", "output_gap"},      {"mean recovery", "recovery_time.mean"},
+      {"longest recovery", "recovery_time.max"}, {"mean restore", "recovery.restore"},
+      {"fault-free latency p99", "latency.p99"}, {"checkpoint overhead", "overhead"},
+      {"capacity lost", "capacity_lost"}};
+  const Candidate& fresh = tuning.recommendation.fresh;
+  std::vector<std::vector<std::string>> rows{{"figure", "current", "recommended"}};
+  for (const auto& [label, metric] : kRows)
+    if (find_metric(fresh, metric) != nullptr)
+      rows.push_back({label, value_of(*tuning.current, metric), value_of(fresh, metric)});
+  const auto runs = [](const Candidate& one) { return fmt::format("{} / {}", one.failures, one.runs - one.failures); };
+  rows.push_back({"runs with / without a failure", runs(*tuning.current), runs(fresh)});
+  if (fresh.current)
+    for (std::vector<std::string>& row : rows) row.pop_back();
+  return rows;
+}
+
+std::vector<PastedLines> configuration_lines(const Tuning& tuning) {
+  const tuning::Recommendation& recommendation = tuning.recommendation;
+  std::vector<PastedLines> all{{"Scenario settings", recommendation.engine_lines},
+                               {flink_title(recommendation.flink_version), recommendation.flink_lines}};
+  if (const std::vector<std::string>& own = recommendation.configuration; !own.empty())
+    all.push_back({own.front().substr(0, own.front().rfind(':')), {own.begin() + 1, own.end()}});
+  std::erase_if(all, [](const PastedLines& one) { return one.lines.empty(); });
+  return all;
+}
+
+std::vector<PastedLines> repeat_commands(const Tuning& tuning) {
+  std::vector<PastedLines> all;
+  const auto add = [&](std::string_view name, const Candidate& candidate) {
+    PastedLines worst{fmt::format("To repeat the worst runs of the {}, with and without a failure", name), {}};
+    for (const auto* commands : {&candidate.failure_commands, &candidate.fault_free_commands})
+      if (!commands->empty()) worst.lines.push_back(commands->front());
+    if (!worst.lines.empty()) all.push_back(std::move(worst));
+  };
+  if (!tuning.recommendation.fresh.current) add("recommendation", tuning.recommendation.fresh);
+  if (tuning.current) add("current setting", *tuning.current);
+  return all;
+}
+
 bool was_measured_again(const Tuning& tuning) {
   const Candidate& fresh = tuning.recommendation.fresh;
   return tuning.recommendation.given && !fresh.metrics.empty() && fresh.trouble.empty();
 }
 
 std::string measured_again(const Tuning& tuning) {
-  if (!was_measured_again(tuning)) return {};
+  if (!was_measured_again(tuning) || !tuning.answer.empty()) return {};
   const Candidate& fresh = tuning.recommendation.fresh;
   return fmt::format(
       "Confirmed with new seeds on {} failures. The objective above combines both samples; the search alone gave {}.",
@@ -128,7 +184,7 @@ std::string measured_again(const Tuning& tuning) {
 }
 
 std::string separation(const Tuning& tuning) {
-  if (tuning.candidates.size() < 2) return {};
+  if (tuning.candidates.size() < 2 || !tuning.answer.empty()) return {};
   const bool all = std::ranges::none_of(
       tuning.candidates, [](const Candidate& candidate) { return candidate.fate == Candidate::Fate::kUnmeasured; });
   const bool scaled = std::all_of(tuning.parameters.begin(), tuning.parameters.end(),

@@ -30,9 +30,21 @@ std::string flink_title(const std::string& version);
 /// "state size × 2".
 std::string sensitivity_case(const tuning::SensitivityRow& row);
 
+/// The recommendation and the current setting as their confirmation measured them, header first; empty without one.
+std::vector<std::vector<std::string>> confirmation_table(const tuning::Tuning& tuning);
+
+struct PastedLines {
+  std::string title;
+  std::vector<std::string> lines;
+};
+/// The real system's configuration, and the scenario's settings. None is empty.
+std::vector<PastedLines> configuration_lines(const tuning::Tuning& tuning);
+/// The commands that repeat the worst runs of the recommendation and of the current setting.
+std::vector<PastedLines> repeat_commands(const tuning::Tuning& tuning);
+
 /// Whether the recommended candidate was measured again after the search: there are two sets of figures of it then.
 bool was_measured_again(const tuning::Tuning& tuning);
-/// "Confirmed with new seeds on 32 failures. …"
+/// "Confirmed with new seeds on 32 failures. …". This and the next are "" except for files of earlier releases.
 std::string measured_again(const tuning::Tuning& tuning);
 /// Whether what lies far from the choice is shown to be worse.
 std::string separation(const tuning::Tuning& tuning);

@@ -1,193 +1,149 @@
-// Intervals from half-samples and order statistics.
+// Jackknife intervals over seeds, and order statistics for recovery quantiles.
 #include "tuning/assessment.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <boost/math/distributions/students_t.hpp>
 #include <cmath>
-#include <limits>
+#include <functional>
 
 #include "scenarios/suite/order_statistics.h"
+#include "tuning/measure/job.h"
+#include "tuning/safety.h"
 
 namespace wavetank::tuning {
 namespace {
 
-constexpr double kTail = 0.025;
-constexpr double kNormalQuantile = 1.959964;
-/// Enough to see how much of an interval's width comes from failures.
-constexpr size_t kFewDraws = 100;
-/// A mean that a larger sample would have to decide is too near to say.
-constexpr SampleSize kLargest{32, 128};
-
-/// No metric can be below zero; where noise makes one so nevertheless, that shows.
-Estimate not_below_zero(Estimate estimate) {
-  if (estimate.value >= 0) estimate.low = std::max(estimate.low, 0.0);
-  return estimate;
+/// The 97.5th percentile of Student's distribution; beyond the table, within 0.01.
+double student_975(size_t freedom) {
+  constexpr double kFirst[] = {12.706, 4.303, 3.182, 2.776};
+  return freedom <= std::size(kFirst) ? kFirst[freedom - 1] : 1.96 + 2.4 / (static_cast<double>(freedom) - 1.06);
 }
 
-Duration duration(double seconds) { return {std::llround(std::min(seconds, 9e9) * 1e9)}; }
-
-/// Student's quantile for a 95 % interval.
-double student(size_t degrees_of_freedom) {
-  const boost::math::students_t distribution(static_cast<double>(std::max<size_t>(degrees_of_freedom, 1)));
-  return quantile(complement(distribution, kTail));
+/// A single run of its kind stays.
+MetricInputs without_seed(MetricInputs inputs, size_t number) {
+  for (std::vector<RunFigures>* runs : {&inputs.fault_free, &inputs.failures})
+    if (runs->size() > std::max<size_t>(number, 1)) runs->erase(runs->begin() + static_cast<std::ptrdiff_t>(number));
+  return inputs;
 }
 
-/// The variance of a mean of twice as many values, as a share of what it was, as an interval tells it.
-double halved(size_t degrees_before, size_t degrees_then) {
-  return std::pow(student(degrees_then) / student(degrees_before), 2) / 2;
+/// `without(n)` is the figure without seed n, and `without(SIZE_MAX)` that of all seeds.
+Estimate jackknife(size_t seeds, const std::function<double(size_t)>& without) {
+  const double value = without(SIZE_MAX);
+  std::vector<double> partial;
+  for (size_t number = 0; number < seeds; ++number) partial.push_back(without(number));
+  const double mean = mean_of(partial);
+  if (seeds < 2 || !std::isfinite(mean)) return {value, value, value, false, seeds};
+  double squares = 0;
+  for (const double one : partial) squares += (one - mean) * (one - mean);
+  const double margin = student_975(seeds - 1) * std::sqrt(squares * (1 - 1 / static_cast<double>(seeds)));
+  return {value, value - margin, value + margin, true, seeds};
+}
+
+size_t seeds_behind(unsigned needs, const MetricInputs& inputs) {
+  return ((needs & kNeedsFailures) != 0 ? inputs.failures : inputs.fault_free).size();
+}
+
+Estimate estimate_metric(const MetricKind& kind, const MetricInputs& inputs) {
+  const size_t seeds = seeds_behind(kind.needs, inputs);
+  if (kind.percent == 0) {
+    Estimate estimate = jackknife(seeds, [&](size_t number) { return kind.of(without_seed(inputs, number)); });
+    estimate.low = std::max(estimate.low, 0.0);
+    return estimate;
+  }
+  std::vector<double> sorted = figure_of(inputs.failures, &RunFigures::recovery);
+  std::ranges::sort(sorted);
+  const std::optional<uint64_t> upper = scenarios::upper_bound_rank(kind.percent, seeds);
+  const uint64_t from_top = scenarios::upper_bound_rank(100 - kind.percent, seeds).value_or(seeds);
+  return {kind.of(inputs), sorted[seeds - from_top], sorted[upper.value_or(seeds) - 1], upper.has_value(), seeds};
 }
 
 }  // namespace
 
-std::optional<SampleSize> enough(SampleSize have, const Doubt& doubt) {
-  const double value = doubt.all.value;
-  const auto towards_zero = [value](const Estimate& estimate) {
-    return std::pow(value > 0 ? estimate.value - estimate.low : estimate.high - estimate.value, 2);
-  };
-  double failures = towards_zero(doubt.by_failures);
-  double seeds = std::max(towards_zero(doubt.all) - failures, 0.0);
-  SampleSize size = have;
-  do {
-    if (seeds >= failures) {
-      seeds *= halved(size.seeds - 1, 2 * size.seeds - 1);
-      size.seeds *= 2;
-    } else {
-      failures *= halved(size.cycles / 2, size.cycles);
-      size.cycles *= 2;
-    }
-    if (size.seeds > kLargest.seeds || size.cycles > kLargest.cycles) return std::nullopt;
-  } while (seeds + failures >= value * value);
-  return size;
-}
-
-Assessment::Assessment(const Contender& contender, const Design& design) {
-  const Figures figures = contender.figures();
-  values_ = figures.values();
-  const size_t cycles = figures.cycles();
-  size_ = {std::max(contender.sample.capacity.size(), kSteadySeeds), cycles};
-  for (const Draw& draw : make_draws(design, size_, kDraws)) draws_.push_back(figures.values(draw));
-  for (Draw draw : make_draws(design, size_, kFewDraws)) {
-    draw.deviations.clear();
-    other_failures_.push_back(figures.values(draw));
-  }
-  recoveries_ = figures.recoveries();
-
-  std::sort(recoveries_.begin(), recoveries_.end());
-  if (cycles >= 4) student_ = student(cycles / 2) / kNormalQuantile;
-}
-
-Estimate Assessment::interval(double value, std::vector<double> drawn) const {
-  if (!std::isfinite(value)) return unmeasured();
-  std::sort(drawn.begin(), drawn.end());
-  const auto at = [&](double share) {
-    return drawn[std::min(static_cast<size_t>(share * static_cast<double>(drawn.size())), drawn.size() - 1)];
-  };
-  Estimate estimate{value, value, value, true, recoveries_.size()};
-  if (drawn.empty()) return estimate;
-  estimate.low = value - std::max(value - at(kTail), 0.0) * student_;
-  estimate.high = value + std::max(at(1 - kTail) - value, 0.0) * student_;
-  return estimate;
-}
-
-/// Distribution-free, from order statistics.
-Estimate Assessment::quantile_estimate(uint32_t percent) const {
-  const size_t sample = recoveries_.size();
-  if (sample == 0) return unmeasured();
-  Estimate estimate{recoveries_[scenarios::nearest_rank(percent, sample) - 1], recoveries_.front(), recoveries_.back(),
-                    false, sample};
-  if (const std::optional<uint64_t> rank = scenarios::upper_bound_rank(percent, sample)) {
-    estimate.high = recoveries_[*rank - 1];
-    estimate.bounded = true;
-  }
-  if (const std::optional<uint64_t> rank = scenarios::upper_bound_rank(100 - percent, sample))
-    estimate.low = recoveries_[sample - *rank];
-  return estimate;
-}
-
-std::vector<Metric> Assessment::metrics() const {
-  std::vector<Metric> metrics;
-  for (size_t i = 0; i < metric_kinds().size(); ++i) {
-    const MetricKind& kind = metric_kinds()[i];
-    const Estimate found = kind.percent != 0
-                               ? quantile_estimate(kind.percent)
-                               : not_below_zero(estimate([i](const Values& values) { return values[i]; }));
-    if (found.measured()) metrics.push_back({std::string(kind.name), std::string(kind.sentence), kind.unit, found});
-  }
-  return metrics;
-}
-
-Estimate Assessment::objective(const Expression& formula) const {
-  const Estimate found = estimate([&](const Values& values) { return formula.evaluate(values); });
-  return formula.metric() ? not_below_zero(found) : found;
-}
-
-scenarios::LimitVerdict Assessment::judge(const Limit::QuantileBound& bound) const {
-  uint64_t over = 0;
-  for (const double recovery : recoveries_) over += recovery >= bound.seconds;
-  return scenarios::judge_limit(metric_kinds()[bound.metric].percent, duration(bound.seconds), recoveries_.size(),
-                                over);
-}
-
-std::optional<SampleSize> Assessment::decides(const Limit& limit) const {
-  if (!std::isfinite(limit.margin(values_))) return std::nullopt;
-  if (const auto bound = limit.quantile_bound()) return SampleSize{size_.seeds, judge(*bound).needed};
-  const auto margin = [&](const Values& values) { return limit.margin(values); };
-  return enough(size_, {estimate(margin), estimate(margin, Chance::kFailures)});
-}
-
-LimitCheck Assessment::check(const Limit& limit) const {
-  LimitCheck check{limit.text(), LimitCheck::Kind::kUndecided, "not measured", recoveries_.size(), 0};
-  if (!std::isfinite(limit.margin(values_))) return check;
-  if (const auto bound = limit.quantile_bound()) {
-    const scenarios::LimitVerdict verdict = judge(*bound);
-    if (verdict.verdict == scenarios::LimitVerdict::Kind::kHolds) check.kind = LimitCheck::Kind::kMet;
-    if (verdict.verdict == scenarios::LimitVerdict::Kind::kViolated) check.kind = LimitCheck::Kind::kBroken;
-    if (check.kind == LimitCheck::Kind::kUndecided) check.needed = verdict.needed;
-    const bool maximum = scenarios::is_maximum(metric_kinds()[bound->metric].percent, recoveries_.size());
-    check.reason = fmt::format("{}{}; {}", maximum ? fmt::format("max of {}: ", recoveries_.size()) : "",
-                               in_words(Unit::kSeconds, values_[bound->metric]), verdict.summary);
-    return check;
-  }
-  const Estimate margin = estimate([&](const Values& values) { return limit.margin(values); });
-  if (margin.low > 0) check.kind = LimitCheck::Kind::kMet;
-  if (margin.high < 0) check.kind = LimitCheck::Kind::kBroken;
-  if (check.kind == LimitCheck::Kind::kUndecided)
-    if (const std::optional<SampleSize> size = decides(limit)) check.needed = size->cycles;
-  const bool left = !limit.smaller().constant();
-  const Expression& side = left ? limit.smaller() : limit.larger();
-  const Estimate value = estimate([&](const Values& values) { return side.evaluate(values); });
-  check.reason = fmt::format("{}, 95 % interval {} to {}", in_words(side.unit(), value.value),
-                             in_words(side.unit(), value.low), in_words(side.unit(), value.high));
+LimitCheck check_limit(const Limit& limit, const Sample& sample) {
+  const Values values = sample.values();
+  const double margin = limit.margin(values);
+  LimitCheck check{limit.text(), LimitCheck::Kind::kUndecided, "not measured", sample.failures.size()};
+  if (std::isnan(margin)) return check;
+  const Expression& measured = limit.smaller().constant() ? limit.larger() : limit.smaller();
+  check.reason = in_words(measured.unit(), measured.evaluate(values));
+  check.kind = margin > 0 ? LimitCheck::Kind::kMet : LimitCheck::Kind::kBroken;
+  const std::optional<Limit::QuantileBound> bound = limit.quantile_bound();
+  if (!bound || margin <= 0) return check;
+  const auto over = std::ranges::count_if(sample.figures.failures,
+                                          [&](const RunFigures& run) { return run.recovery >= bound->seconds; });
+  const uint64_t needed = scenarios::sample_needed(metric_kinds()[bound->metric].percent, static_cast<uint64_t>(over));
+  if (needed <= check.have) return check;
+  check.kind = LimitCheck::Kind::kUndecided;
+  check.needed = needed;
+  check.reason += fmt::format("; have {} recoveries, need {}", check.have, needed);
   return check;
 }
 
-Standing standing(const Assessment& assessment, const std::vector<Limit>& limits) {
-  Standing standing;
-  for (const Limit& limit : limits) {
-    const LimitCheck check = assessment.check(limit);
-    standing.broken |= check.kind == LimitCheck::Kind::kBroken;
-    if (check.kind != LimitCheck::Kind::kUndecided) continue;
-    standing.met = false;
-    const SampleSize needed = assessment.decides(limit).value_or(SampleSize{});
-    standing.needed = {std::max(standing.needed.seeds, needed.seeds), std::max(standing.needed.cycles, needed.cycles)};
+std::string obstacle_under(const TunePlan& plan, const Sample& sample) {
+  if (std::string obstacle = sample.obstacle(); !obstacle.empty() || sample.failures.empty()) return obstacle;
+  if (!std::isfinite(plan.objective->evaluate(sample.values()))) return "the runs give no value for the objective";
+  return plan.tunes("engine.restart.") ? exhausted_attempts(sample, kSecondsPerYear) : "";
+}
+
+bool is_eligible(const TunePlan& plan, const Sample& sample) {
+  const auto violated = [&](const Limit& limit) {
+    return check_limit(limit, sample).kind == LimitCheck::Kind::kBroken;
+  };
+  return !sample.failures.empty() && obstacle_under(plan, sample).empty() &&
+         std::ranges::none_of(plan.limits, violated);
+}
+
+Candidate assess(const TunePlan& plan, Candidate candidate, const Sample& sample) {
+  candidate.runs = sample.fault_free.size() + sample.failures.size();
+  candidate.failures = sample.failures.size();
+  candidate.fault_free_commands = sample.fault_free_commands();
+  candidate.failure_commands = sample.failure_commands();
+  candidate.trouble = obstacle_under(plan, sample);
+  candidate.fate = Candidate::Fate::kBroken;
+  if (!candidate.trouble.empty()) return candidate;
+  for (const Limit& limit : plan.limits) candidate.limits.push_back(check_limit(limit, sample));
+  const bool unfit = std::ranges::count(candidate.limits, LimitCheck::Kind::kBroken, &LimitCheck::kind) != 0;
+  candidate.fate = unfit ? Candidate::Fate::kUnfit : Candidate::Fate::kMeasured;
+  if (sample.failures.empty()) {
+    if (!unfit) candidate.fate = Candidate::Fate::kUnmeasured;
+    if (!unfit) candidate.trouble = "not simulated";
+    return candidate;
   }
-  return standing;
+  for (const MetricKind& kind : metric_kinds())
+    if (std::isfinite(kind.of(sample.figures)))
+      candidate.metrics.push_back(
+          {std::string(kind.name), std::string(kind.sentence), kind.unit, estimate_metric(kind, sample.figures)});
+  candidate.objective = jackknife(seeds_behind(plan.objective->needs(), sample.figures), [&](size_t number) {
+    return plan.objective->evaluate(metric_values(without_seed(sample.figures, number)));
+  });
+  if (candidate.objective.value >= 0) candidate.objective.low = std::max(candidate.objective.low, 0.0);
+  return candidate;
 }
 
-SampleSize next_size(SampleSize have, SampleSize wanted) {
-  return {std::clamp(wanted.seeds, have.seeds, 2 * have.seeds),
-          std::clamp(wanted.cycles, have.cycles, 2 * have.cycles)};
+Estimate objective_behind(const TunePlan& plan, const Sample& sample, const Sample& best) {
+  MetricInputs pair[] = {sample.figures, best.figures};
+  for (MetricInputs& inputs : pair) {
+    inputs.fault_free.resize(std::min(sample.fault_free.size(), best.fault_free.size()));
+    inputs.failures.resize(std::min(sample.failures.size(), best.failures.size()));
+  }
+  return jackknife(seeds_behind(plan.objective->needs(), pair[0]), [&](size_t number) {
+    return plan.objective->evaluate(metric_values(without_seed(pair[0], number))) -
+           plan.objective->evaluate(metric_values(without_seed(pair[1], number)));
+  });
 }
 
-LimitCheck check_when_stalled(const Limit& limit) {
-  Values values(metric_kinds().size(), unmeasured().value);
-  for (size_t i = 0; i < values.size(); ++i)
-    if (metric_kinds()[i].name.starts_with("latency") || metric_kinds()[i].name.starts_with("output_gap"))
-      values[i] = std::numeric_limits<double>::infinity();
-  if (limit.margin(values) < 0) return {limit.text(), LimitCheck::Kind::kBroken, "results wait indefinitely"};
-  return {limit.text(), LimitCheck::Kind::kUndecided, "not measured"};
+double metric_value(const Candidate& candidate, const std::string& name) {
+  const Metric* const metric = find_metric(candidate, name);
+  return metric != nullptr ? metric->estimate.value : kUnmeasured;
+}
+
+void mark_pareto_front(std::vector<Candidate>& candidates) {
+  for (Candidate& one : candidates)
+    one.pareto = one.objective.measured() && std::ranges::none_of(candidates, [&](const Candidate& other) {
+                   return other.objective.value < one.objective.value &&
+                          metric_value(other, "recovery_time.max") < metric_value(one, "recovery_time.max");
+                 });
 }
 
 }  // namespace wavetank::tuning

@@ -125,6 +125,7 @@ Result<Expression> Expression::parse(const std::string& text) {
     const std::optional<double> size = expression.parser_->exponent(expression.text_, Scales<1, kProbe>());
     if (time || size) expression.dimension_ = {time.value_or(0), size.value_or(0)};
     const std::vector<size_t> used = expression.parser_->used();
+    for (const size_t place : used) expression.needs_ |= metric_kinds()[place].needs;
     if (used.empty()) expression.constant_ = expression.parser_->evaluate(Values(metric_kinds().size()));
     if (used.size() == 1 && metric_kinds()[used.front()].name == expression.text_) expression.metric_ = used.front();
     const auto same = [&](size_t place) { return metric_kinds()[place].unit == metric_kinds()[used.front()].unit; };

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tuning/figures.h"
+#include "tuning/measure/metrics.h"
 #include "wavetank/result.h"
 
 namespace wavetank::tuning {
@@ -34,6 +34,8 @@ class Expression {
   Unit unit() const { return unit_; }
   /// Nothing for the constant 0, which fits any unit.
   std::optional<Dimension> dimension() const { return dimension_; }
+  /// The MetricNeeds of all metrics in it.
+  unsigned needs() const { return needs_; }
 
  private:
   friend class Limit;
@@ -44,6 +46,7 @@ class Expression {
   std::optional<double> constant_;
   Unit unit_ = Unit::kNumber;
   std::optional<Dimension> dimension_;
+  unsigned needs_ = 0;
 };
 
 /// `A < B`, `A <= B`, `A > B` or `A >= B`. It holds where the margin is positive.
@@ -63,6 +66,7 @@ class Limit {
   std::optional<QuantileBound> quantile_bound() const;
   const Expression& smaller() const { return *smaller_; }
   const Expression& larger() const { return *larger_; }
+  unsigned needs() const { return smaller_->needs() | larger_->needs(); }
 
  private:
   /// Converts a duration to the unit of a metric such as minutes per year.

@@ -9,6 +9,7 @@
 #include "engine/job/plan.h"
 #include "env/escape.h"
 #include "systems/barrier/spec.h"
+#include "systems/keys/real_keys.h"
 #include "tuning/safety.h"
 #include "wavetank/option.h"
 
@@ -62,6 +63,10 @@ class FlinkLines {
       return;
     if (key == "engine.transaction_timeout")
       transaction_timeout_ = engine_.transaction_timeout;
+    else if (const auto real = keys::to_real("flink", key, setting.substr(key.size() + 1),
+                                             {pipeline::pipeline_of(scenario_).flink_version});
+             real && !key.starts_with("engine.heartbeat."))
+      append_once(lines_, real->line.starts_with(real->key + ":") ? real->line : "# " + real->line);
     else
       comment(escape::terminal(setting) + " has no Flink configuration key.");
   }
@@ -238,8 +243,7 @@ class FlinkLines {
       set("taskmanager.numberOfTaskSlots", flink_int(pipeline::machines_of(scenario_).workers.slots));
       needs_cluster_restart("numberOfTaskSlots");
     } else if (key == "cluster.workers.count") {
-      comment(fmt::format("Run {} TaskManagers; cluster.workers.count has no Flink configuration key.",
-                          pipeline::machines_of(scenario_).workers.count));
+      add_workers();
     } else if (key == "engine.load_balance") {
       if (since(1, 19))
         set("taskmanager.load-balance.mode", spread ? "SLOTS" : "NONE");
@@ -261,6 +265,19 @@ class FlinkLines {
       return false;
     }
     return true;
+  }
+
+  /// On native Kubernetes and YARN, Flink starts the TaskManagers that the slots require and releases idle ones.
+  void add_workers() {
+    const pipeline::WorkersSpec& workers = pipeline::machines_of(scenario_).workers;
+    const uint32_t required =
+        (engine::make_plan(pipeline::job_of(scenario_)).slots + workers.slots - 1) / workers.slots;
+    if (workers.count > required) {
+      set("slotmanager.redundant-taskmanager-num", flink_int(workers.count - required));
+      comment("redundant-taskmanager-num keeps the spare TaskManagers on native Kubernetes and YARN.");
+    }
+    comment(fmt::format("Standalone cluster: run {} TaskManager{} (cluster.workers.count).", workers.count,
+                        workers.count == 1 ? "" : "s"));
   }
 
   void add_parallelism() {

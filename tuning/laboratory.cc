@@ -31,7 +31,7 @@ Laboratory::Laboratory(const TuneOptions& options, TuneObserver& observer)
   if (options.worlds.empty()) return;
   Result<KeptWorlds> kept = KeptWorlds::open(options.worlds, options.program, kWatchdog + kGrace);
   if (kept) kept_.emplace(std::move(*kept));
-  if (!kept) advise(fmt::format("simulation results are not cached: {}", kept.error().message));
+  if (!kept) observer.advise(fmt::format("simulation results are not cached: {}", kept.error().message));
 }
 
 bool Laboratory::may_start(double within) {
@@ -48,28 +48,6 @@ bool Laboratory::over() {
   const bool over = options_.most_runs == 0 && elapsed() > options_.budget + kGrace;
   spent_ |= over;
   return over;
-}
-
-Duration Laboratory::time_for(uint64_t worlds) const {
-  const uint64_t at_once = uint64_t{std::max(options_.jobs, 1u)} * std::max(options_.machines, 1u);
-  const auto all = static_cast<int64_t>(std::max<uint64_t>(finished_, 1) * at_once);
-  return Duration{busy_.ns / all * static_cast<int64_t>(worlds)};
-}
-
-std::string Laboratory::option_for(uint64_t worlds) {
-  if (options_.most_runs > 0) return fmt::format("--runs {}", 2 * worlds);  // the least and what tells them apart
-  const Duration needed = elapsed() + time_for(worlds - std::min(worlds, runs_));
-  advised_ = std::max((needed * 5 / 4 + 1_min) / 1_min * 1_min, advised_);
-  return "--budget " + format_option(advised_);
-}
-
-uint64_t Laboratory::room(double within, double as_long) const {
-  const auto left = [within](auto all, auto spent) {
-    return std::max(within * static_cast<double>(all) - static_cast<double>(spent), 0.0);
-  };
-  if (options_.most_runs > 0) return static_cast<uint64_t>(left(options_.most_runs, runs_));
-  const double each = std::max(static_cast<double>(time_for(1).ns) * as_long, 1.0);
-  return static_cast<uint64_t>(left(options_.budget.ns, elapsed().ns) / each);
 }
 
 bool Laboratory::take(Batch& batch, size_t number) {
@@ -89,8 +67,6 @@ bool Laboratory::take(Batch& batch, size_t number) {
 void Laboratory::finish(Batch& batch, size_t number, const scenarios::ChildEnding& ending) {
   batch.experiments[number].observe(ending);
   ++batch.finished;
-  ++finished_;
-  busy_ += ending.wall_time;
 }
 
 bool Laboratory::run(std::string_view what, std::vector<Experiment> experiments, double within) {
@@ -100,13 +76,10 @@ bool Laboratory::run(std::string_view what, std::vector<Experiment> experiments,
   const size_t planned = batch.experiments.size();
   size_t next = 0;
   const Time began = scenarios::wall_clock();
-  const uint64_t runs_then = runs_ + planned;
   const auto tell = [&] {
-    std::optional<Duration> then;
     std::optional<Duration> most;
-    if (expected_ > 0) then = time_for(expected_ - std::min(expected_, runs_then));
     if (options_.most_runs == 0) most = std::max(options_.budget - elapsed(), 0_s);
-    observer_.progress({what, batch.finished, planned, scenarios::wall_clock() - began, then, most});
+    observer_.progress({what, batch.finished, planned, scenarios::wall_clock() - began, most});
   };
   tell();
   while (true) {

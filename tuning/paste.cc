@@ -1,4 +1,6 @@
 // What a tuning found as lines to paste: nothing of what the scenario had said itself.
+#include "tuning/paste.h"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -6,11 +8,22 @@
 #include <map>
 
 #include "env/escape.h"
-#include "tuning/recommendation.h"
+#include "scenarios/text/without_effect.h"
+#include "systems/advice/settings.h"
+#include "tuning/measure/job.h"
 #include "tuning/safety.h"
 
 namespace wavetank::tuning {
 namespace {
+
+constexpr std::string_view kClassicGroups =
+    "# With group.protocol=streams, set the session timeout and the standbys on the brokers instead.";
+/// When a pasted line has no effect, by the scenario's key.
+constexpr std::pair<std::string_view, std::string_view> kCautions[] = {
+    {"streams.session_timeout", kClassicGroups},
+    {"streams.standbys", kClassicGroups},
+    {"spark.shuffle.partitions",
+     "# An existing checkpoint keeps its own number of shuffle partitions; use a new location."}};
 
 /// Numbers and quantities stay as they were typed.
 std::string yaml_value(const std::string& value) {
@@ -61,6 +74,50 @@ std::vector<std::string> engine_lines(const std::vector<std::string>& choice) {
     lines.push_back(std::string(2 * depth, ' ') + parts.back() + ": " + yaml_value(value));
   }
   return lines;
+}
+
+ObservedTimes observed_times(const Sample& sample) {
+  return {from_seconds(sample.value("checkpoint_duration.max")), sample.longest_downtime(),
+          from_seconds(sample.value("downtime"))};
+}
+
+std::vector<std::string> real_lines(const std::vector<std::string>& choice, const scenarios::Scenario& scenario) {
+  const systems::ScenarioSettings settings(scenario);
+  const keys::KeyTable* const table = keys::table_of(settings.system());
+  if (table == nullptr) return {};
+  scenarios::Remedy real;
+  std::vector<std::string> comments;
+  for (const std::string& setting : choice) {
+    const auto [key, value] = key_and_value(setting);
+    settings.set(real, key, value);
+    if (settings.real_name(key).empty())
+      comments.push_back(fmt::format("# {} is not set in the configuration.", setting));
+  }
+  const scenarios::Scenario unchanged(scenario.system.kind());
+  const systems::ScenarioSettings defaults(unchanged);
+  for (const keys::RealKey& key : table->keys)
+    if (const std::string value = settings.text(key.ours);
+        value != defaults.text(key.ours) && scenarios::why_ignored(scenario, key.ours).empty())
+      settings.set(real, key.ours, value);
+  for (const auto& [key, caution] : kCautions)
+    for (const std::string& setting : real.settings)
+      if (setting.starts_with(key) && std::ranges::count(comments, caution) == 0) comments.emplace_back(caution);
+  std::vector<std::string> lines{fmt::format("{} configuration:", table->title)};
+  lines.insert(lines.end(), real.configuration.begin(), real.configuration.end());
+  lines.insert(lines.end(), comments.begin(), comments.end());
+  return lines;
+}
+
+std::vector<std::string> with_flink_overrides(std::vector<std::string> choice,
+                                              const std::vector<std::string>& overrides) {
+  for (const std::string& setting : overrides) {
+    const auto [key, value] = key_and_value(setting);
+    const keys::RealKey* const real = keys::find_real("flink", key);
+    if (real != nullptr || !keys::real_name("flink", key).empty())
+      choice.push_back(real != nullptr ? fmt::format("{}={}", real->ours, keys::to_ours(*real, value).value_or(value))
+                                       : setting);
+  }
+  return choice;
 }
 
 }  // namespace wavetank::tuning

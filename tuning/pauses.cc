@@ -1,4 +1,4 @@
-// Tail probabilities and tail quantiles of log-normal pauses.
+// Tail probabilities of log-normal pauses.
 #include "tuning/pauses.h"
 
 #include <fmt/format.h>
@@ -14,7 +14,6 @@ namespace {
 constexpr double kNormalP99 = 2.3263478740;
 /// Points between two heartbeats at which a pause may begin.
 constexpr int kPauseStarts = 64;
-constexpr Duration kLongestPause = 3600_s;
 
 /// The probability that a pause is longer than `length`.
 double pause_survival(const scenarios::PauseSpec& pauses, Duration length) {
@@ -33,17 +32,6 @@ double pause_timeout_rate(const scenarios::PauseSpec& pauses, const engine::Hear
   for (int64_t i = 0; i < kPauseStarts; ++i)
     sum += pause_survival(pauses, heartbeat.timeout - heartbeat.interval * (2 * i + 1) / (int64_t{2} * kPauseStarts));
   return sum / kPauseStarts / (static_cast<double>(pauses.every.ns) / 1e9);
-}
-
-Duration pause_longer_than(const scenarios::PauseSpec& pauses, Duration timeout, double share) {
-  const double wanted = pause_survival(pauses, timeout) * (1 - share);
-  Duration low = timeout;
-  Duration high = timeout + kLongestPause;
-  while (high - low > 1_ms) {
-    const Duration middle = low + (high - low) / 2;
-    (pause_survival(pauses, middle) > wanted ? low : high) = middle;
-  }
-  return high;
 }
 
 std::string pause_words(const scenarios::PauseSpec& pauses) {

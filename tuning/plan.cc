@@ -2,13 +2,20 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "env/escape.h"
+#include "scenarios/suite/failure_model.h"
 #include "scenarios/text/document.h"
 #include "scenarios/text/reader.h"
 #include "systems/barrier/text/lints.h"
 #include "systems/built_in.h"
+#include "systems/keys/real_keys.h"
+#include "systems/pipeline/stream_system.h"
+#include "systems/pipeline/tunable.h"
 #include "tuning/flink_config.h"
+#include "tuning/measure/job.h"
+#include "tuning/pauses.h"
 #include "tuning/safety.h"
 #include "tuning/sizing/setup_settings.h"
 #include "tuning/tune.h"
@@ -20,6 +27,11 @@ namespace {
 
 /// More combinations than this are thinned out.
 constexpr size_t kMostCandidates = 48;
+/// The JSON of other systems than the barrier engine names each candidate by a letter.
+constexpr size_t kMostLetteredCandidates = 26;
+/// What a consumer waits for after a failure, and all the time. Surviving tasks would hide a failure from the output
+/// gap.
+constexpr const char* kWaitingObjective = "recovery_time.mean + latency.p99";
 
 /// What is wrong with a key is the same for each of its values, and told once.
 void add_new(std::vector<scenarios::Problem>& problems, const std::vector<scenarios::Problem>& found) {
@@ -29,19 +41,6 @@ void add_new(std::vector<scenarios::Problem>& problems, const std::vector<scenar
   for (const scenarios::Problem& problem : found)
     if (std::none_of(problems.begin(), problems.end(), [&](const scenarios::Problem& p) { return same(p, problem); }))
       problems.push_back(problem);
-}
-
-/// What a tuning cannot do with this scenario.
-void refuse(const scenarios::Scenario& scenario, const TuneOptions& options, std::vector<std::string>& complaints) {
-  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
-    if (vertex.kind == engine::VertexKind::kSource && !pipeline::workload_of(scenario, vertex.name).file.empty())
-      complaints.push_back(fmt::format(
-          "source {} reads a file, but tune needs unbounded generated input; replace workload.file with workload.rate",
-          vertex.name));
-  if (scenario.failures.mtbf == 0_s && options.objective == "capacity_lost")
-    complaints.emplace_back(
-        "the scenario has no failure rate, so checkpoints have no benefit to weigh against their cost; set one, such "
-        "as --set failures.mtbf=6h");
 }
 
 /// Why the pause model is invalid; "" if it is valid.
@@ -63,14 +62,13 @@ bool transactions_are_bounded(const scenarios::Scenario& scenario, const std::ve
 
 /// Brokers abort transactions after a time that fits the usual intervals. Where the scenario says nothing of it, a long
 /// interval brings the longer time that it needs; where it does, an interval that needs longer cannot work.
-void let_transactions_last(bool bounded, scenarios::Scenario& scenario, Candidate& candidate) {
-  engine::EngineConfig& engine = pipeline::engine_of(scenario);
+void let_transactions_last(bool bounded, const scenarios::Scenario& scenario, Candidate& candidate) {
+  const engine::EngineConfig& engine = pipeline::engine_of(scenario);
   const Duration needed = barrier::longest_transaction(engine);
-  if (engine.transaction_timeout >= needed) return;
-  if (!bounded) {
-    engine.transaction_timeout = whole_minutes(needed);
-    candidate.with.push_back("engine.transaction_timeout=" + format_option(engine.transaction_timeout));
-  } else {
+  if (std::string longer = longer_transactions(scenario); !bounded && !longer.empty()) {
+    candidate.with.push_back(std::move(longer));
+    candidate.current = false;
+  } else if (engine.transaction_timeout < needed) {
     candidate.fate = Candidate::Fate::kBroken;
     candidate.trouble = fmt::format(
         "can lose output: engine.transaction_timeout is {}, but the checkpoint interval, the checkpoint timeout and a "
@@ -114,114 +112,172 @@ bool is_only_infeasible(const TunePlan& plan, const Combination& invalid, const 
   return !invalid.read.problems.empty();
 }
 
+/// The texts of the scenario as it is: also with its commit interval, whose default depends on other keys, spelt out.
+std::set<std::string> current_texts(const scenarios::Scenario& base, std::vector<std::string> settings) {
+  std::set<std::string> texts{scenarios::write_scenario(base)};
+  const auto* const system = dynamic_cast<const pipeline::StreamSystem*>(base.system.get());
+  if (system == nullptr || system->commit_interval_key().empty()) return texts;
+  settings.push_back(fmt::format("{}={}", system->commit_interval_key(), format_option(system->commit_interval())));
+  if (const scenarios::ReadResult read = systems::read_scenario(base.path, settings); read.scenario)
+    texts.insert(scenarios::write_scenario(*read.scenario));
+  return texts;
+}
+
+Candidate planned_candidate(const TunePlan& plan, const Combination& one, const std::set<std::string>& current) {
+  Candidate candidate = one.candidate;
+  const std::optional<scenarios::Scenario>& scenario = one.read.scenario;
+  candidate.current = scenario && current.contains(scenarios::write_scenario(*scenario));
+  std::string obstacle = scenario ? pause_mistake(scenario->failures.pauses) : one.read.problems.front().message;
+  if (obstacle.empty() && scenario->system.kind().name != plan.base.system.kind().name)
+    obstacle = "only `wavetank compare` compares systems";
+  if (obstacle.empty() && barrier::is_barrier(*scenario)) {
+    if (pipeline::engine_of(*scenario).models_flink()) obstacle = refused_by_flink(plan, *scenario);
+    if (plan.tunes("copies.count") && setup_of(*scenario).size.copies > 1) obstacle = "only --size compares copies";
+    let_transactions_last(plan.transactions_bounded, *scenario, candidate);
+  }
+  if (obstacle.empty()) return candidate;
+  candidate.fate = Candidate::Fate::kBroken;
+  candidate.trouble = "left out: " + obstacle;
+  return candidate;
+}
+
 void add_candidates(const std::string& path, const TuneOptions& options, PlannedTune& planned) {
   TunePlan& plan = *planned.plan;
-  plan.transactions_bounded =
-      plan.tunes("engine.transaction_timeout") || transactions_are_bounded(plan.base, options.settings);
+  const bool checkpoints = barrier::is_barrier(plan.base);
+  plan.transactions_bounded = checkpoints && (plan.tunes("engine.transaction_timeout") ||
+                                              transactions_are_bounded(plan.base, options.settings));
   std::vector<Combination> all;
-  for (const std::vector<size_t>& choice : combinations(plan.parameters, kMostCandidates))
+  for (const std::vector<size_t>& choice :
+       combinations(plan.parameters, checkpoints ? kMostCandidates : kMostLetteredCandidates))
     all.push_back(read_combination(path, options, plan, choice));
+  const std::set<std::string> current = current_texts(plan.base, options.settings);
+  std::set<Duration> timeouts;
   for (const Combination& one : all) {
-    if (!one.read.scenario && !is_only_infeasible(plan, one, all)) {
+    if (one.read.scenario || is_only_infeasible(plan, one, all))
+      plan.candidates.push_back(planned_candidate(plan, one, current));
+    else
       add_new(planned.problems, one.read.problems);
-      continue;
-    }
-    Candidate& candidate = plan.candidates.emplace_back(one.candidate);
-    scenarios::Scenario& scenario = plan.scenarios.emplace_back(one.read.scenario.value_or(plan.base));
-    std::string obstacle =
-        one.read.scenario ? pause_mistake(scenario.failures.pauses) : one.read.problems.front().message;
-    if (obstacle.empty() && plan.tunes("copies.count") && setup_of(scenario).size.copies > 1)
-      obstacle = "only --size compares copies";
-    if (obstacle.empty() && pipeline::engine_of(scenario).models_flink()) obstacle = refused_by_flink(plan, scenario);
-    if (obstacle.empty()) {
-      let_transactions_last(plan.transactions_bounded, scenario, candidate);
-      continue;
-    }
-    candidate.fate = Candidate::Fate::kBroken;
-    candidate.trouble = "left out: " + obstacle;
+    if (const auto detection = one.read.scenario ? failure_detection(*one.read.scenario) : std::nullopt)
+      timeouts.insert(detection->timeout);
+  }
+  // An objective per year counts pause failovers itself.
+  if (timeouts.size() > 1 && (plan.needs() & kNeedsPauseModel) == 0 &&
+      (plan.objective->needs() & kNeedsFailureRate) == 0)
+    plan.limits.push_back(Limit::parse(kPauseLimit).value());
+  for (const ParameterRange& range : plan.parameters) {
+    const auto ignored = [&](const Combination& one) {
+      return one.read.scenario ? scenarios::why_ignored(*one.read.scenario, range.parameter.key) : "";
+    };
+    if (range.values.size() > 1 && std::ranges::none_of(all, &std::string::empty, ignored))
+      planned.complaints.push_back(ignored(all.front()));
   }
 }
 
+std::vector<std::string> default_parameters(const scenarios::Scenario& scenario, const Measured& measured) {
+  if (barrier::is_barrier(scenario)) return {usual_intervals(scenario, measured)};
+  const auto* const tunable = dynamic_cast<const pipeline::TunableSystem*>(scenario.system.get());
+  return tunable != nullptr ? tunable->tuning_parameters() : std::vector<std::string>{};
+}
+
+/// Like parse_parameter(), but also for a key and values of the real system.
+Result<ParameterRange> read_parameter(const std::string& text, std::string_view system) {
+  Result<ParameterRange> range = parse_parameter(text);
+  const keys::RealKey* const real = range ? keys::find_real(system, range->parameter.key) : nullptr;
+  if (real == nullptr || real->ours.find('*') != std::string_view::npos) return range;
+  for (std::string& value : range->values) {
+    const Result<std::string> ours = keys::to_ours(*real, value);
+    if (!ours) return tl::unexpected(ours.error());
+    value = *ours;
+  }
+  return parse_parameter(fmt::format("{}={}", real->ours, fmt::join(range->values, ",")));
+}
+
+/// Reads the parameters, the objective and the limits.
+void read_question(const TuneOptions& options, TunePlan& plan, std::vector<std::string>& complaints) {
+  for (const std::string& text :
+       options.parameters.empty() ? default_parameters(plan.base, options.measured) : options.parameters) {
+    if (Result<ParameterRange> range = read_parameter(text, plan.base.system.kind().name))
+      plan.parameters.push_back(std::move(*range));
+    else
+      complaints.push_back("--param: " + range.error().message);
+  }
+  if (options.parameters.empty() && plan.parameters.empty())
+    complaints.push_back(fmt::format("the system {} has no default parameters; name one with --param KEY=A,B",
+                                     plan.base.system.kind().name));
+  const char* const usual =
+      barrier::is_barrier(plan.base) && plan.base.failures.mtbf > 0_s ? "capacity_lost" : kWaitingObjective;
+  if (Result<Expression> objective = Expression::parse(options.objective.empty() ? usual : options.objective))
+    plan.objective = std::move(*objective);
+  else
+    complaints.push_back("--objective: " + objective.error().message);
+  for (const std::string& text : options.limits) {
+    if (Result<Limit> limit = Limit::parse(text))
+      plan.limits.push_back(std::move(*limit));
+    else
+      complaints.push_back("--subject-to: " + limit.error().message);
+  }
+}
+
+/// What a tuning cannot do with this scenario.
+void refuse(const TunePlan& plan, std::vector<std::string>& complaints) {
+  const scenarios::Scenario& scenario = plan.base;
+  const bool checkpoints = barrier::is_barrier(scenario);
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
+    if (checkpoints && vertex.kind == engine::VertexKind::kSource &&
+        !pipeline::workload_of(scenario, vertex.name).file.empty())
+      complaints.push_back(fmt::format(
+          "source {} reads a file, but tune needs unbounded generated input; replace workload.file with workload.rate",
+          vertex.name));
+  if (!checkpoints && (plan.needs() & kNeedsCheckpoints) != 0)
+    complaints.emplace_back(
+        "metrics of checkpoints and capacity are not measured for this system; use those of recovery time, latency, "
+        "lag or output gap");
+  else if (scenario.failures.mtbf == 0_s && (plan.needs() & kNeedsFailureRate) != 0 && !plan.tunes("failures.mtbf"))
+    complaints.emplace_back(
+        "lost capacity and totals over time need a failure rate; set one, such as --set failures.mtbf=6h");
+  if ((plan.needs() & kNeedsPauseModel) != 0 && !failure_detection(scenario))
+    complaints.emplace_back("pause_failovers_per_year is not measured for this system");
+  if (plan.tunes("workload.duration"))
+    complaints.emplace_back("--param: tune chooses workload.duration itself; vary it with `wavetank compare --vary`");
+  if (!uses_own_faults(scenario) && scenarios::FailureModel(scenario).nodes().empty())
+    complaints.emplace_back("failures.nodes selects no node, so there is no recovery to measure");
+  if (std::string mistake = pause_mistake(scenario.failures.pauses); !mistake.empty())
+    complaints.push_back(std::move(mistake));
+  if (const std::string& version = pipeline::pipeline_of(scenario).flink_version;
+      !version.empty() && !parse_flink_version(version))
+    complaints.push_back(
+        fmt::format("flink_version: '{}' is not a version, such as 1.20 or 2.0.1", escape::excerpt(version)));
+}
+
 }  // namespace
+
+unsigned TunePlan::needs() const {
+  unsigned all = objective ? objective->needs() : 0;
+  for (const Limit& limit : limits) all |= limit.needs();
+  return all;
+}
 
 bool TunePlan::tunes(std::string_view prefix) const {
   return std::ranges::any_of(parameters,
                              [&](const ParameterRange& range) { return range.parameter.key.starts_with(prefix); });
 }
 
-Result<Measured> parse_measured(const std::string& text) {
-  Measured measured;
-  std::string_view rest = text;
-  while (!rest.empty()) {
-    const std::string part(rest.substr(0, rest.find(',')));
-    rest.remove_prefix(std::min(part.size() + 1, rest.size()));
-    const size_t equals = std::min(part.find('='), part.size());
-    const std::string name = part.substr(0, equals);
-    const std::string value = equals < part.size() ? part.substr(equals + 1) : "";
-    Duration time;
-    ByteSize size;
-    Probability share;
-    Result<void> read;
-    if (name == "checkpoint_duration" || name == "restart") {
-      read = parse_option(value, time);
-      (name == "restart" ? measured.restart : measured.checkpoint_duration) = static_cast<double>(time.ns) / 1e9;
-    } else if (name == "state") {
-      read = parse_option(value, size);
-      measured.state_bytes = static_cast<double>(size.bytes);
-    } else if (name == "utilisation") {
-      read = parse_option(value, share);
-      measured.utilisation = static_cast<double>(share.ppb) / 1e9;
-    } else {
-      const std::vector<std::string> known = {"checkpoint_duration", "state", "restart", "utilisation"};
-      const std::string meant = scenarios::did_you_mean(name, known);
-      return make_error(ErrorCode::kInvalid,
-                        fmt::format("unknown measurement '{}'; {}", escape::excerpt(name),
-                                    meant.empty() ? fmt::format("use one of {}", fmt::join(known, ", ")) : meant));
-    }
-    if (!read) return make_error(ErrorCode::kInvalid, fmt::format("{}: {}", name, read.error().message));
-  }
-  return measured;
-}
-
 PlannedTune plan_tune(const std::string& path, const TuneOptions& options) {
-  PlannedTune planned;
-  planned.plan.emplace();
-  TunePlan& plan = *planned.plan;
-  plan.backfill = options.backfill;
   scenarios::ReadResult base = systems::read_scenario(path, options.settings);
-  planned.problems = base.problems;
-  std::vector<std::string> parameters = options.parameters;
-  if (parameters.empty() && base.scenario) parameters.push_back(usual_intervals(*base.scenario, options.measured));
-  for (const std::string& text : parameters) {
-    Result<ParameterRange> range = parse_parameter(text);
-    if (!range)
-      planned.complaints.push_back("--param: " + range.error().message);
-    else
-      plan.parameters.push_back(std::move(*range));
+  PlannedTune planned{.problems = base.problems};
+  if (!base.scenario) return planned;
+  if (dynamic_cast<const pipeline::PipelineSystem*>(base.scenario->system.get()) == nullptr) {
+    planned.complaints.push_back(
+        fmt::format("tune needs a stream job; compare the settings of {} with `wavetank compare --vary`",
+                    base.scenario->system.kind().name));
+    return planned;
   }
-  if (Result<Expression> objective = Expression::parse(options.objective))
-    plan.objective = std::move(*objective);
-  else
-    planned.complaints.push_back("--objective: " + objective.error().message);
-  for (const std::string& text : options.limits) {
-    Result<Limit> limit = Limit::parse(text);
-    if (!limit)
-      planned.complaints.push_back("--subject-to: " + limit.error().message);
-    else
-      plan.limits.push_back(std::move(*limit));
-  }
-  if (base.scenario) {
-    const bool understood = planned.complaints.empty();
-    refuse(*base.scenario, options, planned.complaints);
-    if (std::string mistake = pause_mistake(base.scenario->failures.pauses); !mistake.empty())
-      planned.complaints.push_back(std::move(mistake));
-    if (!pipeline::pipeline_of(*base.scenario).flink_version.empty() &&
-        !parse_flink_version(pipeline::pipeline_of(*base.scenario).flink_version))
-      planned.complaints.push_back(fmt::format("flink_version: '{}' is not a version, such as 1.20 or 2.0.1",
-                                               escape::excerpt(pipeline::pipeline_of(*base.scenario).flink_version)));
-    plan.base = std::move(*base.scenario);
-    if (understood) add_candidates(path, options, planned);
-  }
+  TunePlan& plan = planned.plan.emplace();
+  plan.base = std::move(*base.scenario);
+  read_question(options, plan, planned.complaints);
+  const bool understood = planned.complaints.empty();
+  refuse(plan, planned.complaints);
+  if (understood) add_candidates(path, options, planned);
   if (!planned.problems.empty() || !planned.complaints.empty()) planned.plan.reset();
   return planned;
 }

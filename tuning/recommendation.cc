@@ -1,197 +1,182 @@
-// The answer in sentences.
+// The opening answer of a tuning, and its remarks.
 #include "tuning/recommendation.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
-#include "systems/barrier/spec.h"
+#include "tuning/assessment.h"
+#include "tuning/measure/job.h"
+#include "tuning/paste.h"
 
 namespace wavetank::tuning {
 namespace {
 
-const Estimate* figure(const Candidate& candidate, const std::string& name) {
-  const Metric* found = find_metric(candidate, name);
-  return found ? &found->estimate : nullptr;
+/// Checkpoints that come this much later than their interval are held up by the one before.
+constexpr double kLateCycle = 1.05;
+/// A share of the capacity that few operators would notice.
+constexpr double kNegligibleCapacity = 0.003;
+
+std::string time_of(const Candidate& candidate, const char* metric) {
+  return in_words(Unit::kSeconds, metric_value(candidate, metric));
 }
 
-bool is_about_interval(const TunePlan& plan) {
-  return plan.parameters.size() == 1 && plan.parameters.front().parameter.key == "engine.checkpoint.interval";
-}
-bool is_about_lost_capacity(const TunePlan& plan) { return plan.objective->text() == "capacity_lost"; }
-
-/// "0.27 % (0.25 to 0.29 %) of capacity lost", "lag.max 20.1 s (19.8 to 20.3 s)".
-std::string objective_in_words(const TunePlan& plan, const Tuning& tuning, const Candidate& candidate) {
-  const std::string value = in_words(tuning.objective_unit, candidate.objective, " to ");
-  return is_about_lost_capacity(plan) ? value + " of capacity lost" : plan.objective->text() + " " + value;
-}
-
-/// "Checkpoint every 45s", "Set engine.channel.credits=16".
-std::string choice(const TunePlan& plan, const Candidate& candidate) {
-  if (is_about_interval(plan)) return "Checkpoint every " + candidate.values.front();
+/// "30s" for one parameter, "a.b=30s, a.c=2" for several.
+std::string label_of(const TunePlan& plan, const Candidate& candidate) {
+  if (plan.parameters.size() == 1) return candidate.values.front();
   std::vector<std::string> settings = choice_of(plan, candidate);
   settings.resize(plan.parameters.size());
-  return fmt::format("Set {}", fmt::join(settings, ", "));
+  return fmt::format("{}", fmt::join(settings, ", "));
 }
 
-bool undecided(const LimitCheck& limit) { return limit.kind == LimitCheck::Kind::kUndecided; }
-
-/// "recovery_time.p90 < 10min is undecided after 32 failures: it needs at least 46 (raise --budget or --runs)".
-std::string undecided_text(const TunePlan& plan, const LimitCheck& limit) {
-  if (limit.reason == "not measured") return fmt::format("{} was not measured", limit.text);
-  const std::string start = fmt::format("{} is undecided after {} failures", limit.text, limit.have);
-  if (limit.needed == 0) return start + ": the value is too close to the limit";
-  const bool of_quantile = std::ranges::any_of(
-      plan.limits, [&](const Limit& one) { return one.text() == limit.text && one.quantile_bound(); });
-  const std::string needed = of_quantile ? fmt::format("at least {} failures", limit.needed) : "more simulations";
-  return fmt::format("{}: it needs {} (raise --budget or --runs)", start, needed);
+std::string change_of(const TunePlan& plan, const Candidate& candidate) {
+  if (plan.tunes_only_interval()) return "Checkpoint every " + candidate.values.front();
+  return "Set " + (plan.parameters.size() == 1 ? choice_of(plan, candidate).front() : label_of(plan, candidate));
 }
 
-/// What else is as good, and why it is not chosen.
-void add_equals(const TunePlan& plan, const Tuning& tuning, const Candidate& best, std::vector<std::string>& words) {
-  const Estimate* const recovery = figure(best, "recovery_per_year");
-  std::vector<std::string> later;
-  std::vector<std::string> others;
-  for (const Candidate& candidate : tuning.candidates) {
-    if (!candidate.indistinguishable) continue;
-    const Estimate* const its = figure(candidate, "recovery_per_year");
-    const bool is_later = recovery && its && its->value > recovery->value;
-    const auto open = std::ranges::find_if(candidate.limits, undecided);
-    if (!is_later && open != candidate.limits.end())
-      words.push_back(fmt::format("{} is about as good and recovers faster, but its limit {}.",
-                                  label_of(plan, candidate), undecided_text(plan, *open)));
-    else
-      (is_later ? later : others).push_back(label_of(plan, candidate));
+/// "output stalls for up to 51 s, the job catches up in 21 s on average, and normal p99 latency is 17 s".
+std::string cost_clause(const Tuning& tuning, const Candidate& candidate) {
+  std::vector<std::string> parts;
+  if (find_metric(candidate, "output_gap") != nullptr)
+    parts.push_back("output stalls for up to " + time_of(candidate, "output_gap"));
+  parts.push_back(fmt::format("the job catches up in {} on average", time_of(candidate, "recovery_time.mean")));
+  if (tuning.objective == "capacity_lost")
+    parts.push_back(fmt::format("checkpoints and failures take {} of its capacity",
+                                in_words(Unit::kShare, candidate.objective.value)));
+  else if (find_metric(candidate, "latency.p99") != nullptr)
+    parts.push_back("the p99 latency without failures is " + time_of(candidate, "latency.p99"));
+  if (parts.size() > 1) parts.back().insert(0, "and ");
+  return fmt::format("{}", fmt::join(parts, ", "));
+}
+
+/// Why a candidate is not eligible; "" if it is, or if it was not simulated.
+std::string rejection_of(const Candidate& candidate) {
+  if (candidate.fate == Candidate::Fate::kBroken) return candidate.trouble;
+  const auto limit = std::ranges::find(candidate.limits, LimitCheck::Kind::kBroken, &LimitCheck::kind);
+  return limit == candidate.limits.end() ? "" : fmt::format("misses {} with {}", limit->text, limit->reason);
+}
+
+std::string current_sentence(const TunePlan& plan, const Tuning& tuning) {
+  const Candidate& current = *tuning.current;
+  const std::string name =
+      plan.tunes_only_interval()
+          ? "current checkpoint interval of " + format_option(pipeline::engine_of(plan.base).checkpoint.interval)
+          : "current setting";
+  const std::string rejection = rejection_of(current);
+  if (current.metrics.empty()) return fmt::format("The {} is rejected ({}).", name, rejection);
+  return fmt::format("With the {}, {}{}.", name, cost_clause(tuning, current),
+                     rejection.empty() ? "" : "; it " + rejection);
+}
+
+std::string advice_sentence(const TunePlan& plan, const Tuning& tuning) {
+  const Candidate& chosen = tuning.recommendation.fresh;
+  if (!tuning.recommendation.given) {
+    const auto has = [&](Candidate::Fate fate) {
+      return std::ranges::count(tuning.candidates, fate, &Candidate::fate) != 0;
+    };
+    if (has(Candidate::Fate::kUnmeasured)) return "The search ended before it found a candidate to recommend.";
+    return has(Candidate::Fate::kUnfit) ? "No candidate meets the limits." : "No candidate passes its runs.";
   }
-  if (!later.empty())
-    words.push_back(fmt::format("About the same {}, but more time in recovery: {}.",
-                                is_about_lost_capacity(plan) ? "lost capacity" : plan.objective->text(),
-                                fmt::join(later, ", ")));
-  if (!others.empty()) words.push_back(fmt::format("No significant difference: {}.", fmt::join(others, ", ")));
+  if (chosen.current) return "Keep it: no other candidate is clearly better within the limits.";
+  if (tuning.current && tuning.current->fate == Candidate::Fate::kMeasured && tuning.current->behind.value < 0)
+    return fmt::format("That is no worse than the best candidate ({}), with which {}.", label_of(plan, chosen),
+                       cost_clause(tuning, chosen));
+  return fmt::format("{}: then {}.", change_of(plan, chosen), cost_clause(tuning, chosen));
 }
 
-void add_undecided_limits(const TunePlan& plan, const Tuning& tuning, std::vector<std::string>& words) {
-  for (const LimitCheck& limit : tuning.recommendation.fresh.limits)
-    if (undecided(limit)) words.push_back(undecided_text(plan, limit) + ".");
-  const Candidate& best = tuning.candidates[tuning.recommendation.candidate];
-  for (const Candidate& other : tuning.candidates) {
-    if (other.fate != Candidate::Fate::kMeasured || !(other.objective.value < best.objective.value)) continue;
-    const auto open = std::find_if(other.limits.begin(), other.limits.end(), undecided);
-    if (open == other.limits.end() || !(other.behind.value < 0)) continue;
-    words.push_back(fmt::format("{} may be better ({} {}), but its limit {}.", label_of(plan, other), tuning.objective,
-                                in_words(tuning.objective_unit, other.objective.value), undecided_text(plan, *open)));
-  }
-}
-
-std::string recovery_text(const Candidate& told) {
-  const Estimate* median = figure(told, "recovery_time.p50");
-  const Estimate* longest = figure(told, "recovery_time.max");
-  if (!median || !longest) return {};
-  return fmt::format("Recovery time: median {}, longest {} in {} recoveries.", in_words(Unit::kSeconds, median->value),
-                     in_words(Unit::kSeconds, longest->value), median->samples);
-}
-
-/// What a reader of the committed output sees.
-std::string consumer_text(const Candidate& told) {
-  const Estimate* latency = figure(told, "latency.p99");
-  const Estimate* gap = figure(told, "output_gap");
-  if (!latency || !gap) return {};
-  return fmt::format("End-to-end latency: {} (p99, fault-free). Longest output gap: {}.",
-                     in_words(Unit::kSeconds, latency->value), in_words(Unit::kSeconds, gap->value));
-}
-
-std::string time_behind(const TunePlan& plan, const Candidate& told) {
-  const Estimate* minutes = figure(told, "minutes_over_limit");
-  if (!minutes || minutes->samples == 0) return {};
-  const std::string limit = format_option(plan.base.failures.lag_limit);
-  const int64_t failures = std::llround(figure(told, "failures_per_year")->value);
-  if (minutes->value <= 0) return fmt::format("The source lag stayed below {} in every simulated failure.", limit);
-  return fmt::format("With {} failures per year, the source lag exceeds {} for {}.", failures, limit,
-                     in_words(Unit::kMinutesPerYear, minutes->value));
-}
-
-std::string pause_text(const TunePlan& plan, const Candidate& told) {
-  constexpr double kWorthAWarning = 0.1;  // pause failovers for each failure
-  const Estimate* pauses = figure(told, "pause_failovers_per_year");
-  if (!pauses || !(pauses->value > 0)) return {};
-  const bool many = pauses->value > kWorthAWarning * figure(told, "failures_per_year")->value;
-  if (!many && !plan.tunes("engine.heartbeat.")) return {};
+/// Where failures are rare, the least lost capacity can cost much latency for a tiny gain.
+std::string faster_alternative(const TunePlan& plan, const Tuning& tuning, const Candidate& best) {
+  if (tuning.objective != "capacity_lost") return {};
+  const Candidate* fastest = &best;
+  for (const Candidate& other : tuning.candidates)
+    if (rejection_of(other).empty() && other.objective.value < best.objective.value + kNegligibleCapacity &&
+        metric_value(other, "latency.p99") < 0.8 * metric_value(*fastest, "latency.p99"))
+      fastest = &other;
+  if (fastest == &best) return {};
   return fmt::format(
-      "GC pauses that exceed the heartbeat timeout cause additional failovers: {}.{}",
-      in_words(Unit::kPerYear, pauses->value),
-      many ? " Consider a longer engine.heartbeat.timeout, or set failures.pauses from your GC logs." : "");
+      "If fresh output matters, choose {}: it loses only {} of capacity, and its p99 latency is {} instead of {}.",
+      label_of(plan, *fastest), in_words(Unit::kShare, fastest->objective.value), time_of(*fastest, "latency.p99"),
+      time_of(best, "latency.p99"));
 }
 
-/// "Current interval (10min): 0.25 % of capacity lost, median recovery 590 s."
-std::string beside_today(const TunePlan& plan, const Tuning& tuning, const Candidate& best) {
-  if (!is_about_interval(plan)) return {};
-  const std::string today = format_option(pipeline::engine_of(plan.base).checkpoint.interval);
-  const auto own = std::ranges::find_if(tuning.candidates, [&](const Candidate& candidate) {
-    const bool known = candidate.fate != Candidate::Fate::kBroken && candidate.fate != Candidate::Fate::kUnmeasured;
-    return known && candidate.values.front() == today;
-  });
-  if (own == tuning.candidates.end() || &*own == &best) return {};
-  const Estimate* p50 = figure(*own, "recovery_time.p50");
-  return fmt::format("Current interval ({}): {}{}.", today, objective_in_words(plan, tuning, *own),
-                     p50 ? fmt::format(", median recovery {}", in_words(Unit::kSeconds, p50->value)) : "");
+std::string time_behind(const TunePlan& plan, const Candidate& chosen) {
+  const double minutes = metric_value(chosen, "minutes_over_limit");
+  if (std::isnan(minutes) || minutes == 0) return {};
+  return fmt::format("With {:.0f} failures per year, the source lag exceeds {} for {}.",
+                     metric_value(chosen, "failures_per_year"), format_option(plan.base.failures.lag_limit),
+                     in_words(Unit::kMinutesPerYear, minutes));
+}
+
+std::string detection_remark(const TunePlan& plan, const Candidate& chosen) {
+  if (const double pauses = metric_value(chosen, "pause_failovers_per_year"); pauses > 12)
+    return fmt::format(
+        "GC pauses that outlast the failure detection cause further failovers: {}. Consider a longer "
+        "timeout, or set failures.pauses from your GC logs.",
+        in_words(Unit::kPerYear, pauses));
+  if (!barrier::is_barrier(plan.base) || plan.tunes("engine.heartbeat.") ||
+      metric_value(chosen, "recovery.detect") < std::max(metric_value(chosen, "downtime") / 2, 10.0))
+    return {};
+  return fmt::format(
+      "Detecting a failure takes {}. To shorten that, try --param engine.heartbeat.interval=1s,5s "
+      "--param engine.heartbeat.timeout=15s,30s",
+      time_of(chosen, "recovery.detect"));
 }
 
 std::string at_the_edge(const TunePlan& plan, const Candidate& best) {
-  for (size_t i = 0; i < plan.parameters.size(); ++i) {
-    const ParameterRange& range = plan.parameters[i];
-    const bool lowest = best.values[i] == range.values.front();
-    if (range.parameter.named || range.values.size() == 1 || (!lowest && best.values[i] != range.values.back()))
-      continue;
-    // A checkpoint that takes longer than the interval makes it no matter how short that is.
-    const Estimate* cycle = figure(best, "checkpoint_cycle");
-    const bool idle =
-        range.parameter.key == "engine.checkpoint.interval" && cycle && cycle->value > kLate * best.positions[i];
-    // Ever shorter heartbeats would rest on the assumed pauses alone.
-    if (lowest && (idle || best.positions[i] <= 0 || range.parameter.key.starts_with("engine.heartbeat."))) continue;
-    return fmt::format("{} is the {} value tried. To search further: --param {}", best.values[i],
-                       lowest ? "lowest" : "highest", widened(range, lowest));
-  }
-  return {};
+  const ParameterRange& range = plan.parameters.front();
+  const bool lowest = best.values.front() == range.values.front();
+  if (plan.parameters.size() > 1 || range.parameter.named || range.values.size() == 1 ||
+      (!lowest && best.values.front() != range.values.back()))
+    return {};
+  const bool held_up =
+      plan.tunes_only_interval() && metric_value(best, "checkpoint_cycle") > kLateCycle * best.positions.front();
+  // Ever shorter heartbeats would rest on the assumed pauses alone.
+  if (lowest && (held_up || best.positions.front() <= 0 || plan.tunes("engine.heartbeat."))) return {};
+  return fmt::format("{} is the {} value tried. To search further: --param {}", best.values.front(),
+                     lowest ? "lowest" : "highest", widened(range, lowest));
 }
 
-/// "At 2s and below checkpoints take longer than the interval (3.2 s): the store is the bottleneck."
-std::string bottleneck(const TunePlan& plan, const Tuning& tuning) {
-  if (!is_about_interval(plan)) return {};
-  for (auto candidate = tuning.candidates.rbegin(); candidate != tuning.candidates.rend(); ++candidate) {
-    const Estimate* cycle = figure(*candidate, "checkpoint_cycle");
-    if (!cycle || cycle->value < kLate * candidate->positions.front()) continue;
-    const std::pair<const char*, const char*> parts[] = {{"checkpoint.serialise", "barrier alignment and snapshots"},
-                                                         {"checkpoint.store", "uploading state"},
-                                                         {"checkpoint.finish", "completion by the coordinator"}};
-    const auto longest = std::max_element(std::begin(parts), std::end(parts), [&](const auto& a, const auto& b) {
-      return figure(*candidate, a.first)->value < figure(*candidate, b.first)->value;
-    });
-    return fmt::format(
-        "At {} and below, checkpoints outlast the interval and start every {}. The slowest part is {} ({}).",
-        candidate->values.front(), in_words(Unit::kSeconds, cycle->value), longest->second,
-        in_words(Unit::kSeconds, figure(*candidate, longest->first)->value));
-  }
+std::string slow_checkpoints(const TunePlan& plan, const Tuning& tuning) {
+  if (!plan.tunes_only_interval()) return {};
+  for (auto one = tuning.candidates.rbegin(); one != tuning.candidates.rend(); ++one)
+    if (metric_value(*one, "checkpoint_cycle") > kLateCycle * one->positions.front())
+      return fmt::format("At {}, checkpoints start only every {}. Each takes {}, of which uploading state is {}.",
+                         one->values.front(), time_of(*one, "checkpoint_cycle"),
+                         time_of(*one, "checkpoint_duration.p50"), time_of(*one, "checkpoint.store"));
   return {};
 }
 
 }  // namespace
 
-std::vector<std::string> words(const TunePlan& plan, const Tuning& tuning) {
-  std::vector<std::string> words;
-  const Candidate& best = tuning.candidates[tuning.recommendation.candidate];
-  const Candidate& told = tuning.recommendation.fresh.metrics.empty() ? best : tuning.recommendation.fresh;
-  words.push_back(fmt::format("{}: {}.", choice(plan, best), objective_in_words(plan, tuning, told)));
-  const auto add = [&words](std::initializer_list<std::string> sentences) {
-    std::ranges::copy_if(sentences, std::back_inserter(words), [](const std::string& text) { return !text.empty(); });
-  };
-  add({recovery_text(told), consumer_text(told), time_behind(plan, told), pause_text(plan, told),
-       beside_today(plan, tuning, best)});
-  add_equals(plan, tuning, best, words);
-  add_undecided_limits(plan, tuning, words);
-  add({at_the_edge(plan, best), bottleneck(plan, tuning)});
-  std::ranges::move(troubles(plan, tuning), std::back_inserter(words));
-  return words;
+std::vector<std::string> answer_of(const TunePlan& plan, const Tuning& tuning) {
+  std::vector<std::string> answer{experiment_sentence(plan.base)};
+  if (tuning.current) answer.push_back(current_sentence(plan, tuning));
+  answer.push_back(advice_sentence(plan, tuning));
+  return answer;
+}
+
+std::vector<std::string> remarks_on(const TunePlan& plan, const Tuning& tuning) {
+  std::vector<std::string> remarks;
+  if (tuning.recommendation.given) {
+    const Candidate& best = tuning.candidates[tuning.recommendation.candidate];
+    const Candidate& chosen = tuning.recommendation.fresh;
+    remarks = {fmt::format("{}: {} is {}.", change_of(plan, chosen), tuning.objective,
+                           in_words(tuning.objective_unit, chosen.objective, " to ")),
+               faster_alternative(plan, tuning, best), time_behind(plan, chosen), detection_remark(plan, chosen),
+               at_the_edge(plan, best)};
+  }
+  remarks.push_back(slow_checkpoints(plan, tuning));
+  std::map<std::string, std::vector<std::string>> rejected;
+  for (const Candidate& candidate : tuning.candidates)
+    if (const std::string reason = rejection_of(candidate); !reason.empty())
+      rejected[reason].push_back(fmt::format("{}", fmt::join(candidate.values, "/")));
+  for (const auto& [reason, labels] : rejected)
+    remarks.push_back(fmt::format("{}: {}.", fmt::join(labels, ", "), reason));
+  std::erase(remarks, "");
+  return remarks;
 }
 
 }  // namespace wavetank::tuning

@@ -7,15 +7,9 @@
 
 #include "systems/barrier/spec.h"
 #include "systems/barrier/text/lints.h"
+#include "tuning/measure/job.h"
 
 namespace wavetank::tuning {
-
-Duration longest_downtime(const Sample& sample) {
-  Duration longest;
-  for (const auto* cycles : {&sample.cycles, &sample.pauses})
-    for (const CycleObservation& cycle : *cycles) longest = std::max(longest, Duration{cycle.outage_ns});
-  return longest;
-}
 
 namespace {
 
@@ -39,25 +33,22 @@ std::string data_loss_risk(const engine::EngineConfig& engine, Duration downtime
                      format_option(engine.transaction_timeout), for_people(downtime), format_option(required));
 }
 
-std::string data_loss_risk(const Contender& contender) {
-  if (!contender.transactions_bounded) return {};
-  return data_loss_risk(pipeline::engine_of(*contender.scenario), longest_downtime(contender.sample));
+std::string longer_transactions(const scenarios::Scenario& scenario) {
+  const engine::EngineConfig& engine = pipeline::engine_of(scenario);
+  const Duration needed =
+      longest_open_transaction(engine, engine.transaction_renewal ? 0_s : expected_outage(scenario));
+  return engine.transaction_timeout >= needed ? ""
+                                              : "engine.transaction_timeout=" + format_option(whole_minutes(needed));
 }
 
-std::optional<double> time_until_attempts_run_out(const Contender& contender) {
-  const engine::RestartConfig& restart = pipeline::engine_of(*contender.scenario).restart;
-  const std::vector<CycleObservation>& cycles = contender.sample.cycles;
-  if (restart.strategy != "fixed" || restart.attempts == 0 || cycles.empty()) return std::nullopt;
-  double restarts = 0;
-  double failures = 0;
-  for (const CycleObservation& cycle : cycles) {
-    restarts += static_cast<double>(cycle.restarts);
-    failures += static_cast<double>(std::max<uint64_t>(cycle.failures, 1));
-  }
-  const Figures figures = contender.figures();
-  const double per_second = restarts / failures / figures.mtbf() + figures.pause_rate();
-  if (per_second <= 0) return std::nullopt;
-  return (restart.attempts + 1.0) / per_second;
+std::string exhausted_attempts(const Sample& sample, double within) {
+  const engine::RestartConfig& restart = pipeline::engine_of(sample.scenario()).restart;
+  if (!barrier::is_barrier(sample.scenario()) || restart.strategy != "fixed" || restart.attempts == 0) return {};
+  const double restarts = mean_of(figure_of(sample.figures.failures, &RunFigures::restarts));
+  const double life = (restart.attempts + 1.0) / (restarts * sample.figures.recovery_rate());
+  if (std::isnan(life) || life >= within) return {};
+  return fmt::format("the job fails permanently after about {}, because fixed-delay never resets its {} attempts",
+                     in_words(Unit::kSeconds, life), restart.attempts);
 }
 
 }  // namespace wavetank::tuning

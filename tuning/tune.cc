@@ -1,209 +1,25 @@
-// From a plan to an answer: search, measure the winner again, say what it means.
+// From a plan to a result: race the candidates, and describe the winner beside the current setting.
 #include "tuning/tune.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>
 
-#include "systems/barrier/spec.h"
-#include "systems/barrier/text/expense.h"
-#include "tuning/flink_config.h"
+#include "scenarios/text/without_effect.h"
+#include "tuning/assessment.h"
+#include "tuning/closed_forms.h"
+#include "tuning/measure/job.h"
+#include "tuning/paste.h"
 #include "tuning/pauses.h"
+#include "tuning/race.h"
 #include "tuning/recommendation.h"
 #include "tuning/safety.h"
-#include "tuning/search.h"
 
 namespace wavetank::tuning {
 namespace {
 
-/// Failures on which the winner is measured again.
-constexpr size_t kFreshCycles = 32;
-/// Of these so many show what shorter heartbeats would do: a difference that matters is a large one.
-constexpr size_t kQuickerCycles = 8;
-/// Seconds; no job runs longer without being redeployed.
-constexpr double kLongestJobLife = 10 * 365.25 * 86400;
-/// Apart from every seed a search uses.
-constexpr uint64_t kFreshSeeds = 0x5EED'0F1B'D6A3'77C1ull;
-
-/// The winner once more.
-struct Again {
-  Contender contender;
-  std::vector<LimitCheck> limits;
-  bool broken() const {
-    return std::any_of(limits.begin(), limits.end(),
-                       [](const LimitCheck& limit) { return limit.kind == LimitCheck::Kind::kBroken; });
-  }
-};
-
-Again measure_again(const TunePlan& plan, Search& search, size_t place, const Design& fresh) {
-  Again again{search.measure_again(place, fresh, kFreshCycles), {}};
-  if (!again.contender.measured()) return again;
-  const Assessment assessment(again.contender, fresh);
-  for (const Limit& limit : plan.limits) again.limits.push_back(assessment.check(limit));
-  return again;
-}
-
-/// Searches until a winner keeps its limits when it is measured again, too; a limit that was met in the search by luck
-/// is no answer. Nothing if nobody wins, or nothing may be measured any more.
-std::optional<Again> search_and_confirm(const TunePlan& plan, const Design& fresh, const Laboratory& laboratory,
-                                        Search& search, Tuning& tuning) {
-  search.run();
-  while (search.best() && !laboratory.interrupted()) {
-    const size_t place = *search.best();
-    Again again = measure_again(plan, search, place, fresh);
-    if (again.contender.fate == Candidate::Fate::kBroken) {
-      search.reject(place, again.contender.trouble);
-      continue;
-    }
-    if (!again.broken()) return again;
-    tuning.notes.push_back(
-        fmt::format("{} violated no limit in the search, but did in the confirmation with new seeds.",
-                    label_of(plan, plan.candidates[place])));
-    search.exclude(place, std::move(again.limits));
-  }
-  return std::nullopt;
-}
-
-/// One estimate from two, each by the inverse of its variance; wider where they agree less than chance allows (Birge
-/// 1932).
-Estimate together(const Estimate& a, const Estimate& b) {
-  const auto variance = [](const Estimate& one) { return std::max(std::pow((one.high - one.low) / 2, 2), 1e-18); };
-  const double weight_a = 1 / variance(a);
-  const double weight_b = 1 / variance(b);
-  Estimate both = a;
-  both.value = (a.value * weight_a + b.value * weight_b) / (weight_a + weight_b);
-  constexpr double kInterval = 1.96;  // standard deviations
-  const double apart = kInterval * std::abs(a.value - b.value) / std::sqrt(variance(a) + variance(b));
-  const double half = std::max(apart, 1.0) / std::sqrt(weight_a + weight_b);
-  both.low = a.low >= 0 ? std::max(both.value - half, 0.0) : both.value - half;
-  both.high = both.value + half;
-  both.samples = a.samples + b.samples;
-  return both;
-}
-
-void describe_fresh(const TunePlan& plan, const Again& again, const Design& fresh, Tuning& tuning) {
-  Candidate& told = tuning.recommendation.fresh;
-  if (!again.contender.measured()) {
-    told = tuning.candidates[tuning.recommendation.candidate];
-    told.trouble = again.contender.trouble;
-    tuning.notes.emplace_back(
-        "The recommendation was not confirmed with new seeds, so its figures may be slightly optimistic.");
-    return;
-  }
-  told = plan.candidates[tuning.recommendation.candidate];
-  told.runs = again.contender.sample.runs;
-  const Assessment assessment(again.contender, fresh);
-  told.metrics = assessment.metrics();
-  told.objective =
-      together(tuning.candidates[tuning.recommendation.candidate].objective, assessment.objective(*plan.objective));
-  for (const CycleObservation& cycle : again.contender.sample.cycles) told.failures += cycle.failures;
-  told.limits = again.limits;
-}
-
-/// What can be said beside an answer, and where there is none: of the recommended contender, or of the nearest.
-void compare(const TunePlan& plan, const TuneOptions& options, const Search& search, Tuning& tuning) {
-  const std::optional<size_t> looked_at = search.best() ? search.best() : search.nearest();
-  if (!looked_at) return;
-  const Contender& contender = search.contenders()[*looked_at];
-  tuning.closed_forms = closed_forms(plan, search, contender);
-  tuning.sensitivity = sensitivity(plan, search);
-  tuning.sensitivity_method = "estimated by scaling the costs in the same simulations";
-  tuning.calibration = calibrate(options.measured, contender);
-  if (std::optional<SensitivityRow> row = with_measured(plan, search, tuning.calibration))
-    tuning.sensitivity.push_back(std::move(*row));
-}
-
-/// Looks whether heartbeats and restart delays matter more than what was tuned. If so, `scenario` gets the shorter
-/// ones.
-void try_quicker(const TunePlan& plan, const Design& fresh, Search& search, const Contender& confirmed,
-                 scenarios::Scenario& scenario, Recommendation& recommendation) {
-  if (confirmed.sample.cycles.size() < kQuickerCycles) return;
-  scenarios::Scenario changed = scenario;
-  const std::vector<std::string> settings = quicker_settings(plan, pipeline::engine_of(changed));
-  if (settings.empty()) return;
-  const Contender quicker = search.measure_beside(confirmed, changed, fresh, kQuickerCycles);
-  const auto words = quicker_words(confirmed, quicker, settings);
-  if (!words) return;
-  recommendation.words.push_back(*words);
-  recommendation.quicker = settings;
-  scenario = changed;
-}
-
-/// The worst of the search and the confirmation.
-ObservedTimes observed_times(const Contender& searched, const Contender& confirmed) {
-  const auto duration = [](double seconds) {
-    return Duration{std::isfinite(seconds) ? std::llround(seconds * 1e9) : 0};
-  };
-  ObservedTimes times;
-  for (const Contender* contender : {&searched, &confirmed}) {
-    const Values values = contender->figures().values();
-    times.longest_checkpoint =
-        std::max(times.longest_checkpoint, duration(values[metric_place("checkpoint_duration.max")]));
-    times.longest_downtime = std::max(times.longest_downtime, longest_downtime(contender->sample));
-    times.mean_downtime = duration(values[metric_place("downtime")]);
-  }
-  return times;
-}
-
-void recommend(const TunePlan& plan, const Design& fresh, Search& search, const std::optional<Again>& again,
-               Tuning& tuning) {
-  Recommendation& recommendation = tuning.recommendation;
-  const size_t place = recommendation.candidate;
-  const Contender& searched = search.contenders()[place];
-  const bool was_confirmed = again && again->contender.measured();
-  const Contender& confirmed = was_confirmed ? again->contender : searched;
-  scenarios::Scenario scenario = plan.scenarios[place];
-  const ObservedTimes times = observed_times(searched, confirmed);
-  recommendation.choice = choice_of(plan, tuning.candidates[place]);
-  cover_downtime(plan, scenario, times.longest_downtime, recommendation.choice);
-  recommendation.words = words(plan, tuning);
-  if (const std::optional<double> life = time_until_attempts_run_out(confirmed); life && *life < kLongestJobLife)
-    recommendation.words.push_back(
-        fmt::format("The job fails permanently after about {}, because fixed-delay never resets its {} restart "
-                    "attempts. Use another restart strategy.",
-                    in_words(Unit::kSeconds, *life), pipeline::engine_of(scenario).restart.attempts));
-  if (was_confirmed) try_quicker(plan, fresh, search, confirmed, scenario, recommendation);
-  std::ranges::move(load_words(plan, confirmed), std::back_inserter(recommendation.words));
-  std::vector<std::string> all = recommendation.choice;
-  all.insert(all.end(), recommendation.quicker.begin(), recommendation.quicker.end());
-  recommendation.engine_lines = engine_lines(all);
-  recommendation.flink_lines = flink_lines(all, scenario, times);
-  recommendation.flink_version = flink_version_text(scenario);
-}
-
-/// How much more it takes where the budget did not last for an answer; "" where it did.
-std::string more_budget(const TunePlan& plan, const Search& search, Laboratory& laboratory) {
-  const bool some_left = std::any_of(search.contenders().begin(), search.contenders().end(),
-                                     [](const Contender& one) { return one.fate == Candidate::Fate::kUnmeasured; });
-  if (!some_left || laboratory.interrupted()) return {};
-  const uint64_t needed = std::max(search.fewest_worlds(), laboratory.runs() + 1);
-  const std::vector<std::string> cheaper = barrier::cheaper_ways(plan.base);
-  return fmt::format(
-      "The budget ran out after {1} simulations, and comparing all candidates takes at least {0}. Use {2}, or try "
-      "fewer values.{3}{4}{5}",
-      needed, laboratory.runs(), laboratory.option_for(needed), cheaper.empty() ? "" : " To simulate faster, use ",
-      fmt::join(cheaper, "; "), cheaper.empty() ? "" : ".");
-}
-
-void note(const Search& search, const Laboratory& laboratory, Tuning& tuning) {
-  if (search.failures_meet())
-    tuning.notes.emplace_back(
-        "Failures overlap often at this failure rate, so the simulations include further failures during recovery.");
-  if (search.capacities_differ() && tuning.objective == "capacity_lost")
-    tuning.notes.emplace_back(
-        "Lost capacity is relative to each candidate's own capacity. To compare the capacities themselves, use "
-        "--objective utilisation.");
-  if (tuning.interrupted)
-    tuning.notes.emplace_back("Interrupted: the results are partial.");
-  else if (laboratory.spent() && search.best())
-    tuning.notes.emplace_back("The budget ran out. Raise --budget or --runs for narrower confidence intervals.");
-}
-
-}  // namespace
-
-Tuning tune(const TunePlan& plan, const TuneOptions& options, TuneObserver& observer) {
+Tuning tuning_heading(const TunePlan& plan, const TuneOptions& options) {
   Tuning tuning;
   tuning.scenario = plan.base.name;
   tuning.path = plan.base.path;
@@ -213,35 +29,138 @@ Tuning tune(const TunePlan& plan, const TuneOptions& options, TuneObserver& obse
   for (const ParameterRange& range : plan.parameters) tuning.parameters.push_back(range.parameter);
   tuning.objective = plan.objective->text();
   tuning.objective_unit = plan.objective->unit();
-  tuning.limits = options.limits;
-  tuning.failure_model = scenarios::FailureModel(plan.base).words();
-  if (plan.base.failures.mtbf > 0_s) tuning.pause_model = pause_words(plan.base.failures.pauses);
-  Laboratory laboratory(options, observer);
-  Search search(plan, options, laboratory);
-  const Design fresh(options.seed ^ kFreshSeeds);
-  const std::optional<Again> again = search_and_confirm(plan, fresh, laboratory, search, tuning);
-  tuning.candidates = search.results();
-  mark_pareto_front(tuning.candidates);
-  if (search.best()) {
-    Recommendation& recommendation = tuning.recommendation;
-    recommendation.given = true;
-    recommendation.candidate = *search.best();
-    recommendation.separated = search.separated();
-    recommendation.fresh = tuning.candidates[recommendation.candidate];
-    if (again) describe_fresh(plan, *again, fresh, tuning);
-    recommend(plan, fresh, search, again, tuning);
-  } else {
-    std::vector<std::string>& words = tuning.recommendation.words;
-    words = obstacles(plan, search, tuning);
-    if (std::string more = more_budget(plan, search, laboratory); !more.empty()) words.insert(words.begin(), more);
+  for (const Limit& limit : plan.limits) tuning.limits.push_back(limit.text());
+  tuning.failure_model = failure_words(plan.base);
+  if (failure_detection(plan.base)) tuning.pause_model = pause_words(plan.base.failures.pauses);
+  return tuning;
+}
+
+std::vector<Candidate> raced_candidates(const TunePlan& plan, const Race& race) {
+  std::vector<Candidate> candidates;
+  for (size_t place = 0; place < plan.candidates.size(); ++place) {
+    const Sample& sample = race.samples()[place];
+    Candidate& candidate = candidates.emplace_back(assess(plan, plan.candidates[place], sample));
+    if (!race.winner() || candidate.fate != Candidate::Fate::kMeasured) continue;
+    const Sample& best = race.samples()[*race.winner()];
+    candidate.behind = objective_behind(plan, sample, best);
+    if (sample.failures.size() < best.failures.size())
+      candidate.fate = Candidate::Fate::kDropped;
+    else if (&sample != &best)
+      candidate.indistinguishable = candidate.behind.value <= kTieShare * std::abs(candidate.objective.value);
   }
-  compare(plan, options, search, tuning);
+  mark_pareto_front(candidates);
+  return candidates;
+}
+
+ClosedForms closed_forms_of(const TunePlan& plan, const Sample& sample) {
+  const CheckpointCosts costs{sample.value("checkpoint_cost"), 1 / sample.figures.recovery_rate(),
+                              sample.value("downtime")};
+  if (!plan.tunes_only_interval() || plan.objective->text() != "capacity_lost" || costs.cost <= 0) return {};
+  // The formulas assume that a checkpoint's cost does not depend on the interval.
+  if (pipeline::engine_of(plan.base).checkpoint.incremental) return {};
+  ClosedForms forms{
+      true, costs.cost, costs.mtbf, costs.restart, young_interval(costs), daly_interval(costs), exact_interval(costs)};
+  for (const Candidate& candidate : plan.candidates)
+    forms.curve.push_back({candidate.positions.front(), exact_capacity_lost(costs, candidate.positions.front())});
+  return forms;
+}
+
+std::vector<Calibration> calibrate(const Measured& measured, const Sample& sample) {
+  std::vector<Calibration> rows;
+  const auto add = [&](const char* figure, Unit unit, std::optional<double> real, double simulated) {
+    if (real && std::isfinite(simulated))
+      rows.push_back({figure, unit, *real, simulated, std::max(*real, simulated) > 1.25 * std::min(*real, simulated)});
+  };
+  const double state = measured.state_bytes ? full_state_bytes(sample.scenario()) : 0;
+  add("checkpoint_duration", Unit::kSeconds, measured.checkpoint_duration, sample.value("checkpoint_duration.p50"));
+  add("state", Unit::kBytes, measured.state_bytes, state > 0 ? state : sample.value("checkpoint_bytes"));
+  add("restart", Unit::kSeconds, measured.restart, sample.value("downtime"));
+  add("utilisation", Unit::kShare, measured.utilisation, sample.figures.load);
+  return rows;
+}
+
+/// What the runs of the recommendation report besides their figures.
+void note_runs(const Sample& sample, std::vector<std::string>& notes) {
+  uint64_t late = 0;
+  for (const auto& run : sample.failures) {
+    for (const scenarios::ReachedDifference& difference : run->result.differences)
+      if (std::ranges::count(notes, difference.text) == 0) notes.push_back(difference.text);
+    if (run->result.accounting) late = std::max(late, run->result.accounting->late);
+  }
+  if (late > 0)
+    notes.push_back(fmt::format(
+        "The recommended setting drops up to {} late records in a run. To rule that out, add --set expect.late=0.",
+        late));
+  if (!sample.subject->warm) notes.emplace_back("The runs start cold, so large state has not reached its full size.");
+  if (const std::string end = exhausted_attempts(sample, 10 * kSecondsPerYear); !end.empty())
+    notes.push_back(fmt::format("Use another restart strategy: {}.", end));
+}
+
+void recommend(const TunePlan& plan, const Race& race, Tuning& tuning) {
+  Recommendation& recommendation = tuning.recommendation;
+  recommendation.given = true;
+  recommendation.candidate = *race.winner();
+  const Sample& sample = race.confirmation() ? *race.confirmation() : race.samples()[*race.winner()];
+  recommendation.fresh = assess(plan, plan.candidates[*race.winner()], sample);
+  recommendation.separated = race.complete() && race.confirmation();
+  if (!race.confirmation()) {
+    recommendation.fresh.trouble = "not confirmed";
+    tuning.notes.emplace_back("This is the best candidate so far. It was not confirmed with new seeds.");
+  }
+  if (tuning.current && tuning.current->fate == Candidate::Fate::kMeasured) {
+    tuning.current->behind = objective_behind(plan, race.current(), sample);
+    const bool beaten_in_search = std::ranges::any_of(plan.candidates, &Candidate::current);
+    if (beaten_in_search && tuning.current->behind.value < 0) recommendation.separated = false;
+  }
+  recommendation.choice = choice_of(plan, recommendation.fresh);
+  std::erase_if(recommendation.choice, [&](const std::string& setting) {
+    return !scenarios::why_ignored(sample.scenario(), setting.substr(0, setting.find('='))).empty();
+  });
+  if (barrier::is_barrier(plan.base)) {
+    cover_downtime(plan, sample.scenario(), sample.longest_downtime(), recommendation.choice);
+    recommendation.flink_lines = flink_lines(with_flink_overrides(recommendation.choice, tuning.settings),
+                                             sample.scenario(), observed_times(sample));
+    recommendation.flink_version = flink_version_text(sample.scenario());
+    tuning.closed_forms = closed_forms_of(plan, sample);
+  } else {
+    recommendation.configuration = real_lines(recommendation.choice, sample.scenario());
+  }
+  recommendation.engine_lines = engine_lines(recommendation.choice);
+  note_runs(sample, tuning.notes);
+}
+
+}  // namespace
+
+TuneOutcome tune(const TunePlan& plan, const TuneOptions& options, TuneObserver& observer) {
+  Laboratory laboratory(options, observer);
+  Race race(plan, options, laboratory);
+  race.run();
+  Tuning tuning = tuning_heading(plan, options);
+  tuning.candidates = raced_candidates(plan, race);
+  if (const Sample& current = race.current();
+      current.subject && (!current.failures.empty() || !current.obstacle().empty())) {
+    tuning.current = assess(plan, {.current = true}, current);
+    tuning.calibration = calibrate(options.measured, current);
+  }
+  if (race.winner()) recommend(plan, race, tuning);
+  tuning.answer = answer_of(plan, tuning);
+  tuning.recommendation.words = remarks_on(plan, tuning);
   tuning.interrupted = laboratory.interrupted();
   tuning.budget_spent = laboratory.spent();
-  note(search, laboratory, tuning);
   tuning.runs = laboratory.runs();
   tuning.wall_time = laboratory.elapsed();
-  return tuning;
+  if (options.objective.empty() && barrier::is_barrier(plan.base) && plan.base.failures.mtbf == 0_s)
+    tuning.notes.emplace_back(
+        "To weigh the cost of checkpoints against that of failures, set a failure rate, such as --set "
+        "failures.mtbf=3d.");
+  if (race.by_parameter())
+    tuning.notes.emplace_back("One parameter was varied at a time. Raise --budget or --runs to try every combination.");
+  if (tuning.interrupted)
+    tuning.notes.emplace_back("Interrupted: the results are partial.");
+  else if (tuning.budget_spent)
+    tuning.notes.emplace_back(
+        "The budget ran out. Raise --budget or --runs, or add --set scale=auto for cheaper runs.");
+  return {std::move(tuning), race.samples()};
 }
 
 }  // namespace wavetank::tuning

@@ -11,6 +11,7 @@
 #include "scenarios/text/problem.h"
 #include "systems/barrier/spec.h"
 #include "tuning/expression.h"
+#include "tuning/measure/sample.h"
 #include "tuning/parameter.h"
 #include "tuning/result/result.h"
 
@@ -27,35 +28,36 @@ struct Measured {
 Result<Measured> parse_measured(const std::string& text);
 
 struct TuneOptions {
-  std::vector<std::string> parameters;  ///< `--param`; none: the checkpoint interval
-  std::string objective = "capacity_lost";
-  std::vector<std::string> limits;  ///< `--subject-to`
+  std::vector<std::string> parameters;  ///< `--param`; none: the system's default
+  std::string objective;                ///< "": the default for the scenario
+  std::vector<std::string> limits;      ///< `--subject-to`
   Measured measured;
   std::vector<std::string> settings;  ///< `--set`
   bool backfill = false;              ///< `--backfill`: there may be more input than the job can take
+  bool copies = false;                ///< `--copies`: a sizing may add copies of the pipeline
   uint64_t seed = 1;
   Duration budget = 300_s;  ///< wall time after which no further world starts
   uint64_t most_runs = 0;   ///< 0: no limit; else worlds, in place of the time
   uint32_t jobs = 1;
   std::string worlds;                                ///< a folder where what worlds have told is kept; "": nowhere
   std::string program;                               ///< names the build, where worlds are kept
-  uint32_t machines = 1;                             ///< that tune together, through that folder
   const volatile std::sig_atomic_t* stop = nullptr;  ///< set by a signal handler
 };
 
-/// What is tried and by which measure. `scenarios` belong to `candidates`, one each.
+/// What is tried and by which measure.
 struct TunePlan {
   scenarios::Scenario base = barrier::barrier_scenario();
   std::vector<ParameterRange> parameters;
   std::vector<Candidate> candidates;
-  std::vector<scenarios::Scenario> scenarios;
   std::optional<Expression> objective;
   std::vector<Limit> limits;
-  bool backfill = false;
   bool transactions_bounded = false;  ///< the user has set engine.transaction_timeout, so it is never raised
 
   /// Whether the key of some parameter begins with `prefix`.
   bool tunes(std::string_view prefix) const;
+  bool tunes_only_interval() const { return parameters.size() == 1 && tunes("engine.checkpoint.interval"); }
+  /// The MetricNeeds of the objective and the limits.
+  unsigned needs() const;
 };
 
 /// A plan, or why there is none: mistakes in the options, or in the scenario with some candidate's values.
@@ -72,7 +74,6 @@ struct TuneStep {
   uint64_t finished = 0;  ///< worlds of this step
   uint64_t planned = 0;
   Duration elapsed;              ///< since the step began
-  std::optional<Duration> then;  ///< that further steps need for an answer, at least; none while that is not known
   std::optional<Duration> most;  ///< that the whole tuning may still take; none where worlds are counted instead
   /// Of a sizing: the share of all its work that is done. `finished` and `elapsed` are then totals.
   std::optional<double> share = {};
@@ -87,7 +88,12 @@ class TuneObserver {
   virtual void advise(const std::string& sentence) = 0;
 };
 
+struct TuneOutcome {
+  Tuning tuning;
+  std::vector<Sample> samples;  ///< one for each candidate
+};
+
 /// Simulates and judges. Never fails: what cannot be measured is said of its candidate.
-Tuning tune(const TunePlan& plan, const TuneOptions& options, TuneObserver& observer);
+TuneOutcome tune(const TunePlan& plan, const TuneOptions& options, TuneObserver& observer);
 
 }  // namespace wavetank::tuning

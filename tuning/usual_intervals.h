@@ -8,12 +8,8 @@
 
 namespace wavetank::tuning {
 
-/// Seconds for which a checkpoint keeps the busiest task from its records, by the scenario's table of costs; the size
-/// of the state as it was measured, where that is known. What tuning measures is within a factor of two or three.
-double estimated_checkpoint_cost(const scenarios::Scenario& scenario, const Measured& measured);
-
-/// "engine.checkpoint.interval=8s,15s,30s,1min,2min,4min": from a sixteenth of Young's optimum for that cost to
-/// twice as long; around the scenario's own interval if nothing fails.
+/// "engine.checkpoint.interval=15s,30s,1min,2min,4min": the current interval, and from an eighth of Young's optimum to
+/// twice it. Where that formula does not apply, the current interval takes the optimum's place.
 std::string usual_intervals(const scenarios::Scenario& scenario, const Measured& measured);
 
 }  // namespace wavetank::tuning

@@ -69,12 +69,17 @@ void write_sizing_answer(Html& html, const Sizing& sizing, const std::string& bu
   html.in("section", {{"class", "verdict"}, {"id", "verdict"}, {"aria-labelledby", "verdict-title"}}, [&] {
     html.in("h1", {{"id", "verdict-title"}, {"class", confirmed ? "long good" : "long doubt"}}, [&] {
       html.element("span", {{"class", "mark"}, {"aria-hidden", "true"}}, confirmed ? "★" : "?");
-      html.text(setup != nullptr && sizing.recommended ? fmt::format("Recommended: {}", counted(setup->cores, "core"))
-                : sizing.search_complete               ? "No setup meets the limits"
-                                                       : "No recommendation yet: the search was cut short");
+      html.text(setup != nullptr && sizing.recommended
+                    ? fmt::format("Recommended: {} with {}", counted(setup->workers * setup->copies, "worker"),
+                                  counted(setup->cores, "core"))
+                : sizing.search_complete ? "No setup meets the limits"
+                                         : "No recommendation yet: the search was cut short");
     });
+    if (!sizing.answer.empty())
+      html.element("p", {{"class", "sentence"}}, fmt::format("{}", fmt::join(sizing.answer, " ")));
     if (setup != nullptr)
-      html.element("p", {{"class", "sentence"}}, (sizing.recommended ? "" : "Closest: ") + setup_words(*setup));
+      html.element("p", {{"class", "remark"}},
+                   (sizing.recommended ? "Recommended: " : "Closest: ") + setup_words(*setup));
     if (setup != nullptr && setup->trouble.empty())
       for (const SizedLimit& limit : setup->limits)
         html.element("p", {{"class", limit.met ? "remark good" : "remark bad"}}, limit_words(limit));
@@ -157,7 +162,7 @@ void write_sizing(Html& html, const Sizing& sizing, const std::string& build) {
     write_sizing_section(html, "bottleneck", "Bottleneck", sizing.bottleneck.sentence,
                          [&] { write_sizing_table(html, "Table of resources", resource_table(sizing.bottleneck)); });
   if (!sizing.load.sentence.empty()) write_sizing_section(html, "load", "Load", sizing.load.sentence, [] {});
-  if (!sizing.recommended) return;
+  if (!sizing.recommended && sizing.commands.empty()) return;
   write_sizing_section(html, "paste", "Lines to paste", "", [&] {
     const auto write = [&](const std::string& title, const std::vector<std::string>& lines) {
       if (lines.empty()) return;
@@ -166,8 +171,7 @@ void write_sizing(Html& html, const Sizing& sizing, const std::string& build) {
     };
     write("Scenario settings", sizing.engine_lines);
     write(flink_title(sizing.flink_version), sizing.flink_lines);
-    write("To check the recovery time", {sizing_check_command(sizing)});
-    write("To check the latency without failures", {sizing_check_command(sizing) + " --set 'faults=[]'"});
+    write(kSizingCommandsTitle, sizing.commands);
   });
 }
 

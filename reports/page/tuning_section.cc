@@ -1,4 +1,6 @@
 // A tuning: the answer, and the lines to paste.
+#include <fmt/ranges.h>
+
 #include "reports/ink.h"
 #include "reports/page/sections.h"
 #include "reports/tune_text.h"
@@ -79,6 +81,22 @@ void write_metrics(Html& html, const Tuning& tuning) {
   });
 }
 
+void write_confirmation(Html& html, const Tuning& tuning) {
+  const std::vector<std::vector<std::string>> rows = confirmation_table(tuning);
+  if (rows.empty()) return;
+  html.in("table", {}, [&] {
+    html.element("caption", "Confirmed by plain runs with new seeds");
+    write_head(html, rows.front(), 1);
+    html.in("tbody", {}, [&] {
+      for (size_t row = 1; row < rows.size(); ++row)
+        html.in("tr", {}, [&] {
+          html.element("th", {{"scope", "row"}}, rows[row].front());
+          for (size_t i = 1; i < rows[row].size(); ++i) html.element("td", {{"class", "number"}}, rows[row][i]);
+        });
+    });
+  });
+}
+
 void write_lines(Html& html, std::string_view title, const std::vector<std::string>& lines) {
   if (lines.empty()) return;
   std::string text;
@@ -104,8 +122,12 @@ void write_answer(Html& html, const Tuning& tuning, const std::string& build) {
               html.element("span", {{"class", "mark"}, {"aria-hidden", "true"}}, decided ? "★" : "?");
               html.text(given ? setting_text(tuning, tuning.recommendation.fresh) : "No recommendation");
             });
+    if (!tuning.answer.empty())
+      html.element("p", {{"class", "sentence"}}, fmt::format("{}", fmt::join(tuning.answer, " ")));
+    write_confirmation(html, tuning);
     const std::vector<std::string>& words = tuning.recommendation.words;
-    for (size_t i = 0; i < words.size(); ++i) html.element("p", {{"class", i == 0 ? "sentence" : "remark"}}, words[i]);
+    for (size_t i = 0; i < words.size(); ++i)
+      html.element("p", {{"class", i == 0 && tuning.answer.empty() ? "sentence" : "remark"}}, words[i]);
     if (given) {
       for (const LimitCheck& limit : tuning.recommendation.fresh.limits) {
         const auto [word, tone] = limit_word(limit);
@@ -114,7 +136,8 @@ void write_answer(Html& html, const Tuning& tuning, const std::string& build) {
       }
       if (const std::string again = measured_again(tuning); !again.empty())
         html.element("p", {{"class", "remark quiet"}}, again);
-      html.element("p", {{"class", "remark quiet"}}, separation(tuning));
+      if (const std::string apart = separation(tuning); !apart.empty())
+        html.element("p", {{"class", "remark quiet"}}, apart);
     }
     html.in("dl", {{"class", "facts"}}, [&] {
       const auto fact = [&](std::string_view name, const std::string& value) {
@@ -144,8 +167,7 @@ void write_answer(Html& html, const Tuning& tuning, const std::string& build) {
       html.in("ul", {{"class", "reasons"}}, [&] {
         for (const std::string& note : tuning.notes) html.element("li", note);
       });
-    write_lines(html, "Scenario settings", tuning.recommendation.engine_lines);
-    write_lines(html, flink_title(tuning.recommendation.flink_version), tuning.recommendation.flink_lines);
+    for (const auto& [title, lines] : configuration_lines(tuning)) write_lines(html, title, lines);
   });
 }
 
@@ -157,7 +179,7 @@ void write_candidate(Html& html, const Tuning& tuning, size_t place) {
     for (size_t p = 0; p < tuning.parameters.size(); ++p)
       html.element("th", {{"scope", "row"}}, p < candidate.values.size() ? candidate.values[p] : "–");
     html.in("td", {}, [&] {
-      html.text(fate_text(tuning, place));
+      html.text(fate_text(tuning, place) + (candidate.current ? " (current)" : ""));
       for (const LimitCheck& limit : candidate.limits)
         if (limit.kind != LimitCheck::Kind::kMet)
           html.element("span", {{"class", "summary"}}, limit.text + ": " + limit.reason);
@@ -193,6 +215,7 @@ void write_candidates(Html& html, const Tuning& tuning) {
               });
             });
     if (tuning.recommendation.given) write_metrics(html, tuning);
+    for (const auto& [title, lines] : repeat_commands(tuning)) write_lines(html, title, lines);
   });
 }
 

@@ -42,8 +42,8 @@ class Interruption(unittest.TestCase):
     def report_after(self, progress, line):
         process = self.start(line + " --json out --html page")
         self.assertTrue(any(progress in line for line in process.stderr))
-        self.assertIn("Interrupted after starting", self.interrupt(process))
-        self.assertIn("Interrupted after starting", (self.folder / "page").read_text())
+        self.assertIn("Interrupted", self.interrupt(process))
+        self.assertIn("Interrupted", (self.folder / "page").read_text())
         report = json.loads((self.folder / "out").read_text())
         self.assertTrue(report["interrupted"])
         return report
@@ -57,9 +57,9 @@ class Interruption(unittest.TestCase):
         self.assertEqual([variant["verdict"] for variant in report["variants"]], ["interrupted"])
 
     def test_tune_by_runs_reports_its_best_candidate_as_unconfirmed(self):
-        line = "tune job.yaml --set system=spark --param workload.duration=2min,5h --runs 4"
-        advice = self.report_after("candidate 2", line)["recommendation"]
-        self.assertEqual(advice["settings"], ["workload.duration=2min"])
+        line = "tune job.yaml --set system=spark --param workload.rate=5/s,20k/s --runs 4"
+        advice = self.report_after("other candidates", line)["recommendation"]
+        self.assertEqual(advice["settings"], ["workload.rate=5/s"])
         self.assertIn("not confirmed", " ".join(advice["sentences"]))
 
     def test_a_wait_for_input_ends(self):

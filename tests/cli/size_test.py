@@ -58,13 +58,16 @@ class Size(unittest.TestCase):
         self.assertEqual((best["cores"], best["spare_workers"], best["verdict"]), (2, 1, "confirmed"))
         self.assertGreaterEqual(best["heartbeat_timeout_ns"], 10**10, "GC pauses would trip a shorter one")
         self.assertIn("execution.checkpointing.interval: 4s", sizing["flink_lines"])
+        self.assertIn("slotmanager.redundant-taskmanager-num: 1", sizing["flink_lines"])
+        self.assertEqual({setup["copies"] for setup in sizing["setups"]}, {1})
+        self.assertIn("The smallest change (2 workers with 2 cores, 5 machines in all;", sizing["answer"][2])
         self.assertEqual(sizing["bottleneck"]["resource"], "cpu")
         self.assertTrue(2 <= sizing["load"]["met_at"] < sizing["load"]["missed_at"] < 15, sizing["load"])
         self.assertIn("█", done.stderr)
         self.assertIn("Cost against recovery time", (self.folder / "s.html").read_text())
         self.assertEqual(self.wavetank("report", "s.json").stdout, done.stdout)
         command = next(line for line in done.stdout.splitlines() if " run job.yaml " in line)
-        check = shlex.split(command.replace("--seeds 30", "--seeds 3"))[1:]
+        check = shlex.split(command)[1:]
         runs = self.wavetank(*check, "--set", "expect.recovery_time.max=40s")
         self.assertEqual(runs.returncode, 0, runs.stdout)
 
@@ -75,6 +78,13 @@ class Size(unittest.TestCase):
         self.assertIsNone(sizing["recommended"])
         self.assertRegex(sizing["words"][0], r"recovery_time.p90 < 2s fails: the closest setup has [\d.]+ s, .* off")
         self.assertEqual(self.size(*limit, "-j", "3")[1], sizing)
+
+    def test_leads_with_a_near_miss_on_the_same_machines(self):
+        _, sizing = self.size("--subject-to", "downtime < 48s", "--runs", "120", "--copies")
+        self.assertRegex(sizing["answer"][2], r"^The smallest change \(the same machines.* misses downtime < 48s by ")
+        self.assertEqual(sizing["setups"][sizing["recommended"]]["spare_workers"], 1)
+        copied = next(setup for setup in sizing["setups"] if setup["copies"] == 2)
+        self.assertGreaterEqual(copied["machines"], 2 * (copied["workers"] + 3))
 
     def test_reports_the_best_so_far_when_interrupted(self):
         command = [BINARY, "tune", "job.yaml", "--size", *LIMITS, "-j", "1", "--set", "cluster.workers.count=2"]
@@ -98,7 +108,7 @@ class Size(unittest.TestCase):
         for arguments, message in [
             ([], "--size needs a target"),
             ([*LIMITS, "--set", "engine.scheduler.mode=reactive"], "parallelism follows the workers"),
-            (["--subject-to", "overhead < 1%"], "does not measure"),
+            (["--subject-to", "capacity_lost < 1%", "--set", "failures={}"], "need a failure rate"),
             ([*LIMITS, "--param", "cluster.workers.cores=1,2"], "takes no --param"),
         ]:
             done = self.wavetank("tune", "job.yaml", "--size", *arguments)

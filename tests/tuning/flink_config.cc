@@ -5,7 +5,6 @@
 #include <gtest/gtest.h>
 
 #include "systems/built_in.h"
-#include "tests/tuning/paper_job.h"
 #include "tuning/flink_version.h"
 
 namespace wavetank::tuning {
@@ -125,10 +124,10 @@ TEST(TuneFlinkConfig, the_transaction_timeout_covers_interval_checkpoint_timeout
 }
 
 TEST(TuneFlinkConfig, values_that_flink_refuses_are_no_candidates) {
-  const TunePlan restarts = paper_plan("engine.restart.attempts", {{"5", 5}});
+  const TunePlan restarts{.parameters = {parse_parameter("engine.restart.attempts=5").value()}};
   EXPECT_NE(refused_by_flink(restarts, flink_job("1.18", {"engine.restart.attempts=5"})), "");
   EXPECT_EQ(refused_by_flink(restarts, flink_job("1.19", {"engine.restart.attempts=5"})), "");
-  const TunePlan heartbeats = paper_plan("engine.heartbeat.rpc_failures", {{"0", 0}});
+  const TunePlan heartbeats{.parameters = {parse_parameter("engine.heartbeat.rpc_failures=0").value()}};
   EXPECT_NE(refused_by_flink(heartbeats, flink_job("", {"engine.heartbeat.rpc_failures=0"})), "");
 }
 

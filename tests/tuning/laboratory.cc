@@ -55,23 +55,5 @@ TEST(Laboratory, starts_no_world_beyond_the_budget_and_says_so) {
   EXPECT_TRUE(bench.laboratory.spent());
 }
 
-TEST(Laboratory, knows_how_many_worlds_the_budget_has_room_for) {
-  LaboratoryBench bench;
-  bench.options.budget = 10_s;
-  bench.laboratory.run("a slow world", {{.world =
-                                             [] {
-                                               for (const Time began = scenarios::wall_clock();
-                                                    scenarios::wall_clock() < began + 50_ms;)
-                                                 continue;
-                                               return Bytes();
-                                             },
-                                         .observe = [](const scenarios::ChildEnding&) {}}});
-  const uint64_t room = bench.laboratory.room(1, 1);
-  EXPECT_GT(room, 0u);
-  EXPECT_LE(room, 200u) << "each takes 50 ms or more";
-  EXPECT_LE(bench.laboratory.room(1, 2), room / 2);
-  EXPECT_LE(bench.laboratory.room(0.5, 1), room / 2);
-}
-
 }  // namespace
 }  // namespace wavetank::tuning

@@ -62,6 +62,7 @@ std::string in_words(Unit unit, double value) {
 
 std::string in_words(Unit unit, const Estimate& estimate, std::string_view to) {
   if (!estimate.measured()) return "–";
+  if (estimate.samples == 1) return in_words(unit, estimate.value);
   const std::string value = in_words(unit, estimate.value);
   const std::string high = in_words(unit, estimate.high);
   const auto unit_of = [](const std::string& text) { return text.substr(std::min(text.find(' '), text.size())); };

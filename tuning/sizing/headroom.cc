@@ -8,8 +8,8 @@
 #include <cstdlib>
 
 #include "engine/job/plan.h"
+#include "tuning/measure/job.h"
 #include "tuning/sizing/sizing_text.h"
-#include "tuning/trial.h"
 
 namespace wavetank::tuning {
 namespace {
@@ -17,9 +17,24 @@ namespace {
 constexpr double kHigherLoads[] = {1.5, 2, 4, 16, 64, 256, 1024};
 constexpr double kLowerLoads[] = {0.5, 0.125};
 constexpr double kLoadResolution = 1.1;
-constexpr size_t kResourceFailures = 4;
+constexpr size_t kResourceFailures = 3;
 /// A resource whose doubling improves less is no bottleneck.
 constexpr double kBottleneckGain = 0.1;
+
+void change_workloads(scenarios::Scenario& scenario, const std::function<void(pipeline::WorkloadSpec&)>& change) {
+  change(pipeline::workload_of(scenario));
+  for (pipeline::SourceWorkload& own : pipeline::pipeline_of(scenario).source_workloads) change(own.workload);
+}
+
+/// Above four times the rate, each simulated record stands for more real ones.
+void scale_load(scenarios::Scenario& scenario, double factor) {
+  change_workloads(scenario, [&](pipeline::WorkloadSpec& workload) {
+    const auto per_hour = static_cast<uint64_t>(std::llround(static_cast<double>(workload.rate.per_hour) * factor));
+    workload.rate.per_hour = std::max<uint64_t>(per_hour, 1);
+  });
+  if (pipeline::pipeline_of(scenario).scale != "auto")
+    pipeline::engine_of(scenario).weight.record *= static_cast<uint32_t>(std::max(std::ceil(factor / 4), 1.0));
+}
 
 Bandwidth doubled(Bandwidth bandwidth) { return {2 * bandwidth.bits_per_second}; }
 
@@ -37,7 +52,7 @@ pipeline::StoreDiskSpec& separate_store_disk(scenarios::Scenario& scenario) {
 }
 
 bool faster_disks(scenarios::Scenario& scenario) {
-  separate_store_disk(scenario);
+  if (!pipeline::machines_of(scenario).object_store.per_client) separate_store_disk(scenario);
   scenarios::DiskSpec& disk = scenario.cluster.disk;
   disk.bandwidth = doubled(disk.bandwidth);
   const Duration median = disk.latency.quantile(UINT64_MAX / 2) / 2;
@@ -52,8 +67,12 @@ bool faster_links(scenarios::Scenario& scenario) {
 }
 
 bool faster_store(scenarios::Scenario& scenario) {
-  pipeline::StoreDiskSpec& store = separate_store_disk(scenario);
-  store = {doubled(*store.read), doubled(*store.write)};
+  if (std::optional<Bandwidth>& per_client = pipeline::machines_of(scenario).object_store.per_client) {
+    per_client = doubled(*per_client);
+  } else {
+    pipeline::StoreDiskSpec& store = separate_store_disk(scenario);
+    store = {doubled(*store.read), doubled(*store.write)};
+  }
   pipeline::engine_of(scenario).store.requests_per_second *= 2;
   return true;
 }
@@ -127,21 +146,19 @@ std::pair<double, std::string> improvement(const SetupSample& unchanged, const S
 
 /// Without effects if the budget ends.
 Bottleneck bottleneck_at(SetupBench& bench, const SetupSample& sample, double load) {
-  SetupSample& unchanged = bench.variant_of(sample, [&](scenarios::Scenario& scenario) {
+  SetupSample& unchanged = bench.variant_of(sample, [load](scenarios::Scenario& scenario) {
     scale_load(scenario, load);
     // With overlapping failures, any small change can have a large effect.
     scenario.failures.mtbf = 0_s;
   });
   if (!bench.measure(unchanged, kResourceFailures)) return {};
   Bottleneck found;
-  found.rate = input_rate(*unchanged.scenario);
+  found.rate = input_rate(unchanged.scenario());
   found.effects.push_back(effect_of(unchanged));
   double largest = kBottleneckGain;
   for (const Resource& resource : kResources) {
-    bool applies = false;
-    SetupSample& relieved =
-        bench.variant_of(unchanged, [&](scenarios::Scenario& scenario) { applies = resource.relieve(scenario); });
-    if (!applies) continue;
+    if (scenarios::Scenario copy = unchanged.scenario(); !resource.relieve(copy)) continue;
+    SetupSample& relieved = bench.variant_of(unchanged, resource.relieve);
     if (!bench.measure(relieved, unchanged.failures.size())) return {};
     ResourceEffect effect = effect_of(relieved);
     const auto [gain, phrase] = improvement(unchanged, relieved);
@@ -174,17 +191,14 @@ std::string load_sentence(const LoadLimit& limit, double rate, const std::string
 
 }  // namespace
 
-double input_rate(const scenarios::Scenario& scenario) {
-  return sustained_rate(scenario) * std::max<double>(pipeline::engine_of(scenario).weight.record, 1);
-}
-
 LoadLimit find_load_limit(SetupBench& bench, const SetupSample& sample, std::span<const Limit> limits, bool met) {
-  const double rate = input_rate(*sample.scenario);
+  const double rate = input_rate(sample.scenario());
   LoadLimit limit;
   (met ? limit.met_at : limit.missed_at) = rate;
   std::string missed = shortfall_of(sample, limits);
   const auto try_load = [&](double load) {
-    SetupSample& loaded = bench.variant_of(sample, [&](scenarios::Scenario& scenario) { scale_load(scenario, load); });
+    SetupSample& loaded =
+        bench.variant_of(sample, [load](scenarios::Scenario& scenario) { scale_load(scenario, load); });
     if (!bench.screen(loaded)) return false;
     const bool meets = loaded.score(limits).met();
     (meets ? limit.met_at : limit.missed_at) = std::round(load * rate * 1000) / 1000;

@@ -8,9 +8,6 @@
 
 namespace wavetank::tuning {
 
-/// The input rate of a scenario in real records per second.
-double input_rate(const scenarios::Scenario& scenario);
-
 /// Scales the input rate, down if `met` is false, and bisects until the two rates are within 10 %. If the budget ends
 /// they are further apart, or missing.
 LoadLimit find_load_limit(SetupBench& bench, const SetupSample& sample, std::span<const Limit> limits, bool met);

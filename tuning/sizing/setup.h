@@ -33,9 +33,10 @@ struct SetupSpace {
   ClusterSetup current;
   std::vector<uint32_t> parallelisms;
   std::vector<Duration> intervals;
-  uint32_t slots = 1;     ///< of a worker
-  uint32_t cores = 1;     ///< of a worker
-  uint32_t standbys = 0;  ///< workers that never run tasks
+  uint32_t slots = 1;      ///< of a worker
+  uint32_t cores = 1;      ///< of a worker
+  uint32_t standbys = 0;   ///< workers that never run tasks
+  bool any_copies = true;  ///< otherwise the number of copies stays as it is
 
   /// In each copy.
   uint32_t workers(const SetupSize& size) const {

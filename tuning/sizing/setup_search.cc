@@ -233,7 +233,7 @@ void SetupSearch::try_runners_up() {
     if (sizes.size() == 1 && space_.cost({won.copies, parallelism, won.spares}) > space_.cost(won))
       sizes.push_back({won.copies, parallelism, won.spares});
   const uint32_t half = space_.parallelisms[place_at_least(space_.parallelisms, (won.parallelism + 1) / 2)];
-  if (won.copies == 1) sizes.push_back({2, half, won.spares});
+  if (won.copies == 1 && space_.any_copies) sizes.push_back({2, half, won.spares});
   for (const SetupSize& size : sizes) {
     setup.size = size;
     score(setup);
@@ -247,8 +247,8 @@ bool SetupSearch::run() {
   SetupSize size = space_.current.size;
   if (!winner() && descend(size).tier == SetupScore::kMissed && size.spares++ == 0) descend(size);
   for (uint32_t spares = 0; spares <= kMostSpares; ++spares)
-    if (!search_parallelism(1, spares) && spares >= 1) break;
-  for (uint32_t copies = 2; copies <= kMostSizedCopies; ++copies) {
+    if (!search_parallelism(space_.any_copies ? 1 : size.copies, spares) && spares >= 1) break;
+  for (uint32_t copies = 2; space_.any_copies && copies <= kMostSizedCopies; ++copies) {
     const bool helped = search_parallelism(copies, 0);
     if (!search_parallelism(copies, 1) && !helped) break;
   }

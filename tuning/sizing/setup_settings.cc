@@ -117,7 +117,7 @@ ClusterSetup setup_of(const scenarios::Scenario& scenario) {
   return setup;
 }
 
-SetupSpace space_around(const scenarios::Scenario& scenario) {
+SetupSpace space_around(const scenarios::Scenario& scenario, bool any_copies) {
   const ClusterSetup current = setup_of(scenario);
   const pipeline::WorkersSpec& workers = pipeline::machines_of(scenario).workers;
   return {current,
@@ -125,7 +125,8 @@ SetupSpace space_around(const scenarios::Scenario& scenario) {
           intervals_around(current.interval),
           workers.slots,
           workers.cores,
-          pipeline::engine_of(scenario).standby_workers};
+          pipeline::engine_of(scenario).standby_workers,
+          any_copies};
 }
 
 double yearly_pause_failovers(const scenarios::PauseSpec& pauses, const engine::HeartbeatConfig& heartbeat,

@@ -9,7 +9,7 @@
 
 namespace wavetank::tuning {
 
-SetupSpace space_around(const scenarios::Scenario& scenario);
+SetupSpace space_around(const scenarios::Scenario& scenario, bool any_copies);
 /// The setup that a scenario describes.
 ClusterSetup setup_of(const scenarios::Scenario& scenario);
 

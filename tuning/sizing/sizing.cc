@@ -7,11 +7,12 @@
 #include <algorithm>
 #include <cmath>
 
+#include "tuning/measure/job.h"
 #include "tuning/pauses.h"
-#include "tuning/plain_runs.h"
 #include "tuning/sizing/headroom.h"
 #include "tuning/sizing/setup_search.h"
 #include "tuning/sizing/setup_settings.h"
+#include "tuning/sizing/sizing_answer.h"
 #include "tuning/sizing/sizing_text.h"
 
 namespace wavetank::tuning {
@@ -25,12 +26,13 @@ struct SizingStage {
 };
 
 constexpr SizingStage kSearchStage{"searching setups", 0.55, 0.45, 200};
-constexpr SizingStage kConfirmStage{"confirming with plain runs", 0.9, 0.75, 70};
+constexpr SizingStage kConfirmStage{"confirming with new seeds", 0.9, 0.75, 70};
 constexpr SizingStage kRunnersUpStage{"measuring the runners-up", 0.9, 0.82, 20};
 constexpr SizingStage kLoadStage{"finding the highest load", 0.92, 0.92, 40};
 constexpr SizingStage kBottleneckStage{"finding the bottleneck", 0.94, 1, 40};
+constexpr double kLongSearchBudget = 0.7;
 /// For a setup that is only shown.
-constexpr size_t kShownFailures = 4;
+constexpr size_t kShownFailures = 3;
 
 /// Turns the laboratory's batches into the progress of the whole sizing, which never goes back.
 class SizingProgress final : public TuneObserver {
@@ -47,8 +49,7 @@ class SizingProgress final : public TuneObserver {
     in_batch_ = step.finished;
     const auto runs = static_cast<double>(earlier_ + in_batch_ - runs_before_);
     share_ = from_ + std::max(stage_.progress - from_, 0.0) * (1 - std::exp(-2 * runs / stage_.usual_runs));
-    observer_.progress(
-        {stage_.what, earlier_ + in_batch_, 0, scenarios::wall_clock() - began_, std::nullopt, step.most, share_});
+    observer_.progress({stage_.what, earlier_ + in_batch_, 0, scenarios::wall_clock() - began_, step.most, share_});
   }
   void advise(const std::string& sentence) override { observer_.advise(sentence); }
 
@@ -63,21 +64,13 @@ class SizingProgress final : public TuneObserver {
   uint64_t runs_before_ = 0;
 };
 
-std::string injected_failures(const scenarios::Scenario& scenario) {
-  if (uses_own_faults(scenario)) return "the scenario's faults";
-  if (scenario.failures.mtbf > 0_s) return scenarios::FailureModel(scenario).words();
-  const scenarios::FailureSpec failures = sized_failures(scenario);
-  return fmt::format("one at a time; node back after {} ({})", format_option(failures.restart_after),
-                     scenario.faults.faults.empty() ? "see failures.restart_after" : "as in the scenario's fault");
-}
-
 Sizing sizing_heading(const TunePlan& plan, const TuneOptions& options) {
   Sizing sizing;
   sizing.scenario = plan.base.name;
   sizing.path = plan.base.path;
   sizing.seed = options.seed;
   sizing.settings = options.settings;
-  sizing.failure_model = injected_failures(plan.base);
+  sizing.failure_model = failure_words(plan.base);
   sizing.pause_model = pause_words(plan.base.failures.pauses);
   sizing.rate = input_rate(plan.base);
   sizing.recovery_metric = "recovery_time.p90";
@@ -95,7 +88,7 @@ class Sizer {
  public:
   Sizer(const TunePlan& plan, const TuneOptions& options, TuneObserver& observer)
       : plan_(plan),
-        space_(space_around(plan.base)),
+        space_(space_around(plan.base, options.copies)),
         progress_(observer),
         laboratory_(options, progress_),
         bench_(plan, options, laboratory_),
@@ -103,6 +96,9 @@ class Sizer {
         sizing_(sizing_heading(plan, options)) {}
 
   Sizing run() && {
+    // The answer begins with the current setup, however soon the budget ends.
+    enter(kSearchStage);
+    bench_.measure(bench_.sample_for({}), kShownFailures);
     const SetupSample* chosen = search_and_confirm();
     const std::vector<SetupSample*> shown = measure_shown();
     if (chosen == nullptr) chosen = closest_of(shown);
@@ -116,6 +112,10 @@ class Sizer {
     if (chosen == nullptr) sizing_.words.emplace_back("No setup was measured.");
     if (sizing_.recommended) check_own_faults(*chosen);
     if (chosen != nullptr && (sizing_.recommended || sizing_.search_complete)) measure_headroom(*chosen);
+    if (chosen != nullptr)
+      for (const std::vector<std::string>& commands : {chosen->failure_commands(), chosen->fault_free_commands()})
+        if (!commands.empty()) sizing_.commands.push_back(commands.front());
+    write_answer(plan_, shown, sizing_);
     add_notes();
     return std::move(sizing_);
   }
@@ -134,7 +134,7 @@ class Sizer {
 
   std::optional<SetupScore> judge(const ClusterSetup& setup) {
     SetupSample& sample = sample_of(setup);
-    if (!sample.scenario && setup.size.copies > 1 && copies_refused_.empty()) copies_refused_ = sample.trouble;
+    if (!sample.subject && setup.size.copies > 1 && copies_refused_.empty()) copies_refused_ = sample.trouble;
     return bench_.screen(sample) ? std::optional(sample.score(plan_.limits)) : std::nullopt;
   }
 
@@ -145,7 +145,7 @@ class Sizer {
       sizing_.search_complete = search_.run();
       if (!sizing_.search_complete && !search_.winner()) {
         // There is nothing yet to keep the rest of the budget for.
-        bench_.allow(kConfirmStage.budget);
+        bench_.allow(kLongSearchBudget);
         sizing_.search_complete = search_.run();
       }
       const std::optional<ClusterSetup> winner = search_.winner();
@@ -166,11 +166,12 @@ class Sizer {
     if (std::ranges::count(all, current) == 0) all.insert(all.begin(), current);
     std::vector<SetupSample*> shown;
     for (SetupSample* sample : all) {
-      bench_.measure(*sample, sample->screened && !sample->failures.empty() ? 0 : kShownFailures);
-      if (sample->scenario && !sample->fault_free.empty()) shown.push_back(sample);
+      const bool same_size = sample->subject && setup_of(sample->scenario()).size == space_.current.size;
+      bench_.measure(*sample, same_size ? kShownFailures : 1);
+      if (sample->subject && !sample->fault_free.empty()) shown.push_back(sample);
     }
     std::ranges::stable_sort(shown, {},
-                             [&](const SetupSample* one) { return space_.cost(setup_of(*one->scenario).size); });
+                             [&](const SetupSample* one) { return space_.cost(setup_of(one->scenario()).size); });
     return shown;
   }
 
@@ -188,12 +189,17 @@ class Sizer {
     return sum;
   }
 
-  /// Of setups that are about equally close, the cheapest. It gets more runs, because its shortfall is reported.
+  /// Of setups that are about equally close, one of the current size, or else the cheapest. It gets more runs, because
+  /// its shortfall is reported.
   const SetupSample* closest_of(const std::vector<SetupSample*>& shown) {
     SetupSample* best = nullptr;
     for (SetupSample* sample : shown)
+      if (setup_of(sample->scenario()).size == space_.current.size &&
+          (best == nullptr || notably_better(distance_of(*sample), distance_of(*best))))
+        best = sample;
+    for (SetupSample* sample : shown)
       if (best == nullptr || notably_better(distance_of(*sample), distance_of(*best))) best = sample;
-    if (best != nullptr) bench_.measure(*best, 2 * kShownFailures);
+    if (best != nullptr) bench_.measure(*best, kShownFailures);
     return best;
   }
 
@@ -201,7 +207,7 @@ class Sizer {
   void check_own_faults(const SetupSample& chosen) {
     if (plan_.base.faults.faults.empty() || uses_own_faults(plan_.base)) return;
     const SetupSample own = bench_.with_own_faults(chosen);
-    if (!own.scenario || own.obstacle().find("owner-of") != std::string::npos) {
+    if (!own.subject || own.obstacle().find("owner-of") != std::string::npos) {
       sizing_.notes.push_back(fmt::format("Adapt the scenario's faults to this setup: {}.", own.obstacle()));
     } else if (!own.failures.empty()) {
       const std::string missed = shortfall_of(own, plan_.limits);
@@ -235,6 +241,9 @@ class Sizer {
     const bool cut_short = sizing_.interrupted || laboratory_.spent();
     if (cut_short && sizing_.load.sentence.empty()) notes.emplace_back("The highest load was not measured.");
     if (cut_short && sizing_.bottleneck.sentence.empty()) notes.emplace_back("The bottleneck was not measured.");
+    if (!sizing_.recommended && !space_.any_copies)
+      notes.emplace_back(
+          "To also try several independent clusters, each with its own brokers and store, add --copies.");
     if (!copies_refused_.empty()) notes.push_back(fmt::format("Copies were not considered: {}.", copies_refused_));
     if (!pipeline::pipeline_of(plan_.base).rescale.empty())
       notes.emplace_back("The scenario's `rescale` steps were ignored.");
@@ -268,17 +277,11 @@ PlannedTune plan_sizing(const std::string& path, TuneOptions options) {
     planned.complaints.emplace_back(
         "--size needs a target, such as --subject-to \"latency.p99 < 5s\" --subject-to \"recovery_time.p90 < 90s\"");
   if (!planned.plan) return planned;
-  for (const Limit& limit : planned.plan->limits)
-    if (!is_sizing_limit(limit))
-      planned.complaints.push_back(fmt::format("--subject-to: '{}' has a metric that --size does not measure; use {}",
-                                               limit.text(), fmt::join(sizing_metric_names(), ", ")));
   if (const engine::SchedulerConfig& scheduler = pipeline::engine_of(planned.plan->base).scheduler; scheduler.adapts())
     planned.complaints.push_back(fmt::format(
         "--size chooses a fixed parallelism and spare workers, but with engine.scheduler.mode: {} the parallelism "
         "follows the workers; add --set engine.scheduler.mode=default to size the job at a fixed parallelism",
         scheduler.mode));
-  if (!uses_own_faults(planned.plan->base) && scenarios::FailureModel(planned.plan->base).nodes().empty())
-    planned.complaints.emplace_back("failures.nodes selects no node, so there is no recovery to measure");
   if (!planned.complaints.empty()) planned.plan.reset();
   return planned;
 }

@@ -5,15 +5,19 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <charconv>
 #include <cmath>
 
+#include "scenarios/text/roster.h"
 #include "tuning/flink_config.h"
-#include "tuning/recommendation.h"
+#include "tuning/paste.h"
 #include "tuning/safety.h"
 #include "tuning/sizing/setup_settings.h"
 
 namespace wavetank::tuning {
 namespace {
+
+constexpr double kNearMissShare = 0.1;
 
 SizedLimit sized_limit(const Limit& limit, const Values& values) {
   const bool reversed = limit.smaller().constant().has_value();
@@ -37,14 +41,14 @@ SizedSetup::Verdict verdict_for(const SetupSample& sample, const std::vector<Siz
   return sample.confirmation == SetupSample::Confirmation::kConfirmed ? Verdict::kConfirmed : Verdict::kUnconfirmed;
 }
 
-std::string cost_sentence(const Sizing& sizing) {
-  const SizedSetup& chosen = sizing.setups[*sizing.recommended];
-  const auto current = std::ranges::find_if(sizing.setups, &SizedSetup::current);
-  if (chosen.current) return "The scenario needs no change.";
-  const std::string cost = fmt::format("It costs {} worker core{}", chosen.cores, chosen.cores == 1 ? "" : "s");
-  if (current == sizing.setups.end()) return cost + ".";
-  return cost + (current->cores == chosen.cores ? ", as the current setup does."
-                                                : fmt::format("; the current setup has {}.", current->cores));
+/// An import gives each task a core if tasks are partly blocked, and records the real number in `not_simulated`.
+uint32_t deployed_cores(const scenarios::Scenario& scenario) {
+  constexpr std::string_view kPhrase = "contention for the ";
+  uint32_t cores = pipeline::machines_of(scenario).workers.cores;
+  for (const std::string& phrase : scenario.not_simulated)
+    if (phrase.starts_with(kPhrase) && phrase.find(" of a TaskManager") != std::string::npos)
+      std::from_chars(phrase.data() + kPhrase.size(), phrase.data() + phrase.size(), cores);
+  return std::max(cores, 1u);
 }
 
 std::string confirmation_sentence(const SizedSetup& setup) {
@@ -67,17 +71,6 @@ std::string heartbeat_sentence(const scenarios::Scenario& base, const SizedSetup
       "The heartbeat timeout rises to {}, because at {} GC pauses would cause {:.0f} failovers per year.",
       format_option(setup.heartbeat_timeout), format_option(current.timeout),
       yearly_pause_failovers(base.failures.pauses, current, setup.workers * setup.copies));
-}
-
-ObservedTimes times_in(const SetupSample& sample) {
-  ObservedTimes times;
-  for (const FaultFreeObservation& seen : sample.fault_free)
-    times.longest_checkpoint = std::max(times.longest_checkpoint, Duration{seen.checkpoint_max_ns});
-  for (const CycleObservation& seen : sample.failures) {
-    times.longest_downtime = std::max(times.longest_downtime, Duration{seen.outage_ns});
-    times.mean_downtime += Duration{seen.down_ns} / static_cast<int64_t>(sample.failures.size());
-  }
-  return times;
 }
 
 /// What a setting requires outside Flink, as a comment; "" if it is no such setting.
@@ -108,22 +101,29 @@ std::string phases_sentence(const Values& values) {
 SizedSetup describe_setup(const SetupSample& sample, std::span<const Limit> limits,
                           const std::string& recovery_metric) {
   static constexpr const char* kModes[] = {"aligned", "unaligned", "concurrent"};
-  const ClusterSetup setup = setup_of(*sample.scenario);
-  const pipeline::WorkersSpec& workers = pipeline::machines_of(*sample.scenario).workers;
+  const ClusterSetup setup = setup_of(sample.scenario());
+  const pipeline::WorkersSpec& workers = pipeline::machines_of(sample.scenario()).workers;
   const Values values = sample.values();
   SizedSetup described;
-  described.cores = setup.size.copies * workers.count * workers.cores;
+  described.cores = setup.size.copies * workers.count * deployed_cores(sample.scenario());
+  for (const NodePlace& node : scenarios::roster_of(sample.scenario()).nodes)
+    described.machines += node.role != "client";
   described.copies = setup.size.copies;
   described.workers = workers.count;
   described.spare_workers = setup.size.spares;
   described.parallelism = setup.size.parallelism;
   described.checkpoint_interval = setup.interval;
   described.checkpoint_mode = kModes[static_cast<size_t>(setup.mode)];
-  described.heartbeat_interval = pipeline::engine_of(*sample.scenario).heartbeat.interval;
-  described.heartbeat_timeout = pipeline::engine_of(*sample.scenario).heartbeat.timeout;
+  described.heartbeat_interval = pipeline::engine_of(sample.scenario()).heartbeat.interval;
+  described.heartbeat_timeout = pipeline::engine_of(sample.scenario()).heartbeat.timeout;
   described.settings = sample.settings;
   for (const Limit& limit : limits) described.limits.push_back(sized_limit(limit, values));
   described.verdict = verdict_for(sample, described.limits);
+  described.near_miss =
+      described.verdict == SizedSetup::Verdict::kMisses &&
+      std::ranges::all_of(described.limits, [](const SizedLimit& limit) {
+        return limit.met || std::abs(limit.value - limit.allowed) <= kNearMissShare * std::abs(limit.allowed);
+      });
   described.trouble = sample.obstacle();
   described.latency_p99 = described.trouble.empty() ? values[metric_place("latency.p99")] : std::nan("");
   described.recovery_time = described.trouble.empty() ? values[metric_place(recovery_metric)] : std::nan("");
@@ -145,24 +145,21 @@ std::string shortfall_of(const SetupSample& sample, std::span<const Limit> limit
 
 void explain_recommendation(const TunePlan& plan, const SetupSample& sample, Sizing& sizing) {
   SizedSetup& setup = sizing.setups[*sizing.recommended];
-  const ObservedTimes times = times_in(sample);
-  cover_downtime(plan, *sample.scenario, times.longest_downtime, setup.settings);
-  sizing.words = {cost_sentence(sizing), confirmation_sentence(setup)};
+  const ObservedTimes times = observed_times(sample);
+  cover_downtime(plan, sample.scenario(), times.longest_downtime, setup.settings);
+  sizing.words = {confirmation_sentence(setup)};
   if (std::string why = heartbeat_sentence(plan.base, setup); !why.empty()) sizing.words.push_back(std::move(why));
-  if (setup.copies > 1)
-    sizing.words.emplace_back(
-        "Each copy also needs its own coordinator, brokers and store, which the cost leaves out.");
   sizing.engine_lines = engine_lines(setup.settings);
   const bool flink =
       pipeline::engine_of(plan.base).models_flink() || !pipeline::pipeline_of(plan.base).flink_version.empty();
   if (!flink || setup.settings.empty()) return;
-  std::vector<std::string> configurable = setup.settings;
+  std::vector<std::string> configurable = with_flink_overrides(setup.settings, sizing.settings);
   std::erase_if(configurable, [](const std::string& setting) { return !deployment_comment(setting).empty(); });
-  sizing.flink_lines = flink_lines(configurable, *sample.scenario, times);
+  sizing.flink_lines = flink_lines(configurable, sample.scenario(), times);
   for (const std::string& setting : setup.settings)
     if (std::string comment = deployment_comment(setting); !comment.empty())
       sizing.flink_lines.push_back(std::move(comment));
-  sizing.flink_version = flink_version_text(*sample.scenario);
+  sizing.flink_version = flink_version_text(sample.scenario());
 }
 
 void explain_shortfall(const TunePlan& plan, const SetupSample& closest, Sizing& sizing) {

@@ -4,7 +4,6 @@
 #include "scenarios/run/run.h"
 #include "scenarios/text/reader.h"
 #include "systems/built_in.h"
-#include "tuning/trial.h"
 
 namespace wavetank::barrier {
 namespace {
@@ -36,11 +35,8 @@ Times times_with(const std::vector<std::string>& settings) {
   const scenarios::RunResult result = scenarios::run(*read.scenario, 1, {});
   EXPECT_EQ(result.outcome, scenarios::Outcome::kHeld);
   Times times;
-  tuning::Trial trial(*read.scenario, 1);
-  trial.run([&] { return trial.completed() > 1; }, Time{} + 60_s);
-  for (const tuning::CheckpointSeen& checkpoint : trial.checkpoints())
-    if (checkpoint.bytes > 0)
-      times.store = std::max(times.store, static_cast<double>((checkpoint.completed - checkpoint.triggered).ns) * 1e-9);
+  for (const scenarios::CheckpointRow& row : result.chronicle.checkpoints)
+    if (row.checkpoint <= 2) times.store = std::max(times.store, static_cast<double>(row.duration.ns) * 1e-9);
   for (const auto& episode : result.episodes) times.restore += static_cast<double>(episode.phases.restore.ns) * 1e-9;
   return times;
 }

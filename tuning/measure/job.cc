@@ -1,0 +1,114 @@
+// Cycles, rates and failures of a job, from its scenario.
+#include "tuning/measure/job.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <numeric>
+
+#include "engine/job/plan.h"
+#include "engine/operators/registry.h"
+#include "scenarios/suite/failure_model.h"
+#include "systems/barrier/spec.h"
+#include "systems/barrier/text/state_size.h"
+#include "systems/pipeline/scale/scale.h"
+#include "systems/pipeline/stream_system.h"
+#include "systems/pipeline/tunable.h"
+#include "tuning/result/result.h"
+
+namespace wavetank::tuning {
+namespace {
+
+bool is_one_worker_failure(const std::vector<faults::Fault>& plan) {
+  if (plan.size() != 1) return false;
+  const faults::Fault& fault = plan.front();
+  if ((fault.kind != "kill" && fault.kind != "power_off") || !fault.lasting || fault.arguments.size() != 1 ||
+      fault.arguments.front().values.size() != 1 || fault.trigger.kind == faults::Trigger::Kind::kPeriod)
+    return false;
+  const std::string& nodes = fault.arguments.front().values.front();
+  const bool named = nodes.starts_with("worker-") && nodes.find_first_not_of("0123456789", 7) == std::string::npos;
+  return named || nodes == "any 1 of workers" || nodes.starts_with("any 1 of owner-of(");
+}
+
+}  // namespace
+
+Duration commit_cycle(const scenarios::Scenario& scenario) {
+  if (const auto* const other = dynamic_cast<const pipeline::StreamSystem*>(scenario.system.get()))
+    return other->commit_interval();
+  const engine::CheckpointConfig& checkpoint = pipeline::engine_of(scenario).checkpoint;
+  return std::max(checkpoint.interval, checkpoint.min_pause);
+}
+
+std::optional<engine::HeartbeatConfig> failure_detection(const scenarios::Scenario& scenario) {
+  if (barrier::is_barrier(scenario)) return pipeline::engine_of(scenario).heartbeat;
+  const auto* const tunable = dynamic_cast<const pipeline::TunableSystem*>(scenario.system.get());
+  return tunable != nullptr ? std::optional(tunable->failure_detection()) : std::nullopt;
+}
+
+Duration expected_outage(const scenarios::Scenario& scenario) {
+  const std::optional<engine::HeartbeatConfig> detection = failure_detection(scenario);
+  return scenario.failures.restart_after + (detection ? detection->timeout : scenario.system->hints().timeout);
+}
+
+Duration longest_window(const scenarios::Scenario& scenario) {
+  Duration longest;
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
+    longest = std::max(longest, engine::window_length(vertex));
+  return longest;
+}
+
+double input_rate(const scenarios::Scenario& scenario) {
+  double rate = 0;
+  for (const engine::TopicPlan& topic : engine::make_plan(pipeline::job_of(scenario)).topics) {
+    const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario, topic.vertex);
+    if (!topic.input || !workload.file.empty()) continue;
+    const uint32_t active = topic.partitions - std::min(workload.silent.partitions, topic.partitions);
+    rate += static_cast<double>(workload.rate.per_hour) / 3600 * active / topic.partitions;
+  }
+  return rate;
+}
+
+double full_state_bytes(const scenarios::Scenario& scenario) {
+  if (const auto bytes = barrier::mean_state_bytes(scenario); bytes && !pipeline::has_real_numbers(scenario))
+    return static_cast<double>(*bytes);
+  if (!pipeline::why_cold(scenario).empty()) return 0;
+  const std::vector<double> each = pipeline::sketch_scale(scenario).real_state;
+  return std::accumulate(each.begin(), each.end(), 0.0);
+}
+
+scenarios::FailureSpec injected_failures(const scenarios::Scenario& scenario) {
+  scenarios::FailureSpec failures = scenario.failures;
+  if (!is_one_worker_failure(scenario.faults.faults)) return failures;
+  const faults::Fault& fault = scenario.faults.faults.front();
+  if (failures.kinds.sum_ppb() == 0 && fault.kind == "power_off") failures.kinds.power_off = Probability::always();
+  if (failures.restart_after == scenarios::FailureSpec{}.restart_after) failures.restart_after = *fault.lasting;
+  return failures;
+}
+
+bool uses_own_faults(const scenarios::Scenario& scenario) {
+  const std::vector<faults::Fault>& plan = scenario.faults.faults;
+  const bool has_model = scenario.failures.mtbf > 0_s && barrier::is_barrier(scenario);
+  return !has_model && !plan.empty() && !is_one_worker_failure(plan);
+}
+
+std::string failure_words(const scenarios::Scenario& scenario) {
+  if (uses_own_faults(scenario)) return "the scenario's faults";
+  scenarios::Scenario injected = scenario;
+  injected.failures = injected_failures(scenario);
+  if (scenario.failures.mtbf > 0_s) return scenarios::FailureModel(injected).words();
+  return fmt::format(
+      "one at a time; node back after {} ({})", format_option(injected.failures.restart_after),
+      injected.failures == scenario.failures ? "see failures.restart_after" : "as in the scenario's fault");
+}
+
+std::string experiment_sentence(const scenarios::Scenario& scenario) {
+  const double rate = input_rate(scenario);
+  const std::string job = scenario.name + (rate > 0 ? fmt::format(" ({})", rate_in_words(rate)) : "");
+  if (uses_own_faults(scenario)) return fmt::format("This simulation runs {} with the scenario's faults.", job);
+  const scenarios::FailureSpec failures = injected_failures(scenario);
+  return fmt::format("In this simulation of {}, a {} fails and returns after {}.", job,
+                     failures.nodes == scenarios::FailureSpec{}.nodes ? "worker" : "machine",
+                     format_option(failures.restart_after));
+}
+
+}  // namespace wavetank::tuning

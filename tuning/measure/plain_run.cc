@@ -1,0 +1,223 @@
+// The length and the faults of a plain run.
+#include "tuning/measure/plain_run.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cmath>
+#include <numbers>
+
+#include "scenarios/run/run.h"
+#include "scenarios/suite/failure_model.h"
+#include "scenarios/suite/low_discrepancy.h"
+#include "scenarios/text/fault_text.h"
+#include "systems/barrier/copies/spec.h"
+#include "systems/built_in.h"
+#include "tuning/measure/job.h"
+
+namespace wavetank::tuning {
+namespace {
+
+constexpr Duration kJobStart = 5_s;
+constexpr Duration kShortestObservation = 30_s;
+/// Runs wait for the end of a longer window only if a limit or the objective needs its results.
+constexpr Duration kShortWindow = 1_min;
+
+Duration short_window(const RunSubject& subject) { return std::min(longest_window(subject.scenario), kShortWindow); }
+Duration fill_time(const RunSubject& subject) { return subject.warm ? 0_s : kJobStart + short_window(subject); }
+bool reads_file(const RunSubject& subject) { return !pipeline::workload_of(subject.scenario).file.empty(); }
+
+std::string run_trouble(const scenarios::RunResult& run) {
+  if (run.outcome == scenarios::Outcome::kHeld) return {};
+  for (const faults::Finding& finding : run.findings)
+    if (finding.verdict == faults::Verdict::kViolated)
+      return fmt::format("a run violates {}: {}", finding.invariant, finding.summary);
+  return "a run fails: " + run.trouble.substr(0, run.trouble.find('\n'));
+}
+
+/// Why results stopped before the input did; "" if they did not.
+std::string stalled_output(const scenarios::RunResult& run) {
+  if (!run.consumer || !(run.consumer->longest_gap.censored || run.consumer->latency.p99_censored)) return {};
+  const std::string& cause = run.consumer->longest_gap.cause;
+  return "results do not arrive" + (cause.empty() ? "" : ": " + cause);
+}
+
+/// Replaces `run` by a run with these settings and at least this much input.
+void simulate(const RunSubject& subject, uint64_t seed, std::vector<std::string> settings, PlainRun& run) {
+  run.input = (run.input + 1_s - 1_ns) / 1_s * 1_s;
+  if (!reads_file(subject)) settings.push_back("workload.duration=" + format_option(run.input));
+  for (const auto& [source, workload] : pipeline::pipeline_of(subject.scenario).source_workloads)
+    if (workload.file.empty())
+      settings.push_back(fmt::format("workload.sources.{}.duration={}", source, format_option(run.input)));
+  run.settings = settings;
+  settings.insert(settings.begin(), subject.settings.begin(), subject.settings.end());
+  scenarios::ReadResult read = systems::read_scenario(subject.scenario.path, settings);
+  if (!read.scenario) {
+    run.trouble = read.problems.front().message;
+    return;
+  }
+  if (subject.change) subject.change(*read.scenario);
+  run.result = scenarios::run(*read.scenario, seed, {.fault_free = scenarios::FaultFreeExtent::kUntilRecovered});
+  run.trouble = run_trouble(run.result);
+  // Recovery is measured against a second simulation without the faults.
+  run.work += run.result.counts.wakeups * (read.scenario->faults.faults.empty() ? 2 : 3) / 2;
+}
+
+bool lacks_output(const RunSubject& subject, const RunRequest& request, const PlainRun& run) {
+  const bool has_results = run.result.consumer && run.result.consumer->latency.results > 0;
+  return request.needs_output && !has_results && run.input < 2 * longest_window(subject.scenario) + 1_min;
+}
+
+/// The faults of one run.
+class FailurePlan {
+ public:
+  FailurePlan(const RunSubject& subject, const RunRequest& request)
+      : subject_(subject), faults_(subject.scenario.faults.faults) {
+    const scenarios::FailureModel model(subject.scenario);
+    const bool checkpoints = barrier::is_barrier(subject.scenario);
+    const double cycle = to_seconds(checkpoints ? request.cycle : std::max(request.cycle, 1_s));
+    const double phase = failure_phase(request.number);
+    const Duration offset = from_seconds(cycle * (model.never() ? phase : model.phase(phase, cycle)));
+    for (faults::Fault& fault : faults_) {
+      if (fault.trigger.kind == faults::Trigger::Kind::kTime) fault.trigger.at += offset;
+      last_ = std::max(last_, fault.trigger.at + fault.lasting.value_or(0_s));
+    }
+    if (!faults_.empty()) return;
+    const double kind = std::fmod(0.5 + std::numbers::phi * static_cast<double>(request.number), 1);
+    const auto spread = [&](uint32_t base) {
+      return scenarios::shifted(scenarios::radical_inverse(base, request.number), 0.499);
+    };
+    drawn_ = model.draw({phase, kind, spread(2), spread(5)}, request.seed, !model.never(), request.patience);
+    // The failure of a spare worker is no recovery.
+    if (checkpoints && drawn_.front().node.find("worker") != std::string::npos &&
+        std::ranges::count(subject.scenario.failures.nodes, "workers") != 0)
+      drawn_.front().node = "any 1 of owner-of(*)";
+    faults::Trigger& trigger = add_drawn().trigger;
+    trigger.at = last_ = kJobStart + fill_time(subject) + offset;
+    if (checkpoints) follow_checkpoint(request, offset, trigger);
+  }
+
+  /// By when the last fault has begun.
+  Duration last() const { return last_; }
+  std::string setting() const {
+    std::vector<std::string> texts;
+    for (const faults::Fault& fault : faults_) texts.push_back(scenarios::fault_text(fault));
+    return fmt::format("faults=[{}]", fmt::join(texts, ", "));
+  }
+  /// Adds the further failures of the model that come within `recovery` of the first; false if there are none.
+  bool add_overlapping(Duration recovery) {
+    const size_t before = faults_.size();
+    while (faults_.size() < drawn_.size() && drawn_[faults_.size()].after < recovery) {
+      const Duration after = drawn_[faults_.size()].after;
+      last_ += after - drawn_[faults_.size() - 1].after;
+      faults::Fault& fault = add_drawn();
+      fault.must_touch = false;
+      fault.trigger.kind = faults::Trigger::Kind::kFaultStart;
+      fault.trigger.fault = "F1";
+      fault.trigger.at = after;
+    }
+    return faults_.size() > before;
+  }
+
+ private:
+  faults::Fault& add_drawn() {
+    const scenarios::PlannedFailure& failure = drawn_[faults_.size()];
+    faults::Fault& fault = faults_.emplace_back();
+    fault.id = fmt::format("F{}", faults_.size());
+    fault.kind = failure.kind;
+    fault.arguments = {failure.kind == "partition" ? Setting{"groups", {failure.node, "rest"}}
+                                                   : Setting{"nodes", {failure.node}}};
+    fault.lasting = subject_.scenario.failures.restart_after;
+    return fault;
+  }
+
+  void follow_checkpoint(const RunRequest& request, Duration offset, faults::Trigger& trigger) {
+    const int64_t nth = (fill_time(subject_) + request.cycle - 1_ns) / request.cycle + 1;
+    trigger.kind = faults::Trigger::Kind::kEvent;
+    trigger.event = "checkpoint.completed";
+    trigger.nth = static_cast<uint32_t>(nth);
+    trigger.at = offset;
+    // Every copy completes checkpoints of its own, and owner-of() selects from the first.
+    if (barrier::copy_count(subject_.scenario) > 1) trigger.by = "copy-1";
+    last_ = request.cycle * nth + request.checkpoint + offset;
+  }
+
+  const RunSubject& subject_;
+  std::vector<faults::Fault> faults_;
+  std::vector<scenarios::PlannedFailure> drawn_;
+  Duration last_;
+};
+
+/// Why the run ended too early for the figures of its failure; "" if it did not.
+std::string unfinished(const RunRequest& request, const PlainRun& run, Time latest_start) {
+  const auto in_time = [&](const faults::LedgerEntry& fault) { return fault.start <= latest_start; };
+  if (std::ranges::none_of(run.result.ledger, in_time)) return "no fault was injected while there was input";
+  for (const faults::Episode& episode : run.result.episodes)
+    if (episode.censored && !(request.backfill && episode.phases.catch_up > 0_s))
+      return fmt::format("the job has not recovered {} after a failure", for_people(episode.total()));
+  return request.backfill ? "" : stalled_output(run.result);
+}
+
+}  // namespace
+
+double failure_phase(uint64_t number) {
+  constexpr double kDirections[] = {0, -1, 1};
+  double phase = 0.5;
+  for (double step = 1.0 / 3; number > 0; number /= 3, step /= 3) phase += kDirections[number % 3] * step;
+  return phase;
+}
+
+SteadySpan steady_span(const RunSubject& subject, Duration input) {
+  return {Time{} + fill_time(subject), Time{} + input};
+}
+
+PlainRun run_fault_free(const RunSubject& subject, const RunRequest& request) {
+  const scenarios::Scenario& scenario = subject.scenario;
+  const bool checkpoints = barrier::is_barrier(scenario);
+  std::vector<std::string> settings{"faults=[]"};
+  // From a cold start, every seed would have the same offset between checkpoints and window ends.
+  if (checkpoints && !subject.warm && longest_window(scenario) > 0_s &&
+      !pipeline::engine_of(scenario).checkpoint.random_start)
+    settings.emplace_back("engine.checkpoint.random_start=true");
+  const Duration shortest =
+      std::max({kShortestObservation, 2 * commit_cycle(scenario) + kJobStart, 2 * short_window(subject)}) *
+      request.stretch;
+  PlainRun run;
+  for (Duration length = shortest;; length = length * 3) {
+    run.input = fill_time(subject) + length;
+    simulate(subject, request.seed, settings, run);
+    const RunFigures figures = fault_free_figures(scenario, run.result, steady_span(subject, run.input));
+    if (!run.trouble.empty() || (figures.throughput < 1 && !request.backfill)) return run;
+    if (!request.backfill) run.trouble = stalled_output(run.result);
+    if (checkpoints && std::isnan(figures.checkpoint_cycle))
+      run.trouble = fmt::format("fewer than two checkpoints complete in {}", for_people(length));
+    if (reads_file(subject) || (run.trouble.empty() ? !lacks_output(subject, request, run) : length > shortest * 8))
+      return run;
+  }
+}
+
+PlainRun run_with_failure(const RunSubject& subject, const RunRequest& request) {
+  FailurePlan plan(subject, request);
+  const bool own_faults = !subject.scenario.faults.faults.empty();
+  // The output gap ends with the first commit after the recovery.
+  Duration horizon = request.recovery + request.cycle + request.checkpoint + short_window(subject) + 2 * kJobStart;
+  PlainRun run;
+  while (true) {
+    run.input = std::max(plan.last() + horizon, own_faults ? pipeline::workload_of(subject.scenario).duration : 0_s);
+    simulate(subject, request.seed, {plan.setting()}, run);
+    if (!run.trouble.empty()) return run;
+    const RunFigures figures = failure_figures(subject.scenario, run.result, request.backfill);
+    if (plan.add_overlapping(from_seconds(figures.recovery))) continue;
+    // A failure close to the end of the input may not even be detected.
+    run.trouble = unfinished(request, run, Time{} + run.input - horizon / 2);
+    const bool hopeless = horizon >= std::max(request.patience, from_seconds(8 * figures.downtime));
+    if (reads_file(subject) || (run.trouble.empty() ? !lacks_output(subject, request, run) : hopeless)) break;
+    horizon = std::max(horizon * 2, from_seconds(1.5 * figures.recovery));
+  }
+  if (run.trouble.empty() && own_faults && std::ranges::all_of(run.result.ledger, &faults::LedgerEntry::idle))
+    run.trouble = "the faults hit only workers without tasks; select them with owner-of(*)";
+  return run;
+}
+
+}  // namespace wavetank::tuning

@@ -1,0 +1,74 @@
+// The obstacles of a sample, and the commands that repeat its runs.
+#include "tuning/measure/sample.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "env/escape.h"
+#include "env/program_name.h"
+#include "tuning/measure/job.h"
+
+namespace wavetank::tuning {
+namespace {
+
+std::string trouble_among(const Sample::Runs& runs) {
+  for (const auto& run : runs)
+    if (!run->trouble.empty()) return run->trouble;
+  return {};
+}
+
+std::string command_of(const RunSubject& subject, const PlainRun& run) {
+  std::string command =
+      fmt::format("{} run {} --seed {}", program_command(), escape::shell(subject.scenario.path), run.result.seed);
+  for (const std::string& setting : subject.settings)
+    if (!setting.starts_with("faults=")) command += " --set " + escape::shell(setting);
+  for (const std::string& setting : run.settings) command += " --set " + escape::shell(setting);
+  return command;
+}
+
+std::vector<std::string> commands_of(const Sample& sample, Sample::Runs runs,
+                                     Duration (*severity)(const scenarios::ConsumerView&)) {
+  std::ranges::stable_sort(runs, std::greater{}, [&](const auto& run) {
+    return std::pair(!run->trouble.empty(), run->result.consumer ? severity(*run->result.consumer) : 0_s);
+  });
+  std::vector<std::string> commands;
+  for (const auto& run : runs)
+    if (!run->settings.empty()) commands.push_back(command_of(*sample.subject, *run));
+  return commands;
+}
+
+}  // namespace
+
+double Sample::throughput() const {
+  return fault_free.empty() ? 1 : quantile(figure_of(figures.fault_free, &RunFigures::throughput), 0);
+}
+
+Duration Sample::longest_downtime() const {
+  return from_seconds(quantile(figure_of(figures.failures, &RunFigures::downtime), 1));
+}
+
+bool Sample::fails_without_faults() const { return !trouble_among(fault_free).empty(); }
+
+std::string Sample::obstacle() const {
+  if (!trouble.empty()) return trouble;
+  if (throughput() < 1) return fmt::format("cannot keep up: it processes {:.0f} % of the input", 100 * throughput());
+  return fails_without_faults() ? "without failures, " + trouble_among(fault_free) : trouble_among(failures);
+}
+
+Sample Sample::with_seeds_from(uint64_t seed) const {
+  Sample fresh{subject, subject ? "" : trouble, seed, from_seconds(value("recovery_time.p90")), {}, {}, figures};
+  fresh.figures.fault_free.clear();
+  fresh.figures.failures.clear();
+  return fresh;
+}
+
+std::vector<std::string> Sample::fault_free_commands() const {
+  return commands_of(*this, fault_free, [](const scenarios::ConsumerView& view) { return view.latency.p99; });
+}
+
+std::vector<std::string> Sample::failure_commands() const {
+  return commands_of(*this, failures, [](const scenarios::ConsumerView& view) { return view.longest_gap.length; });
+}
+
+}  // namespace wavetank::tuning

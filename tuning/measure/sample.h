@@ -1,0 +1,43 @@
+// Sample: one setting and its plain runs.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "tuning/measure/metrics.h"
+#include "tuning/measure/plain_run.h"
+
+namespace wavetank::tuning {
+
+struct Sample {
+  using Runs = std::vector<std::shared_ptr<const PlainRun>>;
+
+  std::shared_ptr<const RunSubject> subject;  ///< null: the settings are invalid, and `trouble` says why
+  std::string trouble;                        ///< a reason against the setting that no single run shows
+  uint64_t first_seed = 1;                    ///< run n of either kind has this seed plus n
+  Duration expected_recovery;                 ///< until one is measured; 0s: unknown
+  Runs fault_free;                            ///< without their timelines and charts
+  Runs failures;
+  MetricInputs figures;  ///< of these runs, in the same order
+
+  const scenarios::Scenario& scenario() const { return subject->scenario; }
+  Values values() const { return metric_values(figures); }
+  /// The value of the metric called `name`, which must exist.
+  double value(std::string_view name) const { return metric_kinds()[metric_place(name)].of(figures); }
+  /// The lowest of any run, as a share of the input rate.
+  double throughput() const;
+  /// From a failure until the job was running again.
+  Duration longest_downtime() const;
+  /// Why it cannot be recommended whatever the limits are, as a phrase; "" if it can.
+  std::string obstacle() const;
+  bool fails_without_faults() const;
+  /// The same setting without runs, for other seeds.
+  Sample with_seeds_from(uint64_t seed) const;
+
+  /// The `run` commands that repeat the runs, the worst first: by p99 latency, and by output gap.
+  std::vector<std::string> fault_free_commands() const;
+  std::vector<std::string> failure_commands() const;
+};
+
+}  // namespace wavetank::tuning

@@ -1,0 +1,46 @@
+// Reading `--measured`.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "env/escape.h"
+#include "tuning/tune.h"
+
+namespace wavetank::tuning {
+
+Result<Measured> parse_measured(const std::string& text) {
+  Measured measured;
+  std::string_view rest = text;
+  while (!rest.empty()) {
+    const std::string part(rest.substr(0, rest.find(',')));
+    rest.remove_prefix(std::min(part.size() + 1, rest.size()));
+    const size_t equals = std::min(part.find('='), part.size());
+    const std::string name = part.substr(0, equals);
+    const std::string value = equals < part.size() ? part.substr(equals + 1) : "";
+    Duration time;
+    ByteSize size;
+    Probability share;
+    Result<void> read;
+    if (name == "checkpoint_duration" || name == "restart") {
+      read = parse_option(value, time);
+      (name == "restart" ? measured.restart : measured.checkpoint_duration) = static_cast<double>(time.ns) / 1e9;
+    } else if (name == "state") {
+      read = parse_option(value, size);
+      measured.state_bytes = static_cast<double>(size.bytes);
+    } else if (name == "utilisation") {
+      read = parse_option(value, share);
+      measured.utilisation = static_cast<double>(share.ppb) / 1e9;
+    } else {
+      const std::vector<std::string> known = {"checkpoint_duration", "state", "restart", "utilisation"};
+      const std::string meant = scenarios::did_you_mean(name, known);
+      return make_error(ErrorCode::kInvalid,
+                        fmt::format("unknown measurement '{}'; {}", escape::excerpt(name),
+                                    meant.empty() ? fmt::format("use one of {}", fmt::join(known, ", ")) : meant));
+    }
+    if (!read) return make_error(ErrorCode::kInvalid, fmt::format("{}: {}", name, read.error().message));
+  }
+  return measured;
+}
+
+}  // namespace wavetank::tuning

@@ -1,0 +1,27 @@
+// A recommendation as lines to paste into a scenario, or into the real system's configuration.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tuning/flink_config.h"
+#include "tuning/measure/sample.h"
+
+namespace wavetank::tuning {
+
+/// The candidate's values, and the settings that they require, as `--set` takes them.
+std::vector<std::string> choice_of(const TunePlan& plan, const Candidate& chosen);
+/// Raises a transaction timeout that the user has not set until it covers the longest downtime.
+void cover_downtime(const TunePlan& plan, const scenarios::Scenario& scenario, Duration downtime,
+                    std::vector<std::string>& choice);
+/// Settings as YAML of a scenario.
+std::vector<std::string> engine_lines(const std::vector<std::string>& choice);
+ObservedTimes observed_times(const Sample& sample);
+/// For a system other than the barrier engine: a heading, and the real system's lines for `choice`, which `scenario`
+/// already contains, and for every other key that differs from its default. Empty if the system has no real keys.
+std::vector<std::string> real_lines(const std::vector<std::string>& choice, const scenarios::Scenario& scenario);
+/// `choice` and those of the user's `--set` options that have a Flink key: the figures rest on both.
+std::vector<std::string> with_flink_overrides(std::vector<std::string> choice,
+                                              const std::vector<std::string>& overrides);
+
+}  // namespace wavetank::tuning

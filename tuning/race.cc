@@ -1,0 +1,204 @@
+// The rounds of a race, and their shares of the budget.
+#include "tuning/race.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "tuning/assessment.h"
+#include "tuning/measure/job.h"
+#include "tuning/paste.h"
+
+namespace wavetank::tuning {
+namespace {
+
+struct RaceRound {
+  size_t failures;
+  double margin;  ///< a candidate takes part unless it is further behind the leader, as a share of the objective
+  double budget;  ///< the share that may be spent at its end
+};
+constexpr RaceRound kRounds[] = {{3, 0.3, 0.65}, {9, 0.15, 0.4}, {27, 0.08, 0.15}};
+/// Up to this share of the budget, every candidate takes part in the round of three failures.
+constexpr double kCheapShare = 0.2;
+constexpr double kFirstRoundShare = 0.5;
+/// PlainRun::work for each second of `--budget`. One core does about twice as much, so the time rarely ends a race.
+constexpr double kWorkPerSecond = 1e6;
+/// Beyond every seed of the rounds.
+constexpr uint64_t kConfirmationSeeds = 100;
+
+size_t fault_free_runs_for(size_t failures) { return std::min<size_t>((failures + 1) / 2, 9); }
+
+/// The cheapest run is one that did not have to be repeated with more input.
+double work_of_next(const Sample::Runs& runs, double otherwise) {
+  if (runs.empty()) return otherwise;
+  return static_cast<double>(std::ranges::min(runs, {}, &PlainRun::work)->work);
+}
+
+}  // namespace
+
+Race::Race(const TunePlan& plan, const TuneOptions& options, Laboratory& laboratory)
+    : plan_(plan), options_(options), laboratory_(laboratory), sampler_(plan, options, laboratory) {
+  const bool own_faults = uses_own_faults(plan.base);
+  for (const Candidate& candidate : plan.candidates)
+    samples_.push_back(candidate.trouble.empty() ? sampler_.read(choice_of(plan, candidate), own_faults)
+                                                 : Sample{.trouble = candidate.trouble});
+  current_ = sampler_.read({}, own_faults);
+}
+
+bool Race::measure(const Field& field, size_t failures) {
+  return sampler_.add_fault_free(field, fault_free_runs_for(failures)) && sampler_.add_failures(field, failures);
+}
+
+bool Race::affordable(const Field& field, size_t failures, double share) const {
+  auto runs = static_cast<double>(laboratory_.runs());
+  auto work = static_cast<double>(sampler_.work());
+  const double mean_work = work / std::max(runs, 1.0);
+  const auto add = [&](const Sample::Runs& done, size_t wanted) {
+    const auto more = static_cast<double>(wanted - std::min(wanted, done.size()));
+    runs += more;
+    work += more * work_of_next(done, mean_work);
+  };
+  for (const Sample* sample : field) {
+    if (!sample->obstacle().empty()) continue;
+    add(sample->fault_free, fault_free_runs_for(failures));
+    add(sample->failures, failures);
+  }
+  if (options_.most_runs > 0) return runs <= share * static_cast<double>(options_.most_runs);
+  return work <= share * kWorkPerSecond * to_seconds(options_.budget);
+}
+
+double Race::objective(const Sample* sample) const { return plan_.objective->evaluate(sample->values()); }
+
+Race::Field Race::leaders() {
+  Field field;
+  size_t most = 1;
+  for (Sample& sample : samples_)
+    if (is_eligible(plan_, sample)) field.push_back(&sample);
+  for (const Sample* sample : field) most = std::max(most, sample->failures.size());
+  std::erase_if(field, [&](const Sample* sample) { return sample->failures.size() < most; });
+  std::ranges::stable_sort(field, {}, [&](const Sample* sample) { return objective(sample); });
+  return field;
+}
+
+bool Race::first_round() {
+  Field field;
+  for (Sample& sample : samples_) {
+    // Pause failovers are computed, so a limit on them rejects a candidate without a run.
+    const auto violated = [&](const Limit& limit) { return limit.margin(sample.values()) <= 0; };
+    if (sample.subject && std::ranges::none_of(plan_.limits, violated)) field.push_back(&sample);
+  }
+  if (field.empty()) return true;
+  // One candidate first: it shows what a run costs, and how much input a recovery needs.
+  Sample* pilot = field[(field.size() - 1) / 2];
+  for (Sample* sample : field)
+    if (plan_.candidates[static_cast<size_t>(sample - samples_.data())].current) pilot = sample;
+  sampler_.begin("running the first candidate", 1);
+  if (!measure({pilot}, 1)) return false;
+  if (pilot->obstacle().empty())
+    for (Sample* sample : field)
+      sample->expected_recovery =
+          from_seconds(pilot->value("recovery_time.max")) +
+          std::max(commit_cycle(sample->scenario()) - commit_cycle(pilot->scenario()), 0_s) / 2 +
+          std::max(expected_outage(sample->scenario()) - expected_outage(pilot->scenario()), 0_s);
+  sampler_.begin("running the other candidates", options_.most_runs > 0 ? 1 : 0.85);
+  by_parameter_ = plan_.parameters.size() > 1 && !affordable(field, 1, kFirstRoundShare);
+  if (by_parameter_ && !vary_each_parameter(field, pilot)) return false;
+  by_parameter_ = by_parameter_ && !leaders().empty();
+  if (by_parameter_) return true;
+  // In small batches, so that a budget that ends leaves whole candidates.
+  const auto batch = static_cast<std::ptrdiff_t>(affordable(field, 1, 1)  ? field.size()
+                                                 : options_.most_runs > 0 ? 1
+                                                                          : options_.jobs);
+  for (std::ptrdiff_t from = 0; from < std::ssize(field); from += batch)
+    if (!measure({field.begin() + from, field.begin() + std::min(from + batch, std::ssize(field))}, 1)) return false;
+  return true;
+}
+
+bool Race::vary_each_parameter(const Field& field, const Sample* start) {
+  for (size_t parameter = 0; parameter < plan_.parameters.size(); ++parameter) {
+    const auto other_values = [&](const Sample* sample) {
+      std::vector<std::string> values = plan_.candidates[static_cast<size_t>(sample - samples_.data())].values;
+      values[parameter].clear();
+      return values;
+    };
+    Field line = field;
+    std::erase_if(line, [&](const Sample* sample) { return other_values(sample) != other_values(start); });
+    if (!measure(line, 1)) return false;
+    if (const Field best = leaders(); !best.empty()) start = best.front();
+  }
+  return true;
+}
+
+void Race::further_rounds() {
+  for (const RaceRound& round : kRounds) {
+    Field field = leaders();
+    if (field.empty()) return;
+    const double best = objective(field.front());
+    if (&round != kRounds || !affordable(field, round.failures, kCheapShare))
+      std::erase_if(field,
+                    [&](const Sample* sample) { return objective(sample) > best + round.margin * std::abs(best); });
+    // Candidates that tie must not be told apart by their order.
+    while (field.size() > 1 && !affordable(field, round.failures, round.budget)) {
+      if (objective(field.back()) <= best + kTieShare * std::abs(best)) return;
+      field.pop_back();
+    }
+    if (field.size() < 2) return;
+    sampler_.begin(fmt::format("running {} failures for {} candidates", round.failures, field.size()), 0.7);
+    // An unfinished round would compare different failures.
+    std::vector<Sample> before = samples_;
+    if (measure(field, round.failures)) continue;
+    for (size_t place = 0; place < samples_.size(); ++place)
+      if (is_eligible(plan_, samples_[place])) samples_[place] = before[place];
+    return;
+  }
+}
+
+std::optional<size_t> Race::choose() {
+  Field field = leaders();
+  if (field.empty()) return std::nullopt;
+  const double best = objective(field.front());
+  std::erase_if(field, [&](const Sample* sample) { return objective(sample) > best + kTieShare * std::abs(best); });
+  const auto rank = [&](const Sample* sample) {
+    // The objective of other systems has no term for what a standby or a short commit interval costs.
+    const double cost = barrier::is_barrier(plan_.base)
+                            ? sample->value("recovery_time.mean")
+                            : mean_of(figure_of(sample->figures.fault_free, &RunFigures::traffic));
+    return std::pair(!plan_.candidates[static_cast<size_t>(sample - samples_.data())].current, cost);
+  };
+  return static_cast<size_t>(std::ranges::min(field, {}, rank) - samples_.data());
+}
+
+bool Race::confirm(size_t place) {
+  const uint64_t seed = options_.seed + kConfirmationSeeds;
+  Sample fresh = samples_[place].with_seeds_from(seed);
+  Sample current = current_.with_seeds_from(seed);
+  Field pair{&fresh};
+  if (!plan_.candidates[place].current) pair.push_back(&current);
+  // The smallest confirmation may exceed --runs.
+  sampler_.begin("confirming with new seeds", options_.most_runs > 0 ? HUGE_VAL : 1);
+  if (!measure(pair, 1)) return true;
+  if (is_eligible(plan_, fresh) && affordable(pair, 3, 1)) measure(pair, 3);
+  if (is_eligible(plan_, fresh) && affordable(pair, 9, 0.8)) measure(pair, 9);
+  while (is_eligible(plan_, fresh)) {
+    uint64_t needed = 0;
+    for (const Limit& limit : plan_.limits) needed = std::max(needed, check_limit(limit, fresh).needed);
+    if (needed == 0 || !affordable({&fresh}, needed, 1) || !measure({&fresh}, needed)) break;
+  }
+  current_ = *pair.back();
+  const bool confirmed = is_eligible(plan_, fresh);
+  (confirmed ? confirmation_.emplace() : samples_[place]) = std::move(fresh);
+  return confirmed;
+}
+
+void Race::run() {
+  complete_ = first_round();
+  do {
+    further_rounds();
+    for (size_t place = 0; place < samples_.size(); ++place)
+      if (plan_.candidates[place].current && samples_[place].subject) current_ = samples_[place];
+    winner_ = choose();
+  } while (winner_ && !confirm(*winner_));
+}
+
+}  // namespace wavetank::tuning

@@ -1,0 +1,63 @@
+// Race: decides which candidates get how many plain runs, picks one, and confirms it with new seeds.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "tuning/measure/sampler.h"
+
+namespace wavetank::tuning {
+
+/// Objectives that differ by no more than this share are equally good.
+constexpr double kTieShare = 0.03;
+
+/// Candidates get 1, 3, 9 and then 27 failures, with the same seeds and phases. After each round, those far behind the
+/// leader drop out. How many rounds there are follows from the simulated work, so it is the same on every machine.
+class Race {
+ public:
+  /// All three must outlive it.
+  Race(const TunePlan& plan, const TuneOptions& options, Laboratory& laboratory);
+
+  void run();
+
+  /// One for each of the plan's candidates.
+  const std::vector<Sample>& samples() const { return samples_; }
+  std::optional<size_t> winner() const { return winner_; }
+  /// The winner's runs with new seeds; none if it could not be confirmed.
+  const std::optional<Sample>& confirmation() const { return confirmation_; }
+  /// The scenario as it is: with the confirmation's seeds, or else with those of the search.
+  const Sample& current() const { return current_; }
+  /// Whether the first round reached every candidate that it was to try.
+  bool complete() const { return complete_; }
+  /// Whether the first round varied one parameter at a time, because all combinations would take too long.
+  bool by_parameter() const { return by_parameter_; }
+
+ private:
+  using Field = std::vector<Sample*>;
+
+  bool measure(const Field& field, size_t failures);
+  /// Whether measure() would end within this share of the budget.
+  bool affordable(const Field& field, size_t failures, double share) const;
+  double objective(const Sample* sample) const;
+  /// The eligible candidates with the most failures, best first.
+  Field leaders();
+  bool first_round();
+  bool vary_each_parameter(const Field& field, const Sample* start);
+  void further_rounds();
+  std::optional<size_t> choose();
+  /// False if the new runs reject the winner; they then replace its sample.
+  bool confirm(size_t place);
+
+  const TunePlan& plan_;
+  const TuneOptions& options_;
+  Laboratory& laboratory_;
+  Sampler sampler_;
+  std::vector<Sample> samples_;
+  Sample current_;
+  std::optional<Sample> confirmation_;
+  std::optional<size_t> winner_;
+  bool complete_ = false;
+  bool by_parameter_ = false;
+};
+
+}  // namespace wavetank::tuning
