@@ -63,7 +63,7 @@ class Choices {
 
   /// Chosen and given settings, in the order of the scenario reference.
   std::vector<Choice> all() const;
-  /// The keys of the guesses that can move a figure of a run, in the order in which they were made.
+  /// The keys of the guesses that can move a figure of a run, with the load and the state first.
   std::vector<std::string> guessed_keys() const;
   const std::vector<Choice>& questions() const { return questions_; }
   /// Fails with a list of the questions, if there are any.

@@ -32,7 +32,8 @@ Result<std::vector<std::string>> translate_setting(std::string_view system, cons
   const keys::RealKey* const row = keys::find_real(system, name);
   if (row == nullptr || equals == std::string::npos) return std::vector{setting};
   const std::string text = setting.substr(equals + 1);
-  const Result<std::string> value = keys::to_ours(*row, text.substr(0, text.find("://")));
+  // Reports repeat the command line, so a URL, which may have a password, is refused.
+  const Result<std::string> value = keys::to_ours(*row, text);
   if (!value) return make_error(ErrorCode::kInvalid, name + ": " + value.error().message);
   const std::vector<keys::RealKey>& rows = keys::table_of(system)->keys;
   // A scenario key that several real keys share would take effect where this one has none.

@@ -63,7 +63,9 @@ Property resolved(Property property, const Properties& environment, const Proper
     if (!value && name != property.key) value = others.find({name});
     // Kafka's configuration providers write ${file:PATH:KEY}.
     if (!value && colon != std::string::npos && inner[colon + 1] != '/' && name != "file") {
-      value = Property{.value = inner.substr(colon + (inner[colon + 1] == '-' && !inner.ends_with(":-1") ? 2 : 1))};
+      // In Spring, ${NAME:-1} is minus one; in a shell it is one. A key that takes no negative value is then asked for.
+      value = Property{.value =
+                           trimmed(inner.substr(colon + (inner[colon + 1] == '-' && !inner.ends_with(":-1") ? 2 : 1)))};
       property.assumed = true;
     }
     if (!value || !value->unknown.empty()) break;

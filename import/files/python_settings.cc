@@ -189,7 +189,7 @@ class PythonModule {
       const bool named = arguments[i].size() > 2 && arguments[i][1].is("=");
       if (named ? !arguments[i][0].is("default") : i > 1) continue;
       PythonValue fallback = evaluate(arguments[i].subspan(named ? 2 : 0));
-      if (fallback.contains("") && fallback[""].unknown.empty()) placeholder += ":-" + fallback[""].value;
+      if (fallback.contains("") && fallback[""].unknown.empty()) placeholder += ": " + fallback[""].value;
     }
     return scalar(tokens, placeholder + "}");
   }

@@ -13,6 +13,7 @@ namespace {
 
 constexpr const char* kCeleryFamilies[] = {"*result_*",    "*serializer", "*accept_content", "*timezone",
                                            "*beat_sched*", "*ssl*",       "*_routes*",       "*queues*"};
+constexpr const char* kDeployGrace = "faults.*.rolling_deploy.grace";
 /// A run has about so many tasks, if that gives it between 2 and 16 restarts.
 constexpr double kTasksOfARun = 3000;
 
@@ -121,12 +122,11 @@ void choose_celery_settings(RealInputs& inputs, Choices& choices) {
   if (choices.value_of("celery.heartbeat", 0_s) > 1_min)
     choices.choose("celery.heartbeat", "1min", Basis::kDerived, "RabbitMQ's default is shorter than broker_heartbeat");
   choose_replicas(inputs.pods, choices);
-  const char* const grace = "faults.*.stop.grace";
-  if (const std::optional<Property> period = inputs.pods.fields.find({"grace"}))
-    for (const char* key : {grace, "faults.*.rolling_deploy.grace"})
+  for (const char* key : {kDeployGrace, "faults.*.stop.grace"})
+    if (const std::optional<Property> period = inputs.pods.fields.find({"grace"}))
       import_property({key, period->key, keys::Form::kSeconds}, *period, choices);
-  else if (!inputs.pods.kind.empty())
-    choices.choose(grace, "30s", Basis::kDerived, "the default of terminationGracePeriodSeconds");
+    else if (!inputs.pods.kind.empty())
+      choices.choose(key, "30s", Basis::kDerived, "the default of terminationGracePeriodSeconds");
   if (!inputs.pods.kind.empty())
     choices.choose("cluster.workers.supervised", "true", Basis::kDerived, "Kubernetes restarts a container");
   name_remaining("Celery", settings, kCeleryFamilies, choices);
@@ -140,9 +140,12 @@ Result<void> draft_celery_job(RealInputs& inputs, Choices& choices, JobDraft& jo
   choices.guess("celery.task.idempotency_key", "false", "true if running a task twice does no harm");
   choices.guess("cluster.workers.count", "3", "add the Kubernetes manifest");
   choices.guess("cluster.workers.concurrency", "4", "Celery's default is the number of the machine's cores");
-  choices.guess("faults.*.stop.grace", "30s", "add the Kubernetes manifest");
+  choices.drop("faults.*.stop.grace");
+  choices.guess(kDeployGrace, "30s", "add the Kubernetes manifest");
   choices.not_simulated("options of single tasks, such as @app.task(acks_late=True), and separate queues");
-  const Duration longest = choices.value_of("celery.task.duration", Distribution()).quantile(UINT64_MAX / 100 * 99);
+  const Duration longest =
+      std::max(choices.value_of("celery.task.duration", Distribution()).quantile(UINT64_MAX / 100 * 99),
+               choices.value_of(kDeployGrace, 0_s));
   const Duration every = std::max<int64_t>(1, (std::min(longest, 1440_min) * 3 / 2 + 59_s) / 1_min) * 1_min;
   const double tasks =
       static_cast<double>(choices.value_of("workload.rate", Rate{}).per_hour) / 3600 * in_seconds(every);
@@ -150,8 +153,9 @@ Result<void> draft_celery_job(RealInputs& inputs, Choices& choices, JobDraft& jo
   choices.choose("workload.duration", format_option(every * restarts + every / 2), Basis::kDerived,
                  fmt::format("for {} restarts", restarts));
   job.set("summary", "Workers are restarted one at a time, as by a deploy or a node drain.");
-  job.set("faults", fmt::format("[{{id: restart, every: {}, stop: {{nodes: any 1 of workers}}, restart_after: 20s}}]",
-                                format_option(every)));
+  job.set("faults",
+          fmt::format("[{{id: restart, every: {}, rolling_deploy: {{nodes: any 1 of workers, downtime: 20s}}}}]",
+                      format_option(every)));
   return {};
 }
 

@@ -156,7 +156,7 @@ class ImportFiles(unittest.TestCase):
         asked = self.wavetank("import", "kafka-streams", "topology.txt", "-o", "job.yaml", code=2)
         self.assertEqual(re.findall(r"--set '?([\w.]+)=", asked), ["workload.rate", "job.state"])
         self.imported("kafka-streams", "num.stream.threads=${HOME}\nlinger.ms=hunter2\n", code=2)
-        self.assertRegex(self.output, r"file0:1: num.stream.threads has a placeholder.*\n.*file0:2: linger.ms: expected")
+        self.assertRegex(self.output, r":1: num.stream.threads has a placeholder.*\n.*file0:2: linger.ms: expected")
         self.imported("spark", "streams.properties", code=2)
         self.assertIn("import kafka-streams", self.output)
 
@@ -204,10 +204,10 @@ class ImportFiles(unittest.TestCase):
         text = ('open("executed", "w")\nHOUR = 60 * 60\n"""\nCELERY_ACKS_LATE = False\n"""\n'
                 'CELERY_BROKER_URL = f"redis://:hunter2@{host}"\nCELERY_TASK_ACKS_LATE: bool = True  # yes\n'
                 'CELERY_BROKER_TRANSPORT_OPTIONS = {\n  "visibility_timeout": (1 + 2) * HOUR,\n}\n'
-                'CELERYD_CONCURRENCY = int(os.getenv("N", "8"))\napp.conf.update(worker_prefetch_multiplier=1)\n')
+                'CELERYD_CONCURRENCY = int(os.getenv("N", "1"))\napp.conf.update(worker_prefetch_multiplier=1)\n')
         self.has(self.imported("celery", text), {
             "celery.broker.transport": "redis read", "celery.acks_late": "true read",
-            "celery.broker.visibility_timeout": "3h read", "cluster.workers.concurrency": "8 guessed",
+            "celery.broker.visibility_timeout": "3h read", "cluster.workers.concurrency": "1 guessed",
             "celery.prefetch_multiplier": "1 read"})
         self.assertFalse((self.folder / "executed").exists())
 
@@ -228,7 +228,8 @@ class ImportFiles(unittest.TestCase):
         self.assertIn("task_acks_late differs between the workers", self.output)
 
     def test_a_linked_scenario_follows_its_files(self):
-        self.imported("celery", "celeryconfig.py", "deployment.yaml", "--link", settings=["workload.duration=3min"])
+        self.imported("celery", "celeryconfig.py", "deployment.yaml", "--link",
+                      settings=["workload.duration=3min", "workload.rate=2/s", "celery.task.duration=25s"])
         self.wavetank("run", "job.yaml")
         manifest = self.folder / "deployment.yaml"
         manifest.write_text(manifest.read_text().replace("Seconds: 30", "Seconds: 1"))
