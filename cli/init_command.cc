@@ -12,6 +12,7 @@
 #include "io/output_file.h"
 #include "scenarios/text/name.h"
 #include "scenarios/text/reader.h"
+#include "scenarios/text/scale_extension.h"
 #include "scenarios/text/yaml_text.h"
 
 namespace wavetank::cli {
@@ -65,6 +66,8 @@ std::string starter_text(const std::string& path, const std::string& system) {
       kind.name == scenarios::kDefaultSystem ? "a cluster, a job, its input" : "a system", program_command(),
       escape::yaml(stem.empty() ? "scenario" : stem));
   if (kind.name != scenarios::kDefaultSystem) text += fmt::format("system: {}\n", escape::yaml(kind.name));
+  if (scenarios::scale_extension_of(scenarios::Scenario(kind)) != nullptr)
+    text += "scale: auto    # write your real numbers: the run starts warm, and is scaled down if it is large\n";
   return text + (kind.example.empty() ? default_example(kind) : std::string(kind.example));
 }
 

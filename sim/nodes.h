@@ -41,7 +41,7 @@ class Nodes {
   ActorId spawn(NodeId node, std::unique_ptr<Actor> actor);
   void stop(NodeId node, ActorId actor);
   std::vector<ActorId> children(NodeId node) const;
-  /// Of the child that has spent most.
+  /// Of the running actor that has spent most.
   Duration most_cpu_time(NodeId id) const;
 
   // What a wake-up will need is fetched before its turn, in steps, each of which finds what the one before fetched.

@@ -90,7 +90,7 @@ std::vector<ActorId> Nodes::children(NodeId id) const {
 }
 
 Duration Nodes::most_cpu_time(NodeId id) const {
-  Duration most;
+  Duration most = nodes_[id].role != nullptr ? nodes_[id].role->cpu_time_ : Duration{};
   for (const std::unique_ptr<ActorCell>& cell : nodes_[id].spawned)
     if (cell != nullptr) most = std::max(most, cell->cpu_time_);
   return most;

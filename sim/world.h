@@ -70,7 +70,7 @@ class World : public Cluster {
   /// Stands for the bytes of all messages delivered so far; zero without `digest_payloads`.
   virtual Digest payload_digest() = 0;
   virtual WorldCounters counters() const = 0;
-  /// The CPU time that the node's spawned actors have spent: all together, and the most of one that is still running.
+  /// The CPU time of all actors that the node has spawned, and of its busiest running actor.
   virtual std::pair<Duration, Duration> cpu_time(NodeId node) const = 0;
   /// The digests of the filled blocks of kStepsPerBlock records each, if `record_blocks` was asked for.
   virtual const std::vector<Digest>& blocks() const = 0;

@@ -18,6 +18,7 @@
 #include "systems/barrier/trace/slot_waits.h"
 #include "systems/barrier/trace/stall_cause.h"
 #include "systems/barrier/trace/unassigned_sources.h"
+#include "systems/barrier/trace/warm_start.h"
 #include "systems/barrier/world/job_progress.h"
 #include "systems/barrier/world/rescale_client.h"
 #include "systems/barrier/world/vocabulary.h"
@@ -116,11 +117,7 @@ class BarrierEngine final : public pipeline::StreamEngine {
   }
 
   std::optional<uint64_t> warm_state_bytes() const override {
-    const faults::History& outline = context().history.outline();
-    for (size_t i = 0; i < outline.size() && scenario().in_warm_up(outline[i].at); ++i)
-      if (engine::kind_of(outline[i]) == EventKind::kCheckpointCompleted)
-        return engine::read<engine::events::CheckpointCompleted>(outline[i]).bytes;
-    return {};
+    return warm_checkpoint_bytes(scenario(), context().history);
   }
 
   void report(const pipeline::ReadBack& run, std::span<const Finding> findings, scenarios::RunReport& out) override {
@@ -128,6 +125,7 @@ class BarrierEngine final : public pipeline::StreamEngine {
     causes_ = checks_.find_causes(run, findings);
     report_run(checks_.run_context(), progress_.plans(), run, out);
     add_discovery_caveat(scenario(), context().history, out.details);
+    add_warm_start_caveats(deployment(), context().history, out.details);
   }
 
   std::optional<Cause> explain(const Finding& violation) const override {

@@ -11,10 +11,10 @@ namespace {
 
 /// Of the warm-up: to deploy the job and process the history, and to complete and commit a checkpoint.
 constexpr Duration kTimeForHistory = 8_s;
-constexpr Duration kTimeForCheckpoint = 100_ms;
+constexpr Duration kTimeForCheckpoint = 500_ms;
 /// CPU time of the simulation, in seconds.
-constexpr double kCostOfChannelFlush = 0.4e-6;
-constexpr double kCostOfChannelBarrier = 4e-6;
+constexpr double kCostOfChannelFlush = 0.8e-6;
+constexpr double kCostOfChannelBarrier = 10e-6;
 
 Time first_checkpoint(const engine::StartupConfig& startup) {
   return Time{} + startup.first_tasks + startup.warmup + kTimeForHistory;
@@ -25,7 +25,7 @@ Duration unnoticed_delay(const BarrierSystem& system) {
   const bool waits = std::ranges::all_of(system.pipeline.job.vertices, [](const engine::VertexSpec& vertex) {
     return vertex.kind != engine::VertexKind::kSink || engine::is_transactional(vertex);
   });
-  return waits && system.pipeline.scale == "auto" ? std::min(system.engine.checkpoint.interval / 10, 2_s) : 0_s;
+  return waits && system.pipeline.scale == "auto" ? std::min(system.engine.checkpoint.interval / 20, 2_s) : 0_s;
 }
 
 /// A frame holds at least one record, however heavy. Fewer credits keep the bytes in flight, which a barrier waits for.
@@ -47,7 +47,8 @@ pipeline::ScaleRules BarrierSystem::scale_rules() const {
       .cold_because = copies.count > 1 ? "pipeline copies" : "",
       .idle_cost = channels * (kCostOfChannelFlush / pipeline::seconds_in(flush) +
                                kCostOfChannelBarrier / pipeline::seconds_in(interval)),
-      .checkpoints_to_store = true};
+      .checkpoints_to_store = true,
+      .watermark_delay = std::max(unnoticed_delay(*this) - engine.watermark_interval, 0_s)};
 }
 
 void BarrierSystem::apply_scale(scenarios::Scenario& scenario, uint64_t seed) {

@@ -40,6 +40,8 @@ cluster:
   workers: {count: 3, slots: 2}    # TaskManagers, and task slots on each
 
 job:
+  # state: 200GB    # the size of a full checkpoint
+  # busy: 40%       # of the busiest task
   sources:
     orders: {partitions: 4, out_of_order: 500ms}    # the watermark lags event time by 500 ms
   operators:

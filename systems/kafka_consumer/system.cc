@@ -17,7 +17,10 @@
 #include "systems/kafka/replication/caveats.h"
 #include "systems/kafka_consumer/caveats.h"
 #include "systems/kafka_consumer/ownership.h"
+#include "systems/pipeline/scale/job_shape.h"
+#include "systems/pipeline/scale/scale.h"
 #include "systems/pipeline/stream_system.h"
+#include "systems/pipeline/worker_speed.h"
 
 namespace wavetank::kafka_consumer {
 namespace {
@@ -69,6 +72,28 @@ class KafkaConsumerSystem final : public pipeline::StreamSystem {
       return fmt::format("a plain consumer has no state for the operator `{}`; use system: kafka-streams", vertex.type);
     if (engine::is_fallible(vertex) && !engine::is_lookup(vertex)) return {};
     return StreamSystem::refusal(vertex);
+  }
+
+  pipeline::ScaleRules scale_rules() const override {
+    pipeline::ScaleRules rules = StreamSystem::scale_rules();
+    rules.largest_weight = std::max(config_.max_poll_records / 10, 1U);
+    rules.weight_limit = "consumer.max_poll_records";
+    return rules;
+  }
+
+  /// Each member has one thread, which runs the whole job for its partitions.
+  double busy_share(const scenarios::Scenario& scenario, std::span<const double> rates) const override {
+    double cores = 0;
+    for (size_t i = 0; i < rates.size(); ++i)
+      if (const engine::VertexSpec& vertex = pipeline.job.vertices[i]; vertex.kind != engine::VertexKind::kSink) {
+        const CpuTime own = engine::own_cost(vertex);
+        cores += rates[i] * static_cast<double>((own.ps != 0 ? own : engine.costs.per_record).ps) / 1e12;
+      }
+    uint32_t partitions = 1;
+    for (const pipeline::SourceShape& source : pipeline::source_shapes(scenario))
+      partitions = std::max(partitions, source.partitions);
+    const uint32_t most = (partitions - 1) / machines.workers.count + 1;
+    return cores * most / partitions * 1000 / pipeline::slowest_speed_permille(machines.workers);
   }
 
   std::vector<SettingProblem> validate() const override {

@@ -10,6 +10,7 @@
 #include "engine/storm/topology.h"
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/kafka/replication/caveats.h"
+#include "systems/pipeline/scale/scale.h"
 #include "systems/pipeline/stream_system.h"
 #include "systems/storm/caveats.h"
 #include "systems/storm/invariants.h"
@@ -116,6 +117,15 @@ class StormSystem final : public pipeline::StreamSystem {
   oracle::Guarantee guarantee() const override {
     return config_.acking ? oracle::Guarantee::kAtLeastOnce : oracle::Guarantee::kAtMostOnce;
   }
+  pipeline::ScaleRules scale_rules() const override {
+    pipeline::ScaleRules rules = StreamSystem::scale_rules();
+    rules.warm_up = rules.warm_up + config_.worker.startup;
+    if (config_.acking && config_.max_spout_pending != 0)
+      rules.largest_weight = std::max(config_.max_spout_pending / 10, 1U);
+    rules.weight_limit = "storm.max_spout_pending";
+    return rules;
+  }
+
   Duration commit_interval() const override { return config_.watermark_interval; }
   std::string_view commit_interval_key() const override { return {}; }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_instance(run, config_); }

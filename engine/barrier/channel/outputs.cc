@@ -16,9 +16,10 @@ Outputs::Outputs(const std::vector<OutputEdge>& edges, uint32_t attempt, uint32_
       weight_(weight),
       // Room for the block's own header, so that a buffer of 32 KiB stays in the pool's class of 32 KiB. And it has
       // to fit into a message, beside others.
-      buffer_bytes_(std::clamp<size_t>(config.buffer.bytes / weight, 2 * sizeof(Record), kMaxMessageBytes / 2) /
-                        sizeof(Record) * sizeof(Record) -
-                    sizeof(Record)),
+      weighted_buffer_bytes_(
+          std::clamp<size_t>(config.buffer.bytes / weight, 2 * sizeof(Record), kMaxMessageBytes / 2) / sizeof(Record) *
+              sizeof(Record) -
+          sizeof(Record)),
       buffer_timeout_(config.buffer_timeout),
       budget_(budget),
       deadlines_(0) {
@@ -66,6 +67,8 @@ void Outputs::changed(const Channel& channel) {
 
 void Outputs::emit(Lane lane, Batch records, Time now) {
   if (records.empty() || edges_.empty()) return;
+  constexpr size_t kBulkBytes = 16 * sizeof(Record);
+  buffer_bytes_ = std::max(weighted_buffer_bytes_, now < unweighted_until_ ? kBulkBytes : 0);
   flush_soon(now);
   for (Edge& edge : edges_) {
     switch (edge.ship) {

@@ -25,6 +25,9 @@ class Outputs {
   Outputs(const std::vector<OutputEdge>& edges, uint32_t attempt, uint32_t max_parallelism, const ChannelConfig& config,
           uint32_t weight = 1, RetryBudget* budget = nullptr);
 
+  /// Before `until`, buffers hold several records whatever their weight: a history is loaded in bulk.
+  void ignore_weight_until(Time until) { unweighted_until_ = until; }
+
   /// Every edge gets all records; each record goes to one channel of the edge.
   void emit(Lane lane, Batch records, Time now);
   /// The watermark rides on the next frame of each channel.
@@ -96,7 +99,9 @@ class Outputs {
 
   uint32_t max_parallelism_;
   uint32_t weight_;
-  size_t buffer_bytes_;
+  size_t weighted_buffer_bytes_;
+  size_t buffer_bytes_ = 0;  // of the current emit()
+  Time unweighted_until_;
   Duration buffer_timeout_;
   bool shared_ = false;
   bool idle_ = false;

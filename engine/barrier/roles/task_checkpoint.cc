@@ -5,6 +5,7 @@
 #include "engine/barrier/roles/task.h"
 #include "engine/barrier/store/catalogue.h"
 #include "engine/checkpoint/concurrent_messages.h"
+#include "engine/checkpoint/state_parts.h"
 #include "engine/events/events.h"
 #include "engine/operators/adopting_sink.h"
 #include "engine/record/batch.h"
@@ -16,7 +17,7 @@ namespace wavetank::engine::barrier {
 /// the compaction of a log-structured merge tree, this keeps a restore from reading many times the state.
 std::optional<std::vector<Bytes>> Task::incremental_changes(const std::vector<Bytes>& all) {
   const std::optional<CheckpointParticipant::Base>& base = participant_.base();
-  if (!base || stopping_ || base->parts.size() >= kMostStateParts) return {};
+  if (!base || stopping_ || base->parts.size() >= most_state_parts(config_.checkpoint)) return {};
   const auto size = [&](const std::vector<Bytes>& states) {
     uint64_t bytes = 0;
     for (const Bytes& state : states) bytes += state.size();

@@ -9,6 +9,7 @@
 #include "engine/barrier/control/adaptive_scheduler.h"
 #include "engine/barrier/store/transfer.h"
 #include "engine/checkpoint/pending.h"
+#include "engine/checkpoint/state_parts.h"
 #include "engine/external/fallible_operator.h"
 #include "engine/log/reader.h"
 #include "engine/operators/log_sink.h"
@@ -333,7 +334,7 @@ Duration delivery_limit(const scenarios::Scenario& scenario) {
 
 Duration reading_time(const scenarios::Scenario& scenario, uint64_t records) {
   const uint64_t bits_per_second = scenario.cluster.network.bandwidth.bits_per_second;
-  const auto bits = static_cast<unsigned __int128>(records) * pipeline::engine_of(scenario).weight.record *
+  const auto bits = static_cast<unsigned __int128>(records) * pipeline::engine_of(scenario).weight.record_bytes() *
                     widest_row_bytes(scenario) * 8;
   return bits_per_second == 0 ? 0_s : static_cast<int64_t>(bits / bits_per_second) * 1_s;
 }
@@ -345,7 +346,7 @@ CheckpointPace pace_of(const engine::EngineConfig& settings) {
           config.min_pause,
           config.tolerable_failures,
           engine::retained_checkpoints(config),
-          config.incremental ? engine::kMostStateParts : 0,
+          config.incremental ? engine::most_state_parts(config) : 0,
           config.rollback,
           settings.growing_timeouts,
           config.max_concurrent,
@@ -381,7 +382,7 @@ BufferLimits buffers_of(const scenarios::Scenario& scenario) {
   const engine::EngineConfig& config = pipeline::engine_of(scenario);
   // Of one frame, of results that its watermark makes due, and what lay in the buffers of some lanes before.
   constexpr uint64_t kBuffers = 8;
-  const uint64_t record = sizeof(engine::Record) * uint64_t{config.weight.record};
+  const uint64_t record = sizeof(engine::Record) * uint64_t{config.weight.record_bytes()};
   return {.credits = config.channel.credits,
           .batches = engine::LogSink::kMostBatchesWaiting,
           .records = kBuffers * std::max<uint64_t>(config.channel.buffer.bytes / record, 16),

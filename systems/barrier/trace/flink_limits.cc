@@ -147,7 +147,10 @@ void add_buffer_caveat(const engine::EngineConfig& config, const FinishedRun& ru
   if (config.protocol != "aligned") return;
   const BarrierWait wait = longest_barrier_wait(run);
   const std::optional<int64_t> buffers = wait.length > kNoticeableBarrierWait ? flink_buffers(wait, run) : std::nullopt;
-  const int64_t credits = config.channel.credits;
+  // The frame of one scaled record can stand for several buffers.
+  const uint64_t frame =
+      config.weight.bytes * sizeof(engine::Record) / std::max<uint64_t>(config.channel.buffer.bytes, 1);
+  const int64_t credits = config.channel.credits * std::max<int64_t>(frame, 1);
   if (!buffers || *buffers == credits) return;
   const Duration real = wait.length * *buffers / credits;
   const std::string text = fmt::format(

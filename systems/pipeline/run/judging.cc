@@ -159,7 +159,10 @@ void PipelineRun::complete(std::span<const Finding> findings, scenarios::RunRepo
                          {report.ledger, findings, limits.output_gap || limits.latency != faults::LatencyLimits{}},
                          report.details);
   add_retention_caveat(deployment(), history(), report.details);
-  if (report.scale) report_scaled_run(deployment(), history(), {busy_, engine_->warm_state_bytes()}, report);
+  if (report.scale)
+    report_scaled_run(deployment(), history(),
+                      {busy_, engine_->warm_state_bytes(), context_.simulation.driver().convergence().converged},
+                      report);
   if (!rows_file_.empty()) report.trouble = write_rows(deployment(), rows_file_);
 }
 

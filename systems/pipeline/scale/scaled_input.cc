@@ -59,6 +59,35 @@ void scale_all_keys(const scenarios::Scenario& real, Scale& scale, scenarios::Sc
   }
 }
 
+/// A partition's watermark moves only with its records, which are rarer than the real ones. The source's bound on
+/// out-of-orderness is shortened by that delay, and the disorder of the records with it.
+void offset_watermark_delay(const SourceShape& source, double rate, Scale& scale, scenarios::Scenario& derived) {
+  constexpr uint32_t kManyPartitions = 8;  // one of them waits a whole interval for its next record
+  const std::string& name = source.vertex->name;
+  const std::optional<Duration> added = system_of(derived).scale_rules().watermark_delay;
+  if (!added) return;
+  const Duration interval = of_seconds(source.partitions * (scale.weight - 1.0) / rate);
+  const Duration delay = *added + (source.partitions >= kManyPartitions ? interval : interval / 2);
+  const Duration bound = engine::settings_from<engine::LogSourceSettings>(*source.vertex).out_of_order;
+  WorkloadSpec& workload = own_workload(derived, name);
+  const bool has_late_records = workload.out_of_order > bound || workload.late.share.ppb != 0;
+  const Duration offset = has_late_records ? 0_s : std::min(delay, bound);
+  if (offset != 0_s) {
+    std::vector<Setting>& settings =
+        std::ranges::find(job_of(derived).vertices, name, &engine::VertexSpec::name)->settings;
+    std::ranges::find(settings, "out_of_order", &Setting::key)->values = {format_option(bound - offset)};
+    workload.out_of_order = std::min(workload.out_of_order, bound - offset);
+  }
+  if (delay - offset >= 500_ms)
+    scale.notes.push_back(fmt::format("Scaling delays the watermark of '{}', and so the results, by about {}.", name,
+                                      for_people(delay - offset)));
+  if (has_late_records &&
+      delay * 10 > workload.out_of_order + (workload.late.share.ppb != 0 ? workload.late.by : 0_s) - bound)
+    (expected_output(derived).late ? scale.differences : scale.notes)
+        .push_back(
+            fmt::format("The real job drops more records of '{}' as late, because its watermark moves sooner.", name));
+}
+
 void scale_rates(const scenarios::Scenario& real, Scale& scale, scenarios::Scenario& derived) {
   for (const SourceShape& source : source_shapes(real)) {
     WorkloadSpec& workload = own_workload(derived, source.vertex->name);
@@ -72,11 +101,7 @@ void scale_rates(const scenarios::Scenario& real, Scale& scale, scenarios::Scena
           fmt::format("The table '{}' is updated {:.0f} times a second, so that its watermark advances.",
                       source.vertex->name, rate));
     }
-    if (const Duration gap = of_seconds(source.partitions * (scale.weight - 1.0) / std::max(rate, 1e-6));
-        source.shortest_wait != 0_s && gap >= 500_ms)
-      scale.notes.push_back(
-          fmt::format("The few simulated records of '{}' delay its watermark, and so the results, by about {}.",
-                      source.vertex->name, for_people(gap)));
+    if (source.shortest_wait != 0_s) offset_watermark_delay(source, rate, scale, derived);
   }
 }
 

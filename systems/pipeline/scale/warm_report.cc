@@ -5,6 +5,7 @@
 
 #include <numeric>
 
+#include "engine/operators/registry.h"
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/scale/job_shape.h"
 #include "systems/pipeline/scale/scale.h"
@@ -12,6 +13,8 @@
 namespace wavetank::pipeline {
 
 namespace {
+
+constexpr double kNotableBusyShare = 0.005;
 
 uint64_t input_until(const Deployment& deployment, Time until) {
   uint64_t records = 0;
@@ -52,17 +55,6 @@ void leave_out_history(const Deployment& deployment, scenarios::RunReport& repor
   if (report.details.accounting) deduct_history(*report.details.accounting, input);
 }
 
-void check_warm_start(const Deployment& deployment, const faults::History& history, Details& details) {
-  const uint64_t due = input_until(deployment, Time{} - deployment.scenario->warm_up);
-  const auto read = static_cast<uint64_t>(faults::progress_of(history).at(Time{}));
-  if (read < due)
-    add_caveat(kScaledRun,
-               fmt::format("The warm start is incomplete: at time 0, the job had read {} % of its history. Set `start: "
-                           "cold` to see how it starts.",
-                           100 * read / due),
-               true, details);
-}
-
 void add_input_figures(const Deployment& deployment, std::vector<scenarios::ReachedFigure>& figures) {
   const scenarios::Scenario& scenario = *deployment.scenario;
   const engine::WeightConfig& weight = engine_of(scenario).weight;
@@ -81,6 +73,16 @@ void add_input_figures(const Deployment& deployment, std::vector<scenarios::Reac
     figures.push_back({"mean record size", rounded_bytes(asked / rate), rounded_bytes(reached / rate)});
 }
 
+void note_record_time(const scenarios::Scenario& scenario, Duration latency, std::vector<std::string>& notes) {
+  int64_t cost_ps = engine_of(scenario).costs.per_record.ps;
+  for (const engine::VertexSpec& vertex : job_of(scenario).vertices)
+    cost_ps = std::max(cost_ps, engine::own_cost(vertex).ps);
+  if (const Duration added{cost_ps / 1000 * (pipeline_of(scenario).derived->weight - 1)};
+      latency > 0_s && added * 10 > latency)
+    notes.push_back(fmt::format("Short latencies are overstated: a simulated record occupies an operator for {}.",
+                                for_people(added)));
+}
+
 void add_state_figures(const engine::JobSpec& job, const Scale& scale, std::optional<uint64_t> measured,
                        std::vector<scenarios::ReachedFigure>& figures) {
   const auto asked = [](ByteSize size) {
@@ -97,6 +99,16 @@ void add_state_figures(const engine::JobSpec& job, const Scale& scale, std::opti
 
 }  // namespace
 
+void check_warm_start(const Deployment& deployment, uint64_t read, Details& details) {
+  const uint64_t due = input_until(deployment, Time{} - deployment.scenario->warm_up);
+  if (read < due)
+    add_caveat(kScaledRun,
+               fmt::format("The warm start is incomplete: the job had processed only {} % of its history. Set `start: "
+                           "cold` to see how it starts.",
+                           100 * read / due),
+               true, details);
+}
+
 void report_scaled_run(const Deployment& deployment, const faults::History& history, MeasuredLoad measured,
                        scenarios::RunReport& report) {
   const scenarios::Scenario& scenario = *deployment.scenario;
@@ -106,14 +118,18 @@ void report_scaled_run(const Deployment& deployment, const faults::History& hist
   figures.clear();
   add_input_figures(deployment, figures);
   add_state_figures(job, scale, measured.state_bytes, figures);
-  if (measured.busy)
+  if (measured.busy >= kNotableBusyShare)
     figures.push_back({"busy", job.busy.ppb == 0 ? "" : fmt::format("{:g} %", job.busy.ppb / 1e7),
                        fmt::format("{:.0f} %", 100 * *measured.busy)});
   if (job.busy.ppb != 0)
     figures.push_back(
         {"CPU time per record and operator", "", for_people({engine_of(scenario).costs.per_record.ps / 1000})});
+  if (report.consumer) note_record_time(scenario, report.consumer->latency.p50, report.scale->notes);
   if (!scale.warm) return;
-  check_warm_start(deployment, history, report.details);
+  if (measured.input_sealed != Time::never())
+    report.counts.output_records =
+        std::min(report.counts.output_records, deployment.tail.records_at(measured.input_sealed));
+  check_warm_start(deployment, static_cast<uint64_t>(faults::progress_of(history).at(Time{})), report.details);
   leave_out_history(deployment, report);
 }
 

@@ -14,6 +14,8 @@ namespace {
 
 /// The CPU time that the records of one run may cost.
 constexpr double kRecordBudgetSeconds = 4.5;
+/// So few records are cheap without a weight.
+constexpr double kFewRecords = 500'000;
 /// Fewer keys would load the tasks too unevenly.
 constexpr double kFewestKeysPerTask = 32;
 /// A record cannot be divided, so it must not block a task or a link for long.
@@ -83,6 +85,7 @@ WeightChoice choose_weight(const scenarios::Scenario& scenario) {
   limit_by_operators(scenario, limit);
   const bool warm = starts_warm(scenario);
   double cost = 0;
+  double records = 0;
   for (const SourceShape& source : source_shapes(scenario)) {
     const std::string& name = source.vertex->name;
     if (source.rate == 0) limit.at_most(1, fmt::format("the event file of '{}'", name));
@@ -90,12 +93,14 @@ WeightChoice choose_weight(const scenarios::Scenario& scenario) {
     if (const double least = least_simulated_rate(source); least > 0 && !source.is_table)
       limit.at_most(source.rate / least,
                     fmt::format("the low rate per partition of '{}', whose watermark must advance", name));
-    cost += source.rate * seconds_in(workload_of(scenario, name).duration) * rules.live_record_cost;
+    const double live = source.rate * seconds_in(workload_of(scenario, name).duration);
     const auto table_rows =
         static_cast<double>(engine::settings_from<engine::LogSourceSettings>(*source.vertex).table_rows);
-    cost += (warm ? source.history_records() : table_rows) * rules.history_record_cost;
+    const double history = warm ? source.history_records() : table_rows;
+    records += live + history;
+    cost += live * rules.live_record_cost + history * rules.history_record_cost;
   }
-  return limit.nearest(cost / kRecordBudgetSeconds);
+  return limit.nearest(records <= kFewRecords ? 1 : cost / kRecordBudgetSeconds);
 }
 
 }  // namespace wavetank::pipeline

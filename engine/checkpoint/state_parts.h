@@ -1,0 +1,16 @@
+// How many incremental snapshots may follow a full one.
+#pragma once
+
+#include "engine/checkpoint/messages.h"
+#include "engine/config.h"
+
+namespace wavetank::engine {
+
+/// A job with a warm start, which sets `first_trigger`, stands for one that has long been running. RocksDB compacts
+/// such state little by little, and never uploads all of it after a few checkpoints.
+inline uint32_t most_state_parts(const CheckpointConfig& config) {
+  constexpr uint32_t kAfterWarmStart = 128;
+  return config.first_trigger != Time{} ? kAfterWarmStart : kMostStateParts;
+}
+
+}  // namespace wavetank::engine
