@@ -55,7 +55,10 @@ def wavetank(command, scenario, *settings, options=(), code=0):
 
 
 def run(scenario, *settings, code=0):
-    return json.loads(wavetank("run", scenario, *settings, options=("--json", "-"), code=code).stdout)["runs"][0]
+    with tempfile.TemporaryDirectory() as folder:
+        results = Path(folder, "results.json")
+        wavetank("run", scenario, *settings, options=("--json", results), code=code)
+        return json.loads(results.read_text())["runs"][0]
 
 
 def reached(result, name):

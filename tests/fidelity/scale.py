@@ -11,6 +11,7 @@ import pathlib
 import statistics
 import subprocess
 import sys
+import tempfile
 
 import catch_up
 import fidelity
@@ -22,9 +23,11 @@ REAL_NUMBERS = ("scale=auto", "engine.weight.record=1", "engine.weight.state=1",
 
 
 def figures(program, job, seeds, scale):
-    done = subprocess.run([program, "run", FOLDER / f"{job}.yaml", "--seeds", seeds, "--failures", "", "--json", "-",
-                           "--set", f"scale={scale}", "--set", "start=warm"], capture_output=True, text=True, check=True)
-    runs = json.loads(done.stdout)["runs"]
+    with tempfile.TemporaryDirectory() as folder:
+        results = pathlib.Path(folder, "results.json")
+        subprocess.run([program, "run", FOLDER / f"{job}.yaml", "--seeds", seeds, "--failures", "", "--json", results,
+                        "--set", f"scale={scale}", "--set", "start=warm"], capture_output=True, check=True)
+        runs = json.loads(results.read_text())["runs"]
     return runs[0]["scale"]["record_weight"], {
         "recovery time": statistics.mean(max(one["total_ns"] for one in run["episodes"]) for run in runs) / 1e9,
         "output gap": statistics.mean(run["consumer"]["longest_gap"]["length_ns"] for run in runs) / 1e9,
