@@ -18,7 +18,7 @@ namespace wavetank::kafka_streams {
 /// The metrics of the active tasks' stores, in real units.
 struct StateMeter {
   std::map<engine::PartitionId, uint64_t> store_bytes;  ///< by changelog
-  uint64_t bytes = 0;  ///< their sum
+  uint64_t bytes = 0;                                   ///< their sum
   uint64_t peak_bytes = 0;
   uint64_t written_records = 0;  ///< to the changelogs
   uint64_t written_bytes = 0;

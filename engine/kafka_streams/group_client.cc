@@ -83,7 +83,8 @@ void GroupClient::lead(std::vector<kafka::Subscriber> members, Time now) {
     for (const engine::PartitionId partition : application_.topology.changelogs_of(task))
       changelogs.push_back(partition);
   led_generation_ = member_->membership().generation;
-  leading_ = {std::move(members), EndOffsets(changelogs, end_query_offset(application_)), now + kListOffsetsTimeout, member_->membership().generation};
+  leading_ = {std::move(members), EndOffsets(changelogs, end_query_offset(application_)), now + kListOffsetsTimeout,
+              member_->membership().generation};
 }
 
 void GroupClient::assign() {
@@ -94,8 +95,11 @@ void GroupClient::assign() {
   for (const kafka::Subscriber& member : leading.members)
     members.push_back(decode<Subscription>(member.subscription).value());
   const StreamsConfig& config = application_.config;
-  AssignorInput input{
-      application_.topology.tasks, {}, config.standbys, config.max_warmups, changelog_offsets(application_, config.acceptable_recovery_lag)};
+  AssignorInput input{application_.topology.tasks,
+                      {},
+                      config.standbys,
+                      config.max_warmups,
+                      changelog_offsets(application_, config.acceptable_recovery_lag)};
   for (TaskId task = 1; task <= input.tasks; ++task)
     for (const engine::PartitionId partition : application_.topology.changelogs_of(task))
       if (leading.ends.complete())

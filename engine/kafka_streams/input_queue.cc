@@ -32,6 +32,25 @@ bool InputQueue::receive(const Message& message) {
   return place != 0;
 }
 
+bool InputQueue::holds(Time now) {
+  if (!held_until_ || now < *held_until_) return held_until_.has_value();
+  held_until_.reset();
+  if (runs_.empty()) return false;
+  std::vector<const engine::Record*> rows;
+  for (const Run& run : runs_)
+    for (const engine::Record& row : run.rows) rows.push_back(&row);
+  std::ranges::stable_sort(rows, {}, &engine::Record::time_ns);
+  Run all = runs_.back();
+  BytesBuilder sorted;
+  for (const engine::Record* row : rows) sorted.append(row, engine::row_bytes(all.rows.width()));
+  all.offset = all.offset + all.rows.size() - rows.size();
+  all.bytes = sorted.freeze();
+  all.rows = engine::rows_in(all.bytes.span(), all.rows.width());
+  runs_ = {all};
+  release(waiting_);
+  return false;
+}
+
 size_t InputQueue::release(size_t most) {
   const size_t count = std::min(most, waiting_);
   waiting_ -= count;
@@ -40,9 +59,9 @@ size_t InputQueue::release(size_t most) {
 }
 
 Time InputQueue::fetch(size_t most_buffered, Time now, Random& random, kafka::Outbox& out) {
-  if (waiting_ != 0 || released_ > most_buffered) return Time::never();
+  if (!holds(now) && (waiting_ != 0 || released_ > most_buffered)) return Time::never();
   poll_reader(reader_, now, random, out);
-  return reader_.next_wake();
+  return std::min(reader_.next_wake(), held_until_.value_or(Time::never()));
 }
 
 InputQueue::Run InputQueue::front() const {

@@ -32,6 +32,11 @@ class InputQueue {
   bool failed() const { return reader_.failure() == engine::LogStatus::kOutOfRange; }
   /// Whether position() may be committed.
   bool has_position() const { return !runs_.empty() || (!reader_.resetting() && !failed()); }
+  /// Until then, it fetches without limit, and the owner releases nothing.
+  void hold(Time until) { held_until_ = until; }
+  /// When the hold is over, this releases all records in the order of their event times. No commit among them may be
+  /// used for a restart.
+  bool holds(Time now);
   /// Releases up to `most` records and returns their number.
   size_t release(size_t most);
   /// Sends a fetch if one is due, unless the task has more than `most_buffered` records. Returns when to try again.
@@ -54,6 +59,7 @@ class InputQueue {
  private:
   engine::InputReader reader_;
   std::deque<Run> runs_;
+  std::optional<Time> held_until_;
   size_t released_ = 0;
   size_t waiting_ = 0;
   uint64_t position_;

@@ -4,7 +4,6 @@
 #include "engine/kafka_streams/broker_link.h"
 #include "engine/kafka_streams/events.h"
 #include "engine/kafka_streams/process.h"
-#include "engine/kafka_streams/weights.h"
 
 namespace wavetank::kafka_streams {
 namespace {
@@ -20,10 +19,7 @@ class Preloader final : public Actor {
   void start(Env& env) override {
     env_ = &env;
     if (done_) return;
-    producer_.emplace(
-        kafka::ProducerOptions{
-            .linger = 0_s, .delivery_timeout = kafka::kNoTimeout},
-        env.random());
+    producer_.emplace(kafka::ProducerOptions{.linger = 0_s, .delivery_timeout = kafka::kNoTimeout}, env.random());
     wake(0);
   }
 
@@ -37,7 +33,8 @@ class Preloader final : public Actor {
 
   void wake(TimerId /*timer*/) override {
     if (done_) return;
-    for (; next_task_ <= application_.topology.tasks && producer_->buffered_bytes() <= kStoresInFlight * store_bytes_; ++next_task_)
+    for (; next_task_ <= application_.topology.tasks && producer_->buffered_bytes() <= kStoresInFlight * store_bytes_;
+         ++next_task_)
       if (application_.topology.subtopology_of(next_task_).has_preloaded_store) fill(next_task_);
     producer_->poll(env_->now(), link_.outbox);
     link_.send(*env_);
@@ -54,8 +51,9 @@ class Preloader final : public Actor {
       append_row(rows, changelog_head(entry));
       digests_[task] += digest_of(rows.back(), rows.width());
     }
-    store_bytes_ = changelog_bytes(application_, changelog, rows.size() * entry_weight(application_));
-    producer_->send(application_.topology.changelogs_of(task).back(), engine::Lane::kResults, rows, env_->now(), store_bytes_);
+    store_bytes_ = rows.size() * changelog.real_entry_bytes();
+    producer_->send(application_.topology.changelogs_of(task).back(), engine::Lane::kResults, rows, env_->now(),
+                    store_bytes_);
   }
 
   const Application& application_;

@@ -90,13 +90,13 @@ CpuTime Processor::record_cost() const {
 uint64_t Processor::cached_bytes() const {
   uint64_t bytes = 0;
   for (const Node& node : nodes_) bytes += node.aggregate != nullptr ? node.aggregate->cached_bytes() : 0;
-  return bytes;
+  return bytes == 0 ? 0 : bytes * subtopology_.changelogs.front().weight;
 }
 
 void Processor::process(uint32_t input, engine::Lane lane, Batch rows) {
-  spent_ += (application_.costs.per_record * static_cast<int64_t>(rows.size()) +
-             application_.costs.per_byte_serialised * static_cast<int64_t>(rows.size_bytes())) *
-            application_.weight.record;
+  spent_ += application_.costs.per_record * static_cast<int64_t>(rows.size()) * application_.weight.record +
+            application_.costs.per_byte_serialised * static_cast<int64_t>(rows.size_bytes()) *
+                application_.weight.record_bytes();
   const std::vector<Edge>& edges = subtopology_.inputs[input].edges;
   if (lane == kEndLane) {
     for (const Record& marker : rows) progress_.ended_writers[input].insert(marker.key);
@@ -203,8 +203,8 @@ void Processor::partition_by_key(const Edge& edge, Batch rows) {
     if (!by_partition_[partition].empty())
       send_({edge.target, partition}, engine::Lane::kResults, by_partition_[partition]);
   if (edge.kind == Edge::kSink) output_rows_ += rows.size();
-  spent_ +=
-      application_.costs.per_byte_serialised * static_cast<int64_t>(rows.size_bytes()) * application_.weight.record;
+  spent_ += application_.costs.per_byte_serialised * static_cast<int64_t>(rows.size_bytes()) *
+            application_.weight.record_bytes();
 }
 
 void Processor::announce_end(const std::vector<Edge>& edges) {

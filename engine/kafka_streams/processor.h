@@ -45,7 +45,7 @@ class Processor {
 
   /// Forwards the updates and the final results that the record caches hold back.
   void flush_caches() { advance_all(true); }
-  /// In simulated bytes.
+  /// In real bytes.
   uint64_t cached_bytes() const;
   /// The changelog rows for everything since the last flush; valid until the next. Only for a task with a store.
   Batch flush(uint64_t id);

@@ -170,18 +170,19 @@ class StateUpdater final : public Actor {
       checkpoint(task, entry, image_of(*entry.stores));
   }
 
-  const Changelog& changelog(TaskId task, size_t store) const { return application_.topology.subtopology_of(task).changelogs[store]; }
+  const Changelog& changelog(TaskId task, size_t store) const {
+    return application_.topology.subtopology_of(task).changelogs[store];
+  }
 
   void start_reading(TaskId task, Entry& entry) {
     const std::vector<engine::PartitionId> partitions = application_.topology.changelogs_of(task);
     const bool active = entry.goal == Entry::kActive;
     for (size_t store = 0; store < partitions.size(); ++store)
-      entry.readers.push_back(
-          patient_reader({.partition = partitions[store],
-                          .committed_only = application_.config.exactly_once(),
-                          .max_bytes = changelog_fetch_bytes(application_, changelog(task, store)),
-                          .max_wait = active ? kRestoreFetchWait : kStandbyFetchWait},
-                         (*entry.stores)[store].offset));
+      entry.readers.push_back(patient_reader({.partition = partitions[store],
+                                              .committed_only = application_.config.exactly_once(),
+                                              .max_bytes = changelog_fetch_bytes(changelog(task, store)),
+                                              .max_wait = active ? kRestoreFetchWait : kStandbyFetchWait},
+                                             (*entry.stores)[store].offset));
     if (active) entry.ends.emplace(partitions, end_query_offset(application_));
     entry.announced = false;
     entry.records = 0;
@@ -237,7 +238,7 @@ class StateUpdater final : public Actor {
     const Batch rows = engine::rows_in(fetched.records.span(), store.width());
     store.apply(rows);
     store.offset = entry.readers[index].position();
-    const uint64_t records = changelog_records(application_, changelog(task, index), fetched.records.weighted_size());
+    const uint64_t records = fetched.records.weighted_size() / changelog(task, index).record_bytes;
     entry.records += records;
     process_->offset_sums[task] = offset_sum(*entry.stores);
     owed_ += application_.config.costs.restore * static_cast<int64_t>(records);

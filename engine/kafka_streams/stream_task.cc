@@ -39,14 +39,16 @@ StreamTask::StreamTask(Context context, const kafka::Offsets& committed)
     const engine::PartitionId partition{subtopology_.inputs[input].topic, subtopology_.partition_of(context_.task)};
     if (partition.partition >= subtopology_.inputs[input].partitions) continue;
     const auto offset = committed.find(partition);
-    const engine::ReaderOptions options{.partition = partition,
-                                        .committed_only = application.config.exactly_once(),
-                                        .max_bytes = std::max(1u, engine::kMaxBatchBytes / application.weight.record)};
+    const engine::ReaderOptions options{
+        .partition = partition,
+        .committed_only = application.config.exactly_once(),
+        .max_bytes = std::max(1u, engine::kMaxBatchBytes / application.weight.record_bytes())};
     const TopicInput& spec = subtopology_.inputs[input];
     std::optional<uint64_t> start;
     if (partition.partition < spec.counts.initial && !application.started_tasks->contains(context_.task)) start = 0;
     if (offset != committed.end()) start = offset->second.offset;
-    queues_.try_emplace(input, options, spec.reset, start);
+    InputQueue& queue = queues_.try_emplace(input, options, spec.reset, start).first->second;
+    if (context_.env->now() < spec.held_until) queue.hold(spec.held_until);
   }
   if (context_.stores) checkpointed_ = offset_sum(*context_.stores);
   if (subtopology_.has_preloaded_store) overwritten_.reset(context_.stores->back().width());
@@ -173,7 +175,7 @@ void StreamTask::overwrite_preloaded(const InputQueue::Run& run) {
 
 uint64_t StreamTask::write_changelog(size_t store, Batch rows, uint64_t records) {
   const Application& application = *context_.application;
-  const uint64_t bytes = changelog_bytes(application, subtopology_.changelogs[store], records);
+  const uint64_t bytes = records * subtopology_.changelogs[store].record_bytes;
   context_.producer->send(changelogs_[store], engine::Lane::kResults, rows, context_.env->now(), bytes);
   application.meter->written_records += records;
   application.meter->written_bytes += bytes;
@@ -184,7 +186,7 @@ void StreamTask::meter_store(size_t store) const {
   const Application& application = *context_.application;
   uint64_t entries = (*context_.stores)[store].size();
   if (store == 0 && subtopology_.has_operator_state && entries != 0) --entries;  // the row that identifies the flush
-  const uint64_t bytes = changelog_bytes(application, subtopology_.changelogs[store], entries * entry_weight(application));
+  const uint64_t bytes = entries * subtopology_.changelogs[store].real_entry_bytes();
   StateMeter& meter = *application.meter;
   meter.bytes = meter.bytes + bytes - std::exchange(meter.store_bytes[changelogs_[store]], bytes);
   meter.peak_bytes = std::max(meter.peak_bytes, meter.bytes);
@@ -207,7 +209,11 @@ void StreamTask::flush_state() {
   const uint64_t before = std::max<uint64_t>(context_.stores->front().size(), 1);
   const Batch rows = processor_.flush(context_.env->random().next() | 1);
   const uint64_t after = context_.stores->front().size();
-  const uint64_t records = 1 + real_records(application, {.rows = rows.size() - 1, .growth = std::max(before, after) - std::min(before, after), .entries = after - 1, .processed = std::exchange(unflushed_records_, 0)});
+  const uint64_t records = 1 + real_records(application, subtopology_.changelogs.front(),
+                                            {.rows = rows.size() - 1,
+                                             .growth = std::max(before, after) - std::min(before, after),
+                                             .entries = after - 1,
+                                             .processed = std::exchange(unflushed_records_, 0)});
   spent_ += application.costs.per_snapshot_byte * static_cast<int64_t>(write_changelog(0, rows, records));
   meter_store(0);
   report(kStateFlushed(context_.task, records, digest()));

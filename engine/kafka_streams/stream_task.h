@@ -40,7 +40,9 @@ class StreamTask {
   bool process();
   CpuTime take_spent() { return processor_.take_spent() + std::exchange(spent_, {}); }
 
-  /// In simulated bytes.
+  CpuTime record_cost() const { return processor_.record_cost(); }
+
+  /// In real bytes.
   uint64_t cached_bytes() const { return processor_.cached_bytes(); }
   void flush_caches();
   /// Whether the operators have changes that are not in the changelog.

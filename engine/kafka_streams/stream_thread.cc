@@ -13,6 +13,10 @@ using ProducerState = kafka::Producer::State;
 
 /// CPU time is spent in slices, between which the heartbeat and the producer run, as their own threads do in Kafka.
 constexpr CpuTime kCpuSlice = CpuTime::of(50_ms);
+/// Of work that is deferred: its slices, the records that it may amount to, and the cost from which a record counts.
+constexpr Duration kDeferredSlice = 5_ms;
+constexpr int64_t kDeferredRecords = 4;
+constexpr CpuTime kHeavyRecord = CpuTime::of(1_ms);
 /// Stores without a cache are written this often.
 constexpr Duration kWriteThroughInterval = 100_ms;
 /// Kafka's buffer.memory: with so much unacknowledged, a send blocks.
@@ -96,17 +100,33 @@ class StreamThread final : public Actor {
   void run() {
     next_step_ = Time::never();
     poll_clients();
-    while (owed_.ps == 0 && step()) owed_ += with_warm_up(tasks_->take_spent());
+    while (owed_.ps == 0 && step()) owed_ += defer(with_warm_up(tasks_->take_spent()));
     poll_clients();
     if (owed_.ps != 0) {
       const CpuTime slice = std::min(owed_, kCpuSlice);
       env_->spend(slice);
       owed_.ps -= slice.ps;
       next_step_ = env_->now();
+    } else if (deferred_.ps != 0 && state_ == State::kPolling) {
+      const CpuTime slice = std::min(deferred_, CpuTime::of(kDeferredSlice));
+      env_->spend(slice);
+      deferred_.ps -= slice.ps;
+      next_step_ = env_->now();
     }
     Time next = std::min({next_step_, group_->next_wake(), offsets_->next_wake()});
     if (const kafka::Producer* producer = tasks_->producer()) next = std::min(next, producer->next_wake());
     if (next != Time::never()) env_->arm(0, std::max(next, env_->now()));
+  }
+
+  /// The real records that a weighted one stands for do not arrive at once, and do not wait for each other. So the
+  /// thread does their work when it is idle, unless it has a backlog. Returns what it must do now.
+  CpuTime defer(CpuTime work) {
+    const int64_t weight = application_.weight.record;
+    if (weight == 1 || work < kHeavyRecord) return work;
+    const int64_t room = tasks_->record_cost().ps * kDeferredRecords - deferred_.ps;
+    const int64_t later = std::clamp<int64_t>(room, 0, work.ps - work.ps / weight);
+    deferred_.ps += later;
+    return {work.ps - later};
   }
 
   /// A new JVM loads and interprets the code of its first records, as it did that of its first stores.
@@ -378,6 +398,7 @@ class StreamThread final : public Actor {
   std::pair<uint64_t, uint32_t> transaction_;  ///< producer and epoch of the commit
   uint64_t output_rows_ = 0;                   ///< of the commit
   CpuTime owed_;
+  CpuTime deferred_;
   CpuTime warm_up_;  ///< that is still to be spent
   Time last_poll_;
   Time next_step_;

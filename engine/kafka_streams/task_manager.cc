@@ -106,7 +106,7 @@ void TaskManager::replace_producer() {
                                  .transaction_timeout = config.transaction_timeout,
                                  .linger = config.linger,
                                  .batch_bytes = kProducerBatchBytes,
-                                 .weight = application_.weight.record,
+                                 .weight = application_.weight.record_bytes(),
                                  .delivery_timeout = application_.layout.kafka->delivery_timeout};
   if (config.exactly_once()) {
     options.transactional_id = process_.id * 1000 + thread_ + 1;
@@ -168,7 +168,7 @@ Time TaskManager::poll(kafka::Outbox& out) {
   size_t left = std::max<size_t>(application_.config.max_poll_records / application_.weight.record, 1);
   for (auto next = fetched_.begin(); next != fetched_.end() && left > 0;) {
     InputQueue& queue = active_.at(next->first).running->queues().at(next->second);
-    if (queue.released() <= most_buffered) left -= queue.release(left);
+    if (!queue.holds(env_.now()) && queue.released() <= most_buffered) left -= queue.release(left);
     next = queue.waiting() == 0 ? fetched_.erase(next) : next + 1;
   }
   // A poll that was full may have left records that a waiting join needs.
@@ -195,10 +195,17 @@ CpuTime TaskManager::take_spent() {
   return spent;
 }
 
+CpuTime TaskManager::record_cost() const {
+  CpuTime cost;
+  for (const auto& [task, active] : active_)
+    if (active.running) cost = std::max(cost, active.running->record_cost());
+  return cost;
+}
+
 bool TaskManager::cache_full() const {
   uint64_t bytes = 0;
   for (const auto& [task, active] : active_) bytes += active.running ? active.running->cached_bytes() : 0;
-  return bytes * application_.weight.state > application_.config.cache_size.bytes / application_.config.threads;
+  return bytes > application_.config.cache_size.bytes / application_.config.threads;
 }
 
 void TaskManager::flush_caches() {

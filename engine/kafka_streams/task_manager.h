@@ -46,6 +46,8 @@ class TaskManager {
   /// Gives each running task one turn. False if none had work.
   bool process();
   CpuTime take_spent();
+  /// Of one simulated record, in the running task where that is largest.
+  CpuTime record_cost() const;
 
   /// Whether `test` is true of any running task.
   template <class Test>

@@ -279,7 +279,7 @@ class TopologyBuilder {
       subtopology.changelogs.push_back(
           {add_topic(job_.vertices[source->vertex].name + "-changelog", subtopology.tasks, true),
            std::max(1u, columns_for(config_.preload.entry_size)), 1});
-    for (Changelog& changelog : subtopology.changelogs) changelog.row_bytes = engine::row_bytes(changelog.width);
+    for (Changelog& changelog : subtopology.changelogs) changelog.record_bytes = engine::row_bytes(changelog.width);
   }
 
   engine::JobSpec job_;
@@ -304,11 +304,6 @@ uint32_t Subtopology::tasks_at(Time metadata) const {
 uint32_t Subtopology::partition_of(TaskId task) const {
   if (task >= first_added_task) return initial_tasks + (task - first_added_task);
   return task >= first_task && task < first_task + initial_tasks ? task - first_task : tasks;
-}
-
-void Topology::remove_padding() {
-  for (Subtopology& subtopology : subtopologies)
-    for (Changelog& changelog : subtopology.changelogs) changelog.width = changelog.used_width;
 }
 
 const OperatorNode* Topology::node_of(uint32_t vertex) const {

@@ -38,6 +38,8 @@ struct TopicInput {
   engine::OffsetReset reset = engine::OffsetReset::kEarliest;
   /// Of a repartition topic without a fixed size: the sub-topologies whose number of tasks decides it.
   std::vector<uint32_t> sized_by = {};
+  /// In a warm-up: when all of the history is in the topic. Tasks then process it in the order of event time.
+  Time held_until = {};
 
   bool is_source() const { return writers == 0; }
 };
@@ -69,8 +71,11 @@ inline int64_t before_grace(int64_t stream_time_ns, Duration grace) {
 struct Changelog {
   uint32_t topic = 0;
   uint32_t width = 0;
-  uint32_t used_width = 0;  ///< without padding
-  uint64_t row_bytes = 0;  ///< with padding, even after Topology::remove_padding()
+  uint32_t used_width = 0;    ///< without padding
+  uint64_t weight = 1;        ///< real entries for each entry of the store
+  uint64_t record_bytes = 0;  ///< of a real record
+
+  uint64_t real_entry_bytes() const { return weight * record_bytes; }
 };
 
 struct Subtopology {
@@ -103,9 +108,6 @@ struct Topology {
   std::vector<engine::InternalTopic> internal_topics;
   uint32_t tasks = 0;
   Duration metadata_max_age = {};  ///< the shortest discovery interval of the topics that grow; 0s: none
-
-  /// For heavily weighted state, whose weight can stand for the padding of changelog rows, too.
-  void remove_padding();
 
   /// Null for a source or a sink.
   const OperatorNode* node_of(uint32_t vertex) const;

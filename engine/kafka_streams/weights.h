@@ -5,12 +5,6 @@
 
 namespace wavetank::kafka_streams {
 
-/// The real entries that one entry of a store stands for.
-uint64_t entry_weight(const Application& application);
-/// The real size of `records` real records of a changelog, and the inverse.
-uint64_t changelog_bytes(const Application& application, const Changelog& changelog, uint64_t records);
-uint64_t changelog_records(const Application& application, const Changelog& changelog, uint64_t bytes);
-
 /// One write of a store, in simulated rows.
 struct StoreWrite {
   uint64_t rows = 0;
@@ -19,12 +13,12 @@ struct StoreWrite {
   uint64_t processed = 0;  ///< input records since the previous write
 };
 /// An added or deleted entry has the weight of the state. Updates follow the input, up to one for each entry.
-uint64_t real_records(const Application& application, const StoreWrite& write);
+uint64_t real_records(const Application& application, const Changelog& changelog, const StoreWrite& write);
 
 /// The simulated changelog offsets that a setting of `records` real records amounts to.
 uint64_t changelog_offsets(const Application& application, uint64_t records);
 /// The fetch size, in simulated bytes, that amounts to max.partition.fetch.bytes.
-uint32_t changelog_fetch_bytes(const Application& application, const Changelog& changelog);
+uint32_t changelog_fetch_bytes(const Changelog& changelog);
 /// Where a query for end offsets reads. A fetch returns at least one batch, so with weights it reads beyond the end.
 uint64_t end_query_offset(const Application& application);
 

@@ -73,17 +73,15 @@ void add_caveats(const Application& application, const GroupHistory& history, si
     pipeline::add_timing_caveat(pipeline::kRocksDbDiskError, disk_error,
                                 {.slower = config.session_timeout + history.longest_restore()}, details);
 
-  const auto record = static_cast<int64_t>(application.weight.record);
-  const auto state = static_cast<int64_t>(application.weight.state);
-  if (history.restarts() == 0 || state == record) return;
-  const Duration restore = history.longest_restore();
-  pipeline::add_timing_caveat(kChangelogWeight,
-                              "Changelog records that tasks write take network and disk by engine.weight.record; "
-                              "engine.weight.state scales only "
-                              "the CPU time to write and restore them.",
-                              state > record ? pipeline::TimingReach{.slower = restore / record * (state - record)}
-                                             : pipeline::TimingReach{.faster = restore},
-                              details);
+  // A sample of the updates does not show how often the real ones hit the same entry before a flush.
+  const bool estimated = std::ranges::any_of(application.topology.subtopologies, [&](const Subtopology& each) {
+    return each.has_operator_state && each.changelogs.front().weight != application.weight.record;
+  });
+  if (history.restarts() != 0 && estimated)
+    pipeline::add_timing_caveat(kChangelogWeight,
+                                "Keys and records have different weights, so the number of changelog records is an "
+                                "upper estimate, and a restore can be faster.",
+                                {.faster = history.longest_restore()}, details);
 }
 
 }  // namespace wavetank::kafka_streams

@@ -11,7 +11,7 @@ namespace wavetank::kafka_streams {
 
 inline constexpr DifferenceName kChangelogWeight{
     "changelog-weight",
-    "A task restored a changelog whose size follows engine.weight.record, although engine.weight.state differs."};
+    "A task restored a changelog whose length is estimated, because keys and records have different weights."};
 inline constexpr DifferenceName kFinalResultInFlight{
     "final-result-in-flight",
     "Under at_least_once, a task was lost while final results of its windows were unacknowledged. Kafka Streams can "

@@ -2,7 +2,6 @@
 #include "systems/kafka_streams/crash_points.h"
 
 #include "engine/kafka_streams/events.h"
-#include "engine/kafka_streams/weights.h"
 
 namespace wavetank::kafka_streams {
 namespace {
@@ -21,7 +20,8 @@ void CrashPoints::follow(const Event& event) {
     releasing_.erase(task);
     Store& store = stores_[place];
     const uint64_t buffers = store.written / kWriteBufferBytes;
-    store.written += changelog_bytes(application_, application_.topology.subtopology_of(task).changelogs.front(), static_cast<uint64_t>(event.values[1]));
+    store.written += static_cast<uint64_t>(event.values[1]) *
+                     application_.topology.subtopology_of(task).changelogs.front().record_bytes;
     store.spilled |= application_.config.exactly_once() && store.written / kWriteBufferBytes != buffers;
   } else if (kTaskCommitted.matches(event) || kStoreWiped.matches(event)) {
     stores_[place].spilled = false;

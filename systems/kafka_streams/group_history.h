@@ -22,6 +22,9 @@ class GroupHistory {
   GroupHistory(const Application& application, uint32_t (*unit_of)(engine::PartitionId), const Cluster& cluster);
 
   void follow(const Event& event, std::vector<Milestone>& out);
+  void reset_counters() {
+    for (auto& [name, value] : counters_) value = 0;
+  }
 
   /// Why not all tasks are running; "" if they are.
   std::string not_running() const;

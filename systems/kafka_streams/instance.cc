@@ -19,6 +19,7 @@
 #include "systems/kafka_streams/late_records.h"
 #include "systems/kafka_streams/output_model.h"
 #include "systems/kafka_streams/partition_output.h"
+#include "systems/kafka_streams/scale.h"
 #include "systems/kafka_streams/state_costs.h"
 #include "systems/kafka_streams/system.h"
 #include "systems/pipeline/checks/gathering.h"
@@ -27,9 +28,6 @@
 
 namespace wavetank::kafka_streams {
 namespace {
-
-/// From this weight on, a whole number as the weight of an unpadded row is accurate enough.
-constexpr uint32_t kUnpaddedWeight = 8;
 
 /// Tells the measurement of latency that an idle partition holds no window open, since stream time is a maximum. The
 /// exception is a partition that falls silent while its own task has windows.
@@ -73,8 +71,9 @@ Application deploy_application(pipeline::Deployment& deployment, const StreamsCo
   kafka::add_coordinator_topics(layout, first_topic + static_cast<uint32_t>(layout.internal_topics.size()),
                                 static_cast<uint32_t>(layout.brokers.size()));
   const engine::EngineConfig& shared = pipeline::engine_of(*deployment.scenario);
-  if (shared.weight.state >= kUnpaddedWeight) topology.remove_padding();
-  return {config, std::move(topology), layout, shared.costs, shared.weight, &witness};
+  Application application{config, std::move(topology), layout, shared.costs, shared.weight, &witness};
+  scale_application(*deployment.scenario, application);
+  return application;
 }
 
 /// For each input partition, the largest event time among its first records.
@@ -102,7 +101,8 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
       : StreamEngine(context),
         application_(deploy_application(deployment(), config, witness())),
         history_(application_, &pipeline::input_unit, cluster()),
-        crashes_(application_), costs_(application_, scenario()),
+        crashes_(application_),
+        costs_(application_, scenario()),
         failures_(context.simulation, config.session_timeout + config.max_poll_interval + config.transaction_timeout) {
     application_.started_tasks = &history_.started_tasks();
   }
@@ -147,6 +147,7 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
 
   void translate(const Event& event, std::vector<Milestone>& out) override {
     history_.follow(event, out);
+    if (scenario().in_warm_up(event.at)) history_.reset_counters();
     crashes_.follow(event);
     costs_.follow(event);
     note_failure(event);
@@ -229,11 +230,14 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
   std::unique_ptr<pipeline::OutputModel> output_model(const pipeline::ReadBack& run) override {
     if (!run.finished) return nullptr;
     expected_ = expected_run(deployment(), application_);
+    if (const auto& scale = pipeline::pipeline_of(scenario()).derived) late_.weight = scale->weight;
     late_.records = count_late(expected_);
     late_.late_by = expected_.late_by;
     late_.undiscovered = count_undiscovered(expected_, deployment(), context().history);
     return make_output_model(deployment(), application_, expected_);
   }
+
+  std::optional<uint64_t> warm_state_bytes() const override { return costs_.warm_bytes(); }
 
   Bytes summarize() override {
     if (!mixes_partitions(application_.topology)) return {};
@@ -259,10 +263,11 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
           !updates.empty())
         out.details.accounting = account_for_unfinished(updates, deployment(), context().history);
     if (late_.records != 0)
-      out.details.tables.push_back({std::string(scenarios::kLateRecordsTable),
-                                    {"records", "caused by faults", "advice"},
-                                    {{std::to_string(late_.records), std::to_string(late_.caused_by_faults()),
-                                      late_.cause(application_.topology, context().history).advice}}});
+      out.details.tables.push_back(
+          {std::string(scenarios::kLateRecordsTable),
+           {"records", "caused by faults", "advice"},
+           {{std::to_string(late_.records * late_.weight), std::to_string(late_.caused_by_faults() * late_.weight),
+             late_.cause(application_.topology, context().history).advice}}});
     if (const std::optional<FatalError> error = fatal_error(false); error && !fatal_error(true))
       out.caveats.push_back(fmt::format("An instance has shut down and stays down: {}.", describe_error(*error).what));
     add_copartitioning_caveats(application_.topology, out.details);

@@ -64,7 +64,7 @@ Cause LateRecords::cause(const Topology& topology, const faults::History& histor
     const std::string setting = fmt::format("job.sources.{}.discovery_interval", most->first);
     return {setting, fmt::format("{} of the late records waited in added partitions of '{}' for their tasks, while the "
                                  "other partitions moved stream time on. Set a short {} (metadata.max.age.ms). {}",
-                                 most->second, most->first, setting, remedy)};
+                                 most->second * weight, most->first, setting, remedy)};
   }
   const std::string_view mechanism = topology.repartitions()
                                          ? "Behind a repartition topic, stream time follows the fastest upstream task"
@@ -80,8 +80,8 @@ Cause LateRecords::cause(const Topology& topology, const faults::History& histor
   return {"streams.grace",
           fmt::format("The fault{} {} caused {} of the late records; the fault-free run has {}. {}, so the backlog of "
                       "a failover is late. {}",
-                      faults.size() == 1 ? "" : "s", fmt::join(faults, ", "), caused_by_faults(),
-                      records - caused_by_faults(), mechanism, remedy)};
+                      faults.size() == 1 ? "" : "s", fmt::join(faults, ", "), caused_by_faults() * weight,
+                      (records - caused_by_faults()) * weight, mechanism, remedy)};
 }
 
 }  // namespace wavetank::kafka_streams

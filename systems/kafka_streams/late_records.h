@@ -23,6 +23,7 @@ std::map<std::string, uint64_t> count_undiscovered(const ExpectedRun& run, const
 
 /// The late records of a run, beside those of the same run without faults.
 struct LateRecords {
+  uint64_t weight = 1;  ///< of `scale: auto`, by which texts multiply the counts
   uint64_t records = 0;
   Duration late_by;
   std::optional<uint64_t> fault_free;

@@ -6,9 +6,11 @@
 #include <algorithm>
 #include <cmath>
 
+#include "engine/kafka/config.h"
 #include "engine/kafka_streams/events.h"
-#include "engine/kafka_streams/weights.h"
+#include "systems/pipeline/caveats.h"
 #include "systems/pipeline/machines.h"
+#include "systems/pipeline/scale/job_shape.h"
 
 namespace wavetank::kafka_streams {
 namespace {
@@ -17,7 +19,7 @@ namespace {
 constexpr Duration kNotableRestore = 3_s;
 constexpr Duration kNotableStart = 20_s;
 
-double seconds_in(Duration span) { return static_cast<double>(span.ns) / 1e9; }
+using pipeline::seconds_in;
 
 double restore_seconds(const StreamsConfig& config, uint64_t records) {
   return static_cast<double>(config.costs.restore.ps) / 1e12 * static_cast<double>(records);
@@ -28,10 +30,10 @@ struct StartDemand {
   const char* key;
   const char* resource;
   const char* unit;
-  double work;  ///< in units times seconds
-  double capacity;
+  double work;      ///< in units times seconds
+  double capacity;  ///< 0: unlimited
 
-  double seconds() const { return work / capacity; }
+  double seconds() const { return capacity == 0 ? 0 : work / capacity; }
 };
 
 }  // namespace
@@ -42,6 +44,10 @@ StateCosts::StateCosts(Application& application, const scenarios::Scenario& scen
 }
 
 void StateCosts::follow(const Event& event) {
+  if (scenario_.in_warm_up(event.at)) {
+    meter_.written_records = meter_.written_bytes = 0;
+    warm_bytes_ = meter_.peak_bytes = meter_.bytes;
+  }
   const auto task = static_cast<TaskId>(event.values[0]);
   if (kTaskRestoring.matches(event)) restoring_since_[{event.node, task}] = event.at;
   if (!kTaskRestored.matches(event) || first_restored_.try_emplace(task, event.at).second) return;
@@ -75,6 +81,24 @@ void StateCosts::describe(Duration load, Details& details) const {
       {"standby fetch bytes/s", std::llround(static_cast<double>(meter.written_bytes) * per_second)});
   details.counters.push_back({"standby millicores", std::llround(cores * 1000)});
   if (standbys() != 0 && longest_.took >= kNotableRestore) details.caveats.push_back(standby_note());
+  if (warm_bytes_ && longest_.task != 0) add_compaction_caveat(meter, details);
+}
+
+/// The cleaner spares the active segment, and waits until half of the rest is new.
+void StateCosts::add_compaction_caveat(const StateMeter& meter, Details& details) const {
+  const Topology& topology = application_.topology;
+  const uint64_t record_bytes = topology.subtopology_of(longest_.task).changelogs.front().record_bytes;
+  const auto store = meter.store_bytes.find(topology.changelogs_of(longest_.task).front());
+  if (store == meter.store_bytes.end() || longest_.records * record_bytes <= store->second / 2) return;
+  const uint64_t uncompacted = (store->second + pipeline::kafka_of(scenario_).segment_size.bytes) / record_bytes;
+  const double seconds = restore_seconds(application_.config, uncompacted);
+  pipeline::add_timing_caveat(
+      pipeline::kScaledRun,
+      fmt::format(
+          "A warm start begins with nearly compacted changelogs. With the uncompacted records of a long-running "
+          "application (kafka.segment_size), a full restore can take up to {:.0f} s longer.",
+          seconds),
+      {.slower = pipeline::of_seconds(seconds)}, details);
 }
 
 std::string StateCosts::standby_note() const {
@@ -101,14 +125,14 @@ std::optional<Cause> StateCosts::slow_start(Duration load) const {
   if (started() && std::ranges::all_of(first_restored_, [&](const auto& at) { return at.second <= Time{} + allowed; }))
     return {};
   const StreamsConfig& config = application_.config;
-  const uint64_t records = config.preload.entries * entry_weight(application_);
+  uint64_t records = 0;
   uint32_t tasks = 0;
   double gigabits = 0;
   for (const Subtopology& subtopology : application_.topology.subtopologies) {
     if (!subtopology.has_preloaded_store) continue;
     tasks += subtopology.tasks;
-    gigabits += 8e-9 * subtopology.tasks *
-                static_cast<double>(changelog_bytes(application_, subtopology.changelogs.back(), records));
+    records = config.preload.entries * subtopology.changelogs.back().weight;
+    gigabits += 8e-9 * subtopology.tasks * static_cast<double>(records * subtopology.changelogs.back().record_bytes);
   }
   if (tasks == 0) return {};
   const pipeline::MachinesSpec& machines = pipeline::machines_of(scenario_);
@@ -116,17 +140,20 @@ std::optional<Cause> StateCosts::slow_start(Duration load) const {
   const auto rate = [](Bandwidth bandwidth) { return static_cast<double>(bandwidth.bits_per_second) / 1e9; };
   const uint32_t restorers = std::min(tasks, machines.workers.count * std::min(config.threads, machines.workers.cores));
   const StartDemand worst = std::ranges::max(
-      {StartDemand{"cluster.network.bandwidth", "network", "Gbit/s", gigabits, rate(scenario_.cluster.network.bandwidth)},
-       StartDemand{"cluster.disk.bandwidth", "brokers' disk", "Gbit/s", on_broker, rate(scenario_.cluster.disk.bandwidth)},
+      {StartDemand{"cluster.network.bandwidth", "network", "Gbit/s", gigabits / machines.brokers,
+                   rate(scenario_.cluster.network.bandwidth)},
+       StartDemand{"cluster.disk.bandwidth", "brokers' disk", "Gbit/s", on_broker,
+                   rate(scenario_.cluster.disk.bandwidth)},
        StartDemand{"streams.threads", "CPU", "cores", restore_seconds(config, records * tasks), 1.0 * restorers}},
       {}, &StartDemand::seconds);
   if (worst.seconds() <= seconds_in(allowed)) return {};
-  return Cause{worst.key,
-               fmt::format("The {0} is short for a cold start: the {1:.1f} GB of streams.preload take at least {2:.0f} s "
-                           "to load with {3:g} {4} ({5}), and the input waits meanwhile. A start within {6:.0f} s needs "
-                           "{7:.1f} {4}, {8:.1f} times as much. With `start: warm`, the run begins with restored stores.",
-                           worst.resource, gigabits / 8, worst.seconds(), worst.capacity, worst.unit, worst.key,
-                           seconds_in(allowed), worst.work / seconds_in(allowed), worst.seconds() / seconds_in(allowed))};
+  return Cause{
+      worst.key,
+      fmt::format("The {0} is short for a cold start: the {1:.1f} GB of streams.preload take at least {2:.0f} s "
+                  "to load with {3:g} {4} ({5}), and the input waits meanwhile. A start within {6:.0f} s needs "
+                  "{7:.1f} {4}, {8:.1f} times as much. With `start: warm`, the run begins with restored stores.",
+                  worst.resource, gigabits / 8, worst.seconds(), worst.capacity, worst.unit, worst.key,
+                  seconds_in(allowed), worst.work / seconds_in(allowed), worst.seconds() / seconds_in(allowed))};
 }
 
 }  // namespace wavetank::kafka_streams

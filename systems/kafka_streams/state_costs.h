@@ -19,8 +19,8 @@ class StateCosts {
   StateCosts& operator=(const StateCosts&) = delete;
 
   void follow(const Event& event);
-  /// Rates leave out what the tasks have written so far.
-  void begin_load() { meter_.written_records = meter_.written_bytes = 0; }
+  /// Of the active stores at the end of the warm-up.
+  std::optional<uint64_t> warm_bytes() const { return warm_bytes_; }
   /// Rates leave out what follows, such as the deletion of the last windows.
   void end_load();
 
@@ -40,11 +40,13 @@ class StateCosts {
 
   uint32_t standbys() const;
   std::string standby_note() const;
+  void add_compaction_caveat(const StateMeter& meter, Details& details) const;
 
   const Application& application_;
   const scenarios::Scenario& scenario_;
   StateMeter meter_;
   std::optional<StateMeter> after_load_;
+  std::optional<uint64_t> warm_bytes_;
   std::map<std::pair<NodeId, TaskId>, Time> restoring_since_;
   std::map<TaskId, Time> first_restored_;
   Restore longest_;  ///< other than a task's first

@@ -15,6 +15,7 @@
 #include "systems/kafka/replication/caveats.h"
 #include "systems/kafka_streams/caveats.h"
 #include "systems/kafka_streams/invariants.h"
+#include "systems/kafka_streams/scale.h"
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/stream_system.h"
 #include "systems/pipeline/tunable.h"
@@ -74,6 +75,7 @@ class KafkaStreamsSystem final : public pipeline::StreamSystem, public pipeline:
 
   std::vector<SettingProblem> validate() const override {
     std::vector<SettingProblem> problems = duration_problems();
+    const bool scaled = pipeline.scale == "auto";
     if (config_.threads == 0 || config_.threads > kMaxThreads)
       problems.push_back({"streams.threads", fmt::format("must be 1 to {}", kMaxThreads)});
     if (config_.max_poll_records == 0) problems.push_back({"streams.max_poll_records", "must be at least 1"});
@@ -81,9 +83,11 @@ class KafkaStreamsSystem final : public pipeline::StreamSystem, public pipeline:
     if (config_.max_warmups == 0) problems.push_back({"streams.max_warmups", "must be at least 1"});
     if (config_.preload.entry_size > kMaxEntrySize)
       problems.push_back({"streams.preload.entry_size", "must be at most " + format_option(kMaxEntrySize)});
-    else if (config_.preload.entries * std::max<uint64_t>(config_.preload.entry_size.bytes, 40) > kMaxPreloadBytes)
-      problems.push_back({"streams.preload.entries", "the store of one task would exceed 128MiB",
-                          "simulate fewer entries, and scale them up with engine.weight.state"});
+    else if (config_.preload.entries * std::max<uint64_t>(config_.preload.entry_size.bytes, 40) >
+             kMaxPreloadBytes * (scaled ? 1024 : 1))
+      problems.push_back({"streams.preload.entries",
+                          fmt::format("the store of one task would exceed {}", scaled ? "128GiB" : "128MiB"),
+                          scaled ? "use more partitions" : "set `scale: auto`"});
     if (config_.costs.restore > CpuTime::of(1_s)) problems.push_back({"streams.costs.restore", "must be at most 1s"});
     if (!machines.replicates_as_kafka())
       problems.push_back({"cluster.brokers.replication", "Kafka Streams needs Kafka's brokers", "use `kafka`"});
@@ -124,6 +128,17 @@ class KafkaStreamsSystem final : public pipeline::StreamSystem, public pipeline:
   Duration commit_interval() const override { return config_.effective_commit_interval(); }
   std::string_view commit_interval_key() const override { return "streams.commit_interval"; }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_run(run, config_); }
+
+  pipeline::ScaleRules scale_rules() const override { return scale_rules_of(*this, config_); }
+  double busy_share(const scenarios::Scenario& scenario, std::span<const double> rates) const override {
+    return busy_share_of(scenario, config_, rates);
+  }
+  /// Each seed starts at another phase of the commits and heartbeats.
+  void apply_scale(scenarios::Scenario& scenario, uint64_t seed) override {
+    if (scenario.warm_up == 0_s) return;
+    const auto cycle = static_cast<uint64_t>(std::max(commit_interval(), config_.heartbeat_interval).ns);
+    scenario.warm_up = scenario.warm_up - Duration{static_cast<int64_t>(Random(seed).child("warm-up").below(cycle))};
+  }
 
   std::vector<std::string> tuning_parameters() const override {
     const bool stateful = config_.preload.entries != 0 ||

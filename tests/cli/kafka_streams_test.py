@@ -216,6 +216,45 @@ class Topics(StreamsCase):
         self.assertIn("no valid offset", self.printed)
 
 
+class LargeState(StreamsCase):
+    SERVICE = """\
+scale: auto
+cluster: {workers: {count: 3}, brokers: {count: 3, replicas: 3}}
+job:
+  state: 1500MB
+  sources: {events: {partitions: 3}}
+  operators: {per_key: {from: events, running_aggregate: {aggregate: sum}}}
+  sinks: {out: {from: per_key}}
+workload: {rate: 2k/s, keys: {count: 3M}, duration: 50s}
+streams: {processing_guarantee: exactly_once_v2, commit_interval: 1s, session_timeout: 10s, transaction_timeout: 2s}
+kafka: {transaction_sweep_interval: 1s}
+faults: [{at: 2s, replace: worker-2, restart_after: 3s}]
+"""
+
+    def test_a_standby_removes_the_restore_at_the_cost_of_a_copy(self):
+        run = self.simulate(PASSED, self.SERVICE)
+        self.assertAlmostEqual(counter(run, "restored changelog records") / 1e6, 1, delta=0.1)
+        self.assertEqual(counter(run, "standby fetch bytes/s"), 0)
+        run = self.simulate(PASSED, self.SERVICE, "streams.standbys=1")
+        self.assertLess(counter(run, "restored changelog records"), 20_000)
+        self.assertAlmostEqual(counter(run, "state bytes on disk") / 3e9, 1, delta=0.05)
+        self.assertAlmostEqual(counter(run, "standby fetch bytes/s") / (2000 * 500), 1, delta=0.05)
+        self.assertAlmostEqual(counter(run, "standby millicores"), 2000 * 0.025, delta=3)
+
+    def test_a_static_member_restores_despite_a_standby(self):
+        self.simulate(PASSED, self.SERVICE, "streams.standbys=1", "streams.static_membership=true")
+        self.assertIn("no standby takes over", self.printed)
+
+    def test_a_warm_up_drops_nothing_behind_a_repartition_topic(self):
+        self.simulate(PASSED, Repartitioning.FAILOVER, *Repartitioning.key_by("part"), "start=warm", "faults=[]",
+                      "job.operators.per_key.window.tumbling=30s", "workload.duration=10s", "expect.late=0")
+
+    def test_a_cold_start_names_the_short_resource(self):
+        run = self.simulate(FAILED, COPY, "streams.preload={entries: 10000, entry_size: 4000B}",
+                            "engine.weight.state=500", "expect.converge_within=10s")
+        self.assertIn("20.0 GB of streams.preload take at least 160 s", violated(run)["convergence"]["advice"])
+
+
 class Differences(StreamsCase):
     def test_a_crash_between_a_final_result_and_its_changelog(self):
         crash = COUNT + "faults: [{on: streams.results-released, kill: here, restart_after: 2s}]\n"
@@ -227,7 +266,8 @@ class Differences(StreamsCase):
         crash = TOTAL + "faults: [{on: {event: streams.state-flushed, nth: 5}, kill: here, restart_after: 2s}]\n"
         settings = EXACTLY_ONCE, "streams.static_membership=true", "workload.duration=15s"
         self.simulate(PASSED, crash, *settings)
-        self.simulate(INCONCLUSIVE, crash, *settings, "engine.weight.state=200000")
+        self.simulate(INCONCLUSIVE, crash, *settings, "engine.weight.state=200000",
+                      "workload.keys.count=1000", "cluster.network.bandwidth=100Gbit/s")
         self.assertIn("uncommitted-store", self.printed)
 
 

@@ -39,7 +39,8 @@ class Producer {
 
   /// Buffers a copy of `rows`. Allowed while initializing or ready; ignored after a failure.
   void send(PartitionId partition, engine::Lane lane, engine::Batch rows, Time now) {
- send(partition, lane, rows, now, rows.size_bytes() * options_.weight); }
+    send(partition, lane, rows, now, rows.size_bytes() * options_.weight);
+  }
   /// The same for rows that stand for `real_bytes`, whatever ProducerOptions::weight.
   void send(PartitionId partition, engine::Lane lane, engine::Batch rows, Time now, uint64_t real_bytes);
   /// Sends what is buffered without waiting for the linger time.

@@ -22,9 +22,9 @@ Replica::Replica(PartitionId id, size_t index, engine::PartitionLog& log, Broker
 
 void Replica::open(Env& env) {
   chunks_.truncate(0);
-  file_.emplace(env, chunks_,
-                ReplicaFile::Options{fmt::format("log/{}-{}", id_.topic, id_.partition),
-                                     broker_->config->flush_interval});
+  file_.emplace(
+      env, chunks_,
+      ReplicaFile::Options{fmt::format("log/{}-{}", id_.topic, id_.partition), broker_->config->flush_interval});
 }
 
 void Replica::close() {

@@ -24,8 +24,7 @@ constexpr std::string_view kNewCheckpointFile = "replication-offset-checkpoint.t
 class ReplicaManager final : public engine::Replicator {
  public:
   explicit ReplicaManager(ReplicaManagerOptions options)
-      : options_(std::move(options)),
-        broker_{.config = options_.config, .min_in_sync = options_.min_in_sync} {}
+      : options_(std::move(options)), broker_{.config = options_.config, .min_in_sync = options_.min_in_sync} {}
 
   std::unique_ptr<engine::PartitionStorage> storage(PartitionId id, engine::PartitionLog& log) override {
     CHECK(options_.initial.partitions.at(replicas_.size()).id == id, "partitions are not created in ascending order");
@@ -273,8 +272,7 @@ class ReplicaManager final : public engine::Replicator {
     parts_.clear();
     while (const std::optional<size_t> index = session.next_offer()) {
       // The first chunk is sent in any case: a message has room for the largest.
-      const bool full = response.partitions.size() == kResponsePartitions ||
-                        real > kResponseWeightedBytes ||
+      const bool full = response.partitions.size() == kResponsePartitions || real > kResponseWeightedBytes ||
                         (bytes != 0 && bytes + replicas_[*index]->least_bytes_for(follower) > kResponseBytes);
       if (full) {
         session.put_back(*index);

@@ -1,0 +1,16 @@
+// Kafka Streams in a weighted, scaled or warm run.
+#pragma once
+
+#include "engine/kafka_streams/application.h"
+#include "systems/pipeline/scale/scale.h"
+
+namespace wavetank::kafka_streams {
+
+/// As the functions of PipelineSystem with these names.
+pipeline::ScaleRules scale_rules_of(const pipeline::PipelineSystem& system, const StreamsConfig& config);
+double busy_share_of(const scenarios::Scenario& scenario, const StreamsConfig& config, std::span<const double> rates);
+
+/// Gives each changelog its weight and its real record size, and each sub-topology its turn in the warm-up.
+void scale_application(const scenarios::Scenario& scenario, Application& application);
+
+}  // namespace wavetank::kafka_streams

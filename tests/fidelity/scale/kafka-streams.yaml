@@ -1,0 +1,27 @@
+# A medium job: small enough to run with `scale: none` and `start: warm`, too.
+version: 1
+name: scale-kafka-streams
+system: kafka-streams
+scale: auto
+cluster:
+  workers: {count: 3, cores: 2}
+  brokers: {count: 3}
+job:
+  state: 80MB
+  busy: 30%
+  sources: {payments: {partitions: 6}}
+  operators:
+    balances: {from: payments, parallelism: 6, running_aggregate: {aggregates: {balance: sum(amount)}}}
+  sinks: {out: {from: balances, partitions: 6}}
+workload:
+  rate: 4k/s
+  duration: 1min
+  record_size: 200B
+  keys: {count: 600k}
+  columns: {account: key, amount: "uniform(1.00, 500.00)"}
+streams:
+  processing_guarantee: exactly_once_v2
+  threads: 2
+  session_timeout: 10s
+faults:
+  - {at: 5s, replace: worker-2, restart_after: 5s}
