@@ -13,15 +13,18 @@ namespace {
 constexpr Duration kTimeForHistory = 8_s;
 constexpr Duration kTimeForCheckpoint = 500_ms;
 /// CPU time of the simulation, in seconds.
-constexpr double kCostOfChannelFlush = 0.8e-6;
+constexpr double kCostOfChannelFlush = 2e-6;
 constexpr double kCostOfChannelBarrier = 10e-6;
 
 Time first_checkpoint(const engine::StartupConfig& startup) {
   return Time{} + startup.first_tasks + startup.warmup + kTimeForHistory;
 }
 
-/// Output that waits for a checkpoint hardly notices if buffers and watermarks are sent less often.
+/// Output that waits for a checkpoint hardly notices if buffers and watermarks are sent less often. That saves little
+/// in a narrow job.
 Duration unnoticed_delay(const BarrierSystem& system) {
+  constexpr size_t kManyChannels = 256;
+  if (engine::make_plan(system.pipeline.job).channels.size() < kManyChannels) return {};
   const bool waits = std::ranges::all_of(system.pipeline.job.vertices, [](const engine::VertexSpec& vertex) {
     return vertex.kind != engine::VertexKind::kSink || engine::is_transactional(vertex);
   });

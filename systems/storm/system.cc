@@ -12,6 +12,7 @@
 #include "systems/kafka/replication/caveats.h"
 #include "systems/pipeline/scale/scale.h"
 #include "systems/pipeline/stream_system.h"
+#include "systems/pipeline/worker_speed.h"
 #include "systems/storm/caveats.h"
 #include "systems/storm/invariants.h"
 
@@ -124,6 +125,28 @@ class StormSystem final : public pipeline::StreamSystem {
       rules.largest_weight = std::max(config_.max_spout_pending / 10, 1U);
     rules.weight_limit = "storm.max_spout_pending";
     return rules;
+  }
+
+  /// Every component has its own executors, and the ackers get a message for each tuple at each of them.
+  double busy_share(const scenarios::Scenario& /*scenario*/, std::span<const double> rates) const override {
+    const Topology laid_out = topology();
+    double tuples = 0;
+    for (const double rate : rates) tuples += rate;
+    std::vector<double> by_machine(machines.workers.count);
+    double busiest = 0;
+    for (uint32_t task = 1; task <= laid_out.tasks(); ++task) {
+      const uint32_t index = laid_out.component_of[task];
+      const bool acker = laid_out.of(task).kind == ComponentKind::kAcker;
+      if (index >= rates.size() && !acker) continue;
+      const int64_t own = acker ? 0 : engine::own_cost(pipeline.job.vertices[index]).ps;
+      const uint32_t machine = laid_out.worker_of(task) % machines.workers.count;
+      const double busy = (acker ? tuples : rates[index]) / laid_out.of(task).tasks *
+                          static_cast<double>(own != 0 ? own : engine.costs.per_record.ps) / 1e12 /
+                          pipeline::worker_speed(machines.workers, machine);
+      by_machine[machine] += busy / machines.workers.cores;
+      busiest = std::max({busiest, busy, by_machine[machine]});
+    }
+    return busiest;
   }
 
   Duration commit_interval() const override { return config_.watermark_interval; }

@@ -26,7 +26,7 @@ workload:
   record_size: 300B
   keys: {count: 3M}
   sources: {views: {rate: 5k/s}, clicks: {rate: 2k/s}}
-engine: {checkpoint: {interval: 10s, incremental: true}}
+engine: {checkpoint: {interval: 2s, incremental: true}}
 """
 SMALL = """version: 1
 name: job
@@ -40,7 +40,7 @@ workload: {rate: 100/s, keys: {count: 20}, duration: 20s}
 RELAY = """version: 1
 name: job
 scale: auto
-job: {busy: 30%, sources: {events: {partitions: 2}}, sinks: {out: {from: events}}}
+job: {busy: 30%, sources: {events: {partitions: 4}}, sinks: {out: {from: events}}}
 workload: {rate: 60k/s, duration: 10s}
 """
 

@@ -62,29 +62,33 @@ std::optional<KeyOrigin> origin_of_column(const scenarios::Scenario& scenario, c
   return {};
 }
 
-/// COUNT if the key_by computes that column as `EXPRESSION % COUNT`, otherwise 0.
-uint64_t modulus_of(const engine::VertexSpec& key_by, const std::string& column) {
-  for (const std::string& item : std::ranges::find(key_by.settings, "columns", &Setting::key)->values) {
-    const size_t sign = item.rfind('%');
-    uint64_t count = 0;
-    if (engine::split_name(item).name == column && sign != std::string::npos &&
-        parse_option(trimmed(std::string_view(item).substr(sign + 1)), count))
-      return count;
-  }
-  return 0;
+/// The expression with which a key_by computes that column; its name if it is an input's.
+std::string definition_of(const engine::VertexSpec& key_by, const std::string& column) {
+  for (const std::string& item : std::ranges::find(key_by.settings, "columns", &Setting::key)->values)
+    if (const engine::NamedText named = engine::split_name(item); named.name == column) return named.text;
+  return column;
+}
+
+/// COUNT of `EXPRESSION % COUNT`, otherwise 0.
+uint64_t modulus_of(std::string_view expression) {
+  const size_t sign = expression.rfind('%');
+  uint64_t count = 0;
+  return sign != std::string::npos && parse_option(trimmed(expression.substr(sign + 1)), count) ? count : 0;
 }
 
 std::vector<KeyOrigin> origins_of_key_by(const scenarios::Scenario& scenario, const engine::VertexSpec& key_by) {
   std::vector<KeyOrigin> largest;
   for (const std::string& key : key_by.schema.key) {
+    const std::string definition = definition_of(key_by, key);
     std::vector<KeyOrigin> origins;
     for (const std::string& name : ancestors(job_of(scenario), key_by.name)) {
       if (vertex_named(job_of(scenario), name).kind != engine::VertexKind::kSource) continue;
+      if (definition == "key") origins.push_back({name, "", workload_of(scenario, name).keys});
       for (const std::string& item : workload_of(scenario, name).columns)
-        if (const engine::NamedText column = engine::split_name(item); column.name == key)
+        if (const engine::NamedText column = engine::split_name(item); column.name == definition)
           if (auto origin = origin_of_column(scenario, name, column)) origins.push_back(std::move(*origin));
     }
-    if (const uint64_t count = modulus_of(key_by, key); count != 0) origins = {{key_by.name, key, {count}}};
+    if (const uint64_t count = modulus_of(definition); count != 0) origins = {{key_by.name, key, {count}}};
     if (!origins.empty() && (largest.empty() || origins.front().active() > largest.front().active()))
       largest = std::move(origins);
   }

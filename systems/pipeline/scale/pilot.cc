@@ -22,7 +22,8 @@ class Pilot {
         inputs_(inputs),
         operators_(job_.vertices.size()),
         emitted_(job_.vertices.size()),
-        loads_(job_.vertices.size()) {
+        loads_(job_.vertices.size()),
+        watermarks_(job_.vertices.size(), engine::kNoWatermark) {
     job_.decimals = inputs.decimals;
     engine::bind_schemas(job_);
     for (const engine::ChainPlan& chain : plan.chains)
@@ -73,7 +74,7 @@ class Pilot {
         source.workload.fill_rows(p, first, count, &rows.extend(count));
     }
     for (const engine::Record& row : rows)
-      watermark_ns_ = std::max(watermark_ns_, row.time_ns - source.out_of_order.ns);
+      watermarks_[index] = std::max(watermarks_[index], row.time_ns - source.out_of_order.ns);
     loads_[index].rate += static_cast<double>(rows.size());
   }
 
@@ -82,7 +83,9 @@ class Pilot {
     engine::Operator* const op = operators_[index].get();
     engine::Emitted& out = emitted_[index];
     for (size_t side = 0; side < vertex.inputs.size(); ++side) {
-      const engine::Rows& rows = emitted_[index_of(vertex.inputs[side])].results;
+      const size_t input = index_of(vertex.inputs[side]);
+      watermarks_[index] = side == 0 ? watermarks_[input] : std::min(watermarks_[index], watermarks_[input]);
+      const engine::Rows& rows = emitted_[input].results;
       loads_[index].rate += static_cast<double>(rows.size());
       if (rows.empty() || vertex.kind == engine::VertexKind::kSink) continue;
       if (op == nullptr)
@@ -93,7 +96,8 @@ class Pilot {
         op->process(rows, out);
     }
     constexpr size_t kRoom = 1 << 16;
-    while (op != nullptr && watermark_ns_ != engine::kNoWatermark && !op->advance(watermark_ns_, kRoom, out)) continue;
+    while (op != nullptr && watermarks_[index] != engine::kNoWatermark && !op->advance(watermarks_[index], kRoom, out))
+      continue;
   }
 
   /// For a function or a lookup, whose answers are spread evenly from 0 to 99.
@@ -125,8 +129,8 @@ class Pilot {
   std::vector<std::unique_ptr<engine::Operator>> operators_;
   std::vector<engine::Emitted> emitted_;
   std::vector<VertexLoad> loads_;
+  std::vector<int64_t> watermarks_;
   Time read_until_;
-  int64_t watermark_ns_ = engine::kNoWatermark;
 };
 
 }  // namespace

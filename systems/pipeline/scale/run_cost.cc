@@ -3,7 +3,7 @@
 
 #include <numeric>
 
-#include "engine/operators/registry.h"
+#include "engine/operators/keyed_types.h"
 #include "systems/pipeline/scale/job_shape.h"
 #include "systems/pipeline/scale/scale.h"
 #include "systems/pipeline/scale/shortages.h"
@@ -14,11 +14,12 @@ namespace {
 
 /// Rough figures for a 2 GHz core. tests/bench/production.py prints the estimates beside measurements.
 constexpr double kBatchedRecordSeconds = 0.5e-6;
+constexpr double kKeyedStateSeconds = 3e-6;  ///< more, for each operator with general keyed state
 constexpr double kBytesPerRecord = 250;
-constexpr double kBaseBytes = 50e6;
+constexpr double kBaseBytes = 100e6;
 /// State is held by the operators, by snapshots on their way and by the store.
 constexpr double kCopiesOfState = 4;
-constexpr double kNotableSeconds = 3;
+constexpr double kNotableSeconds = 5;
 constexpr double kLongSeconds = 60;
 constexpr double kMuchMemoryBytes = 4e9;
 
@@ -37,6 +38,9 @@ RunCost estimate_run(const scenarios::Scenario& scenario) {
   // The fault-free run shares the time before the first fault.
   const double runs = scenario.faults.faults.empty() ? 1 : 1.6;
   double longest = 0;
+  double batched = kBatchedRecordSeconds;
+  for (const engine::VertexSpec& vertex : job_of(scenario).vertices)
+    if (engine::type_of_vertex(vertex).keyed && !engine::is_plain_window(vertex)) batched += kKeyedStateSeconds;
   double horizon = 1e-9;
   for (const SourceShape& source : source_shapes(scenario)) {
     const WorkloadSpec& workload = workload_of(scenario, source.vertex->name);
@@ -44,8 +48,8 @@ RunCost estimate_run(const scenarios::Scenario& scenario) {
     const double live = source.rate * seconds / cost.choice.weight;
     const double history = warm ? source.history_records() / cost.choice.weight : 0;
     const double batches = std::min(live, source.partitions * seconds / seconds_in(std::max(workload.linger, 1_ms)));
-    cost.seconds += runs * (batches * rules.live_record_cost + live * kBatchedRecordSeconds) +
-                    history * (cost.choice.weight > 10 ? rules.history_record_cost : kBatchedRecordSeconds);
+    cost.seconds += runs * (batches * rules.live_record_cost + live * batched) +
+                    history * (cost.choice.weight > 10 ? rules.history_record_cost : batched);
     cost.bytes += (live + 2 * history) * kBytesPerRecord;
     longest = std::max(longest, seconds);
     horizon = std::max(horizon, seconds_in(source.horizon));

@@ -110,6 +110,9 @@ void add_history(const scenarios::Scenario& real, Scale& scale, scenarios::Scena
   Duration ahead;
   for (const engine::VertexSpec& vertex : job_of(real).vertices)
     ahead = std::max(ahead, tumbling_size(vertex) - workload_of(real).duration);
+  Duration lag;  // state waits for the slowest watermark
+  for (const SourceShape& source : source_shapes(real))
+    lag = std::max(lag, engine::settings_from<engine::LogSourceSettings>(*source.vertex).out_of_order);
   for (const SourceShape& source : source_shapes(real)) {
     WorkloadSpec& workload = own_workload(derived, source.vertex->name);
     WorkloadScaling& scaling = workload.scaling;
@@ -117,7 +120,6 @@ void add_history(const scenarios::Scenario& real, Scale& scale, scenarios::Scena
         static_cast<double>(std::max<uint64_t>(workload.rate.per_hour / engine_of(derived).weight.record, 1)) / 3600;
     if (source.kept_keys != 0)
       scaling.swept_keys = scaling.folded_keys != 0 ? scaling.folded_keys : workload.keys.count;
-    const Duration lag = engine::settings_from<engine::LogSourceSettings>(*source.vertex).out_of_order;
     const Duration needed = source.horizon + lag + of_seconds(static_cast<double>(scaling.swept_keys) / rate);
     const Duration history = std::min(needed, of_seconds(kMostHistoryRecords / rate));
     if (history < needed) {

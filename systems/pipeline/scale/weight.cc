@@ -72,9 +72,11 @@ void limit_by_operators(const scenarios::Scenario& scenario, WeightLimit& limit)
 
 double least_simulated_rate(const SourceShape& source) {
   if (source.shortest_wait == 0_s) return 0;
+  const auto settings = engine::settings_from<engine::LogSourceSettings>(*source.vertex);
+  // A delay up to `out_of_order` is offset. A partition can be silent for two mean gaps.
   Duration gap = std::min(source.shortest_wait / 10, 5_s);
-  if (const Duration idle = engine::settings_from<engine::LogSourceSettings>(*source.vertex).idle_timeout; idle != 0_s)
-    gap = std::min(gap, idle / 4 + 1_ns);
+  gap = gap + std::min(gap, settings.out_of_order);
+  if (settings.idle_timeout != 0_s) gap = std::min(gap, settings.idle_timeout / 3 + 1_ns);
   return std::min(source.partitions / seconds_in(gap), source.rate);
 }
 

@@ -20,10 +20,10 @@ workload:
   duration: 150s
   out_of_order: 1s
   record_size: 200B
-  keys: {count: 600k}
+  keys: {count: 240k}
   sources:
-    views: {rate: 20k/s, columns: {view: key, page: "uniform(1, 5000)"}}
-    clicks: {rate: 4k/s, columns: {view: key}}
+    views: {rate: 8k/s, columns: {view: key, page: "uniform(1, 5000)"}}
+    clicks: {rate: 2k/s, columns: {view: key}}
 engine:
   profile: flink-2
   checkpoint: {interval: 15s, incremental: true}
