@@ -17,10 +17,12 @@
 #include "program/commands.h"
 #include "program/tune_progress.h"
 #include "program/tune_variants.h"
+#include "reports/answer/answer.h"
 #include "reports/page/page.h"
 #include "reports/sizing.h"
 #include "reports/tune_json.h"
 #include "reports/tune_terminal.h"
+#include "scenarios/suite/subject.h"
 #include "scenarios/text/find.h"
 #include "scenarios/text/without_effect.h"
 #include "systems/barrier/text/lints.h"
@@ -157,6 +159,9 @@ std::vector<std::string> advice(const std::string& file, const std::vector<std::
                                 const std::optional<barrier::CheckpointDurations>& durations) {
   const scenarios::ReadResult read = systems::read_scenario(file, settings);
   std::vector<std::string> sentences;
+  if (std::string basis = read.scenario ? reports::basis_note(scenarios::subject_of(*read.scenario)) : "";
+      !basis.empty())
+    sentences.push_back(std::move(basis));
   if (read.scenario && barrier::is_barrier(*read.scenario))
     for (const scenarios::Problem& problem : barrier::job_lints(*read.scenario, durations))
       sentences.push_back(fmt::format("{}; {}.", problem.message, problem.hint));

@@ -154,7 +154,7 @@ class TuningReport {
 
   void confirmation() {
     const std::vector<std::vector<std::string>> rows = confirmation_table(tuning_);
-    if (!rows.empty()) section("Confirmed by plain runs with new seeds");
+    if (!rows.empty()) section("Confirmed by plain runs");
     for (const std::vector<std::string>& row : rows) {
       const std::string text =
           fmt::format("  {}{}{}", padded(row[0], 31), row.size() > 2 ? padded(row[1], 12) : "", row.back());

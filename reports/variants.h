@@ -133,10 +133,6 @@ std::string estimate_legend(uint64_t seeds);
 std::vector<std::string> shared_remarks(const VariantTable& table);
 
 std::string render_variants(const VariantTable& table, bool color, size_t columns);
-/// "minimise latency.p99, subject to output_gap < 1min".
-std::string goal_text(const VariantRecommendation& recommendation);
-/// `table` has a recommendation.
-std::string render_recommendation(const VariantTable& table, bool color, size_t columns);
 
 inline constexpr JsonSchema kVariantsSchema{"wavetank.variants", 1, "wavetank compare --json FILE"};
 std::string to_json(const VariantTable& table);

@@ -22,8 +22,11 @@ constexpr RaceRound kRounds[] = {{3, 0.3, 0.65}, {9, 0.15, 0.4}, {27, 0.08, 0.15
 /// Up to this share of the budget, every candidate takes part in the round of three failures.
 constexpr double kCheapShare = 0.2;
 constexpr double kFirstRoundShare = 0.5;
-/// PlainRun::work for each second of `--budget`. One core does about twice as much, so the time rarely ends a race.
-constexpr double kWorkPerSecond = 1e6;
+/// A walk along a parameter ends at a value that is this far behind the leader.
+constexpr double kWalkMargin = 0.1;
+/// PlainRun::work for each second of `--budget`. A slow core does nearly twice as much.
+constexpr double kWorkPerSecond = 180e3;
+constexpr size_t kLatencyRuns = 12;
 /// Beyond every seed of the rounds.
 constexpr uint64_t kConfirmationSeeds = 100;
 
@@ -102,7 +105,8 @@ bool Race::first_round() {
           std::max(commit_cycle(sample->scenario()) - commit_cycle(pilot->scenario()), 0_s) / 2 +
           std::max(expected_outage(sample->scenario()) - expected_outage(pilot->scenario()), 0_s);
   sampler_.begin("running the other candidates", options_.most_runs > 0 ? 1 : 0.85);
-  by_parameter_ = plan_.parameters.size() > 1 && !affordable(field, 1, kFirstRoundShare);
+  const bool listed = options_.parameters.size() == 1;
+  by_parameter_ = !affordable(field, 1, listed ? 1 : kFirstRoundShare);
   if (by_parameter_ && !vary_each_parameter(field, pilot)) return false;
   by_parameter_ = by_parameter_ && !leaders().empty();
   if (by_parameter_) return true;
@@ -115,6 +119,21 @@ bool Race::first_round() {
   return true;
 }
 
+bool Race::walk(const Field& line, const Sample* start) {
+  const auto promising = [&](const Sample* sample) {
+    const Field best = leaders();
+    return best.empty() ||
+           (is_eligible(plan_, *sample) &&
+            objective(sample) <= objective(best.front()) + kWalkMargin * std::abs(objective(best.front())));
+  };
+  const auto from = std::ranges::find(line, start);
+  for (auto at = from; at != line.begin() && promising(*at);)
+    if (!measure({*--at}, 1)) return false;
+  for (auto at = from; at + 1 != line.end() && promising(*at);)
+    if (!measure({*++at}, 1)) return false;
+  return true;
+}
+
 bool Race::vary_each_parameter(const Field& field, const Sample* start) {
   for (size_t parameter = 0; parameter < plan_.parameters.size(); ++parameter) {
     const auto other_values = [&](const Sample* sample) {
@@ -124,7 +143,7 @@ bool Race::vary_each_parameter(const Field& field, const Sample* start) {
     };
     Field line = field;
     std::erase_if(line, [&](const Sample* sample) { return other_values(sample) != other_values(start); });
-    if (!measure(line, 1)) return false;
+    if (plan_.parameters[parameter].parameter.named ? !measure(line, 1) : !walk(line, start)) return false;
     if (const Field best = leaders(); !best.empty()) start = best.front();
   }
   return true;
@@ -175,11 +194,21 @@ bool Race::confirm(size_t place) {
   Sample current = current_.with_seeds_from(seed);
   Field pair{&fresh};
   if (!plan_.candidates[place].current) pair.push_back(&current);
+  // The current setting was not selected for its result, so its runs from the search will do.
+  if (current_.failures.size() == 1 && !affordable(pair, 1, 1)) current = current_;
   // The smallest confirmation may exceed --runs.
   sampler_.begin("confirming with new seeds", options_.most_runs > 0 ? HUGE_VAL : 1);
   if (!measure(pair, 1)) return true;
   if (is_eligible(plan_, fresh) && affordable(pair, 3, 1)) measure(pair, 3);
   if (is_eligible(plan_, fresh) && affordable(pair, 9, 0.8)) measure(pair, 9);
+  // Latency depends on the offset between window ends and commits, of which a run shows only one.
+  const auto on_latency = [](const Limit& limit) {
+    return (limit.needs() & (kNeedsOutput | kNeedsFailures)) == kNeedsOutput;
+  };
+  if (is_eligible(plan_, fresh) && longest_window(plan_.base) > 0_s && std::ranges::any_of(plan_.limits, on_latency)) {
+    sampler_.begin("confirming the limits on latency", 1);
+    sampler_.add_fault_free({&fresh}, kLatencyRuns);
+  }
   while (is_eligible(plan_, fresh)) {
     uint64_t needed = 0;
     for (const Limit& limit : plan_.limits) needed = std::max(needed, check_limit(limit, fresh).needed);

@@ -42,6 +42,8 @@ class Race {
   /// The eligible candidates with the most failures, best first.
   Field leaders();
   bool first_round();
+  /// Measures the neighbours of `start` in both directions until they are clearly worse.
+  bool walk(const Field& line, const Sample* start);
   bool vary_each_parameter(const Field& field, const Sample* start);
   void further_rounds();
   std::optional<size_t> choose();

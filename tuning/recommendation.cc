@@ -39,10 +39,12 @@ std::string change_of(const TunePlan& plan, const Candidate& candidate) {
 
 /// "output stalls for up to 51 s, the job catches up in 21 s on average, and normal p99 latency is 17 s".
 std::string cost_clause(const Tuning& tuning, const Candidate& candidate) {
+  const bool several = candidate.failures > 1;
   std::vector<std::string> parts;
   if (find_metric(candidate, "output_gap") != nullptr)
-    parts.push_back("output stalls for up to " + time_of(candidate, "output_gap"));
-  parts.push_back(fmt::format("the job catches up in {} on average", time_of(candidate, "recovery_time.mean")));
+    parts.push_back((several ? "output stalls for up to " : "output stalls for ") + time_of(candidate, "output_gap"));
+  parts.push_back(fmt::format("the job catches up in {}{}", time_of(candidate, "recovery_time.mean"),
+                              several ? " on average" : ""));
   if (tuning.objective == "capacity_lost")
     parts.push_back(fmt::format("checkpoints and failures take {} of its capacity",
                                 in_words(Unit::kShare, candidate.objective.value)));

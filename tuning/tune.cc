@@ -62,6 +62,11 @@ ClosedForms closed_forms_of(const TunePlan& plan, const Sample& sample) {
       true, costs.cost, costs.mtbf, costs.restart, young_interval(costs), daly_interval(costs), exact_interval(costs)};
   for (const Candidate& candidate : plan.candidates)
     forms.curve.push_back({candidate.positions.front(), exact_capacity_lost(costs, candidate.positions.front())});
+  if (sample.figures.load < 0.9)
+    forms.partings.push_back(
+        fmt::format("The formulas assume a saturated job. At a load of {}, a failure rolls back less work, which "
+                    "favours longer intervals.",
+                    in_words(Unit::kShare, sample.figures.load)));
   return forms;
 }
 
@@ -153,8 +158,9 @@ TuneOutcome tune(const TunePlan& plan, const TuneOptions& options, TuneObserver&
     tuning.notes.emplace_back(
         "To weigh the cost of checkpoints against that of failures, set a failure rate, such as --set "
         "failures.mtbf=3d.");
-  if (race.by_parameter())
-    tuning.notes.emplace_back("One parameter was varied at a time. Raise --budget or --runs to try every combination.");
+  if (race.by_parameter() && std::ranges::count(tuning.candidates, Candidate::Fate::kUnmeasured, &Candidate::fate) != 0)
+    tuning.notes.emplace_back(
+        "Each parameter was varied only until the results got worse. Raise --budget or --runs to try every candidate.");
   if (tuning.interrupted)
     tuning.notes.emplace_back("Interrupted: the results are partial.");
   else if (tuning.budget_spent)

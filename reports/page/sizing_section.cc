@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "reports/answer/answer.h"
 #include "reports/ink.h"
 #include "reports/page/plot.h"
 #include "reports/page/sections.h"
@@ -75,8 +76,7 @@ void write_sizing_answer(Html& html, const Sizing& sizing, const std::string& bu
                 : sizing.search_complete ? "No setup meets the limits"
                                          : "No recommendation yet: the search was cut short");
     });
-    if (!sizing.answer.empty())
-      html.element("p", {{"class", "sentence"}}, fmt::format("{}", fmt::join(sizing.answer, " ")));
+    write_opening(html, {sizing.answer});
     if (setup != nullptr)
       html.element("p", {{"class", "remark"}},
                    (sizing.recommended ? "Recommended: " : "Closest: ") + setup_words(*setup));

@@ -1,6 +1,5 @@
 // A tuning: the answer, and the lines to paste.
-#include <fmt/ranges.h>
-
+#include "reports/answer/answer.h"
 #include "reports/ink.h"
 #include "reports/page/sections.h"
 #include "reports/tune_text.h"
@@ -85,7 +84,7 @@ void write_confirmation(Html& html, const Tuning& tuning) {
   const std::vector<std::vector<std::string>> rows = confirmation_table(tuning);
   if (rows.empty()) return;
   html.in("table", {}, [&] {
-    html.element("caption", "Confirmed by plain runs with new seeds");
+    html.element("caption", "Confirmed by plain runs");
     write_head(html, rows.front(), 1);
     html.in("tbody", {}, [&] {
       for (size_t row = 1; row < rows.size(); ++row)
@@ -122,8 +121,7 @@ void write_answer(Html& html, const Tuning& tuning, const std::string& build) {
               html.element("span", {{"class", "mark"}, {"aria-hidden", "true"}}, decided ? "★" : "?");
               html.text(given ? setting_text(tuning, tuning.recommendation.fresh) : "No recommendation");
             });
-    if (!tuning.answer.empty())
-      html.element("p", {{"class", "sentence"}}, fmt::format("{}", fmt::join(tuning.answer, " ")));
+    write_opening(html, {tuning.answer});
     write_confirmation(html, tuning);
     const std::vector<std::string>& words = tuning.recommendation.words;
     for (size_t i = 0; i < words.size(); ++i)

@@ -154,26 +154,6 @@ class KafkaStreamsSystem final : public pipeline::StreamSystem, public pipeline:
   engine::HeartbeatConfig failure_detection() const override {
     return {.interval = config_.heartbeat_interval, .timeout = config_.session_timeout};
   }
-  std::vector<std::string> real_configuration() const override {
-    std::vector<std::string> lines = {
-        "Kafka Streams properties:",
-        "processing.guarantee=" + config_.guarantee,
-        fmt::format("commit.interval.ms={}", commit_interval() / 1_ms),
-        fmt::format("num.standby.replicas={}", config_.standbys),
-        fmt::format("num.stream.threads={}", config_.threads),
-        fmt::format("consumer.session.timeout.ms={}", config_.session_timeout / 1_ms),
-        fmt::format("consumer.heartbeat.interval.ms={}", config_.heartbeat_interval / 1_ms)};
-    if (config_.exactly_once() && config_.transaction_timeout != StreamsConfig{}.transaction_timeout)
-      lines.push_back(fmt::format("producer.transaction.timeout.ms={}", config_.transaction_timeout / 1_ms));
-    if (config_.static_membership) lines.emplace_back("consumer.group.instance.id=<a fixed name for each instance>");
-    if (!config_.caches()) lines.emplace_back("statestore.cache.max.bytes=0");
-    lines.insert(
-        lines.end(),
-        {"group.protocol=classic",
-         "# With group.protocol=streams, which is not simulated, the session timeout, the heartbeat interval and",
-         "# the standbys above have no effect: they are settings of the group on the brokers."});
-    return lines;
-  }
 
  private:
   std::vector<SettingProblem> duration_problems() const {

@@ -17,8 +17,6 @@ class TunableSystem {
   virtual std::vector<std::string> tuning_parameters() const = 0;
   /// How a silent worker is detected. A garbage collection pause that outlasts it causes a failover.
   virtual engine::HeartbeatConfig failure_detection() const = 0;
-  /// A heading, and then the tuned settings as lines to paste into the real system's configuration.
-  virtual std::vector<std::string> real_configuration() const = 0;
 };
 
 }  // namespace wavetank::pipeline

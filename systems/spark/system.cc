@@ -48,11 +48,6 @@ expect:
   late: 0    # a window may drop no record as late
 )";
 
-std::string spark_duration(Duration duration) {
-  return duration.ns % (1_s).ns == 0 ? fmt::format("{} seconds", duration / 1_s)
-                                     : fmt::format("{} milliseconds", duration / 1_ms);
-}
-
 class SparkSystem final : public pipeline::StreamSystem, public pipeline::TunableSystem {
  public:
   std::vector<Section> sections() override {
@@ -189,20 +184,6 @@ class SparkSystem final : public pipeline::StreamSystem, public pipeline::Tunabl
   std::vector<std::string> tuning_parameters() const override { return {"spark.trigger=0s,1s,2s,5s,10s,30s"}; }
   engine::HeartbeatConfig failure_detection() const override {
     return {.interval = config_.heartbeat_interval, .timeout = config_.network_timeout};
-  }
-  std::vector<std::string> real_configuration() const override {
-    std::vector<std::string> lines = {
-        "Spark options:", fmt::format("writeStream.trigger(processingTime=\"{}\")", spark_duration(config_.trigger))};
-    if (config_.max_offsets_per_trigger != 0)
-      lines.push_back(fmt::format("readStream.option(\"maxOffsetsPerTrigger\", {})", config_.max_offsets_per_trigger));
-    if (config_.shuffle.partitions != 0) {
-      lines.push_back(fmt::format("--conf spark.sql.shuffle.partitions={}", config_.shuffle.partitions));
-      lines.emplace_back("# An existing checkpoint keeps its own number of shuffle partitions; use a new location.");
-    }
-    lines.push_back(fmt::format("--conf spark.executor.heartbeatInterval={}ms", config_.heartbeat_interval / 1_ms));
-    lines.push_back(fmt::format("--conf spark.network.timeout={}ms", config_.network_timeout / 1_ms));
-    lines.push_back(fmt::format("--conf spark.network.timeoutInterval={}ms", config_.timeout_check_interval / 1_ms));
-    return lines;
   }
 
  private:

@@ -40,7 +40,8 @@ class Candidate:
         self.template = candidate if candidate["metrics"] else tuning["recommendation"]["fresh"]
         self.metrics = {one["name"]: one["estimate"]["value"] for one in self.template["metrics"]}
         cycles = [seconds(re.match(TIME, value)) for key, value in self.values.items() if key in CYCLE_KEYS]
-        self.cycle = self.metrics.get("checkpoint_cycle", max([1, *cycles]))
+        measured = self.metrics.get("checkpoint_cycle") if candidate["metrics"] or not cycles else None
+        self.cycle = measured or max([1, *cycles])
 
     def run(self, command, seed):
         """Lengthens the input until the job recovers within it."""
@@ -48,16 +49,18 @@ class Candidate:
         for key, value in self.values.items():
             command = re.sub(rf"{re.escape(key)}=[^\s']+", f"{key}={value}", command)
         for factor in (1, 2, 4, 8):
-            length = round(factor * (seconds(re.search("duration=" + TIME, command)) + self.cycle))
+            length = round(factor * max(seconds(re.search("duration=" + TIME, command)) + self.cycle, 4 * self.cycle))
             words = shlex.split(re.sub("duration=" + TIME, f"duration={length}s", command))[1:]
-            done = subprocess.run([self.program, *words, "-j", "1", "--format", "json"], capture_output=True,
-                                  text=True, check=False)
-            if done.returncode not in (0, 6):
-                break
-            run = json.loads(done.stdout)["runs"][0]
+            with tempfile.TemporaryDirectory() as folder:
+                result = Path(folder, "run.json")
+                done = subprocess.run([self.program, *words, "-j", "1", "--json", result], capture_output=True,
+                                      text=True, check=False)
+                if done.returncode not in (0, 6):
+                    break
+                run = json.loads(result.read_text())["runs"][0]
             if not any(episode["censored"] for episode in run["episodes"]):
                 return run | {"input_ns": length * 1e9}
-        sys.exit(f"failed or did not recover: {shlex.join(words)}\n{done.stderr}")
+        sys.exit(f"failed or did not recover: {shlex.join(words)}\n{done.stdout}{done.stderr}")
 
     def recovery(self, number, count):
         """The longest episode after a failure in the middle of one of `count` parts of the cycle."""
@@ -103,7 +106,8 @@ def main():
         if candidate["fate"] in ("unfit", "broken"):
             print(f"{label:20} rejected: {candidate['trouble'] or 'violates a limit'}")
             continue
-        found[place] = Candidate(arguments.program, tuning, candidate).objective(tuning["objective"], arguments.failures)
+        runs = Candidate(arguments.program, tuning, candidate)
+        found[place] = runs.objective(tuning["objective"], arguments.failures)
         print(f"{label:20} run {found[place]:<10.4g} tune {candidate['objective']['value'] or float('nan'):.4g}",
               flush=True)
     excess = found[tuning["recommendation"]["candidate"]] / min(found.values()) - 1

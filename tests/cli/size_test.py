@@ -80,8 +80,8 @@ class Size(unittest.TestCase):
         self.assertEqual(self.size(*limit, "-j", "3")[1], sizing)
 
     def test_leads_with_a_near_miss_on_the_same_machines(self):
-        _, sizing = self.size("--subject-to", "downtime < 48s", "--runs", "120", "--copies")
-        self.assertRegex(sizing["answer"][2], r"^The smallest change \(the same machines.* misses downtime < 48s by ")
+        _, sizing = self.size("--subject-to", "downtime < 53s", "--runs", "120", "--copies")
+        self.assertRegex(sizing["answer"][2], r"^The smallest change \(the same machines.* misses downtime < 53s by ")
         self.assertEqual(sizing["setups"][sizing["recommended"]]["spare_workers"], 1)
         copied = next(setup for setup in sizing["setups"] if setup["copies"] == 2)
         self.assertGreaterEqual(copied["machines"], 2 * (copied["workers"] + 3))

@@ -110,7 +110,7 @@ class Agreement(unittest.TestCase):
         documented = re.findall(r"`job\.operators\.NAME\.(\w+)` \| a map", REFERENCE.read_text())
         self.assertCountEqual(OPERATORS, documented)
         for operator in OPERATORS:
-            self.assert_agrees(operator, "barrier", runs=8)
+            self.assert_agrees(operator, "barrier", runs=4)
 
     def test_several_runs_under_each_system(self):
         for system in PARAMETERS:

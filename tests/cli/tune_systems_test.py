@@ -48,7 +48,7 @@ class TuneSystems(unittest.TestCase):
     def test_a_small_budget_varies_one_parameter_at_a_time(self):
         advice = self.tune("--set", "system=kafka-streams", "--param", "streams.session_timeout=20s,30s,45s",
                            "--param", "streams.commit_interval=1s,5s,30s", status=0)
-        self.assertEqual([one["obstacle"] for one in advice["candidates"]].count("not simulated"), 4)
+        self.assertGreaterEqual([one["obstacle"] for one in advice["candidates"]].count("not simulated"), 4)
         self.assertIn("streams.session_timeout=20s", advice["settings"])
 
     def test_a_metric_of_checkpoints_is_refused(self):

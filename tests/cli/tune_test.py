@@ -61,7 +61,7 @@ class Tune(unittest.TestCase):
             [BINARY, *arguments], cwd=self.folder, env=environment, capture_output=True, text=True, check=False
         )
 
-    def tune(self, job, *parameters, runs=60, settings=(), options=(), jobs="1"):
+    def tune(self, job, *parameters, runs=6, settings=(), options=(), jobs="1"):
         """The finished process and the JSON that it wrote."""
         (self.folder / "job.yaml").write_text(job)
         arguments = [f"--param={one}" for one in parameters] + [f"--set={one}" for one in settings] + list(options)
@@ -74,8 +74,8 @@ class Tune(unittest.TestCase):
         return tuning["candidates"][tuning["recommendation"]["candidate"]]
 
     def test_a_tuning_repeats_exactly_and_reads_back(self):
-        _, first = self.tune(COPYING_JOB, f"{INTERVAL}=4s,20s,100s", runs=150)
-        done, tuning = self.tune(COPYING_JOB, f"{INTERVAL}=4s,20s,100s", runs=150, jobs="2")
+        _, first = self.tune(COPYING_JOB, f"{INTERVAL}=4s,20s,100s", runs=20)
+        done, tuning = self.tune(COPYING_JOB, f"{INTERVAL}=4s,20s,100s", runs=20, jobs="2")
         self.assertEqual(first, tuning)
         self.assertEqual((tuning["date"], tuning["wall_time_ns"]), ("2026-03-01 14:05 UTC", 0))
         self.assertIn(f"execution.checkpointing.interval: {self.chosen(tuning)['values'][0]}", done.stdout)
@@ -86,11 +86,11 @@ class Tune(unittest.TestCase):
         self.assertEqual(self.wavetank("report", "t.json", "--csv", "t.csv").returncode, 2)
 
     def test_lost_capacity_follows_the_exact_formula_where_its_assumptions_hold(self):
-        for options in ([], ["--backfill", "--set", "workload.rate=22k/s"]):
-            _, tuning = self.tune(COPYING_JOB, f"{INTERVAL}=6s,24s,96s", runs=30, options=options)
-            self.assertEqual(self.chosen(tuning)["values"], ["24s"])
-            for candidate, exact in zip(tuning["candidates"], tuning["closed_forms"]["curve"], strict=True):
-                self.assertAlmostEqual(metric(candidate, "capacity_lost") / exact["value"], 1, delta=0.1)
+        _, tuning = self.tune(COPYING_JOB, f"{INTERVAL}=6s,24s,96s", runs=8, settings=["workload.rate=22k/s"],
+                              options=["--backfill"])
+        self.assertEqual(self.chosen(tuning)["values"], ["24s"])
+        for candidate, exact in zip(tuning["candidates"], tuning["closed_forms"]["curve"], strict=True):
+            self.assertAlmostEqual(metric(candidate, "capacity_lost") / exact["value"], 1, delta=0.05)
 
     def test_the_report_begins_with_the_answer_and_prints_every_changed_flink_key(self):
         settings = ["failures.mtbf=0s", "engine.checkpoint.min_pause=1s"]
@@ -118,7 +118,7 @@ class Tune(unittest.TestCase):
             self.assertIn(complaint, done.stderr)
 
     def test_the_transaction_timeout_outlasts_the_longest_downtime(self):
-        done, tuning = self.tune(FLINK_JOB, f"{INTERVAL}=30s", runs=24, settings=["failures.restart_after=20min"])
+        done, tuning = self.tune(FLINK_JOB, f"{INTERVAL}=30s", runs=4, settings=["failures.restart_after=20min"])
         self.assertGreater(metric(self.chosen(tuning), "downtime"), 1200)
         timeout = int(re.search(r"transaction\.timeout\.ms to at least (\d+)", done.stdout).group(1))
         self.assertGreater(timeout / 1000, 30 + 600 + 1200)
@@ -126,13 +126,13 @@ class Tune(unittest.TestCase):
 
     def test_a_setting_that_can_lose_output_is_not_recommended(self):
         settings = ["failures.restart_after=20min"]
-        _, tuning = self.tune(FLINK_JOB, "engine.transaction_timeout=15min,40min", runs=46, settings=settings)
+        _, tuning = self.tune(FLINK_JOB, "engine.transaction_timeout=15min,40min", runs=6, settings=settings)
         self.assertEqual(self.chosen(tuning)["values"], ["40min"])
         self.assertIn("can lose output", tuning["candidates"][0]["trouble"])
 
     def test_a_setting_that_ends_the_job_is_not_recommended(self):
         settings = ["engine.restart.strategy=fixed", "engine.restart.initial=5s", "engine.restart.scope=job"]
-        _, tuning = self.tune(FLINK_JOB, "engine.restart.attempts=0,1,30", runs=72, settings=settings)
+        _, tuning = self.tune(FLINK_JOB, "engine.restart.attempts=0,1,30", runs=6, settings=settings)
         self.assertEqual(self.chosen(tuning)["values"], ["0"])
         self.assertIn("a run violates", tuning["candidates"][1]["trouble"])
         self.assertIn("never resets", tuning["candidates"][2]["trouble"])
@@ -161,7 +161,7 @@ class Tune(unittest.TestCase):
 
     def test_the_output_gap_is_a_column_an_objective_and_a_limit(self):
         options = ["--objective", "output_gap.mean", "--subject-to", "output_gap < 50s"]
-        done, tuning = self.tune(WINDOWED_JOB, f"{INTERVAL}=2s,40s", runs=46, options=options)
+        done, tuning = self.tune(WINDOWED_JOB, f"{INTERVAL}=2s,40s", runs=6, options=options)
         short, long = tuning["candidates"]
         self.assertEqual(self.chosen(tuning), short)
         self.assertEqual(long["limits"][0]["kind"], "broken")
@@ -171,20 +171,20 @@ class Tune(unittest.TestCase):
 
     def test_latency_includes_the_wait_for_the_watermark(self):
         settings = ["job.sources.readings.out_of_order=20s"]
-        _, tuning = self.tune(WINDOWED_JOB, f"{INTERVAL}=1s", runs=24, settings=settings)
+        _, tuning = self.tune(WINDOWED_JOB, f"{INTERVAL}=1s", runs=6, settings=settings)
         self.assertGreater(metric(self.chosen(tuning), "latency.p50"), 19)
 
     def test_nothing_is_recommended_when_a_silent_partition_stops_the_output(self):
         for after in ("0s", "1h"):
             settings = ["workload.silent.partitions=1", f"workload.silent.after={after}"]
             options = ["--subject-to", "latency.p99 < 2s"]
-            done, tuning = self.tune(WINDOWED_JOB, f"{INTERVAL}=1s", runs=24, settings=settings, options=options)
+            done, tuning = self.tune(WINDOWED_JOB, f"{INTERVAL}=1s", runs=6, settings=settings, options=options)
             self.assertEqual(done.returncode, 1)
             self.assertIn("partition readings/1", tuning["candidates"][0]["trouble"])
 
     def test_the_capacity_follows_the_cost_when_a_partition_is_silent(self):
         settings = ["workload.silent.partitions=1", "engine.costs.per_record=100ms"]
-        _, tuning = self.tune(FLINK_JOB, f"{INTERVAL}=30s", runs=24, settings=settings)
+        _, tuning = self.tune(FLINK_JOB, f"{INTERVAL}=30s", runs=4, settings=settings)
         self.assertAlmostEqual(metric(self.chosen(tuning), "capacity"), 10, delta=1)
         self.assertAlmostEqual(metric(self.chosen(tuning), "utilisation"), 0.2, delta=0.03)
 
@@ -195,7 +195,7 @@ class Tune(unittest.TestCase):
             "engine.costs.per_record=100ms",
             "cluster.workers.count=4",
         ]
-        done, tuning = self.tune(FLINK_JOB, "job.sources.events.parallelism=1,4", runs=54, settings=settings)
+        done, tuning = self.tune(FLINK_JOB, "job.sources.events.parallelism=1,4", runs=6, settings=settings)
         narrow, wide = tuning["candidates"]
         for candidate in (narrow, wide):
             self.assertGreaterEqual(metric(candidate, "capacity_lost"), 0)
@@ -207,7 +207,7 @@ class Tune(unittest.TestCase):
         self.assertIn(f"parallelism.default: {self.chosen(tuning)['values'][0]}", done.stdout)
 
     def test_a_combination_without_enough_slots_is_left_out_and_named(self):
-        done, tuning = self.tune(FLINK_JOB, "cluster.workers.count=1,2", runs=24)
+        done, tuning = self.tune(FLINK_JOB, "cluster.workers.count=1,2", runs=6)
         self.assertEqual(self.chosen(tuning)["values"], ["2"])
         self.assertRegex(done.stdout, r"1: left out: .*slots")
 

@@ -9,6 +9,7 @@
 #include "engine/job/plan.h"
 #include "engine/operators/registry.h"
 #include "scenarios/suite/failure_model.h"
+#include "scenarios/suite/subject.h"
 #include "systems/barrier/spec.h"
 #include "systems/barrier/text/state_size.h"
 #include "systems/pipeline/scale/scale.h"
@@ -104,7 +105,11 @@ std::string failure_words(const scenarios::Scenario& scenario) {
 std::string experiment_sentence(const scenarios::Scenario& scenario) {
   const double rate = input_rate(scenario);
   const std::string job = scenario.name + (rate > 0 ? fmt::format(" ({})", rate_in_words(rate)) : "");
-  if (uses_own_faults(scenario)) return fmt::format("This simulation runs {} with the scenario's faults.", job);
+  if (uses_own_faults(scenario)) {
+    const std::vector<std::string> faults = scenarios::subject_of(scenario).faults;
+    return fmt::format("This simulation runs {} with {}.", job,
+                       faults.size() == 1 ? faults.front() : "the scenario's faults");
+  }
   const scenarios::FailureSpec failures = injected_failures(scenario);
   return fmt::format("In this simulation of {}, a {} fails and returns after {}.", job,
                      failures.nodes == scenarios::FailureSpec{}.nodes ? "worker" : "machine",

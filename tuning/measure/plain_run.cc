@@ -23,6 +23,8 @@ constexpr Duration kJobStart = 5_s;
 constexpr Duration kShortestObservation = 30_s;
 /// Runs wait for the end of a longer window only if a limit or the objective needs its results.
 constexpr Duration kShortWindow = 1_min;
+/// In simulator events.
+constexpr double kWorkOfHistoryRecord = 2;
 
 Duration short_window(const RunSubject& subject) { return std::min(longest_window(subject.scenario), kShortWindow); }
 Duration fill_time(const RunSubject& subject) { return subject.warm ? 0_s : kJobStart + short_window(subject); }
@@ -62,6 +64,10 @@ void simulate(const RunSubject& subject, uint64_t seed, std::vector<std::string>
   run.trouble = run_trouble(run.result);
   // Recovery is measured against a second simulation without the faults.
   run.work += run.result.counts.wakeups * (read.scenario->faults.faults.empty() ? 2 : 3) / 2;
+  if (const std::optional<scenarios::ScaleReport>& scale = run.result.scale)
+    run.work +=
+        static_cast<uint64_t>(kWorkOfHistoryRecord * input_rate(*read.scenario) * to_seconds(scale->history) /
+                              std::max(scale->record_weight, pipeline::engine_of(*read.scenario).weight.record));
 }
 
 bool lacks_output(const RunSubject& subject, const RunRequest& request, const PlainRun& run) {

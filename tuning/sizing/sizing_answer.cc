@@ -9,6 +9,7 @@
 #include <tuple>
 
 #include "tuning/measure/job.h"
+#include "tuning/pauses.h"
 
 namespace wavetank::tuning {
 namespace {
@@ -50,7 +51,9 @@ std::string outcome_of(const SizedSetup& setup) {
   if (!setup.trouble.empty()) return fmt::format("is rejected ({})", setup.trouble);
   std::vector<std::string> misses;
   for (const SizedLimit& limit : setup.limits)
-    if (!limit.met && std::isfinite(limit.value))
+    if (!limit.met && limit.text == kPauseLimit)
+      misses.emplace_back("the limit on failovers from GC pauses");
+    else if (!limit.met && std::isfinite(limit.value))
       misses.push_back(
           fmt::format("{} by {}", limit.text, in_words(limit.unit, std::abs(limit.value - limit.allowed))));
   return misses.empty() ? "was not measured in full" : fmt::format("misses {}", fmt::join(misses, " and "));

@@ -106,8 +106,8 @@ SizedSetup describe_setup(const SetupSample& sample, std::span<const Limit> limi
   const Values values = sample.values();
   SizedSetup described;
   described.cores = setup.size.copies * workers.count * deployed_cores(sample.scenario());
-  for (const NodePlace& node : scenarios::roster_of(sample.scenario()).nodes)
-    described.machines += node.role != "client";
+  for (const Role& role : scenarios::roster_of(sample.scenario()).roles)
+    described.machines += role.client ? 0 : role.count;
   described.copies = setup.size.copies;
   described.workers = workers.count;
   described.spare_workers = setup.size.spares;
