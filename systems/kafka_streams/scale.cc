@@ -18,9 +18,9 @@ constexpr Duration kHistoryStep = 3_s;
 /// A thread cannot commit within a record.
 constexpr CpuTime kLongestRecord = CpuTime::of(500_ms);
 /// Seconds of CPU that the simulation takes for a record of the history, a later one, and one that is committed alone.
-constexpr double kHistoryRecordCost = 20e-6;
-constexpr double kLiveRecordCost = 150e-6;
-constexpr double kCommittedRecordCost = 600e-6;
+constexpr double kHistoryRecordCost = 30e-6;
+constexpr double kLiveRecordCost = 200e-6;
+constexpr double kCommittedRecordCost = 800e-6;
 /// From this weight on, a whole number as the weight of an unpadded row is accurate enough.
 constexpr uint64_t kUnpaddedWeight = 8;
 /// Of a preloaded store under `scale: auto`.
@@ -133,7 +133,7 @@ pipeline::ScaleRules scale_rules_of(const pipeline::PipelineSystem& system, cons
       .largest_weight = static_cast<uint32_t>(std::clamp(static_cast<double>(kLongestRecord.ps) / dearest, 1.0, 1e9)),
       .weight_limit = "the CPU time per record",
       .history_record_cost = kHistoryRecordCost * parts,
-      .live_record_cost = (config.exactly_once() ? kCommittedRecordCost : kLiveRecordCost) * parts};
+      .live_record_cost = (commit <= 1_s ? kCommittedRecordCost : kLiveRecordCost) * parts};
 }
 
 /// The assignor deals tasks to instances, and then to their threads, in turn.

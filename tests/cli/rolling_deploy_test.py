@@ -21,11 +21,11 @@ TIMES = "grace: 1s, downtime: 2s, between: 4s"
 
 
 class RollingDeploy(unittest.TestCase):
-    def simulate(self, faults, system="kafka-streams", job=JOB, code=0):
+    def simulate(self, faults, system="kafka-streams", code=0):
         """Returns the ledger, or the message for an invalid scenario."""
         with tempfile.TemporaryDirectory() as name:
             folder = Path(name)
-            (folder / "s.yaml").write_text(f"version: 1\nname: s\nsystem: {system}\n{job}faults: [{faults}]\n")
+            (folder / "s.yaml").write_text(f"version: 1\nname: s\nsystem: {system}\n{JOB}faults: [{faults}]\n")
             ran = subprocess.run([BINARY, "run", "s.yaml", "--seed", "1", "--failures", "", "--json", "s.json"],
                                  cwd=folder, capture_output=True, text=True, check=False)
             self.assertEqual(ran.returncode, code, ran.stdout + ran.stderr)
@@ -43,11 +43,11 @@ class RollingDeploy(unittest.TestCase):
             with self.subTest(system):
                 ledger = self.simulate(
                     f"{{at: 5s, rolling_deploy: {{nodes: workers, order: random, disk: lose, {TIMES}}}}}", system)
-                self.assertCountEqual([each["what"] for each in ledger if each["kind"] == "replace" and each["touched"]],
-                                      ["worker-1", "worker-2", "worker-3"])
+                lost = [each["what"].split(",")[0] for each in ledger if each["kind"] == "replace" and each["touched"]]
+                self.assertCountEqual(lost, ["worker-1", "worker-2", "worker-3"])
 
     def test_mistakes(self):
-        for text, message in [("owner-of(copy)", "known only during the run"), ("wrokers", "workers"),
+        for text, message in [("owner-of(copy)", "known only during the run"), ("pods", "matches no node"),
                               ("[]", "nodes"), ("workers, restart_after: 5s", "takes 'downtime'"),
                               ("workers, downtime: 0s", "must be between"),
                               ("workers, permanent: true", "restarts each node once")]:

@@ -3,11 +3,22 @@
 
 #include <algorithm>
 
+#include "engine/log/partition_log.h"
+
 namespace wavetank::kafka {
 namespace {
 
 constexpr uint64_t kWholeFile = ~uint64_t{0} >> 1;
 constexpr Duration kReadAgain = 50_ms;
+
+bool is_compacted(const ReplicaLog& log) {
+  if (!log.start()) return false;
+  const Bytes start = log.start()->batches();
+  codec::Reader reader(start);
+  engine::BatchFrame frame;
+  codec::get(reader, frame);
+  return frame.batch.transaction != 0;  // the size of the compacted records
+}
 
 }  // namespace
 
@@ -62,7 +73,10 @@ Bytes ReplicaFile::take(bool with_start) {
   std::vector<Bytes> frames;
   if (with_start && log_->start()) frames.push_back(log_->start()->frame);
   for (const LogChunk& chunk : chunks) frames.push_back(chunk.frame);
-  return concatenated(frames);
+  Bytes all = concatenated(frames);
+  // Kafka's cleaner leaves the newer segments alone, and no append waits for it.
+  if (with_start && all.weight() != 1 && is_compacted(*log_)) all.weigh(1);
+  return all;
 }
 
 ReplicaFile::Outcome ReplicaFile::completed(const Result<Bytes>& outcome) {
