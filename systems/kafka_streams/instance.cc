@@ -280,7 +280,7 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
     if (const std::optional<FatalError> error = fatal_error(false); error && violation.invariant == "convergence")
       return describe_error(*error).cause;
     if (violation.invariant == "convergence" && !costs_.started())
-      if (std::optional<Cause> cause = costs_.slow_start(duration())) return cause;
+      if (std::optional<Cause> cause = costs_.slow_start()) return cause;
     if (std::optional<Cause> cause = failures_.explain(violation)) return cause;
     if (late_.records != 0 && violation.invariant == "output-size" &&
         violation.summary.find("late records") != std::string::npos)

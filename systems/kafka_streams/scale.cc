@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "engine/operators/keyed_types.h"
 #include "engine/operators/registry.h"
 #include "systems/pipeline/scale/job_shape.h"
 #include "systems/pipeline/text/skew.h"
@@ -23,6 +24,8 @@ constexpr double kLiveRecordCost = 200e-6;
 constexpr double kCommittedRecordCost = 800e-6;
 /// From this weight on, a whole number as the weight of an unpadded row is accurate enough.
 constexpr uint64_t kUnpaddedWeight = 8;
+/// The most simulated records that fill a stream join.
+constexpr double kMostJoinRecords = 1e6;
 /// Of a preloaded store under `scale: auto`.
 constexpr uint64_t kPreloadedRows = 2048;
 constexpr uint64_t kHeaviestPreloadedRow = 4 << 20;
@@ -87,20 +90,30 @@ bool has_derived_state(const pipeline::PipelineSpec& pipeline) {
           std::ranges::any_of(pipeline.job.vertices, [](const auto& vertex) { return vertex.state.bytes != 0; }));
 }
 
+/// KStream.join keeps both sides for the whole interval, which is longer than the pilot's operator does.
+Duration join_retention(const engine::JobSpec& job, const OperatorNode& node) {
+  if (node.kind != OperatorNode::kStreamJoin) return {};
+  const auto join = engine::settings_from<engine::JoinSettings>(job.vertices[node.vertex]);
+  return join.upper - join.lower + node.grace;
+}
+
 /// The operators share one changelog, which gets their mean weight and entry size.
-void derive_operator_store(const pipeline::Scale& scale, Subtopology& subtopology) {
+void derive_operator_store(const engine::JobSpec& job, const pipeline::Scale& scale, Subtopology& subtopology) {
   double simulated = 0;
   double real = 0;
   double bytes = 0;
   for (OperatorNode& node : subtopology.operators) {
     const pipeline::VertexLoad& load = scale.loads[node.vertex];
     if (node.entry_widths.empty() || load.state_bytes == 0) continue;
-    const double entries =
+    const double piloted =
         load.entries > 0 ? load.entries : load.state_bytes / static_cast<double>(engine::row_bytes(0));
-    node.entry_bytes = static_cast<uint64_t>(scale.real_state[node.vertex] / entries / scale.key_weights[node.vertex]);
+    const double entries = std::max(piloted, load.rate * pipeline::seconds_in(join_retention(job, node)));
+    const bool given = job.state.bytes != 0 || job.vertices[node.vertex].state.bytes != 0;
+    const double state = scale.real_state[node.vertex] * (given ? 1 : entries / piloted);
+    node.entry_bytes = static_cast<uint64_t>(state / entries / scale.key_weights[node.vertex]);
     simulated += entries;
     real += entries * scale.key_weights[node.vertex];
-    bytes += scale.real_state[node.vertex];
+    bytes += state;
   }
   if (simulated == 0) return;
   Changelog& changelog = subtopology.changelogs.front();
@@ -157,6 +170,29 @@ double busy_share_of(const scenarios::Scenario& scenario, const StreamsConfig& c
   return std::max(std::ranges::max(by_thread), std::ranges::max(by_worker));
 }
 
+void fill_stream_joins(scenarios::Scenario& scenario, const StreamsConfig& config) {
+  const auto scale = std::make_shared<pipeline::Scale>(*pipeline::pipeline_of(scenario).derived);
+  const Topology topology = make_topology(pipeline::job_of(scenario), config, 0);
+  Duration needed;
+  for (const Subtopology& subtopology : topology.subtopologies)
+    for (const OperatorNode& node : subtopology.operators)
+      needed = std::max(needed, join_retention(topology.job, node));
+  for (size_t i = 0; i < topology.job.vertices.size(); ++i) {
+    const engine::VertexSpec& source = topology.job.vertices[i];
+    if (source.kind != engine::VertexKind::kSource) continue;
+    Duration& history = pipeline::own_workload(scenario, source.name).scaling.history;
+    if (history >= needed + scenario.warm_up) continue;
+    if (scale->loads[i].rate * pipeline::seconds_in(needed) > kMostJoinRecords) {
+      scale->differences.push_back("The warm start does not fill the join stores with all that they keep of '" +
+                                   source.name + "', so a real restore takes longer.");
+      continue;
+    }
+    history = needed + scenario.warm_up;
+    scale->history = std::max(scale->history, needed);
+  }
+  pipeline::pipeline_of(scenario).derived = scale;
+}
+
 void scale_application(const scenarios::Scenario& scenario, Application& application) {
   const pipeline::PipelineSystem& system = pipeline::system_of(scenario);
   const bool derived = has_derived_state(system.pipeline);
@@ -175,7 +211,7 @@ void scale_application(const scenarios::Scenario& scenario, Application& applica
       changelog.weight = preloaded ? preload_weight : weight;
       if (changelog.weight >= kUnpaddedWeight) changelog.width = changelog.used_width;
     }
-    if (derived) derive_operator_store(*system.pipeline.derived, subtopology);
+    if (derived) derive_operator_store(system.pipeline.job, *system.pipeline.derived, subtopology);
     if (scenario.warm_up == 0_s) continue;
     int64_t depth = 0;
     for (const TopicInput& input : subtopology.inputs) depth = std::max(depth, depths[input.vertex]);

@@ -10,6 +10,9 @@ namespace wavetank::kafka_streams {
 pipeline::ScaleRules scale_rules_of(const pipeline::PipelineSystem& system, const StreamsConfig& config);
 double busy_share_of(const scenarios::Scenario& scenario, const StreamsConfig& config, std::span<const double> rates);
 
+/// Extends the history of a derived, warm scenario to the retention of its stream joins.
+void fill_stream_joins(scenarios::Scenario& scenario, const StreamsConfig& config);
+
 /// Gives each changelog its weight and its real record size, and each sub-topology its turn in the warm-up.
 void scale_application(const scenarios::Scenario& scenario, Application& application);
 

@@ -71,7 +71,7 @@ uint32_t StateCosts::standbys() const {
 }
 
 void StateCosts::describe(Duration load, Details& details) const {
-  if (const std::optional<Cause> cause = slow_start(load); cause && started()) details.caveats.push_back(cause->advice);
+  if (const std::optional<Cause> cause = slow_start(); cause && started()) details.caveats.push_back(cause->advice);
   const StateMeter& meter = after_load_ ? *after_load_ : meter_;
   if (meter.peak_bytes == 0 || load <= 0_s) return;
   const double per_second = standbys() / seconds_in(load);
@@ -120,9 +120,9 @@ std::string StateCosts::standby_note() const {
          "between restarts, keep the disks, or raise streams.standbys.";
 }
 
-std::optional<Cause> StateCosts::slow_start(Duration load) const {
-  const Duration allowed = std::max(load / 10, kNotableStart);
-  if (started() && std::ranges::all_of(first_restored_, [&](const auto& at) { return at.second <= Time{} + allowed; }))
+std::optional<Cause> StateCosts::slow_start() const {
+  if (started() &&
+      std::ranges::all_of(first_restored_, [&](const auto& at) { return at.second <= Time{} + kNotableStart; }))
     return {};
   const StreamsConfig& config = application_.config;
   uint64_t records = 0;
@@ -146,14 +146,15 @@ std::optional<Cause> StateCosts::slow_start(Duration load) const {
                    rate(scenario_.cluster.disk.bandwidth)},
        StartDemand{"streams.threads", "CPU", "cores", restore_seconds(config, records * tasks), 1.0 * restorers}},
       {}, &StartDemand::seconds);
-  if (worst.seconds() <= seconds_in(allowed)) return {};
+  if (worst.seconds() <= seconds_in(kNotableStart)) return {};
   return Cause{
       worst.key,
       fmt::format("The {0} is short for a cold start: the {1:.1f} GB of streams.preload take at least {2:.0f} s "
                   "to load with {3:g} {4} ({5}), and the input waits meanwhile. A start within {6:.0f} s needs "
                   "{7:.1f} {4}, {8:.1f} times as much. With `start: warm`, the run begins with restored stores.",
                   worst.resource, gigabits / 8, worst.seconds(), worst.capacity, worst.unit, worst.key,
-                  seconds_in(allowed), worst.work / seconds_in(allowed), worst.seconds() / seconds_in(allowed))};
+                  seconds_in(kNotableStart), worst.work / seconds_in(kNotableStart),
+                  worst.seconds() / seconds_in(kNotableStart))};
 }
 
 }  // namespace wavetank::kafka_streams

@@ -26,8 +26,8 @@ class StateCosts {
 
   /// Adds counters in real units, and notes. `load` is the duration of the workload.
   void describe(Duration load, Details& details) const;
-  /// The resource that keeps the preloaded stores from being ready within the first tenth of `load`, if one does.
-  std::optional<Cause> slow_start(Duration load) const;
+  /// The resource that makes the preloaded stores slow to load, if one does.
+  std::optional<Cause> slow_start() const;
   /// Whether every task of the initial partitions has been restored once.
   bool started() const;
 

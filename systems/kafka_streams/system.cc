@@ -136,6 +136,7 @@ class KafkaStreamsSystem final : public pipeline::StreamSystem, public pipeline:
   /// Each seed starts at another phase of the commits and heartbeats.
   void apply_scale(scenarios::Scenario& scenario, uint64_t seed) override {
     if (scenario.warm_up == 0_s) return;
+    fill_stream_joins(scenario, config_);
     const auto cycle = static_cast<uint64_t>(std::max(commit_interval(), config_.heartbeat_interval).ns);
     scenario.warm_up = scenario.warm_up - Duration{static_cast<int64_t>(Random(seed).child("warm-up").below(cycle))};
   }

@@ -249,6 +249,18 @@ faults: [{at: 2s, replace: worker-2, restart_after: 3s}]
         self.simulate(PASSED, Repartitioning.FAILOVER, *Repartitioning.key_by("part"), "start=warm", "faults=[]",
                       "job.operators.per_key.window.tumbling=30s", "workload.duration=10s", "expect.late=0")
 
+    def test_a_warm_stream_join_has_the_given_state(self):
+        run = self.simulate(PASSED, """\
+start: warm
+job:
+  state: 10MB
+  sources: {left: {partitions: 1}, right: {partitions: 1}}
+  operators: {pairs: {from: [left, right], interval_join: {lower: 0s, upper: 5min}}}
+  sinks: {out: {from: pairs}}
+workload: {rate: 10/s, keys: {count: 3k}, duration: 10s}
+""", EXACTLY_ONCE, "expect.late=0")
+        self.assertAlmostEqual(counter(run, "state bytes on disk") / 1e7, 1, delta=0.1)
+
     def test_a_cold_start_names_the_short_resource(self):
         run = self.simulate(FAILED, COPY, "streams.preload={entries: 10000, entry_size: 4000B}",
                             "engine.weight.state=500", "expect.converge_within=10s")
