@@ -9,15 +9,36 @@
 namespace wavetank::barrier {
 namespace {
 
-/// Of the warm-up: to deploy the job and process the history, and to complete and commit a checkpoint.
-constexpr Duration kTimeForHistory = 8_s;
+/// Of the warm-up: to elect leaders and deploy the job, and to complete and commit a checkpoint.
+constexpr Duration kTimeToDeploy = 6_s;
 constexpr Duration kTimeForCheckpoint = 500_ms;
 /// CPU time of the simulation, in seconds.
 constexpr double kCostOfChannelFlush = 2e-6;
 constexpr double kCostOfChannelBarrier = 10e-6;
 
 Time first_checkpoint(const engine::StartupConfig& startup) {
-  return Time{} + startup.first_tasks + startup.warmup + kTimeForHistory;
+  return Time{} + startup.first_tasks + startup.warmup + kTimeToDeploy;
+}
+
+/// Even with free resources, each fetch and each frame waits for a reply.
+Duration time_to_read_history(const scenarios::Scenario& derived) {
+  constexpr double kRecordsPerTaskAndSecond = 3000;
+  double seconds = 0;
+  for (const pipeline::SourceShape& source : pipeline::source_shapes(derived)) {
+    const uint32_t tasks =
+        source.vertex->parallelism == 0 ? source.partitions : std::min(source.vertex->parallelism, source.partitions);
+    const Duration history = pipeline::workload_of(derived, source.vertex->name).scaling.history;
+    seconds += source.rate / pipeline::engine_of(derived).weight.record * pipeline::seconds_in(history) / tasks /
+               kRecordsPerTaskAndSecond;
+  }
+  return pipeline::of_seconds(seconds);
+}
+
+/// A barrier waits for whole records, so each may take only a small part of the checkpoint interval.
+uint32_t largest_weight(const engine::EngineConfig& config) {
+  const int64_t longest_ps = CpuTime::of(std::clamp(config.checkpoint.interval / 30, 50_ms, 1_s)).ps;
+  return static_cast<uint32_t>(
+      std::clamp<int64_t>(longest_ps / std::max<int64_t>(config.costs.per_record.ps, 1), 1, UINT32_MAX));
 }
 
 /// Output that waits for a checkpoint hardly notices if buffers and watermarks are sent less often. That saves little
@@ -32,10 +53,12 @@ Duration unnoticed_delay(const BarrierSystem& system) {
 }
 
 /// A frame holds at least one record, however heavy. Fewer credits keep the bytes in flight, which a barrier waits for.
-uint32_t credits_for(const engine::EngineConfig& config) {
+uint32_t credits_for(const engine::EngineConfig& config, uint32_t channels) {
+  constexpr uint32_t kFewestPerTask = 16;  // with fewer, a task would idle while it waits for credit
   const uint64_t frame = uint64_t{config.weight.record_bytes()} * sizeof(engine::Record);
   const uint64_t credits = config.channel.credits;
-  return static_cast<uint32_t>(std::clamp<uint64_t>(credits * config.channel.buffer.bytes / frame, 1, credits));
+  return static_cast<uint32_t>(std::min(
+      std::max<uint64_t>(credits * config.channel.buffer.bytes / frame, (kFewestPerTask - 1) / channels + 1), credits));
 }
 
 }  // namespace
@@ -47,6 +70,8 @@ pipeline::ScaleRules BarrierSystem::scale_rules() const {
   return {
       .warm_up = first_checkpoint(engine.startup) - Time{} + engine.startup.snapshot + kTimeForCheckpoint + interval,
       .commit_interval = interval,
+      .largest_weight = largest_weight(engine),
+      .weight_limit = "engine.checkpoint.interval",
       .cold_because = copies.count > 1 ? "pipeline copies" : "",
       .idle_cost = channels * (kCostOfChannelFlush / pipeline::seconds_in(flush) +
                                kCostOfChannelBarrier / pipeline::seconds_in(interval)),
@@ -56,14 +81,15 @@ pipeline::ScaleRules BarrierSystem::scale_rules() const {
 
 void BarrierSystem::apply_scale(scenarios::Scenario& scenario, uint64_t seed) {
   if (pipeline.derived->warm) {
-    engine.checkpoint.first_trigger = first_checkpoint(engine.startup);
+    const Duration reading = time_to_read_history(scenario);
+    engine.checkpoint.first_trigger = first_checkpoint(engine.startup) + reading;
     // Each seed starts at another phase of the checkpoint cycle.
     const auto interval = static_cast<uint64_t>(engine.checkpoint.interval.ns);
-    scenario.warm_up = scenario.warm_up -
+    scenario.warm_up = scenario.warm_up + reading -
                        Duration{static_cast<int64_t>(Random::scale(Random(seed).child("warm-up").next(), interval))};
   }
   if (pipeline.derived->weight == 1) return;
-  engine.channel.credits = credits_for(engine);
+  engine.channel.credits = credits_for(engine, engine::make_plan(pipeline.job).slots);
   engine.channel.buffer_timeout = std::max(engine.channel.buffer_timeout, unnoticed_delay(*this));
   engine.watermark_interval = std::max(engine.watermark_interval, unnoticed_delay(*this));
 }

@@ -120,7 +120,13 @@ bool keeps_every_key(const engine::VertexSpec& vertex, size_t side) {
 void add_reader(const scenarios::Scenario& scenario, const engine::VertexSpec& vertex, size_t side,
                 SourceShape& shape) {
   const std::string& source = shape.vertex->name;
-  shape.horizon = std::max(shape.horizon, retention_of(vertex, side, workload_of(scenario, source)));
+  Duration kept = retention_of(vertex, side, workload_of(scenario, source));
+  // A tumbling window is full once it has seen every key. The margin allows for filters and for added keys.
+  if (const std::vector<KeyOrigin> origins = key_origins(scenario, vertex);
+      vertex.type == "window" && origins.size() == 1 && origins.front().keys == KeysSpec{origins.front().keys.count} &&
+      shape.rate > 0)
+    kept = std::min(kept, 5_min + of_seconds(10 * static_cast<double>(origins.front().keys.count) / shape.rate));
+  shape.horizon = std::max(shape.horizon, kept);
   if (engine::waits_for_watermark(vertex)) {
     const Duration wait = std::max(engine::window_length(vertex), 5_s);
     shape.shortest_wait = shape.shortest_wait == 0_s ? wait : std::min(shape.shortest_wait, wait);

@@ -101,7 +101,7 @@ void add_state_figures(const engine::JobSpec& job, const Scale& scale, std::opti
 
 void check_warm_start(const Deployment& deployment, uint64_t read, Details& details) {
   const uint64_t due = input_until(deployment, Time{} - deployment.scenario->warm_up);
-  if (read < due)
+  if (read < due && std::ranges::count(details.differences, kScaledRun.name, &Details::Difference::name) == 0)
     add_caveat(kScaledRun,
                fmt::format("The warm start is incomplete: the job had processed only {} % of its history. Set `start: "
                            "cold` to see how it starts.",
