@@ -18,6 +18,7 @@ JOB = "job: {sources: {in: {partitions: 1}}, sinks: {out: {from: in, partitions:
 FILES = {
     "events.csv": "key,time\na,1714564800\nb,1714564801\n",
     "copy.csv": "key,time\na,1714564800\nb,1714564801\n",
+    "app.conf": "group.id = 'a'\nspark.executor.cores = 1\nbroker_url = 'redis://'\n",
     "base.txt": "version: 1\nname: base\n" + JOB,
     "job.yaml": "version: 1\nname: job\nextends: base.txt\nworkload: {file: events.csv}\n",
     "spark.json": "version: 1\nname: spark\nsystem: spark\nworkload: {rate: 1/s, linger: 500ms}\n" + JOB,
@@ -37,6 +38,10 @@ COMMANDS = {
     "history add": ("r.json --db h.sqlite", ["r.json"]),
     "history show": ("--db h.sqlite", ["h.sqlite"]),
     "import flink": ("responses --no-trial", ["responses/job.json"]),
+    "import kafka-streams": ("app.conf --set workload.rate=9/s --set job.state=0B", ["app.conf"]),
+    "import kafka-consumer": ("app.conf --set workload.rate=9/s", ["app.conf"]),
+    "import spark": ("app.conf --set workload.rate=9/s --set job.state=0B", ["app.conf"]),
+    "import celery": ("app.conf --set workload.rate=9/s --set celery.task.duration=1s", ["app.conf"]),
     "verify": ("--input events.csv --output copy.csv --id key", ["events.csv", "copy.csv"]),
 }
 
