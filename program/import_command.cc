@@ -101,7 +101,7 @@ void describe_importer(CLI::App& outer, const imports::Importer& importer, Impor
   command.callback([&] { own.importer = &importer; });
   command
       .add_option(
-          flink ? "FILE|DIR|URL" : "FILE", request.paths,
+          flink ? "DIR|FILE|URL" : "FILE", request.paths,
           fmt::format(
               "Such files, Kubernetes manifests and the output of `kafka-topics --describe`{}",
               flink ? "; a folder of saved responses, a HistoryServer archive, or a JobManager (read only)" : ""))
