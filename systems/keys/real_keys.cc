@@ -7,7 +7,6 @@
 
 #include <algorithm>
 #include <cctype>
-#include <cmath>
 #include <cstdio>
 #include <cstdlib>
 
@@ -225,7 +224,7 @@ std::optional<Duration> parse_real_duration(std::string_view text, Duration unit
     sum += *number * static_cast<double>(one->ns);
     rest.erase(0, next);
   } while (!rest.empty());
-  return Duration{std::llround(std::min(sum, 3.15e16))};
+  return Duration{static_cast<int64_t>(std::min(sum + 0.5, 3.15e16))};
 }
 
 std::optional<uint64_t> parse_real_size(std::string_view text) {
@@ -234,7 +233,7 @@ std::optional<uint64_t> parse_real_size(std::string_view text) {
   unit = folded(unit);
   const size_t power = unit.empty() ? 0 : std::string_view("bkmgt").find(unit.front());
   if (!number || power == std::string_view::npos) return {};
-  return static_cast<uint64_t>(std::min(std::ldexp(*number, 10 * static_cast<int>(power)), 1e18));
+  return static_cast<uint64_t>(std::min(*number * static_cast<double>(uint64_t{1} << (10 * power)), 1e18));
 }
 
 }  // namespace wavetank::keys
