@@ -108,7 +108,8 @@ constexpr FigureKind kFigureKinds[] = {
     {"restarts", "Restarts", FigureUnit::kCount,
      [](const RunResult& run) { return run.counts.of_checkpoints ? as_count(run.counts.restarts) : std::nullopt; }},
     {"network", "Network traffic", FigureUnit::kBytes,
-     [](const RunResult& run) { return as_count(run.counts.message_bytes); }},
+     // Only simulated bytes are counted, which say nothing about a scaled job.
+     [](const RunResult& run) { return run.scale ? std::nullopt : as_count(run.counts.message_bytes); }},
     {"machines", "Machines", FigureUnit::kCount, [](const RunResult& run) { return as_count(run.counts.machines); }},
 };
 

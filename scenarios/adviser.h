@@ -14,8 +14,8 @@ class Adviser {
   virtual void describe(const Scenario& scenario, Subject& subject) const = 0;
   /// The most important first.
   virtual std::vector<Remedy> remedies(const Scenario& scenario, const RunResult& run) const = 0;
-  /// `advice`, followed by the real system's names of the scenario keys in it.
-  virtual std::string with_real_keys(const Scenario& scenario, const std::string& advice) const = 0;
+  /// A sentence with the real system's names of the scenario keys in `advice`; "" if it has none.
+  virtual std::string real_keys(const Scenario& scenario, const std::string& advice) const = 0;
 };
 
 }  // namespace wavetank::scenarios

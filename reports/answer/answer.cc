@@ -148,9 +148,10 @@ const RunResult* quoted_run(const SuiteResult& suite) {
     run = std::ranges::max_element(suite.runs, {}, [&](const RunResult& one) {
       const ScenarioResult* const scenario = scenario_of(suite, one);
       const faults::Episode* const episode = slowest_episode(one);
-      return std::tuple(scenario != nullptr && scenario->conclusion != ScenarioResult::Conclusion::kPassed,
-                        harm_clauses(one).size(), episode != nullptr && episode->censored,
-                        episode != nullptr ? episode->total() : 0_s, one.consumer ? one.consumer->latency.p99 : 0_s);
+      return std::tuple(
+          scenario != nullptr && scenario->conclusion != ScenarioResult::Conclusion::kPassed, harm_clauses(one).size(),
+          episode != nullptr && episode->censored,
+          std::max(episode != nullptr ? episode->total() : 0_s, one.consumer ? one.consumer->longest_gap.length : 0_s));
     });
   const ScenarioResult* const scenario = scenario_of(suite, *run);
   return scenario == nullptr || scenario->subject.system.empty() ? nullptr : &*run;

@@ -36,6 +36,10 @@ std::string who_does(const VariantTable& table, const std::vector<std::string>& 
   if (names.empty()) return fmt::format("none {}", singular);
   if (names.size() > 1 && names.size() == table.planned)
     return names.size() == 2 ? fmt::format("both {}", plural) : fmt::format("all {} {}", names.size(), plural);
+  if (!table.interrupted && names.size() > 2 && names.size() * 2 > table.planned) {
+    const auto others = [&](const Variant& one) { return std::ranges::count(names, spoken_name(one)) == 0; };
+    return fmt::format("all but {} {}", in_prose(names_where(table, others), 6), plural);
+  }
   return fmt::format("{}{} {}", table.interrupted ? "" : "only ", in_prose(names, 6),
                      names.size() == 1 ? singular : plural);
 }
@@ -54,7 +58,8 @@ std::string ranking(const VariantTable& table, std::string_view name) {
                       is_marked(table.variants[i], group_of(*figure)) ? "*" : "", spoken_name(table.variants[i])));
   std::vector<std::string> items;
   for (const auto& [rank, text] : sorted) items.push_back(text);
-  return items.size() > kQuotedVariants ? fmt::format("from {} to {}", items.front(), items.back()) : in_prose(items);
+  return items.size() > kQuotedVariants ? fmt::format("between {} and {}", items.front(), items.back())
+                                        : in_prose(items);
 }
 
 std::string normal_sentence(const VariantTable& table) {

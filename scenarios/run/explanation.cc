@@ -28,7 +28,9 @@ void advise(const Scenario& scenario, RunResult& result) {
   if (adviser == nullptr) return;
   result.remedies = adviser->remedies(scenario, result);
   for (Finding& finding : result.findings)
-    if (!finding.advice.empty()) finding.advice = adviser->with_real_keys(scenario, finding.advice);
+    if (!finding.advice.empty())
+      if (const std::string keys = adviser->real_keys(scenario, finding.advice); !keys.empty())
+        finding.advice += " " + keys;
 }
 
 }  // namespace wavetank::scenarios

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "scenarios/adviser.h"
 #include "scenarios/text/extends.h"
 #include "scenarios/text/scale_extension.h"
 #include "scenarios/text/section_reader.h"
@@ -34,6 +35,10 @@ const ReviewExtension* review_extension_of(const Scenario& scenario) {
 
 std::vector<Problem> advice_on(const Scenario& scenario) {
   std::vector<Problem> advice = system_advice(scenario);
+  if (const Adviser* const adviser = scenario.system.kind().adviser)
+    for (Problem& problem : advice)
+      if (const std::string keys = adviser->real_keys(scenario, problem.message + " " + problem.hint); !keys.empty())
+        problem.hint += (problem.hint.empty() ? "" : ". ") + keys;
   std::ranges::move(advice_on_effects(scenario), std::back_inserter(advice));
   if (const ScaleExtension* const scale = scale_extension_of(scenario))
     std::ranges::move(scale->size_advice(scenario), std::back_inserter(advice));

@@ -93,7 +93,7 @@ class BuiltInAdviser final : public scenarios::Adviser {
     return settings.system() == "celery" ? task_remedies(settings, run) : std::vector<scenarios::Remedy>();
   }
 
-  std::string with_real_keys(const scenarios::Scenario& scenario, const std::string& advice) const override {
+  std::string real_keys(const scenarios::Scenario& scenario, const std::string& advice) const override {
     constexpr std::string_view kKeyCharacters = "abcdefghijklmnopqrstuvwxyz0123456789_.";
     const ScenarioSettings settings(scenario);
     std::vector<std::string> names;
@@ -106,7 +106,7 @@ class BuiltInAdviser final : public scenarios::Adviser {
           !real.empty() && advice.find(" " + real) == std::string::npos)
         add_distinct(names, fmt::format("{} is `{}`", key, real));
     }
-    return names.empty() ? advice : fmt::format("{} In {}, {}.", advice, settings.title(), fmt::join(names, ", and "));
+    return names.empty() ? "" : fmt::format("In {}, {}.", settings.title(), fmt::join(names, ", and "));
   }
 };
 

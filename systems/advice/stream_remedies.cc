@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <map>
 
+#include "engine/operators/keyed_types.h"
+#include "engine/operators/log_source.h"
 #include "scenarios/accounting.h"
 #include "systems/advice/remedies.h"
 #include "systems/pipeline/machines.h"
@@ -77,8 +79,7 @@ class StreamRemedies {
                                     fmt::format("delay the watermark by another {}", format_option(more)));
     for (const engine::VertexSpec& vertex : pipeline::job_of(settings_.scenario()).vertices) {
       if (vertex.kind != engine::VertexKind::kSource) continue;
-      Duration delay;
-      if (!parse_option(given_value(vertex.settings, "out_of_order"), delay)) delay = {};
+      const Duration delay = engine::settings_from<engine::LogSourceSettings>(vertex).out_of_order;
       settings_.set(remedy, fmt::format("job.sources.{}.out_of_order", vertex.name), format_option(delay + more));
     }
   }
@@ -183,15 +184,29 @@ class StreamRemedies {
       halve(detect_sooner(phases_.detect, "session timeout"), section + ".session_timeout");
   }
 
-  /// Only for a replay storm, which the run has diagnosed. With a window, a limit can stall the topology instead.
+  /// For tuples that time out in queues. After a crash they time out anyway, and a limit can stall a window.
   void pending_tuples() {
-    if (std::ranges::none_of(run_.findings,
-                             [](const Finding& one) { return one.advice.starts_with("A replay storm"); }))
-      return;
-    const auto pending = settings_.get<uint32_t>("storm.max_spout_pending");
-    scenarios::Remedy& remedy =
-        add(kUrgent, "end the replay storm", "allow fewer pending tuples (`topology.max.spout.pending`)");
-    if (pending > 1) settings_.set(remedy, "storm.max_spout_pending", format_option(pending / 2));
+    const auto timeouts = std::ranges::find(run_.details.counters, "tuples timed out", &Details::Counter::name);
+    const bool only_overload = std::ranges::all_of(run_.ledger, [](const faults::LedgerEntry& entry) {
+      return entry.kind == "slow_cpu" || entry.kind == "load" || entry.kind == "limit_bandwidth";
+    });
+    const bool diagnosed = std::ranges::count(run_.findings, "storm.message_timeout", &Finding::setting) != 0;
+    if (timeouts == run_.details.counters.end() || timeouts->value == 0 || !(only_overload || diagnosed)) return;
+    uint64_t spouts = 1;
+    for (const engine::VertexSpec& vertex : pipeline::job_of(settings_.scenario()).vertices) {
+      if (engine::window_length(vertex) > 0_s) return;
+      if (vertex.kind != engine::VertexKind::kSource) continue;
+      const uint32_t partitions = engine::settings_from<engine::LogSourceSettings>(vertex).partitions;
+      spouts = std::max<uint64_t>(spouts, vertex.parallelism != 0 ? vertex.parallelism : partitions);
+    }
+    // A spout's input in an eighth of the timeout.
+    uint64_t pending = pipeline::workload_of(settings_.scenario()).rate.per_hour / 3600 *
+                       static_cast<uint64_t>(time("storm.message_timeout") / 1_s) / 8 / spouts;
+    if (const auto now = settings_.get<uint64_t>("storm.max_spout_pending"); now != 0)
+      pending = std::min(pending, now / 2);
+    if (pending > 0)
+      settings_.set(add(kUrgent, "keep tuples from timing out in queues", "allow fewer pending tuples"),
+                    "storm.max_spout_pending", format_option(pending));
   }
 
   const ScenarioSettings& settings_;

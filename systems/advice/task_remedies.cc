@@ -28,8 +28,10 @@ scenarios::Remedy redelivery_timeout(const ScenarioSettings& settings, Duration 
   const std::string key = fmt::format("celery.broker.{}_timeout", name);
   auto timeout = settings.get<Duration>(key);
   if (timeout == 0_s) timeout = transport == "redis" ? 60_min : 30_min;
+  const Duration retry =
+      settings.text("celery.task.max_retries") == "0" ? 0_s : settings.get<Duration>("celery.task.retry_delay");
   const Duration held = task * std::max(settings.get<uint32_t>("celery.prefetch_multiplier"), 1U) +
-                        settings.get<Duration>("workload.countdown");
+                        std::max(settings.get<Duration>("workload.countdown"), retry);
   scenarios::Remedy remedy{"keep the broker from redelivering a running task",
                            fmt::format("keep the {} timeout above the longest task and its wait in the worker", name)};
   if (timeout <= held) settings.set(remedy, key, format_option(just_above(held)));

@@ -67,7 +67,7 @@ class Answers(unittest.TestCase):
         for part in ("simulation of `job` (Flink, 10 records/s on 1 worker)", "a crash of", "the recovery took"):
             self.assertIn(part, self.answer)
         self.assertNotIn("*", self.answer)
-        self.assertTrue(self.printed.startswith(self.answer), self.printed)
+        self.assertTrue(self.printed.startswith("seeds 1..2 " + self.answer), self.printed)
         self.assertTrue(self.wavetank("report", "r.json", "--html", "r.html").startswith(self.answer))
         self.assertIn("This is a simulation of <code>job</code>", (self.folder / "r.html").read_text())
 
@@ -96,6 +96,30 @@ class Answers(unittest.TestCase):
         longer = "faults.F1.restart_after=4min", "workload.duration=5min"
         self.assert_remedy_helps(silent, "spark.network.timeout=1min", two, "system=spark", "spark.trigger=5s", *longer)
 
+    def test_unaligned_checkpoints_are_named_under_backpressure(self):
+        text = next(Path(sys.argv[2]).rglob("unaligned-checkpoints.yaml")).read_text()
+        remedies = self.simulate(text, "engine.protocol=aligned")["remedies"]
+        self.assertEqual(remedies[0]["settings"], ["engine.protocol=unaligned"])
+
+    def test_fewer_pending_tuples_end_a_replay_storm(self):
+        text = next(Path(sys.argv[2]).rglob("storm-replay-storm.yaml")).read_text()
+        (remedy,) = self.simulate(text)["remedies"]
+        self.assertIn("topology.max.spout.pending: 50", self.printed)
+        self.simulate(text, *remedy["settings"])
+        self.assertIn("tuples timed out: 0,", self.printed)
+
+    def test_a_scaled_run_shows_what_it_reached_and_names_local_recovery(self):
+        text = FLINK.replace("window: {tumbling: 2s}", "running_aggregate: {aggregate: sum}") + "scale: auto\n"
+        real = "job.state=4GB", "workload.keys.count=1000", "cluster.object_store.per_client=100MB/s"
+        self.simulate(text, *real, "cluster.workers={count: 3, slots: 1}", "engine.checkpoint.interval=1min")
+        self.assertRegex(self.wavetank("report", "r.json"), r"Scale Warm start.*\(asked: 4")
+        self.assertIn("execution.state-recovery.from-local: true", self.printed)
+
+    def test_a_random_gap_at_the_end_of_keyed_input_is_no_idle_partition(self):
+        keyed = "faults=[]", "job.sources.clicks={partitions: 16, partition_by: key, out_of_order: 3s, parallelism: 1}"
+        self.simulate(JOB, *keyed, "workload={rate: 100/s, duration: 20s}", seeds="10")
+        self.assertEqual(self.results["scenarios"][0]["consumer"]["latency"]["censored"], 0)
+
     def test_late_records_name_their_source(self):
         late = "faults=[]", "workload.out_of_order=5s"
         (remedy,) = self.simulate(JOB, *late)["remedies"]
@@ -104,7 +128,7 @@ class Answers(unittest.TestCase):
 
     def test_celerys_remedies_end_losses_and_repeats(self):
         remedies = self.simulate(TASKS)["remedies"]
-        for line in ("task_acks_late = True", '"visibility_timeout": 4860', "terminationGracePeriodSeconds: 1260"):
+        for line in ("task_acks_late = True", '"visibility_timeout": 5040', "terminationGracePeriodSeconds: 1260"):
             self.assertIn(line, self.printed)
         self.assertIn("celery.acks_late is `task_acks_late`", self.printed)
         self.assertGreater(self.simulate(TASKS, *remedies[0]["settings"])["accounting"]["started_twice"], 0)

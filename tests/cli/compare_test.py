@@ -90,8 +90,8 @@ class Compare(unittest.TestCase):
         self.assertRegex(result["answer"][2], r"\* with Spark and [^*]* with Flink")
         self.assertIn("executor crashes", result["answer"][-1])
         self.assertIn("Spark cannot write to Kafka exactly once", result["unequal_conditions"][0])
-        flink = result["variants"][0]
-        self.assertIn("execution.checkpointing.interval: 5s (assumed; Flink has no default)", flink["deciding_settings"])
+        flink = result["variants"][0]["deciding_settings"]
+        self.assertIn("execution.checkpointing.interval: 5s (assumed; Flink has no default)", flink)
         self.assertIn(">p99 latency limit 12.0 s<", (self.folder / "r.html").read_text())
 
     def test_the_lag_peaks_at_the_slowest_result(self):

@@ -217,7 +217,9 @@ class Outages(Runs):
 class Terminal(Runs):
     def assert_short(self, text):
         lines = text.splitlines()
-        self.assertLessEqual(len(lines), 25, text)
+        answer = text[text.index("This is a simulation") :].split("\n\n")[0].splitlines()
+        self.assertLessEqual(len(answer), 6, text)
+        self.assertLessEqual(len(lines) - len(answer) - 1, 25, text)
         self.assertLessEqual(max(map(len, lines)), 100, text)
         self.assertEqual(lines[-1], "PASSED")
 

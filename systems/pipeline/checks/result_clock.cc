@@ -16,6 +16,20 @@ namespace {
 /// for twice the longest one.
 constexpr int64_t kIdleGaps = 4;
 
+/// The longest gap between the last of a generated partition's first `count` records. Partitioning by key makes gaps
+/// random, and one in fifty is then longer than kIdleGaps. A gap of more than ten mean ones is a pause of the load.
+Duration longest_random_gap(const Workload& workload, uint32_t partition, uint64_t count) {
+  if (count < 2) return {};
+  const uint64_t first = count - std::min<uint64_t>(count, 500);
+  const Duration mean = (workload.arrival(partition, count - 1) - workload.arrival(partition, first)) /
+                        static_cast<int64_t>(count - 1 - first);
+  Duration longest;
+  for (uint64_t i = first + 1; i < count; ++i)
+    if (const Duration gap = workload.arrival(partition, i) - workload.arrival(partition, i - 1); gap <= mean * 10)
+      longest = std::max(longest, gap);
+  return longest;
+}
+
 /// The vertices before a sink, each with whether a window, a join or a top-N lies between the two. A vertex can be
 /// there both ways.
 using Upstream = std::set<std::pair<std::string, bool>>;
@@ -81,6 +95,7 @@ void ResultClock::add_partition(WindowSource& source, uint32_t partition) {
     // A generated event time is never ahead of its arrival, so only the last few records can be the latest.
     for (uint64_t i = count; i > 0 && *source.epoch_ns + workload.arrival(partition, i - 1).ns > latest_ns; --i)
       latest_ns = std::max(latest_ns, workload.at(partition, i - 1).record.time_ns);
+    longest_gap = longest_random_gap(workload, partition, count);
   } else {
     Time before;
     for (uint64_t i = 0; i < count; ++i) {
