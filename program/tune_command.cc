@@ -17,7 +17,7 @@
 #include "program/commands.h"
 #include "program/tune_progress.h"
 #include "program/tune_variants.h"
-#include "reports/answer/answer.h"
+#include "reports/answer.h"
 #include "reports/page/page.h"
 #include "reports/sizing.h"
 #include "reports/tune_json.h"

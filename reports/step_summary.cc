@@ -3,7 +3,7 @@
 #include <fmt/ranges.h>
 
 #include "env/escape.h"
-#include "reports/answer/answer.h"
+#include "reports/answer.h"
 #include "reports/comparison_table.h"
 #include "reports/consumer_text.h"
 #include "reports/format_remarks.h"

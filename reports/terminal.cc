@@ -5,13 +5,13 @@
 #include <set>
 
 #include "env/escape.h"
-#include "reports/answer/answer.h"
-#include "reports/answer/scale.h"
+#include "reports/answer.h"
 #include "reports/comparison_table.h"
 #include "reports/consumer_text.h"
 #include "reports/exploration_text.h"
 #include "reports/failure_groups.h"
 #include "reports/ink.h"
+#include "reports/scale.h"
 #include "reports/summary.h"
 #include "reports/sweep_table.h"
 #include "reports/terminal_sections.h"

@@ -7,14 +7,14 @@
 #include <vector>
 
 #include "env/escape.h"
-#include "reports/answer/answer.h"
-#include "reports/answer/scale.h"
+#include "reports/answer.h"
 #include "reports/caveats.h"
 #include "reports/changes.h"
 #include "reports/consumer_text.h"
 #include "reports/copies_table.h"
 #include "reports/drops.h"
 #include "reports/measures.h"
+#include "reports/scale.h"
 #include "reports/shrunk_text.h"
 #include "reports/terminal.h"
 #include "reports/terminal_sections.h"

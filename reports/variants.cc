@@ -9,10 +9,10 @@
 #include <cmath>
 #include <numeric>
 
-#include "reports/answer/scale.h"
-#include "reports/compare/conclusion.h"
 #include "reports/drops.h"
 #include "reports/ink.h"
+#include "reports/scale.h"
+#include "reports/variants_conclusion.h"
 #include "reports/verdict.h"
 #include "reports/words.h"
 #include "scenarios/accounting.h"

@@ -6,9 +6,9 @@
 #include <functional>
 
 #include "env/escape.h"
-#include "reports/compare/conclusion.h"
 #include "reports/ink.h"
 #include "reports/variants.h"
+#include "reports/variants_conclusion.h"
 #include "reports/words.h"
 #include "reports/wrapped.h"
 

@@ -7,7 +7,7 @@
 #include <charconv>
 
 #include "env/escape.h"
-#include "reports/answer/answer.h"
+#include "reports/answer.h"
 #include "reports/described_json.h"
 #include "reports/json_schema.h"
 #include "reports/summary.h"

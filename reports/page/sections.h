@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "reports/answer.h"
 #include "reports/page/html.h"
 #include "reports/page/page.h"
 #include "scenarios/result.h"
@@ -31,6 +32,11 @@ void write_answer(Html& html, const tuning::Tuning& tuning, const std::string& b
 void write_tuning_curve(Html& html, const tuning::Tuning& tuning);
 void write_candidates(Html& html, const tuning::Tuning& tuning);
 void write_tuning_costs(Html& html, const tuning::Tuning& tuning);
+
+void write_opening(Html& html, const Opening& opening);
+void write_remedies(Html& html, const std::vector<scenarios::Remedy>& remedies);
+/// For the first run of each scenario with `scale: auto`.
+void write_scale(Html& html, const scenarios::SuiteResult& suite);
 
 /// The whole page of `compare`.
 void write_variants(Html& html, const VariantTable& table, const std::string& build);

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "reports/answer/answer.h"
+#include "reports/answer.h"
 #include "reports/ink.h"
 #include "reports/page/plot.h"
 #include "reports/page/sections.h"

@@ -3,12 +3,12 @@
 
 #include <algorithm>
 
-#include "reports/compare/conclusion.h"
-#include "reports/compare/lag_chart.h"
 #include "reports/ink.h"
+#include "reports/page/lag_chart.h"
 #include "reports/page/recovery_share.h"
 #include "reports/page/sections.h"
 #include "reports/variants.h"
+#include "reports/variants_conclusion.h"
 #include "reports/words.h"
 
 namespace wavetank::reports {

@@ -4,14 +4,14 @@
 #include <algorithm>
 #include <set>
 
-#include "reports/answer/answer.h"
-#include "reports/answer/scale.h"
+#include "reports/answer.h"
 #include "reports/consumer_text.h"
 #include "reports/drops.h"
 #include "reports/ink.h"
 #include "reports/over_limit.h"
 #include "reports/page/recovery_share.h"
 #include "reports/page/sections.h"
+#include "reports/scale.h"
 #include "reports/summary.h"
 #include "reports/verdict.h"
 #include "reports/words.h"

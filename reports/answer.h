@@ -8,8 +8,6 @@
 
 namespace wavetank::reports {
 
-class Html;
-
 /// Backticks enclose code. No text is escaped.
 struct Opening {
   std::vector<std::string> sentences = {};
@@ -39,14 +37,14 @@ std::vector<std::string> harm_clauses(const scenarios::RunResult& run);
 /// "To shorten the replay, take checkpoints twice as often."
 std::string remedy_sentence(const scenarios::Remedy& remedy);
 
+/// The options that simulate the remedy, quoted for a shell.
+std::string set_options(const scenarios::Remedy& remedy);
+
 /// "a, b and c"; beyond `most` items, "a, b and 3 more".
 std::string in_prose(std::vector<std::string> items, size_t most = SIZE_MAX);
 
 /// For a terminal: escaped and wrapped.
 std::string opening_text(const Opening& opening, size_t columns);
 std::string remedies_text(const std::vector<scenarios::Remedy>& remedies, size_t columns);
-
-void write_opening(Html& html, const Opening& opening);
-void write_remedies(Html& html, const std::vector<scenarios::Remedy>& remedies);
 
 }  // namespace wavetank::reports

@@ -1,14 +1,14 @@
 // The chart is plain SVG, so that it prints and needs no script.
-#include "reports/compare/lag_chart.h"
+#include "reports/page/lag_chart.h"
 
 #include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>
 
-#include "reports/compare/conclusion.h"
 #include "reports/page/plot.h"
 #include "reports/page/sections.h"
+#include "reports/variants_conclusion.h"
 
 namespace wavetank::reports {
 namespace {

@@ -1,5 +1,5 @@
 // The sentences of the answer. All their figures come from one run, so that they fit together.
-#include "reports/answer/answer.h"
+#include "reports/answer.h"
 
 #include <fmt/ranges.h>
 
@@ -7,10 +7,12 @@
 #include <cctype>
 #include <tuple>
 
-#include "reports/answer/scale.h"
+#include "env/escape.h"
 #include "reports/drops.h"
 #include "reports/ink.h"
+#include "reports/scale.h"
 #include "reports/words.h"
+#include "reports/wrapped.h"
 #include "scenarios/accounting.h"
 
 namespace wavetank::reports {
@@ -184,6 +186,28 @@ std::vector<std::string> Opening::lines() const {
   std::vector<std::string> all = sentences;
   all.insert(all.end(), footnotes.begin(), footnotes.end());
   return all;
+}
+
+std::string set_options(const scenarios::Remedy& remedy) {
+  std::string text;
+  for (const std::string& setting : remedy.settings) text += (text.empty() ? "--set " : " --set ") + for_shell(setting);
+  return text;
+}
+
+std::string opening_text(const Opening& opening, size_t columns) {
+  std::string text;
+  for (const std::string& line : opening.lines()) text += escape::terminal(line) + "\n";
+  return wrapped(text, columns);
+}
+
+std::string remedies_text(const std::vector<scenarios::Remedy>& remedies, size_t columns) {
+  std::string text;
+  for (const scenarios::Remedy& remedy : remedies) {
+    text += wrapped(fmt::format("  {}\n", escape::terminal(remedy_sentence(remedy))), columns);
+    for (const std::string& line : remedy.configuration) text += fmt::format("    {}\n", escape::terminal(line));
+    if (!remedy.settings.empty()) text += fmt::format("    Try: {}\n", escape::terminal(set_options(remedy)));
+  }
+  return text.empty() ? "" : "Remedies (not simulated yet)\n" + text;
 }
 
 }  // namespace wavetank::reports

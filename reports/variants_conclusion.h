@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "reports/answer/answer.h"
+#include "reports/answer.h"
 #include "reports/variants.h"
 
 namespace wavetank::reports {

@@ -5,9 +5,9 @@
 #include <cctype>
 #include <cmath>
 
-#include "reports/compare/conclusion.h"
 #include "reports/described_json.h"
 #include "reports/variants.h"
+#include "reports/variants_conclusion.h"
 
 namespace wavetank::reports {
 namespace {

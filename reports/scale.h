@@ -8,15 +8,13 @@
 
 namespace wavetank::reports {
 
-class Html;
-
 /// The factor from a finding's counts to real records. The run's other counts are real already.
 inline uint64_t record_weight(const scenarios::RunResult& run) { return run.scale ? run.scale->record_weight : 1; }
 
 /// The weight and the start, the figures that were reached, and the notes. Empty for a run without a scale.
 std::vector<std::string> scale_lines(const scenarios::RunResult& run);
 
-/// The same as a section of the page, for the first run of each scenario.
-void write_scale(Html& html, const scenarios::SuiteResult& suite);
+/// The first of those lines.
+std::string scale_sentences(const scenarios::ScaleReport& scale);
 
 }  // namespace wavetank::reports

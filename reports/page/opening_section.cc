@@ -1,23 +1,13 @@
-// What the scenario asked for, beside what the run reached.
-#include "reports/answer/scale.h"
-
+// The answer, the remedies and the scale on a page.
 #include <fmt/ranges.h>
 
 #include <map>
 
-#include "reports/ink.h"
 #include "reports/page/sections.h"
+#include "reports/scale.h"
 
 namespace wavetank::reports {
 namespace {
-
-std::string scale_sentences(const scenarios::ScaleReport& scale) {
-  const std::string start =
-      scale.warm ? fmt::format("Warm start after {} of input.", for_people(scale.history)) : "Cold start.";
-  if (scale.record_weight == 1) return start + " Every record is simulated.";
-  return fmt::format("{} One simulated record stands for {}; counts are real, except in the texts of checks.", start,
-                     grouped(scale.record_weight));
-}
 
 void write_scale_report(Html& html, const std::string& name, const scenarios::ScaleReport& scale) {
   html.element("p", scale_sentences(scale));
@@ -38,15 +28,26 @@ void write_scale_report(Html& html, const std::string& name, const scenarios::Sc
 
 }  // namespace
 
-std::vector<std::string> scale_lines(const scenarios::RunResult& run) {
-  if (!run.scale) return {};
-  std::vector<std::string> figures;
-  for (const auto& [name, asked, reached] : run.scale->figures)
-    figures.push_back(fmt::format("{} {}{}", name, reached, asked.empty() ? "" : fmt::format(" (asked: {})", asked)));
-  std::vector<std::string> lines{scale_sentences(*run.scale)};
-  if (!figures.empty()) lines.push_back(fmt::format("Reached: {}.", fmt::join(figures, ", ")));
-  lines.insert(lines.end(), run.scale->notes.begin(), run.scale->notes.end());
-  return lines;
+void write_opening(Html& html, const Opening& opening) {
+  if (opening.sentences.empty()) return;
+  html.in("div", {{"class", "opening"}}, [&] {
+    for (const std::string& sentence : opening.sentences) html.in("p", {}, [&] { html.prose(sentence); });
+    for (const std::string& note : opening.footnotes) html.in("p", {{"class", "quiet"}}, [&] { html.prose(note); });
+  });
+}
+
+void write_remedies(Html& html, const std::vector<scenarios::Remedy>& remedies) {
+  for (const scenarios::Remedy& remedy : remedies) {
+    html.in("p", {}, [&] {
+      html.prose(remedy_sentence(remedy));
+      if (remedy.settings.empty()) return;
+      html.text(" Simulate it with ");
+      html.element("code", set_options(remedy));
+    });
+    if (!remedy.configuration.empty())
+      html.in("div", {{"class", "lines"}},
+              [&] { write_copyable(html, fmt::to_string(fmt::join(remedy.configuration, "\n"))); });
+  }
 }
 
 void write_scale(Html& html, const scenarios::SuiteResult& suite) {

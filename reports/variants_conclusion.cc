@@ -1,5 +1,5 @@
 // The sentences that open a comparison.
-#include "reports/compare/conclusion.h"
+#include "reports/variants_conclusion.h"
 
 #include <fmt/ranges.h>
 
