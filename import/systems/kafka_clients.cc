@@ -65,15 +65,16 @@ uint32_t guess_instances(Choices& choices) {
   return std::min(choices.value_of("cluster.workers.count", 3u), 10'000u);
 }
 
-/// A client closes within seconds, so only a shorter grace period matters.
-void suggest_deploy(const Pods& pods, uint32_t instances, JobDraft& job) {
+/// A client closes within seconds, so only a shorter grace period matters. A deploy moves every task, and so takes
+/// longer to recover from than one crash.
+void suggest_deploy(const Pods& pods, uint32_t instances, const Choices& choices, JobDraft& job) {
   const std::optional<Property> period = pods.fields.find({"grace"});
   const Duration grace = std::min(keys::parse_real_duration(period ? period->value : "", 1_s).value_or(30_s), 3_s);
   job.next_steps.push_back(
       fmt::format("run {{}} --set workload.duration={}s --set 'faults=[{{at: 10s, rolling_deploy: {{nodes: workers, "
                   "grace: {}, disk: {}{}}}}}]'",
-                  instances * 35 + 120, format_option(grace), pods.persistent ? "keep" : "lose",
-                  pods.kind == "StatefulSet" ? ", order: descending" : ""));
+                  instances * 35 + 2 * choices.value_of("workload.duration", 1_min) / 1_s, format_option(grace),
+                  pods.persistent ? "keep" : "lose", pods.kind == "StatefulSet" ? ", order: descending" : ""));
 }
 
 Result<void> draft_streams_job(RealInputs& inputs, Choices& choices, JobDraft& job) {
@@ -93,7 +94,7 @@ Result<void> draft_streams_job(RealInputs& inputs, Choices& choices, JobDraft& j
   job.add_crash(inputs.pods.persistent ? "at: 10s, kill: worker-1" : "at: 10s, replace: worker-1",
                 30_s + choices.value_of("streams.session_timeout", 45_s));
   job.next_steps.emplace_back("compare {} --vary num.standby.replicas=0,1");
-  suggest_deploy(inputs.pods, instances, job);
+  suggest_deploy(inputs.pods, instances, choices, job);
   return {};
 }
 
@@ -104,7 +105,7 @@ Result<void> draft_consumer_job(RealInputs& inputs, Choices& choices, JobDraft& 
   choices.not_simulated("the application's code (each record is written to a topic)");
   job.set("summary", "A consumer crashes.");
   job.add_crash("at: 12s, kill: worker-1", 15_s + choices.value_of("consumer.session_timeout", 45_s));
-  suggest_deploy(inputs.pods, instances, job);
+  suggest_deploy(inputs.pods, instances, choices, job);
   return {};
 }
 
