@@ -195,8 +195,9 @@ int compare_variants(const Request& request, const CompareRequest& own) {
 
   const reports::VariantTable table =
       reports::tabulate(run_variants(*planned, options, terminal(STDERR_FILENO, request)), planned->size());
-  say(reports::render_variants(table, colors(request), columns(request)));
+  // The files come first, because a closed pipe ends the program.
   const bool written = write_variant_files(table, own.json, own.html);
+  say(reports::render_variants(table, colors(request), columns(request)));
   if (table.interrupted) return kInterrupted;
   return written ? table.exit_code : kOwnFailure;
 }

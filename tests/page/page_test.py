@@ -13,7 +13,7 @@ ROWS = """[...document.querySelectorAll("#scenarios tbody tr")].map(
     row => [...row.cells].map(cell => cell.firstChild.textContent.trim()))"""
 TILES = """Object.fromEntries([...document.querySelectorAll(".tile")].map(
     tile => [tile.querySelector(".name").textContent, tile.querySelector(".figure").textContent]))"""
-VERDICT = """document.querySelector("h1").lastChild.textContent + ": " + document.querySelector(".sentence").textContent"""
+VERDICT = """document.querySelector("h1").lastChild.textContent + ": " + document.querySelector(".in-short p").textContent"""
 CURSORS = """[...document.querySelectorAll(".chart")].map(chart => [...chart.querySelectorAll(".value")].map(v => v.textContent))"""
 
 
@@ -196,7 +196,8 @@ class Page(Pages):
         tab = self.tab(self.many[0])
         tab.evaluate("navigator.clipboard.writeText = async text => { window.copied = text; }")
         tab.evaluate('document.querySelector(".in-short button.copy").click()')
-        self.assertEqual(tab.evaluate("window.copied").split("\n"), ["4 scenarios: failed.", *self.many[1]["summary"]])
+        copied = ["4 scenarios: failed.", *self.many[1]["answer"], *self.many[1]["summary"]]
+        self.assertEqual(tab.evaluate("window.copied").split("\n"), copied)
 
     def test_no_table_is_cut_off(self):
         for page, width in itertools.product((self.one[0], self.many[0], self.tuned[0]), WIDTHS):
