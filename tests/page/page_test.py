@@ -116,7 +116,7 @@ class Page(Pages):
                 tab.move(x + w * share, y + h / 2)
                 tab.evaluate("new Promise(done => setTimeout(done, 200))")
                 values = tab.evaluate(CURSORS)
-                self.assertEqual([len(v) for v in values], [2, 2, 1, 1])
+                self.assertEqual([len(v) for v in values], [2, 2, 1, 1, 1])
                 self.assertTrue(all(text for chart in values for text in chart), values)
                 marks = tab.evaluate(MARKS)
                 # The latency has a value only where something was committed.
