@@ -14,6 +14,10 @@
 namespace wavetank::tuning {
 namespace {
 
+/// Fewer failures leave out the end of the checkpoint cycle, where they cost most.
+constexpr uint64_t kFailuresForLimit = 9;
+constexpr size_t kRunsForLatencyLimit = 12;
+
 /// The 97.5th percentile of Student's distribution; beyond the table, within 0.01.
 double student_975(size_t freedom) {
   constexpr double kFirst[] = {12.706, 4.303, 3.182, 2.776};
@@ -60,6 +64,11 @@ Estimate estimate_metric(const MetricKind& kind, const MetricInputs& inputs) {
 
 }  // namespace
 
+size_t fault_free_runs_needed(const Limit& limit, const Sample& sample) {
+  const bool on_latency = (limit.needs() & (kNeedsOutput | kNeedsFailures)) == kNeedsOutput;
+  return on_latency && longest_window(sample.scenario()) > 0_s ? kRunsForLatencyLimit : 0;
+}
+
 LimitCheck check_limit(const Limit& limit, const Sample& sample) {
   const Values values = sample.values();
   const double margin = limit.margin(values);
@@ -68,11 +77,17 @@ LimitCheck check_limit(const Limit& limit, const Sample& sample) {
   const Expression& measured = limit.smaller().constant() ? limit.larger() : limit.smaller();
   check.reason = in_words(measured.unit(), measured.evaluate(values));
   check.kind = margin > 0 ? LimitCheck::Kind::kMet : LimitCheck::Kind::kBroken;
-  const std::optional<Limit::QuantileBound> bound = limit.quantile_bound();
-  if (!bound || margin <= 0) return check;
-  const auto over = std::ranges::count_if(sample.figures.failures,
-                                          [&](const RunFigures& run) { return run.recovery >= bound->seconds; });
-  const uint64_t needed = scenarios::sample_needed(metric_kinds()[bound->metric].percent, static_cast<uint64_t>(over));
+  if (margin <= 0) return check;
+  if (const size_t runs = fault_free_runs_needed(limit, sample); sample.fault_free.size() < runs) {
+    check.kind = LimitCheck::Kind::kUndecided;
+    check.reason += fmt::format("; have {} fault-free runs, need {}", sample.fault_free.size(), runs);
+  }
+  uint64_t needed = (limit.needs() & kNeedsFailures) != 0 ? kFailuresForLimit : 0;
+  if (const std::optional<Limit::QuantileBound> bound = limit.quantile_bound()) {
+    const auto over = std::ranges::count_if(sample.figures.failures,
+                                            [&](const RunFigures& run) { return run.recovery >= bound->seconds; });
+    needed = scenarios::sample_needed(metric_kinds()[bound->metric].percent, static_cast<uint64_t>(over));
+  }
   if (needed <= check.have) return check;
   check.kind = LimitCheck::Kind::kUndecided;
   check.needed = needed;

@@ -6,7 +6,9 @@
 
 namespace wavetank::tuning {
 
-/// A limit on a recovery quantile is met only with 95 % confidence; any other is judged by the measured value.
+/// Latency depends on the offset between window ends and commits, of which a run shows only one.
+size_t fault_free_runs_needed(const Limit& limit, const Sample& sample);
+/// A limit that the measured value meets is undecided until the sample has enough runs.
 LimitCheck check_limit(const Limit& limit, const Sample& sample);
 
 /// Why the sample must not be recommended whatever the limits are, as a phrase; "" if it may.

@@ -26,7 +26,6 @@ constexpr double kFirstRoundShare = 0.5;
 constexpr double kWalkMargin = 0.1;
 /// PlainRun::work for each second of `--budget`. A slow core does nearly twice as much.
 constexpr double kWorkPerSecond = 180e3;
-constexpr size_t kLatencyRuns = 12;
 /// Beyond every seed of the rounds.
 constexpr uint64_t kConfirmationSeeds = 100;
 
@@ -201,18 +200,13 @@ bool Race::confirm(size_t place) {
   if (!measure(pair, 1)) return true;
   if (is_eligible(plan_, fresh) && affordable(pair, 3, 1)) measure(pair, 3);
   if (is_eligible(plan_, fresh) && affordable(pair, 9, 0.8)) measure(pair, 9);
-  // Latency depends on the offset between window ends and commits, of which a run shows only one.
-  const auto on_latency = [](const Limit& limit) {
-    return (limit.needs() & (kNeedsOutput | kNeedsFailures)) == kNeedsOutput;
-  };
-  if (is_eligible(plan_, fresh) && longest_window(plan_.base) > 0_s && std::ranges::any_of(plan_.limits, on_latency)) {
-    sampler_.begin("confirming the limits on latency", 1);
-    sampler_.add_fault_free({&fresh}, kLatencyRuns);
-  }
+  sampler_.begin("confirming the limits", 1);
+  for (const Limit& limit : plan_.limits)
+    if (is_eligible(plan_, fresh)) sampler_.add_fault_free({&fresh}, fault_free_runs_needed(limit, fresh));
   while (is_eligible(plan_, fresh)) {
     uint64_t needed = 0;
     for (const Limit& limit : plan_.limits) needed = std::max(needed, check_limit(limit, fresh).needed);
-    if (needed == 0 || !affordable({&fresh}, needed, 1) || !measure({&fresh}, needed)) break;
+    if (needed == 0 || !affordable({&fresh}, needed, 1) || !sampler_.add_failures({&fresh}, needed)) break;
   }
   current_ = *pair.back();
   const bool confirmed = is_eligible(plan_, fresh);

@@ -92,6 +92,10 @@ void note_runs(const Sample& sample, std::vector<std::string>& notes) {
       if (std::ranges::count(notes, difference.text) == 0) notes.push_back(difference.text);
     if (run->result.accounting) late = std::max(late, run->result.accounting->late);
   }
+  if (sample.failures.size() == 1)
+    notes.emplace_back(
+        "The figures rest on one failure in the middle of the checkpoint or commit cycle. Raise --budget or --runs to "
+        "see the worst case.");
   if (late > 0)
     notes.push_back(fmt::format(
         "The recommended setting drops up to {} late records in a run. To rule that out, add --set expect.late=0.",

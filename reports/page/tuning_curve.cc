@@ -91,7 +91,7 @@ void write_curve(Html& html, const Tuning& tuning) {
   const bool far_apart = least > 0 && most > 12 * least;
   if (far_apart) most = std::min(most, 100 * least);
   const Scale x(low, high, tuning.parameters[0].logarithmic && low > 0);
-  const Scale y = far_apart ? Scale(0.9 * std::min(lowest, least), most * 1.1, true) : Scale(0, most, false);
+  const Scale y = far_apart ? Scale(0.9 * std::min(lowest, least), most * 1.1, true) : Scale(0, most * 1.05, false);
   html.element("p", {{"class", "axis-name"}},
                fmt::format("{} by {}, with 95 % confidence intervals{}", tuning.objective, tuning.parameters[0].key,
                            far_apart ? " (logarithmic scale)" : ""));

@@ -164,6 +164,7 @@ class Tune(unittest.TestCase):
         done, tuning = self.tune(WINDOWED_JOB, f"{INTERVAL}=2s,40s", runs=6, options=options)
         short, long = tuning["candidates"]
         self.assertEqual(self.chosen(tuning), short)
+        self.assertEqual(done.returncode, 6, "one failure does not decide a limit")
         self.assertEqual(long["limits"][0]["kind"], "broken")
         self.assertAlmostEqual(metric(long, "output_gap.fault_free"), 40, delta=2)
         self.assertAlmostEqual(metric(short, "output_gap.fault_free"), 6, delta=1.5)

@@ -120,7 +120,8 @@ ResourceEffect effect_of(const SetupSample& sample) {
 }
 
 /// The largest relative improvement from `unchanged` to `relieved`, and a phrase for it.
-std::pair<double, std::string> improvement(const SetupSample& unchanged, const SetupSample& relieved) {
+std::pair<double, std::string> improvement(const SetupSample& unchanged, const SetupSample& relieved,
+                                           bool only_latency) {
   if (unchanged.throughput() < 1)
     return {1 - unchanged.throughput() / relieved.throughput(),
             fmt::format("the job processes {:.0f} % of its input instead of {:.0f} %", 100 * relieved.throughput(),
@@ -138,14 +139,14 @@ std::pair<double, std::string> improvement(const SetupSample& unchanged, const S
   };
   const size_t recovery = metric_place("recovery_time.mean");
   const size_t latency = metric_place("latency.p99");
-  consider("the mean recovery time", recovery, saved(recovery));
+  if (!only_latency) consider("the mean recovery time", recovery, saved(recovery));
   // Latency also moves with the phase between windows and checkpoints, so only what checkpoints explain counts.
   consider("the p99 latency", latency, std::min(saved(latency), 2 * saved(metric_place("checkpoint_duration.p50"))));
   return best;
 }
 
 /// Without effects if the budget ends.
-Bottleneck bottleneck_at(SetupBench& bench, const SetupSample& sample, double load) {
+Bottleneck bottleneck_at(SetupBench& bench, const SetupSample& sample, double load, bool only_latency) {
   SetupSample& unchanged = bench.variant_of(sample, [load](scenarios::Scenario& scenario) {
     scale_load(scenario, load);
     // With overlapping failures, any small change can have a large effect.
@@ -161,7 +162,7 @@ Bottleneck bottleneck_at(SetupBench& bench, const SetupSample& sample, double lo
     SetupSample& relieved = bench.variant_of(unchanged, resource.relieve);
     if (!bench.measure(relieved, unchanged.failures.size())) return {};
     ResourceEffect effect = effect_of(relieved);
-    const auto [gain, phrase] = improvement(unchanged, relieved);
+    const auto [gain, phrase] = improvement(unchanged, relieved, only_latency);
     effect.resource = resource.name;
     effect.change = resource.change;
     effect.gain = gain;
@@ -218,12 +219,12 @@ LoadLimit find_load_limit(SetupBench& bench, const SetupSample& sample, std::spa
   return limit;
 }
 
-Bottleneck find_bottleneck(SetupBench& bench, const SetupSample& sample, const LoadLimit& load) {
-  Bottleneck found = bottleneck_at(bench, sample, 1);
+Bottleneck find_bottleneck(SetupBench& bench, const SetupSample& sample, const LoadLimit& load, bool only_latency) {
+  Bottleneck found = bottleneck_at(bench, sample, 1, only_latency);
   if (!found.resource.empty() || found.effects.empty()) return found;
   found.sentence = "None at this load: doubling any resource gains less than 10 %.";
   if (!load.missed_at || *load.missed_at <= found.rate) return found;
-  Bottleneck higher = bottleneck_at(bench, sample, *load.missed_at / found.rate);
+  Bottleneck higher = bottleneck_at(bench, sample, *load.missed_at / found.rate, only_latency);
   if (higher.resource.empty()) return found;
   higher.sentence =
       fmt::format("None at the scenario's load, where doubling any resource gains less than 10 %. At {} it is {}",

@@ -14,6 +14,7 @@ LoadLimit find_load_limit(SetupBench& bench, const SetupSample& sample, std::spa
 
 /// Doubles each resource in turn and compares recovery time, latency and throughput. If none matters at the scenario's
 /// input rate, does the same at the rate at which the limits are first missed. Empty if the budget ends.
-Bottleneck find_bottleneck(SetupBench& bench, const SetupSample& sample, const LoadLimit& load);
+/// `only_latency` is for a setup that misses a limit without failures, which no faster recovery would fix.
+Bottleneck find_bottleneck(SetupBench& bench, const SetupSample& sample, const LoadLimit& load, bool only_latency);
 
 }  // namespace wavetank::tuning

@@ -227,7 +227,8 @@ class Sizer {
     enter(kLoadStage);
     sizing_.load = find_load_limit(bench_, chosen, plan_.limits, sizing_.recommended.has_value());
     enter(kBottleneckStage);
-    sizing_.bottleneck = find_bottleneck(bench_, chosen, sizing_.load);
+    sizing_.bottleneck =
+        find_bottleneck(bench_, chosen, sizing_.load, chosen.score(plan_.limits).tier == SetupScore::kMissedFaultFree);
   }
 
   void add_notes() {
