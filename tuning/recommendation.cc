@@ -37,14 +37,13 @@ std::string change_of(const TunePlan& plan, const Candidate& candidate) {
   return "Set " + (plan.parameters.size() == 1 ? choice_of(plan, candidate).front() : label_of(plan, candidate));
 }
 
-/// "output stalls for up to 51 s, the job catches up in 21 s on average, and normal p99 latency is 17 s".
+/// "output stalls for 51 s on average, the job catches up in 21 s, and …".
 std::string cost_clause(const Tuning& tuning, const Candidate& candidate) {
-  const bool several = candidate.failures > 1;
+  const char* const mean = candidate.failures > 1 ? " on average" : "";
   std::vector<std::string> parts;
   if (find_metric(candidate, "output_gap") != nullptr)
-    parts.push_back((several ? "output stalls for up to " : "output stalls for ") + time_of(candidate, "output_gap"));
-  parts.push_back(fmt::format("the job catches up in {}{}", time_of(candidate, "recovery_time.mean"),
-                              several ? " on average" : ""));
+    parts.push_back(fmt::format("output stalls for {}{}", time_of(candidate, "output_gap.mean"), mean));
+  parts.push_back("the job catches up in " + time_of(candidate, "recovery_time.mean"));
   if (tuning.objective == "capacity_lost")
     parts.push_back(fmt::format("checkpoints and failures take {} of its capacity",
                                 in_words(Unit::kShare, candidate.objective.value)));

@@ -168,8 +168,7 @@ TuneOutcome tune(const TunePlan& plan, const TuneOptions& options, TuneObserver&
   if (tuning.interrupted)
     tuning.notes.emplace_back("Interrupted: the results are partial.");
   else if (tuning.budget_spent)
-    tuning.notes.emplace_back(
-        "The budget ran out. Raise --budget or --runs, or add --set scale=auto for cheaper runs.");
+    tuning.notes.emplace_back("The budget ran out. Raise --budget or --runs for more runs.");
   return {std::move(tuning), race.samples()};
 }
 
