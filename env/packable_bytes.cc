@@ -21,7 +21,27 @@ uint64_t load_word(const std::byte* place) {
 }
 void store_word(std::byte* place, uint64_t word) { std::memcpy(place, &word, kWordBytes); }
 
-/// The rows end with the bytes. Whatever is before them is stored as it is.
+/// For each eight bytes a mask, then those that are not 0. Both functions return the end of the sparse form.
+std::byte* store_sparse(std::byte* out, std::span<const std::byte> bytes) {
+  std::byte* mask = out;
+  for (size_t i = 0; i < bytes.size(); ++i) {
+    if (i % 8 == 0) *(mask = out++) = std::byte{0};
+    if (bytes[i] == std::byte{0}) continue;
+    *mask |= std::byte{1} << i % 8;
+    *out++ = bytes[i];
+  }
+  return out;
+}
+const std::byte* load_sparse(const std::byte* in, std::span<std::byte> bytes) {
+  unsigned mask = 0;
+  for (size_t i = 0; i < bytes.size(); ++i, mask >>= 1) {
+    if (i % 8 == 0) mask = std::to_integer<unsigned>(*in++);
+    bytes[i] = (mask & 1) != 0 ? *in++ : std::byte{0};
+  }
+  return in;
+}
+
+/// The rows end with the bytes. Whatever is before them is the head.
 struct PackedShape {
   PackedShape(size_t size, RowLayout layout)
       : row_bytes(layout.columns * kWordBytes),
@@ -34,13 +54,14 @@ struct PackedShape {
   size_t head_bytes;
 };
 
-/// For each column: its minimum, a number of bits, and each value's distance from the minimum in so many bits. A word
-/// of padding follows, so that any value can be read with one load. Returns `plain` if that is no longer.
+/// The head, then for each column: its minimum, a number of bits, and each value's distance from the minimum in so many
+/// bits. A word of padding follows, so that any value can be read with one load. Returns `plain` if that is no longer.
 Bytes pack_rows(const Bytes& plain, RowLayout layout) {
   const PackedShape shape(plain.size(), layout);
-  if (shape.rows == 0) return plain;
-  BytesBuilder buffer(plain.size() + layout.columns * (kWordBytes + 1) + kWordBytes);
-  std::byte* out = std::copy_n(plain.data(), shape.head_bytes, buffer.data());
+  constexpr size_t kFewestRows = 4;  // fewer save too little for the time
+  if (shape.rows < kFewestRows) return plain;
+  BytesBuilder buffer(plain.size() + shape.head_bytes / 8 + 1 + layout.columns * (kWordBytes + 2) + kWordBytes);
+  std::byte* out = store_sparse(buffer.data(), plain.span().first(shape.head_bytes));
   for (size_t column = 0; column < layout.columns; ++column) {
     const auto value = [&, data = plain.data()](size_t row) {
       const uint64_t word = load_word(data + shape.place(row, column));
@@ -55,9 +76,8 @@ Bytes pack_rows(const Bytes& plain, RowLayout layout) {
     const auto base = static_cast<uint64_t>(least);
     auto bits = static_cast<unsigned>(std::bit_width(static_cast<uint64_t>(most) - base));
     if (bits > 56) bits = 64;
-    store_word(out, base);
-    out[kWordBytes] = static_cast<std::byte>(bits);
-    out += kWordBytes + 1;
+    out = store_sparse(out, std::as_bytes(std::span(&base, 1)));
+    *out++ = static_cast<std::byte>(bits);
     for (size_t row = 0, bit = 0; row < shape.rows; ++row, bit += bits) {
       const uint64_t before = bit % 8 == 0 ? 0 : std::to_integer<uint64_t>(out[bit / 8]);
       store_word(out + bit / 8, before | (value(row) - base) << (bit % 8));
@@ -113,14 +133,12 @@ Bytes PackableBytes::unpack() const {
   const PackedShape shape(size(), layout);
   BytesBuilder builder(size());
   std::byte* const out = builder.extend(size());
-  const std::byte* in = shared_->stored.data();
-  std::memcpy(out, in, shape.head_bytes);
-  in += shape.head_bytes;
+  const std::byte* in = load_sparse(shared_->stored.data(), {out, shape.head_bytes});
   for (size_t column = 0; column < layout.columns; ++column) {
-    const uint64_t base = load_word(in);
-    const auto bits = std::to_integer<unsigned>(in[kWordBytes]);
+    uint64_t base = 0;
+    in = load_sparse(in, std::as_writable_bytes(std::span(&base, 1)));
+    const auto bits = std::to_integer<unsigned>(*in++);
     const uint64_t mask = bits == 64 ? ~uint64_t{0} : (uint64_t{1} << bits) - 1;
-    in += kWordBytes + 1;
     for (size_t row = 0, bit = 0; row < shape.rows; ++row, bit += bits) {
       const uint64_t value = base + (load_word(in + bit / 8) >> (bit % 8) & mask);
       store_word(out + shape.place(row, column), column == layout.hashed_column ? mix64(value) : value);

@@ -25,10 +25,20 @@ void draw_latency(Link& link, uint32_t number) {
 
 }  // namespace
 
+void ActorSet::add(ActorId actor) {
+  const uint32_t number = actor / 64;
+  auto word = !known.empty() && known.back().first == number
+                  ? known.end() - 1
+                  : std::ranges::lower_bound(known, std::pair(number, uint64_t{0}));
+  if (word == known.end() || word->first != number) word = known.emplace(word, number, 0);
+  const uint64_t bit = uint64_t{1} << actor % 64;
+  if ((word->second & bit) == 0) in_order.push_back(actor);
+  word->second |= bit;
+}
+
 void Link::add_other_talker(End end, ActorId actor) {
-  std::unique_ptr<std::vector<ActorId>>& actors = other_talkers[end];
-  if (!actors) actors = std::make_unique<std::vector<ActorId>>();
-  if (std::ranges::find(*actors, actor) == actors->end()) actors->push_back(actor);
+  if (!other_talkers[end]) other_talkers[end] = std::make_unique<ActorSet>();
+  other_talkers[end]->add(actor);
 }
 
 Network::Network(Kernel& kernel, const NodeTable& nodes, const WorldOptions& options)

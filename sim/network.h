@@ -43,6 +43,14 @@ struct NodeTable {
   bool runs(NodeId node) const { return status[node].state != NodeState::kDown; }
 };
 
+/// Actors in the order in which they were added. A node that spawns one for each task has very many.
+struct ActorSet {
+  void add(ActorId actor);
+
+  std::vector<ActorId> in_order;
+  std::vector<std::pair<uint32_t, uint64_t>> known;  ///< a sparse bitmap: (id / 64, bits), ascending
+};
+
 /// A directed link between two nodes, made when first used. What every message touches comes first.
 struct alignas(64) Link {
   /// How the link behaves, with the bandwidth as a time per byte in units of 2^-32 ns.
@@ -78,7 +86,7 @@ struct alignas(64) Link {
   void for_each_talker(End end, const Visit& visit) const {
     for (uint32_t left = few_talkers[end]; left != 0; left &= left - 1)
       visit(static_cast<ActorId>(std::countr_zero(left)));
-    if (other_talkers[end]) std::ranges::for_each(*other_talkers[end], visit);
+    if (other_talkers[end]) std::ranges::for_each(other_talkers[end]->in_order, visit);
   }
   static constexpr ActorId kFewActors = 32;
 
@@ -98,7 +106,7 @@ struct alignas(64) Link {
   NodeId from = kNoNode;
   NodeId to = kNoNode;
 
-  std::array<std::unique_ptr<std::vector<ActorId>>, 2> other_talkers;
+  std::array<std::unique_ptr<ActorSet>, 2> other_talkers;
   std::unique_ptr<Stream> stream;
   std::vector<MessageRule*> rules;
 };

@@ -151,13 +151,12 @@ void Network::reset_connection(NodeId a, NodeId b) {
 }
 
 void Network::send_hints(NodeId receiver, NodeId peer, uint32_t died, Duration delay, HintOf what) {
-  std::vector<ActorId> actors{kRoleActor};
-  const auto add = [&](ActorId actor) {
-    if (std::find(actors.begin(), actors.end(), actor) == actors.end()) actors.push_back(actor);
-  };
+  ActorSet actors;
+  const auto add = [&](ActorId actor) { actors.add(actor); };
+  add(kRoleActor);
   if (const Link* there = find_link(receiver, peer)) there->for_each_talker(Link::kSpeakers, add);
   if (const Link* back = find_link(peer, receiver)) back->for_each_talker(Link::kListeners, add);
-  for (ActorId actor : actors) {
+  for (ActorId actor : actors.in_order) {
     const uint32_t slot = kernel_.pool.take(Wakeup::Kind::kHint);
     kernel_.pool[slot].hint = {{receiver, actor}, nodes_.status[receiver].incarnation, peer, died};
     if (what == HintOf::kConnection) kernel_.pool[slot].flags |= Wakeup::kDisconnected;

@@ -84,7 +84,8 @@ bool BatchPlanner::finished() const {
 }
 
 Time BatchPlanner::next_trigger(Time fired, Time now, bool ran_batch) const {
-  const Time earliest = ran_batch ? now : now + config_.polling_delay;
+  Time earliest = ran_batch ? now : now + config_.polling_delay;
+  if (config_.preload && now < config_.preload->end) earliest = std::max(earliest, fired + config_.preload->pace);
   if (config_.trigger == 0_s) return earliest;
   return std::max(earliest, Time{(fired.ns / config_.trigger.ns + 1) * config_.trigger.ns});
 }

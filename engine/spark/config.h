@@ -31,6 +31,8 @@ struct ShuffleConfig {
 struct Preload {
   Time batch;     ///< when all earlier input is in the log; sooner, the fastest partition would make the others late
   Time snapshot;  ///< the first round of maintenance, which snapshots every unit
+  Time end = {};  ///< until then batches begin at least `pace` apart, so that they leave the usual number of deltas
+  Duration pace = {};
 };
 
 struct Config {

@@ -101,7 +101,9 @@ void Scheduler::launch_stage(uint32_t index, Time now, std::vector<Placement>& o
     unit.ready = Time::never();
     running_.emplace(++tasks_, Running{number, node, stage_runs_[index].failures});
     Placement& placement = out.emplace_back(Placement{node, tasks_, number, unit.attempts++, {}});
-    for (const MapOutput& input : stages_.inputs_of(number)) placement.locations.push_back(units_[input.unit].output);
+    const std::vector<MapOutput> inputs = stages_.inputs_of(number);
+    placement.locations.reserve(inputs.size());
+    for (const MapOutput& input : inputs) placement.locations.push_back(units_[input.unit].output);
   }
 }
 

@@ -40,11 +40,11 @@ const Bytes* ShuffleFiles::find(uint64_t batch, MapOutput output, uint32_t unit)
 }
 
 Message ShuffleFiles::serve(const FetchBlocks& request) const {
-  const std::vector<MapOutput> inputs = application_.stages.inputs_of(request.unit);
   FetchedBlocks reply{.attempt = request.attempt};
+  reply.sizes.reserve(request.inputs.size());
   BytesBuilder all;
   for (const uint32_t input : request.inputs) {
-    const Bytes* block = find(request.batch, inputs[input], request.unit);
+    const Bytes* block = find(request.batch, application_.stages.input_of(request.unit, input), request.unit);
     if (block == nullptr) return make_message(FetchedBlocks{.found = false});
     reply.sizes.push_back(block->size());
     if (!block->empty()) all.append(block->data(), block->size());
@@ -59,12 +59,15 @@ ShuffleFetcher::ShuffleFetcher(Env& env, const Application& application, const L
     : env_(env), config_(application.config), task_(task), blocks_(task.locations.size()) {
   const std::vector<MapOutput> inputs = application.stages.inputs_of(task.unit);
   for (uint32_t i = 0; i < inputs.size(); ++i) {
-    if (task.locations[i] != env.self().node)
-      pending_[task.locations[i]].inputs.push_back(i);
-    else if (const Bytes* block = local.find(task.batch, inputs[i], task.unit))
+    if (task.locations[i] != env.self().node) {
+      std::vector<uint32_t>& wanted = pending_[task.locations[i]].inputs;
+      wanted.reserve(2 * inputs.size() / application.workers.size());
+      wanted.push_back(i);
+    } else if (const Bytes* block = local.find(task.batch, inputs[i], task.unit)) {
       blocks_[i] = *block;
-    else
+    } else {
       failed_ = env.self().node;
+    }
   }
 }
 

@@ -43,6 +43,11 @@ void add_vertex(const engine::VertexSpec& vertex, const engine::Plan& plan, Stag
   stages.input_partitions += topic.partitions;
 }
 
+/// That one task fetches.
+uint32_t blocks_of(const Stages& stages, uint32_t shuffle) {
+  return stages.shuffles[shuffle].one_to_one ? 1 : stages.all[stages.shuffles[shuffle].from].partitions;
+}
+
 }  // namespace
 
 bool needs_watermark(const engine::VertexSpec& vertex) {
@@ -67,6 +72,9 @@ const engine::VertexSpec& Stages::vertex(uint32_t number) const {
 
 std::vector<MapOutput> Stages::inputs_of(uint32_t unit) const {
   std::vector<MapOutput> inputs;
+  size_t count = 0;
+  for (const uint32_t shuffle : of(unit).inputs) count += blocks_of(*this, shuffle);
+  inputs.reserve(count);
   for (const uint32_t shuffle : of(unit).inputs) {
     const Stage& from = all[shuffles[shuffle].from];
     if (shuffles[shuffle].one_to_one)
@@ -75,6 +83,16 @@ std::vector<MapOutput> Stages::inputs_of(uint32_t unit) const {
       for (uint32_t p = 0; p < from.partitions; ++p) inputs.push_back({shuffle, from.first_unit + p});
   }
   return inputs;
+}
+
+MapOutput Stages::input_of(uint32_t unit, uint32_t index) const {
+  for (const uint32_t shuffle : of(unit).inputs) {
+    if (index < blocks_of(*this, shuffle))
+      return {shuffle,
+              all[shuffles[shuffle].from].first_unit + (shuffles[shuffle].one_to_one ? partition_of(unit) : index)};
+    index -= blocks_of(*this, shuffle);
+  }
+  CHECK(false, "unit {} has too few inputs", unit);
 }
 
 Stages make_stages(const engine::JobSpec& job, uint32_t shuffle_partitions) {

@@ -72,6 +72,7 @@ struct Stages {
   const engine::VertexSpec& vertex(uint32_t number) const;
   /// What a unit fetches, in the order in which it processes the blocks.
   std::vector<MapOutput> inputs_of(uint32_t unit) const;
+  MapOutput input_of(uint32_t unit, uint32_t index) const;
 };
 
 /// Whether the watermark decides what a vertex emits.

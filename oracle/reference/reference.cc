@@ -30,6 +30,12 @@ bool takes_slices(const VertexSpec& vertex) {
   return !type.keyed && type.make != nullptr;
 }
 
+/// The first rows are often all, and then need no spare capacity.
+void add_folded(Batch rows, Records& out) {
+  if (out.empty()) out.reserve(rows.size());
+  engine::append_folded(rows, out);
+}
+
 Batch rows_of(const InputPartition& partition, Rows& buffer) {
   return partition.load ? partition.load(buffer) : partition.records;
 }
@@ -52,7 +58,7 @@ class Evaluation {
         continue;
       }
       Records& rows = output_.sinks[vertex.name];
-      read_input(vertex, [&](const Part& part) { engine::append_folded(part.rows, rows); });
+      read_input(vertex, [&](const Part& part) { add_folded(part.rows, rows); });
       std::sort(rows.begin(), rows.end(), [](const Record& a, const Record& b) {
         if (a.key != b.key) return a.key < b.key;
         return a.time_ns != b.time_ns ? a.time_ns < b.time_ns : by_content(a, b);
@@ -63,7 +69,7 @@ class Evaluation {
     }
     for (auto& [name, results] : results_)
       if (!traces() && engine::window_length(vertex(name)) > 0_s)
-        engine::append_folded(results.front(), output_.windows.rows[name]);
+        add_folded(results.front(), output_.windows.rows[name]);
     return std::move(output_);
   }
 

@@ -42,15 +42,22 @@ class ProtocolCheck : public Invariant {
 
  protected:
   template <class... Values>
-  void expect(bool condition, const Event& event, fmt::format_string<Values...> problem, Values&&... values) {
+  void expect(bool condition, const Event& event, fmt::string_view problem, const Values&... values) {
     if (condition) return check_.pass();
-    check_.expect(false, event.at, fmt::format(problem, std::forward<Values>(values)...));
+    check_.expect(false, event.at, fmt::format(fmt::runtime(problem), shown(values)...));
   }
-  std::string name(int64_t unit) const { return stages_.name_of(static_cast<uint32_t>(unit)); }
+  /// Formatted only for a violation.
+  struct UnitName {
+    int64_t unit;
+  };
+  static UnitName name(int64_t unit) { return {unit}; }
   const Stages& stages() const { return stages_; }
   DurableFiles& files() { return files_; }
 
  private:
+  std::string shown(UnitName of) const { return stages_.name_of(static_cast<uint32_t>(of.unit)); }
+  static int64_t shown(int64_t number) { return number; }
+
   const Stages& stages_;
   DurableFiles files_;
   Checker check_;
@@ -61,7 +68,7 @@ class OffsetLogCheck final : public ProtocolCheck {
   using ProtocolCheck::ProtocolCheck;
 
   void observe(const Event& event) override {
-    files().observe(event);
+    if (DurableFiles::file_of(event).kind == FileKind::kOffsets) files().observe(event);
     if (!kRangeRead.matches(event)) return;
     const auto [batch, unit, from, to, rows] = event.values;
     expect(files().has({0, FileKind::kOffsets, static_cast<uint64_t>(batch)}), event,

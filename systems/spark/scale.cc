@@ -22,7 +22,11 @@ constexpr double kFewestRecordsPerBatch = 2;
 /// A batch waits for its slowest task, so one record may take only this share of the interval, or of a second.
 constexpr double kLongestRecordShare = 0.05;
 /// CPU time of the simulation, in seconds.
-constexpr double kCostOfTask = 20e-6;
+constexpr double kCostOfTask = 40e-6;
+constexpr double kCostOfLiveRecord = 80e-6;
+/// Each batch fingerprints all state. This is for a record of the history, in a run of some minutes with a batch a
+/// second.
+constexpr double kCostOfFingerprints = 0.5e-6;
 
 Duration batch_interval(const Config& config) {
   return std::max({config.trigger, config.batch_overhead, config.polling_delay});
@@ -43,6 +47,21 @@ Duration snapshot_cycle(const Config& config) {
 
 Duration shortest_warm_up(const Config& config) { return preload_of(config).snapshot - Time{} + kTimeForState; }
 
+int64_t waves_of(const Stage& stage, const pipeline::WorkersSpec& workers) {
+  return (stage.partitions - 1) / (int64_t{workers.count} * workers.cores) + 1;
+}
+
+/// An estimate. Each wave of tasks, the offset request and the commit wait for the slowest of many round trips.
+Duration usual_batch_time(const scenarios::Scenario& derived, const Config& config) {
+  const Duration round_trip = derived.cluster.network.latency.quantile(UINT64_MAX / 100 * 99) * 2;
+  Duration fixed = config.batch_overhead + round_trip * 2;
+  for (const Stage& stage : make_stages(pipeline::job_of(derived), config.shuffle.partitions).all)
+    fixed += (Duration{config.task_overhead.ps / 1000} + round_trip) *
+             waves_of(stage, pipeline::machines_of(derived).workers);
+  const double busy = stage_busy_share(derived, config, pipeline::real_rates(derived, pipeline::sketch_scale(derived)));
+  return std::min(pipeline::of_seconds(seconds_in(fixed) / std::max(1 - busy, 0.1)), kTimeForState / 2);
+}
+
 }  // namespace
 
 pipeline::ScaleRules scale_rules_of(const pipeline::PipelineSystem& system, const Config& config) {
@@ -56,7 +75,9 @@ pipeline::ScaleRules scale_rules_of(const pipeline::PipelineSystem& system, cons
 
   pipeline::ScaleRules rules{.warm_up = shortest_warm_up(config) + snapshot_cycle(config),
                              .commit_interval = batch_interval(config),
+                             .live_record_cost = kCostOfLiveRecord,
                              .idle_cost = stages.units * kCostOfTask / interval};
+  rules.history_record_cost += kCostOfFingerprints / interval;
   const auto limit = [&](double weight, const char* key) {
     if (weight >= rules.largest_weight) return;
     rules.largest_weight = static_cast<uint32_t>(std::max(weight, 1.0));
@@ -87,17 +108,18 @@ double stage_busy_share(const scenarios::Scenario& scenario, const Config& confi
       if (cost == 0 && stage.vertices[i].kind == engine::VertexKind::kOperator) ++operators;
     }
     const double cores = (own + rates[stage.numbers.front()] * std::max(operators, own == 0 ? 1.0 : 0.0) * each) / 1e12;
-    const uint64_t waves = (stage.partitions - 1) / (uint64_t{workers.count} * workers.cores) + 1;
-    share += cores / stage.partitions * static_cast<double>(waves) / speed;
+    share += cores / stage.partitions * static_cast<double>(waves_of(stage, workers)) / speed;
   }
   return share;
 }
 
-Duration plan_warm_up(Config& config, uint64_t seed) {
-  config.preload = preload_of(config);
+Duration plan_warm_up(const scenarios::Scenario& derived, Config& config, uint64_t seed) {
   const auto cycle = static_cast<uint64_t>(snapshot_cycle(config).ns);
-  return shortest_warm_up(config) +
-         Duration{static_cast<int64_t>(Random::scale(Random(seed).child("warm-up").next(), cycle))};
+  const Duration phase{static_cast<int64_t>(Random::scale(Random(seed).child("warm-up").next(), cycle))};
+  Preload& preload = config.preload.emplace(preload_of(config));
+  preload.end = Time{} + shortest_warm_up(config) + phase;
+  preload.pace = usual_batch_time(derived, config);
+  return preload.end - Time{};
 }
 
 }  // namespace wavetank::spark

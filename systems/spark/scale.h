@@ -14,6 +14,6 @@ pipeline::ScaleRules scale_rules_of(const pipeline::PipelineSystem& system, cons
 double stage_busy_share(const scenarios::Scenario& scenario, const Config& config, std::span<const double> rates);
 
 /// Sets `config.preload`, and returns a warm-up that ends at the seed's phase of the triggers and snapshots.
-Duration plan_warm_up(Config& config, uint64_t seed);
+Duration plan_warm_up(const scenarios::Scenario& derived, Config& config, uint64_t seed);
 
 }  // namespace wavetank::spark

@@ -178,7 +178,7 @@ class SparkSystem final : public pipeline::StreamSystem, public pipeline::Tunabl
     return stage_busy_share(scenario, config_, rates);
   }
   void apply_scale(scenarios::Scenario& scenario, uint64_t seed) override {
-    if (pipeline.derived->warm) scenario.warm_up = plan_warm_up(config_, seed);
+    if (pipeline.derived->warm) scenario.warm_up = plan_warm_up(scenario, config_, seed);
   }
 
   std::vector<std::string> tuning_parameters() const override { return {"spark.trigger=0s,1s,2s,5s,10s,30s"}; }

@@ -16,7 +16,7 @@ LONG_SECONDS, MOST_MEGABYTES = 3000, 250
 # A scenario of the catalogue, and a duration in seconds at which starting the program is a small part of the cost.
 SYSTEMS = {
     "barrier": ("smoke", 120),
-    "flink": ("flink-local-recovery", 300),
+    "flink": ("flink-local-recovery", 200),
     "kafka-streams": ("streams-instance-killed", 120),
     "kafka-consumer": ("consumer-static-membership", 200),
     "spark": ("spark-executor-killed", 200),

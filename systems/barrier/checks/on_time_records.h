@@ -2,9 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <optional>
-#include <vector>
 
 #include "systems/barrier/invariants/inputs.h"
 #include "systems/pipeline/run/deployment.h"
@@ -24,7 +24,7 @@ class OnTimeRecords {
 
  private:
   /// Its records on time that no later one of them is earlier than: ascending by offset and by time.
-  using Partition = std::vector<LoggedRecord>;
+  using Partition = std::deque<LoggedRecord>;
   Partition read(engine::PartitionId id) const;
 
   const pipeline::Deployment& deployment_;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -62,14 +63,14 @@ class CheckpointLiveness final : public Invariant {
         break;
       case EventKind::kIngestAcknowledged: {
         const auto [topic, partition, records] = engine::read<engine::events::IngestAcknowledged>(event);
-        note = {event.at, What::kArrived, {topic, partition}, records};
+        note = {event.at, What::kArrived, {topic, partition}, false, records};
         break;
       }
       case EventKind::kSourceProgress: {
         // A worker that wakes as a zombie tells what its old sources had read.
         if (!tasks_.has(engine::task_of(event), event.attempt)) return;
         const auto read = engine::read<engine::events::SourceProgress>(event);
-        note = {event.at, What::kRead, {read.topic, read.partition}, read.offset};
+        note = {event.at, What::kRead, {read.topic, read.partition}, false, read.offset};
         sources_.insert(read.task);
         break;
       }
@@ -82,7 +83,9 @@ class CheckpointLiveness final : public Invariant {
       default:
         return;
     }
-    notes_.push_back(note);
+    // Events are nearly in the order of their times.
+    const bool latest = notes_.empty() || notes_.back().at <= note.at;
+    notes_.insert(latest ? notes_.end() : std::ranges::upper_bound(notes_, note.at, {}, &Note::at), note);
   }
 
   Finding finish(const Availability& availability) override {
@@ -90,7 +93,6 @@ class CheckpointLiveness final : public Invariant {
     grace_ = inputs_.retries_expected ? kGraceWithRetries : kGrace;
     uptime_ = uptime_of(availability, kLivenessNeeds);
     end_ = availability.end();
-    std::ranges::stable_sort(notes_, {}, &Note::at);
     for (const Note& note : notes_) take(note);
     stop_all(Time::never());
     for (const auto& in_a_row : given_up_after_)
@@ -161,9 +163,9 @@ class CheckpointLiveness final : public Invariant {
   struct Note {
     Time at;
     What what = What::kRuns;
-    std::pair<int64_t, int64_t> partition;  ///< topic, partition; or attempt, task
+    std::pair<uint32_t, uint32_t> partition;  ///< topic, partition; or attempt, task
+    bool expired = false;                     ///< the checkpoint was aborted because it took too long
     int64_t records = 0;
-    bool expired = false;  ///< the checkpoint was aborted because it took too long
   };
   struct Partition {
     int64_t arrived = 0;
@@ -270,7 +272,7 @@ class CheckpointLiveness final : public Invariant {
   std::map<int64_t, Time> triggered_at_;
   std::vector<std::pair<Time, Time>> failed_in_a_row_;              ///< from trigger to end
   std::vector<std::vector<std::pair<Time, Time>>> given_up_after_;  ///< for each attempt that was given up for that
-  std::vector<Note> notes_;
+  std::deque<Note> notes_;
   CurrentTasks tasks_;
   std::map<std::pair<int64_t, int64_t>, Partition> partitions_;
   std::set<int64_t> sources_;                      ///< tasks

@@ -213,8 +213,9 @@ Gathered pair_outputs(const Deployment& deployment, oracle::ReferenceOutput refe
     oracle::OutputEvidence& output = gathered.outputs[topic.vertex];
     const size_t rows = reference.sinks.at(topic.vertex).size() + reference.late.at(topic.vertex).size();
     output.expected.reserve(rows);
-    output.committed.reserve(rows);
     for (const Record& record : reference.sinks.at(topic.vertex)) output.expected.push_back(row_of(record, false));
+    reference.sinks.erase(topic.vertex);
+    output.committed.reserve(rows);
     for (const Record& record : reference.late.at(topic.vertex)) output.expected.push_back(row_of(record, true));
     for (uint32_t p = 0; p < topic.partitions; ++p) {
       for (const Record& record : read_of(deployment, {topic.topic, p}).results())

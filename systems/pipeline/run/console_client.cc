@@ -23,7 +23,7 @@ using engine::PartitionReader;
 /// As Kafka's consumers commit every five seconds.
 constexpr Duration kCommitInterval = 1_s;
 /// A log keeps the bytes of its first records, because each check would otherwise generate them again.
-constexpr uint64_t kRecordsInMemory = 250'000;
+constexpr uint64_t kRecordsInMemory = 100'000;
 
 class ConsoleClient final : public Actor {
  public:
