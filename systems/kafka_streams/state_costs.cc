@@ -7,6 +7,7 @@
 #include <cmath>
 
 #include "engine/kafka/config.h"
+#include "engine/kafka/protocol/events.h"
 #include "engine/kafka_streams/events.h"
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/machines.h"
@@ -48,11 +49,20 @@ void StateCosts::follow(const Event& event) {
     meter_.written_records = meter_.written_bytes = 0;
     warm_bytes_ = meter_.peak_bytes = meter_.bytes;
   }
+  follow_rebalances(event);
   const auto task = static_cast<TaskId>(event.values[0]);
   if (kTaskRestoring.matches(event)) restoring_since_[{event.node, task}] = event.at;
   if (!kTaskRestored.matches(event) || first_restored_.try_emplace(task, event.at).second) return;
   const Duration took = event.at - restoring_since_[{event.node, task}];
   if (took > longest_.took) longest_ = {task, static_cast<uint64_t>(event.values[1]), took};
+}
+
+void StateCosts::follow_rebalances(const Event& event) {
+  if (kafka::kGroupRebalancing.matches(event)) rebalancing_since_ = std::min(rebalancing_since_, event.at);
+  if (rebalancing_since_ < event.at) longest_rebalance_ = std::max(longest_rebalance_, event.at - rebalancing_since_);
+  if (kafka::kGroupStable.matches(event)) rebalancing_since_ = Time::never();
+  lost_tasks_after_rebalance_ |=
+      kTasksLost.matches(event) && event.values[1] != 0 && longest_rebalance_ > application_.config.transaction_timeout;
 }
 
 void StateCosts::end_load() {
@@ -74,6 +84,12 @@ void StateCosts::describe(Duration load, Details& details) const {
   if (const std::optional<Cause> cause = slow_start(); cause && started()) details.caveats.push_back(cause->advice);
   const StateMeter& meter = after_load_ ? *after_load_ : meter_;
   if (meter.peak_bytes == 0 || load <= 0_s) return;
+  if (lost_tasks_after_rebalance_ && application_.config.exactly_once())
+    details.caveats.push_back(fmt::format(
+        "A rebalance took {:.0f} s, longer than streams.transaction_timeout. No thread commits meanwhile, so even "
+        "healthy ones can be fenced and must restore their stores. A rebalance waits for stopped instances until their "
+        "sessions expire; streams.static_membership or streams.leave_on_close avoids that.",
+        seconds_in(longest_rebalance_)));
   const double per_second = standbys() / seconds_in(load);
   const double cores = restore_seconds(application_.config, meter.written_records) * per_second;
   details.counters.push_back({"state bytes on disk", static_cast<int64_t>(meter.peak_bytes * (1 + standbys()))});

@@ -38,6 +38,7 @@ class StateCosts {
     Duration took = {};
   };
 
+  void follow_rebalances(const Event& event);
   uint32_t standbys() const;
   std::string standby_note() const;
   void add_compaction_caveat(const StateMeter& meter, Details& details) const;
@@ -49,7 +50,10 @@ class StateCosts {
   std::optional<uint64_t> warm_bytes_;
   std::map<std::pair<NodeId, TaskId>, Time> restoring_since_;
   std::map<TaskId, Time> first_restored_;
-  Restore longest_;  ///< other than a task's first
+  Time rebalancing_since_ = Time::never();
+  Duration longest_rebalance_;
+  bool lost_tasks_after_rebalance_ = false;  ///< one that outlasted the transaction timeout
+  Restore longest_;                          ///< other than a task's first
 };
 
 }  // namespace wavetank::kafka_streams

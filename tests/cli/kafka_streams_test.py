@@ -261,6 +261,13 @@ workload: {rate: 10/s, keys: {count: 3k}, duration: 10s}
 """, EXACTLY_ONCE, "expect.late=0")
         self.assertAlmostEqual(counter(run, "state bytes on disk") / 1e7, 1, delta=0.1)
 
+    def test_a_deploy_names_the_rebalance_that_wiped_stores(self):
+        run = self.simulate(PASSED, TOTAL, EXACTLY_ONCE, "cluster.workers.count=2", "job.sources.events.partitions=2",
+                            "workload.keys.count=50", "streams.cache=false",
+                            "faults=[{at: 8s, rolling_deploy: worker-1}]")
+        self.assertGreater(counter(run, "wiped stores"), 0)
+        self.assertIn("longer than streams.transaction_timeout", self.printed)
+
     def test_a_cold_start_names_the_short_resource(self):
         run = self.simulate(FAILED, COPY, "streams.preload={entries: 10000, entry_size: 4000B}",
                             "engine.weight.state=500", "expect.converge_within=10s")

@@ -7,17 +7,17 @@ cluster:
   workers: {count: 3, cores: 2}
   brokers: {count: 3}
 job:
-  state: 40MB
+  state: 50MB
   busy: 30%
   sources: {payments: {partitions: 6}}
   operators:
     balances: {from: payments, parallelism: 6, running_aggregate: {aggregates: {balance: sum(amount)}}}
   sinks: {out: {from: balances, partitions: 6}}
 workload:
-  rate: 3k/s
+  rate: 4k/s
   duration: 45s
   record_size: 200B
-  keys: {count: 300k}
+  keys: {count: 360k}
   columns: {account: key, amount: "uniform(1.00, 500.00)"}
 streams:
   processing_guarantee: exactly_once_v2
