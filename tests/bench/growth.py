@@ -29,12 +29,14 @@ SYSTEMS = {
 }
 
 
-def run(program: Path, scenario: str, seconds: int, rounds: int) -> Usage:
-    """The cheapest round, because other work on the machine only ever adds time."""
+def run(program: Path, scenario: str, seconds: int) -> Usage:
     options = ["-j", "1", "--failures", "", "--set", f"workload.duration={seconds}s"]
     with tempfile.TemporaryDirectory() as folder:
-        usages = [measure([program, "run", scenario, *options], Path(folder)) for _ in range(rounds)]
-    return min(usages, key=lambda usage: usage.cpu_seconds)
+        return measure([program, "run", scenario, *options], Path(folder))
+
+
+def mean(usages: list[Usage]) -> Usage:
+    return Usage(sum(each.cpu_seconds for each in usages) / len(usages), max(each.peak_mib for each in usages), 0)
 
 
 def megabytes(usage: Usage) -> float:
@@ -47,10 +49,12 @@ def verdict(value: float, goal: float) -> str:
 
 def row(program: Path, name: str, rounds: int) -> str:
     if name == "memory":
-        peak = megabytes(run(program, "smoke", LONG_SECONDS, 1))
+        peak = megabytes(run(program, "smoke", LONG_SECONDS))
         return f"smoke for {LONG_SECONDS} s: {peak:.0f} MB  {verdict(peak, MOST_MEGABYTES)}"
     scenario, seconds = SYSTEMS[name]
-    short, long = (run(program, scenario, times * seconds, rounds) for times in (1, 10))
+    # In turns, and by the mean: the speed of a shared machine varies, and only a short run fits into a quiet moment.
+    usages = [run(program, scenario, times * seconds) for times in [1, 10] * rounds + [1]]
+    short, long = mean(usages[::2]), mean(usages[1::2])
     cpu, memory = long.cpu_seconds / short.cpu_seconds, long.peak_mib / short.peak_mib
     return (
         f"CPU {short.cpu_seconds:5.2f} to {long.cpu_seconds:5.2f} s ({cpu:4.1f} x)  "
