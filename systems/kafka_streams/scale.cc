@@ -2,7 +2,6 @@
 #include "systems/kafka_streams/scale.h"
 
 #include <algorithm>
-#include <cmath>
 
 #include "engine/operators/keyed_types.h"
 #include "engine/operators/registry.h"
@@ -117,10 +116,9 @@ void derive_operator_store(const engine::JobSpec& job, const pipeline::Scale& sc
   }
   if (simulated == 0) return;
   Changelog& changelog = subtopology.changelogs.front();
-  changelog.weight = static_cast<uint64_t>(std::llround(real / simulated));
+  changelog.weight = static_cast<uint64_t>(real / simulated + 0.5);
   const uint64_t unpadded = engine::row_bytes(changelog.used_width);
-  changelog.record_bytes =
-      std::max(static_cast<uint64_t>(std::llround(bytes / real)), (unpadded - 1) / changelog.weight + 1);
+  changelog.record_bytes = std::max(static_cast<uint64_t>(bytes / real + 0.5), (unpadded - 1) / changelog.weight + 1);
   const uint64_t row = changelog.record_bytes * changelog.weight;
   changelog.width = changelog.used_width;
   if (row < kUnpaddedWeight * unpadded) changelog.width += static_cast<uint32_t>((row - unpadded) / sizeof(int64_t));

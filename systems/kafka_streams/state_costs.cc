@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cmath>
 
 #include "engine/kafka/config.h"
 #include "engine/kafka/protocol/events.h"
@@ -94,8 +93,8 @@ void StateCosts::describe(Duration load, Details& details) const {
   const double cores = restore_seconds(application_.config, meter.written_records) * per_second;
   details.counters.push_back({"state bytes on disk", static_cast<int64_t>(meter.peak_bytes * (1 + standbys()))});
   details.counters.push_back(
-      {"standby fetch bytes/s", std::llround(static_cast<double>(meter.written_bytes) * per_second)});
-  details.counters.push_back({"standby millicores", std::llround(cores * 1000)});
+      {"standby fetch bytes/s", static_cast<int64_t>(0.5 + static_cast<double>(meter.written_bytes) * per_second)});
+  details.counters.push_back({"standby millicores", static_cast<int64_t>(0.5 + cores * 1000)});
   if (standbys() != 0 && longest_.took >= kNotableRestore) details.caveats.push_back(standby_note());
   if (warm_bytes_ && longest_.task != 0) add_compaction_caveat(meter, details);
 }

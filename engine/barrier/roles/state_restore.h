@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "engine/barrier/control/messages.h"
+#include "engine/barrier/roles/local_state.h"
 #include "engine/barrier/store/copies.h"
-#include "engine/barrier/store/local_state.h"
 #include "engine/checkpoint/task_state.h"
 #include "engine/config.h"
 #include "engine/operators/chain.h"

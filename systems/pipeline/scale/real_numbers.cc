@@ -53,7 +53,8 @@ void check_real_numbers(scenarios::Reading& reading) {
     reading.report_at("engine.weight.state", "the weight of state is derived from `state`", "remove one of the two");
   if (const std::string reason = why_cold(scenario); pipeline.start == "warm" && !reason.empty())
     reading.report_at("start", fmt::format("a job with {} cannot start warm", reason), "set `start: auto`");
-  if (pipeline.scale == "auto" && expects_results(scenario))
+  if (pipeline.scale == "auto" && expects_results(scenario) &&
+      (starts_warm(scenario) || choose_weight(scenario).weight > 1))
     reading.report({{"expect.results", "a scaled run cannot count its results exactly",
                      "remove `results`, or set `scale: none`"}});
   for (const SourceShape& source : source_shapes(scenario))

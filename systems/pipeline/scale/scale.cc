@@ -93,6 +93,9 @@ std::string why_cold(const scenarios::Scenario& scenario) {
     if (!workload_of(scenario, vertex.name).file.empty()) return "an event file";
     if (engine::uses_database(vertex)) return "change data capture";
   }
+  const engine::RetentionConfig& retention = engine_of(scenario).retention;
+  if (!retention.waits_for_job && (retention.size.bytes != 0 || (retention.time != 0_s && retention.time < 5_min)))
+    return "a retention that could delete its history";
   return system_of(scenario).scale_rules().cold_because;
 }
 

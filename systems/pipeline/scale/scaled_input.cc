@@ -110,6 +110,10 @@ void add_history(const scenarios::Scenario& real, Scale& scale, scenarios::Scena
   Duration ahead;
   for (const engine::VertexSpec& vertex : job_of(real).vertices)
     ahead = std::max(ahead, tumbling_size(vertex) - workload_of(real).duration);
+  // A running job has offsets. Without retention, `latest` would only make it skip its history.
+  for (engine::VertexSpec& vertex : job_of(derived).vertices)
+    for (Setting& setting : vertex.settings)
+      if (setting.key == "offset_reset" && !engine_of(real).retention.bounded()) setting.values = {"earliest"};
   Duration lag;  // state waits for the slowest watermark
   for (const SourceShape& source : source_shapes(real))
     lag = std::max(lag, engine::settings_from<engine::LogSourceSettings>(*source.vertex).out_of_order);

@@ -1,5 +1,5 @@
 // Writing, finding and discarding local copies.
-#include "engine/barrier/store/local_state.h"
+#include "engine/barrier/roles/local_state.h"
 
 #include <algorithm>
 #include <utility>
