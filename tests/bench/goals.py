@@ -148,7 +148,7 @@ ROWS = {
     "run": command_row("run smoke --seeds 50", 0.5, 5),
     "sweep": command_row("sweep smoke --fault kill --at every:event", 0.33, 1),
     # The budget never ends the search, so both builds stop at the confidence that tune demands.
-    "tune": command_row("tune checkpoint-interval", 0.5, 1, "--budget", "10h"),
+    "tune": command_row("tune checkpoint-interval", 0.5, 1),
     "channels-128": channels_row(128, 3),
     "channels-400": channels_row(400, 1),
     "hold": kernel_row("hold_bench"),

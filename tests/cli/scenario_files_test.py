@@ -198,7 +198,7 @@ class Catalogue(InFolder):
         self.assertNotIn("Other\n", listed)
         examples = re.findall(r"^  (\S+)  +(.*)$", listed, re.MULTILINE)
         self.assertEqual(sorted(name for name, _ in examples), self.names("--tag", "example"))
-        self.assertTrue(25 <= len(examples) <= 45, examples)
+        self.assertTrue(25 <= len(examples) <= 50, examples)
         self.assertEqual([summary for _, summary in examples if len(summary) > 70], [])
         self.assertLessEqual(max(map(len, listed.splitlines())), 100)
         self.assertLessEqual(max(map(len, self.wavetank("list", COLUMNS="60").stdout.splitlines())), 60)

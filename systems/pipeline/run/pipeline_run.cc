@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <bit>
+
 #include "engine/checksums.h"
 #include "engine/events/events.h"
 #include "engine/kafka/client/events.h"
@@ -99,8 +101,11 @@ void PipelineRun::advance(Stage stage) {
     deployment().ingest_before_reading = deployment().ingest;
   engine_->advance(stage);
   Cluster& cluster = context_.simulation.cluster();
-  if (stage == Stage::kLoad && history().marks().empty() && cluster.now() <= Time{} + context_.simulation.duration() &&
-      pipeline_of(*deployment().scenario).derived) {
+  // A sample visits every actor, so long runs take few.
+  const auto second = static_cast<uint64_t>((cluster.now() - Time{}) / 1_s);
+  const bool sampled = second < 64 || second % (std::bit_floor(second) / 8) == 0;
+  if (stage == Stage::kLoad && sampled && history().marks().empty() &&
+      cluster.now() <= Time{} + context_.simulation.duration() && pipeline_of(*deployment().scenario).derived) {
     busy_ = 0;
     for (const NodeId worker : context_.roster.nodes_of("worker"))
       busy_ = std::max(*busy_, context_.simulation.world().busy_share(worker));

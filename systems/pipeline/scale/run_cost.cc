@@ -16,6 +16,7 @@ namespace {
 constexpr double kBatchedRecordSeconds = 0.5e-6;
 constexpr double kKeyedStateSeconds = 3e-6;  ///< more, for each operator with general keyed state
 constexpr double kBytesPerRecord = 250;
+constexpr double kBytesPerSlicedRecord = 40;  ///< the barrier engine's checks read such a job's input in slices
 constexpr double kBaseBytes = 100e6;
 /// State is held by the operators, by snapshots on their way and by the store.
 constexpr double kCopiesOfState = 4;
@@ -50,7 +51,9 @@ RunCost estimate_run(const scenarios::Scenario& scenario) {
     const double batches = std::min(live, source.partitions * seconds / seconds_in(std::max(workload.linger, 1_ms)));
     cost.seconds += runs * (batches * rules.live_record_cost + live * batched) +
                     history * (cost.choice.weight > 10 ? rules.history_record_cost : batched);
-    cost.bytes += (live + 2 * history) * kBytesPerRecord;
+    cost.bytes +=
+        (live + 2 * history) *
+        (batched > kBatchedRecordSeconds || !rules.checkpoints_to_store ? kBytesPerRecord : kBytesPerSlicedRecord);
     longest = std::max(longest, seconds);
     horizon = std::max(horizon, seconds_in(source.horizon));
   }

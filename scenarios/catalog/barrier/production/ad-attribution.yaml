@@ -3,7 +3,7 @@
 # All numbers are the real ones: `scale: auto` makes the run cheap and starts it with full state.
 version: 1
 name: ad-attribution
-summary: A Flink job with 50,000 events a second and 200 GB of state loses one of 12 TaskManagers.
+summary: A Flink job with 200 GB of state loses one of 12 TaskManagers.
 tags: [production, crash, example]
 scale: auto
 cluster:

@@ -3,7 +3,7 @@
 # `wavetank compare user-sessions --systems flink,kafka-streams,spark --set expect.latency.p99=10s`.
 version: 1
 name: user-sessions
-summary: Sessions of 30,000 clicks a second on 8 workers, one of which crashes.
+summary: Sessions of 30,000 clicks a second; one of 8 workers crashes.
 tags: [production, crash, example]
 scale: auto
 cluster: {workers: {count: 8, slots: 4, cores: 4}, brokers: {count: 3, replicas: 3, replication: kafka}}
