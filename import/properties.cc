@@ -109,12 +109,12 @@ void import_table(std::string_view system, Properties& properties, Choices& choi
 void name_remaining(std::string_view title, const Properties& properties, std::span<const char* const> families,
                     Choices& choices) {
   std::vector<std::string> names;
-  std::set<std::string_view> matched;
+  std::set<std::string> matched;
   for (const Property& property : properties.remaining()) {
     const auto family = std::ranges::find_if(
         families, [&](const char* pattern) { return ::fnmatch(pattern, lower_case(property.key).c_str(), 0) == 0; });
     if (family != families.end())
-      matched.insert(*family);
+      matched.insert(replaced(*family + (**family == '*' ? 1 : 0), "?", "."));
     else if (looks_like_a_setting(property) || !mentions(property.place, ":"))
       names.push_back(property.key);
     else

@@ -70,7 +70,7 @@ std::vector<std::pair<std::string, int>> sql_statements(const TextFile& file) {
 
 void read_set_statements(const TextFile& sql, Properties& settings) {
   for (const auto& [text, line] : sql_statements(sql)) {
-    const std::string statement = trimmed(replaced(text, "'", ""));
+    const std::string statement = trimmed(replaced(replaced(replaced(text, "'", ""), "\n", " "), "\t", " "));
     if (const size_t equals = statement.find('=');
         lower_case(statement).starts_with("set ") && equals != std::string::npos)
       settings.add(resolved(
@@ -89,7 +89,8 @@ void choose_sink_mode(const TextFile& sql, const std::string& sink, Choices& cho
   }
 }
 
-void choose_task_managers(const Pods& pods, FlinkChoices& choices) {
+void choose_task_managers(const RealInputs& inputs, FlinkChoices& choices) {
+  const Pods& pods = inputs.pods;
   const std::string parallelism = "job.sources.*.parallelism";
   if (!choices.import_option("taskmanager.numberOfTaskSlots")) choices.choose_default("cluster.workers.slots", "1");
   choices.import_option("parallelism.default");
@@ -104,6 +105,11 @@ void choose_task_managers(const Pods& pods, FlinkChoices& choices) {
       replicas && pods.kind == "FlinkDeployment")
     choices.choose(parallelism, std::to_string(slots * choices.value_of("cluster.workers.count", 1u)), Basis::kDerived,
                    replicas->from() + " × slots");
+  // A script's SET comes later than all of these.
+  Properties script;
+  if (inputs.sql) read_set_statements(*inputs.sql, script);
+  if (const std::optional<Property> set = script.find({"parallelism.default"}))
+    import_property(*keys::find_real("flink", "parallelism.default"), *set, choices);
   choices.guess(parallelism, std::to_string(slots * choices.value_of("cluster.workers.count", 1u)),
                 "one task for each slot");
   if (!choices.has("cluster.workers.count") || (choices.given(parallelism) && pods.kind == "FlinkDeployment"))
@@ -120,7 +126,7 @@ void choose_flink_settings(RealInputs& inputs, Choices& result) {
   if (!choices.has("engine.checkpoint.interval"))
     choices.ask("engine.checkpoint.interval", "1min",
                 "execution.checkpointing.interval is not set; see the job's code");
-  choose_task_managers(inputs.pods, choices);
+  choose_task_managers(inputs, choices);
   choose_runtime(job, choices);
   choose_restart(job, choices);
   for (const char* option :

@@ -16,6 +16,11 @@ constexpr const char* kKafkaFamilies[] = {
 
 void choose_client(std::string_view system, Properties& client, RealInputs& inputs, Choices& choices) {
   import_table(system, client, choices);
+  if (const auto member = client.find({"group.instance.id", "consumer.group.instance.id"});
+      member && !member->unknown.empty() && inputs.pods.kind == "Deployment")
+    choices.choose(std::string(system == "kafka-streams" ? "streams.static_membership" : "consumer.static_membership"),
+                   "false", Basis::kGuessed,
+                   member->from() + " has a placeholder, and the pods of a Deployment get new names");
   const std::optional<Property> id = client.take({"application.id", "group.id"});
   if (id && id->unknown.empty() && inputs.name.empty()) inputs.name = id->value;
   choose_replicas(inputs.pods, choices);
@@ -71,7 +76,8 @@ void suggest_deploy(const Pods& pods, uint32_t instances, const Choices& choices
   const std::optional<Property> period = pods.fields.find({"grace"});
   const Duration grace = std::min(keys::parse_real_duration(period ? period->value : "", 1_s).value_or(30_s), 3_s);
   job.next_steps.push_back(
-      fmt::format("run {{}} --set workload.duration={}s --set 'faults=[{{at: 10s, rolling_deploy: {{nodes: workers, "
+      fmt::format("run {{}} --set summary='A rolling deploy.' --set workload.duration={}s --set 'faults=[{{at: 10s, "
+                  "rolling_deploy: {{nodes: workers, "
                   "grace: {}, disk: {}{}}}}}]'",
                   instances * 35 + 2 * choices.value_of("workload.duration", 1_min) / 1_s, format_option(grace),
                   pods.persistent ? "keep" : "lose", pods.kind == "StatefulSet" ? ", order: descending" : ""));

@@ -30,6 +30,8 @@ void choose_spark_settings(RealInputs& inputs, Choices& choices) {
     if (!master->value.starts_with('$')) master->unknown.clear();
     master->value = master->value.substr(0, master->value.find_first_of(":[-"));
     import_property(kMaster, *master, choices);
+    if (master->value == "k8s" || master->value == "yarn")
+      choices.choose("cluster.workers.cores", "1", Basis::kDerived, "the default of spark.executor.cores");
   }
   choose_replicas(inputs.pods, choices);
   choose_cpu(inputs.pods.fields.find({"cpu"}), choices);

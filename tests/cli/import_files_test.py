@@ -168,6 +168,15 @@ class ImportFiles(unittest.TestCase):
             "streams.session_timeout": "9s read"})
         self.assertIn("poll.ms", self.scenario)
 
+    def test_what_the_platform_overrides_is_followed(self):
+        script = "SET\n'parallelism.default'='4';\n" + (FILES / "job.sql").read_text()
+        self.has(self.imported("flink", "attribution-plan.txt", "flinkdeployment.yaml", script),
+                 {"job.sources.*.parallelism": "4 read"})
+        self.has(self.imported("kafka-streams", STATEFUL_SET.replace("StatefulSet", "Deployment")),
+                 {"streams.static_membership": "false guessed"})
+        self.has(self.imported("spark", json.dumps([progress(1, 400)]) + "\n", "spark.master yarn\n"),
+                 {"cluster.workers.cores": "1 derived"})
+
     def test_manifests_and_topics_give_the_cluster(self):
         self.has(self.imported("kafka-streams", STATEFUL_SET, TOPICS, "topology.txt"), {
             "cluster.workers.count": "5 read", "cluster.workers.cores": "2 read", "streams.threads": "3 read",
