@@ -57,6 +57,7 @@ class StreamRemedies {
     if (system == "barrier") checkpoint_interval();
     if (loss_ == nullptr) return;
     if (system == "barrier") flink_worker_loss();
+    if (system == "kafka-streams") streams_deploy();
     if (system == "kafka-streams") group_member_loss("streams");
     if (system == "kafka-consumer") group_member_loss("consumer");
     if (system == "kafka-streams" && settings_.text("streams.standbys") == "0" && workers() > 1)
@@ -168,6 +169,18 @@ class StreamRemedies {
     remedy.configuration = {settings_.text("engine.slots.provider") == "on_demand"
                                 ? "slotmanager.redundant-taskmanager-num: 1"
                                 : fmt::format("# Run {} TaskManagers.", workers() + 1)};
+  }
+
+  /// By default, a stopped instance stays in its group until its session expires.
+  void streams_deploy() {
+    if (std::ranges::count(settings_.scenario().faults.faults, "rolling_deploy", &faults::Fault::kind) == 0 ||
+        settings_.text("streams.leave_on_close") == "true" || settings_.text("streams.static_membership") == "true" ||
+        workers() < 2)
+      return;
+    scenarios::Remedy& remedy = add(episode_.total(), "move tasks at once in a deploy",
+                                    "let a stopping instance leave its group, and keep a standby");
+    settings_.set(remedy, "streams.leave_on_close", "true");
+    if (settings_.text("streams.standbys") == "0") settings_.set(remedy, "streams.standbys", "1");
   }
 
   void group_member_loss(const std::string& section) {

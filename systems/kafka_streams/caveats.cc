@@ -9,14 +9,15 @@
 
 namespace wavetank::kafka_streams {
 
-void add_crash_caveats(const CrashPoints& crashes, Details& details) {
+void add_crash_caveats(const CrashPoints& crashes, std::span<const faults::LedgerEntry> faults,
+                       std::span<const std::string> node_names, Details& details) {
   if (crashes.final_results_in_flight())
     pipeline::add_caveat(kFinalResultInFlight,
                          "A task was lost while final results of its windows were unacknowledged. The model writes the "
                          "changelog after them. Kafka Streams sends both at once, and loses the results if only the "
                          "changelog is written. exactly_once_v2 prevents that.",
                          true, details);
-  if (crashes.uncommitted_store_files())
+  if (crashes.uncommitted_store_files(faults, node_names))
     pipeline::add_caveat(kUncommittedStore,
                          "An instance reused its store after a crash in a transaction in which RocksDB's write buffer "
                          "of 16 MiB had filled. Kafka Streams can then count the uncommitted records twice.",

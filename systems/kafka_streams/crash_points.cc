@@ -19,6 +19,7 @@ void CrashPoints::follow(const Event& event) {
   } else if (kStateFlushed.matches(event)) {
     releasing_.erase(task);
     Store& store = stores_[place];
+    store.flushed = event.at;
     const uint64_t buffers = store.written / kWriteBufferBytes;
     store.written += static_cast<uint64_t>(event.values[1]) *
                      application_.topology.subtopology_of(task).changelogs.front().record_bytes;
@@ -27,8 +28,19 @@ void CrashPoints::follow(const Event& event) {
     stores_[place].spilled = false;
   } else if (kTaskRunning.matches(event)) {
     final_results_in_flight_ |= releasing_.erase(task) != 0;
-    uncommitted_store_files_ |= std::exchange(stores_[place], {}).spilled;
+    if (const Store store = std::exchange(stores_[place], {}); store.spilled)
+      reuses_.push_back({event.node, store.flushed, event.at});
   }
+}
+
+bool CrashPoints::uncommitted_store_files(std::span<const faults::LedgerEntry> faults,
+                                          std::span<const std::string> node_names) const {
+  return std::ranges::any_of(reuses_, [&](const Reuse& reuse) {
+    return std::ranges::none_of(faults, [&](const faults::LedgerEntry& fault) {
+      return fault.kind == "replace" && fault.what == node_names[reuse.node] && fault.start <= reuse.resumed &&
+             reuse.flushed <= fault.end;
+    });
+  });
 }
 
 }  // namespace wavetank::kafka_streams

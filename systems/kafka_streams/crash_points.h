@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/kafka_streams/application.h"
+#include "faults/finding.h"
 #include "wavetank/event.h"
 
 namespace wavetank::kafka_streams {
@@ -20,20 +21,27 @@ class CrashPoints {
   /// Under at_least_once, a task was lost between emitting final results and their acknowledgement.
   bool final_results_in_flight() const { return final_results_in_flight_; }
   /// Under exactly_once_v2, an instance reused a store whose write buffer had filled in a transaction that it did not
-  /// commit.
-  bool uncommitted_store_files() const { return uncommitted_store_files_; }
+  /// commit. A store on a disk that one of `faults` replaced was not reused.
+  bool uncommitted_store_files(std::span<const faults::LedgerEntry> faults,
+                               std::span<const std::string> node_names) const;
 
  private:
   struct Store {
     uint64_t written = 0;  ///< bytes since the task started
     bool spilled = false;  ///< since the last commit
+    Time flushed;
+  };
+  struct Reuse {
+    NodeId node;
+    Time flushed;
+    Time resumed;
   };
 
   const Application& application_;
   std::set<TaskId> releasing_;
   std::map<std::pair<NodeId, TaskId>, Store> stores_;
   bool final_results_in_flight_ = false;
-  bool uncommitted_store_files_ = false;
+  std::vector<Reuse> reuses_;
 };
 
 }  // namespace wavetank::kafka_streams

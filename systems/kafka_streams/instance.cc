@@ -271,7 +271,7 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
     if (const std::optional<FatalError> error = fatal_error(false); error && !fatal_error(true))
       out.caveats.push_back(fmt::format("An instance has shut down and stays down: {}.", describe_error(*error).what));
     add_copartitioning_caveats(application_.topology, out.details);
-    add_crash_caveats(crashes_, out.details);
+    add_crash_caveats(crashes_, context().simulation.injector()->ledger(), deployment().node_names, out.details);
     add_output_caveats(application_.topology, expected_, scenario(), out.details);
     add_caveats(application_, history_, roster().nodes_of("worker").size(), out.details);
   }

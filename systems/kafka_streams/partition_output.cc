@@ -28,7 +28,7 @@ std::vector<const pipeline::ReadRun*> traceable_runs(const pipeline::Deployment&
   for (const auto& [partition, read] : deployment.tail.partitions)
     if (passes_records(deployment.job, deployment.plan.topics.at(partition.topic).vertex))
       for (const pipeline::ReadRun& run : read.runs)
-        if (!deployment.scenario->in_warm_up(run.at)) runs.push_back(&run);
+        if (!deployment.scenario->in_warm_up(run.readable)) runs.push_back(&run);
   std::ranges::stable_sort(runs, {}, &pipeline::ReadRun::at);
   return runs;
 }

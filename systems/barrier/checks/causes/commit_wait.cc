@@ -1,6 +1,7 @@
 // Limits on the output that the checkpoint interval alone exceeds.
 #include <fmt/format.h>
 
+#include "engine/operators/log_sink.h"
 #include "systems/barrier/checks/causes/causes.h"
 
 namespace wavetank::barrier {
@@ -30,7 +31,10 @@ std::string latency_advice(const pipeline::ConsumerEvidence& consumer, Duration 
 
 std::optional<Cause> explain_commit_wait(const Finding& violation, const pipeline::ConsumerEvidence& consumer,
                                          const scenarios::Scenario& scenario) {
-  if (!consumer.waited_for_commit(violation.invariant)) return {};
+  const bool commits = std::ranges::any_of(pipeline::job_of(scenario).vertices, [](const engine::VertexSpec& vertex) {
+    return vertex.kind == engine::VertexKind::kSink && engine::is_transactional(vertex);
+  });
+  if (!commits || !consumer.waited_for_commit(violation.invariant)) return {};
   const Duration interval = pipeline::engine_of(scenario).checkpoint.interval;
   return Cause{.advice = violation.invariant == "latency" ? latency_advice(consumer, interval)
                                                           : gap_advice(consumer, interval)};
