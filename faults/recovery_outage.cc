@@ -135,7 +135,9 @@ bool censor_after_input(const ProgressCurve& progress, const RecoveryOptions& op
   const Duration missing = read == progress.points().begin() ? 0_s : std::prev(read)->at - options.input_ended;
   if (missing <= options.slack) return false;
   const Duration input = options.input_ended - Time{};
-  const Duration work = time_to_read(progress, options.input_ended, episode->ended, progress.total());
+  // What was read by time 0 is the history of a warm start.
+  const Duration work =
+      time_to_read(progress, options.input_ended, episode->ended, progress.total() - progress.at(Time{}));
   // The input of the `missing` time would have been a further backlog, which only spare capacity works off.
   const auto adds_more_than = [&](Duration time) {
     return __int128{missing.ns} * work.ns > __int128{time.ns} * (input - work).ns;

@@ -46,8 +46,10 @@ std::vector<std::string> time_clauses(const RunResult& run) {
       clauses.push_back("the longest pause in the output was " + length(gap.length, gap.censored));
   }
   if (const faults::Episode* const episode = slowest_episode(run))
-    clauses.push_back(fmt::format("the {}recovery {} {}", run.episodes.size() > 1 ? "longest " : "",
-                                  episode->censored ? "was unfinished after" : "took", for_people(episode->total())));
+    clauses.push_back(fmt::format(
+        "the {}recovery {} {}", run.episodes.size() > 1 ? "longest " : "",
+        episode->censored ? "was unfinished after" : "took",
+        for_people(episode->total()) + (episode->outlasted_input ? " (a longer workload.duration measures it)" : "")));
   return clauses;
 }
 
@@ -78,6 +80,9 @@ std::string verdict_clause(const RunResult& run, const ScenarioResult& scenario)
 std::string cost_clause(const RunResult& run, const ScenarioResult& scenario) {
   if (scenarios::has_no_result(run.outcome)) return "the simulation ended without a result";
   std::vector<std::string> clauses = time_clauses(run);
+  if (std::ranges::any_of(run.differences,
+                          [](const auto& one) { return one.text.starts_with("The job cannot keep up"); }))
+    clauses.insert(clauses.begin(), "the job cannot keep up with its input");
   const std::vector<std::string> harm = harm_clauses(run);
   clauses.insert(clauses.end(), harm.begin(), harm.end());
   if (harm.empty()) clauses.push_back(harmless_clause(run));

@@ -92,7 +92,8 @@ class RunReport {
     if (fails_) return with(kFailingDetail);
     std::string text;
     const auto lines = [](const std::string& part) { return static_cast<size_t>(std::ranges::count(part, '\n')); };
-    for (const RunDetail& detail : kDetails) {
+    for (RunDetail detail : kDetails) {
+      detail.phases |= run_.scale && run_.episodes.size() == 1;  // they explain the answer
       text = with(detail);
       if (lines(text) <= kPassingLines + copies_lines(run_).size() + lines(answer() + remedies() + fitted(scale())))
         break;

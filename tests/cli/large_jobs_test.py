@@ -91,6 +91,16 @@ class Scaled(unittest.TestCase):
                            "b: {from: clicks, key_by: {k: hash(key)}}, matched: {from: [a, b]")
         self.assertEqual([one["name"] for one in run(job, code=6)["differences"]], ["scaled-run"])
 
+    def test_what_the_weight_cannot_decide_is_inconclusive(self):
+        parsed = JOIN.replace("{matched: {from: [views,", "{parse: {from: views, function: {poison: key > 2900000, "
+                              "on_error: dead_letter}}, matched: {from: [parse,")
+        for job, settings, text in (
+            (parsed, ("workload.duration=5s",), "reads a key"),
+            (RELAY, ("workload.late.share=0.0001%", "expect.late=0"), "A limit on late records"),
+            (RELAY, ("workload.rate=240k/s",), "The job cannot keep up with its input"),
+        ):
+            self.assertIn(text, wavetank("run", job, *settings, code=6).stdout)
+
 
 class Warm(unittest.TestCase):
     def test_an_early_fault_restores_the_checkpoint_of_the_warm_up(self):
@@ -100,6 +110,16 @@ class Warm(unittest.TestCase):
     def test_a_trigger_does_not_count_the_events_of_the_warm_up(self):
         result = run(SMALL, "faults=[{on: {event: checkpoint.completed}, kill: worker-1, restart_after: 1s}]")
         self.assertTrue(0 < result["episodes"][0]["began_ns"] < 5e9)
+
+    def test_counts_leave_out_the_history(self):
+        job = SMALL.replace("window: {tumbling: 2s}", "function: {poison: value > 90, on_error: dead_letter, retries: 0}")
+        result = run(job, "expect.dead_letters=150..250")
+        self.assertAlmostEqual(result["counts"]["output_records"] + result["counts"]["dead_letters"], 2000, delta=3)
+        self.assertEqual(result["accounting"]["dead_letters"], result["counts"]["dead_letters"])
+
+    def test_an_output_gap_includes_its_part_before_the_start(self):
+        gap = run(SMALL, "faults=[{at: 10ms, kill: worker-1, restart_after: 1s}]")["consumer"]["longest_gap"]
+        self.assertTrue(-6e9 < gap["began_ns"] < 0, gap)
 
     def test_duplicates_are_still_found(self):
         wavetank("run", SMALL, "job.sinks.out.mode=plain", "expect.guarantee=exactly_once",

@@ -167,6 +167,7 @@ class ConsumerMeter {
  private:
   void add_sink(const engine::TopicPlan& topic) {
     const ResultClock clock(deployment_, topic.vertex, until_);
+    last_before_start_.reset();
     evidence_.longest_window = std::max(evidence_.longest_window, clock.longest_window());
     evidence_.out_of_order = std::max(evidence_.out_of_order, clock.out_of_order());
     const std::vector<const ReadRun*> runs = committed_runs(deployment_, topic);
@@ -187,6 +188,11 @@ class ConsumerMeter {
       };
       uint64_t previous = UINT64_MAX;
       const bool warm_up = deployment_.scenario->in_warm_up(run->readable);
+      // The history was committed at once. A running job would have committed its last result no later than this.
+      if (warm_up && !run->span().empty())
+        last_before_start_ = std::max<std::optional<Time>>(
+            last_before_start_,
+            std::min(run->at, clock.due(run->span().back()).at + clock.out_of_order() + job_.commit_wait));
       for (const Record& result : run->span()) {
         if (rewrites && !written.emplace(result.fingerprint, result.key, result.time_ns).second) continue;
         if (warm_up) continue;
@@ -283,7 +289,7 @@ class ConsumerMeter {
     };
     Candidate longest;
     Candidate open;
-    Time last = std::max(waiting.front()->due, Time{});
+    Time last = last_before_start_.value_or(waiting.front()->due);
     if (!abandoned_.empty()) last = std::min(last, abandoned_.front().arrival + clock.longest_window());
     for (size_t i = 0; i < batches.size(); ++i) {
       const ResultBatch& batch = batches[i];
@@ -350,6 +356,7 @@ class ConsumerMeter {
   std::optional<oracle::ReferenceOutput> expected_;  // only if results may be missing
   std::vector<Duration> latencies_;                  // of every `stride_`th result
   std::vector<AbandonedInput> abandoned_;            // of the sink that is being measured
+  std::optional<Time> last_before_start_;            // its last output in a warm-up; negative
   uint64_t stride_ = 1;
   uint64_t to_skip_ = 0;
   std::pair<bool, Duration> slowest_;  // whether censored, and how long

@@ -40,17 +40,32 @@ class UpsertTable {
   std::set<std::pair<uint64_t, int64_t>> keys_;
 };
 
+/// Records with an earlier event time belong to the history of a warm start.
+int64_t earliest_live_time(const Deployment& deployment) {
+  if (deployment.scenario->warm_up == 0_s) return INT64_MIN;
+  int64_t earliest = INT64_MAX;
+  for (const SourceInput& source : deployment.inputs.sources) {
+    const WorkloadSpec& workload = workload_of(*deployment.scenario, source.source);
+    const Duration lag = workload.out_of_order + (workload.late.share.ppb != 0 ? workload.late.by : 0_s);
+    earliest = std::min(earliest, kEventEpochNs + (workload.ahead - lag).ns);
+  }
+  return earliest;
+}
+
 OutputCounts count_sink(const Deployment& deployment, const engine::TopicPlan& topic) {
   const std::vector<engine::VertexSpec>& vertices = deployment.job.vertices;
   const engine::VertexSpec& sink = *std::ranges::find(vertices, topic.vertex, &engine::VertexSpec::name);
   const bool upserts = engine::sink_settings(sink).mode == "upsert";
+  const int64_t live_ns = earliest_live_time(deployment);
   UpsertTable table(sink);
   OutputCounts counts;
   for (uint32_t p = 0; p < topic.partitions; ++p)
     for (const ReadRun& read : deployment.whole.partitions.at({topic.topic, p}).runs) {
-      if (read.run.lane != engine::Lane::kResults)
-        (engine::is_fallible(vertices.at(engine::refused_by(read.run.lane))) ? counts.dead_letters : counts.late) +=
-            read.run.count;
+      if (read.run.lane != engine::Lane::kResults &&
+          engine::is_fallible(vertices.at(engine::refused_by(read.run.lane))))
+        for (const engine::Record& row : read.span()) counts.dead_letters += row.time_ns >= live_ns ? 1 : 0;
+      else if (read.run.lane != engine::Lane::kResults)
+        counts.late += read.run.count;
       else if (upserts)
         table.apply(read.span());
       else

@@ -191,7 +191,7 @@ class ConsoleClient final : public Actor {
     for (const engine::FetchedRun& run : fetched.reply.runs) {
       const size_t bytes = run.count * engine::row_bytes(run.width);
       const Time readable = reading.into->readable_since(run.offset + run.count, run_time());
-      ReadRun read{run, fetched.records.slice(place, bytes), run_time(), readable};
+      ReadRun read{run, fetched.records.slice(place, bytes), env_->now() - warm_up_, readable};
       if (records > kRecordsInMemory) sent_.drop_bytes(reading.reader.partition(), read);
       // The archive keeps the boundaries of batches, for take_runs_from().
       std::vector<ReadRun>& runs = reading.into->runs;

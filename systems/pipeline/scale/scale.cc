@@ -5,6 +5,7 @@
 
 #include "engine/external/table_read.h"
 #include "engine/operators/registry.h"
+#include "systems/pipeline/scale/differences.h"
 #include "systems/pipeline/scale/job_shape.h"
 #include "systems/pipeline/scale/pilot.h"
 #include "systems/pipeline/scale/scaled_input.h"
@@ -155,7 +156,11 @@ std::optional<scenarios::Scenario> PipelineSystem::derive(const scenarios::Scena
   weigh_record_bytes(derived);
   scale_expected_counts(expected_output(derived), scale->weight);
   pipeline_of(derived).derived = scale;
-  for (const Shortage& shortage : find_shortages(derived, *scale)) scale->notes.push_back(shortage.sentence());
+  // The figures of a job that falls ever further behind depend on the length of the run.
+  const bool steady = pipeline.scale == "auto" && pipeline.rescale.empty() && !has_bounded_input(pipeline);
+  for (const Shortage& shortage : find_shortages(derived, *scale))
+    (steady ? scale->differences : scale->notes).push_back(shortage.sentence());
+  add_scaling_differences(scenario, *scale);
   dynamic_cast<PipelineSystem&>(*derived.system.get()).apply_scale(derived, seed);
   return derived;
 }

@@ -31,7 +31,12 @@ uint64_t deduct(uint64_t& count, uint64_t amount) {
 }
 
 /// The history is taken from the harmless fates in proportion, so that no loss is hidden.
-void deduct_history(Accounting& accounting, uint64_t history) {
+void deduct_history(Accounting& accounting, uint64_t history, uint64_t live_dead_letters) {
+  if (accounting.dead_letters > live_dead_letters) {
+    const uint64_t earlier = deduct(history, accounting.dead_letters - live_dead_letters);
+    accounting.dead_letters -= earlier;
+    accounting.input -= earlier;
+  }
   const uint64_t harmless = accounting.delivered + accounting.filtered + accounting.pending;
   if (harmless == 0) return;
   const auto share = [&](uint64_t count) {
@@ -43,16 +48,29 @@ void deduct_history(Accounting& accounting, uint64_t history) {
   accounting.input -= deducted;
 }
 
+/// Some of them are committed only after time 0.
+uint64_t results_of_history(const Deployment& deployment) {
+  const int64_t start_ns =
+      kEventEpochNs + workload_of(*deployment.scenario, deployment.inputs.sources.front().source).ahead.ns;
+  uint64_t results = 0;
+  for (const auto& [id, partition] : deployment.tail.partitions)
+    for (const ReadRun& read : partition.runs)
+      if (read.run.lane == engine::Lane::kResults)
+        for (const engine::Record& row : read.span())
+          results += row.time_ns <= start_ns || read.readable == Time{} ? 1 : 0;
+  return results;
+}
+
 void leave_out_history(const Deployment& deployment, scenarios::RunReport& report) {
   const uint64_t input = input_until(deployment, Time{});
   const uint64_t output = deployment.tail.records_at(Time{});
   deduct(report.counts.input_records, input);
-  deduct(report.counts.output_records, output);
+  deduct(report.counts.output_records, results_of_history(deployment));
   for (scenarios::ProgressSample& sample : report.progress) {
     for (uint64_t* count : {&sample.read, &sample.read_without_faults, &sample.offered}) deduct(*count, input);
     deduct(sample.committed, output);
   }
-  if (report.details.accounting) deduct_history(*report.details.accounting, input);
+  if (report.details.accounting) deduct_history(*report.details.accounting, input, report.counts.dead_letters);
 }
 
 void add_input_figures(const Deployment& deployment, std::vector<scenarios::ReachedFigure>& figures) {
@@ -71,6 +89,13 @@ void add_input_figures(const Deployment& deployment, std::vector<scenarios::Reac
   }
   if (sized && rate > 0)
     figures.push_back({"mean record size", rounded_bytes(asked / rate), rounded_bytes(reached / rate)});
+}
+
+/// Whether a task has processed too few records before the first fault for a stable busy share.
+bool is_noisy(const scenarios::Scenario& scenario, const faults::History& history) {
+  constexpr int64_t kEnoughRecords = 500;
+  const Duration record{engine_of(scenario).costs.per_record.ps / 1000 * engine_of(scenario).weight.record};
+  return !history.marks().empty() && history.marks().front().at < Time{} + record * kEnoughRecords;
 }
 
 void note_record_time(const scenarios::Scenario& scenario, Duration latency, std::vector<std::string>& notes) {
@@ -119,7 +144,8 @@ void report_scaled_run(const Deployment& deployment, const faults::History& hist
   add_input_figures(deployment, figures);
   add_state_figures(job, scale, measured.state_bytes, figures);
   if (measured.busy >= kNotableBusyShare)
-    figures.push_back({"busy", job.busy.ppb == 0 ? "" : fmt::format("{:g} %", job.busy.ppb / 1e7),
+    figures.push_back({is_noisy(scenario, history) ? "peak busy share in the few seconds before the fault" : "busy",
+                       job.busy.ppb == 0 ? "" : fmt::format("{:g} %", job.busy.ppb / 1e7),
                        fmt::format("{:.0f} %", 100 * *measured.busy)});
   if (job.busy.ppb != 0)
     figures.push_back(
