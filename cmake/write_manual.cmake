@@ -12,7 +12,7 @@ function(add_command)
 
   if(help MATCHES "\nUsage:[^\n]* COMMAND\n")
     execute_process(COMMAND ${program} complete ${ARGN} "" OUTPUT_VARIABLE lines COMMAND_ERROR_IS_FATAL ANY)
-    string(REGEX MATCHALL "(^|\n)[a-z]+" commands "${lines}")
+    string(REGEX MATCHALL "(^|\n)[a-z][a-z-]*" commands "${lines}")
     foreach(command ${commands})
       string(STRIP "${command}" command)
       add_command(${ARGN} ${command})

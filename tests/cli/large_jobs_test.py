@@ -112,7 +112,8 @@ class Warm(unittest.TestCase):
         self.assertTrue(0 < result["episodes"][0]["began_ns"] < 5e9)
 
     def test_counts_leave_out_the_history(self):
-        job = SMALL.replace("window: {tumbling: 2s}", "function: {poison: value > 90, on_error: dead_letter, retries: 0}")
+        job = SMALL.replace("window: {tumbling: 2s}",
+                            "function: {poison: value > 90, on_error: dead_letter, retries: 0}")
         result = run(job, "expect.dead_letters=150..250")
         self.assertAlmostEqual(result["counts"]["output_records"] + result["counts"]["dead_letters"], 2000, delta=3)
         self.assertEqual(result["accounting"]["dead_letters"], result["counts"]["dead_letters"])
@@ -133,7 +134,8 @@ class Warm(unittest.TestCase):
 class BeforeTheRun(unittest.TestCase):
     def test_a_long_run_names_the_line_that_makes_it_cheap(self):
         job = (CATALOGUE / "barrier/production/ad-attribution.yaml").read_text()
-        self.assertRegex(wavetank("validate", job, "scale=none").stderr, r"(?s)GB of memory.*add the line `scale: auto`")
+        self.assertRegex(wavetank("validate", job, "scale=none").stderr,
+                         r"(?s)GB of memory.*add the line `scale: auto`")
         self.assertIn("s of CPU time", wavetank("validate", job).stdout)
 
     def test_a_shortage_is_named_with_its_amount(self):

@@ -48,7 +48,8 @@ def predicts_recorded(program, seeds):
     worse_by = 0
     for name, runs in catch_up.recorded().items():
         real = catch_up.medians(runs)["total"]
-        manual, auto = (fidelity.predicted(program, catch_up.FOLDER / f"{name}.yaml", seeds, settings)["total"] / real - 1
+        file = catch_up.FOLDER / f"{name}.yaml"
+        manual, auto = (fidelity.predicted(program, file, seeds, settings)["total"] / real - 1
                         for settings in ((), REAL_NUMBERS))
         print(f"{name}: {real:.1f} s measured; error {auto:+.1%} from real numbers, {manual:+.1%} with manual weights")
         worse_by += abs(auto) - abs(manual)

@@ -6,6 +6,7 @@
 #include <numeric>
 
 #include "engine/operators/registry.h"
+#include "scenarios/answer_parts.h"
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/scale/job_shape.h"
 #include "systems/pipeline/scale/scale.h"
