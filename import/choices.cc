@@ -98,7 +98,8 @@ std::vector<std::string> Choices::guessed_keys() const {
   for (const Choice& choice : chosen_)
     if (choice.basis == Basis::kGuessed && !choice.key.starts_with("expect.") && choice.key != "failures.mtbf")
       keys.push_back(choice.key);
-  std::ranges::stable_partition(keys, [](const std::string& key) { return key == "job.busy" || key == "job.state"; });
+  std::stable_partition(keys.begin(), keys.end(),
+                        [](const std::string& key) { return key == "job.busy" || key == "job.state"; });
   return keys;
 }
 
