@@ -44,7 +44,7 @@ Stream JobDraft::with_equal_columns(Stream from) {
   from.erase(std::unique(from.begin(), from.end()), from.end());
   if (from.size() > 1)
     for (std::string& name : from) {
-      name = add("operators", name + "_rows", {name});
+      name = add("operators", fmt::format("{}_rows", name), {name});
       set("job.operators." + name + ".select", "{columns: []}");
     }
   return from;

@@ -61,9 +61,7 @@ void Output::replace_producer() {
   blocked_too_long_ = false;
 }
 
-bool Output::buffer_full() const {
-  return producer_->buffered_bytes() > kBufferMemory;
-}
+bool Output::buffer_full() const { return producer_->buffered_bytes() > kBufferMemory; }
 
 bool Output::full() const {
   return buffer_full() || std::ranges::any_of(tables_, [](const auto& table) { return table.second.blocked(); });

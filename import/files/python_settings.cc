@@ -140,8 +140,9 @@ class PythonModule {
   }
 
   /// Classes and functions count as unconditional unless they disagree with an earlier value.
-  void store(const std::string& name, PythonValue value) {
-    for (auto& [suffix, property] : value) {
+  void store(const std::string& name, const PythonValue& value) {
+    for (const auto& [suffix, given] : value) {
+      Property property = given;
       property.key = (name + suffix).substr(0, kLongestPythonText);
       const auto earlier = names_.find(property.key);
       if (!blocks_.empty() && (earlier == names_.end() ? conditional() : earlier->second.value != property.value))

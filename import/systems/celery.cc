@@ -22,7 +22,7 @@ std::string celery_name(const std::string& key) {
   std::string name = lower_case(key);
   if (name.starts_with("celeryd_")) return "worker_" + name.substr(8);
   const bool prefixed = name.starts_with("celery_") || name.starts_with("celery.");
-  const std::string rest = prefixed ? name.substr(7) : name;
+  std::string rest = prefixed ? name.substr(7) : name;
   for (const std::string_view group : {"task_", "worker_", "broker_", "result_", "beat_"})
     if (rest.starts_with(group) && (prefixed || key.starts_with(group) || group == "broker_")) return rest;
   if (prefixed && keys::find_real("celery", "task_" + rest) != nullptr) return "task_" + rest;

@@ -4,7 +4,9 @@
 #include <algorithm>
 
 #include "engine/operators/keyed_types.h"
+#include "engine/operators/log_source.h"
 #include "engine/operators/registry.h"
+#include "engine/record/batch.h"
 #include "systems/pipeline/scale/job_shape.h"
 #include "systems/pipeline/text/skew.h"
 #include "systems/pipeline/text/zipf.h"
