@@ -155,11 +155,12 @@ std::optional<Cause> StateCosts::slow_start() const {
   const auto rate = [](Bandwidth bandwidth) { return static_cast<double>(bandwidth.bits_per_second) / 1e9; };
   const uint32_t restorers = std::min(tasks, machines.workers.count * std::min(config.threads, machines.workers.cores));
   const StartDemand worst = std::ranges::max(
-      {StartDemand{"cluster.network.bandwidth", "network", "Gbit/s", gigabits / machines.brokers,
-                   rate(scenario_.cluster.network.bandwidth)},
-       StartDemand{"cluster.disk.bandwidth", "brokers' disk", "Gbit/s", on_broker,
-                   rate(scenario_.cluster.disk.bandwidth)},
-       StartDemand{"streams.threads", "CPU", "cores", restore_seconds(config, records * tasks), 1.0 * restorers}},
+      std::vector<StartDemand>{
+          StartDemand{"cluster.network.bandwidth", "network", "Gbit/s", gigabits / machines.brokers,
+                      rate(scenario_.cluster.network.bandwidth)},
+          StartDemand{"cluster.disk.bandwidth", "brokers' disk", "Gbit/s", on_broker,
+                      rate(scenario_.cluster.disk.bandwidth)},
+          StartDemand{"streams.threads", "CPU", "cores", restore_seconds(config, records * tasks), 1.0 * restorers}},
       {}, &StartDemand::seconds);
   if (worst.seconds() <= seconds_in(kNotableStart)) return {};
   return Cause{

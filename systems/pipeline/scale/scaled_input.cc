@@ -7,6 +7,7 @@
 #include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "systems/pipeline/scale/weight.h"
+#include "systems/pipeline/workload/partitioning.h"
 
 namespace wavetank::pipeline {
 
@@ -67,7 +68,16 @@ void offset_watermark_delay(const SourceShape& source, double rate, Scale& scale
   const std::optional<Duration> added = system_of(derived).scale_rules().watermark_delay;
   if (!added) return;
   const Duration interval = of_seconds(source.partitions * (scale.weight - 1.0) / rate);
-  const Duration delay = *added + (source.partitions >= kManyPartitions ? interval : interval / 2);
+  Duration delay = *added + (source.partitions >= kManyPartitions ? interval : interval / 2);
+  if (source.partitions > 1 && partitioning_of(derived, *source.vertex).by != Partitioning::By::kRoundRobin) {
+    // Routing makes the gaps exponential. The longest of n has the mean H(n), and its p99 is about four gaps more.
+    delay = *added;
+    for (int64_t n = 1; n <= source.partitions; ++n) delay += interval / n;
+    if (interval * 4 >= 500_ms)
+      scale.notes.push_back(
+          fmt::format("Scaling makes the watermark of '{}' uneven, which adds about {} to the p99 latency.", name,
+                      for_people(interval * 4)));
+  }
   const Duration bound = engine::settings_from<engine::LogSourceSettings>(*source.vertex).out_of_order;
   WorkloadSpec& workload = own_workload(derived, name);
   const bool has_late_records = workload.out_of_order > bound || workload.late.share.ppb != 0;
