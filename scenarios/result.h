@@ -308,6 +308,14 @@ struct UnmetEvent {
   std::string setting;  ///< of a scenario, with which it may come, or why it cannot; "" : it takes chance
 };
 
+/// How many runs of an exploration reached a RareState.
+struct RareStateTally {
+  std::string system;
+  std::string name;
+  std::string sentence;
+  uint64_t runs = 0;
+};
+
 /// Failing runs of a search in which every violation follows from one setting.
 struct SettingFailures {
   std::string setting;  ///< "engine.transaction_timeout"
@@ -336,6 +344,7 @@ struct Exploration {
   std::vector<UnmetEvent> unmet;  ///< events that never came
   uint64_t meetings = 0;          ///< the size of `met`; results of the first release have only this count
   FailureCauses causes = {};
+  std::vector<RareStateTally> rare_states = {};
 };
 
 /// How one fault fared at all places of one kind.
@@ -451,11 +460,12 @@ BOOST_DESCRIBE_STRUCT(ScenarioResult, (),
 BOOST_DESCRIBE_STRUCT(Build, (), (version, identity))
 BOOST_DESCRIBE_STRUCT(FaultMeeting, (), (kind, phase))
 BOOST_DESCRIBE_STRUCT(UnmetEvent, (), (event, setting))
+BOOST_DESCRIBE_STRUCT(RareStateTally, (), (system, name, sentence, runs))
 BOOST_DESCRIBE_STRUCT(SettingFailures, (), (setting, runs, example, advice))
 BOOST_DESCRIBE_STRUCT(FailureCauses, (), (unexplained, settings))
 BOOST_DESCRIBE_STRUCT(Exploration, (),
                       (seed, plans, kept, last_new, places, met, meetings_of, events, events_of, unmet, meetings,
-                       causes))
+                       causes, rare_states))
 BOOST_DESCRIBE_STRUCT(SweptPlaces, (), (runs, failing, slowest_recovery, by_setting))
 BOOST_DESCRIBE_STRUCT(SweepRow, (), (event, places, faults))
 BOOST_DESCRIBE_STRUCT(Sweep, (), (seed, faults, rows, after_healing, causes))

@@ -120,6 +120,8 @@ struct Scenario {
   SystemValue system;
   ClusterSpec cluster;
   faults::FaultPlan faults;
+  /// The load ends so long after the system has recovered from its last fault. None: it has its full duration.
+  std::optional<Duration> load_after_recovery;
   FailureSpec failures;  ///< for `wavetank tune`; a run ignores it
   Expectations expect;
   Reproduction reproduces;
