@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/trailing.h"
 #include "wavetank/codec.h"
 
 namespace wavetank::engine {
@@ -74,6 +75,7 @@ struct DeclineCheckpoint {
   uint32_t attempt = 0;
   uint64_t checkpoint = 0;
   uint32_t task = 0;
+  Trailing<bool> overtaken = {};  ///< the trigger of a newer checkpoint reached the task first
 };
 
 /// To all tasks: `checkpoint` and whatever is older may be committed. Repeated until confirmed.
@@ -129,7 +131,7 @@ BOOST_DESCRIBE_STRUCT(UploadSnapshot, (), (task, object))
 BOOST_DESCRIBE_STRUCT(SnapshotUploaded, (), (snapshot, stored))
 BOOST_DESCRIBE_STRUCT(AbandonUpload, (), (task))
 BOOST_DESCRIBE_STRUCT(AcknowledgeCheckpoint, (), (attempt, checkpoint, snapshot, drained, commits))
-BOOST_DESCRIBE_STRUCT(DeclineCheckpoint, (), (attempt, checkpoint, task))
+BOOST_DESCRIBE_STRUCT(DeclineCheckpoint, (), (attempt, checkpoint, task, overtaken))
 BOOST_DESCRIBE_STRUCT(NotifyComplete, (), (attempt, checkpoint))
 BOOST_DESCRIBE_STRUCT(ConfirmComplete, (), (attempt, checkpoint, task))
 BOOST_DESCRIBE_STRUCT(NotifyOldest, (), (attempt, checkpoint))

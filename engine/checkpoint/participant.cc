@@ -30,7 +30,7 @@ CheckpointParticipant::TriggerAction CheckpointParticipant::trigger(uint64_t che
     // A newer trigger overtook this one. Tasks that wait for its barrier would block channels until the timeout.
     const bool skipped = concurrent && checkpoint > completed_ && checkpoint + max_concurrent_ > latest_ &&
                          std::ranges::count(snapshots_, checkpoint, &Snapshot::checkpoint) == 0;
-    return skipped ? TriggerAction::kDecline : TriggerAction::kIgnore;
+    return skipped ? TriggerAction::kSkip : TriggerAction::kIgnore;
   }
   if (!running) return TriggerAction::kDecline;
   const bool replaces_postponed = concurrent && postponed_snapshot_ != 0 && postponed_snapshot_ != checkpoint;

@@ -42,6 +42,7 @@ class CheckpointParticipant {
   enum class TriggerAction : uint8_t {
     kIgnore,   ///< a duplicate, or the checkpoint was aborted
     kDecline,  ///< the task is not running
+    kSkip,     ///< a newer trigger came first
     kDefer,    ///< take_deferred_triggers() returns it once the task is free
     kBegin,
   };

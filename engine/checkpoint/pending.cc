@@ -101,6 +101,10 @@ Checkpoints::Actions Checkpoints::advance(Actions actions, Time now) {
       actions.emplace_back(Store{pending_->manifest});
     } else if (std::ranges::count(later_, 0U, &Pending::missing) != 0) {
       append(discard(AbortReason::kSubsumed));
+    } else if (pending_->skipped) {
+      aborted_ = pending_->checkpoint;
+      pending_.reset();
+      actions.emplace_back(Aborted{aborted_, AbortReason::kSubsumed});
     } else if (failures_ == config_.tolerable_failures &&
                std::ranges::any_of(later_, [](const Pending& later) { return later.declined_by != 0; })) {
       append(discard(AbortReason::kJobRestarted));
@@ -109,6 +113,13 @@ Checkpoints::Actions Checkpoints::advance(Actions actions, Time now) {
     }
   }
   return actions;
+}
+
+Checkpoints::Actions Checkpoints::skip(uint64_t checkpoint, Time now) {
+  Pending* const pending = find(checkpoint);
+  if (pending == nullptr || pending->missing == 0) return {};
+  pending->skipped = true;
+  return advance({}, now);
 }
 
 Checkpoints::Actions Checkpoints::store_failed(uint64_t checkpoint, Time now) {

@@ -48,7 +48,7 @@ class Checkpoints {
     uint64_t checkpoint;
     AbortReason reason;
     /// False: its number was not durable, so no task has been asked, and whoever leads next may use it for another one.
-    /// Also false for a subsumed checkpoint: tasks release it when the newer one ends.
+    /// Also false if a newer checkpoint has all acknowledgements: tasks release this one when the newer one ends.
     bool triggered = true;
   };
   /// More failures in a row than are tolerable.
@@ -78,6 +78,8 @@ class Checkpoints {
   Actions reserved(uint64_t checkpoint);
   Actions acknowledge(const AcknowledgeCheckpoint& ack, Time now);
   Actions decline(uint64_t checkpoint, uint32_t task, Time now);
+  /// A source has begun a newer checkpoint instead. This one ends as subsumed, which is no failure.
+  Actions skip(uint64_t checkpoint, Time now);
   /// The manifest of `checkpoint` and the pointer to it are durable.
   Actions stored(uint64_t checkpoint, Time now);
   /// The manifest could not be stored, and no pointer to it was written.
@@ -126,6 +128,7 @@ class Checkpoints {
     uint32_t missing;
     bool drained = true;
     uint32_t declined_by = 0;  ///< a task, while an older checkpoint is still pending
+    bool skipped = false;
   };
 
   const Pending* find(uint64_t checkpoint) const;

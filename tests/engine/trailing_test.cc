@@ -1,5 +1,5 @@
 // Optional last members of messages.
-#include "engine/barrier/control/trailing.h"
+#include "engine/trailing.h"
 
 #include <gtest/gtest.h>
 

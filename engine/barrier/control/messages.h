@@ -2,11 +2,11 @@
 #pragma once
 
 #include "engine/barrier/control/incarnation.h"
-#include "engine/barrier/control/trailing.h"
 #include "engine/checkpoint/messages.h"
 #include "engine/events/job.h"
 #include "engine/job/plan.h"
 #include "engine/log/messages.h"
+#include "engine/trailing.h"
 #include "wavetank/codec.h"
 
 namespace wavetank::engine::barrier {

@@ -68,7 +68,8 @@ bool Coordinator::dispatch_checkpoint(const Message& message) {
       return true;
     case type_of<DeclineCheckpoint>:
       if (const auto m = decode<DeclineCheckpoint>(message.head); m && counts(m->attempt, m->task))
-        act(checkpoints_->decline(m->checkpoint, m->task, env_->now()));
+        act(m->overtaken.value ? checkpoints_->skip(m->checkpoint, env_->now())
+                               : checkpoints_->decline(m->checkpoint, m->task, env_->now()));
       return true;
     case type_of<ConfirmComplete>:
       if (const auto m = decode<ConfirmComplete>(message.head); m && counts(m->attempt, m->task)) {

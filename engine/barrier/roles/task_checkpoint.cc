@@ -36,6 +36,8 @@ void Task::trigger(uint64_t checkpoint) {
   const bool busy = current_ || (table_ && table_->blocks_checkpoints());
   const Action action = participant_.trigger(checkpoint, state_ == State::kRunning, busy);
   if (action == Action::kDecline) decline(checkpoint);
+  if (action == Action::kSkip)
+    send_to_coordinator(DeclineCheckpoint{deployment_.attempt, checkpoint, deployment_.task, {true}});
   if (action != Action::kBegin) return;
   // A checkpoint covers the results of every window that its positions have passed.
   advance_source();

@@ -5,7 +5,7 @@
 
 #include "wavetank/codec.h"
 
-namespace wavetank::engine::barrier {
+namespace wavetank::engine {
 
 /// Message sizes decide the timing of a run, so a job that does not use a feature must not pay a byte for it.
 template <class T>
@@ -23,4 +23,4 @@ void get(codec::Reader& reader, Trailing<T>& member) {
   if (reader.left() != 0) codec::get(reader, member.value.emplace());
 }
 
-}  // namespace wavetank::engine::barrier
+}  // namespace wavetank::engine
