@@ -204,6 +204,18 @@ class ConsoleClient final : public Actor {
     reading.into->note_end(fetched.reply.end_offset, run_time());
     if (fetched.reply.sealed || fetched.reply.next_offset >= fetched.reply.end_offset) reading.into->complete = true;
     if (&log == &whole_ && reading.into->complete) reading.reader.pause();
+    if (&log == &tail_ && place != 0) read_back_further(reading);
+  }
+
+  /// A request from before the faults ended can append rows after a partition was read back. The next reply completes
+  /// the reading again, so rows that the log has lost still show.
+  void read_back_further(const Reading& tail) {
+    for (const size_t place : readers_of_.at(tail.reader.partition())) {
+      Reading& whole = readings_[place];
+      if (whole.log != &whole_ || !whole.into->complete || whole.into->next_offset >= tail.into->next_offset) continue;
+      whole.into->complete = false;
+      whole.reader.resume();
+    }
   }
 
   void work_on_all() {
