@@ -191,7 +191,8 @@ class CheckpointLiveness final : public Invariant {
 
   void restart(Clock clock, Time at) {
     stop(clock, at);
-    if (running_ && (clock != kReads || (behind_ > 0 && blocked_.empty()))) since_[clock] = at;
+    if (running_ && (clock != kReads || (behind_ > 0 && (blocked_.empty() || !inputs_.pace.unaligned))))
+      since_[clock] = at;
   }
 
   /// What the settings allow an attempt. If the timeout grows, each checkpoint that expires gives the next one twice
@@ -226,6 +227,8 @@ class CheckpointLiveness final : public Invariant {
         break;
       case What::kAborted:
         expired_ += note.expired;
+        // Backpressure may last for as many timeouts as the job tolerates.
+        if (note.expired && !blocked_.empty()) restart(kReads, note.at);
         restart(kBegins, note.at);
         break;
       case What::kCompleted:
@@ -249,12 +252,11 @@ class CheckpointLiveness final : public Invariant {
 
   /// With unaligned checkpoints, the timeout does not bound how long a source is backpressured. channel-progress does.
   void follow_backpressure(const Note& note) {
-    if (!inputs_.pace.unaligned) return;
     if (note.what == What::kBlocked)
       blocked_.insert(note.partition);
     else
       blocked_.erase(note.partition);
-    restart(kReads, note.at);
+    if (inputs_.pace.unaligned) restart(kReads, note.at);
   }
 
   void count(const Note& note, int64_t Partition::*side) {
@@ -301,7 +303,8 @@ const scenarios::InvariantDescription& checkpoint_liveness_description() {
           "read available input. Each limit follows from the checkpoint interval, timeout, minimum pause and "
           "tolerable failures, plus 4 s (10 s with a lossy network or a throttling store). The job must not fail "
           "before it exceeds the tolerable failures. With unaligned checkpoints, `channel-progress` limits the "
-          "time for which a source is backpressured.",
+          "time for which a source is backpressured; with aligned ones, each checkpoint that expires meanwhile "
+          "restarts the time to read.",
       .witness = "What stalled, when, and for how long.",
       .causes =
           "A checkpoint failure is not counted, a pending checkpoint never expires, or the coordinator stays "
