@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
@@ -12,6 +13,22 @@
 #include "reports/words.h"
 
 namespace wavetank::reports {
+namespace {
+
+void add_rare_state_sentences(const std::vector<scenarios::RareStateTally>& states,
+                              std::vector<std::string>& sentences) {
+  if (states.empty()) return;
+  const auto missed = std::ranges::count(states, uint64_t{0}, &scenarios::RareStateTally::runs);
+  sentences.push_back(
+      fmt::format("Reached {} of {}.", std::ssize(states) - missed, counted(states.size(), "rare state")));
+  const bool one_system = states.front().system == states.back().system;
+  for (const scenarios::RareStateTally& state : states)
+    if (state.runs == 0)
+      sentences.push_back(printable(
+          fmt::format("Never reached: {}{}. {}", state.name, one_system ? "" : " in " + state.system, state.sentence)));
+}
+
+}  // namespace
 
 std::vector<std::string> exploration_sentences(const scenarios::Exploration& exploration) {
   std::vector<std::string> sentences = {fmt::format("Ran {} from seed {}; {} added coverage, most recently plan {}.",
@@ -38,6 +55,7 @@ std::vector<std::string> exploration_sentences(const scenarios::Exploration& exp
     const std::string others = events.size() == 1 ? "" : fmt::format(" and {} more", events.size() - 1);
     sentences.push_back(printable(fmt::format("To reach {}{}, use {}.", *events.begin(), others, setting)));
   }
+  add_rare_state_sentences(exploration.rare_states, sentences);
   for (std::string& sentence : cause_sentences(exploration.causes)) sentences.push_back(std::move(sentence));
   return sentences;
 }

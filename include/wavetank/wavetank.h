@@ -5,4 +5,5 @@
 #include "wavetank/env.h"              // IWYU pragma: export
 #include "wavetank/instance.h"         // IWYU pragma: export
 #include "wavetank/linearizability.h"  // IWYU pragma: export
+#include "wavetank/rare_state.h"       // IWYU pragma: export
 #include "wavetank/system.h"           // IWYU pragma: export

@@ -19,6 +19,7 @@
 #include "scenarios/run/trace/anchor.h"
 #include "scenarios/run/trace/engine_steps.h"
 #include "scenarios/run/trace/overview.h"
+#include "scenarios/run/trace/rare_states.h"
 #include "scenarios/text/scale_extension.h"
 #include "scenarios/text/without_effect.h"
 #include "wavetank/system.h"
@@ -90,6 +91,13 @@ std::vector<faults::Episode> episodes_of(Simulation& simulation, const FaultFree
   ExtendedInstance* const extension = extension_of(simulation);
   return extension != nullptr ? extension->episodes(simulation.history(), fault_free.progress, options)
                               : faults::find_episodes(simulation.history(), fault_free.progress, options);
+}
+
+/// A run whose load ended early cannot catch up with the later progress of the fault-free run.
+FaultFreeRun cut_at(const FaultFreeRun& whole, Time end) {
+  const std::vector<faults::ProgressCurve::Point>& points = whole.progress.points();
+  const auto later = std::ranges::upper_bound(points, end, {}, &faults::ProgressCurve::Point::at);
+  return {whole.exists, faults::ProgressCurve(std::vector(points.begin(), later)), whole.reads_input};
 }
 
 /// Turns a finished simulation into its result.
@@ -168,7 +176,9 @@ class Assessment {
       result_.anchors = find_anchors(history_, result_.ledger, scenario_.warm_up != 0_s);
     if (options.keep_reached) {
       result_.event_kinds = kinds_of_events(history_);
-      result_.reached = reached_places(history_, result_.ledger, gauges, &reached_at);
+      result_.reached =
+          reached_places(history_, result_.ledger, gauges, &reached_at,
+                         find_rare_states(rare_states_of(scenario_), history_, simulation_.state_marks()));
     }
     if (options.keep_steps) result_.steps = engine_steps(history_, narrator);
   }
@@ -261,9 +271,12 @@ AssessedRun assess(Simulation& simulation, const FaultFreeRun& fault_free, const
   ExtendedInstance* const extension = extension_of(simulation);
   if (extension != nullptr && !fault_free.summary.empty()) extension->take_summary(fault_free.summary);
 
-  Assessment assessment(simulation, fault_free, result);
+  const bool early = simulation.load_ended_early();
+  const FaultFreeRun shorter = early ? cut_at(fault_free, Time{} + simulation.duration()) : FaultFreeRun();
+  Assessment assessment(simulation, early ? shorter : fault_free, result);
   assessment.measure();
   assessment.judge();
+  if (early) result.details.measures.push_back({"load ended early at", simulation.duration()});
   assessment.describe(options, run.reached_at);
   if (extension == nullptr && !options.rows_file.empty())
     result.trouble =
@@ -274,6 +287,7 @@ AssessedRun assess(Simulation& simulation, const FaultFreeRun& fault_free, const
 }
 
 Time fault_free_needed_until(Simulation& simulation, const FaultFreeRun& so_far) {
+  if (simulation.load_ended_early()) return Time{} + simulation.duration();
   if (!catches_up(simulation, so_far)) return Time::never();
   const faults::RecoveryOptions options = recovery_options(simulation);
   Time last;

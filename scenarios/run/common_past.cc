@@ -99,6 +99,8 @@ class Trunk {
                                      Random(seed_).child("faults")));
     plans = split_plans(std::move(plans));
     for (const faults::FaultPlan& plan : plans) deadlines_.push_back(first_time_trigger(plan));
+    for (size_t plan = 1; plan < plans.size() && scenario_.load_after_recovery; ++plan)
+      if (plans[plan].faults.empty()) last_without_own_faults_ = plan;
     // From the end of the load on, the driver depends on the plan.
     deadlines_.back() = std::min(deadlines_.back(), Time{} + simulation_->duration());
     simulation_->injector()->hold(std::move(plans), [this](size_t plan, bool releasable) {
@@ -120,7 +122,7 @@ class Trunk {
   void branch(size_t plan) {
     if (!common_released_) fork_fault_free_run();
     if (role_ != Role::kTrunk) return;
-    if (!std::exchange(common_released_, true)) simulation_->release(kCommonPlan);
+    if (!std::exchange(common_released_, true)) release_common_plan();
     deadlines_[kCommonPlan] = Time::never();
     while (next_ < plan) {
       const bool last = next_ + 1 == members_.size();
@@ -129,6 +131,14 @@ class Trunk {
       deadlines_[next_] = Time::never();
       began_ = WallClock::now();
     }
+  }
+
+  void release_common_plan() {
+    simulation_->release(kCommonPlan);
+    // The load of a member that has no other faults may end at any time from now on.
+    if (last_without_own_faults_ == 0) return;
+    deadlines_[std::min(last_without_own_faults_, members_.size())] = simulation_->cluster().now();
+    simulation_->cluster().stop();
   }
 
   void fork_fault_free_run() {
@@ -150,6 +160,7 @@ class Trunk {
   void become_member() {
     if (next_ > 0) copy_plan_members(*members_[next_], scenario_);
     simulation_->release(next_ + 1);
+    simulation_->stop_holding();
     leave_trunk(Role::kMember);
   }
 
@@ -192,7 +203,8 @@ class Trunk {
   std::optional<FaultFreeRun> fault_free_;
   std::vector<Time> deadlines_;  // by plan: it must be released before this time
   Role role_ = Role::kTrunk;
-  size_t next_ = 0;  // the first member that has not branched off
+  size_t next_ = 0;                     // the first member that has not branched off
+  size_t last_without_own_faults_ = 0;  // a plan; 0: none, or the load cannot end early
   bool common_released_ = false;
 };
 

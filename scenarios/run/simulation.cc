@@ -5,6 +5,7 @@
 
 #include "env/check.h"
 #include "faults/rolling_deploy.h"
+#include "scenarios/load_ending.h"
 #include "scenarios/run/extended_instance.h"
 #include "scenarios/text/roster.h"
 #include "scenarios/text/scale_extension.h"
@@ -48,6 +49,8 @@ Simulation::Simulation(const Scenario& scenario, uint64_t seed, const Simulation
   std::ranges::reverse(reserved_calls_);
   driver_ = std::make_unique<RunDriver>(cluster, *instance_, injector_.get(),
                                         RunDriver::Limits{duration_, scenario_.expect.converge_within});
+  holds_faults_ = options.hold_faults;
+  if (scenario_.load_after_recovery) driver_->end_load_when([this] { return end_load_if_recovered(); });
 }
 
 Simulation::~Simulation() = default;
@@ -64,6 +67,21 @@ void Simulation::drop_faults() {
   CHECK(injector_->ledger().empty(), "faults have been released");
   driver_->drop_faults();
   dropped_injector_ = std::move(injector_);
+}
+
+/// A fault that has not started may still be triggered, so it keeps the load going.
+bool Simulation::end_load_if_recovered() {
+  auto* const ending = dynamic_cast<LoadEnding*>(instance_.get());
+  if (ending == nullptr || injector_ == nullptr || holds_faults_ || injector_->ledger().empty()) return false;
+  const std::vector<faults::Fault>& planned = scenario_.faults.faults;
+  const auto over = [&](const faults::LedgerEntry& entry) {
+    const auto fault = std::ranges::find(planned, entry.id, &faults::Fault::id);
+    return entry.ended || (entry.started && fault != planned.end() && fault->permanent);
+  };
+  if (!std::ranges::all_of(injector_->ledger(), over) || !ending->end_load_if_recovered(*scenario_.load_after_recovery))
+    return false;
+  shortened_ = cluster().now() - Time{};
+  return true;
 }
 
 void Simulation::add_nodes() {

@@ -7,6 +7,7 @@
 #include <optional>
 #include <vector>
 
+#include "env/state_marks.h"
 #include "faults/history.h"
 #include "faults/injector.h"
 #include "faults/recovery.h"
@@ -43,6 +44,8 @@ class Simulation final : public Run {
   /// As Injector::release(), with `hold_faults`. All released plans together must have as many time triggers as the
   /// scenario's plan; the run is then the same as if they had been armed from the start.
   void release(size_t plan);
+  /// No further plan will be released.
+  void stop_holding() { holds_faults_ = false; }
   /// Continues as the fault-free run. Only with `hold_faults`, before any release and before the load has ended.
   void drop_faults();
 
@@ -56,7 +59,10 @@ class Simulation final : public Run {
   /// Null without faults.
   faults::Injector* injector() { return injector_.get(); }
   /// For how long the load lasts.
-  Duration duration() const { return duration_; }
+  Duration duration() const { return shortened_.value_or(duration_); }
+  /// Whether Scenario::load_after_recovery has shortened duration().
+  bool load_ended_early() const { return shortened_.has_value(); }
+  const StateMarks& state_marks() const { return state_marks_; }
   /// The scenario's faults with their repetitions expanded, whether or not they are injected.
   faults::FaultPlan plan() const;
   Time healed_at() const { return driver_->convergence().healed; }
@@ -64,17 +70,21 @@ class Simulation final : public Run {
 
  private:
   void add_nodes();
+  bool end_load_if_recovered();
 
   std::optional<Scenario> derived_;
   const Scenario& scenario_;
   uint64_t seed_;
   Roster roster_;
   faults::History history_;
+  StateMarks state_marks_{[this] { return history_.size(); }};
   std::unique_ptr<Instance> instance_;  // outlives the actors in world_
   std::unique_ptr<SimulatedWorld> world_;
   std::unique_ptr<faults::Injector> injector_;
   std::unique_ptr<RunDriver> driver_;
   Duration duration_;
+  std::optional<Duration> shortened_;
+  bool holds_faults_ = false;
   std::unique_ptr<faults::Injector> dropped_injector_;  // still an observer of the cluster
   std::vector<uint64_t> reserved_calls_;                // the ranks of the time triggers that are not armed
 };

@@ -6,19 +6,33 @@
 
 #include "faults/load_faults.h"
 #include "scenarios/run/trace/engine_steps.h"
+#include "scenarios/run/trace/rare_states.h"
 #include "scenarios/search/search_extension.h"
 #include "wavetank/system.h"
 
 namespace wavetank::scenarios::search {
 
+bool Coverage::has(uint64_t place) const {
+  constexpr uint64_t kRunsUntilKnown = 4;
+  const auto state = rare_states_.find(place);
+  return state != rare_states_.end() ? state->second >= kRunsUntilKnown : places_.contains(place);
+}
+
 uint64_t Coverage::add(const RunResult& run) {
+  constexpr uint64_t kPlacesPerRareState = 20;
+  uint64_t rare = 0;
+  for (const uint64_t place : run.reached) {
+    if (!is_rare_state(place)) continue;
+    rare += has(place) ? 0 : kPlacesPerRareState;
+    ++rare_states_[place];
+  }
   const auto size = [this] { return meetings_.size() + events_.size() + places_.size(); };
   const uint64_t before = size();
   for (const FaultEncounter& encounter : run.encounters) meetings_.insert({encounter.kind, encounter.phase});
   ++runs_;
   for (const std::string& kind : run.event_kinds) ++events_[kind];
   places_.insert(run.reached.begin(), run.reached.end());
-  return size() - before;
+  return size() - before + rare;
 }
 
 void Coverage::aim(std::vector<EventPlace>& places, const std::vector<std::string>& kinds) const {
@@ -53,6 +67,12 @@ void Coverage::describe(const Scenario& scenario, Exploration& exploration) cons
       exploration.unmet.push_back(
           {kind, extension != nullptr ? extension->setting_for_event(kind.substr(0, kind.find(' '))) : ""});
   exploration.events_of = events_.size() + exploration.unmet.size();
+  exploration.rare_states.clear();
+  for (const RareState& state : rare_states_of(scenario)) {
+    const auto runs = rare_states_.find(place_of_rare_state(state.name));
+    exploration.rare_states.push_back({std::string(scenario.system.kind().name), std::string(state.name),
+                                       std::string(state.sentence), runs == rare_states_.end() ? 0 : runs->second});
+  }
 }
 
 }  // namespace wavetank::scenarios::search

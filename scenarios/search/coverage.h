@@ -15,8 +15,8 @@ class Coverage {
  public:
   /// Adds what `run` met; answers how much of it is new. `run` has been asked for what it reached.
   uint64_t add(const RunResult& run);
-  /// Whether an added run had this entry of RunResult::reached.
-  bool has(uint64_t place) const { return places_.contains(place); }
+  /// Whether an added run had this entry of RunResult::reached. A rare state counts as new for its first few runs.
+  bool has(uint64_t place) const;
 
   /// How far it came, of all that `scenario`'s system has; seed and plans are left alone.
   void describe(const Scenario& scenario, Exploration& exploration) const;
@@ -28,6 +28,7 @@ class Coverage {
   uint64_t runs_ = 0;
   std::map<std::string, uint64_t> events_;  ///< how many runs had each
   std::set<uint64_t> places_;
+  std::map<uint64_t, uint64_t> rare_states_;  ///< how many runs had each, by place
 };
 
 }  // namespace wavetank::scenarios::search

@@ -40,6 +40,8 @@ class Shrink {
         trials_(options.trials, failure_, run_one) {
     CHECK(!failure_.death.empty() || !failure_.violated.empty(), "a run that did not fail cannot be shrunk");
     now_.scenario = concrete(scenario, failed.seed);
+    // A fault that never started has kept the load going, which must not make that fault look necessary.
+    if (!std::ranges::all_of(failed.ledger, &faults::LedgerEntry::started)) now_.scenario.load_after_recovery.reset();
     now_.result = failed;
     now_.faults_before = now_.scenario.faults.faults.size();
     for (uint64_t i = 0; i < std::max<uint64_t>(options.seeds, 1); ++i) seeds_.push_back(failed.seed + i);

@@ -128,6 +128,15 @@ class Merging {
       return std::ranges::find(other.unmet, unmet.event, &UnmetEvent::event) == other.unmet.end();
     });
     all.events = all.events_of - all.unmet.size();
+    for (const RareStateTally& state : other.rare_states) {
+      const auto known = std::ranges::find_if(all.rare_states, [&](const RareStateTally& each) {
+        return each.system == state.system && each.name == state.name;
+      });
+      if (known == all.rare_states.end())
+        all.rare_states.push_back(state);
+      else
+        known->runs += state.runs;
+    }
     all.causes.unexplained += other.causes.unexplained;
     for (const SettingFailures& failures : other.causes.settings) {
       const auto known = std::ranges::find(all.causes.settings, failures.setting, &SettingFailures::setting);

@@ -37,6 +37,8 @@ Scenario reproducer_of(const Scenario& scenario, const RunResult& failed, const 
   });
   // Trouble lasts until no fault is waited for: without them the run is not quite the same.
   if (vain > 0) reproducer.reproduces.digest.clear();
+  // They also kept the load from ending early.
+  if (vain > 0) reproducer.load_after_recovery.reset();
   for (faults::Fault& fault : reproducer.faults.faults) {
     const auto anchor = std::ranges::find(failed.anchors, fault.id, &FaultAnchor::fault);
     if (fault.trigger.kind != faults::Trigger::Kind::kTime || anchor == failed.anchors.end() ||

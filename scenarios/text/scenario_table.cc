@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "env/check.h"
+#include "scenarios/load_ending.h"
 #include "scenarios/text/field_builders.h"
 #include "scenarios/text/fields.h"
 #include "wavetank/system.h"
@@ -246,6 +247,10 @@ ScenarioTable::ScenarioTable(const SystemKind& kind) {
   top.push_back(shared_section("cluster", std::move(cluster), "The machines, their disks and the network."));
   std::ranges::move(own, std::back_inserter(top));
   std::ranges::move(fault_sections(), std::back_inserter(top));
+  if (dynamic_cast<const AcceptsLoadEnding*>(defaults.get()) != nullptr)
+    top.push_back(option("load_after_recovery", &Scenario::load_after_recovery,
+                         "Ends the input this long after the job has recovered from its last fault. `explore` and "
+                         "`sweep` set it, unless the scenario does."));
   top.push_back(shared_section("expect", std::move(expect),
                                "Expectations that are checked in addition to the built-in invariants."));
   top.push_back(

@@ -11,6 +11,7 @@
 #include "systems/active_replicas/instance.h"
 #include "systems/active_replicas/invariants.h"
 #include "systems/active_replicas/kind.h"
+#include "systems/active_replicas/rare_states.h"
 #include "systems/kafka/replication/caveats.h"
 #include "systems/pipeline/invariants/invariants.h"
 #include "systems/pipeline/stream_system.h"
@@ -101,6 +102,7 @@ class ReplicasSystem final : public pipeline::StreamSystem {
   oracle::Guarantee guarantee() const override { return oracle::Guarantee::kExactlyOnce; }
   Duration commit_interval() const override { return config_.round_interval; }
   std::string_view commit_interval_key() const override { return "replicas.round_interval"; }
+  std::vector<RareState> engine_rare_states() const override { return rare_state_table(); }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_instance(run, config_); }
 
  private:

@@ -11,6 +11,7 @@
 #include "systems/celery/differences.h"
 #include "systems/celery/instance.h"
 #include "systems/celery/options.h"
+#include "systems/celery/rare_states.h"
 
 namespace wavetank::celery {
 namespace {
@@ -158,10 +159,11 @@ std::map<std::string, std::string, std::less<>> unreachable_events(const CeleryC
   return events;
 }
 
-class Celery final : public System, public scenarios::ProtocolModelEffects {
+class Celery final : public System, public RareStates, public scenarios::ProtocolModelEffects {
  public:
   std::vector<Section> sections() override { return sections_of(config_); }
   Duration duration() const override { return config_.workload.duration; }
+  std::vector<RareState> rare_states() const override { return rare_state_table(); }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_instance(config_, run); }
 
   Roster roster() const override {

@@ -17,6 +17,7 @@
 #include "systems/kafka/replication/caveats.h"
 #include "systems/kafka_consumer/caveats.h"
 #include "systems/kafka_consumer/ownership.h"
+#include "systems/kafka_consumer/rare_states.h"
 #include "systems/pipeline/scale/job_shape.h"
 #include "systems/pipeline/scale/scale.h"
 #include "systems/pipeline/stream_system.h"
@@ -145,6 +146,7 @@ class KafkaConsumerSystem final : public pipeline::StreamSystem {
   /// Output does not wait for a periodic commit.
   Duration commit_interval() const override { return config_.linger; }
   std::string_view commit_interval_key() const override { return {}; }
+  std::vector<RareState> engine_rare_states() const override { return rare_state_table(); }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_run(run, config_); }
 
  private:

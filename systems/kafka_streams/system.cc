@@ -15,6 +15,7 @@
 #include "systems/kafka/replication/caveats.h"
 #include "systems/kafka_streams/caveats.h"
 #include "systems/kafka_streams/invariants.h"
+#include "systems/kafka_streams/rare_states.h"
 #include "systems/kafka_streams/scale.h"
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/stream_system.h"
@@ -127,6 +128,7 @@ class KafkaStreamsSystem final : public pipeline::StreamSystem, public pipeline:
   }
   Duration commit_interval() const override { return config_.effective_commit_interval(); }
   std::string_view commit_interval_key() const override { return "streams.commit_interval"; }
+  std::vector<RareState> engine_rare_states() const override { return rare_state_table(); }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_run(run, config_); }
 
   pipeline::ScaleRules scale_rules() const override { return scale_rules_of(*this, config_); }

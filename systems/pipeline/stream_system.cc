@@ -9,6 +9,7 @@
 #include "engine/external/lookup.h"
 #include "engine/external/table_read.h"
 #include "engine/operators/log_source.h"
+#include "scenarios/load_ending.h"
 #include "scenarios/text/reading.h"
 #include "scenarios/text/roster.h"
 #include "systems/pipeline/input_review.h"
@@ -173,6 +174,8 @@ std::vector<scenarios::Problem> StreamSystem::fault_advice(const scenarios::Scen
 }
 
 void StreamSystem::relax(scenarios::Scenario& scenario) const {
+  if (!scenario.faults.faults.empty() && !scenario.load_after_recovery)
+    scenario.load_after_recovery = scenarios::kSearchLoadAfterRecovery;
   ExpectedOutput& expect = expected_output(scenario);
   expect = {.guarantee = expect.guarantee};
   // Without fsync, a random power failure of the last in-sync replica would lose records, as it does in Kafka.

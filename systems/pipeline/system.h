@@ -5,11 +5,13 @@
 
 #include "engine/kafka/config.h"
 #include "oracle/guarantee.h"
+#include "scenarios/load_ending.h"
 #include "scenarios/text/review.h"
 #include "scenarios/text/scale_extension.h"
 #include "scenarios/text/syntax_extension.h"
 #include "scenarios/text/without_effect.h"
 #include "systems/pipeline/machines.h"
+#include "wavetank/rare_state.h"
 #include "wavetank/system.h"
 
 namespace wavetank::pipeline {
@@ -17,6 +19,8 @@ namespace wavetank::pipeline {
 struct ScaleRules;
 
 class PipelineSystem : public System,
+                       public RareStates,
+                       public scenarios::AcceptsLoadEnding,
                        public scenarios::SyntaxExtension,
                        public scenarios::ReviewExtension,
                        public scenarios::ScaleExtension,
@@ -24,6 +28,9 @@ class PipelineSystem : public System,
  public:
   /// The top-level keys of a real job, `job`, `workload`, `engine`, `kafka`, and the keys of `cluster` and `expect`.
   std::vector<Section> sections() override;
+  /// Those of the engine, and those of the log.
+  std::vector<RareState> rare_states() const final;
+  virtual std::vector<RareState> engine_rare_states() const { return {}; }
 
   void prepare_merge(scenarios::Node& inherited, scenarios::Node& own, const std::filesystem::path& from,
                      const std::filesystem::path& to) const override;

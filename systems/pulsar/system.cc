@@ -7,6 +7,7 @@
 #include "systems/pulsar/differences.h"
 #include "systems/pulsar/instance.h"
 #include "systems/pulsar/invariants.h"
+#include "systems/pulsar/rare_states.h"
 
 namespace wavetank::pulsar {
 namespace {
@@ -21,12 +22,13 @@ faults:
 expect: {guarantee: at_least_once}
 )";
 
-class Pulsar final : public System, public scenarios::ProtocolModelEffects {
+class Pulsar final : public System, public RareStates, public scenarios::ProtocolModelEffects {
  public:
   std::vector<Section> sections() override { return sections_of(settings_); }
   std::vector<SettingProblem> validate() const override { return problems_of(settings_); }
   std::vector<SettingProblem> advice() const override { return advice_on(settings_); }
   Duration duration() const override { return settings_.workload.duration; }
+  std::vector<RareState> rare_states() const override { return rare_state_table(); }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_instance(settings_, run); }
 
   Roster roster() const override {

@@ -20,6 +20,7 @@
 #include "systems/spark/analysis.h"
 #include "systems/spark/caveats.h"
 #include "systems/spark/invariants.h"
+#include "systems/spark/rare_states.h"
 #include "systems/spark/scale.h"
 
 namespace wavetank::spark {
@@ -171,6 +172,7 @@ class SparkSystem final : public pipeline::StreamSystem, public pipeline::Tunabl
   oracle::Guarantee guarantee() const override { return pipeline::claimed_guarantee(pipeline.job, true); }
   Duration commit_interval() const override { return std::max(config_.trigger, config_.batch_overhead); }
   std::string_view commit_interval_key() const override { return "spark.trigger"; }
+  std::vector<RareState> engine_rare_states() const override { return rare_state_table(); }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_instance(run, config_); }
 
   pipeline::ScaleRules scale_rules() const override { return scale_rules_of(*this, config_); }

@@ -15,6 +15,7 @@
 #include "systems/pipeline/worker_speed.h"
 #include "systems/storm/caveats.h"
 #include "systems/storm/invariants.h"
+#include "systems/storm/rare_states.h"
 
 namespace wavetank::storm {
 namespace {
@@ -151,6 +152,7 @@ class StormSystem final : public pipeline::StreamSystem {
 
   Duration commit_interval() const override { return config_.watermark_interval; }
   std::string_view commit_interval_key() const override { return {}; }
+  std::vector<RareState> engine_rare_states() const override { return rare_state_table(); }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_instance(run, config_); }
 
  private:

@@ -7,6 +7,7 @@
 #include "systems/zookeeper/differences.h"
 #include "systems/zookeeper/instance.h"
 #include "systems/zookeeper/invariants.h"
+#include "systems/zookeeper/rare_states.h"
 
 namespace wavetank::zookeeper {
 namespace {
@@ -51,7 +52,7 @@ const OptionTable& workload_options() {
   return table;
 }
 
-class ZooKeeper final : public System, public scenarios::ProtocolModelEffects {
+class ZooKeeper final : public System, public RareStates, public scenarios::ProtocolModelEffects {
  public:
   std::vector<Section> sections() override {
     static const OptionTable cluster(
@@ -117,6 +118,7 @@ class ZooKeeper final : public System, public scenarios::ProtocolModelEffects {
     return hints;
   }
 
+  std::vector<RareState> rare_states() const override { return rare_state_table(); }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_instance(settings_, run); }
 
  private:

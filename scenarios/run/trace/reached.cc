@@ -39,6 +39,11 @@ class Walk {
     if (entry != ledger_.end()) fault_ = hash_name(entry->kind);
   }
 
+  void reach(uint64_t rare_state) {
+    reached_.try_emplace(rare_state, latest_);
+    if (fault_ != 0) note(Feature::kAfterFault, fault_, rare_state);
+  }
+
   const std::map<uint64_t, EventOccurrence>& places() const { return reached_; }
 
  private:
@@ -63,12 +68,18 @@ class Walk {
 }  // namespace
 
 std::vector<uint64_t> reached_places(const faults::History& history, const std::vector<faults::LedgerEntry>& ledger,
-                                     const Gauges& gauges, std::vector<EventOccurrence>* first_at) {
+                                     const Gauges& gauges, std::vector<EventOccurrence>* first_at,
+                                     const std::multimap<size_t, uint64_t>& rare_states) {
   Walk walk(*history.vocabulary(), ledger, gauges);
+  auto state = rare_states.begin();
+  size_t events = 0;
   for (faults::Timeline timeline(history); !timeline.done(); timeline.advance()) {
+    for (; state != rare_states.end() && state->first <= events; ++state) walk.reach(state->second);
+    events += timeline.next().event != nullptr ? 1 : 0;
     if (timeline.next().event != nullptr) walk.observe(*timeline.next().event);
     if (timeline.next().mark != nullptr) walk.observe(*timeline.next().mark);
   }
+  for (; state != rare_states.end(); ++state) walk.reach(state->second);
   std::vector<uint64_t> places;
   for (const auto& [place, occurrence] : walk.places()) {
     places.push_back(place);

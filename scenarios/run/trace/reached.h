@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <vector>
 
 #include "faults/history.h"
@@ -32,8 +33,9 @@ BOOST_DESCRIBE_STRUCT(EventOccurrence, (), (type, phase, nth, at))
 /// another one of the same actor, which is a step from one state of its core to another; an event after a fault of some
 /// kind; and how much waited in a queue, by powers of two. How far records came is left out: it always changes.
 /// `first_at`, unless null, receives for each number the last event that can trigger a fault, up to the one that
-/// reached it.
+/// reached it. `rare_states` is from find_rare_states(); each counts by itself, and after a fault of some kind.
 std::vector<uint64_t> reached_places(const faults::History& history, const std::vector<faults::LedgerEntry>& ledger,
-                                     const Gauges& gauges = {}, std::vector<EventOccurrence>* first_at = nullptr);
+                                     const Gauges& gauges = {}, std::vector<EventOccurrence>* first_at = nullptr,
+                                     const std::multimap<size_t, uint64_t>& rare_states = {});
 
 }  // namespace wavetank::scenarios

@@ -59,6 +59,8 @@ void RunDriver::step() {
 /// A load may be unable to finish while faults are active, so waiting for it in vain is no failure.
 void RunDriver::poll_load(const Status& status) {
   const Time now = cluster_.now();
+  if (load_ended_ && now < Time{} + limits_.load && status.state != Status::kWaiting && load_ended_())
+    limits_.load = now - Time{};
   if (now < load_ends()) return;
   if (deadline_ == Time::never() || status.advanced) deadline_ = now + limits_.stage;
   if (status.state == Status::kWaiting && now < deadline_) return;

@@ -1,7 +1,9 @@
 // RunDriver: leads a deployed system through the stages of a run.
 #pragma once
 
+#include <functional>
 #include <string>
+#include <utility>
 
 #include "faults/injector.h"
 #include "wavetank/cluster.h"
@@ -43,6 +45,8 @@ class RunDriver final : public Observer {
     injector_ = nullptr;
     whole_ = false;
   }
+  /// `ended` is polled during the load, which is over once it returns true.
+  void end_load_when(std::function<bool()> ended) { load_ended_ = std::move(ended); }
   /// Runs to the end. `whole`: with the stage kReadBack.
   void run(bool whole);
   /// The same by hand: begin(), then run the cluster until over().
@@ -71,6 +75,7 @@ class RunDriver final : public Observer {
   Instance& instance_;
   faults::Injector* injector_;
   Limits limits_;
+  std::function<bool()> load_ended_;
   Duration reads_disks_;  ///< extra time for a simulation that starts with full disks
   bool whole_ = true;
   bool skip_convergence_ = false;

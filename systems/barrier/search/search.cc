@@ -9,6 +9,7 @@
 #include "engine/job/plan.h"
 #include "engine/kafka/replication/events.h"
 #include "faults/waiver.h"
+#include "scenarios/load_ending.h"
 #include "systems/barrier/checks/circumstances.h"
 #include "systems/barrier/invariants/invariants.h"
 #include "systems/barrier/system.h"
@@ -74,6 +75,8 @@ std::vector<scenarios::search::Reduction> BarrierSystem::reductions(const scenar
 }
 
 void BarrierSystem::relax(scenarios::Scenario& scenario) const {
+  if (!scenario.faults.faults.empty() && !scenario.load_after_recovery)
+    scenario.load_after_recovery = scenarios::kSearchLoadAfterRecovery;
   pipeline::expected_output(scenario).latency = {};
   pipeline::expected_output(scenario).output_gap.reset();
   // A job that may be given up would be, by chance.

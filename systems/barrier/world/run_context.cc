@@ -13,7 +13,10 @@ pipeline::PipelineRun& job_in(Instance& instance, uint32_t copy) {
 }
 
 void run_only_copy(Instance& instance, const pipeline::Deployment& original) {
-  if (auto* const copies = dynamic_cast<CopiesInstance*>(&instance)) copies->run_only(original);
+  if (auto* const copies = dynamic_cast<CopiesInstance*>(&instance))
+    copies->run_only(original);
+  else if (original.scenario->load_after_recovery)
+    job_in(instance, 0).deployment().inputs = original.inputs;
 }
 
 }  // namespace

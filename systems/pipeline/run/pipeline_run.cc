@@ -36,6 +36,9 @@ PipelineRun::PipelineRun(scenarios::Simulation& simulation, const Roster& roster
       replicated_(machines_of(simulation.scenario()).replicas > 1 ||
                   machines_of(simulation.scenario()).replicates_as_kafka()) {
   deploy_job(context_.deployment, simulation.scenario(), roster, simulation.seed());
+  // The steps of a rescale are meant to run under load.
+  if (simulation.scenario().load_after_recovery && pipeline_of(simulation.scenario()).rescale.empty())
+    early_end_.emplace(context_.deployment);
   engine_ = make_engine(context_);
 }
 
@@ -63,6 +66,8 @@ void PipelineRun::translate(const Event& event, std::vector<Milestone>& out) {
   for (const Milestone& milestone : out)
     if (milestone.kind == Milestone::kServing || milestone.kind == Milestone::kRead)
       context_.first_served = std::min(context_.first_served, event.at);
+  if (early_end_)
+    for (const Milestone& milestone : out) early_end_->observe(milestone, event.at);
   if (kafka::kRecordsTimedOut.matches(event))
     out.push_back(
         {Milestone::kRead, kTimedOutInputUnit, 0, static_cast<int64_t>(timed_out_records(deployment().ingest))});
@@ -115,6 +120,10 @@ void PipelineRun::advance(Stage stage) {
       cluster.post({client, kRoleActor}, engine::with_checksum(make_message(EndInput{})));
   if (stage == Stage::kReadBack)
     cluster.post({deployment().console, kRoleActor}, engine::with_checksum(make_message(ReadEverything{})));
+}
+
+bool PipelineRun::end_load_if_recovered(Duration tail) {
+  return early_end_ && early_end_->end_if_recovered(context_.simulation.cluster().now(), tail);
 }
 
 void PipelineRun::prepare(const scenarios::RunOptions& options) {

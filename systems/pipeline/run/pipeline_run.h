@@ -6,11 +6,13 @@
 #include <memory>
 #include <optional>
 
+#include "scenarios/load_ending.h"
+#include "systems/pipeline/run/early_end.h"
 #include "systems/pipeline/run/stream_engine.h"
 
 namespace wavetank::pipeline {
 
-class PipelineRun final : public scenarios::ExtendedInstance {
+class PipelineRun final : public scenarios::ExtendedInstance, public scenarios::LoadEnding {
  public:
   /// Called once, when the job and the log are laid out.
   using MakeEngine = std::function<std::unique_ptr<StreamEngine>(PipelineContext&)>;
@@ -30,6 +32,7 @@ class PipelineRun final : public scenarios::ExtendedInstance {
   Status status(Stage stage) override;
   void advance(Stage stage) override;
   void prepare(const scenarios::RunOptions& options) override;
+  bool end_load_if_recovered(Duration tail) override;
 
   // Judging: judging.cc.
   void adjust(faults::RecoveryOptions& options) const override;
@@ -63,6 +66,7 @@ class PipelineRun final : public scenarios::ExtendedInstance {
   PipelineContext context_;
   bool replicated_;  // partitions have several replicas
   std::unique_ptr<StreamEngine> engine_;
+  std::optional<EarlyEnd> early_end_;
   size_t growth_seen_ = 0;  // of the log that is read back
   std::string rows_file_;
   std::optional<double> busy_;  // of the busiest task or worker, until the first fault

@@ -1,0 +1,92 @@
+// Matching the patterns of rare states against events, in one pass.
+#include "scenarios/run/trace/rare_states.h"
+
+#include <algorithm>
+#include <optional>
+#include <set>
+
+#include "env/check.h"
+#include "wavetank/system.h"
+
+namespace wavetank::scenarios {
+namespace {
+
+/// What one type of event means for one state.
+struct PatternStep {
+  enum Effect : uint8_t { kReaches, kCloses, kOpens };
+  size_t state = 0;
+  Effect effect = kReaches;
+  std::optional<size_t> phase;
+  std::optional<size_t> value;  ///< the index of RareState::per
+};
+
+std::optional<size_t> index_among(const std::vector<std::string_view>& names, std::string_view name) {
+  const auto found = std::ranges::find(names, name);
+  return found == names.end() ? std::nullopt : std::optional<size_t>(found - names.begin());
+}
+
+class PatternMatcher {
+ public:
+  PatternMatcher(const std::vector<RareState>& states, const Vocabulary& vocabulary)
+      : states_(states), vocabulary_(vocabulary), steps_(vocabulary.events().size()), open_(states.size()) {
+    for (size_t i = 0; i < states.size(); ++i) {
+      for (const std::string_view event : states[i].on) add(i, PatternStep::kReaches, event);
+      for (const std::string_view event : states[i].until) add(i, PatternStep::kCloses, event);
+      for (const std::string_view event : states[i].after) add(i, PatternStep::kOpens, event);
+    }
+  }
+
+  void observe(const Event& event, size_t position, std::multimap<size_t, uint64_t>& reached) {
+    for (const PatternStep& step : steps_[vocabulary_.index_of(event)]) {
+      if (step.phase && step.phase != event.phase) continue;
+      const RareState& state = states_[step.state];
+      const int64_t key = step.value ? event.values[*step.value] : state.per == "node" ? int64_t{event.node} : kAll;
+      std::set<int64_t>& open = open_[step.state];
+      if (step.effect == PatternStep::kOpens)
+        open.insert(key);
+      else if (step.effect == PatternStep::kCloses)
+        std::erase_if(open, [&](int64_t other) { return same(key, other); });
+      else if (state.after.empty() || std::ranges::any_of(open, [&](int64_t other) { return same(key, other); }))
+        reached.emplace(position, place_of_rare_state(state.name));
+    }
+  }
+
+ private:
+  static constexpr int64_t kAll = INT64_MIN;
+  static bool same(int64_t a, int64_t b) { return a == b || a == kAll || b == kAll; }
+
+  void add(size_t state, PatternStep::Effect effect, std::string_view text) {
+    const size_t space = text.find(' ');
+    const EventType* const type = vocabulary_.find_event(text.substr(0, space));
+    CHECK(type != nullptr, "the rare state `{}` names the unknown event `{}`", states_[state].name, text);
+    PatternStep step{state, effect, {}, index_among(type->values, states_[state].per)};
+    if (space != std::string_view::npos) {
+      step.phase = index_among(type->phases, text.substr(space + 1));
+      CHECK(step.phase.has_value(), "the rare state `{}` names the unknown phase `{}`", states_[state].name, text);
+    }
+    steps_[static_cast<size_t>(type - vocabulary_.events().data())].push_back(step);
+  }
+
+  const std::vector<RareState>& states_;
+  const Vocabulary& vocabulary_;
+  std::vector<std::vector<PatternStep>> steps_;  // by event type
+  std::vector<std::set<int64_t>> open_;          // by state: the keys that are between `after` and `until`
+};
+
+}  // namespace
+
+std::vector<RareState> rare_states_of(const Scenario& scenario) {
+  const auto* const system = dynamic_cast<const RareStates*>(scenario.system.get());
+  return system != nullptr ? system->rare_states() : std::vector<RareState>();
+}
+
+std::multimap<size_t, uint64_t> find_rare_states(const std::vector<RareState>& states, const faults::History& history,
+                                                 const StateMarks& marks) {
+  std::multimap<size_t, uint64_t> reached;
+  for (const auto& [name, position] : marks.first()) reached.emplace(position, place_of_rare_state(name));
+  PatternMatcher matcher(states, *history.vocabulary());
+  for (size_t i = 0; i < history.size(); ++i) matcher.observe(history[i], i + 1, reached);
+  return reached;
+}
+
+}  // namespace wavetank::scenarios

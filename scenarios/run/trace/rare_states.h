@@ -1,0 +1,28 @@
+// Finding the rare states that a run has reached.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string_view>
+#include <vector>
+
+#include "env/state_marks.h"
+#include "faults/history.h"
+#include "scenarios/scenario.h"
+#include "wavetank/hash.h"
+#include "wavetank/rare_state.h"
+
+namespace wavetank::scenarios {
+
+/// Those that the scenario's system declares.
+std::vector<RareState> rare_states_of(const Scenario& scenario);
+
+/// The entry of RunResult::reached for a rare state. Other entries are hashes of 64 bits.
+constexpr uint64_t place_of_rare_state(std::string_view name) { return hash_name(name) | ~uint64_t{UINT32_MAX}; }
+constexpr bool is_rare_state(uint64_t place) { return place >> 32 == UINT32_MAX; }
+
+/// The place of each state that the run reached, by the number of events up to then.
+std::multimap<size_t, uint64_t> find_rare_states(const std::vector<RareState>& states, const faults::History& history,
+                                                 const StateMarks& marks);
+
+}  // namespace wavetank::scenarios
