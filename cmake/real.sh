@@ -1,0 +1,48 @@
+# `./dev real`: runs scenarios on a real Kafka. ./dev reads this file.
+
+real_packages=('default-jdk-headless|openjdk-17-jdk-headless|openjdk-21-jdk-headless' maven iproute2 python3-pip)
+confluent_kafka_version=2.16.2 # the makers' package on PyPI
+
+# Installs what `--real` needs, and exports KAFKA_HOME.
+with_kafka() {
+  need "${real_packages[@]}" || return
+  export KAFKA_HOME=$PWD/build/real/kafka KAFKA_OPTS=${KAFKA_OPTS--XX:TieredStopAtLevel=1 -XX:+UseSerialGC}
+  [[ $KAFKA_HOME/installed -nt examples/real/kafka/pom.xml ]] && return
+  rm -rf "$KAFKA_HOME"
+  step "installing Kafka" mvn --batch-mode -f examples/real/kafka/pom.xml dependency:copy-dependencies \
+    -DoutputDirectory="$KAFKA_HOME/libs" && touch "$KAFKA_HOME/installed"
+}
+
+# Installs the consumer's client for the python3 that runs it, and builds the Java examples.
+with_real_examples() {
+  local example client=$PWD/build/real/confluent-kafka-$confluent_kafka_version
+  [[ -d $client/confluent_kafka ]] || step "installing confluent-kafka" \
+    python3 -m pip install --target "$client" "confluent-kafka==$confluent_kafka_version" || return 1
+  export PYTHONPATH=$client${PYTHONPATH:+:$PYTHONPATH}
+  for example in kafka-streams flink; do
+    step "building the example $example" \
+      mvn --batch-mode -f "examples/real/$example/pom.xml" compile dependency:copy-dependencies || return 1
+  done
+}
+
+real() {
+  case ${1-} in
+    '' | --sweeps | --plans) ;;
+    *) usage; return 2 ;;
+  esac
+  # shellcheck disable=SC2154 # ./dev sets packages
+  need "${packages[@]}" && with_kafka && with_duckdb && with_real_examples || return
+  compile release "wavetank" wavetank || return 1
+  local program=build/release/wavetank example status=0
+  if (($#)); then
+    python3 -B tests/real/measure.py "$program" "${1#--}" "${@:2}"
+    return
+  fi
+  for example in consumer kafka-streams flink; do
+    step "the example $example, on real processes" "$program" run "examples/real/$example/scenario.yaml" --real \
+      --failures '' --html "build/real/$example.html" || status=1
+  done
+  step "faults and errors, on a real Kafka" python3 -B tests/real/kafka_test.py "$program" || status=1
+  say "Reports: build/real/*.html"
+  return "$status"
+}
