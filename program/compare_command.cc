@@ -176,7 +176,7 @@ std::vector<reports::VariantRuns> run_variants(const std::vector<PlannedVariant>
   std::vector<reports::VariantRuns> variants;
   for (const PlannedVariant& variant : planned) {
     if (!live) fmt::print(stderr, "running variant {} of {}\n", variants.size() + 1, planned.size());
-    variants.push_back(run_variant(variant, options, scenarios::FaultFreeExtent::kWhole, &progress));
+    variants.push_back(run_variant(variant, options, progress));
     if (variants.back().interrupted()) break;
   }
   return variants;

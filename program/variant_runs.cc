@@ -12,6 +12,7 @@
 #include "program/deciding_settings.h"
 #include "reports/page/page.h"
 #include "scenarios/text/without_effect.h"
+#include "systems/barrier/copies/spec.h"
 #include "systems/fidelity.h"
 #include "systems/pipeline/system.h"
 
@@ -39,19 +40,29 @@ bool varies_something(const std::vector<PlannedVariant>& variants) {
 }
 
 reports::VariantRuns run_variant(PlannedVariant variant, scenarios::SuiteOptions options,
-                                 scenarios::FaultFreeExtent extent, scenarios::SuiteObserver* observer) {
+                                 scenarios::SuiteObserver& observer) {
   options.settings = variant.settings;
-  scenarios::SuiteObserver silent;
-  if (observer == nullptr) observer = &silent;
   reports::VariantRuns runs{.varied = variant.varied, .notes = variant.notes};
   runs.deciding = deciding_settings(variant.scenario, variant.settings);
   runs.sink = transactional_sink(variant.scenario);
   runs.fidelity = systems::fidelity_text(variant.scenario);
-  if (const auto* const pipeline = dynamic_cast<const pipeline::PipelineSystem*>(variant.scenario.system.get()))
-    runs.guarantee = oracle::setting_of(pipeline->guarantee());
-  runs.with_faults = scenarios::run_suite({variant.scenario}, options, run_one_with({.fault_free = extent}), *observer);
-  variant.scenario.faults.faults.clear();
-  runs.fault_free = scenarios::run_suite({variant.scenario}, options, run_one_with({}), *observer);
+  const auto* const system = dynamic_cast<const pipeline::PipelineSystem*>(variant.scenario.system.get());
+  if (system != nullptr) runs.guarantee = oracle::setting_of(system->guarantee());
+  // The second suite checks the whole fault-free run, so a large job needs its reference only until it has recovered.
+  const bool large =
+      system != nullptr && system->pipeline.scale == "auto" && barrier::copy_count(variant.scenario) == 1;
+  const auto extent = large ? scenarios::FaultFreeExtent::kUntilRecovered : scenarios::FaultFreeExtent::kWhole;
+  runs.with_faults = scenarios::run_suite({variant.scenario}, options, run_one_with({.fault_free = extent}), observer);
+  scenarios::Scenario fault_free = variant.scenario;
+  fault_free.faults.faults.clear();
+  runs.fault_free = scenarios::run_suite({fault_free}, options, run_one_with({}), observer);
+  const auto disturbed = [](const scenarios::RunResult& run) {
+    return std::ranges::count(scenarios::violated_by(run), "undisturbed") != 0;
+  };
+  // `run` counts a failure of the reference against the run with faults.
+  if (scenarios::SuiteObserver silent;
+      large && !runs.interrupted() && std::ranges::any_of(runs.fault_free.runs, disturbed))
+    runs.with_faults = scenarios::run_suite({variant.scenario}, options, run_one_with({}), silent);
   return runs;
 }
 

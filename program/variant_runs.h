@@ -24,10 +24,9 @@ scenarios::SuiteOptions variant_options(const Request& request, std::vector<uint
 /// Whether each varied key has an effect in some variant. Prints one that has none.
 bool varies_something(const std::vector<PlannedVariant>& variants);
 
-/// Runs the variant with its faults and without them. `extent` is of the reference for the recovery times.
+/// Runs the variant with its faults and without them.
 reports::VariantRuns run_variant(PlannedVariant variant, scenarios::SuiteOptions options,
-                                 scenarios::FaultFreeExtent extent = scenarios::FaultFreeExtent::kWhole,
-                                 scenarios::SuiteObserver* observer = nullptr);
+                                 scenarios::SuiteObserver& observer);
 
 /// Writes the files that have a name. False if one could not be written, which is printed.
 bool write_variant_files(const reports::VariantTable& table, const std::string& json, const std::string& html);
