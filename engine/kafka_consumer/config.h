@@ -31,6 +31,7 @@ struct ConsumerConfig {
   bool close_on_error = true;
   Duration restart_delay = 10_s;
   bool new_group = false;
+  Duration startup;
 
   bool classic() const { return group_protocol == "classic"; }
   bool eager() const { return classic() && assignment_strategy != "cooperative_sticky"; }

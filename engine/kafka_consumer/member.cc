@@ -15,6 +15,8 @@ class SupervisedMember final : public Actor {
 
   void start(Env& env) override {
     env_ = &env;
+    if (const Duration startup = application_.config.startup; env.incarnation() > 1 && startup > 0_s)
+      return env.arm(0, env.now() + startup);
     wake(0);
   }
   void wake(TimerId /*timer*/) override {
@@ -42,7 +44,7 @@ class SupervisedMember final : public Actor {
     Time next = loop_->run();
     if (loop_->exited()) {
       loop_.reset();
-      next = env_->now() + application_.config.restart_delay;
+      next = env_->now() + application_.config.restart_delay + application_.config.startup;
     }
     if (next != Time::never()) env_->arm(0, std::max(next, env_->now()));
   }

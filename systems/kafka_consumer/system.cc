@@ -172,6 +172,7 @@ class KafkaConsumerSystem final : public pipeline::StreamSystem {
     check("transaction_timeout", config_.transaction_timeout, 10_ms);
     check("linger", config_.linger, 0_s);
     check("restart_delay", config_.restart_delay, 100_ms);
+    check("startup", config_.startup, 0_s);
     if (config_.session_timeout <= heartbeat)
       problems.push_back({"consumer.session_timeout",
                           "must be longer than consumer.heartbeat_interval, which is " + to_string(heartbeat)});
