@@ -30,11 +30,6 @@ bool HeldPlans::waits_for_effects() const {
   });
 }
 
-void HeldPlans::note(const Watcher& watcher, NodeId node) {
-  if (watcher.is_by(node, population_, random_.child(faults_[watcher.fault].fault.id)))
-    matched_.push_back(watcher.fault);
-}
-
 void HeldPlans::settle(bool releasable) {
   for (const size_t fault : matched_) {
     const HeldFault& held = faults_[fault];

@@ -36,7 +36,9 @@ class HeldPlans {
   template <class Step>
   void match(const std::vector<Watcher>& interested, const Step& step) {
     for (const Watcher& watcher : interested)
-      if (held_[faults_[watcher.fault].plan] && watcher.waits_for(step)) note(watcher, step.node);
+      if (held_[faults_[watcher.fault].plan] && watcher.waits_for(step) &&
+          watcher.selects(step, population_, random_.child(faults_[watcher.fault].fault.id)))
+        matched_.push_back(watcher.fault);
   }
   /// Reports the plans that the matches trigger, and then counts the matches.
   void settle(bool releasable);
@@ -46,8 +48,6 @@ class HeldPlans {
   void discard(size_t plan);
 
  private:
-  void note(const Watcher& watcher, NodeId node);
-
   std::vector<HeldFault> faults_;  // of all plans, in order; `watchers_` points into it
   std::vector<bool> held_;         // by plan
   size_t remaining_;

@@ -144,8 +144,8 @@ void Injector::State::happened(const std::vector<Watcher>& interested, const Ste
   const std::optional<Time> outer = std::exchange(scene.event_at, step.at);
   ++depth;
   for (const Watcher& watcher : interested)
-    if (watcher.waits_for(step) && watcher.is_by(step.node, scene.population, works[watcher.fault]->random()))
-      anchor_came(watcher, step.node, sequence);
+    if (watcher.waits_for(step) && watcher.selects(step, scene.population, works[watcher.fault]->random()))
+      anchor_came(watcher, watcher.here(step), sequence);
   --depth;
   scene.event_at = outer;
 }

@@ -9,13 +9,14 @@
 namespace wavetank::faults {
 namespace {
 
-class MatchRule final : public MessageRule {
+class MatchRule final : public LinkRule {
  public:
-  MatchRule(Injection& injection, const MessageMatch& match, MessageDecision decide)
+  MatchRule(Injection& injection, const MessageMatch& match, MessageDecision decide, std::optional<LinkLimit> limit)
       : injection_(injection),
         links_(injection, match.link),
         match_(match),
         decide_(std::move(decide)),
+        limit_(limit),
         share_(injection.random().child("share")),
         amount_(injection.random().child("amount")) {
     for (const std::string& type : match.type) types_.push_back(message_type(type));
@@ -24,6 +25,8 @@ class MatchRule final : public MessageRule {
   }
 
   bool covers(NodeId from, NodeId to) const override { return links_.covers(from, to); }
+  std::optional<LinkLimit> limit() const override { return limit_; }
+  void note_traffic() override { injection_.touched(); }
 
   RuleAction judge(const MessageInFlight& flight) override {
     if (!types_.empty() && std::find(types_.begin(), types_.end(), flight.message.type) == types_.end()) return {};
@@ -55,6 +58,7 @@ class MatchRule final : public MessageRule {
   LinkSet links_;
   MessageMatch match_;
   MessageDecision decide_;
+  std::optional<LinkLimit> limit_;
   KeyedRandom share_;
   KeyedRandom amount_;
   std::vector<MessageType> types_;
@@ -72,8 +76,9 @@ void check_match(const MessageMatch& match, SettingsCheck& check) {
   if (match.nth != 0 && match.first != 0) check.mistake("first", "`nth` and `first` cannot be combined");
 }
 
-void install_match(Injection& injection, const MessageMatch& match, MessageDecision decide) {
-  injection.install(std::make_unique<MatchRule>(injection, match, std::move(decide)));
+void install_match(Injection& injection, const MessageMatch& match, MessageDecision decide,
+                   std::optional<LinkLimit> limit) {
+  injection.install(std::make_unique<MatchRule>(injection, match, std::move(decide), limit));
 }
 
 }  // namespace wavetank::faults

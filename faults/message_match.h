@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "faults/kind.h"
+#include "faults/link_rule.h"
 #include "wavetank/cluster.h"
 #include "wavetank/option.h"
 #include "wavetank/random.h"
@@ -58,6 +59,7 @@ using MessageDecision = std::function<RuleAction(const MessageInFlight& flight, 
 
 /// Installs a rule that counts what it hits. Chance is keyed by link and time of sending, so that one message more or
 /// less elsewhere changes nothing here.
-void install_match(Injection& injection, const MessageMatch& match, MessageDecision decide);
+void install_match(Injection& injection, const MessageMatch& match, MessageDecision decide,
+                   std::optional<LinkLimit> limit = {});
 
 }  // namespace wavetank::faults

@@ -31,9 +31,11 @@ struct Trigger {
   uint32_t nth = 1;
   std::string fault;           ///< id
   std::string milestone = {};  ///< of kEvent, in place of `event`: one of milestone_names()
+  std::string to = {};         ///< of a message: only to these nodes, a selector; "": to any
   friend bool operator==(const Trigger&, const Trigger&) = default;
 };
-BOOST_DESCRIBE_STRUCT(Trigger, (), (kind, at, period, jitter, event, message, disk, phase, by, nth, fault, milestone))
+BOOST_DESCRIBE_STRUCT(Trigger, (),
+                      (kind, at, period, jitter, event, message, disk, phase, by, nth, fault, milestone, to))
 
 /// What a kEvent waits for: "checkpoint.completed", "message log.produce", "disk sync", "milestone leads".
 std::string awaited(const Trigger& trigger);

@@ -218,9 +218,11 @@ class Validation {
 
   void check_event(const Trigger& trigger, std::string_view key) {
     if (trigger.nth == 0) mistake(key, "`nth` must be at least 1");
-    if (!trigger.by.empty() && !roster_.nodes.empty())
-      if (const Result<void> valid = validate_selector(trigger.by, roster_, bound_); !valid)
-        mistake(key, valid.error().message, valid.error().hint);
+    if (!trigger.to.empty() && trigger.message.empty()) mistake(key, "`to` applies only together with `message`");
+    for (const std::string& nodes : {trigger.by, trigger.to})
+      if (!nodes.empty() && !roster_.nodes.empty())
+        if (const Result<void> valid = validate_selector(nodes, roster_, bound_); !valid)
+          mistake(key, valid.error().message, valid.error().hint);
     const int given =
         !trigger.event.empty() + !trigger.message.empty() + !trigger.disk.empty() + !trigger.milestone.empty();
     if (given != 1)

@@ -18,19 +18,27 @@ uint16_t phase_of(const EventType& event, const Trigger& trigger) {
   return static_cast<uint16_t>(phase - event.phases.begin());
 }
 
+/// `stream` is a copy, so a random selector chooses the same nodes each time.
+bool admits_node(const std::string& text, NodeId node, const Population& population, Random stream) {
+  if (text.empty()) return true;
+  const Result<Selector> selector = Selector::parse(text);
+  CHECK(selector.has_value(), "selector `{}` was not validated", text);
+  return std::ranges::binary_search(selector->resolve(population, stream), node);
+}
+
 }  // namespace
 
 bool Watcher::waits_for(const Effect& effect) const {
   return effect.message != 0 ? effect.message == message : trigger->disk == name_of(effect.operation);
 }
 
-bool Watcher::is_by(NodeId node, const Population& population, const Random& random) const {
-  if (trigger->by.empty()) return true;
-  const Result<Selector> by = Selector::parse(trigger->by);
-  CHECK(by.has_value(), "selector `{}` was not validated", trigger->by);
-  // A random selector chooses the same nodes each time.
-  Random stream = random.child("by");
-  return std::ranges::binary_search(by->resolve(population, stream), node);
+bool Watcher::selects(const Event& event, const Population& population, const Random& random) const {
+  return admits_node(trigger->by, event.node, population, random.child("by"));
+}
+
+bool Watcher::selects(const Effect& effect, const Population& population, const Random& random) const {
+  return admits_node(trigger->by, effect.node, population, random.child("by")) &&
+         admits_node(trigger->to, effect.receiver, population, random.child("to"));
 }
 
 Watchers::Watchers(const Vocabulary* vocabulary)

@@ -28,8 +28,14 @@ struct Watcher {
     return phase == kAnyPhase || phase == event.phase;
   }
   bool waits_for(const Effect& effect) const;
-  /// Whether the trigger's `by` selects `node`. `random` is the fault's stream.
-  bool is_by(NodeId node, const Population& population, const Random& random) const;
+  /// Whether the trigger's `by` and `to` select the nodes of a step. `random` is the fault's stream.
+  bool selects(const Event& event, const Population& population, const Random& random) const;
+  bool selects(const Effect& effect, const Population& population, const Random& random) const;
+  /// The node that the selector `here` means.
+  static NodeId here(const Event& event) { return event.node; }
+  NodeId here(const Effect& effect) const {
+    return trigger->by.empty() && !trigger->to.empty() ? effect.receiver : effect.node;
+  }
 };
 
 struct Watchers {

@@ -35,13 +35,14 @@ class LimitBandwidth final : public FaultEffect {
     if (settings_.to.bits_per_second == 0) check.mistake("to", "`to` must be a finite bandwidth greater than 0");
   }
   void start(Injection& injection) override {
-    install_match(injection, settings_, [this](const MessageInFlight& flight, uint64_t) {
+    const auto decide = [this](const MessageInFlight& flight, uint64_t) {
       using Action = RuleAction::Kind;
       const auto [queue, first] =
           queues_.try_emplace({flight.from.node, flight.to.node}, settings_.to.bits_per_second, 0);
       const auto wait = queue->second.join(flight.sent, weighted_size(flight.message) * kByte, settings_.longest);
       return wait ? RuleAction{Action::kDelay, *wait} : RuleAction{Action::kDrop, {}};
-    });
+    };
+    install_match(injection, settings_, decide, LinkLimit{settings_.to.bits_per_second, settings_.longest});
   }
 
  private:

@@ -5,6 +5,7 @@
 
 #include "env/check.h"
 #include "faults/kind.h"
+#include "faults/link_rule.h"
 
 namespace wavetank::faults {
 
@@ -36,7 +37,7 @@ constexpr size_t kMostGroups = 64;
 constexpr size_t kFewNodes = 4;
 
 /// The groups a node is in, one bit each.
-class Cut final : public MessageRule {
+class Cut final : public LinkRule {
  public:
   Cut(Injection& injection, std::vector<uint64_t> groups, std::string direction)
       : injection_(injection), groups_(std::move(groups)), direction_(std::move(direction)) {}
@@ -48,6 +49,8 @@ class Cut final : public MessageRule {
     if (direction_ == "both") return true;
     return (std::countr_zero(a) < std::countr_zero(b)) == (direction_ == "forward");
   }
+  std::optional<LinkLimit> limit() const override { return LinkLimit{}; }
+  void note_traffic() override { injection_.touched(); }
   RuleAction judge(const MessageInFlight&) override {
     injection_.touched();
     return {RuleAction::Kind::kDrop, {}};

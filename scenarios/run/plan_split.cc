@@ -10,7 +10,7 @@ namespace {
 bool can_split_at(const std::vector<faults::Fault>& plan, size_t common) {
   for (size_t i = 0; i < plan.size(); ++i) {
     const faults::Trigger& trigger = plan[i].trigger;
-    if (i >= common && !trigger.by.empty()) return false;
+    if (i >= common && !(trigger.by.empty() && trigger.to.empty())) return false;
     if (trigger.fault.empty()) continue;
     const auto cause = static_cast<size_t>(std::ranges::find(plan, trigger.fault, &faults::Fault::id) - plan.begin());
     if ((cause < common) != (i < common)) return false;

@@ -68,6 +68,7 @@ const OptionTable& event_trigger_options() {
                  "rename, remove or list)."),
           option("phase", &T::phase, "The phase of the event. Defaults to its first phase."),
           option("by", &T::by, "Count only occurrences on these nodes."),
+          option("to", &T::to, "Count only messages to these nodes. Without `by`, `here` is then the receiver."),
           option("nth", &T::nth, "The occurrence to wait for, counted from 1."),
           option("after", &T::at, "Delay between the event and the fault."),
       });
