@@ -63,6 +63,15 @@ struct SweepRequest {
   std::vector<std::string> places;  ///< "every:event", "message:store.*", …
 };
 
+/// The options of `run --real` and `sweep --real`.
+struct RealRequest {
+  bool wanted = false;
+  std::string kafka_home;
+  std::string keep;
+  std::string calibrate;
+  std::string budget = "10min";
+};
+
 /// What `list` has besides.
 struct ListRequest {
   bool invariants = false;
@@ -153,6 +162,7 @@ struct Request {
   ShrinkRequest shrink;
   ExploreRequest explore;
   SweepRequest sweep;
+  RealRequest real;
 };
 
 /// Without a request the process prints `output` or `complaint` and leaves with `exit_code`.

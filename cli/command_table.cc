@@ -78,6 +78,7 @@ void describe_run(CLI::App& run, Request& request, OptionTexts& texts) {
   run.add_flag_callback(
       "--no-fork", [&request] { request.fork = false; }, "Run sequentially in this process, for use with a debugger");
   add_from_start(run, request);
+  if (program().describe_real) program().describe_real(run, request);
   run.footer(
       "Examples:\n"
       "  wavetank run smoke\n"
@@ -245,6 +246,7 @@ void describe_commands(CLI::App& app, Request& request, OptionTexts& texts) {
   describe_sweep(sweep, request, texts.seed);
   add_settings(sweep, request);
   add_verbose(sweep, request);
+  if (program().describe_real) program().describe_real(sweep, request);
 
   group = "Debug a failure";
   CLI::App& shrink = add("shrink", "Reduce a failing scenario to a minimal reproducer", Command::kShrink);

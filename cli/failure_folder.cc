@@ -48,6 +48,7 @@ std::vector<std::string> FailureFolder::remarks(const scenarios::RunResult& resu
       "Reproduce: " + reports::reproduce_command(again, {}),
       "Found by: " + (origin.empty() ? reports::reproduce_command(result, settings_) : origin),
   };
+  if (result.real) return lines;
   if (result.outcome != scenarios::Outcome::kNondeterministic)
     lines.insert(lines.begin() + 2,
                  "Check whether it still fails, with any build: " + program_command() + " run " + escape::shell(path));

@@ -31,6 +31,7 @@ int do_command(const Request& request) {
     return kOwnFailure;
   }
   if (!accept_files(request.files)) return kUsageError;
+  if (request.real.wanted) return program().run_real(request);
   switch (request.command) {
     case Command::kRun:
       return run_scenarios(request);

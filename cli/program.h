@@ -38,6 +38,9 @@ struct Program {
   std::function<std::string(const std::string& term)> explain = {};
   /// Optional: removes credentials from a usage error that quotes an argument.
   std::function<std::string(std::string_view text)> redact = {};
+  /// Optional: adds `--real` and its options to `run` or `sweep`, and carries out a request that has it.
+  std::function<void(CLI::App& command, Request& request)> describe_real = {};
+  std::function<int(const Request& request)> run_real = {};
 };
 
 /// Makes `program`, which must stay alive, the one that the commands work with.

@@ -114,10 +114,10 @@ std::string in_prose(std::vector<std::string> items, size_t most) {
   return fmt::format("{} and {}", fmt::join(items.begin(), items.end() - 1, ", "), items.back());
 }
 
-std::string setting_sentence(const std::string& name, const scenarios::Subject& subject) {
+std::string setting_sentence(const std::string& name, const scenarios::Subject& subject, bool real) {
   std::vector<std::string> facts{subject.system, subject.load};
   std::erase(facts, "");
-  return fmt::format("This is a simulation of `{}`{} {}.", name,
+  return fmt::format("This is a {} of `{}`{} {}.", real ? "real run" : "simulation", name,
                      facts.empty() ? "" : fmt::format(" ({})", fmt::join(facts, ", ")), with_faults(subject));
 }
 
@@ -171,10 +171,10 @@ Opening opening_of(const SuiteResult& suite) {
   const auto passed =
       std::ranges::count(suite.scenarios, ScenarioResult::Conclusion::kPassed, &ScenarioResult::conclusion);
   Opening opening;
-  opening.sentences.push_back(
-      suite.scenarios.size() == 1
-          ? setting_sentence(scenario)
-          : fmt::format("This is a simulation of {} scenarios, of which {} passed.", suite.scenarios.size(), passed));
+  opening.sentences.push_back(suite.scenarios.size() == 1
+                                  ? setting_sentence(scenario.name, scenario.subject, run->real.has_value())
+                                  : fmt::format("This is a {} of {} scenarios, of which {} passed.",
+                                                run->real ? "real run" : "simulation", suite.scenarios.size(), passed));
   std::string cost = which_run(suite, *run, scenario) + cost_clause(*run, scenario) + ".";
   cost.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(cost.front())));
   if (const std::string basis = basis_note(scenario.subject);

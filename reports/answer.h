@@ -23,7 +23,7 @@ Opening opening_of(const scenarios::SuiteResult& suite);
 const scenarios::RunResult* quoted_run(const scenarios::SuiteResult& suite);
 
 /// "This is a simulation of `orders` (Flink, 500 records/s on 2 workers) with a crash of worker-1."
-std::string setting_sentence(const std::string& name, const scenarios::Subject& subject);
+std::string setting_sentence(const std::string& name, const scenarios::Subject& subject, bool real = false);
 inline std::string setting_sentence(const scenarios::ScenarioResult& scenario) {
   return setting_sentence(scenario.name, scenario.subject);
 }

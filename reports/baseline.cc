@@ -111,7 +111,7 @@ class Comparing {
       const bool fails = scenarios::is_failure(*run, scenario_.expected_violations);
       if (fails && !failed) compared_.newly_failing_seeds.push_back(seed);
       if (failed && !fails) compared_.mended_seeds.push_back(seed);
-      compared_.same_digest += run->digest == before->second->digest;
+      compared_.same_digest += !run->real && run->digest == before->second->digest;
       const uint64_t records = run->counts.input_records;
       const uint64_t records_before = before->second->counts.input_records;
       if (compared_.changed.empty() && records != records_before && records > 0 && records_before > 0)

@@ -78,6 +78,7 @@ Result<HistoryStore::Added> HistoryStore::add(const scenarios::SuiteResult& suit
     // The plans of an exploration share seeds, and digests too if their faults never start.
     const std::string options =
         suite.exploration ? fmt::format("plan {} {} {}", suite.shard, to_string(run.digest), alike[run.digest]++)
+        : run.real        ? fmt::format("{} {}", run.options, run.real->began_unix_ms)
                           : run.options;
     const int64_t scenario =
         number_of(connection, "INSERT OR IGNORE INTO scenarios (name) VALUES (?1)",

@@ -95,6 +95,7 @@ std::vector<RecoveryPart> parts_of(const scenarios::RunResult& run, const faults
   std::vector<RecoveryPart> parts = without_empty(lengths_of(episode, fault));
   for (RecoveryPart& part : parts) {
     if (part.glyph == named(kWait, {}).glyph) part.name = name_of_wait(*fault, episode);
+    if (part.glyph == named(kCatchUp, {}).glyph && run.real) part.name = "until caught up";  // no phase is visible
     if (part.glyph == named(kSlots, {}).glyph && !run.counts.of_records) part.name = "blocked";
   }
   return parts;

@@ -11,6 +11,7 @@
 #include "reports/exploration_text.h"
 #include "reports/failure_groups.h"
 #include "reports/ink.h"
+#include "reports/real_text.h"
 #include "reports/scale.h"
 #include "reports/summary.h"
 #include "reports/sweep_table.h"
@@ -218,6 +219,10 @@ std::string render_suite(const Contents& contents, const TerminalOptions& option
     if (suite.scenarios.size() == 1 && !run->remedies.empty())
       text += "\n" + remedies_text(run->remedies, options.width());
   }
+  for (const RunResult& run : suite.runs)
+    if (const std::string prediction = prediction_text(run); !prediction.empty())
+      text += fmt::format("\n{}, seed {}\n{}", escape::terminal(run.scenario), run.seed, prediction);
+  if (has_real_runs(suite)) text += wrapped(fmt::format("\n{}\n", kRealRunNote), options.width());
   if (suite.exploration) {
     text += "\n" + ink.strong("Exploration") + "\n";
     for (const std::string& sentence : exploration_sentences(*suite.exploration))

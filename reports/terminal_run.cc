@@ -14,6 +14,7 @@
 #include "reports/copies_table.h"
 #include "reports/drops.h"
 #include "reports/measures.h"
+#include "reports/real_text.h"
 #include "reports/scale.h"
 #include "reports/shrunk_text.h"
 #include "reports/terminal.h"
@@ -89,7 +90,7 @@ class RunReport {
 
   std::string text() const {
     if (options_.verbose || options_.all_timeline) return with({});
-    if (fails_) return with(kFailingDetail);
+    if (fails_ || run_.real) return with(kFailingDetail);
     std::string text;
     const auto lines = [](const std::string& part) { return static_cast<size_t>(std::ranges::count(part, '\n')); };
     for (RunDetail detail : kDetails) {
@@ -114,13 +115,19 @@ class RunReport {
       if (fails_ || options_.verbose) add(story_section(run_, options_, 0));
       if (options_.verbose) add(fitted(checks_section(run_, ink_)));
       add(copies());
-      add(fitted(figures() + scale() + caveats(detail) + checks_line() + labelled("Digest", to_string(run_.digest))));
+      add(fitted(figures() + scale() + caveats(detail) + checks_line() + identity()));
+      add(fitted(prediction_text(run_)));
     }
     add(fitted(ignored()));
     add(indented_lines(run_.trouble, 2));
     if (fails_ || options_.verbose) add(violations_text(run_, options_, 0));
     text += remedies() + changes_text(contents_, options_);
     return text + "\n" + fitted(remarks()) + ending() + verdict() + "\n";
+  }
+
+  std::string identity() const {
+    if (!run_.real) return labelled("Digest", to_string(run_.digest));
+    return labelled("Kafka", escape::terminal(run_.real->kafka_version)) + labelled("Note", std::string(kRealRunNote));
   }
 
   std::string answer() const {
@@ -205,7 +212,7 @@ class RunReport {
       text += labelled("Counters", escape::terminal(counters_text(run_.details.counters)));
     if (!run_.details.measures.empty())
       text += labelled("Times", escape::terminal(measures_text(run_.details.measures)));
-    if (!options_.verbose) return text;
+    if (!options_.verbose || run_.real) return text;
     std::string network = counted(counts.messages, "message") + ", " + counted(counts.message_bytes, "byte");
     if (counts.of_checkpoints)
       network += fmt::format("; {} retransmitted, {} discarded", counted(counts.frames_resent, "frame"),

@@ -182,9 +182,9 @@ std::string recoveries_section(const RunResult& run, const RunDetail& detail, co
             ? ink.bad(fmt::format("not recovered after {} (caught up only because the input ended)", length))
         : episode->censored ? ink.bad("not recovered after " + length)
                             : ink.strong(length);
-    const std::string restarts = episode->attempts > 0   ? ", " + counted(episode->attempts, "restart")
-                                 : run.counts.of_records ? ", no restart"
-                                                         : "";
+    const std::string restarts = episode->attempts > 0                ? ", " + counted(episode->attempts, "restart")
+                                 : run.counts.of_records && !run.real ? ", no restart"
+                                                                      : "";
     text += fmt::format("  {} at {}: {}{}\n", blamed_faults(*episode), moment(episode->began), fate, restarts);
     const std::vector<RecoveryPart> parts = parts_of(run, *episode);
     if (detail.bars) text += fmt::format("    {}\n", recovery_bar(parts, longest, kBarCells));

@@ -12,6 +12,7 @@
 #include "faults/finding.h"
 #include "scenarios/answer_parts.h"
 #include "scenarios/chronicle.h"
+#include "scenarios/real_run.h"
 #include "wavetank/codec.h"
 #include "wavetank/details.h"
 
@@ -184,6 +185,7 @@ struct RunResult {
   std::optional<Accounting> accounting = {};  ///< none: the system does not account for its input
   std::vector<ReachedDifference> differences = {};
   std::optional<ScaleReport> scale = {};  ///< none: the scenario ran as it is written
+  std::optional<RealRun> real = {};       ///< none: the run is a simulation
 };
 
 /// How one invariant fared over all runs of a scenario.
@@ -444,7 +446,7 @@ BOOST_DESCRIBE_STRUCT(RunResult, (),
                       (scenario, path, seed, outcome, digest, payload_digest, virtual_time, wall_time, findings,
                        remedies, episodes, takeovers, ledger, anchors, timeline, story, progress, steps, chronicle,
                        encounters, event_kinds, reached, counts, trouble, options, reproducer, shrunk, consumer,
-                       caveats, system, details, command, copies, accounting, differences, scale))
+                       caveats, system, details, command, copies, accounting, differences, scale, real))
 BOOST_DESCRIBE_STRUCT(InvariantTally, (),
                       (invariant, sentence, held, violated, not_exercised, required, expected_violated, waived))
 BOOST_DESCRIBE_STRUCT(FaultTally, (), (id, kind, runs_started, runs_touched, touched, must_touch, vacuous))

@@ -5,6 +5,7 @@
 #include "reports/glossary.h"
 #include "reports/ink.h"
 #include "reports/page/sections.h"
+#include "reports/real_text.h"
 #include "reports/words.h"
 
 namespace wavetank::reports {
@@ -33,16 +34,17 @@ void write_environment(Html& html, const Contents& page) {
 }
 
 void write_runs(Html& html, const Contents& page) {
+  const bool real = has_real_runs(page.suite);
   const bool records = processes_records(page.suite);
   html.in("details", {{"class", "alternative"}}, [&] {
     html.element("summary", fmt::format("All runs ({})", grouped(page.suite.runs.size())));
     html.in("div", {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "All runs"}}, [&] {
       html.in("table", {{"class", "sortable"}}, [&] {
-        html.element("caption", "The same build, scenario and seed give the same digest.");
+        html.element("caption", real ? kRealRunNote : "The same build, scenario and seed give the same digest.");
         html.in("thead", {}, [&] {
           html.in("tr", {}, [&] {
-            for (const char* name :
-                 {"Scenario", "Seed", "Outcome", "Longest recovery", "Output gap", "Simulated time", "Digest"})
+            for (const char* name : {"Scenario", "Seed", "Outcome", "Longest recovery", "Output gap",
+                                     real ? "Measured time" : "Simulated time", "Digest"})
               if (records || std::string_view(name) != "Output gap") html.element("th", {{"scope", "col"}}, name);
           });
         });
@@ -63,7 +65,7 @@ void write_runs(Html& html, const Contents& page) {
                              run.consumer ? gap_length(run.consumer->longest_gap) : "–");
               html.element("td", {{"class", "number"}, {"data-value", std::to_string(run.virtual_time.ns)}},
                            for_people(run.virtual_time));
-              html.in("td", {}, [&] { html.element("code", to_string(run.digest)); });
+              html.in("td", {}, [&] { html.element("code", run.real ? "–" : to_string(run.digest)); });
             });
           }
         });

@@ -103,6 +103,7 @@ std::vector<Chart> charts(const RunResult& run) {
   };
   std::vector<Chart> shown = run.counts.of_records ? all : work;
   if (run.counts.of_records && !has_checkpoint_charts(run)) shown.resize(2);
+  if (run.real) shown.clear();  // the progress of real sources is not visible
   for (size_t i = 0; i < run.details.series.size(); ++i) {
     const Details::Series& series = run.details.series[i];
     shown.push_back({own_chart_id(i), own_chart_title(series), "", {series.unit}});
@@ -148,6 +149,7 @@ std::vector<std::string> sample_columns(const RunResult& run) {
   std::vector<std::string> names{"Time", "Progress/s", "Fault-free progress/s"};
   if (run.counts.of_records) names = {"Time", "Read/s", "Committed/s", "Lag", "Fault-free lag"};
   if (has_checkpoint_charts(run)) names.insert(names.end(), {"Commit latency", "Backpressure"});
+  if (run.real) names.resize(1);
   for (const Details::Series& series : run.details.series) names.push_back(own_chart_title(series));
   return names;
 }
@@ -164,6 +166,7 @@ std::vector<std::string> sample_cells(const RunResult& run, const Point& point) 
                                          : fmt::format("{} ms", grouped(static_cast<uint64_t>(point.latency_ms))));
     cells.push_back(fmt::format("{:.1f} %", point.blocked_percent));
   }
+  if (run.real) cells.clear();
   for (const Details::Series& series : run.details.series) cells.push_back(std::to_string(value_at(series, point.at)));
   return cells;
 }

@@ -24,7 +24,7 @@ std::string blame(const faults::Episode& episode) {
 
 std::string fate_of(const RunResult& run, const faults::Episode& episode) {
   if (episode.censored) return fmt::format("not recovered after {}", for_people(episode.total()));
-  if (episode.attempts == 0 && !run.counts.of_records) return for_people(episode.total());
+  if (run.real || (episode.attempts == 0 && !run.counts.of_records)) return for_people(episode.total());
   if (episode.disturbance) return for_people(episode.total()) + ", no restart";
   return fmt::format("{}, {}", for_people(episode.total()), counted(episode.attempts, "restart"));
 }
@@ -77,9 +77,15 @@ void write_checkpoint(Html& html, const CheckpointRow& row, bool any_unaligned) 
 }
 
 void write_own_table(Html& html, const Details::Table& table, const RunResult& run) {
-  constexpr size_t kMostRows = 80;
   if (table.rows.empty()) return;
   html.element("h4", table.title);
+  write_rows(html, table, run);
+}
+
+}  // namespace
+
+void write_rows(Html& html, const Details::Table& table, const RunResult& run) {
+  constexpr size_t kMostRows = 80;
   write_table(
       html, fmt::format("{} of {}", table.title, run_name(run)), table.title,
       [&] {
@@ -96,8 +102,6 @@ void write_own_table(Html& html, const Details::Table& table, const RunResult& r
     html.element("p", {{"class", "quiet"}},
                  fmt::format("The JSON results contain {}.", counted(table.rows.size() - kMostRows, "more row")));
 }
-
-}  // namespace
 
 void write_episodes(Html& html, const RunResult& run) {
   if (run.episodes.empty()) return;
@@ -186,10 +190,12 @@ void write_depth(Html& html, const Contents& page, const RunResult& run, const s
     for (const std::string& part :
          {counts_text(run.counts, "record"), counters_text(run.details.counters), measures_text(run.details.measures)})
       if (!part.empty()) figures += part + "; ";
-    html.element("p", {{"class", "quiet"}},
-                 fmt::format("{}{} of simulated time.", figures, for_people(run.virtual_time)));
+    html.element(
+        "p", {{"class", "quiet"}},
+        fmt::format("{}{} of {} time.", figures, for_people(run.virtual_time), run.real ? "real" : "simulated"));
     if (!run.copies.empty()) write_own_table(html, copies_table(run), run);
     write_lanes(html, run);
+    write_process_logs(html, run);
     write_charts(html, run, id);
     write_episodes(html, run);
     write_checkpoints(html, run);

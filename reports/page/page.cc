@@ -10,12 +10,17 @@
 #include "reports/page/sections.h"
 #include "reports/page/sha256.h"
 #include "reports/page/sizing_section.h"
+#include "reports/real_text.h"
 #include "reports/variants.h"
 #include "reports/verification/verification.h"
 #include "reports/words.h"
 
 namespace wavetank::reports {
 namespace {
+
+constexpr std::string_view kSimulatedFooter =
+    "Charts drawn with dygraphs (MIT licence). Results are measured in simulated time and do not depend on the speed "
+    "of the machine.";
 
 /// Of runs in depth and their data; everything else and the scripts stay well below the rest of 1 MB.
 constexpr size_t kDepthBytes = 480'000;
@@ -70,7 +75,8 @@ void write_depths(Html& html, const Depth& depth) {
 
 /// A document around `main`, which writes what it says; `data` is for the charts.
 template <class Main>
-std::string document(const std::string& title, const std::string& data, Main&& main, bool simulated = true) {
+std::string document(const std::string& title, const std::string& data, Main&& main,
+                     std::string_view footer = kSimulatedFooter) {
   const std::string style = fmt::format("{}\n{}", chart_style(), page_style());
   Html html;
   html.in("html", {{"lang", "en"}}, [&] {
@@ -95,9 +101,7 @@ std::string document(const std::string& title, const std::string& data, Main&& m
         html.element("button", {{"type", "button"}, {"id", "theme"}, {"hidden", ""}}, "Theme: system");
       });
       html.in("main", {{"id", "main"}}, [&] { main(html); });
-      html.element("footer", simulated ? "Charts drawn with dygraphs (MIT licence). Results are measured in simulated "
-                                         "time and do not depend on the speed of the machine."
-                                       : "All times are UTC. This page includes dygraphs (MIT licence).");
+      html.element("footer", footer);
       html.in("script", {{"type", "application/json"}, {"id", "chart-data"}}, [&] { html.verbatim(data); });
       html.in("script", {}, [&] { html.verbatim(chart_script()); });
       html.in("script", {}, [&] { html.verbatim(page_script()); });
@@ -163,10 +167,12 @@ std::string html_page(const Contents& page) {
   if (page.verification != nullptr)
     return document(
         page.title.empty() ? "verify " + title_of(page.suite) : page.title, "{}",
-        [&](Html& html) { write_verification(html, page); }, false);
+        [&](Html& html) { write_verification(html, page); },
+        "All times are UTC. This page includes dygraphs (MIT licence).");
   const Depth depth = depth_of(page);
-  return document(page.title.empty() ? title_of(page.suite) : page.title, depth.data, [&](Html& html) {
+  const auto sections = [&](Html& html) {
     write_verdict(html, page);
+    write_predictions(html, page.suite);
     write_failure_kinds(html, page);
     write_consumer_view(html, page);
     write_takeovers(html, page);
@@ -182,7 +188,9 @@ std::string html_page(const Contents& page) {
     write_coverage(html, page);
     write_history(html, page);
     write_appendix(html, page);
-  });
+  };
+  return document(page.title.empty() ? title_of(page.suite) : page.title, depth.data, sections,
+                  has_real_runs(page.suite) ? "Charts drawn with dygraphs (MIT licence)." : kSimulatedFooter);
 }
 
 std::string html_page(const tuning::Tuning& tuning, const std::string& build) {

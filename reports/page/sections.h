@@ -26,6 +26,7 @@ void write_comparison(Html& html, const Contents& page);
 void write_history(Html& html, const Contents& page);
 void write_coverage(Html& html, const Contents& page);
 void write_appendix(Html& html, const Contents& page);
+void write_predictions(Html& html, const scenarios::SuiteResult& suite);
 
 /// Of a tuning: the answer above, then what it rests on.
 void write_answer(Html& html, const tuning::Tuning& tuning, const std::string& build);
@@ -54,6 +55,9 @@ void write_episodes(Html& html, const scenarios::RunResult& run);
 void write_checkpoints(Html& html, const scenarios::RunResult& run);
 void write_charts(Html& html, const scenarios::RunResult& run, const std::string& id);
 void write_topology(Html& html, const scenarios::RunResult& run);
+void write_process_logs(Html& html, const scenarios::RunResult& run);
+/// A table without its heading.
+void write_rows(Html& html, const Details::Table& table, const scenarios::RunResult& run);
 
 /// A command or lines to copy.
 void write_copyable(Html& html, const std::string& text);

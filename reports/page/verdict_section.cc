@@ -11,6 +11,7 @@
 #include "reports/over_limit.h"
 #include "reports/page/recovery_share.h"
 #include "reports/page/sections.h"
+#include "reports/real_text.h"
 #include "reports/scale.h"
 #include "reports/summary.h"
 #include "reports/verdict.h"
@@ -73,12 +74,13 @@ void write_facts(Html& html, const Contents& page) {
                      : fmt::format("{} of {}", grouped(suite.runs.size()), grouped(suite.planned)));
     fact("Seeds", seeds_of(suite));
     fact("Determinism checked on", suite.repeated == 0 ? "" : counted(suite.repeated, "run"));
-    fact("Simulated time", about(static_cast<double>(virtual_time.ns) / 1e9));
+    fact(has_real_runs(suite) ? "Measured time" : "Simulated time", about(static_cast<double>(virtual_time.ns) / 1e9));
     fact("Wall time", suite.wall_time > Duration{} ? for_people(suite.wall_time) : "");
     std::string settings;
     for (const std::string& setting : suite.settings) settings += (settings.empty() ? "" : ", ") + setting;
     fact("Overrides", settings);
   });
+  if (has_real_runs(suite)) return html.element("p", {{"class", "quiet"}}, kRealRunNote);
   // The page is sent on to people who have never heard of the program.
   html.element("p", {{"class", "quiet"}},
                fmt::format("These results come from a simulation{}. Nothing here was measured on a real cluster.",

@@ -25,8 +25,9 @@ Scenario concrete_scenario(const Scenario& scenario, uint64_t seed) {
 
 Scenario reproducer_of(const Scenario& scenario, const RunResult& failed, const std::string& build) {
   Scenario reproducer = concrete_scenario(scenario, failed.seed);
-  // Neither says anything of what another run of it must be like.
-  if (failed.outcome == Outcome::kNondeterministic || failed.outcome == Outcome::kTooSlow) return reproducer;
+  // None of these says anything of what another run of it must be like.
+  if (failed.real || failed.outcome == Outcome::kNondeterministic || failed.outcome == Outcome::kTooSlow)
+    return reproducer;
   const bool crashed = has_no_result(failed.outcome);
   reproducer.reproduces = {build, failed.seed, crashed ? "" : to_string(failed.digest), violated_by(failed)};
   if (crashed) return reproducer;

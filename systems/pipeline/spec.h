@@ -10,6 +10,7 @@
 #include "engine/job/graph.h"
 #include "faults/finding.h"
 #include "scenarios/scenario.h"
+#include "systems/pipeline/real_spec.h"
 #include "wavetank/option.h"
 
 namespace wavetank::pipeline {
@@ -139,6 +140,7 @@ struct PipelineSpec {
   std::string start = "auto";        ///< or warm, cold
   /// Set only in the scenario that a run has derived from real numbers.
   std::shared_ptr<const Scale> derived = {};
+  RealSpec real = {};
 };
 
 /// The scenario's system must be a stream engine, here and in the functions below.

@@ -20,6 +20,7 @@ std::vector<Section> PipelineSystem::sections() {
       {"engine", &engine::engine_options(), &engine,
        "Engine settings, such as checkpointing, heartbeats and restarts."},
       {"kafka", &engine::kafka_options(), &kafka, "Broker settings for `cluster.brokers.replication: kafka`."},
+      {"real", &real_options(), &pipeline.real, "The processes that `--real` starts. A simulation ignores them."},
   };
 }
 

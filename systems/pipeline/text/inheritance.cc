@@ -6,14 +6,20 @@
 namespace wavetank::pipeline {
 namespace {
 
-/// Makes the event file paths of a base, which are relative to `from`, relative to `to`.
-void rebase_event_files(scenarios::Node& root, const std::filesystem::path& from, const std::filesystem::path& to) {
-  const auto rebase = [&](scenarios::Node* workload) {
-    scenarios::Node* const file = scenarios::child_node(workload, "file");
+/// Makes the paths of a base, which are relative to `from`, relative to `to`.
+void rebase_paths(scenarios::Node& root, const std::filesystem::path& from, const std::filesystem::path& to) {
+  const auto rebase = [&](scenarios::Node* section, const char* key = "file") {
+    scenarios::Node* const file = scenarios::child_node(section, key);
     if (file == nullptr || file->text.empty() || file->text == "-" || file->text.starts_with('/')) return;
     const std::filesystem::path path = std::filesystem::absolute(from / file->text).lexically_normal();
     file->text = path.lexically_relative(std::filesystem::absolute(to / ".").lexically_normal()).string();
   };
+  scenarios::Node* const real = scenarios::child_node(&root, "real");
+  if (scenarios::child_node(scenarios::child_node(real, "worker"), "command") != nullptr &&
+      real->find("directory") == nullptr)
+    real->entries.push_back(
+        {"directory", real->line, real->column, {.kind = scenarios::Node::Kind::kScalar, .text = "."}});
+  rebase(real, "directory");
   scenarios::Node* const workload = scenarios::child_node(&root, "workload");
   rebase(workload);
   if (scenarios::Node* const sources = scenarios::child_node(workload, "sources"))
@@ -38,7 +44,7 @@ void drop_generator_keys(scenarios::Node* base, const scenarios::Node* own) {
 void PipelineSystem::prepare_merge(scenarios::Node& inherited, scenarios::Node& own, const std::filesystem::path& from,
                                    const std::filesystem::path& to) const {
   normalise_brokers(own);
-  if (from != to) rebase_event_files(own, from, to);
+  if (from != to) rebase_paths(own, from, to);
   drop_generator_keys(scenarios::child_node(&inherited, "workload"), own.find("workload"));
 }
 

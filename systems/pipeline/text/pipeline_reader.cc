@@ -44,6 +44,8 @@ void PipelineReader::read_keys() {
     if (entry.key == "rescale") pipeline_.rescale = read_rescale_steps(reader_, entry);
     return entry.key == "job" || entry.key == "rescale" || is_foreign_section(reading_.scenario(), entry.key);
   });
+  if (RealSpec& real = pipeline_.real; !real.worker.command.empty())
+    real.directory = std::filesystem::absolute(reading_.folder() / real.directory / ".").lexically_normal().string();
 }
 
 bool PipelineReader::read_workload(const scenarios::Node::Entry& section) {

@@ -44,6 +44,12 @@ class PipelineWriter {
     }
   }
 
+  void real(RealSpec real) {
+    const RealSpec normal;
+    if (!real.directory.empty()) real.directory = out_.path_to(real.directory);
+    out_.section(0, "real", [&] { out_.options(1, real_options(), &real, &normal); });
+  }
+
   void expected_sinks(const ExpectedOutput& expect) {
     if (!expect.sinks.empty()) out_.line(1, "sinks:");
     for (const SinkExpectation& sink : expect.sinks) {
@@ -94,6 +100,8 @@ bool PipelineSystem::write(const Option& option, const scenarios::Scenario& scen
     PipelineWriter(writer).job(pipeline.job);
   else if (option.name == "workload")
     PipelineWriter(writer).workload(pipeline);
+  else if (option.name == "real")
+    PipelineWriter(writer).real(pipeline.real);
   else if (option.name == "rescale")
     write_rescale_steps(pipeline.rescale, writer);
   else if (option.name == "expect")

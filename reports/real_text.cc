@@ -1,0 +1,57 @@
+// The prediction beside the measurement.
+#include "reports/real_text.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "env/escape.h"
+#include "reports/words.h"
+
+namespace wavetank::reports {
+namespace {
+
+std::string predicted_cell(const std::optional<Duration>& value, bool censored) {
+  return value ? (censored ? "> " : "") + for_people(*value) : "–";
+}
+
+std::string prediction_error(const scenarios::PredictedFigure& figure) {
+  if (!figure.measured || !figure.predicted || figure.measured_censored || figure.predicted_censored) return "–";
+  const Duration error = *figure.predicted - *figure.measured;
+  std::string text = error < 0_s ? "-" + for_people(0_s - error) : "+" + for_people(error);
+  if (figure.measured->ns > 0) text += fmt::format(" ({:+.0f} %)", 100.0 * error.ns / figure.measured->ns);
+  return text;
+}
+
+}  // namespace
+
+bool has_real_runs(const scenarios::SuiteResult& suite) {
+  return std::ranges::any_of(suite.runs, [](const scenarios::RunResult& run) { return run.real.has_value(); });
+}
+
+Details::Table prediction_table(const scenarios::RunResult& run) {
+  Details::Table table{"Prediction beside measurement", {"Figure", "Measured", "Simulated", "Difference"}};
+  if (!run.real || !run.real->prediction) return table;
+  const scenarios::Prediction& prediction = *run.real->prediction;
+  table.rows.push_back({"verdict", prediction.measured_verdict, prediction.predicted_verdict,
+                        prediction.measured_verdict == prediction.predicted_verdict ? "none" : "the verdicts differ"});
+  for (const scenarios::PredictedFigure& figure : prediction.figures)
+    table.rows.push_back({figure.name, predicted_cell(figure.measured, figure.measured_censored),
+                          predicted_cell(figure.predicted, figure.predicted_censored), prediction_error(figure)});
+  return table;
+}
+
+std::string prediction_text(const scenarios::RunResult& run) {
+  if (!run.real || !run.real->prediction) return {};
+  const auto line = [](const std::string& label, const std::vector<std::string>& cells) {
+    return escape::terminal(fmt::format("{:<18}{:<14}{:<14}{}", label, cells[1], cells[2], cells[3])) + "\n";
+  };
+  const Details::Table table = prediction_table(run);
+  std::string text = line("Prediction", table.columns);
+  for (const std::vector<std::string>& row : table.rows) text += line("  " + row.front(), row);
+  for (const std::string& reason : run.real->prediction->reasons)
+    text += fmt::format("  In the simulation: {}\n", escape::terminal(reason));
+  return text;
+}
+
+}  // namespace wavetank::reports

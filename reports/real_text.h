@@ -1,0 +1,21 @@
+// What reports say of runs on real processes.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "scenarios/result.h"
+
+namespace wavetank::reports {
+
+inline constexpr std::string_view kRealRunNote =
+    "A real run is not deterministic: its times depend on the machine and its load, and a failure may not repeat.";
+
+bool has_real_runs(const scenarios::SuiteResult& suite);
+
+/// The verdict and each figure as measured and as predicted, and their difference. No rows without a prediction.
+Details::Table prediction_table(const scenarios::RunResult& run);
+/// The same for a terminal, with the reasons for the predicted verdict.
+std::string prediction_text(const scenarios::RunResult& run);
+
+}  // namespace wavetank::reports
