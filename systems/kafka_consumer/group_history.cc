@@ -187,8 +187,7 @@ void GroupHistory::follow_member(const Event& event, std::vector<Milestone>& out
 
 void GroupHistory::follow_brokers(const Event& event, std::vector<Milestone>& out) {
   const auto& values = event.values;
-  if (kafka::kTransactionOpened.matches(event)) open_.emplace(values[0], values[1], values[2]);
-  if (kafka::kTransactionMarked.matches(event)) open_.erase({values[0], values[1], values[2]});
+  open_.observe(event);
   if (kafka::kGroupRebalancing.matches(event)) ++totals_.rebalances;
   if (kafka::kBrokerFenced.matches(event)) totals_.broker_fenced = true;
   if (kafka::kCoordinatorLoaded.matches(event) &&
@@ -232,9 +231,8 @@ std::string GroupHistory::not_finished() const {
       return fmt::format("{} is not processed to its end", application_.name_of(id));
   for (const auto& [node, incarnation] : busy_)
     if (alive(node, incarnation)) return "a member is still processing or writing records";
-  for (const auto& [topic, partition, producer] : open_)
-    if (topic < std::ssize(application_.topics))
-      return fmt::format("a transaction of producer {} is still open in a sink", producer);
+  if (const std::optional<int64_t> producer = open_.producer_below(std::ssize(application_.topics)))
+    return fmt::format("a transaction of producer {} is still open in a sink", *producer);
   return {};
 }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "engine/kafka_consumer/application.h"
+#include "systems/kafka/coordinators/open_transactions.h"
 #include "wavetank/cluster.h"
 #include "wavetank/details.h"
 #include "wavetank/vocabulary.h"
@@ -104,8 +105,8 @@ class GroupHistory {
   const Application& application_;
   const Cluster& cluster_;
   std::map<engine::PartitionId, Partition> partitions_;
-  std::map<NodeId, uint32_t> busy_;                       ///< the incarnations that have unfinished records
-  std::set<std::tuple<int64_t, int64_t, int64_t>> open_;  ///< topic, partition and producer of open transactions
+  std::map<NodeId, uint32_t> busy_;  ///< the incarnations that have unfinished records
+  kafka::OpenTransactions open_;
   std::map<ProcessId, Process> processes_;
   std::set<int64_t> gave_up_;
   std::set<int64_t> succeeded_;  ///< dead members whose node has restarted

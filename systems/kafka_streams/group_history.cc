@@ -104,8 +104,7 @@ void GroupHistory::resume(TaskId id, Time at, std::vector<Milestone>& out) {
 
 void GroupHistory::follow_brokers(const Event& event, std::vector<Milestone>& out) {
   const auto [first, second, third, fourth, fifth] = event.values;
-  if (kafka::kTransactionOpened.matches(event)) open_.emplace(first, second, third);
-  if (kafka::kTransactionMarked.matches(event)) open_.erase({first, second, third});
+  open_.observe(event);
   if (kafka::kTransactionTimedOut.matches(event)) ++counters_["timed-out transactions"];
   if (kafka::kGroupStable.matches(event)) ++counters_["rebalances"];
   if (kafka::kCoordinatorLoaded.matches(event) &&
@@ -159,8 +158,8 @@ std::string GroupHistory::not_finished() const {
     if (!tasks_[id].finished)
       return fmt::format("task {} has not committed the end of its input", application_.topology.name_of(id));
   const auto first_internal = static_cast<int64_t>(application_.layout.internal_topics.front().topic);
-  for (const auto& [topic, partition, producer] : open_)
-    if (topic < first_internal) return fmt::format("a transaction of producer {} is still open in a sink", producer);
+  if (const std::optional<int64_t> producer = open_.producer_below(first_internal))
+    return fmt::format("a transaction of producer {} is still open in a sink", *producer);
   return {};
 }
 

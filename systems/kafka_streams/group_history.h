@@ -10,6 +10,7 @@
 
 #include "engine/kafka_streams/application.h"
 #include "engine/kafka_streams/events.h"
+#include "systems/kafka/coordinators/open_transactions.h"
 #include "wavetank/cluster.h"
 #include "wavetank/details.h"
 #include "wavetank/vocabulary.h"
@@ -68,8 +69,8 @@ class GroupHistory {
 
   const Application& application_;
   uint32_t (*unit_of_)(engine::PartitionId);
-  std::vector<Task> tasks_;                               ///< by id
-  std::set<std::tuple<int64_t, int64_t, int64_t>> open_;  ///< topic, partition and producer of open transactions
+  std::vector<Task> tasks_;  ///< by id
+  kafka::OpenTransactions open_;
   std::map<std::string, int64_t> counters_;
   const Cluster& cluster_;
   NodeId coordinator_ = kNoNode;  ///< the latest leader of the group's partition of __consumer_offsets

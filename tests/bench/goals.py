@@ -1,7 +1,7 @@
 """Prints the speed goals as ratios of CPU time between two builds, which run in turns.
 
 BEFORE and NOW are build folders of two checkouts, such as build/against/15a7428ad3e6/build/release and build/release.
-The goals refer to commit 15a7428. Exits with 1 if a row could not be measured; a missed goal is not an error.
+Each goal refers to one commit. Exits with 1 if a row could not be measured; a missed goal is not an error.
 """
 
 import argparse
@@ -19,6 +19,7 @@ sys.dont_write_bytecode = True
 from measuring import NotMeasured, measure  # noqa: E402
 
 GOALS_COMMIT = "15a7428"
+OTHER_COMMITS = {"short-sweep": "feebe2a"}  # by row
 
 
 @dataclass(frozen=True)
@@ -147,6 +148,7 @@ def demo(trial: Trial) -> list[Figure]:
 ROWS = {
     "run": command_row("run smoke --seeds 50", 0.5, 5),
     "sweep": command_row("sweep smoke --fault kill --at every:event", 0.33, 1),
+    "short-sweep": command_row("sweep smoke", 0.5, 1),
     # The budget never ends the search, so both builds stop at the confidence that tune demands.
     "tune": command_row("tune checkpoint-interval", 0.5, 1),
     "channels-128": channels_row(128, 3),
@@ -195,9 +197,9 @@ def table_lines(before: list[list[Figure]], now: list[list[Figure]], judged: boo
     return lines
 
 
-def is_goals_commit(build: Path) -> bool:
+def commit_of(build: Path) -> str:
     head = subprocess.run(["git", "-C", checkout_of(build), "rev-parse", "HEAD"], capture_output=True, text=True)
-    return head.stdout.startswith(GOALS_COMMIT)
+    return head.stdout
 
 
 def positive(text: str) -> int:
@@ -227,12 +229,13 @@ def parse_arguments() -> argparse.Namespace:
 
 def main() -> int:
     options = parse_arguments()
-    judged, status = is_goals_commit(options.before), 0
+    head, status = commit_of(options.before), 0
+    commits = {name: OTHER_COMMITS.get(name, GOALS_COMMIT) for name in options.rows}
     lines = [["CPU time", "before", "now", "ratio", "range", "goal", ""]]
     for name in options.rows:
         try:
             before, now = in_turns(name, options)
-            lines += table_lines(before, now, judged)
+            lines += table_lines(before, now, head.startswith(commits[name]))
         except NotMeasured as error:
             log(f"{name}: not measured: {error}")
             lines.append([name, "", "", "", "", "", "not measured"])
@@ -241,8 +244,9 @@ def main() -> int:
     for name, *numbers, verdict in lines:
         cells = [cell.rjust(width) for cell, width in zip(numbers, widths[1:-1], strict=True)]
         print("  ".join([name.ljust(widths[0]), *cells, verdict]).rstrip())
-    if not judged:
-        print(f"The goals apply to commit {GOALS_COMMIT}, which is not checked out in {checkout_of(options.before)}.")
+    for commit in sorted({each for each in commits.values() if not head.startswith(each)}):
+        rows = ", ".join(name for name in commits if commits[name] == commit)
+        print(f"The goals of {rows} apply to commit {commit}, which is not the one in {checkout_of(options.before)}.")
     return status
 
 

@@ -98,12 +98,13 @@ class FencedLog {
   void fence(const Write& fence) { fences_.push_back(fence); }
 
   /// Calls `visit(write, fence)` with the first fence in the log that covers the write's epoch, or with null.
+  /// Its time is the earliest at which any such fence was reported.
   template <class Visit>
   void for_each_write(Visit visit) {
     std::ranges::stable_sort(fences_, {}, &Write::epoch);
     for (size_t i = fences_.size(); i-- > 1;)
-      if (fences_[i].offset < fences_[i - 1].offset)
-        fences_[i - 1] = {fences_[i - 1].epoch, fences_[i].offset, fences_[i].at};
+      fences_[i - 1] = {fences_[i - 1].epoch, std::min(fences_[i - 1].offset, fences_[i].offset),
+                        std::min(fences_[i - 1].at, fences_[i].at)};
     for (const Write& write : writes_) {
       const auto fence = std::ranges::lower_bound(fences_, write.epoch, {}, &Write::epoch);
       visit(write, fence == fences_.end() ? nullptr : &*fence);

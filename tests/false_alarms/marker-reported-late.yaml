@@ -1,0 +1,13 @@
+# A deposed leader reports a marker long after its successor has ended the transaction.
+# Seed: 6
+version: 1
+name: marker-reported-late
+system: kafka-streams
+cluster: {workers: {count: 2}, brokers: {count: 3, replicas: 3}}
+job:
+  sources: {events: {partitions: 4}}
+  operators: {per_key: {from: events, running_aggregate: {aggregate: sum}}}
+  sinks: {totals: {from: per_key}}
+workload: {rate: 100/s, keys: {count: 50}, duration: 20s, linger: 100ms}
+streams: {processing_guarantee: exactly_once_v2, commit_interval: 1s}
+faults: [{on: {event: transaction.marked, nth: 3}, partition: broker-2, for: 100s}]
