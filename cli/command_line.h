@@ -53,6 +53,9 @@ struct ShrinkRequest {
 /// What `explore` has besides; texts as they were given.
 struct ExploreRequest {
   bool faults = true;
+  bool vary_settings = false;
+  bool list_settings = false;
+  std::string corpus;
   std::string budget;
   uint64_t most_runs = 0;
 };
@@ -128,7 +131,7 @@ struct Request {
   std::vector<std::string> tags;               ///< only scenarios with one of them; run, validate, list
   std::vector<std::string> filters;            ///< only scenarios whose name matches one of them; run, validate, list
   std::string key;                             ///< explain
-  std::string system;                          ///< init; "": the default one
+  std::string system;                          ///< init, explore; "": not given
   OutputFormat format = OutputFormat::kHuman;  ///< run (not kJson), report, validate
   std::vector<uint64_t> seeds = {1};           ///< run and replay, from here on
   bool seeds_given = false;
@@ -137,6 +140,7 @@ struct Request {
   Shard shard;            ///< run, explore
   bool shard_given = false;
   std::vector<std::string> settings;
+  std::vector<std::string> accepted_settings;  ///< explore, sweep
   Probability check_determinism;
   bool digest_payloads = false;
   std::map<std::string, std::string> documents;  ///< run, report: files to write, by the names of their formats

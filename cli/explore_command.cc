@@ -7,6 +7,7 @@
 #include "cli/commands.h"
 #include "cli/date.h"
 #include "cli/documents.h"
+#include "cli/explore_supplies.h"
 #include "cli/failure_folder.h"
 #include "cli/interruption.h"
 #include "cli/output.h"
@@ -20,6 +21,7 @@
 #include "reports/terminal.h"
 #include "scenarios/run/common_past.h"
 #include "scenarios/search/explore.h"
+#include "scenarios/text/reader.h"
 
 namespace wavetank::cli {
 namespace {
@@ -31,6 +33,9 @@ using scenarios::search::ExploreOptions;
 std::string origin_of(const Request& request, const scenarios::Scenario& scenario) {
   std::string command = program_command() + " explore";
   if (!request.explore.faults) command += " --no-faults";
+  if (!request.system.empty()) command += " --system " + escape::shell(request.system);
+  if (request.explore.vary_settings) command += " --vary-settings";
+  if (!request.explore.corpus.empty()) command += " --corpus " + escape::shell(request.explore.corpus);
   for (const std::string& path : request.paths) command += " " + escape::shell(path);
   for (const std::string& setting : request.settings) command += " --set " + escape::shell(setting);
   if (request.shard.count > 1) command += " --shard " + to_string(request.shard);
@@ -44,6 +49,7 @@ bool names_scenarios(const Request& request) {
 
 Plan plan_of_exploration(const Request& request) {
   if (names_scenarios(request)) return make_plan(request);
+  if (!request.system.empty()) return plan_of_systems(request);
   Plan plan;
   if (program().generate_scenario) return plan;
   LoadedScenarios loaded = load_default_scenario(request.settings);
@@ -57,6 +63,7 @@ Plan plan_of_exploration(const Request& request) {
 std::string understand(const Request& request, ExploreOptions& options) {
   options.seed = request.seeds.front();
   options.generate = program().generate_scenario;
+  options.accepted_settings = request.accepted_settings;
   options.faults = request.explore.faults;
   options.trials.budget = 120_s;
   options.shard = request.shard.index;
@@ -69,7 +76,9 @@ std::string understand(const Request& request, ExploreOptions& options) {
   options.trials.jobs = request.jobs == 0 ? processors() : request.jobs;
   if (request.max_fail > 0) options.most_failing = request.max_fail;
   if (request.failures.empty()) return "--failures must name a folder: explore saves each failing plan as a reproducer";
-  if (!request.settings.empty() && !names_scenarios(request) && options.generate)
+  if (!request.system.empty() && names_scenarios(request))
+    return "--system generates its own scenarios; to change the settings of yours, use --vary-settings";
+  if (!request.settings.empty() && request.system.empty() && !names_scenarios(request) && options.generate)
     return "--set needs a scenario: generated jobs have their own settings";
   if (request.explore.budget.empty()) return {};
   const Result<void> read = parse_option(request.explore.budget, options.trials.budget);
@@ -81,6 +90,9 @@ std::string understand(const Request& request, ExploreOptions& options) {
 int explore_faults(const Request& asked) {
   const volatile std::sig_atomic_t* const stop = watch_for_interruption();
   Request request = asked;
+  if (request.system.empty() && !names_scenarios(request) &&
+      (request.explore.vary_settings || (!request.explore.corpus.empty() && program().generate_scenario)))
+    request.system = scenarios::default_system(program().systems).name;
   scenarios::RunOptions run_options;
   run_options.keep_reached = true;
   run_options.from_start = request.from_start;
@@ -101,6 +113,17 @@ int explore_faults(const Request& asked) {
   request.seeds_given = true;
   const Plan plan = plan_of_exploration(request);
   if (plan.exit_code != kHeld) return plan.exit_code;
+  const Result<Supplies> supplies = make_supplies(request, plan);
+  if (!supplies) {
+    print_error("--corpus: {}", escape::terminal(supplies.error().message));
+    return kUsageError;
+  }
+  if (request.explore.list_settings) {
+    const ExitOnInterruption nothing_to_report;
+    list_settings(request, plan, *supplies);
+    return kHeld;
+  }
+  options.supplies = *supplies;
   say(fmt::format("seed {}\n", options.seed));
 
   reports::TerminalOptions terminal_options{
@@ -119,9 +142,10 @@ int explore_faults(const Request& asked) {
   const bool shrunk =
       !request.shrink.wanted || explored.suite.interrupted || shrinker.shrink_all(explored.failed, explored.suite);
   watcher.end();
+  const bool corpus_written = report_supplies(request, *supplies);
   terminal_options.remark = failures.told();
   say(reports::render_suite({explored.suite}, terminal_options), columns(request));
-  const bool written = write_documents(request, {explored.suite}) && shrunk && failures.all_written();
+  const bool written = write_documents(request, {explored.suite}) && shrunk && failures.all_written() && corpus_written;
   const int code = scenarios::exit_code(explored.suite);
   return code == 130 || written ? code : kOwnFailure;
 }

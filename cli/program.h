@@ -10,6 +10,7 @@
 
 #include "cli/options.h"
 #include "scenarios/scenario.h"
+#include "scenarios/search/generation/search_space.h"
 #include "wavetank/system.h"
 
 namespace wavetank::cli {
@@ -34,6 +35,8 @@ struct Program {
   std::vector<ExtraCommand> commands = {};
   /// Optional: the scenario for each plan of `explore` without arguments. Default: the default system as it is.
   std::function<scenarios::Scenario(uint64_t seed)> generate_scenario = {};
+  /// Optional: for `explore --system` and `--vary-settings`. Default: the option tables alone.
+  std::function<scenarios::search::SearchSpace(const SystemKind&)> search_space = {};
   /// Optional: what `explain` says of a further term, or "".
   std::function<std::string(const std::string& term)> explain = {};
   /// Optional: removes credentials from a usage error that quotes an argument.

@@ -1,13 +1,46 @@
 // What CLI11 is told of `wavetank explore`, `wavetank sweep` and `wavetank shrink`.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <CLI/CLI.hpp>
 
 #include "cli/files.h"
 #include "cli/options.h"
+#include "cli/program.h"
 #include "wavetank/option.h"
 
 namespace wavetank::cli {
+namespace {
+
+void add_accept_setting(CLI::App& command, Request& request) {
+  command
+      .add_option("--accept-setting", request.accepted_settings,
+                  "Count violations that this setting explains, but do not fail; a key or a glob, repeatable")
+      ->type_name("KEY")
+      ->allow_extra_args(false);
+}
+
+void add_generation(CLI::App& explore, Request& request) {
+  std::vector<std::string> systems;
+  for (const SystemKind& kind : program().systems) systems.emplace_back(kind.name);
+  systems.emplace_back("all");
+  CLI::Option* const system =
+      explore
+          .add_option("--system", request.system,
+                      fmt::format("Generate scenarios for a system: {}", fmt::join(systems, ", ")))
+          ->type_name("NAME")
+          ->check(CLI::IsMember(systems).description(""));
+  explore.add_flag("--vary-settings", request.explore.vary_settings,
+                   "Also change the scenario's settings, except those of --set");
+  explore
+      .add_flag("--list-settings", request.explore.list_settings, "List the settings that are drawn, and run nothing")
+      ->needs(system);
+  explore
+      .add_option("--corpus", request.explore.corpus, "Keep plans that reach new coverage here, and continue from them")
+      ->type_name("DIR");
+}
+
+}  // namespace
 
 void add_from_start(CLI::App& command, Request& request) {
   command.add_flag("--from-start", request.from_start,
@@ -15,6 +48,7 @@ void add_from_start(CLI::App& command, Request& request) {
 }
 
 void describe_explore(CLI::App& explore, Request& request, std::string& seed) {
+  add_generation(explore, request);
   explore.add_option("--budget", request.explore.budget, "Stop starting new plans after this wall time (default: 2m)")
       ->type_name("TIME");
   explore
@@ -34,12 +68,14 @@ void describe_explore(CLI::App& explore, Request& request, std::string& seed) {
   explore.add_option("--max-fail", request.max_fail, "Stop after N failing plans (default: 50)")->type_name("N");
   explore.add_option("--failures", request.failures, "Folder for reproducers (default: wavetank-failures)")
       ->type_name("DIR");
+  add_accept_setting(explore, request);
   add_from_start(explore, request);
   add_documents(explore, request, false);
   explore.footer(
       "Replaces the scenario's faults with random fault plans, and ignores its limits on recovery time,\nlatency and "
       "output. Without a scenario, each plan also gets a random job. Failures that a setting\nexplains, such as an "
       "expired transaction, are counted separately from possible bugs.\n\nExamples:\n  wavetank explore\n  wavetank "
+      "explore --system all --corpus corpus --budget 1h\n  wavetank "
       "explore --no-faults --runs 200\n  wavetank explore my-job.yaml --budget 10m --shrink --html exploration.html\n  "
       "wavetank explore smoke worker-crash-partition --runs 2000 --seed 7 --json results.json\n\nExit codes:\n  0 "
       "passed   1 a plan failed   2 usage error or invalid scenario\n  3 internal error or engine crash   5 nothing "
@@ -66,6 +102,7 @@ void describe_sweep(CLI::App& sweep, Request& request, std::string& seed) {
   sweep
       .add_option("--failures", request.failures, "Folder for reproducers (default: wavetank-failures; '' saves none)")
       ->type_name("DIR");
+  add_accept_setting(sweep, request);
   add_from_start(sweep, request);
   add_documents(sweep, request, false);
   sweep.footer(

@@ -48,6 +48,7 @@ std::string understand_sweep(const Request& request, SweepOptions& options) {
   for (const std::string& text : request.sweep.faults)
     if (const std::string wrong = understand_fault(text, options.faults.emplace_back()); !wrong.empty())
       return fmt::format("--fault {}: {}", text, wrong);
+  options.accepted_settings = request.accepted_settings;
   options.places = request.sweep.places;
   return {};
 }

@@ -4,6 +4,8 @@
 # compiler may have inlined those into other sources. The program therefore also links a second build of that unit, in
 # which every function can be replaced (-fPIC, semantic interposition). All defects in one unit share that build.
 file(GLOB patches CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/planted/*.patch)
+# Those of the detection measurement are built only by name.
+file(GLOB unseen CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/detection/defects/*.patch)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${patches})
 find_program(WAVETANK_GOLD ld.gold)  # links in a third of the time, and there are hundreds of these programs
 
@@ -27,7 +29,7 @@ target_compile_options(replaceable_headers PRIVATE -Og -fPIC -fsemantic-interpos
 wavetank_compile(replaceable_headers PRIVATE ${wavetank_precompiled_headers})
 
 add_custom_target(planted)
-foreach(patch ${patches})
+foreach(patch ${patches} ${unseen})
   get_filename_component(name ${patch} NAME_WE)
   file(STRINGS ${patch} source REGEX "^\\+\\+\\+ b/" LIMIT_COUNT 1)
   string(REGEX REPLACE "^\\+\\+\\+ b/([^ \t]+).*$" "\\1" source "${source}")
@@ -61,5 +63,7 @@ foreach(patch ${patches})
   if(WAVETANK_GOLD)
     target_link_options(wavetank-${name} PRIVATE -fuse-ld=gold)
   endif()
-  add_dependencies(planted wavetank-${name})
+  if(patch IN_LIST patches)
+    add_dependencies(planted wavetank-${name})
+  endif()
 endforeach()

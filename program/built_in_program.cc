@@ -5,6 +5,7 @@
 #include "systems/barrier/search/job_generator.h"
 #include "systems/built_in.h"
 #include "systems/fidelity.h"
+#include "systems/search/search_spaces.h"
 #include "tuning/measure/metrics.h"
 
 namespace wavetank::cli {
@@ -16,6 +17,12 @@ const Program& built_in_program() {
       .built_in = true,
       .commands = {import_command(), tune_command(), compare_command(), verify_command()},
       .generate_scenario = [](uint64_t seed) { return barrier::generate_job(seed); },
+      .search_space =
+          [](const SystemKind& kind) {
+            scenarios::search::SearchSpace space = systems::search_space_of(kind);
+            if (kind.name == scenarios::kDefaultSystem) space.generate = barrier::generate_job;
+            return space;
+          },
       .explain =
           [](const std::string& term) {
             return term == "fidelity" ? systems::explain_fidelity()

@@ -64,9 +64,13 @@ std::vector<std::string> cause_sentences(const scenarios::FailureCauses& causes)
   std::vector<std::string> sentences;
   if (causes.settings.empty()) return sentences;
   for (const scenarios::SettingFailures& setting : causes.settings)
-    sentences.push_back(fmt::format("Caused by {}, not by a bug: {}. In {}: {}", printable(setting.setting),
-                                    counted(setting.runs, "failing run"), printable(setting.example),
-                                    printable(setting.advice)));
+    if (setting.example.empty())
+      sentences.push_back(fmt::format("Accepted: {} with a violation caused by {}. {}", counted(setting.runs, "run"),
+                                      printable(setting.setting), printable(setting.advice)));
+    else
+      sentences.push_back(fmt::format("Caused by {}, not by a bug: {}. In {}: {}", printable(setting.setting),
+                                      counted(setting.runs, "failing run"), printable(setting.example),
+                                      printable(setting.advice)));
   sentences.push_back(fmt::format("Possible bugs, not explained by a setting: {}.",
                                   causes.unexplained == 0 ? "none" : counted(causes.unexplained, "failing run")));
   return sentences;

@@ -101,8 +101,10 @@ class PaxosInstance final : public Instance {
   Slot target_ = 0;
 };
 
-class Paxos final : public System {
+class Paxos final : public System, public SettingRules {
  public:
+  std::vector<SettingRule> setting_rules() const override { return {{.key = "paxos.bug", .reason = "it adds a bug"}}; }
+
   std::vector<Section> sections() override {
     static const OptionTable table(
         "paxos", {option("replicas", &Settings::replicas, "The number of replicas."),

@@ -6,4 +6,5 @@
 #include "wavetank/instance.h"         // IWYU pragma: export
 #include "wavetank/linearizability.h"  // IWYU pragma: export
 #include "wavetank/rare_state.h"       // IWYU pragma: export
-#include "wavetank/system.h"           // IWYU pragma: export
+#include "wavetank/setting_rules.h"
+#include "wavetank/system.h"  // IWYU pragma: export

@@ -15,6 +15,8 @@ class Coverage {
  public:
   /// Adds what `run` met; answers how much of it is new. `run` has been asked for what it reached.
   uint64_t add(const RunResult& run);
+  /// Adds the places that an earlier search reached.
+  void add_known(const std::set<uint64_t>& places) { places_.insert(places.begin(), places.end()); }
   /// Whether an added run had this entry of RunResult::reached. A rare state counts as new for its first few runs.
   bool has(uint64_t place) const;
 

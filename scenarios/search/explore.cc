@@ -12,6 +12,7 @@
 #include "env/check.h"
 #include "scenarios/run/common_past.h"
 #include "scenarios/search/failure_causes.h"
+#include "scenarios/search/generation/supply.h"
 #include "scenarios/search/planner.h"
 #include "scenarios/search/search_extension.h"
 #include "scenarios/suite/run_queue.h"
@@ -151,12 +152,16 @@ class Exploring {
     const size_t base = plan.drawn.base;
     Scenario& scenario = *plan.scenario;
     RunResult& run = plan.run->result;
-    if (planner_.learn(base, scenario, run, plan.run->reached_at)) {
+    if (planner_.learn(plan.drawn, scenario, run, plan.run->reached_at)) {
       exploration_.last_new = done_ * options_.shards + options_.shard;
       ++exploration_.kept;
     }
     ++done_;
     waive_relaxed(scenario, run);
+    if (explained_violation(run) != nullptr) {
+      const bool generated = !options_.supplies.empty() && options_.supplies[base]->generated(scenario);
+      accept_violations(generated || generates_jobs_ ? std::vector<std::string>{"*"} : options_.accepted_settings, run);
+    }
     run.event_kinds.clear();
     run.reached.clear();
     const bool failing = is_failure(run, scenario.expect.violated);
@@ -187,7 +192,7 @@ class Exploring {
     suite.planned = done_;
     exploration_.seed = options_.seed;
     exploration_.plans = done_;
-    planner_.coverage().describe(bases_.front(), exploration_);
+    planner_.describe(bases_, exploration_);
     suite.exploration = exploration_;
     if (options_.shards > 1) suite.shard = fmt::format("{}/{}", options_.shard, options_.shards);
     for (size_t i = 0; i < bases_.size(); ++i)
@@ -213,6 +218,7 @@ class Exploring {
   }
 
   std::vector<Scenario> bases_;
+  bool generates_jobs_ = bases_.empty();
   const ExploreOptions& options_;
   const RunOne& run_one_;
   SuiteObserver& observer_;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -9,6 +10,8 @@
 #include "scenarios/search/trials.h"
 
 namespace wavetank::scenarios::search {
+
+class Supply;
 
 struct ExploreOptions {
   TrialOptions trials;
@@ -21,6 +24,10 @@ struct ExploreOptions {
   uint64_t most_failing = 50;
   /// Makes the scenario of each plan from its seed. Needed only if there are no base scenarios.
   std::function<Scenario(uint64_t seed)> generate;
+  /// By base, or empty: where the scenarios come from that take the place of a base.
+  std::vector<std::shared_ptr<Supply>> supplies;
+  /// As for accept_violations(). With generated settings, all are accepted.
+  std::vector<std::string> accepted_settings;
   /// Keeps a failing run for later; what it answers is the file's path. May be empty.
   std::function<std::string(const Scenario&, const RunResult&)> keep_failure;
   /// As run_group(), in place of RunOne. If it is empty, every plan runs alone and no run is continued.

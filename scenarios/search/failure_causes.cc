@@ -1,9 +1,22 @@
 // Counting failing runs by the setting that their violations name.
 #include "scenarios/search/failure_causes.h"
 
+#include <fmt/format.h>
+#include <fnmatch.h>
+
 #include <algorithm>
 
 namespace wavetank::scenarios::search {
+namespace {
+
+const faults::Finding* accepted_violation(const RunResult& run) {
+  const auto accepted = std::ranges::find_if(run.findings, [](const faults::Finding& finding) {
+    return finding.verdict == faults::Verdict::kWaived && finding.violations > 0 && !finding.setting.empty();
+  });
+  return accepted != run.findings.end() ? &*accepted : nullptr;
+}
+
+}  // namespace
 
 const faults::Finding* explained_violation(const RunResult& run) {
   if (run.outcome != Outcome::kViolated && run.outcome != Outcome::kNotConverged) return nullptr;
@@ -16,18 +29,36 @@ const faults::Finding* explained_violation(const RunResult& run) {
   return first;
 }
 
+void accept_violations(const std::vector<std::string>& patterns, RunResult& run) {
+  const auto acceptable = [&](const faults::Finding& finding) {
+    return finding.verdict != faults::Verdict::kViolated || std::ranges::any_of(patterns, [&](const std::string& each) {
+             return ::fnmatch(each.c_str(), finding.setting.c_str(), 0) == 0;
+           });
+  };
+  if (explained_violation(run) == nullptr || !std::ranges::all_of(run.findings, acceptable)) return;
+  for (faults::Finding& finding : run.findings) {
+    if (finding.verdict != faults::Verdict::kViolated) continue;
+    finding.verdict = faults::Verdict::kWaived;
+    finding.violations = std::max<uint64_t>(finding.violations, 1);
+    finding.waivers.push_back(fmt::format("violated because of {}, which this search accepts", finding.setting));
+  }
+  run.outcome = Outcome::kHeld;
+}
+
 FailureCauses failure_causes(std::span<const RunResult> runs) {
   FailureCauses causes;
   for (const RunResult& run : runs) {
-    if (!is_failure(run, {})) continue;
-    const faults::Finding* const finding = explained_violation(run);
+    const bool failing = is_failure(run, {});
+    const faults::Finding* const finding = failing ? explained_violation(run) : accepted_violation(run);
     if (finding == nullptr) {
-      ++causes.unexplained;
+      causes.unexplained += failing;
       continue;
     }
-    const auto known = std::ranges::find(causes.settings, finding->setting, &SettingFailures::setting);
+    const auto known = std::ranges::find_if(causes.settings, [&](const SettingFailures& each) {
+      return each.setting == finding->setting && each.example.empty() != failing;
+    });
     if (known == causes.settings.end())
-      causes.settings.push_back({finding->setting, 1, run.scenario, finding->advice});
+      causes.settings.push_back({finding->setting, 1, failing ? run.scenario : "", finding->advice});
     else
       ++known->runs;
   }

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <span>
+#include <string>
+#include <vector>
 
 #include "scenarios/result.h"
 
@@ -11,7 +13,12 @@ namespace wavetank::scenarios::search {
 /// run held, crashed or was not deterministic.
 const faults::Finding* explained_violation(const RunResult& run);
 
-/// Counts the failing ones of `runs` by cause. Settings are in order of first occurrence.
+/// If every violation of `run` names a setting that matches one of the glob `patterns`, they become waivers that keep
+/// their setting and counts, and the run passes.
+void accept_violations(const std::vector<std::string>& patterns, RunResult& run);
+
+/// Counts the failing and the accepted ones of `runs` by cause. Settings are in order of first occurrence. Accepted
+/// runs have no reproducer, so their entries have no `example`.
 FailureCauses failure_causes(std::span<const RunResult> runs);
 
 }  // namespace wavetank::scenarios::search

@@ -5,11 +5,13 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "env/check.h"
 #include "scenarios/run/common_past.h"
 #include "scenarios/search/batch_order.h"
+#include "scenarios/search/generation/supply.h"
 #include "scenarios/search/generator.h"
 #include "scenarios/search/search_extension.h"
 #include "scenarios/text/reader.h"
@@ -26,6 +28,8 @@ constexpr uint64_t kSmallPlans = 96;
 constexpr size_t kFaultsOfSmallPlan = 3;
 /// A generated job gets so many plans at a time, which share its fault-free run.
 constexpr uint64_t kPlansOfJob = 3;
+/// So many if a survey of the scenario has cost a further run.
+constexpr uint64_t kPlansAfterSurvey = 5;
 /// From one state.
 constexpr uint64_t kContinuations = 4;
 constexpr size_t kMostFaultsBeforeBranch = 7;
@@ -76,6 +80,7 @@ std::vector<faults::Trigger> triggers_at(const std::vector<EventOccurrence>& sta
 /// A plan that reached something new.
 struct Planner::Forerunner {
   std::shared_ptr<const Scenario> scenario;  ///< with its faults
+  std::shared_ptr<const Reach> reach;
   uint64_t seed = 0;
   faults::FaultPlan started;
   std::vector<std::string> events;      ///< the kinds that its run had
@@ -93,15 +98,18 @@ struct Planner::Source {
   std::shared_ptr<const Scenario> scenario;
   std::shared_ptr<const Reach> reach;
   std::function<faults::FaultPlan(const Reach&, uint64_t seed)> draw = generate_plan;
-  uint64_t plans = 1;                 ///< how many to draw
-  std::optional<uint64_t> seed = {};  ///< of their runs; none: by seed_offset()
+  uint64_t plans = 1;                       ///< how many to draw
+  std::optional<uint64_t> seed = {};        ///< of their runs; none: by seed_offset()
+  std::shared_ptr<const Reach> aimed = {};  ///< if not null, plans are drawn from it in place of `reach`
+  bool repeats = false;                     ///< the first plan is the scenario's own
+  bool alone = false;                       ///< as Start::alone
 
   /// A selector can name nobody, which makes a plan invalid; another draw soon gives a valid one.
   /// Unless `sibling` is null, the plan should be able to share a fault-free run with it.
   faults::FaultPlan valid_plan(Random& random, bool small, const faults::FaultPlan* sibling) const {
     const Roster roster = roster_of(*scenario);
     for (int tries = 1;; ++tries) {
-      faults::FaultPlan plan = draw(*reach, random.next());
+      faults::FaultPlan plan = draw(aimed ? *aimed : *reach, random.next());
       const bool fits = (!small || is_small_plan(plan)) &&
                         (sibling == nullptr || time_triggers_of(plan) == time_triggers_of(*sibling));
       const bool wanted = !plan.faults.empty() && (fits || tries >= kMostTries / 2);
@@ -112,8 +120,16 @@ struct Planner::Source {
 };
 
 Planner::Planner(const std::vector<Scenario>& bases, const ExploreOptions& options)
-    : bases_(bases), options_(options), corpus_(std::max<size_t>(bases.size(), 1)) {
-  for (const Scenario& base : bases) reaches_.push_back(std::make_shared<Reach>(reach_of(base)));
+    : bases_(bases), options_(options), corpus_(std::max<size_t>(bases.size(), 1)), random_(options.seed) {
+  for (size_t base = 0; base < bases.size(); ++base) {
+    Supply* const supply = supply_of(base);
+    reaches_.push_back(supply == nullptr ? std::make_shared<Reach>(reach_of(bases[base])) : nullptr);
+    const Corpus* const saved = supply != nullptr ? supply->corpus() : nullptr;
+    if (saved == nullptr || saved->places().empty()) continue;
+    coverage_[bases[base].system.kind().name].add_known(saved->places());
+    // The same seed must not repeat the plans that filled the corpus.
+    random_ = random_.child(saved->places().size());
+  }
 }
 
 Planner::~Planner() = default;
@@ -124,9 +140,9 @@ std::vector<DrawnPlan> Planner::next_batch(uint64_t most) {
   while (batch.size() < size) {
     // Also where as many shards take turns as bases, each shard comes to all of them.
     const size_t base = (draws_++ + options_.shard - 1) % corpus_.size();
-    Random random = Random(options_.seed).child(fmt::format("plan/{}", next_number()));
+    Random random = random_.child(fmt::format("plan/{}", next_number()));
     Forerunner* const other = options_.faults ? someone_to_follow(base, random) : nullptr;
-    const Source source = other != nullptr ? source_after(*other, base, random) : new_source(base);
+    const Source source = other != nullptr ? source_after(*other, base, random) : new_source(base, random);
     const size_t first = batch.size();
     for (uint64_t i = 0; i < source.plans && batch.size() < size; ++i)
       batch.push_back(draw(source, random.child(i), i > 0 ? &batch[first].faults : nullptr));
@@ -134,7 +150,21 @@ std::vector<DrawnPlan> Planner::next_batch(uint64_t most) {
   return in_running_order(std::move(batch));
 }
 
-Planner::Source Planner::new_source(size_t base) const {
+Planner::Source Planner::source_at(const Start& start, size_t base) const {
+  Source source{base, start.scenario, start.reach};
+  source.seed = start.seed.value_or(options_.seed + next_number() - 1);
+  if (!options_.faults) return source;
+  source.plans = search_extension_of(*start.scenario) != nullptr ? kPlansOfJob : kPlansAfterSurvey;
+  if (start.scenario->faults.faults.empty()) return source;
+  source.draw = std::bind_front(mutate_plan, start.scenario->faults);
+  source.plans = start.alone ? 1 : 2;
+  source.repeats = true;
+  source.alone = start.alone;
+  return source;
+}
+
+Planner::Source Planner::new_source(size_t base, Random& random) const {
+  if (Supply* const supply = supply_of(base)) return source_at(supply->next(random), base);
   if (!bases_.empty()) return {base, {std::shared_ptr<void>(), &bases_[base]}, reaches_[base]};
   const uint64_t seed = options_.seed + next_number() - 1;
   const auto job = std::make_shared<const Scenario>(options_.generate(seed));
@@ -153,19 +183,23 @@ Planner::Forerunner* Planner::someone_to_follow(size_t base, Random& random) {
   return best;
 }
 
-/// Mutations or continuations, about equally many of each.
-Planner::Source Planner::source_after(Forerunner& other, size_t base, Random& random) const {
+/// Mutations or continuations, about equally many of each. Where settings vary, a third change those.
+Planner::Source Planner::source_after(Forerunner& other, size_t base, Random& random) {
   ++other.followed;
-  Source source = bases_.empty() ? Source{base, other.scenario, {}, {}, kPlansOfJob, options_.seed + next_number() - 1}
-                                 : new_source(base);
-  Reach reach = bases_.empty() ? reach_of(*other.scenario) : *source.reach;
+  Supply* const supply = supply_of(base);
+  if (supply != nullptr && supply->varies() && random.below(3) == 0)
+    return source_at(supply->vary({other.scenario, other.reach}, random), base);
+  Source source = bases_.empty() || supply != nullptr
+                      ? Source{base, other.scenario, other.reach, {}, kPlansOfJob, options_.seed + next_number() - 1}
+                      : new_source(base, random);
+  Reach reach = *source.reach;
   const std::vector<faults::Trigger> states =
       triggers_at(other.states, other.scenario->system.kind().vocabulary, reach);
-  coverage_.aim(reach.events, other.events);
+  coverage_[other.scenario->system.kind().name].aim(reach.events, other.events);
   const faults::FaultPlan& past = other.scenario->faults;
   const size_t room = only_small_plans(*source.scenario) ? kFaultsOfSmallPlan - 1 : kMostFaultsBeforeBranch;
   const bool can_continue = !states.empty() && past.faults.size() <= room && !(reach.is_fixed && reach.is_fixed(past));
-  source.reach = std::make_shared<Reach>(std::move(reach));
+  source.aimed = std::make_shared<Reach>(std::move(reach));
   if (!can_continue || random.below(kContinuations + source.plans) >= source.plans) {
     source.draw = std::bind_front(mutate_plan, other.started);
     return source;
@@ -177,9 +211,9 @@ Planner::Source Planner::source_after(Forerunner& other, size_t base, Random& ra
 }
 
 /// The first plans are small: a bug that one of them finds has a short reproducer. A system with an extension orders
-/// its plans itself.
+/// its plans itself, and a supply has plans of its own.
 bool Planner::only_small_plans(const Scenario& scenario) const {
-  return made_ < kSmallPlans * corpus_.size() && search_extension_of(scenario) == nullptr;
+  return options_.supplies.empty() && made_ < kSmallPlans * corpus_.size() && search_extension_of(scenario) == nullptr;
 }
 
 DrawnPlan Planner::draw(const Source& source, Random random, const faults::FaultPlan* sibling) {
@@ -190,7 +224,11 @@ DrawnPlan Planner::draw(const Source& source, Random random, const faults::Fault
                  .number = next_number(),
                  .load = source.reach->input,
                  .actors = source.reach->nodes.size() + source.reach->tasks.size(),
-                 .faults = with_faults ? source.valid_plan(random, small, sibling) : faults::FaultPlan()};
+                 .faults = {},
+                 .reach = source.alone ? nullptr : source.reach};
+  if (with_faults)
+    plan.faults =
+        source.repeats && sibling == nullptr ? source.scenario->faults : source.valid_plan(random, small, sibling);
   plan.seed = source.seed.value_or(options_.seed + seed_offset(plan));
   ++made_;
   const std::string name = fmt::format("{}-{}", jobs ? "job" : bases_[source.base].name + "-plan", plan.number);
@@ -208,19 +246,45 @@ DrawnPlan Planner::draw(const Source& source, Random random, const faults::Fault
   return plan;
 }
 
-bool Planner::learn(size_t base, const Scenario& scenario, const RunResult& run,
+bool Planner::learn(const DrawnPlan& plan, const Scenario& scenario, const RunResult& run,
                     const std::vector<EventOccurrence>& reached_at) {
   constexpr uint64_t kUsualWakeups = 30'000;
+  Coverage& coverage = coverage_[scenario.system.kind().name];
   std::vector<EventOccurrence> states;
   for (size_t i = 0; i < reached_at.size(); ++i)
-    if (!coverage_.has(run.reached.at(i))) states.push_back(reached_at[i]);
-  const uint64_t fresh = coverage_.add(run);
+    if (!coverage.has(run.reached.at(i))) states.push_back(reached_at[i]);
+  const uint64_t fresh = coverage.add(run);
   // Others like one that fails would fail in the same way.
-  if (fresh > 0 && !is_failure(run, {}) && !scenario.faults.faults.empty())
-    corpus_[base].push_back({std::make_shared<const Scenario>(scenario), run.seed, started_faults(scenario.faults, run),
-                             run.event_kinds, std::move(states),
-                             100 * fresh * kUsualWakeups / (kUsualWakeups + run.counts.wakeups)});
+  if (is_failure(run, {}) || scenario.faults.faults.empty() || !plan.reach) return fresh > 0;
+  if (Supply* const supply = supply_of(plan.base); supply != nullptr && supply->corpus() != nullptr)
+    supply->corpus()->offer(scenario, run.seed, run.reached);
+  if (fresh > 0)
+    corpus_[plan.base].push_back({std::make_shared<const Scenario>(scenario), plan.reach, run.seed,
+                                  started_faults(scenario.faults, run), run.event_kinds, std::move(states),
+                                  100 * fresh * kUsualWakeups / (kUsualWakeups + run.counts.wakeups)});
   return fresh > 0;
+}
+
+void Planner::describe(const std::vector<Scenario>& bases, Exploration& exploration) {
+  std::map<std::string_view, const Scenario*> systems;
+  for (const Scenario& base : bases) systems.emplace(base.system.kind().name, &base);
+  std::set<FaultMeeting> met;
+  for (const auto& [name, base] : systems) {
+    Exploration part;
+    coverage_[name].describe(*base, part);
+    exploration.places += part.places;
+    exploration.events += part.events;
+    exploration.events_of += part.events_of;
+    exploration.meetings_of = std::max(exploration.meetings_of, part.meetings_of);
+    if (part.meetings_of > 0 || systems.size() == 1) met.insert(part.met.begin(), part.met.end());
+    for (UnmetEvent& unmet : part.unmet) {
+      if (systems.size() > 1) unmet.event = fmt::format("{}/{}", name, unmet.event);
+      exploration.unmet.push_back(std::move(unmet));
+    }
+    exploration.rare_states.insert(exploration.rare_states.end(), part.rare_states.begin(), part.rare_states.end());
+  }
+  exploration.met.assign(met.begin(), met.end());
+  exploration.meetings = met.size();
 }
 
 }  // namespace wavetank::scenarios::search

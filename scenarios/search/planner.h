@@ -3,7 +3,9 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
+#include <string_view>
 #include <vector>
 
 #include "scenarios/run/trace/reached.h"
@@ -12,6 +14,8 @@
 #include "scenarios/search/reach.h"
 
 namespace wavetank::scenarios::search {
+
+struct Start;
 
 /// A plan that has been drawn. It is written and read back only if it is run.
 struct DrawnPlan {
@@ -23,6 +27,7 @@ struct DrawnPlan {
   faults::FaultPlan faults;
   /// The valid scenario with these faults; rarely with others, if the reader refuses these.
   std::function<Scenario()> scenario = {};
+  std::shared_ptr<const Reach> reach = {};  ///< of its scenario; null: no plan may be derived from this one
 };
 
 class Planner {
@@ -34,18 +39,21 @@ class Planner {
   /// The next plans, but no more than `most`, in the order in which to run them: cheap ones first, and those with a
   /// common past together. A plan depends on its number and on earlier batches, not on `most`.
   std::vector<DrawnPlan> next_batch(uint64_t most);
-  /// Takes the run of a plan for `base`; returns whether it reached something new. `reached_at` may be empty.
-  bool learn(size_t base, const Scenario& scenario, const RunResult& run,
+  /// Takes the run of `plan`; returns whether it reached something new. `reached_at` may be empty.
+  bool learn(const DrawnPlan& plan, const Scenario& scenario, const RunResult& run,
              const std::vector<EventOccurrence>& reached_at);
-  const Coverage& coverage() const { return coverage_; }
+  /// As Coverage::describe(), summed over the systems of `bases`.
+  void describe(const std::vector<Scenario>& bases, Exploration& exploration);
 
  private:
   struct Forerunner;
   struct Source;
 
   Forerunner* someone_to_follow(size_t base, Random& random);
-  Source new_source(size_t base) const;
-  Source source_after(Forerunner& other, size_t base, Random& random) const;
+  Supply* supply_of(size_t base) const { return options_.supplies.empty() ? nullptr : options_.supplies[base].get(); }
+  Source new_source(size_t base, Random& random) const;
+  Source source_at(const Start& start, size_t base) const;
+  Source source_after(Forerunner& other, size_t base, Random& random);
   DrawnPlan draw(const Source& source, Random random, const faults::FaultPlan* sibling);
   uint64_t next_number() const { return made_ * options_.shards + options_.shard; }
   bool only_small_plans(const Scenario& scenario) const;
@@ -54,7 +62,8 @@ class Planner {
   const ExploreOptions& options_;
   std::vector<std::shared_ptr<const Reach>> reaches_;  // by base
   std::vector<std::vector<Forerunner>> corpus_;        // by base; one for all generated jobs
-  Coverage coverage_;
+  std::map<std::string_view, Coverage> coverage_;      // by system
+  Random random_;
   uint64_t draws_ = 0;  // of sources
   uint64_t made_ = 0;
 };

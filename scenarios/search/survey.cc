@@ -72,7 +72,8 @@ Survey run_survey(const Scenario& scenario) {
                 count_before(events, end),
                 count_before(surveyor.messages, end),
                 count_before(surveyor.disk_operations, end),
-                {}};
+                {},
+                simulation.driver().gave_up()};
   const faults::History& milestones = history.milestones();
   for (size_t i = 0; i < milestones.size(); ++i) {
     const Event& step = milestones[i];

@@ -25,8 +25,9 @@ struct Survey {
   std::vector<Occurrences> messages;
   std::vector<Occurrences> disk_operations;  ///< of the nodes under test
   std::vector<std::string> leading_roles;    ///< those of which a node became a leader
+  bool stalled = false;                      ///< the run did not converge
 };
-BOOST_DESCRIBE_STRUCT(Survey, (), (load, events, messages, disk_operations, leading_roles))
+BOOST_DESCRIBE_STRUCT(Survey, (), (load, events, messages, disk_operations, leading_roles, stalled))
 
 /// Runs `scenario` without faults, with seed 1, in a child process. If that process dies, nothing has occurred.
 Survey survey_of(const Scenario& scenario);

@@ -159,9 +159,11 @@ class Sweeping {
 };
 
 /// As run_group().
-RunResult run_strikes(const RunOptions& options, const std::vector<const Scenario*>& scenarios, uint64_t seed) {
+RunResult run_strikes(const RunOptions& options, const std::vector<std::string>& accepted_settings,
+                      const std::vector<const Scenario*>& scenarios, uint64_t seed) {
   RunResult result = run_group(scenarios, seed, options).result;
   waive_relaxed(**std::ranges::find(scenarios, result.scenario, &Scenario::name), result);
+  accept_violations(accepted_settings, result);
   // There may be thousands, and of those that hold only what is counted is kept.
   if (is_failure(result, {})) return result;
   result.timeline = {};
@@ -221,8 +223,10 @@ Swept sweep(const Scenario& base, const SweepOptions& options, const RunOptions&
   suite.watchdog = options.watchdog;
   suite.stop = options.stop;
   suite.keep_failure = options.keep_failure;
-  if (!each.from_start) suite.run_group = std::bind_front(run_strikes, each);
-  const RunOne run_one = [&](const Scenario& scenario, uint64_t seed) { return run_strikes(each, {&scenario}, seed); };
+  if (!each.from_start) suite.run_group = std::bind_front(run_strikes, each, options.accepted_settings);
+  const RunOne run_one = [&](const Scenario& scenario, uint64_t seed) {
+    return run_strikes(each, options.accepted_settings, {&scenario}, seed);
+  };
   Sweeping sweeping(base, options, std::move(*places));
   std::vector<Scenario> scenarios = sweeping.scenarios();
   SuiteResult done = run_suite(scenarios, suite, run_one, observer);

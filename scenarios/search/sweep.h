@@ -26,6 +26,7 @@ struct SweepOptions {
   uint64_t most_failing = 50;       ///< no further run starts after so many failing ones; 0: no limit
   Duration watchdog = 120_s;        ///< wall time that one run may take
   const volatile std::sig_atomic_t* stop = nullptr;
+  std::vector<std::string> accepted_settings = {};  ///< as for accept_violations()
   /// Keeps a failing run for later; what it answers is the file's path. May be empty.
   std::function<std::string(const Scenario&, const RunResult&)> keep_failure;
 };

@@ -139,7 +139,9 @@ class Merging {
     }
     all.causes.unexplained += other.causes.unexplained;
     for (const SettingFailures& failures : other.causes.settings) {
-      const auto known = std::ranges::find(all.causes.settings, failures.setting, &SettingFailures::setting);
+      const auto known = std::ranges::find_if(all.causes.settings, [&](const SettingFailures& each) {
+        return each.setting == failures.setting && each.example.empty() == failures.example.empty();
+      });
       if (known == all.causes.settings.end())
         all.causes.settings.push_back(failures);
       else

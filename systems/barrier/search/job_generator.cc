@@ -12,9 +12,9 @@
 #include "env/check.h"
 #include "systems/barrier/search/external_generator.h"
 #include "systems/barrier/search/rescale_generator.h"
-#include "systems/barrier/search/stage_generator.h"
 #include "systems/barrier/spec.h"
 #include "systems/barrier/text/lints.h"
+#include "systems/pipeline/search/stage_generator.h"
 #include "wavetank/random.h"
 
 namespace wavetank::barrier {
@@ -22,6 +22,8 @@ namespace {
 
 using engine::VertexKind;
 using engine::VertexSpec;
+using pipeline::GeneratedStage;
+using pipeline::GeneratedStream;
 
 constexpr uint32_t kMostStages = 2;        // windows one behind the other
 constexpr uint32_t kMostParallelism = 4;   // the cluster always has so many slots
@@ -94,7 +96,7 @@ class JobMaker {
         inputs.push_back(streams.at(name));
       const bool deep =
           std::ranges::any_of(inputs, [&](const auto& input) { return stages_[input.name] >= kMostStages; });
-      const GeneratedStage stage = generate_stage(random_, i, inputs, !deep);
+      const GeneratedStage stage = pipeline::generate_stage(random_, i, inputs, !deep);
       for (const VertexSpec& vertex : stage.vertices) add(vertex);
       if (stage.vertices.size() > 1) std::erase(readable_, stage.vertices.front().name);
       streams[stage.output.name] = stage.output;

@@ -1,5 +1,5 @@
 // Types are drawn until one fits the inputs; each has its settings and an estimate of its output.
-#include "systems/barrier/search/stage_generator.h"
+#include "systems/pipeline/search/stage_generator.h"
 
 #include <fmt/format.h>
 
@@ -8,7 +8,7 @@
 
 #include "engine/operators/keyed_types.h"
 
-namespace wavetank::barrier {
+namespace wavetank::pipeline {
 namespace {
 
 constexpr uint64_t kMaxStageRows = 6000;
@@ -153,4 +153,4 @@ GeneratedStage generate_stage(Random& random, uint64_t number, const std::vector
   }
 }
 
-}  // namespace wavetank::barrier
+}  // namespace wavetank::pipeline

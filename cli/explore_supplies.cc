@@ -1,0 +1,140 @@
+// Finding a system's first scenario, its part of the catalogue and its folder of the corpus.
+#include "cli/explore_supplies.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "cli/build.h"
+#include "cli/output.h"
+#include "cli/program.h"
+#include "env/escape.h"
+#include "reports/ink.h"
+#include "scenarios/search/explore.h"
+#include "scenarios/text/catalogue.h"
+#include "scenarios/text/name.h"
+#include "scenarios/text/reader.h"
+#include "wavetank/hash.h"
+
+namespace wavetank::cli {
+namespace {
+
+scenarios::search::SearchSpace space_of(const SystemKind& kind) {
+  return program().search_space ? program().search_space(kind) : scenarios::search::SearchSpace();
+}
+
+/// The default settings, or the system's example if some keys are required.
+scenarios::ReadResult first_scenario(const SystemKind& kind, const std::vector<std::string>& settings) {
+  const std::string name = scenarios::as_scenario_name(kind.name);
+  std::string text = fmt::format("version: 1\nname: {}\nsystem: {}\n", escape::yaml(name.empty() ? "default" : name),
+                                 escape::yaml(kind.name));
+  if (!scenarios::read_scenario_text({&kind, 1}, "", text).scenario) text += kind.example;
+  return scenarios::read_scenario_text({&kind, 1}, "default scenario", text, settings);
+}
+
+/// A folder that is named after no system belongs to the default one.
+std::vector<std::string> catalogue_of(const SystemKind& kind) {
+  const std::string root = catalogue_folder();
+  if (root.empty()) return {};
+  std::vector<std::string> files = scenarios::yaml_files(root);
+  std::erase_if(files, [&](const std::string& file) {
+    const std::string folder = std::filesystem::path(file).lexically_relative(root).begin()->string();
+    const bool of_system = std::ranges::count(program().systems, folder, &SystemKind::name) != 0;
+    return kind.name != (of_system ? std::string_view(folder) : scenarios::kDefaultSystem);
+  });
+  return files;
+}
+
+/// Entries hold whole scenarios, so a search with other settings gets another folder.
+std::string corpus_folder_of(const Request& request, const scenarios::Scenario& base) {
+  std::string folder = (std::filesystem::path(request.explore.corpus) / base.name).string();
+  if (!request.system.empty() && request.settings.empty()) return folder;
+  const std::string identity = fmt::format(
+      "{} {} {} {}", request.system.empty(), request.explore.vary_settings, fmt::join(request.settings, " "),
+      scenarios::write_scenario(scenarios::search::with_plan(base, {}, base.name), folder));
+  return fmt::format("{}-{:08x}", folder, static_cast<uint32_t>(hash_name(identity)));
+}
+
+}  // namespace
+
+Plan plan_of_systems(const Request& request) {
+  Plan plan;
+  plan.settings = request.settings;
+  for (const SystemKind& kind : program().systems) {
+    if (request.system != "all" && request.system != kind.name) continue;
+    scenarios::ReadResult read = first_scenario(kind, request.settings);
+    if (!read.scenario) {
+      fmt::print(stderr, "{}", scenarios::render(read.problems));
+      plan.exit_code = kUsageError;
+      break;
+    }
+    read.scenario->summary = "Generated scenarios.";
+    read.scenario->path.clear();
+    plan.scenarios.push_back(std::move(*read.scenario));
+  }
+  return plan;
+}
+
+Result<Supplies> make_supplies(const Request& request, const Plan& plan) {
+  namespace search = scenarios::search;
+  const bool whole_system = !request.system.empty();
+  const bool varies = whole_system || request.explore.vary_settings;
+  Supplies supplies;
+  if (!varies && request.explore.corpus.empty()) return supplies;
+  // Plans replace the faults, so overrides of those have nothing to apply to.
+  std::vector<std::string> pinned = request.settings;
+  std::erase_if(pinned, [](const std::string& setting) { return setting.starts_with("faults"); });
+  for (const scenarios::Scenario& base : plan.scenarios) {
+    const SystemKind& kind = base.system.kind();
+    search::Supply::Parts parts{base, whole_system};
+    if (varies) parts.variation = std::make_shared<search::Variation>(kind, space_of(kind), pinned);
+    if (whole_system) parts.catalogue = catalogue_of(kind);
+    if (!request.explore.corpus.empty()) {
+      Result<search::Corpus> corpus = search::Corpus::open(corpus_folder_of(request, base), kind);
+      if (!corpus) return tl::unexpected(corpus.error());
+      if (const std::vector<std::string>& skipped = corpus->skipped(); !skipped.empty())
+        print_error("--corpus: skipped {} that this build cannot use, such as {}",
+                    reports::counted(skipped.size(), "file"), escape::terminal(skipped.front()));
+      parts.corpus = std::move(*corpus);
+    }
+    supplies.push_back(std::make_shared<search::Supply>(std::move(parts)));
+  }
+  return supplies;
+}
+
+void list_settings(const Request& request, const Plan& plan, const Supplies& supplies) {
+  constexpr uint64_t kMostScenarios = 2000;
+  const uint64_t most = request.explore.most_runs > 0 ? request.explore.most_runs : kMostScenarios;
+  for (size_t i = 0; i < supplies.size(); ++i)
+    for (const scenarios::search::SettingUse& use : supplies[i]->setting_uses(most, Random(request.seeds.front()))) {
+      const std::string otherwise = use.reason.empty() ? "never drawn" : "fixed: " + use.reason;
+      say(fmt::format("{}  {:<52} {}\n", plan.scenarios[i].name, escape::terminal(use.key),
+                      escape::terminal(use.drawn ? "drawn" : otherwise)));
+    }
+}
+
+bool report_supplies(const Request& request, const Supplies& supplies) {
+  uint64_t discarded = 0;
+  uint64_t read = 0;
+  uint64_t added = 0;
+  std::string error;
+  for (const auto& supply : supplies) {
+    discarded += supply->discarded();
+    if (const scenarios::search::Corpus* const corpus = supply->corpus()) {
+      read += corpus->entries().size();
+      added += corpus->added();
+      if (error.empty()) error = corpus->error();
+    }
+  }
+  if (discarded > 0)
+    say(fmt::format("Discarded {} that did not converge without faults.\n", reports::counted(discarded, "variant")));
+  if (!request.explore.corpus.empty())
+    say(fmt::format("Corpus: continued from {}, added {}.\n", reports::counted(read, "scenario"), added));
+  if (!error.empty()) print_error("--corpus: {}", escape::terminal(error));
+  return error.empty();
+}
+
+}  // namespace wavetank::cli

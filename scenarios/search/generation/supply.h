@@ -1,0 +1,72 @@
+// Supply: the scenarios that a search of one system, or of one varied scenario, draws its fault plans for.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/search/generation/corpus.h"
+#include "scenarios/search/generation/variation.h"
+#include "scenarios/search/reach.h"
+
+namespace wavetank::scenarios::search {
+
+/// A valid scenario. If it has faults, the first plan repeats them and the others mutate them.
+struct Start {
+  std::shared_ptr<const Scenario> scenario;
+  std::shared_ptr<const Reach> reach;
+  std::optional<uint64_t> seed = {};  ///< with which its faults reached new coverage
+  bool alone = false;                 ///< the system survives these faults only as they are
+};
+
+/// Whether generated scenarios set a key.
+struct SettingUse {
+  std::string key;
+  bool drawn = false;
+  std::string reason;  ///< why not; "" if none is stated
+};
+
+class Supply {
+ public:
+  struct Parts {
+    Scenario base;
+    bool whole_system = false;                        ///< `base` is only the fallback for generated scenarios
+    std::shared_ptr<const Variation> variation = {};  ///< null: settings stay as they are; not with `whole_system`
+    std::vector<std::string> catalogue = {};          ///< files, read on demand; those of other systems are skipped
+    std::optional<Corpus> corpus = {};
+  };
+
+  explicit Supply(Parts parts);
+
+  /// From the corpus, the catalogue, the job generator or the base. Depends on `random` and the earlier calls.
+  Start next(Random& random);
+  /// `start` with a few other settings, and with its faults if the system should still survive them.
+  Start vary(const Start& start, Random& random);
+  /// Whether the search chose the settings of `scenario`, and not the user.
+  bool generated(const Scenario& scenario) const;
+  /// Generates up to `most` scenarios without the catalogue and without running them. Requires a variation.
+  std::vector<SettingUse> setting_uses(uint64_t most, Random random) const;
+
+  bool varies() const { return parts_.variation != nullptr; }
+  /// Null if there is none.
+  Corpus* corpus() { return parts_.corpus ? &*parts_.corpus : nullptr; }
+  /// Varied scenarios whose fault-free run did not converge.
+  uint64_t discarded() const { return discarded_; }
+
+ private:
+  Scenario new_job(Random& random) const;
+  std::optional<Scenario> from_catalogue(Random& random);
+  std::optional<Start> varied(const Scenario& scenario, Variation::Extent extent, Random& random);
+  Start unchanged_base();
+
+  Parts parts_;
+  std::string base_settings_;
+  Start base_start_;
+  std::vector<std::vector<std::string>> unread_;  // of the catalogue in this pass, by folder
+  bool catalogue_repeats_ = false;
+  uint64_t discarded_ = 0;
+};
+
+}  // namespace wavetank::scenarios::search

@@ -1,0 +1,52 @@
+// Variation: changes random settings of a scenario, and keeps it valid.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "scenarios/search/generation/search_space.h"
+#include "scenarios/text/scenario_table.h"
+#include "wavetank/random.h"
+
+namespace wavetank::scenarios::search {
+
+class Variation {
+ public:
+  enum class Extent : uint8_t { kFewKeys, kManyKeys };
+
+  /// `pinned` are overrides, as of `--set`, that every result has. The system's own SettingRules are added to `space`.
+  Variation(const SystemKind& kind, SearchSpace space, std::vector<std::string> pinned);
+
+  /// `scenario`, which has no faults, with other settings. A change that the reader refuses is left out.
+  Scenario vary(Scenario scenario, Extent extent, Random& random) const;
+  /// `scenario` with `overrides` and the pinned settings; nothing if that is invalid.
+  std::optional<Scenario> with(const Scenario& scenario, std::vector<std::string> overrides = {}) const;
+
+  const SearchSpace& space() const { return space_; }
+  /// As rules_by_key().
+  const std::vector<SettingRule>& rules() const { return rules_; }
+
+ private:
+  struct Change {
+    std::string key;
+    std::string value;  ///< as in SettingRule::values
+  };
+
+  std::vector<Change> draw(const Scenario& scenario, Extent extent, Random& random) const;
+  void apply(std::span<const Change> changes, Scenario& scenario) const;
+  void shorten_dependents(const std::string& key, Duration value, Scenario& scenario,
+                          std::vector<std::string>& overrides) const;
+  bool acceptable(Scenario& before, Scenario& after) const;
+  /// 0s if the system has no such duration.
+  Duration duration_at(Scenario& scenario, const std::string& key) const;
+
+  SearchSpace space_;
+  std::vector<std::string> pinned_;
+  ScenarioTable table_;
+  std::vector<SettingRule> rules_;
+};
+
+}  // namespace wavetank::scenarios::search

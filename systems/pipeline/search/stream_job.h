@@ -1,0 +1,14 @@
+// Random jobs for the stream engines other than the barrier engine.
+#pragma once
+
+#include <cstdint>
+
+#include "scenarios/scenario.h"
+
+namespace wavetank::pipeline {
+
+/// A scenario of `kind`, which is a StreamSystem, with a light load on a chain of operators that the engine has. The
+/// engine may still refuse their order.
+scenarios::Scenario generate_stream_job(const SystemKind& kind, uint64_t seed);
+
+}  // namespace wavetank::pipeline

@@ -1,0 +1,48 @@
+// Job generators, and the limits on what a search starts from.
+#include "systems/search/search_spaces.h"
+
+#include "engine/job/plan.h"
+#include "systems/pipeline/search/stream_job.h"
+#include "systems/pipeline/spec.h"
+#include "systems/pipeline/system.h"
+#include "systems/search/setting_tables.h"
+
+namespace wavetank::systems {
+namespace {
+
+bool is_suitable_pipeline(const scenarios::Scenario& scenario) {
+  constexpr uint64_t kMostRecords = 100'000;
+  constexpr uint32_t kMostWorkers = 8;
+  constexpr Duration kLongestLoad = 150_s;
+  const auto& system = dynamic_cast<const pipeline::PipelineSystem&>(*scenario.system.get());
+  if (!system.input_files().empty() || system.pipeline.scale != "none" || system.machines.workers.count > kMostWorkers)
+    return false;
+  if (scenario.cluster.disk.capacity.bytes != 0) return false;
+  uint64_t records = 0;
+  for (const engine::VertexSpec& vertex : system.pipeline.job.vertices) {
+    if (vertex.kind != engine::VertexKind::kSource) continue;
+    const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario, vertex.name);
+    if (workload.duration > kLongestLoad) return false;
+    records += workload.rate.per_hour / 3600 * static_cast<uint64_t>(workload.duration / 1_s);
+  }
+  return records / system.engine.weight.record <= kMostRecords;
+}
+
+}  // namespace
+
+scenarios::search::SearchSpace search_space_of(const SystemKind& kind) {
+  const bool has_job = dynamic_cast<const pipeline::PipelineSystem*>(kind.make().get()) != nullptr;
+  scenarios::search::SearchSpace space{.vetted = true};
+  add_setting_table(kind.name, space);
+  if (!has_job) return space;
+  if (kind.name != scenarios::kDefaultSystem) {
+    add_setting_table("stream", space);
+    space.generate = [&kind](uint64_t seed) { return pipeline::generate_stream_job(kind, seed); };
+  }
+  add_setting_table("pipeline", space);
+  space.suitable = is_suitable_pipeline;
+  space.forget_expectations = [](scenarios::Scenario& scenario) { pipeline::expected_output(scenario) = {}; };
+  return space;
+}
+
+}  // namespace wavetank::systems
