@@ -152,16 +152,16 @@ class Exploring {
     const size_t base = plan.drawn.base;
     Scenario& scenario = *plan.scenario;
     RunResult& run = plan.run->result;
+    if (explained_violation(run) != nullptr) {
+      const bool generated = !options_.supplies.empty() && options_.supplies[base]->generated(scenario);
+      accept_violations(generated || generates_jobs_ ? std::vector<std::string>{"*"} : options_.accepted_settings, run);
+    }
     if (planner_.learn(plan.drawn, scenario, run, plan.run->reached_at)) {
       exploration_.last_new = done_ * options_.shards + options_.shard;
       ++exploration_.kept;
     }
     ++done_;
     waive_relaxed(scenario, run);
-    if (explained_violation(run) != nullptr) {
-      const bool generated = !options_.supplies.empty() && options_.supplies[base]->generated(scenario);
-      accept_violations(generated || generates_jobs_ ? std::vector<std::string>{"*"} : options_.accepted_settings, run);
-    }
     run.event_kinds.clear();
     run.reached.clear();
     const bool failing = is_failure(run, scenario.expect.violated);

@@ -18,6 +18,9 @@ bool is_suitable_pipeline(const scenarios::Scenario& scenario) {
   if (!system.input_files().empty() || system.pipeline.scale != "none" || system.machines.workers.count > kMostWorkers)
     return false;
   if (scenario.cluster.disk.capacity.bytes != 0) return false;
+  // These scenarios show a log that loses records, or a job that cannot work.
+  for (const std::string& invariant : scenario.expect.violated)
+    if (invariant == "ingest" || invariant == "rescaling") return false;
   uint64_t records = 0;
   for (const engine::VertexSpec& vertex : system.pipeline.job.vertices) {
     if (vertex.kind != engine::VertexKind::kSource) continue;

@@ -56,6 +56,7 @@ constexpr Row kPipeline[] = {
     {"job.*.filter.modulo", "2|3", 20},
     {"job.*.aggregate", "count|sum|min|max", 10},
     {"job.*.function.backoff_max", "500ms", 30},
+    {"job.*.lookup.backoff", "50ms", 30},
     {"job.*.lookup.timeout", "1min", 30},
     {"job.*.lookup.service_capacity", "1000", 30},
     fixed("job.*.lookup.by|job.*.flat_map.index", "it names a column"),
@@ -88,6 +89,7 @@ constexpr Row kPipeline[] = {
 };
 
 constexpr Row kBarrier[] = {
+    fixed("workload.columns", "each generated source has its own columns"),
     fixed("engine.restart.attempts|engine.restart.within|rescale*.attempts", kGivesUp),
     {"cluster.replication",
      "kafka; cluster.brokers=3; cluster.replicas=3; cluster.min_in_sync=2|"
@@ -128,6 +130,7 @@ constexpr Row kStream[] = {
 };
 
 constexpr Row kKafkaStreams[] = {
+    fixed("job.*.deduplicate|job.*.top_n|job.*.NAME.timeout", kLacking),
     {"streams.processing_guarantee", "exactly_once_v2|exactly_once_v2|at_least_once", 100},
     {"streams.commit_interval", "300ms|1s|3s", 95},
     {"streams.session_timeout", "6s|10s", 95},
@@ -148,7 +151,8 @@ constexpr Row kKafkaStreams[] = {
 };
 
 constexpr Row kKafkaConsumer[] = {
-    fixed("job.*window|job.*join|job.*.running_aggregate|job.*.deduplicate|job.*.top_n|job.*.timeout", kLacking),
+    fixed("job.*.lookup|job.*window|job.*join|job.*.running_aggregate|job.*.deduplicate|job.*.top_n|job.*.timeout",
+          kLacking),
     {"job.*.function.backoff_max", "500ms", 30},
     {"job.*.cost", "100us|2ms", 50},
     with_job("job.*.function"),
@@ -283,7 +287,10 @@ std::vector<Table> setting_tables() {
        {{"streams.session_timeout", 3, "streams.heartbeat_interval"},
         {"streams.transaction_timeout", 3, "streams.commit_interval"}}},
       {"kafka-consumer", kKafkaConsumer, {{"consumer.session_timeout", 3, "consumer.heartbeat_interval"}}},
-      {"spark", kSpark, {{"spark.network_timeout", 4, "spark.heartbeat_interval"}}},
+      {"spark",
+       kSpark,
+       {{"spark.network_timeout", 4, "spark.heartbeat_interval"},
+        {"spark.network_timeout", 1, "spark.timeout_check_interval"}}},
       {"storm", kStorm, {{"storm.message_timeout", 4, "storm.state.checkpoint_interval"}}},
       {"active-replicas", kActiveReplicas, {{"replicas.heartbeat_timeout", 4, "replicas.heartbeat_interval"}}},
       {"zookeeper", kZooKeeper, {{"client.session_timeout", 2, "zookeeper.tick_time"}}},

@@ -112,7 +112,13 @@ class StreamJobMaker {
 }  // namespace
 
 scenarios::Scenario generate_stream_job(const SystemKind& kind, uint64_t seed) {
-  return StreamJobMaker(kind, seed).make();
+  const auto of_operator = [](const SettingProblem& problem) { return problem.key.starts_with("job.operators."); };
+  for (Random random(seed);;) {
+    scenarios::Scenario scenario = StreamJobMaker(kind, random.next()).make();
+    if (engine::bind_schemas(job_of(scenario)).empty() && scenario.system->validate().empty() &&
+        std::ranges::none_of(scenario.system->advice(), of_operator))
+      return scenario;
+  }
 }
 
 }  // namespace wavetank::pipeline

@@ -7,8 +7,7 @@
 
 namespace wavetank::pipeline {
 
-/// A scenario of `kind`, which is a StreamSystem, with a light load on a chain of operators that the engine has. The
-/// engine may still refuse their order.
+/// A scenario of `kind`, which is a StreamSystem, with a light load on a chain of operators that the engine runs.
 scenarios::Scenario generate_stream_job(const SystemKind& kind, uint64_t seed);
 
 }  // namespace wavetank::pipeline
