@@ -144,11 +144,11 @@ class Deriver {
     }
   }
 
-  /// Equal results have the same inputs, so only the first of them is linked.
+  /// A result that an earlier trace had too may now have other inputs: a count does not show that a running aggregate
+  /// gave a replayed record another value.
   void link_windows(uint32_t vertex, oracle::RowArrivals arrivals, const oracle::KeyResults& results) {
     RowStage& stage = out_.stages[vertex];
     const Component& window = topology_.components[vertex];
-    const size_t known = stage.set.size();
     by_end_.clear();
     for (size_t i = 0; i < results.rows.size(); ++i)
       by_end_.emplace_back(results.causes[i].cause_ns, add_row(stage, results.rows[i], 1, false));
@@ -158,18 +158,26 @@ class Deriver {
       const auto [last_end, count] = windows_of(window, arrival.time_ns());
       auto result = std::ranges::upper_bound(by_end_, std::pair(last_end, UINT32_MAX));
       for (uint32_t back = 0; back < count; ++back)
-        if ((--result)->second >= known) stage.inputs.front().links.push_back({row, result->second, back});
+        if (!std::ranges::binary_search(earlier_links_, std::pair(row, (--result)->second)))
+          stage.inputs.front().links.push_back({row, result->second, back});
     }
   }
 
   void aggregate_windows(uint32_t vertex) {
     const engine::VertexSpec& spec = job_.vertices[vertex];
     const auto evaluator = oracle::evaluator_of(spec).make_keyed(spec, job_.decimals);
+    earlier_links_.clear();
     out_.stages[vertex].refused.resize(input_of(vertex).set.size());
     for (size_t number = 0; number < log_.traces.size(); ++number) {
       const BoltTrace& trace = log_.traces[number];
       if (trace.vertex != vertex) continue;
       note_late(vertex, number);
+      const std::vector<RowStage::Link>& links = out_.stages[vertex].inputs.front().links;
+      const auto known = std::ssize(earlier_links_);
+      for (auto link = links.begin() + known; link != links.end(); ++link)
+        earlier_links_.emplace_back(link->from, link->to);
+      std::sort(earlier_links_.begin() + known, earlier_links_.end());
+      std::inplace_merge(earlier_links_.begin(), earlier_links_.begin() + known, earlier_links_.end());
       std::vector<RowArrival> history = history_of(trace);
       for_each_key(history, [&](oracle::RowArrivals arrivals) {
         oracle::KeyResults results{.rows = engine::Rows(spec.schema.width())};
@@ -216,7 +224,8 @@ class Deriver {
   const TupleLog& log_;
   const EndOfInput& end_;
   Derivation out_;
-  std::vector<std::pair<int64_t, uint32_t>> by_end_;  // the results of one key, ascending
+  std::vector<std::pair<int64_t, uint32_t>> by_end_;          // the results of one key, ascending
+  std::vector<std::pair<uint32_t, uint32_t>> earlier_links_;  // of the earlier traces of one window, ascending
 };
 
 }  // namespace
