@@ -15,7 +15,7 @@
 #include "wavetank/hash.h"
 
 #ifndef WAVETANK_VERSION
-#define WAVETANK_VERSION "0.1.0"
+#define WAVETANK_VERSION "unknown"
 #endif
 #ifndef WAVETANK_BUILD_TYPE
 #define WAVETANK_BUILD_TYPE "unknown build type"

@@ -23,7 +23,8 @@ string(JOIN ", " CPACK_DEBIAN_PACKAGE_DEPENDS
        "libboost1.81-dev | libboost1.83-dev | libboost1.88-dev | libboost1.90-dev" libexpected-dev libfmt-dev
        libmuparser-dev libpugixml-dev librapidcheck-dev libsimdjson-dev libsqlite3-dev libssl-dev libxxhash-dev
        libyaml-cpp-dev libzstd-dev nlohmann-json3-dev zlib1g-dev "libcurl4 | libcurl4t64" libpq5)
-set(CPACK_DEBIAN_PACKAGE_SUGGESTS "g++, cmake (>= 3.25)")
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS iproute2)  # for real runs
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "g++, cmake (>= 3.25), graphviz")
 
 # dpkg-shlibdeps finds the packages that the program needs, but only on a machine of the program's own kind. Elsewhere
 # cpack -D CPACK_DEBIAN_PACKAGE_DEPENDS=… must say them.
@@ -33,11 +34,11 @@ else()
   set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 endif()
 
-# Debian looks for the licence in a file of this name. The program holds parts of libraries that are all headers, and a
-# script, whose licences want to be shown with it.
+# Debian looks for the licence in a file of this name. It includes those of the header-only and static libraries and of
+# the script that the program contains.
 set(copyright ${PROJECT_BINARY_DIR}/copyright)
 configure_file(LICENSE ${copyright} COPYONLY)
-foreach(library libcli11-dev libexpected-dev libjs-dygraphs libxxhash-dev nlohmann-json3-dev)
+foreach(library libcli11-dev libexpected-dev libjs-dygraphs librapidcheck-dev libxxhash-dev nlohmann-json3-dev)
   if(EXISTS /usr/share/doc/${library}/copyright)
     file(READ /usr/share/doc/${library}/copyright text)
     file(APPEND ${copyright} "\n\nParts of ${library}, under these terms:\n\n${text}")

@@ -1,17 +1,24 @@
-# Verbs of ./dev that make Debian packages, test the library from outside and build for 64-bit Arm; ./dev reads this file.
+# Verbs of ./dev that make packages, test the library from outside and build for 64-bit Arm; ./dev reads this file.
 
 arm_packages=(mmdebstrap g++-aarch64-linux-gnu qemu-user-static)
 # What the examples build on, and the frameworks whose macros the public headers must not disturb.
 example_packages=(libraft-dev pkg-config libgoogle-glog-dev 'libcatch2-dev|catch2')
+# What the self-contained program links in addition, and the tools that pack it.
+standalone_packages=(libjansson-dev liblz4-dev liblzma-dev libsasl2-dev libsnappy-dev dpkg-dev python3-wheel)
 
-# debian TARGET OPTION…: mmdebstrap with this machine's release of Debian, from where its apt gets it.
+this_release() (. /etc/os-release && echo "$VERSION_CODENAME")
+
+# apt_sources TYPE RELEASE: lines for sources.list, with the mirrors that this machine uses.
+apt_sources() {
+  apt-get indextargets --format "$1"' $(SITE) $(RELEASE) $(COMPONENT)' 'Created-By: Packages' 'Component: main' |
+    sed -nE "s/ $(this_release)(-updates|-security)? / $2\1 /p" | sort -u
+}
+
+# debian RELEASE TARGET OPTION…: runs mmdebstrap.
 debian() {
-  local target=$1 release sources
-  shift
-  release=$(. /etc/os-release && echo "$VERSION_CODENAME")
-  mapfile -t sources < <(apt-get indextargets --format 'deb $(SITE) $(RELEASE) $(COMPONENT)' 'Created-By: Packages' |
-    grep -E " $release(-updates|-security)? ")
-  mmdebstrap "$@" "$release" "$target" "${sources[@]}"
+  local sources
+  mapfile -t sources < <(apt_sources deb "$1")
+  mmdebstrap "${@:3}" "$1" "$2" "${sources[@]}"
 }
 
 # --- Comparing builds --------------------------------------------------------------------------------------------
@@ -47,25 +54,89 @@ some_scenarios() {
     sort | head -n "$1" | awk '{print $3}'
 }
 
-# --- Debian packages ---------------------------------------------------------------------------------------------
+# --- Packages ----------------------------------------------------------------------------------------------------
 
-# Installs a package on a temporary bare system, runs the program, and builds the Paxos example against the library.
+# fetch_sources FOLDER NAME=VERSION…: unpacks Debian source packages, without changing the machine's apt settings.
+fetch_sources() (
+  local folder=$1 download=$1.new source
+  local apt=(apt-get -o "Dir::Etc::SourceList=$download/sources.list" -o Dir::Etc::SourceParts=-
+    -o "Dir::State::Lists=$download/lists" -o "Dir::Cache=$download")
+  rm -rf "$download" && mkdir -p "$download"/{lists/partial,unpacked} && cd "$download" || return 1
+  apt_sources deb-src "$(this_release)" >sources.list
+  "${apt[@]}" update && "${apt[@]}" source --download-only --only-source "${@:2}" || return 1
+  for source in *.dsc; do dpkg-source --no-copy --extract "$source" "unpacked/${source%%_*}" || return 1; done
+  mv unpacked "$folder" && rm -rf "$download"
+)
+
+# The sources must match the installed headers, so their folder is named after the versions.
+configure_standalone() {
+  local versions folder
+  mapfile -t versions < <(dpkg-query -W -f '${source:Package}=${source:Version}\n' lib{fmt,muparser,simdjson,xxhash}-dev)
+  folder=$PWD/build/sources-$(md5sum <<<"${versions[*]}" | cut -c 1-8)
+  [[ -d $folder ]] || fetch_sources "$folder" "${versions[@]}" || return 1
+  cmake -B build/release -D WAVETANK_LIBRARY_SOURCES="$folder"
+}
+
+pack_standalone() {
+  step "fetching the sources of bundled libraries" configure_standalone || return 1
+  compile release "the self-contained program" wavetank-standalone || return 1
+  step "testing its catalogue" python3 tests/package/catalogue_test.py build/release/wavetank-standalone || return 1
+  step "packing the tarball and the wheel" /usr/bin/python3 cmake/standalone/pack.py build/release build/package ||
+    return 1
+  [[ $(this_release) == bookworm ]] ||
+    say "  They need this system's glibc. To build them for Debian 12 too: ./dev fresh 12 package"
+}
+
+# on_bare_system RELEASE HOOK…: runs mmdebstrap's hooks on a temporary system that has the packages in /try.
+# A bare Debian 13 has no useradd.
+on_bare_system() {
+  debian "$1" - --variant=apt --format=null --customize-hook='mkdir "$1/try"' \
+    --customize-hook="copy-in $(echo build/package/wavetank*) tests/package/use.sh tests/import/files /try" \
+    --customize-hook='chmod -R a+rX "$1/try" && install -d -o 1000 "$1/user"' \
+    --customize-hook='echo "user:*:1000:100::/user:/bin/bash" >>"$1/etc/passwd"' "${@:2}"
+}
+
+# use_hook PROGRAM DIGEST: the hook in which an ordinary user runs a scenario, verify and an import.
+use_hook() { echo "--customize-hook=chroot \"\$1\" runuser --login user -c 'bash /try/use.sh $1 /try/files $2'"; }
+
+# try_standalone RELEASE DIGEST: the tarball with nothing installed, and then the wheel with only Python.
+try_standalone() {
+  on_bare_system "$1" \
+    --customize-hook='chroot "$1" sh -ec "tar -xzf /try/*.tar.gz -C /usr/local --strip-components=1"' \
+    "$(use_hook /usr/local/bin/wavetank "$2")" \
+    --customize-hook='chroot "$1" sh -ec "rm -r /usr/local/bin/wavetank ~user/.cache/wavetank"' \
+    --customize-hook='chroot "$1" apt-get install --yes --no-install-recommends python3-venv' \
+    --customize-hook='chroot "$1" runuser --login user -c "python3 -m venv venv && venv/bin/pip install --no-index /try/*.whl"' \
+    "$(use_hook '~/venv/bin/wavetank' "$2")"
+}
+
+# try_package DIGEST: the Debian package's program, and the Paxos example against its library.
 try_package() {
-  debian - --variant=apt --format=null \
-    --customize-hook="upload $1 /wavetank.deb" \
-    --customize-hook='chroot "$1" apt-get install --yes --no-install-recommends /wavetank.deb' \
-    --customize-hook='chroot "$1" sh -ec "cd /tmp && wavetank --version && wavetank run smoke"' \
+  on_bare_system "$(this_release)" \
+    --customize-hook='chroot "$1" sh -ec "apt-get install --yes --no-install-recommends /try/*.deb"' \
+    "$(use_hook /usr/bin/wavetank "$1")" \
     --customize-hook='chroot "$1" apt-get install --yes --no-install-recommends g++ cmake make' \
     --customize-hook='chroot "$1" sh -ec "cd /tmp && cmake -S /usr/share/doc/wavetank/examples/paxos -B paxos &&
       cmake --build paxos && ctest --test-dir paxos --no-tests=error"'
 }
 
-# The same for arm64: the package and what it needs are unpacked, and only the program is run, by qemu. apt wants the
+try_packages() {
+  local digest release status=0
+  need mmdebstrap || return
+  digest=$(build/release/wavetank run smoke --failures '' | grep -oE '\b[0-9a-f]{32}\b') || return 1
+  for release in $(printf '%s\n' "$(this_release)" trixie | uniq); do
+    step "trying the tarball and the wheel on a bare $release" try_standalone "$release" "$digest" || status=1
+  done
+  step "trying the Debian package on a bare $(this_release)" try_package "$digest" || status=1
+  return "$status"
+}
+
+# For arm64: the package and what it needs are unpacked, and only the program is run, by qemu. apt wants the
 # package at one path inside and outside.
 try_arm_package() {
   local root=build/arm64-try made=$PWD/$1
   rm -rf "$root"
-  debian "$root" --variant=extract --architectures=arm64 --format=directory --include="$made" \
+  debian "$(this_release)" "$root" --variant=extract --architectures=arm64 --format=directory --include="$made" \
     --setup-hook="install -D '$made' \"\$1\"'$made'" || return 1
   qemu-aarch64-static -L "$root" "$root/usr/bin/wavetank" run smoke --failures '' || return 1
   rm -rf "$root"
@@ -81,7 +152,7 @@ package() {
       *) usage; return 2 ;;
     esac
   done
-  need "${packages[@]}" dpkg-dev || return
+  need "${packages[@]}" "${standalone_packages[@]}" file || return
   compile release "wavetank" wavetank || return 1
   if [[ -z $quick && -f build/release/CPackOptimized.cmake ]]; then
     config=CPackOptimized
@@ -91,12 +162,10 @@ package() {
       build/release/wavetank-optimized || return 1
   fi
   rm -rf build/package
-  step "packing wavetank" cpack --config "build/release/$config.cmake" -B build/package || return 1
+  step "packing the Debian package" cpack --config "build/release/$config.cmake" -B build/package || return 1
   made=$(echo build/package/*.deb)
-  if [[ -n $try ]]; then
-    need mmdebstrap || return
-    step "installing it on a bare system" try_package "$made" || return 1
-  fi
+  pack_standalone || return 1
+  [[ -z $try ]] || try_packages || return
   if [[ -n $arm ]]; then
     compile_arm || return 1
     # The same release has the same libraries for both.
@@ -105,7 +174,7 @@ package() {
       -D CPACK_DEBIAN_PACKAGE_DEPENDS="$needs" || return 1
     [[ -z $try ]] || step "unpacking it with what it needs" try_arm_package build/package/*_arm64.deb || return 1
   fi
-  ls build/package/*.deb
+  (cd build/package && sha256sum wavetank* >SHA256SUMS) && ls build/package/wavetank*
 }
 
 # --- The library, from outside -----------------------------------------------------------------------------------
@@ -136,8 +205,8 @@ arm_libraries() {
   local wanted
   wanted=$(offered_packages "${packages[@]}" | grep -E '^lib|-dev$' | paste -sd ,)
   rm -rf build/arm64-system build/arm64-system.new
-  debian build/arm64-system.new --variant=extract --architectures=arm64 --format=directory --include="$wanted" &&
-    mv build/arm64-system.new build/arm64-system
+  debian "$(this_release)" build/arm64-system.new --variant=extract --architectures=arm64 --format=directory \
+    --include="$wanted" && mv build/arm64-system.new build/arm64-system
 }
 
 compile_arm() {

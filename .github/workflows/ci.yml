@@ -5,6 +5,7 @@ on:
   pull_request:
   schedule: [{cron: "17 2 * * 0"}]
   workflow_dispatch:
+permissions: {contents: read}
 jobs:
   ci:
     if: github.event_name == 'push' || github.event_name == 'pull_request'

@@ -18,6 +18,7 @@ namespace {
 /// What a room may include besides itself and the public headers: whole rooms ("env/"), or single headers.
 const std::map<std::string_view, std::vector<std::string_view>> kAllowed = {
     {"include", {}},
+    {"cmake", {"env/", "program/commands.h"}},
     {"env", {}},
     {"io", {"env/"}},
     {"sim", {"env/"}},
@@ -46,6 +47,7 @@ const std::vector<std::string_view> kServices = {"kafka", "zookeeper"};
 
 /// The paths whose namespace is not the name of their system or top folder.
 const std::vector<std::pair<std::string_view, std::string_view>> kOtherNamespaces = {
+    {"cmake/standalone/", "standalone"},
     {"engine/barrier/", "engine::barrier"},
     {"engine/kafka/config.", "engine"},  // a member of every Layout
     {"oracle/events/", "event_files"},
