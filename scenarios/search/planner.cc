@@ -29,7 +29,7 @@ constexpr size_t kFaultsOfSmallPlan = 3;
 /// A generated job gets so many plans at a time, which share its fault-free run.
 constexpr uint64_t kPlansOfJob = 3;
 /// So many if a survey of the scenario has cost a further run.
-constexpr uint64_t kPlansAfterSurvey = 5;
+constexpr uint64_t kPlansAfterSurvey = 4;
 /// From one state.
 constexpr uint64_t kContinuations = 4;
 constexpr size_t kMostFaultsBeforeBranch = 7;

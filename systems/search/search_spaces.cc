@@ -11,7 +11,7 @@ namespace wavetank::systems {
 namespace {
 
 bool is_suitable_pipeline(const scenarios::Scenario& scenario) {
-  constexpr uint64_t kMostRecords = 100'000;
+  constexpr uint64_t kMostRecords = 50'000;
   constexpr uint32_t kMostWorkers = 8;
   constexpr Duration kLongestLoad = 150_s;
   const auto& system = dynamic_cast<const pipeline::PipelineSystem&>(*scenario.system.get());

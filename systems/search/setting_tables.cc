@@ -95,7 +95,8 @@ constexpr Row kBarrier[] = {
      "kafka; cluster.brokers=3; cluster.replicas=3; cluster.min_in_sync=2|"
      "kafka; cluster.brokers=3; cluster.replicas=2; cluster.min_in_sync=1",
      25},
-    with_job("cluster.brokers|cluster.coordinators|cluster.stores|cluster.workers.count|cluster.network.loss|"
+    with_job("workload.bounded|cluster.brokers|cluster.coordinators|cluster.stores|cluster.workers.count|cluster."
+             "network.loss|"
              "engine.consensus|engine.transaction_timeout|engine.deployment|engine.checkpoint.timeout|engine.store|"
              "engine.heartbeat|engine.request.timeout|engine.request.delivery_timeout|engine.retention.time|"
              "engine.retention.size|engine.scheduler.mode|engine.channel.buffer|engine.costs.per_record"),
@@ -186,9 +187,9 @@ constexpr Row kSpark[] = {
 
 constexpr Row kStorm[] = {
     fixed("job.*join|job.*.session_window|job.*.deduplicate|job.*.top_n|job.*.NAME.timeout", kLacking),
-    {"storm.acking", "false", 10},
+    {"storm.acking", "false", 20},
     {"storm.message_timeout", "10s|15s", 90},
-    {"storm.max_spout_pending", "1000|5000", 30},
+    {"storm.max_spout_pending", "20|100|1000", 45},
     {"storm.offset_commit_period|storm.nimbus.monitor_interval|storm.worker.refresh_interval", "1s|3s", 90},
     {"storm.nimbus.task_timeout|storm.nimbus.session_timeout", "5s|10s", 90},
     {"storm.nimbus.task_launch", "10s|20s", 90},
@@ -221,7 +222,7 @@ constexpr Row kPulsar[] = {
     {"cluster.zookeepers.count", "1|1|3", 70},
     {"cluster.bookies.count", "4|5", 50},
     {"cluster.brokers.count", "2", 50},
-    {"workload.duration", "8s|15s", 95},
+    {"workload.duration", "8s|15s; expect.guarantee=at_least_once|10s; expect.guarantee=at_least_once", 95},
     {"workload.rate", "10/s|30/s", 95},
     {"workload.producers|pulsar.partitions", "1|2|3", 40},
     {"pulsar.ensemble_size", "3|3; pulsar.write_quorum=3|3; pulsar.write_quorum=3; pulsar.ack_quorum=3", 50},

@@ -74,7 +74,7 @@ def search(patch, options, folder):
     shutil.copytree(CATALOGUE, folder / "catalog", ignore=shutil.ignore_patterns(own))
     command = [options.build / f"wavetank-{patch.stem}", "explore", "--system", system_of(patch), "-j", "1",
                "--seed", options.seed, "--budget", "10h", "--failures", folder / "failures"]
-    process = subprocess.Popen(command, stdout=subprocess.DEVNULL,
+    process = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
                                env={**os.environ, "WAVETANK_CATALOG": str(folder / "catalog")})
     seen = set()
     used = 0.0

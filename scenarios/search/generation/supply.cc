@@ -8,6 +8,7 @@
 
 #include "faults/load_faults.h"
 #include "scenarios/search/explore.h"
+#include "scenarios/search/generation/role_motifs.h"
 #include "scenarios/search/generation/setting_values.h"
 #include "scenarios/search/survey.h"
 #include "scenarios/text/reader.h"
@@ -32,7 +33,8 @@ std::string settings_text(const Scenario& scenario) {
 }
 
 Start start_at(Scenario scenario) {
-  auto reach = std::make_shared<const Reach>(reach_of(without_faults(scenario)));
+  auto reach = std::make_shared<Reach>(reach_of(without_faults(scenario)));
+  aim_at_roles(*reach);
   return {std::make_shared<const Scenario>(std::move(scenario)), std::move(reach)};
 }
 

@@ -33,6 +33,7 @@ void add_rescale_steps(scenarios::Scenario& scenario, Random& random) {
     pipeline::RescaleStep step = some_rescale_step(job, most, random);
     step.at = 1_ms * (i * share_ms + static_cast<int64_t>(random.below(static_cast<uint64_t>(share_ms))));
     step.retry_after = 1_s;
+    if (i == 1) step.restart_after = 500_ms;
     job = pipeline::after_step(std::move(job), step, pipeline::engine_of(scenario));
     pipeline::pipeline_of(scenario).rescale.push_back(std::move(step));
   }
