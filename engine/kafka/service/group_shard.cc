@@ -82,6 +82,8 @@ class GroupShard final : public Shard {
     if (!admitted) return;
     const KafkaError refusal = *admitted != KafkaError::kNone ? *admitted : context_.refusal(id_);
     if (refusal != KafkaError::kNone || request.offsets.empty()) return context_.answer(from, request, refusal);
+    // Over TCP, a request to an earlier coordinator cannot arrive here and undo a later commit.
+    if (request.sequence != 0 && request.sequence < stored_commits_[request.from.member]) return;
     if (request.transaction.transactional_id == 0) return store(from, request, {});
     const engine::Transactions& producers = context_.partitions.log(id_)->transactions();
     const ProducerIdentity& producer = request.transaction;
@@ -106,7 +108,8 @@ class GroupShard final : public Shard {
       const OffsetRecord record{request.from.group, partition, committed};
       writes.push_back({record.key(), encode(record)});
     }
-    const Bytes body = state_batch(writes, batch);
+    const Bytes body = state_batch(
+        writes, batch, request.sequence == 0 ? CommitOrigin() : CommitOrigin{request.from.member, request.sequence});
     writer_.append(id_, batch, body, [this, from, request](KafkaError error, uint64_t offset) {
       const Membership& member = request.from;
       if (error == KafkaError::kNone)
@@ -134,13 +137,13 @@ class GroupShard final : public Shard {
   /// Adds the new offsets to the store. Returns the latest of the new group records, by key.
   std::map<uint64_t, Bytes> read_log(const engine::PartitionLog& log) {
     std::map<uint64_t, Bytes> groups;
-    position_ =
-        read_state(log, position_, [&](const StateWrite& write, uint64_t offset, const engine::FetchedRun& run) {
-          if (write.key % 2 == 0)
-            groups[write.key] = write.value;
-          else
-            offsets_.add({decode<OffsetRecord>(write.value).value(), offset, run.producer, run.transaction});
-        });
+    position_ = read_state(log, position_, [&](const StateRead& write, uint64_t offset, const engine::FetchedRun& run) {
+      if (write.origin.sequence != 0) stored_commits_[write.origin.member] = write.origin.sequence;
+      if (write.key % 2 == 0)
+        groups[write.key] = write.value;
+      else
+        offsets_.add({decode<OffsetRecord>(write.value).value(), offset, run.producer, run.transaction});
+    });
     return groups;
   }
 
@@ -156,6 +159,7 @@ class GroupShard final : public Shard {
     groups_.clear();
     consumer_groups_.clear();
     offsets_ = {};
+    stored_commits_.clear();
     position_ = 0;
   }
 
@@ -181,7 +185,8 @@ class GroupShard final : public Shard {
   std::map<uint64_t, GroupCoordinator> groups_;                   ///< by group_key()
   std::map<uint64_t, ConsumerGroupCoordinator> consumer_groups_;  ///< by consumer_group_key()
   OffsetStore offsets_;
-  uint64_t position_ = 0;  ///< of the first record that `offsets_` lacks
+  std::map<uint64_t, uint64_t> stored_commits_;  ///< by member: the sequence of its latest commit before `position_`
+  uint64_t position_ = 0;                        ///< of the first record that `offsets_` lacks
 };
 
 }  // namespace

@@ -9,7 +9,7 @@
 
 namespace wavetank::kafka {
 
-Bytes state_batch(std::span<const StateWrite> writes, engine::BatchHeader& batch) {
+Bytes state_batch(std::span<const StateWrite> writes, engine::BatchHeader& batch, CommitOrigin origin) {
   size_t longest = 0;
   for (const StateWrite& write : writes) longest = std::max(longest, write.value.size());
   const size_t width = (longest + sizeof(int64_t) - 1) / sizeof(int64_t);
@@ -21,7 +21,10 @@ Bytes state_batch(std::span<const StateWrite> writes, engine::BatchHeader& batch
   for (const StateWrite& write : writes) {
     std::byte* row = rows.extend(row_bytes);
     std::memset(row, 0, row_bytes);
-    const engine::Record head{.key = write.key, .value = static_cast<int64_t>(write.value.size())};
+    const engine::Record head{.key = write.key,
+                              .time_ns = static_cast<int64_t>(origin.sequence),
+                              .value = static_cast<int64_t>(write.value.size()),
+                              .fingerprint = origin.member};
     std::memcpy(row, &head, sizeof head);
     std::ranges::copy(write.value.span(), row + sizeof head);
   }
@@ -29,7 +32,7 @@ Bytes state_batch(std::span<const StateWrite> writes, engine::BatchHeader& batch
 }
 
 uint64_t read_state(const engine::PartitionLog& log, uint64_t offset,
-                    const std::function<void(const StateWrite&, uint64_t, const engine::FetchedRun&)>& visit) {
+                    const std::function<void(const StateRead&, uint64_t, const engine::FetchedRun&)>& visit) {
   while (offset < log.durable_end()) {
     engine::FetchReply reply;
     const Bytes rows = log.fetch({.offset = offset, .max_bytes = engine::kMaxBatchBytes}, reply);
@@ -38,7 +41,9 @@ uint64_t read_state(const engine::PartitionLog& log, uint64_t offset,
       for (uint32_t i = 0; i < run.count; ++i, position += engine::row_bytes(run.width)) {
         engine::Record head;
         std::memcpy(&head, rows.data() + position, sizeof head);
-        visit({head.key, rows.slice(position + sizeof head, static_cast<size_t>(head.value))}, run.offset + i, run);
+        visit({{head.key, rows.slice(position + sizeof head, static_cast<size_t>(head.value))},
+               {head.fingerprint, static_cast<uint64_t>(head.time_ns)}},
+              run.offset + i, run);
       }
     offset = reply.next_offset;
   }
