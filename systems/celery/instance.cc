@@ -171,7 +171,7 @@ class CeleryInstance final : public Instance {
       why = celery::explain(Cause::kConsumerTimeout, config_.celery);
     else if (visibility_timeout_ > since + standstill_ / 2)
       why = celery::explain(Cause::kVisibilityTimeout, config_.celery);
-    else if (blocked_ && config_.celery.confirm_publish)
+    else if (blocked_ && length_ * 10 > int64_t{config_.celery.broker.high_watermark} * 9)
       why = {"flow control blocks the workers' retries", "celery.broker.high_watermark",
              "Raise celery.broker.high_watermark: a task that waits to publish its retry cannot shorten the queue."};
     else

@@ -276,9 +276,19 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
     add_caveats(application_, history_, roster().nodes_of("worker").size(), out.details);
   }
 
+  Cause cause_of(FatalError error) const {
+    Cause cause = describe_error(error).cause;
+    if (error != kNoValidOffset) return cause;
+    for (const Subtopology& subtopology : application_.topology.subtopologies)
+      for (const TopicInput& input : subtopology.inputs)
+        if (input.is_source() && input.reset == engine::OffsetReset::kNone)
+          cause.setting = fmt::format("job.sources.{}.offset_reset", deployment().job.vertices[input.vertex].name);
+    return cause;
+  }
+
   std::optional<Cause> explain(const Finding& violation) const override {
     if (const std::optional<FatalError> error = fatal_error(false); error && violation.invariant == "convergence")
-      return describe_error(*error).cause;
+      return cause_of(*error);
     if (violation.invariant == "convergence" && !costs_.started())
       if (std::optional<Cause> cause = costs_.slow_start()) return cause;
     if (std::optional<Cause> cause = failures_.explain(violation)) return cause;
