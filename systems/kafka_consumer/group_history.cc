@@ -172,8 +172,11 @@ void GroupHistory::follow_member(const Event& event, std::vector<Milestone>& out
     interrupt_node(event.node, Interruption::kEviction, out);
   } else if (kThrown.matches(event)) {
     ++totals_.exceptions;
-    last_exception_ = event;
     const auto exception = static_cast<Exception>(event.values[0]);
+    // A static member that an exception has ended is refused until its old session has expired.
+    const bool follows_earlier = exception == Exception::kInstanceId && last_exception_ &&
+                                 event.at - last_exception_->at < application_.config.session_timeout * 2;
+    if (!follows_earlier) last_exception_ = event;
     if (exception == Exception::kInstanceId) ++totals_.refused_instances;
     if (exception == Exception::kRecord) totals_.throwing_vertices.insert(static_cast<size_t>(event.values[1]));
     interrupt_node(event.node, Interruption::kException, out);
