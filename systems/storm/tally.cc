@@ -110,8 +110,10 @@ class Tallier {
     const RowStage& from = stages_[input.stage];
     std::vector<Presence> rows(from.set.size(), kNowhere);
     std::vector<uint32_t> in_state(from.set.size());
+    std::vector<bool> dropped_later(from.set.size());
     for (const RowStage::Link& link : input.links) {
       Presence step = presence_[stage][link.to];
+      if (stages_[stage].surviving[link.to] && step.loss == Loss::kLate) dropped_later[link.from] = true;
       if (stages_[stage].surviving[link.to])
         ++in_state[link.from];
       else if (step.least != 0)
@@ -120,6 +122,8 @@ class Tallier {
     }
     for (size_t row = 0; row < rows.size(); ++row) {
       rows[row].most = std::max(rows[row].most, in_state[row]);
+      // The state has the row, whatever became of the steps that were rolled back.
+      if (dropped_later[row]) rows[row].loss = Loss::kLate;
       presence_[input.stage][row].require(rows[row].per(from.ways[row]));
     }
   }
