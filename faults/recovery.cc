@@ -92,7 +92,8 @@ class PhaseWalk {
  private:
   void cut(Time at, Phase next) {
     CHECK(at >= since_, "a phase ends before it begins");
-    const Duration waited = phase_ == kRestart ? waited_between(since_, at) : Duration{};
+    // Some units may restore while others still wait.
+    const Duration waited = phase_ == kRestart || phase_ == kRestore ? waited_between(since_, at) : Duration{};
     spent_[kWaitForSlots] += waited;
     spent_[phase_] += at - since_ - waited;
     since_ = at;

@@ -44,6 +44,8 @@ class SlotWatch {
         leads_anew_ = true;
         break;
       case EventKind::kJobFailing:
+        // A region that fails during a restart delay joins that restart.
+        if (!leads_anew_ && failed_regions_.size() > 1 && due_ != Time::never()) break;
         // A new coordinator starts the job without a pause; else that begins once all tasks are cancelled.
         begins(leads_anew_ ? at : Time::never(), at);
         leads_anew_ = false;
