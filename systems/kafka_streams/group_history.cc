@@ -31,6 +31,7 @@ GroupHistory::GroupHistory(const Application& application, uint32_t (*unit_of)(e
       preloaded_(application.config.preload.entries == 0) {}
 
 void GroupHistory::follow(const Event& event, std::vector<Milestone>& out) {
+  zombie_writes_.observe(event);
   last_event_ = std::max(last_event_, event.at);
   const auto [first, second, third, fourth, fifth] = event.values;
   if (kTaskRead.matches(event)) {
@@ -44,8 +45,6 @@ void GroupHistory::follow(const Event& event, std::vector<Milestone>& out) {
   } else if (kTaskCommitted.matches(event)) {
     tasks_[static_cast<size_t>(first)].finished |= third != 0;
     follow_task(event, out);
-  } else if (kStateFlushed.matches(event)) {
-    zombie_wrote_ |= event.attempt < tasks_[static_cast<size_t>(first)].generation;
   } else if (kTaskAssigned.matches(event) || kTaskKept.matches(event) || kTaskRunning.matches(event) ||
              kTaskClosed.matches(event)) {
     follow_task(event, out);

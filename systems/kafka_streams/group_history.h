@@ -11,6 +11,7 @@
 #include "engine/kafka_streams/application.h"
 #include "engine/kafka_streams/events.h"
 #include "systems/kafka/coordinators/open_transactions.h"
+#include "systems/kafka_streams/zombie_writes.h"
 #include "wavetank/cluster.h"
 #include "wavetank/details.h"
 #include "wavetank/vocabulary.h"
@@ -41,7 +42,7 @@ class GroupHistory {
   /// Starts of tasks after their first.
   uint64_t restarts() const { return restarts_; }
   /// Whether a task wrote its changelog after its successor had been assigned.
-  bool zombie_wrote() const { return zombie_wrote_; }
+  bool zombie_wrote() const { return zombie_writes_.seen(); }
 
   /// The number of instances whose state directory had an error.
   size_t failed_directories() const { return failed_directories_.size(); }
@@ -77,7 +78,7 @@ class GroupHistory {
   Time last_event_;
   bool preloaded_;
   uint64_t restarts_ = 0;
-  bool zombie_wrote_ = false;
+  ZombieWrites zombie_writes_;
   std::set<NodeId> failed_directories_;
   std::set<TaskId> started_;
   std::map<std::pair<NodeId, uint32_t>, FatalError> fatal_errors_;  ///< by node and incarnation
