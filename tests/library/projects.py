@@ -121,6 +121,10 @@ def check_search(paxos: Path) -> None:
         assert "agreement" in output or "linearizability" in output, output
         run(explore[0], "run", failures / "small.yaml", "--set", "paxos.bug=none", "--failures", "")
     run(*explore, "--failures", paxos / "build/none")
+    generated = (explore[0], "explore", "--system", "paxos", "--failures", paxos / "build/generated")
+    assert re.search(r"paxos.replicas +drawn", run(*generated, "--list-settings"))
+    run(*generated, "--runs", "100")
+    run(*generated, "--set", "paxos.bug=stale-read", "--runs", "2000", "--max-fail", "1", status=1)
 
 
 def check_prefix(prefix: Path, folder: Path, *options: str) -> None:
