@@ -24,8 +24,8 @@ def field(path, key):
 
 
 def system_of(patch):
-    if field(patch, "System"):
-        return field(patch, "System")
+    if not field(patch, "Scenario"):
+        return field(patch, "system")
     scenario = ROOT / field(patch, "Scenario")
     if not scenario.exists():
         scenario = next(CATALOGUE.rglob(scenario.stem + ".yaml"))
