@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "cli/plan.h"
-#include "scenarios/search/generation/supply.h"
+#include "scenarios/search/supply.h"
 
 namespace wavetank::cli {
 

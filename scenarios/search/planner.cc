@@ -11,9 +11,9 @@
 #include "env/check.h"
 #include "scenarios/run/common_past.h"
 #include "scenarios/search/batch_order.h"
-#include "scenarios/search/generation/supply.h"
 #include "scenarios/search/generator.h"
 #include "scenarios/search/search_extension.h"
+#include "scenarios/search/supply.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/text/roster.h"
 

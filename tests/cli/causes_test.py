@@ -51,6 +51,10 @@ class Causes(unittest.TestCase):
         text, results = self.wavetank("explore", "--runs", "200", "--max-fail", "1", code=1)
         self.assert_only_the_setting(text, results["exploration"]["causes"])
 
+    def test_the_scenarios_own_setting_still_fails_when_settings_vary(self):
+        text, _ = self.wavetank("explore", "--vary-settings", "--runs", "600", "--max-fail", "1", code=1)
+        self.assertIn(f"Caused by {SETTING}, not by a bug", text)
+
     def test_sweep_marks_the_crash_points_that_lose_output(self):
         text, results = self.wavetank("sweep", "--at", "checkpoint.completed", "--fault", "kill=40s", code=1)
         self.assert_only_the_setting(text, results["sweep"]["causes"])

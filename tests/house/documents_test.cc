@@ -64,11 +64,12 @@ TEST(Documents, links_of_the_web_and_of_the_page_itself_are_not_files) {
 TEST(PlantedDefects, each_patch_applies_to_the_tree_and_says_what_it_breaks) {
   std::vector<std::string> complaints;
   for (const SourceFile& file : tree()) {
-    if (!file.has_ending(".patch") || !file.path.starts_with("tests/planted/")) continue;
+    if (!file.has_ending(".patch")) continue;
     for (const char* key : {"Defect: ", "Scenario: ", "Caught by: "}) {
       const bool said = std::any_of(file.lines.begin(), file.lines.end(),
                                     [&](const std::string& line) { return line.starts_with(key); });
-      if (!said) complaints.push_back(at(file, 1, fmt::format("no line \"{}…\"", key)));
+      if (!said && !file.path.starts_with("tests/detection/"))
+        complaints.push_back(at(file, 1, fmt::format("no line \"{}…\"", key)));
     }
     const std::string command = fmt::format("patch --dry-run --silent --force -p1 -d '{}' -i '{}/{}' > /dev/null",
                                             kSourceFolder, kSourceFolder, file.path);

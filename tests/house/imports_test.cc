@@ -98,7 +98,7 @@ const std::vector<std::string_view> kFloors[] = {
      "engine/barrier/balancer"},
     {"faults", "faults/kinds"},
     {"scenarios", "scenarios/text", "scenarios/run/world", "scenarios/run/trace", "scenarios/run", "scenarios/suite",
-     "scenarios/search"},
+     "scenarios/search/generation", "scenarios/search"},
     {"reports", "reports/page", "reports/formats", "reports/verification"},
 };
 
@@ -212,7 +212,7 @@ TEST(Imports, every_folder_of_systems_is_a_listed_system_or_the_pipeline) {
   for (const SourceFile* file : room_files({"systems"}))
     EXPECT_TRUE(!system_of(file->path).empty() || file->path.starts_with("systems/pipeline/") ||
                 folder_of(file->path) == "systems/keys" || folder_of(file->path) == "systems/advice" ||
-                folder_of(file->path) == "systems")
+                folder_of(file->path) == "systems/search" || folder_of(file->path) == "systems")
         << file->path;
 }
 

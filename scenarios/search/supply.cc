@@ -1,5 +1,5 @@
 // Choosing among the corpus, the catalogue and new scenarios.
-#include "scenarios/search/generation/supply.h"
+#include "scenarios/search/supply.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -8,8 +8,8 @@
 
 #include "faults/load_faults.h"
 #include "scenarios/search/explore.h"
-#include "scenarios/search/generation/role_motifs.h"
 #include "scenarios/search/generation/setting_values.h"
+#include "scenarios/search/role_motifs.h"
 #include "scenarios/search/survey.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/text/without_effect.h"

@@ -1,5 +1,5 @@
 // Absences that outlast the failure detection, and crashes with unfinished work.
-#include "scenarios/search/generation/role_motifs.h"
+#include "scenarios/search/role_motifs.h"
 
 #include <fmt/format.h>
 
