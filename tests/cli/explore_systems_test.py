@@ -13,7 +13,12 @@ from pathlib import Path
 PROGRAM = str(Path(sys.argv[1]).resolve())
 CATALOGUE = Path(sys.argv[2]).resolve()
 # With early acknowledgements, a worker's crash loses its running tasks.
-TASKS = "version: 1\nname: tasks\nsystem: celery\nworkload: {rate: 5/s, duration: 10s}\ncelery: {task: {duration: 500ms}}\n"
+TASKS = """version: 1
+name: tasks
+system: celery
+workload: {rate: 5/s, duration: 10s}
+celery: {task: {duration: 500ms}}
+"""
 
 
 class ExploreSystems(unittest.TestCase):
@@ -78,7 +83,7 @@ class ExploreSystems(unittest.TestCase):
     def test_the_catalogue_is_the_first_corpus(self):
         self.catalogue = self.folder / "catalog"
         shutil.copytree(CATALOGUE, self.catalogue, ignore=shutil.ignore_patterns("*.yaml"))
-        (self.catalogue / "celery/workers/tasks.yaml").write_text(TASKS + "faults: [{id: known, at: 1s, kill: worker-1}]")
+        (self.catalogue / "celery/workers/a.yaml").write_text(TASKS + "faults: [{id: known, at: 1s, kill: worker-1}]")
         runs = self.results("explore --system celery --runs 30")["runs"]
         self.assertIn("known", {fault["id"] for run in runs for fault in run["ledger"]})
 

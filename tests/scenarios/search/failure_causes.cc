@@ -13,6 +13,7 @@ constexpr const char* kTimeoutKey = "engine.transaction_timeout";
 /// A run that violates each invariant, with the setting that explains it or "".
 RunResult run_violating(const std::vector<std::pair<std::string, std::string>>& violations) {
   RunResult run;
+  run.scenario = "plan-1";
   run.outcome = violations.empty() ? Outcome::kHeld : Outcome::kViolated;
   for (const auto& [invariant, setting] : violations)
     run.findings.push_back({.invariant = invariant, .verdict = faults::Verdict::kViolated, .setting = setting});
