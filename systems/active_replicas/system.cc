@@ -11,11 +11,11 @@
 #include "systems/active_replicas/instance.h"
 #include "systems/active_replicas/invariants.h"
 #include "systems/active_replicas/kind.h"
-#include "systems/active_replicas/rare_states.h"
 #include "systems/kafka/replication/caveats.h"
 #include "systems/pipeline/invariants/invariants.h"
 #include "systems/pipeline/stream_system.h"
 #include "systems/pipeline/task_names.h"
+#include "wavetank/rare_state.h"
 
 namespace wavetank::active_replicas {
 namespace {
@@ -102,7 +102,28 @@ class ReplicasSystem final : public pipeline::StreamSystem {
   oracle::Guarantee guarantee() const override { return oracle::Guarantee::kExactlyOnce; }
   Duration commit_interval() const override { return config_.round_interval; }
   std::string_view commit_interval_key() const override { return "replicas.round_interval"; }
-  std::vector<RareState> engine_rare_states() const override { return rare_state_table(); }
+  std::vector<RareState> engine_rare_states() const override {
+    return {
+        {.name = "copy-lost-during-rebuild",
+         .sentence = "A slot loses a copy while another one is rebuilt.",
+         .on = {"replicas.copy-lost"},
+         .after = {"replicas.copy-placed"},
+         .until = {"replicas.copy-rebuilt", "replicas.job-started"},
+         .per = "slot"},
+        {.name = "takeover-during-rebuild",
+         .sentence = "A coordinator takes over while a copy is rebuilt.",
+         .on = {"replicas.leader-started"},
+         .after = {"replicas.copy-placed"},
+         .until = {"replicas.copy-rebuilt", "replicas.job-started"},
+         .per = "slot"},
+        {.name = "rebuilt-copy-donates",
+         .sentence = "A worker with a rebuilt copy offers its state to another one.",
+         .on = {"replicas.state-offered"},
+         .after = {"replicas.state-restored"},
+         .until = {"replicas.worker-started"},
+         .per = "node"},
+    };
+  }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_instance(run, config_); }
 
  private:

@@ -3,7 +3,6 @@
 
 #include "scenarios/search/search_extension.h"
 #include "systems/barrier/copies/spec.h"
-#include "systems/barrier/rare_states.h"
 #include "systems/barrier/spec.h"
 #include "systems/pipeline/system.h"
 
@@ -13,7 +12,7 @@ class BarrierSystem final : public pipeline::PipelineSystem, public scenarios::s
  public:
   std::vector<Section> sections() override;
   Roster roster() const override;
-  std::vector<RareState> engine_rare_states() const override { return rare_state_table(); }
+  std::vector<RareState> engine_rare_states() const override;
   std::unique_ptr<Instance> deploy(Run& run) const override;
   SearchHints hints() const override;
   oracle::Guarantee guarantee() const override;

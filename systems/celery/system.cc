@@ -11,7 +11,7 @@
 #include "systems/celery/differences.h"
 #include "systems/celery/instance.h"
 #include "systems/celery/options.h"
-#include "systems/celery/rare_states.h"
+#include "wavetank/rare_state.h"
 
 namespace wavetank::celery {
 namespace {
@@ -163,7 +163,25 @@ class Celery final : public System, public RareStates, public scenarios::Protoco
  public:
   std::vector<Section> sections() override { return sections_of(config_); }
   Duration duration() const override { return config_.workload.duration; }
-  std::vector<RareState> rare_states() const override { return rare_state_table(); }
+  std::vector<RareState> rare_states() const override {
+    return {
+        {.name = "finished-task-requeued",
+         .sentence = "The message of a finished task returns to the queue.",
+         .on = {"message.requeued"},
+         .after = {"task.finished"},
+         .per = "message"},
+        {.name = "requeued-twice",
+         .sentence = "A message returns to the queue a second time.",
+         .on = {"message.requeued"},
+         .after = {"message.requeued"},
+         .per = "message"},
+        {.name = "delivered-message-recovered",
+         .sentence = "A restarted broker finds a message that it had delivered.",
+         .on = {"message.recovered"},
+         .after = {"message.delivered"},
+         .per = "message"},
+    };
+  }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_instance(config_, run); }
 
   Roster roster() const override {

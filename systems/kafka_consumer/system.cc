@@ -17,11 +17,11 @@
 #include "systems/kafka/replication/caveats.h"
 #include "systems/kafka_consumer/caveats.h"
 #include "systems/kafka_consumer/ownership.h"
-#include "systems/kafka_consumer/rare_states.h"
 #include "systems/pipeline/scale/job_shape.h"
 #include "systems/pipeline/scale/scale.h"
 #include "systems/pipeline/stream_system.h"
 #include "systems/pipeline/worker_speed.h"
+#include "wavetank/rare_state.h"
 
 namespace wavetank::kafka_consumer {
 namespace {
@@ -146,7 +146,26 @@ class KafkaConsumerSystem final : public pipeline::StreamSystem {
   /// Output does not wait for a periodic commit.
   Duration commit_interval() const override { return config_.linger; }
   std::string_view commit_interval_key() const override { return {}; }
-  std::vector<RareState> engine_rare_states() const override { return rare_state_table(); }
+  std::vector<RareState> engine_rare_states() const override {
+    return {
+        {.name = "lost-with-uncommitted-records",
+         .sentence = "A member loses a partition before it commits what it has processed.",
+         .on = {"consumer.released lost"},
+         .after = {"consumer.processed"},
+         .until = {"consumer.commit done", "consumer.started"},
+         .per = "node"},
+        {.name = "commit-fails-during-rebalance",
+         .sentence = "A commit fails while the group rebalances.",
+         .on = {"consumer.commit failed"},
+         .after = {"group.rebalancing"},
+         .until = {"group.stable"}},
+        {.name = "coordinator-moves-during-rebalance",
+         .sentence = "A coordinator loads its log while the group rebalances.",
+         .on = {"coordinator.loaded"},
+         .after = {"group.rebalancing"},
+         .until = {"group.stable"}},
+    };
+  }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_run(run, config_); }
 
  private:

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
+#include <utility>
 
 #include "engine/kafka/protocol/events.h"
 #include "engine/kafka/protocol/request.h"
@@ -58,6 +60,30 @@ scenarios::ReportedFailure describe_error(FatalError error) {
                      "its input, the application must be reset (kafka-streams-application-reset.sh). To avoid that, "
                      "keep all state behind a repartition topic of a fixed size: put a `key_by` before the stateful "
                      "operator, and set that operator's `parallelism`."}};
+}
+
+/// Whether a thread that found no valid offset had a partition of `topic` for which none had ever been committed.
+bool failed_before_first_commit(const faults::History& history, uint32_t topic) {
+  struct Partition {
+    Address thread;
+    bool read = false;
+    bool committed = false;
+  };
+  std::map<int64_t, Partition> partitions;  // by task
+  for (size_t i = 0; i < history.size(); ++i) {
+    const Event& event = history[i];
+    const Address thread{event.node, event.actor};
+    if (kTaskRead.matches(event) && event.values[1] == topic) {
+      partitions[event.values[0]].thread = thread;
+      partitions[event.values[0]].read = event.values[3] != 0;
+    } else if (kTaskCommitted.matches(event) && partitions.contains(event.values[0])) {
+      partitions[event.values[0]].committed |= partitions[event.values[0]].read;
+    } else if (kClientFailed.matches(event) && event.phase == kNoValidOffset) {
+      return std::ranges::any_of(
+          partitions, [&](const auto& each) { return each.second.thread == thread && !each.second.committed; });
+    }
+  }
+  return false;
 }
 
 /// Also adds the internal topics to the deployment's layout.
@@ -281,7 +307,8 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
     if (error != kNoValidOffset) return cause;
     for (const Subtopology& subtopology : application_.topology.subtopologies)
       for (const TopicInput& input : subtopology.inputs)
-        if (input.is_source() && input.reset == engine::OffsetReset::kNone)
+        if (input.is_source() && input.reset == engine::OffsetReset::kNone &&
+            failed_before_first_commit(context().history, input.topic))
           cause.setting = fmt::format("job.sources.{}.offset_reset", deployment().job.vertices[input.vertex].name);
     return cause;
   }

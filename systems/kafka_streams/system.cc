@@ -15,12 +15,12 @@
 #include "systems/kafka/replication/caveats.h"
 #include "systems/kafka_streams/caveats.h"
 #include "systems/kafka_streams/invariants.h"
-#include "systems/kafka_streams/rare_states.h"
 #include "systems/kafka_streams/scale.h"
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/stream_system.h"
 #include "systems/pipeline/tunable.h"
 #include "systems/pipeline/workload/partitioning.h"
+#include "wavetank/rare_state.h"
 
 namespace wavetank::kafka_streams {
 namespace {
@@ -128,7 +128,32 @@ class KafkaStreamsSystem final : public pipeline::StreamSystem, public pipeline:
   }
   Duration commit_interval() const override { return config_.effective_commit_interval(); }
   std::string_view commit_interval_key() const override { return "streams.commit_interval"; }
-  std::vector<RareState> engine_rare_states() const override { return rare_state_table(); }
+  std::vector<RareState> engine_rare_states() const override {
+    return {
+        {.name = "closed-while-restoring",
+         .sentence = "A task is closed before it has restored its stores.",
+         .on = {"streams.task-closed"},
+         .after = {"streams.task-restoring"},
+         .until = {"streams.task-running"},
+         .per = "task"},
+        {.name = "tasks-lost-during-commit",
+         .sentence = "A thread loses its tasks in the middle of a commit.",
+         .on = {"streams.tasks-lost"},
+         .after = {"streams.commit begun"},
+         .until = {"streams.commit done", "streams.instance-started"},
+         .per = "node"},
+        {.name = "coordinator-moves-before-markers",
+         .sentence = "A coordinator loads its log while a decided transaction lacks markers.",
+         .on = {"coordinator.loaded"},
+         .after = {"transaction.decided"},
+         .until = {"transaction.completed"},
+         .per = "producer"},
+        {.name = "restore-after-compaction",
+         .sentence = "A task restores after a log was compacted.",
+         .on = {"streams.task-restoring"},
+         .after = {"log.compacted"}},
+    };
+  }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_run(run, config_); }
 
   pipeline::ScaleRules scale_rules() const override { return scale_rules_of(*this, config_); }

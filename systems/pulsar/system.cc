@@ -7,7 +7,7 @@
 #include "systems/pulsar/differences.h"
 #include "systems/pulsar/instance.h"
 #include "systems/pulsar/invariants.h"
-#include "systems/pulsar/rare_states.h"
+#include "wavetank/rare_state.h"
 
 namespace wavetank::pulsar {
 namespace {
@@ -28,7 +28,32 @@ class Pulsar final : public System, public RareStates, public scenarios::Protoco
   std::vector<SettingProblem> validate() const override { return problems_of(settings_); }
   std::vector<SettingProblem> advice() const override { return advice_on(settings_); }
   Duration duration() const override { return settings_.workload.duration; }
-  std::vector<RareState> rare_states() const override { return rare_state_table(); }
+  std::vector<RareState> rare_states() const override {
+    return {
+        {.name = "recovery-interrupted",
+         .sentence = "The recovery of a ledger begins a second time.",
+         .on = {"ledger.recovering"},
+         .after = {"ledger.recovering"},
+         .until = {"ledger.closed"},
+         .per = "ledger"},
+        {.name = "changed-ensemble-recovered",
+         .sentence = "A ledger is recovered after its ensemble changed.",
+         .on = {"ledger.recovering"},
+         .after = {"ledger.ensemble-changed"},
+         .per = "ledger"},
+        {.name = "confirmed-during-recovery",
+         .sentence = "The old owner confirms an entry of a ledger that is being recovered.",
+         .on = {"ledger.confirmed"},
+         .after = {"ledger.recovering"},
+         .until = {"ledger.closed"},
+         .per = "ledger"},
+        {.name = "fenced-bookie-restarts",
+         .sentence = "A bookie restarts after it has fenced a ledger.",
+         .on = {"bookie.started"},
+         .after = {"bookie.fenced"},
+         .per = "node"},
+    };
+  }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_instance(settings_, run); }
 
   Roster roster() const override {

@@ -20,8 +20,8 @@
 #include "systems/spark/analysis.h"
 #include "systems/spark/caveats.h"
 #include "systems/spark/invariants.h"
-#include "systems/spark/rare_states.h"
 #include "systems/spark/scale.h"
+#include "wavetank/rare_state.h"
 
 namespace wavetank::spark {
 namespace {
@@ -172,7 +172,26 @@ class SparkSystem final : public pipeline::StreamSystem, public pipeline::Tunabl
   oracle::Guarantee guarantee() const override { return pipeline::claimed_guarantee(pipeline.job, true); }
   Duration commit_interval() const override { return std::max(config_.trigger, config_.batch_overhead); }
   std::string_view commit_interval_key() const override { return "spark.trigger"; }
-  std::vector<RareState> engine_rare_states() const override { return rare_state_table(); }
+  std::vector<RareState> engine_rare_states() const override {
+    return {
+        {.name = "written-batch-repeated",
+         .sentence = "A driver starts after a batch was written but not committed.",
+         .on = {"query.started"},
+         .after = {"batch.written"},
+         .until = {"batch.committed"}},
+        {.name = "executor-lost-while-loading",
+         .sentence = "An executor is lost while a task loads its state.",
+         .on = {"executor.lost"},
+         .after = {"state.loading"},
+         .until = {"state.loaded"},
+         .per = "task"},
+        {.name = "state-loaded-after-snapshot",
+         .sentence = "A task loads its state after a snapshot of it was stored.",
+         .on = {"state.loaded"},
+         .after = {"state.snapshot"},
+         .per = "task"},
+    };
+  }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_instance(run, config_); }
 
   pipeline::ScaleRules scale_rules() const override { return scale_rules_of(*this, config_); }

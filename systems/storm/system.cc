@@ -15,7 +15,7 @@
 #include "systems/pipeline/worker_speed.h"
 #include "systems/storm/caveats.h"
 #include "systems/storm/invariants.h"
-#include "systems/storm/rare_states.h"
+#include "wavetank/rare_state.h"
 
 namespace wavetank::storm {
 namespace {
@@ -152,7 +152,28 @@ class StormSystem final : public pipeline::StreamSystem {
 
   Duration commit_interval() const override { return config_.watermark_interval; }
   std::string_view commit_interval_key() const override { return {}; }
-  std::vector<RareState> engine_rare_states() const override { return rare_state_table(); }
+  std::vector<RareState> engine_rare_states() const override {
+    return {
+        {.name = "spout-reopens-before-commit",
+         .sentence = "A spout restarts with acknowledged tuples that it has not committed.",
+         .on = {"spout.opened"},
+         .after = {"spout.acked"},
+         .until = {"spout.committed"},
+         .per = "task"},
+        {.name = "reassigned-before-start",
+         .sentence = "Nimbus reassigns a worker that has not started since its last assignment.",
+         .on = {"nimbus.reassigned"},
+         .after = {"nimbus.reassigned"},
+         .until = {"worker.started"},
+         .per = "worker"},
+        {.name = "second-rollback",
+         .sentence = "A stateful bolt rolls back twice without a commit in between.",
+         .on = {"state.rolled-back"},
+         .after = {"state.rolled-back"},
+         .until = {"state.committed"},
+         .per = "task"},
+    };
+  }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_instance(run, config_); }
 
  private:

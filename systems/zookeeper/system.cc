@@ -7,7 +7,7 @@
 #include "systems/zookeeper/differences.h"
 #include "systems/zookeeper/instance.h"
 #include "systems/zookeeper/invariants.h"
-#include "systems/zookeeper/rare_states.h"
+#include "wavetank/rare_state.h"
 
 namespace wavetank::zookeeper {
 namespace {
@@ -118,7 +118,27 @@ class ZooKeeper final : public System, public RareStates, public scenarios::Prot
     return hints;
   }
 
-  std::vector<RareState> rare_states() const override { return rare_state_table(); }
+  std::vector<RareState> rare_states() const override {
+    return {
+        {.name = "election-during-expiry",
+         .sentence = "A leader is elected before an expired session is closed.",
+         .on = {"zookeeper.elected"},
+         .after = {"session.expired"},
+         .until = {"session.closed"},
+         .per = "session"},
+        {.name = "lock-holder-expires",
+         .sentence = "A session expires while its client works under the lock.",
+         .on = {"session.expired"},
+         .after = {"lock.acquired"},
+         .until = {"lock.released"},
+         .per = "session"},
+        {.name = "rejoins-after-snapshot",
+         .sentence = "A server that has taken a snapshot rejoins the ensemble.",
+         .on = {"zookeeper.serving"},
+         .after = {"zookeeper.snapshot"},
+         .per = "node"},
+    };
+  }
   std::unique_ptr<Instance> deploy(Run& run) const override { return make_instance(settings_, run); }
 
  private:

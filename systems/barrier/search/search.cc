@@ -102,6 +102,42 @@ void BarrierSystem::waive_relaxed(const scenarios::Scenario& planned, scenarios:
     waive_all(pipeline::WaiverReason::kNoCalmLimit, run.findings);
 }
 
+std::vector<RareState> BarrierSystem::engine_rare_states() const {
+  return {
+      {.name = "restore-overlaps-checkpoint",
+       .sentence = "A task stores a snapshot while another one restores.",
+       .on = {"snapshot.stored"},
+       .after = {"task.restoring"},
+       .until = {"job.running"}},
+      {.name = "failure-during-restore",
+       .sentence = "An attempt fails before its tasks have restored their state.",
+       .on = {"job.failing"},
+       .after = {"task.restoring"},
+       .until = {"job.running", "job.failing"}},
+      {.name = "takeover-before-notification",
+       .sentence = "A coordinator takes over before tasks learn of a completed checkpoint.",
+       .on = {"coordinator.started"},
+       .after = {"checkpoint.completed before-notify"},
+       .until = {"checkpoint.completed after-notify"}},
+      {.name = "cancelled-while-aligning",
+       .sentence = "A task is cancelled while it aligns barriers.",
+       .on = {"task.cancelled"},
+       .after = {"barrier.received"},
+       .until = {"snapshot.taken", "barrier.abandoned", "task.deployed"},
+       .per = "task"},
+      {.name = "commit-during-restore",
+       .sentence = "A transaction is committed while the job restores.",
+       .on = {"transaction.committed"},
+       .after = {"task.restoring"},
+       .until = {"job.running"}},
+      {.name = "failure-during-savepoint",
+       .sentence = "A worker is lost while the job stops for a savepoint.",
+       .on = {"worker.lost"},
+       .after = {"rescale.stopping"},
+       .until = {"savepoint.completed", "savepoint.failed"}},
+  };
+}
+
 std::string BarrierSystem::setting_for_event(const std::string& event) const {
   const std::vector<EventType> of_kafka = kafka::replication_events();
   if (std::ranges::count(of_kafka, event, &EventType::name) != 0)

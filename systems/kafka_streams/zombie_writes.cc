@@ -1,0 +1,35 @@
+// Following each flush of a task across its handovers.
+#include "systems/kafka_streams/zombie_writes.h"
+
+#include <algorithm>
+
+#include "engine/kafka_streams/events.h"
+
+namespace wavetank::kafka_streams {
+
+void ZombieWrites::observe(const Event& event) {
+  if (kTaskAssigned.matches(event)) {
+    Task& task = tasks_[event.values[0]];
+    task.generation = std::max(task.generation, event.attempt);
+    task.abandoned.merge(task.unacknowledged);
+  } else if (kStateFlushed.matches(event)) {
+    Task& task = tasks_[event.values[0]];
+    seen_ |= event.attempt < task.generation;
+    task.overtaken.merge(task.abandoned);
+    task.unacknowledged.insert(event.values[2]);
+  } else if (kTaskPrepared.matches(event)) {
+    Task& task = tasks_[event.values[0]];
+    if (event.attempt >= task.generation)
+      task.unacknowledged.clear();
+    else if (task.overtaken.erase(event.values[2]) != 0)
+      task.appended_late.insert(event.values[2]);
+  } else if (kTaskRunning.matches(event)) {
+    // A flush from before the handover may wait in the producer or the network. It shows in a later restore.
+    const auto [id, position, digest, whole, unused] = event.values;
+    Task& task = tasks_[id];
+    seen_ |= whole == 0 ? !task.appended_late.empty() : task.appended_late.contains(digest);
+    task.abandoned.erase(digest);
+  }
+}
+
+}  // namespace wavetank::kafka_streams
