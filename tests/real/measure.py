@@ -4,7 +4,8 @@ sweeps: sweeps the consumer with each mistake and without one. Exits with 1 if a
 plans:  calibrates each example on its own scenario, then runs eight generated fault plans on real processes and in the
         simulator. Exits with 1 if one passes and the other fails.
 
-Scenarios, reports and logs stay in build/real/measured. sweeps.csv and plans.csv hold the published results.
+Scenarios, reports and logs stay in build/real/measured. sweeps.csv and plans.csv hold the published results, from
+Kafka and Kafka Streams 4.0.2, Flink 2.0.2 and confluent-kafka 2.16.2.
 """
 import argparse
 import csv
@@ -43,7 +44,7 @@ def wavetank(name: str, *command: str | Path) -> dict:
 def sweep(options: argparse.Namespace, variant: str) -> Rows:
     flags = [] if variant == "correct" else [f"--{variant}"]
     began = time.monotonic()
-    results = wavetank(variant, options.program, "sweep", EXAMPLES / "consumer/scenario.yaml",
+    results = wavetank(variant, options.program, "sweep", EXAMPLES / "consumer/scenario.yaml", "--budget", "30min",
                        "--set", f"real.worker.command={json.dumps(['python3', 'app.py', *flags])}")
     failed = [run for run in results["runs"] if run["failing"]]
     row = {"consumer": variant, "verdict": results["verdict"], "runs": len(results["runs"]),

@@ -21,5 +21,7 @@ faults:
 expect: {guarantee: exactly_once}
 real:
   coordinator: {command: [sh, node.sh, JobManager], ready: Starting the resource manager}
-  worker: {command: [sh, node.sh, org.apache.flink.runtime.taskexecutor.TaskManagerRunner, --configDir, .]}
+  worker:
+    command: [sh, node.sh, org.apache.flink.runtime.taskexecutor.TaskManagerRunner, --configDir, .]
+    ready: Successful registration at resource manager
   verify: {by: query, sql: expected.sql, key: [id]}
