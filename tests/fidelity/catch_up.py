@@ -46,13 +46,13 @@ class TaskSamples:
                 for begin, end in itertools.pairwise(cuts) if end > begin]
 
 
-def figures(folder: pathlib.Path, killed: float, phases: dict[str, float], checkpoints: list[dict],
+def figures(folder: pathlib.Path, killed: float, phases: dict[str, float], checkpoints: list[tuple[float, float]],
             capacity: float) -> dict[str, float]:
     """What the source tasks' samples in `folder` show of one recovery. A figure that the run lacks is left out.
 
     rate: records a second while catching up. stall: seconds of processing at `capacity` that a checkpoint cost during
     that time (median). cold percent: the CPU time of a new process's first records, in percent of its median. warmup:
-    seconds until that process was warm. `checkpoints` is the history in Flink's REST API.
+    seconds until that process was warm. `checkpoints` has the start and end of each completed one.
     """
     tasks = [TaskSamples(file) for file in sorted(folder.glob("source-*"))]
     end = killed + phases["total"]
@@ -62,10 +62,8 @@ def figures(folder: pathlib.Path, killed: float, phases: dict[str, float], check
         return sum(task.processed(first, last) for task in tasks)
 
     found = {"rate": processed(begin, end) / (end - begin)} if end > begin else {}
-    spans = [(each["trigger_timestamp"] / 1000, each["latest_ack_timestamp"] / 1000)
-             for each in checkpoints if each["status"] == "COMPLETED"]
     if stalls := [last - first - processed(first, last) / capacity
-                  for first, last in spans if begin <= first and last <= end]:
+                  for first, last in checkpoints if begin <= first and last <= end]:
         found["stall"] = statistics.median(stalls)
     used_before = {task.process for task in tasks if task.times[0] < killed}
     if costs := max((task.costs() for task in tasks if task.process not in used_before), key=len, default=None):

@@ -47,7 +47,9 @@ def flink_settings(engine):
         for key, value in values.items():
             if f"{part}.{key}" not in options:
                 raise EngineError(f"engine.{part}.{key} cannot be set in a real Flink")
-            if key in ("jitter", "multiplier_percent"):
-                value = number(value) / (100 if key == "multiplier_percent" else 1)
+            if key == "jitter":
+                value = number(value)
+            elif key == "multiplier_percent":
+                value = max(number(value) / 100, 1.001)  # Flink refuses 1
             settings[options[f"{part}.{key}"]] = "fixed-delay" if key == "strategy" else value
     return settings

@@ -1,4 +1,4 @@
-"""Runs a scenario on a real Flink and prints its recovery next to the predicted one, phase by phase.
+"""Runs a scenario on a real Flink with `--real`, and prints its recovery next to the predicted one, phase by phase.
 
 usage: measure.py PROGRAM CLASSES [--runs N] [SCENARIO…]
 
@@ -10,9 +10,10 @@ progress.
 """
 import argparse
 import bisect
+import itertools
 import pathlib
 import re
-import signal
+import shutil
 import statistics
 import sys
 import time
@@ -22,18 +23,20 @@ import yaml
 import catch_up
 import endings
 import fidelity
-import real_ending
-from flink_settings import flink_settings, number
-from real_engine import Engine, EngineError, until
+import real_flink
+import real_run
+from flink_settings import number
+from real_engine import EngineError
 
 HERE = pathlib.Path(__file__).parent
 SLACK_S = 0.5  # how far behind still counts as level, and how long it must stay so: as in the simulator
 HOLD_S = 2
 STEADY_S = 5
-GIVE_UP_S = 300
 STATE_OF_A_KEY = 40  # bytes of a key's state in the simulator, of which engine.weight.state makes more
 LARGE_HEAP = ("-Xms2g", "-Xmx2g")  # for the state of the scenarios in catch_up/, and its copy during a checkpoint
 OWN_SHARE = 0.1  # in those, the share of a record's cost that Flink's own CPU time may replace; more slows the job
+# The real checkpoint directory is fast, so the job sleeps for as long as the scenario's slow store takes.
+SNAPSHOT_MS = {"checkpoint-always-times-out": 2100}
 
 
 class Progress:
@@ -68,11 +71,11 @@ class Progress:
 def logged(log, pattern):
     """When the JobManager logged something, and what."""
     return [(int(line.group(1)) / 1000, line.group(2))
-            for line in re.finditer(rf"^(\d+) .*?({pattern})", log.read_text(), re.MULTILINE)]
+            for line in re.finditer(rf"^(\d+) .*?({pattern})", log, re.MULTILINE)]
 
 
 def recovery(log, progress, struck, healed, now):
-    """The phases of a recovery, in seconds; None while it is not over. `healed` is when a pause ended."""
+    """The phases of a recovery, in seconds; None if it was not over by `now`. `healed` is when a pause ended."""
     usual, _ = progress.usual(struck)
     level_since, ended = None, None
     for step in range(int((now - struck) * 20)):
@@ -95,11 +98,11 @@ def recovery(log, progress, struck, healed, now):
     running = max(at for at, _ in logged(log, "INITIALIZING to RUNNING") if newest <= at < ended)
     peak = progress.total(struck)
     attempt = max(progress.attempts)
-    replayed = next(at for at, total, oldest in zip(progress.times, progress.totals, progress.attempts)
+    replayed = next(at for at, total, oldest in zip(progress.times, progress.totals, progress.attempts, strict=True)
                     if oldest == attempt and total >= peak)
     replayed = max(running, replayed)
     cuts = [struck, failed[0], deployed, running, replayed, max(replayed, ended)]
-    phases = dict(zip(fidelity.PHASES, (end - begin for begin, end in zip(cuts, cuts[1:]))))
+    phases = dict(zip(fidelity.PHASES, (end - begin for begin, end in itertools.pairwise(cuts)), strict=False))
     return phases | {"total": cuts[-1] - struck, "restarts": len(restarted)}
 
 
@@ -107,83 +110,6 @@ def core_wanted_s():
     """Seconds in which a process of this machine had to wait for a core, as Linux counts them; 0 where it does not."""
     counted = pathlib.Path("/proc/pressure/cpu")
     return int(re.search(r"total=(\d+)", counted.read_text()).group(1)) / 1e6 if counted.exists() else 0
-
-
-class Run:
-    """One run of a scenario on a real engine."""
-
-    def __init__(self, engine, scenario, job_properties=None):
-        self.engine, self.scenario = engine, scenario
-        self.job_properties = job_properties or {}
-        self.struck = None
-        self.log = engine.processes["jobmanager"].log
-        self.rate = number(scenario["workload"]["rate"])
-        self.folder = engine.logs / "progress"
-
-    def progress(self):
-        return Progress(self.folder, self.rate)
-
-    def start_job(self):
-        engine, scenario = self.engine, self.scenario
-        (source,), (operator,) = (scenario["job"][part].values() for part in ("sources", "operators"))
-        settings = scenario["engine"]
-        self.folder.mkdir()
-        common = {"brokers": engine.brokers, "partitions": source["partitions"]}
-        load = engine.java("load", "Load", {**common, "rate": self.rate, "keys": scenario["workload"]["keys"]["count"]})
-        until(lambda: "topics are there" in load.log.read_text(), load)
-        engine.java("job", "Job", {
-            **common, "config": engine.folder, "progress": self.folder,
-            "cost_ns": round(number(settings["costs"]["per_record"]) * 1e9),
-            "window_ms": round(number(operator["window"]["tumbling"]) * 1000),
-            "state_bytes": STATE_OF_A_KEY * int(settings["weight"]["state"]), **self.job_properties,
-        }).wait()
-        (job,) = engine.get("/jobs")["jobs"]
-        self.job = job["id"]
-
-    def moment(self, on):
-        """When to strike; waits for the nth checkpoint, or for a later one if the job has not kept up with its load."""
-        tried = int(on.get("nth", 1)) - 1
-
-        def steady():
-            nonlocal tried
-            completed = logged(self.log, "Completed checkpoint")
-            if len(completed) <= tried:
-                return False
-            tried = len(completed)
-            return self.progress().usual(completed[-1][0])[1] < SLACK_S
-
-        until(steady, self.engine.processes["jobmanager"], *self.engine.workers.values(), seconds=GIVE_UP_S)
-        return logged(self.log, "Completed checkpoint")[tried - 1][0] + number(on.get("after", 0))
-
-    def owner_of(self, task):
-        operator, subtask = re.fullmatch(r"owner-of\((.+)/(\d+)\)", task).groups()
-        vertices = self.engine.get(f"/jobs/{self.job}")["vertices"]
-        is_source = operator in self.scenario["job"]["sources"]
-        vertex = next(each["id"] for each in vertices if each["name"].startswith("Source") == is_source)
-        subtasks = self.engine.get(f"/jobs/{self.job}/vertices/{vertex}")["subtasks"]
-        return self.engine.workers[subtasks[int(subtask)]["taskmanager-id"]]
-
-    def measure(self):
-        self.start_job()
-        (fault,) = self.scenario["faults"]
-        kind = "kill" if "kill" in fault else "pause"
-        lasts = number(fault.get("restart_after", fault.get("for", GIVE_UP_S)))
-        moment = self.moment(fault["on"])
-        worker = self.owner_of(fault[kind])
-        time.sleep(max(0, moment - time.time()))
-        struck, wanted = time.time(), core_wanted_s()
-        self.struck = struck
-        healed, over = struck + lasts, False
-        worker.kill() if kind == "kill" else worker.pause()
-        while time.time() < struck + GIVE_UP_S:
-            time.sleep(0.5 if over else min(0.5, max(0, healed - time.time())))
-            if not over and time.time() >= healed:
-                worker.start() if kind == "kill" else worker.resume()
-                over = True
-            phases = recovery(self.log, self.progress(), struck, healed, time.time())
-            if phases and (over or kind == "kill"):
-                return phases, (core_wanted_s() - wanted) / (time.time() - struck)
-        raise EngineError(f"the job has not caught up after {GIVE_UP_S} s; its log: {self.log}")
 
 
 def check(scenario):
@@ -196,25 +122,73 @@ def check(scenario):
         raise EngineError("only one fault can be measured, a kill or a pause on: checkpoint.completed")
 
 
-def measured(scenario, classes, logs):
-    workers, slots = (int(scenario["cluster"]["workers"][key]) for key in ("count", "slots"))
-    with Engine(classes, logs, workers, slots, flink_settings(scenario["engine"])) as engine:
-        return Run(engine, scenario).measure()
+def checkpoint_spans(log):
+    return [(at - int(text.rpartition("=")[2]) / 1000, at)
+            for at, text in logged(log, r"Completed checkpoint .*checkpointDuration=\d+")]
 
 
-def measured_with_samples(scenario, classes, logs):
-    """The same with the figures of catch_up.py."""
-    workers, slots = (int(scenario["cluster"]["workers"][key]) for key in ("count", "slots"))
-    settings = flink_settings(scenario["engine"]) | {"web.checkpoints.history": 100}
-    cost = number(scenario["engine"]["costs"]["per_record"])
-    (source,) = scenario["job"]["sources"].values()
-    with Engine(classes, logs, workers, slots, settings, worker_options=LARGE_HEAP) as engine:
-        samples = engine.logs / "cpu"
-        samples.mkdir()
-        run = Run(engine, scenario, {"cpu": samples, "own_ns": round(cost * OWN_SHARE * 1e9)})
-        phases, wanted = run.measure()
-        checkpoints = engine.get(f"/jobs/{run.job}/checkpoints")["history"]
-    return phases | catch_up.figures(samples, run.struck, phases, checkpoints, int(source["partitions"]) / cost), wanted
+def window_job(scenario, folder):
+    """The system properties of Job.java."""
+    job, engine = scenario["job"], scenario["engine"]
+    (source,), (operator,), (sink,) = job["sources"], job["operators"], job["sinks"]
+    return {"job": "Job", "source": source, "operator": operator, "sink": sink, "progress": folder / "progress",
+            "partitions": int(job["sources"][source]["partitions"]),
+            "cost_ns": round(number(engine["costs"]["per_record"]) * 1e9),
+            "window_ms": round(number(job["operators"][operator]["window"]["tumbling"]) * 1000),
+            "state_bytes": STATE_OF_A_KEY * int(engine["weight"]["state"])}
+
+
+def run_flink(program, file, changes, folder):
+    """The results and the JobManager's log. Deletes the checkpoints, which can be large."""
+    try:
+        return real_run.run(program, file, changes, folder), real_flink.log_in(folder)
+    finally:
+        shutil.rmtree(folder / "state", ignore_errors=True)
+
+
+def measure_recovery(options, file, scenario, folder):
+    """The phases of one recovery; for a scenario in catch_up/, also the figures of catch_up.py."""
+    job = window_job(scenario, folder)
+    job["progress"].mkdir()
+    if sampled := file.resolve().parent.name == catch_up.FOLDER.name:
+        job |= {"cpu": folder / "cpu", "own_ns": round(job["cost_ns"] * OWN_SHARE)}
+        job["cpu"].mkdir()
+    run, log = run_flink(options.program, file, {
+        "job": {"operators": {job["operator"]: {"window": {"aggregate": "count"}}}},
+        "engine": {"weight": {"record": 1}},
+        "real": real_flink.section(options.classes, folder, scenario, job, LARGE_HEAP if sampled else ()),
+    }, folder)
+    (fault,) = run["ledger"]
+    if not fault["touched"]:
+        raise EngineError(f"the fault was not injected; see {folder}")
+    if run["failing"]:
+        print(f"  the run did not pass; see {folder}/report.txt", file=sys.stderr)
+    struck, healed = (run["real"]["began_unix_ms"] / 1000 + fault[key] / 1e9 for key in ("start_ns", "end_ns"))
+    progress = Progress(job["progress"], number(scenario["workload"]["rate"]))
+    if progress.usual(struck)[1] >= SLACK_S:
+        raise EngineError(f"the job was not keeping up before the fault: raise its nth, or free the CPU; see {folder}")
+    phases = recovery(log, progress, struck, healed, progress.times[-1])
+    if not phases:
+        raise EngineError(f"the job had not caught up when the input ended: raise workload.duration; see {folder}")
+    if sampled:
+        capacity = job["partitions"] * 1e9 / job["cost_ns"]
+        phases |= catch_up.figures(job["cpu"], struck, phases, checkpoint_spans(log), capacity)
+    return phases
+
+
+def measure_ending(options, file, scenario, folder):
+    """Copies one partition to another, exactly once."""
+    engine = dict(scenario["engine"])
+    engine.pop("request", None)  # lets the simulated store be slow without retries
+    job = {"job": "CopyJob", "transaction_timeout_ms": round(number(engine.pop("transaction_timeout")) * 1000),
+           "snapshot_ms": SNAPSHOT_MS.get(scenario["name"], 0), "freeze_after_checkpoint": 0}
+    real = real_flink.section(options.classes, folder, scenario | {"engine": engine}, job) | {"verify": {"by": "id"}}
+    # A log line comes too late for `phase: before-notify`. The commit that follows the notification can be held.
+    faults = [fault | {"on": {"message": "log.end-transaction", "by": "workers", "nth": fault["on"]["nth"]}}
+              for fault in scenario.get("faults", [])]
+    run, log = run_flink(options.program, file, {"faults": faults, "real": real}, folder)
+    return endings.Ending("switched from state FAILING to FAILED" in log, len(checkpoint_spans(log)),
+                          run["counts"]["input_records"], run["counts"]["output_records"])
 
 
 def main():
@@ -236,15 +210,17 @@ def main():
         scenario = yaml.load(file.read_text(), yaml.BaseLoader)
         if file.resolve().parent == endings.FOLDER.resolve():
             for number_of_run in range(options.runs):
-                real = real_ending.measure(scenario, options.classes, f"build/fidelity/{file.stem}-{number_of_run + 1}")
+                folder = real_run.empty_folder(f"{file.stem}-{number_of_run + 1}")
+                real = measure_ending(options, file, scenario, folder)
                 differs |= not endings.compare(file.stem, endings.simulate(options.program, file), real)
             continue
         check(scenario)
-        sampled = file.resolve().parent.name == catch_up.FOLDER.name
-        measure = measured_with_samples if sampled else measured
         runs = []
         for number_of_run in range(options.runs):
-            phases, wanted = measure(scenario, options.classes, f"build/fidelity/{file.stem}-{number_of_run + 1}")
+            folder = real_run.empty_folder(f"{file.stem}-{number_of_run + 1}")
+            began, wanted = time.monotonic(), core_wanted_s()
+            phases = measure_recovery(options, file, scenario, folder)
+            wanted = (core_wanted_s() - wanted) / (time.monotonic() - began)
             runs.append(phases)
             told = ", ".join(f"{phase} {value:.{5 if phase == 'rate' else 3}g}" for phase, value in phases.items())
             print(f"  {file.stem}, run {number_of_run + 1}: {told}; CPU contention for {wanted:.0%} of the time",
@@ -254,7 +230,6 @@ def main():
 
 
 if __name__ == "__main__":
-    signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:
         sys.exit(main())
     except EngineError as error:

@@ -1,84 +1,52 @@
-"""Kills an instance of a real Kafka Streams application, and compares its recovery with the prediction.
+"""Kills an instance of a real Kafka Streams application, and prints its recovery beside the prediction.
 
 usage: measure_streams.py WAVETANK CLASSES [RUN]
 
-CLASSES is what Maven made of real_streams/. RUN names a row of streams.csv without a restart (default: eos-10).
+CLASSES is Maven's output for real_streams/. RUN names a row of streams.csv without a restart (default: eos-10).
+Exits with 1 if the output is wrong, or if the recovery time is more than 25 % outside the catch-up times of 20 seeds.
 """
-import pathlib
 import sys
-import time
 
+import real_run
 import streams
-from real_engine import Engine, EngineError, Process, until
+from real_engine import QUICK_START, EngineError, java_command
 
-PARTITIONS = 4
-BROKER_SETTINGS = "offsets.topic.num.partitions=4\ntransaction.state.log.num.partitions=4\n"
-
-
-class Kafka(Engine):
-    """Only the broker."""
-
-    def start_flink(self) -> None:
-        pass
+SEEDS = 20
+KILLED_AT_S = 40
 
 
-def printed(process: Process, word: str) -> list[list[int]]:
-    """The numbers of each complete line that starts with `word`."""
-    lines = (line.split() for line in process.log.read_text().split("\n")[:-1])
-    return [[int(field) for field in line[1:]] for line in lines if line[:1] == [word]]
+def changes(classes: str, row: streams.Row) -> dict:
+    """The settings of a row, for the application and for the model."""
+    commit_s, session_s = (int(row[key].removesuffix("s")) for key in ("commit_interval", "session_timeout"))
+    properties = {"streams.processing.guarantee": row["guarantee"], "streams.num.standby.replicas": row["standbys"],
+                  "streams.commit.interval.ms": commit_s * 1000, "streams.session.timeout.ms": session_s * 1000,
+                  "entries": row["entries"]}
+    return {"streams": {"processing_guarantee": row["guarantee"], **{key: row[key] for key in streams.SETTINGS}},
+            "workload": {"duration": f"{KILLED_AT_S + 2 * session_s + 30}s"},
+            "faults": [{"at": f"{KILLED_AT_S}s", "kill": "worker-1", "permanent": True}],
+            "real": {"worker": {"command": java_command(classes, "Instance", properties, QUICK_START),
+                                "ready": "State transition from REBALANCING to RUNNING"},
+                     "verify": {"by": "id"}}}
 
 
-def partitions_of(instance: Process) -> list[int]:
-    opened, closed = printed(instance, "OPENED"), printed(instance, "CLOSED")
-    return [p for p in range(PARTITIONS) if opened.count([p]) > closed.count([p])]
-
-
-def caught_up(clients: Process, since: float) -> bool:
-    """Whether all partitions have had output for some seconds, none of it old."""
-    now = time.time()
-    recent = [(p, seen - sent) for p, sent, seen in printed(clients, "SEEN") if seen / 1000 > now - 3]
-    return (now > since + 5 and len({p for p, _ in recent}) == PARTITIONS
-            and max(age for _, age in recent) < streams.CAUGHT_UP_AGE_S * 1000)
-
-
-def start_instance(kafka: Kafka, name: str, row: streams.Row) -> Process:
-    settings = {"application.id": "measured", "bootstrap.servers": kafka.brokers, "state.dir": kafka.folder / name,
-                "processing.guarantee": row["guarantee"], "num.standby.replicas": row["standbys"],
-                "commit.interval.ms": int(row["commit_interval"].removesuffix("s")) * 1000,
-                "session.timeout.ms": int(row["session_timeout"].removesuffix("s")) * 1000}
-    properties = {f"streams.{key}": value for key, value in settings.items()}
-    return kafka.java(name, "Instance", {**properties, "java.io.tmpdir": kafka.folder})
-
-
-def measure(classes: pathlib.Path, row: streams.Row) -> list[float]:
-    """streams.FIGURES of one kill."""
-    with Kafka(classes, classes / "logs", 0, 0, {}, BROKER_SETTINGS) as kafka:
-        clients = kafka.java("clients", "Clients", {"brokers": kafka.brokers})
-        until(lambda: printed(clients, "PRELOADED"), clients)
-        victim, survivor = (start_instance(kafka, name, row) for name in ("instance-1", "instance-2"))
-        until(lambda: caught_up(clients, 0) and len(partitions_of(victim)) == 2, victim, survivor, clients)
-        orphaned, killed = partitions_of(victim), time.time()
-        victim.kill()
-        until(lambda: len(partitions_of(survivor)) == PARTITIONS and caught_up(clients, killed), survivor, clients)
-        seen = [(p, sent / 1000 - killed, at / 1000 - killed) for p, sent, at in printed(clients, "SEEN")]
-    outputs = sorted(min(at for p, sent, at in seen if p == orphan and sent > 0) for orphan in orphaned)
-    return [*outputs, max(at for _, sent, at in seen if at - sent > streams.CAUGHT_UP_AGE_S)]
-
-
-def main(program: str, classes: str, run: str = "eos-10") -> int:
+def main(program: str, classes: str, name: str = "eos-10") -> int:
     rows = {row["run"]: row for row in streams.measured_runs() if not row["restart_after_s"]}
-    if run not in rows:
-        print(f"cannot measure '{run}'; choose one of {', '.join(rows)}", file=sys.stderr)
+    if name not in rows:
+        print(f"cannot measure '{name}'; choose one of {', '.join(rows)}", file=sys.stderr)
         return 2
-    try:
-        figures = measure(pathlib.Path(classes), rows[run])
-    except EngineError as error:
-        print(error, file=sys.stderr)
-        return 1
-    print("Kafka Streams, range of 20 seeds / measured now (distance from the range)")
-    measured = {column: str(value) for column, value in zip(streams.FIGURES.values(), figures, strict=True)}
-    return 0 if streams.compare(program, rows[run] | measured, 20) else 1
+    folder = real_run.empty_folder(name)
+    run = real_run.run(program, streams.HERE / "streams/instance-killed.yaml", changes(classes, rows[name]), folder)
+    print((folder / "report.txt").read_text())
+    measured = run["real"]["prediction"]["figures"][0]["measured_ns"] / 1e9
+    predicted = [streams.predict(program, rows[name], seed, SEEDS)[-1] for seed in range(1, SEEDS + 1)]
+    error = streams.distance(measured, predicted)
+    print(f"{name}: caught up after {measured:.1f} s; {SEEDS} seeds predict "
+          f"{min(predicted):.1f} to {max(predicted):.1f} s ({error:+.0%})")
+    return int(run["failing"] or abs(error) > streams.TOLERANCE)
 
 
 if __name__ == "__main__":
-    sys.exit(main(*sys.argv[1:]))
+    try:
+        sys.exit(main(*sys.argv[1:]))
+    except EngineError as failure:
+        sys.exit(str(failure))

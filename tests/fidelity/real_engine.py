@@ -1,7 +1,7 @@
-"""Starts a real Flink and Kafka for tests: plain processes on this machine.
+"""Starts a real Flink and Kafka as plain processes, for tests of `verify` that need their own listeners and jobs.
 
     with Engine(classes, logs, workers=3, slots=2, settings={"heartbeat.timeout": "5s"}) as engine:
-        engine.java("job", "Job", {"brokers": engine.brokers, …}).wait()
+        engine.java("job", "CopyJob", {"brokers": engine.brokers, …}).wait()
         engine.workers["worker-1"].kill()
 
 `classes` is what Maven made of real/. Nothing but the logs is left behind, however the block ends.
@@ -9,7 +9,6 @@
 import json
 import pathlib
 import shutil
-import signal
 import socket
 import subprocess
 import tempfile
@@ -27,6 +26,7 @@ MEMORY = {"taskmanager.cpu.cores": 2, "taskmanager.memory.task.heap.size": "256m
           "taskmanager.memory.jvm-metaspace.size": "256m", "taskmanager.memory.jvm-overhead.min": "192m",
           "taskmanager.memory.jvm-overhead.max": "192m"}
 STARTS_WITHIN_S = 180
+QUICK_START = ("-XX:TieredStopAtLevel=1",)
 
 
 class EngineError(Exception):
@@ -61,19 +61,12 @@ class Process:
         self.running.kill()
         self.running.wait()
 
-    def pause(self):
-        self.running.send_signal(signal.SIGSTOP)
-
-    def resume(self):
-        self.running.send_signal(signal.SIGCONT)
-
 
 class Engine:
-    def __init__(self, classes, logs, workers, slots, settings, kafka_settings="", worker_options=()):
+    def __init__(self, classes, logs, workers, slots, settings, kafka_settings=""):
         self.classes, self.logs = pathlib.Path(classes).resolve(), pathlib.Path(logs).resolve()
         self.count, self.slots, self.settings = workers, slots, settings
         self.kafka_settings = kafka_settings  # lines that override the broker's; {listeners} stands for its own
-        self.worker_options = worker_options  # of the TaskManagers' JVMs
         self.processes, self.workers = {}, {}
 
     def __enter__(self):
@@ -95,12 +88,9 @@ class Engine:
             process.kill()
         shutil.rmtree(self.folder, ignore_errors=True)
 
-    def java(self, name, main, properties=None, arguments=(), options=("-XX:TieredStopAtLevel=1",)):
+    def java(self, name, main, properties=None, arguments=(), options=QUICK_START):
         """Starts a class. Java takes less trouble than usual to make it fast, which leaves the cores to Flink."""
-        command = ["java", "-Xmx512m", "-XX:+UseSerialGC", *options,
-                   *(f"--add-opens=java.base/{package}=ALL-UNNAMED" for package in OPENED),
-                   *(f"-D{key}={value}" for key, value in (properties or {}).items()),
-                   "-cp", f"{self.classes}/classes:{self.classes}/dependency/*", main, *map(str, arguments)]
+        command = [*java_command(self.classes, main, properties or {}, options), *map(str, arguments)]
         process = Process(name, command, self.logs / f"{name}.log")
         self.processes[name] = process
         return process
@@ -143,7 +133,7 @@ transaction.state.log.min.isr=1
         for number in range(1, self.count + 1):
             name = f"worker-{number}"
             self.workers[name] = self.java(
-                name, f"{package}.taskexecutor.TaskManagerRunner", options=self.worker_options,
+                name, f"{package}.taskexecutor.TaskManagerRunner", options=(),
                 arguments=["--configDir", self.folder, "-D", f"taskmanager.resource-id={name}"])
         until(lambda: self.registered() == self.count, manager, *self.workers.values())
 
@@ -158,6 +148,15 @@ transaction.state.log.min.isr=1
         """An answer of the JobManager."""
         with urllib.request.urlopen(f"http://localhost:{self.rest}{path}", timeout=30) as answer:
             return json.load(answer)
+
+
+def java_command(classes, main, properties, options=()):
+    """Runs a class from Maven's output with these system properties."""
+    classes = pathlib.Path(classes).resolve()
+    return ["java", "-Xmx512m", "-XX:+UseSerialGC", *options,
+            *(f"--add-opens=java.base/{package}=ALL-UNNAMED" for package in OPENED),
+            *(f"-D{key}={value}" for key, value in properties.items()),
+            "-cp", f"{classes}/classes:{classes}/dependency/*", main]
 
 
 def until(reached, *processes, seconds=STARTS_WITHIN_S):

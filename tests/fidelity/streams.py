@@ -15,6 +15,7 @@ import pathlib
 import subprocess
 import sys
 import tempfile
+from collections.abc import Sequence
 
 HERE = pathlib.Path(__file__).parent
 TOLERANCE = 0.25
@@ -73,13 +74,18 @@ def predict(program: str, row: Row, seed: int, seeds: int) -> list[float]:
     return [*sorted(until - killed for _, until in spans[:2]), caught_up - killed]
 
 
+def distance(measured: float, predicted: Sequence[float]) -> float:
+    """Relative to the nearer end of the predicted range; 0 within it."""
+    return measured / min(max(measured, min(predicted)), max(predicted)) - 1
+
+
 def compare(program: str, row: Row, seeds: int) -> bool:
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         predictions = list(pool.map(lambda seed: predict(program, row, seed, seeds), range(1, seeds + 1)))
     line, agree = f"{row['run']:17}", True
     for (name, column), values in zip(FIGURES.items(), zip(*predictions, strict=True), strict=True):
         measured = float(row[column])
-        error = measured / min(max(measured, min(values)), max(values)) - 1
+        error = distance(measured, values)
         agree &= name not in JUDGED or abs(error) <= TOLERANCE
         line += f"  {name} {min(values):4.1f}-{max(values):4.1f} / {measured:4.1f} s ({error:+4.0%})"
     print(line + ("" if agree else "  DIFFERS"), flush=True)

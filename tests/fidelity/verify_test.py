@@ -89,7 +89,7 @@ class RealPipeline(unittest.TestCase):
         load = engine.java(
             "load",
             "Load",
-            {"brokers": engine.brokers, "partitions": 2, "keys": 1, "rate": RATE, "records": RECORDS, "ids": "true"},
+            {"brokers": engine.brokers, "partitions": 2, "rate": RATE, "records": RECORDS},
         )
         until(lambda: "topics are there" in load.log.read_text(), load)
         for client in [

@@ -1,7 +1,6 @@
 import java.io.FileWriter;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -10,6 +9,7 @@ import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.functions.AggregateFunction;
 import org.apache.flink.api.common.functions.OpenContext;
 import org.apache.flink.api.common.functions.RichMapFunction;
+import org.apache.flink.api.common.functions.RuntimeContext;
 import org.apache.flink.api.common.serialization.SimpleStringSchema;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.api.common.typeinfo.Types;
@@ -25,7 +25,9 @@ import org.apache.flink.connector.kafka.source.KafkaSource;
 import org.apache.flink.connector.kafka.source.enumerator.initializer.OffsetsInitializer;
 import org.apache.flink.connector.kafka.source.reader.deserializer.KafkaRecordDeserializationSchema;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
+import org.apache.flink.streaming.api.functions.windowing.ProcessWindowFunction;
 import org.apache.flink.streaming.api.windowing.assigners.TumblingEventTimeWindows;
+import org.apache.flink.streaming.api.windowing.windows.TimeWindow;
 import org.apache.flink.util.Collector;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -44,7 +46,7 @@ public final class Job {
     KafkaSource<Tuple3<Integer, Long, Integer>> source =
         KafkaSource.<Tuple3<Integer, Long, Integer>>builder()
             .setBootstrapServers(brokers)
-            .setTopics("input")
+            .setTopics(System.getProperty("source"))
             .setGroupId("job")
             .setStartingOffsets(OffsetsInitializer.earliest())
             .setDeserializer(new PlaceAndKey())
@@ -54,7 +56,7 @@ public final class Job {
             .setBootstrapServers(brokers)
             .setRecordSerializer(
                 KafkaRecordSerializationSchema.builder()
-                    .setTopic("output")
+                    .setTopic(System.getProperty("sink"))
                     .setValueSerializationSchema(new SimpleStringSchema())
                     .build())
             .setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE)
@@ -70,7 +72,9 @@ public final class Job {
         .window(TumblingEventTimeWindows.of(Duration.ofMillis(Long.getLong("window_ms"))))
         .aggregate(
             new Count(costNanos, Integer.getInteger("state_bytes")),
+            new Row(),
             Types.TUPLE(Types.LONG, Types.PRIMITIVE_ARRAY(Types.BYTE)),
+            Types.STRING,
             Types.STRING)
         .name("window")
         .sinkTo(sink)
@@ -118,7 +122,7 @@ public final class Job {
   private static final class PlaceAndKey implements KafkaRecordDeserializationSchema<Tuple3<Integer, Long, Integer>> {
     @Override
     public void deserialize(ConsumerRecord<byte[], byte[]> record, Collector<Tuple3<Integer, Long, Integer>> out) {
-      out.collect(Tuple3.of(record.partition(), record.offset(), ByteBuffer.wrap(record.value()).getInt()));
+      out.collect(Tuple3.of(record.partition(), record.offset(), Integer.parseInt(new String(record.key()))));
     }
 
     @Override
@@ -132,6 +136,7 @@ public final class Job {
     private static final long EVERY_MS = 50;
     private final Work work;
     private final String folder;
+    private final String source = System.getProperty("source");
     private transient Map<Integer, Long> written;
     private transient FileWriter file;
     private transient int attempt;
@@ -144,6 +149,7 @@ public final class Job {
     @Override
     public void open(OpenContext context) throws IOException {
       attempt = getRuntimeContext().getTaskInfo().getAttemptNumber();
+      reportOwner(source, getRuntimeContext());
       written = new HashMap<>();
       file = new FileWriter(folder + "/" + getRuntimeContext().getTaskInfo().getIndexOfThisSubtask(), true);
     }
@@ -163,6 +169,26 @@ public final class Job {
     @Override
     public void close() throws IOException {
       if (file != null) file.close();
+    }
+  }
+
+  private static void reportOwner(String operator, RuntimeContext task) {
+    System.out.println("WAVETANK owns " + operator + "/" + task.getTaskInfo().getIndexOfThisSubtask());
+  }
+
+  /** A window's count as the row that Wavetank expects. */
+  private static final class Row extends ProcessWindowFunction<String, String, Integer, TimeWindow> {
+    private final String operator = System.getProperty("operator");
+
+    @Override
+    public void open(OpenContext context) {
+      reportOwner(operator, getRuntimeContext());
+    }
+
+    @Override
+    public void process(Integer key, Context context, Iterable<String> count, Collector<String> out) {
+      long end = context.window().getEnd();
+      out.collect("{\"key\":" + key + ",\"window_end\":" + end + ",\"value\":" + count.iterator().next() + "}");
     }
   }
 

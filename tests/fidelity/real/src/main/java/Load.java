@@ -1,7 +1,5 @@
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -13,7 +11,6 @@ public final class Load {
   public static void main(String[] args) throws Exception {
     String brokers = System.getProperty("brokers");
     int partitions = Integer.getInteger("partitions");
-    int keys = Integer.getInteger("keys");
     long records = Long.getLong("records", Long.MAX_VALUE);
     double rate = Double.parseDouble(System.getProperty("rate"));
 
@@ -25,7 +22,6 @@ public final class Load {
     }
     System.out.println("topics are there");
 
-    Random random = new Random(1);
     ByteArraySerializer serializer = new ByteArraySerializer();
     try (var producer =
         new KafkaProducer<>(Map.of("bootstrap.servers", brokers, "linger.ms", "5"), serializer, serializer)) {
@@ -33,9 +29,8 @@ public final class Load {
       for (long sent = 0; sent < records; Thread.sleep(5)) {
         long due = Math.min(records, (long) ((System.currentTimeMillis() - began) * rate / 1000));
         for (; sent < due; ++sent) {
-          byte[] key = ByteBuffer.allocate(4).putInt(random.nextInt(keys)).array();
           long time = began + (long) (sent * 1000 / rate);
-          byte[] value = Boolean.getBoolean("ids") ? ("{\"id\":" + sent + "}").getBytes() : key;
+          byte[] value = ("{\"id\":" + sent + "}").getBytes();
           producer.send(new ProducerRecord<>("input", (int) (sent % partitions), time, null, value));
         }
       }

@@ -29,7 +29,6 @@ public class Instance {
     public void init(FixedKeyProcessorContext<String, String> context) {
       this.context = context;
       store = context.getStateStore("preloaded");
-      System.out.println("OPENED " + context.taskId().partition());
     }
 
     @Override
@@ -37,18 +36,18 @@ public class Instance {
       long start = System.nanoTime();
       LockSupport.parkNanos(COST_NS - oversleptNs);
       oversleptNs = Math.min(oversleptNs + System.nanoTime() - start - COST_NS, 50_000_000);
-      store.put(Clients.entryKey(context.recordMetadata().get().offset()), record.value());
+      store.put(Preload.entryKey(context.recordMetadata().get().offset()), record.value());
       context.forward(record);
-    }
-
-    @Override
-    public void close() {
-      System.out.println("CLOSED " + context.taskId().partition());
     }
   }
 
-  public static void main(String[] arguments) {
+  public static void main(String[] arguments) throws Exception {
+    String brokers = System.getenv("KAFKA_BOOTSTRAP_SERVERS");
+    Preload.once(brokers);
     Properties settings = new Properties();
+    settings.put("application.id", "measured");
+    settings.put("bootstrap.servers", brokers);
+    settings.put("state.dir", System.getenv("WAVETANK_DATA"));
     settings.put("default.key.serde", Serdes.StringSerde.class);
     settings.put("default.value.serde", Serdes.StringSerde.class);
     for (String name : System.getProperties().stringPropertyNames())
