@@ -1,4 +1,6 @@
 // `wavetank sweep`: one fault at each place of a run, and the table of how the engine bore it.
+#include "cli/sweep_command.h"
+
 #include <fmt/format.h>
 
 #include <cstdio>
@@ -37,7 +39,8 @@ std::string understand_fault(const std::string& text, SweptFault& fault) {
   return read ? std::string() : read.error().message;
 }
 
-/// "" or what is wrong with the request.
+}  // namespace
+
 std::string understand_sweep(const Request& request, SweepOptions& options) {
   options.seed = request.seeds.front();
   options.jobs = request.jobs == 0 ? processors() : request.jobs;
@@ -53,7 +56,6 @@ std::string understand_sweep(const Request& request, SweepOptions& options) {
   return {};
 }
 
-/// The command that comes to the same run again.
 std::string origin_of_sweep(const Request& request) {
   std::string command = program_command() + " sweep " + escape::shell(request.paths.front());
   for (const std::string& fault : request.sweep.faults) command += " --fault " + escape::shell(fault);
@@ -61,8 +63,6 @@ std::string origin_of_sweep(const Request& request) {
   for (const std::string& setting : request.settings) command += " --set " + escape::shell(setting);
   return fmt::format("{} --seed {}", command, request.seeds.front());
 }
-
-}  // namespace
 
 int sweep_places(const Request& asked) {
   const volatile std::sig_atomic_t* const stop = watch_for_interruption();

@@ -57,27 +57,14 @@ scenarios::ReadResult read_verified_job(const VerifyRequest& own, std::vector<st
   return best;
 }
 
-/// Kafka Streams adds `streams.grace` to the `out_of_order` of the sources.
-Duration grace_in(scenarios::Scenario& scenario) {
-  Duration grace;
-  for (const Section& section : scenario.system.get()->sections())
-    if (section.key == "streams") (void)parse_option(section.options->find("grace")->get(section.values), grace);
-  return grace;
-}
-
 /// Also takes the guarantee and the limits from the scenario's `expect`.
-verify::Job job_in(scenarios::Scenario& scenario, VerifyRequest& own, verify::Limits& limits) {
-  verify::Job job{pipeline::job_of(scenario)};
-  for (const engine::VertexSpec& vertex : job.spec.vertices)
-    if (vertex.kind == engine::VertexKind::kSource)
-      job.workloads[vertex.name] = pipeline::workload_of(scenario, vertex.name);
+verify::Job job_in(const scenarios::Scenario& scenario, VerifyRequest& own, verify::Limits& limits) {
   const pipeline::ExpectedOutput& expected = pipeline::expected_output(scenario);
   if (!own.options.guarantee) own.options.guarantee = oracle::guarantee_of_setting(expected.guarantee);
-  verify::add_grace(job, grace_in(scenario));
   if (expected.late && expected.late->most == 0) own.options.allow_late = false;
   limits = {own.faults.empty() ? std::nullopt : scenario.expect.recovery_time.max, expected.output_gap,
             expected.latency.p50, expected.latency.p99, expected.latency.max};
-  return job;
+  return verify::job_of(scenario);
 }
 
 /// Runs `task` on another thread, and shows its progress until it ends. After Ctrl-C, the result is an error.

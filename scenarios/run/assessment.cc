@@ -30,19 +30,6 @@ namespace {
 /// A leader that was back for longer than so many failure timeouts was not replaced because of its absence.
 constexpr int64_t kTimeoutsToBeMissed = 5;
 
-Outcome outcome_of(const std::vector<faults::Finding>& findings) {
-  bool violated = false;
-  bool converged = true;
-  for (const faults::Finding& finding : findings) {
-    if (finding.verdict != faults::Verdict::kViolated) continue;
-    if (finding.invariant == "convergence")
-      converged = false;
-    else
-      violated = true;
-  }
-  return violated ? Outcome::kViolated : converged ? Outcome::kHeld : Outcome::kNotConverged;
-}
-
 /// The sum of all steps back.
 uint64_t rolled_back(const faults::ProgressCurve& progress) {
   int64_t total = 0;
@@ -255,6 +242,19 @@ class Assessment {
 };
 
 }  // namespace
+
+Outcome outcome_of(const std::vector<faults::Finding>& findings) {
+  bool violated = false;
+  bool converged = true;
+  for (const faults::Finding& finding : findings) {
+    if (finding.verdict != faults::Verdict::kViolated) continue;
+    if (finding.invariant == "convergence")
+      converged = false;
+    else
+      violated = true;
+  }
+  return violated ? Outcome::kViolated : converged ? Outcome::kHeld : Outcome::kNotConverged;
+}
 
 ExtendedInstance* extension_of(Simulation& simulation) {
   return dynamic_cast<ExtendedInstance*>(&simulation.instance());

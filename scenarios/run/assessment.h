@@ -26,6 +26,8 @@ struct AssessedRun {
   std::vector<EventOccurrence> reached_at;  ///< for each of `result.reached`, the event that reached it first
 };
 
+Outcome outcome_of(const std::vector<faults::Finding>& findings);
+
 /// Null for a system that uses only the public interface.
 ExtendedInstance* extension_of(Simulation& simulation);
 

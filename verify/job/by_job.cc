@@ -14,6 +14,7 @@
 #include "verify/rows/comparison.h"
 #include "verify/rows/layout.h"
 #include "verify/sources/duckdb.h"
+#include "wavetank/system.h"
 
 namespace wavetank::verify {
 namespace {
@@ -266,13 +267,19 @@ Options with_reading_of(const pipeline::WorkloadSpec& workload, Options options)
 
 }  // namespace
 
-void add_grace(Job& job, Duration grace) {
+Job job_of(scenarios::Scenario scenario) {
+  Duration grace;
+  for (const Section& section : scenario.system->sections())
+    if (section.key == "streams") (void)parse_option(section.options->find("grace")->get(section.values), grace);
+  Job job{pipeline::job_of(scenario)};
   for (engine::VertexSpec& vertex : job.spec.vertices) {
     if (vertex.kind != VertexKind::kSource) continue;
     const Duration own = engine::settings_from<engine::LogSourceSettings>(vertex).out_of_order;
     std::erase_if(vertex.settings, [](const Setting& setting) { return setting.key == "out_of_order"; });
     vertex.settings.push_back({"out_of_order", {format_option(own + grace)}});
+    job.workloads[vertex.name] = pipeline::workload_of(scenario, vertex.name);
   }
+  return job;
 }
 
 Result<Verification> verify_by_job(const Job& job, const Options& options, Control& control) {

@@ -67,8 +67,8 @@ class JobInput {
 /// The size of the job's window if it has exactly one, which is tumbling.
 std::optional<Duration> only_tumbling_window(const engine::JobSpec& job);
 
-/// Makes every window of `job` wait `grace` longer for late records.
-void add_grace(Job& job, Duration grace);
+/// The job and workloads of a stream engine's scenario. `streams.grace` is added to the `out_of_order` of the sources.
+Job job_of(scenarios::Scenario scenario);
 
 /// Expects what `job` makes of `options.inputs` in `options.outputs`, which are named after its sources and sinks. A
 /// name may be left out if the job has only one. Unlike the other ways, this one holds the input in memory.
