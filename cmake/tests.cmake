@@ -50,6 +50,7 @@ wavetank_tests(tuning USES tuning)
 wavetank_tests(reports USES reports)
 wavetank_tests(import USES import)
 wavetank_tests(verify USES verify)
+wavetank_tests(real USES real)
 wavetank_tests(cli USES program)
 
 # tests/cli/*_test.py and tests/cli/*.sh drive the program, whose path is their first argument.

@@ -29,6 +29,8 @@ const Program& built_in_program() {
                                       : tuning::explain_metric(term) + keys::explain_real_key(term);
           },
       .redact = [](std::string_view text) { return imports::redact(text); },
+      .describe_real = describe_real,
+      .run_real = run_on_real_processes,
   };
   return kProgram;
 }

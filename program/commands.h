@@ -10,6 +10,10 @@ ExtraCommand import_command();
 ExtraCommand tune_command();
 ExtraCommand verify_command();
 
+/// As Program::describe_real and Program::run_real.
+void describe_real(CLI::App& command, Request& request);
+int run_on_real_processes(const Request& asked);
+
 const Program& built_in_program();
 
 }  // namespace wavetank::cli

@@ -55,6 +55,8 @@ std::vector<std::string> time_clauses(const RunResult& run) {
 
 /// "" unless the run has checked it.
 std::string harmless_clause(const RunResult& run) {
+  if (run.real && !run.accounting && run.counts.late_records == 0 && has_verdict(run, "exactly-once", Verdict::kHolds))
+    return "no result was lost, duplicated or wrong";
   if (!run.accounting || run.accounting->pending > 0 || run.accounting->delivered == 0 ||
       !has_verdict(run, "convergence", Verdict::kHolds))
     return {};
@@ -85,7 +87,8 @@ std::string cost_clause(const RunResult& run, const ScenarioResult& scenario) {
     clauses.insert(clauses.begin(), "the job cannot keep up with its input");
   const std::vector<std::string> harm = harm_clauses(run);
   clauses.insert(clauses.end(), harm.begin(), harm.end());
-  if (harm.empty()) clauses.push_back(harmless_clause(run));
+  if (harm.empty() || (run.real && run.accounting && run.accounting->delivered == run.accounting->input))
+    clauses.push_back(harmless_clause(run));
   std::erase(clauses, "");
   std::string verdict = verdict_clause(run, scenario);
   if (!clauses.empty()) return in_prose(clauses) + (verdict.empty() ? "" : "; " + verdict);

@@ -2,6 +2,7 @@
 #include "reports/failure_kinds.h"
 #include "reports/ink.h"
 #include "reports/page/sections.h"
+#include "reports/real_text.h"
 #include "reports/words.h"
 
 namespace wavetank::reports {
@@ -44,7 +45,7 @@ void write_failure_kinds(Html& html, const Contents& page) {
   if (kinds.empty()) return;
   html.in("section", {{"id", "kinds"}, {"aria-labelledby", "kinds-title"}}, [&] {
     write_heading(html, "kinds", "Recovery time by fault",
-                  processes_records(page.suite)
+                  !has_real_runs(page.suite) && processes_records(page.suite)
                       ? "The time from the first effect of a fault until the job has caught up with the fault-free run."
                       : "The time from the first effect of a fault until the system has recovered.");
     write_table(

@@ -3,6 +3,7 @@
 
 #include "reports/ink.h"
 #include "reports/page/sections.h"
+#include "reports/real_text.h"
 
 namespace wavetank::reports {
 
@@ -33,7 +34,7 @@ void write_parts(Html& html, const std::vector<RecoveryPart>& parts, Duration lo
 
 void write_recovery_share(Html& html, const scenarios::SuiteResult& suite) {
   const std::vector<RecoveryPart> parts = parts_of(suite);
-  if (parts.empty()) return;
+  if (parts.empty() || has_real_runs(suite)) return;
   Duration total;
   for (const RecoveryPart& part : parts) total += part.length;
   uint64_t recoveries = 0;

@@ -3,6 +3,7 @@
 
 #include "reports/ink.h"
 #include "reports/page/sections.h"
+#include "reports/real_text.h"
 #include "reports/summary.h"
 #include "reports/words.h"
 
@@ -105,8 +106,9 @@ void write_scenarios(Html& html, const Contents& page) {
     write_heading(html, "scenarios", "Scenarios",
                   fmt::format("Each seed is one run. Recovery time runs from a fault's first effect until {}. A p99 "
                               "needs at least 100 recoveries.",
-                              processes_records(page.suite) ? "the sources have caught up with the fault-free run"
-                                                            : "the system has recovered"));
+                              !has_real_runs(page.suite) && processes_records(page.suite)
+                                  ? "the sources have caught up with the fault-free run"
+                                  : "the system has recovered"));
     html.in("div", {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Table of scenarios"}},
             [&] {
               html.in("table", {{"class", "sortable"}}, [&] {

@@ -48,10 +48,18 @@ std::string selector_words(const std::string& selector) {
   return selector;
 }
 
+std::string here_words(const faults::Trigger& trigger) {
+  if (trigger.kind != faults::Trigger::Kind::kEvent) return "the same node";
+  if (trigger.message.empty()) return fmt::format("the node that reaches `{}`", faults::awaited(trigger));
+  return fmt::format("the {} of `{}`", trigger.by.empty() && !trigger.to.empty() ? "receiver" : "sender",
+                     trigger.message);
+}
+
 std::string fault_phrase(const faults::Fault& fault) {
   std::vector<std::string> nodes;
   if (const auto given = std::ranges::find(fault.arguments, "nodes", &Setting::key); given != fault.arguments.end())
-    for (const std::string& selector : given->values) nodes.push_back(selector_words(selector));
+    for (const std::string& selector : given->values)
+      nodes.push_back(selector == "here" ? here_words(fault.trigger) : selector_words(selector));
   const auto* const phrase = std::ranges::find(kFaultPhrases, fault.kind, &FaultPhrase::kind);
   std::string text = phrase == std::end(kFaultPhrases)
                          ? fmt::format("the fault `{}`", fault.kind)

@@ -33,9 +33,12 @@ const std::map<std::string_view, std::vector<std::string_view>> kAllowed = {
      {"env/", "io/", "scenarios/result.h", "scenarios/accounting.h", "tuning/result/", "verify/result/",
       "faults/finding.h", "faults/consumer_view.h"}},
     {"import", {"env/", "io/", "engine/", "scenarios/", "systems/"}},
+    {"real",
+     {"env/", "io/", "engine/", "faults/", "oracle/", "scenarios/", "systems/", "verify/", "reports/verification/"}},
     {"cli", {"env/", "io/", "scenarios/", "reports/", "verify/result/"}},
     {"program",
-     {"env/", "io/", "cli/", "import/", "oracle/", "reports/", "scenarios/", "systems/", "tuning/", "verify/"}},
+     {"env/", "io/", "cli/", "import/", "oracle/", "real/", "reports/", "scenarios/", "systems/", "tuning/",
+      "verify/"}},
 };
 
 /// Each has this name in engine/, systems/ and tests/, and as its namespace.

@@ -1,0 +1,39 @@
+// Latency, output gap and recovery time of a real run, from its committed output.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "faults/consumer_view.h"
+#include "faults/recovery.h"
+#include "wavetank/details.h"
+
+namespace wavetank::real {
+
+struct ResultTimes {
+  Time due;
+  Time written;  ///< when the broker appended it, which shows the application's progress without the wait for a commit
+  Time seen;     ///< by a read_committed consumer
+};
+/// Each sink's results, in the order in which they were seen.
+using SinkTimes = std::map<std::string, std::vector<ResultTimes>>;
+
+struct TimedRun {
+  const SinkTimes& sinks;
+  std::span<const faults::LedgerEntry> ledger;
+  Time input_ended;
+  Time ended;
+  bool converged = true;
+};
+
+faults::ConsumerView consumer_view(const TimedRun& run);
+
+/// As faults::find_episodes(), with the time before the first fault in place of a fault-free run. The application is
+/// behind while a result is unwritten for longer than it was then, or a sink commits nothing. No phases are known.
+std::vector<faults::Episode> recoveries(const TimedRun& run);
+
+/// How many results had reached `step` over time.
+faults::ProgressCurve result_progress(const SinkTimes& sinks, Time ResultTimes::*step);
+
+}  // namespace wavetank::real

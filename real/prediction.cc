@@ -1,0 +1,114 @@
+// The cost of a record is measured as the time to work off a backlog, which includes waiting as well as CPU time.
+#include "real/prediction.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "scenarios/run/run.h"
+#include "scenarios/suite/suite.h"
+#include "scenarios/suite/verdict.h"
+#include "scenarios/text/reader.h"
+#include "systems/pipeline/spec.h"
+#include "wavetank/system.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr std::pair<std::string_view, std::string_view> kStartupKeys[] = {{"barrier", "engine.startup.process"},
+                                                                          {"kafka-consumer", "consumer.startup"},
+                                                                          {"kafka-streams", "streams.startup.process"},
+                                                                          {"spark", "spark.startup.executor"},
+                                                                          {"storm", "storm.worker.startup"}};
+
+std::string conclusion_name(const scenarios::ScenarioResult& result) {
+  using enum scenarios::ScenarioResult::Conclusion;
+  return result.conclusion == kPassed ? "passed" : result.conclusion == kFailed ? "failed" : "inconclusive";
+}
+
+/// Only the measured side.
+std::vector<scenarios::PredictedFigure> figures_of(const scenarios::RunResult& run) {
+  const auto [gap, latency] = run.consumer.value_or(faults::ConsumerView{});
+  Duration recovery;
+  for (const faults::Episode& episode : run.episodes) recovery = std::max(recovery, episode.total());
+  std::vector<scenarios::PredictedFigure> figures{
+      {"recovery time", recovery, {}, std::ranges::any_of(run.episodes, &faults::Episode::censored)},
+      {"output gap", gap.length, {}, gap.censored},
+      {"latency p50", latency.p50, {}, latency.p50_censored},
+      {"latency p99", latency.p99, {}, latency.p99_censored}};
+  if (latency.results == 0)
+    for (scenarios::PredictedFigure& figure : figures) figure.measured.reset();
+  return figures;
+}
+
+}  // namespace
+
+scenarios::ScenarioResult judge_real(const scenarios::Scenario& scenario,
+                                     const std::vector<const scenarios::RunResult*>& runs, bool complete) {
+  scenarios::ScenarioResult asked = scenarios::asked_of(scenario);
+  asked.without_effect.clear();
+  asked.subject.guessed.clear();
+  asked.subject.unmeasured.clear();
+  return scenarios::judge(asked, runs, complete);
+}
+
+std::optional<scenarios::Prediction> predict(scenarios::Scenario scenario, const scenarios::RunResult& measured,
+                                             const RealOptions& options) {
+  if (std::string& start = pipeline::pipeline_of(scenario).start; start == "auto") start = "warm";
+  scenarios::SuiteObserver silent;
+  const auto simulate = [](const scenarios::Scenario& each, uint64_t seed) { return scenarios::run(each, seed, {}); };
+  const scenarios::SuiteResult suite =
+      scenarios::run_suite({scenario}, {.seeds = {measured.seed}, .stop = options.stop}, simulate, silent);
+  if (suite.runs.empty()) return std::nullopt;
+  const scenarios::RunResult& simulated = suite.runs.front();
+  scenarios::Prediction prediction{conclusion_name(judge_real(scenario, {&measured}, true)),
+                                   conclusion_name(suite.scenarios.front()), suite.scenarios.front().reasons,
+                                   figures_of(measured)};
+  if (scenarios::has_no_result(simulated.outcome)) {
+    prediction.predicted_verdict = "inconclusive";
+    prediction.reasons = {simulated.trouble.substr(0, simulated.trouble.find('\n'))};
+  }
+  for (const Finding& finding : simulated.findings)
+    if (finding.verdict == Verdict::kViolated || finding.lost + finding.doubled > 0)
+      prediction.reasons.push_back(finding.invariant + ": " + finding.summary);
+  const std::vector<scenarios::PredictedFigure> predicted = figures_of(simulated);
+  for (size_t i = 0; i < predicted.size(); ++i) {
+    prediction.figures[i].predicted = predicted[i].measured;
+    prediction.figures[i].predicted_censored = predicted[i].measured_censored;
+  }
+  return prediction;
+}
+
+Result<std::vector<std::string>> calibrate(scenarios::Scenario scenario, const Measurement& measured,
+                                           RealOptions options) {
+  scenario.name += "-burst";
+  scenario.faults = {};
+  options.burst = true;
+  const Result<Measurement> burst = run_real(scenario, measured.result.seed, options);
+  if (!burst) return tl::unexpected(burst.error());
+  if (!burst->burst_work || std::ranges::count(scenarios::violated_by(burst->result), "convergence") != 0)
+    return make_error(ErrorCode::kInvalid,
+                      "cannot calibrate: the application did not work off a burst, or its output has no id or time");
+  const double busy = 100.0 * burst->burst_work->ns / burst->burst_input.ns;
+  if (busy >= 100)
+    return make_error(
+        ErrorCode::kInvalid,
+        fmt::format("cannot calibrate: the input needs {:.0f} % of the application's capacity; lower workload.rate",
+                    busy));
+  std::vector<std::string> settings{fmt::format("job.busy={:.2f}%", std::max(busy, 0.01))};
+  for (const auto& [system, key] : kStartupKeys)
+    if (system == scenario.system.kind().name && measured.startup)
+      settings.push_back(fmt::format("{}={}ms", key, measured.startup->ns / 1'000'000));
+  return settings;
+}
+
+Result<scenarios::Scenario> calibrated(scenarios::Scenario scenario, const std::vector<std::string>& settings) {
+  for (engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
+    std::erase_if(vertex.settings, [](const Setting& setting) { return setting.key == "cost"; });
+  scenarios::ReadResult read =
+      scenarios::read_scenario_text({&scenario.system.kind(), 1}, "", scenarios::write_scenario(scenario), settings);
+  if (!read.scenario) return make_error(ErrorCode::kInvalid, "cannot calibrate: " + read.problems.front().message);
+  return std::move(*read.scenario);
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,24 @@
+// The runs of `sweep --real`: one fault before and after each kind of protocol step.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "real/run/real_run.h"
+#include "scenarios/search/sweep.h"
+
+namespace wavetank::real {
+
+struct SweptStep {
+  std::string name;                       ///< "after transaction.end"
+  std::vector<scenarios::Scenario> runs;  ///< one for each fault
+};
+
+/// Without faults, and without the limits that were written for them.
+scenarios::Scenario sweep_base(scenarios::Scenario scenario);
+
+/// For the steps that the workers took in the fault-free run of `base`. `options.places` are patterns of requests.
+std::vector<SweptStep> swept_steps(const scenarios::Scenario& base, const Measurement& fault_free,
+                                   const scenarios::search::SweepOptions& options);
+
+}  // namespace wavetank::real
