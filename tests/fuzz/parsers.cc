@@ -6,6 +6,7 @@
 #include "faults/selector.h"
 #include "oracle/events/columns.h"
 #include "oracle/events/reader.h"
+#include "real/kafka/protocol.h"
 #include "wavetank/option.h"
 
 namespace wavetank {
@@ -63,6 +64,24 @@ void fuzz_file(std::string_view bytes, std::vector<std::string> fields) {
   }
 }
 
+/// Each piece begins with a byte that has its direction and its length. The frames must be the streams, unchanged.
+void fuzz_kafka(std::string_view bytes) {
+  real::Conversation conversation;
+  std::array<std::string, 2> unforwarded;
+  while (!bytes.empty()) {
+    const auto head = static_cast<uint8_t>(bytes.front());
+    const std::string_view piece = bytes.substr(1, head / 2);
+    bytes.remove_prefix(1 + piece.size());
+    std::string& stream = unforwarded[head % 2].append(piece);
+    const auto frames = conversation.read(head % 2 == 1, piece);
+    if (!frames) return;
+    for (const real::Frame& frame : *frames) {
+      CHECK(frame.bytes.size() >= 8 && stream.starts_with(frame.bytes), "a frame differs from its stream");
+      stream.erase(0, frame.bytes.size());
+    }
+  }
+}
+
 }  // namespace
 }  // namespace wavetank
 
@@ -78,5 +97,6 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   if (data[0] == 'f') fuzz_file(text, {"k", "t"});
   if (data[0] == 'n') fuzz_file(text, {"1", "2"});
   if (data[0] == 'j') fuzz_file(text, {"k", "p.after.v"});
+  if (data[0] == 'k') fuzz_kafka(text);
   return 0;
 }

@@ -8,9 +8,9 @@ mkdir -p "$out/corpus"
 
 # One translation unit compiles in a fraction of the time of twenty.
 printf '#include "%s"\n' env/{check,decimal,distribution,escape,nearest,option,time}.cc faults/selector.cc \
-  scenarios/events/*.cc tests/fuzz/parsers.cc >"$out/all.cc"
+  oracle/events/*.cc real/kafka/protocol.cc tests/fuzz/parsers.cc >"$out/all.cc"
 clang++ -std=c++20 -O1 -gline-tables-only -fsigned-char -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all \
-  -I. "$out/all.cc" -o "$out/parsers" -lfmt -lsimdjson -lz -lzstd
+  -I. -Iinclude "$out/all.cc" -o "$out/parsers" -lfmt -lsimdjson -lz -lzstd
 
 seeds=(
   'sany 2 of (worker-*, zone: a), leader-of(brokers) <-> owner-of(sum/0)'
@@ -21,4 +21,5 @@ seeds=(
   $'j{"k":"\\u00fc","x":[1,{"y":null}],"p":"{\\"before\\":{\\"v\\":1.5},\\"after\\":null}"}\nnull'
 )
 for i in "${!seeds[@]}"; do printf '%s' "${seeds[i]}" >"$out/corpus/seed-$i"; done
+printf 'k\030\0\0\0\010\0\032\0\1\0\0\0\7\021\0\0\0\4\0\0\0\7' >"$out/corpus/seed-kafka" # a request and its reply
 "$out/parsers" -max_total_time="${1:-60}" -max_len=512 -timeout=10 -print_funcs=0 -artifact_prefix="$out/" "$out/corpus"

@@ -1,0 +1,128 @@
+#!/usr/bin/env python3
+"""What `--real` refuses, and its sandbox with a script in place of Java. Usage: real_test.py BINARY CATALOGUE."""
+
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+BINARY = os.path.abspath(sys.argv[1])
+SCENARIO = """version: 1
+name: orders
+system: kafka-consumer
+job: {sources: {orders: {}}, sinks: {copies: {from: orders}}}
+workload: {rate: 20/s, duration: 10s}
+consumer: {commit: transaction, session_timeout: 6s}
+real: {worker: {command: [touch, started]}}
+"""
+HAS_NAMESPACES = subprocess.run(
+    "PATH=$PATH:/usr/sbin unshare -Urnpf --mount-proc ip link add name one type veth", shell=True, check=False,
+    capture_output=True).returncode == 0
+
+
+def eventually(condition):
+    for _ in range(1200):
+        if condition():
+            return True
+        time.sleep(0.05)
+    return False
+
+
+class RealTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        for name in ("libs", "bin", "tmp"):
+            (self.folder / name).mkdir()
+        (self.folder / "libs/kafka_2.13-4.0.0.jar").touch()
+        (self.folder / "job.yaml").write_text(SCENARIO)
+        self.env = os.environ | {"KAFKA_HOME": ".", "JAVA_HOME": ".", "TMPDIR": str(self.folder / "tmp")}
+
+    def java(self, script):
+        (self.folder / "bin/java").write_text(f"#!/bin/sh\n{script}\n")
+        (self.folder / "bin/java").chmod(0o755)
+
+    def run_job(self, code, *options):
+        done = subprocess.run([BINARY, "run", "job.yaml", *options], cwd=self.folder, env=self.env, text=True,
+                              capture_output=True, check=False)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        self.assertFalse((self.folder / "started").exists())
+        return done.stderr
+
+    def simulated(self, *settings):
+        self.run_job(0, "--json", "run.json", *(word for one in settings for word in ("--set", one)))
+        return json.loads((self.folder / "run.json").read_text())["runs"][0]
+
+    def test_a_simulation_starts_no_command_and_kills_the_receiver_of_a_reply(self):
+        run = self.simulated("faults=[{on: {message: transaction.ended, to: worker-2, nth: 3}, kill: here}]")
+        self.assertEqual(run["ledger"][0]["what"], "worker-2")
+        self.assertIsNone(run["real"])
+
+    def test_a_start_up_time_delays_the_simulated_restart(self):
+        crash = ("faults=[{at: 8s, kill: workers, restart_after: 1s}]", "consumer.static_membership=true")
+        quick, slow = (self.simulated(*crash, f"consumer.startup={each}")["episodes"][0] for each in ("0s", "2s"))
+        self.assertAlmostEqual((slow["ended_ns"] - quick["ended_ns"]) / 1e9, 2, delta=0.5)
+
+    def test_a_reproducer_keeps_the_directory_of_the_commands(self):
+        self.run_job(1, "--set", "expect.results=1")
+        self.assertRegex((self.folder / "wavetank-failures/orders-seed-1.yaml").read_text(), r'directory: "?\.\.')
+
+    def test_what_cannot_be_done_is_refused_by_name(self):
+        for setting, words in {
+            "faults=[{at: 1s, power_off: worker-1}]": "cannot inject `power_off`",
+            "faults=[{at: 1s, kill: client-1}]": "a client has no process",
+            "faults=[{at: 1s, drop: worker-1}]": "name them as `type`",
+            "faults=[{on: {disk: sync}, kill: worker-1}]": "cannot wait for the disk sync",
+            "faults=[{on: {message: follower.fetch}, kill: worker-1}]": "does not see `follower.fetch`",
+            "expect.started_twice=0": "cannot observe",
+            "real.worker.env=[DEBUG]": "NAME=VALUE",
+            "real.worker.command=[]": "needs the command",
+            "real.verify.sql=none.sql": "does not exist",
+            "real.verify.output=../out.db": "an earlier run",
+        }.items():
+            self.assertIn(words, self.run_job(2, "--real", "--set", setting))
+        self.assertIn("only to a simulation", self.run_job(2, "--real", "--shrink"))
+        self.assertIn("needs --real", self.run_job(2, "--keep", "logs"))
+
+    def test_missing_kafka_and_java_are_named(self):
+        self.assertIn("is no Kafka installation", self.run_job(2, "--real", "--kafka-home", "tmp"))
+        self.assertIn("Kafka needs Java", self.run_job(2, "--real"))
+
+    @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces and iproute2")
+    def test_a_system_without_user_namespaces_is_named(self):
+        self.java("exit 1")
+        script = 'echo 0 >/proc/sys/user/max_user_namespaces && exec "$0" run job.yaml --real'
+        done = subprocess.run(["unshare", "-Ur", "sh", "-c", script, BINARY], cwd=self.folder, env=self.env, text=True,
+                              capture_output=True, check=False)
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("needs unprivileged user namespaces", done.stderr)
+
+    @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces and iproute2")
+    def test_a_process_that_exits_is_reported_with_its_log(self):
+        self.java('echo "$(uname -n) as $(id -u) in $(readlink /proc/self/ns/net)"; exit 7')
+        message = self.run_job(2, "--real")
+        self.assertIn("broker-1 exited with code 7", message)
+        self.assertIn(f"broker-1 as {os.getuid()} in net:", message)
+        self.assertNotIn(os.readlink("/proc/self/ns/net"), message)
+
+    @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces and iproute2")
+    def test_nothing_outlives_a_killed_program(self):
+        lock = self.folder / "lock"
+        self.java(f"setsid flock '{lock}' sleep 300 & sleep 300")
+
+        def held():
+            return subprocess.run(["flock", "-n", lock, "true"], check=False).returncode != 0
+
+        with subprocess.Popen([BINARY, "run", "job.yaml", "--real"], cwd=self.folder, env=self.env,
+                              stderr=subprocess.DEVNULL) as program:
+            started = eventually(held)
+            program.kill()
+        self.assertTrue(started)
+        self.assertTrue(eventually(lambda: not held() and not any((self.folder / "tmp").iterdir())))
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])

@@ -1,0 +1,68 @@
+#!/usr/bin/env python3
+"""`--real` on a real Kafka, with the example consumer. Usage: kafka_test.py PROGRAM [TEST…]; `./dev real` runs it."""
+
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+PROGRAM = os.path.abspath(sys.argv[1])
+SCENARIO = Path(__file__).resolve().parents[2] / "examples/real/consumer/scenario.yaml"
+
+
+class KafkaTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def wavetank(self, code, settings, *options, command="run"):
+        words = [word for one in settings for word in ("--set", one)]
+        done = subprocess.run([PROGRAM, command, SCENARIO, "--real", "--json", "run.json", *words, *options],
+                              cwd=self.folder, text=True, capture_output=True, check=False)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stdout + done.stderr
+
+    def result(self):
+        return json.loads((self.folder / "run.json").read_text())["runs"][0]
+
+    def test_a_partition_stalls_the_output_and_breaks_a_limit(self):
+        self.wavetank(1, ["faults=[{at: 2s, partition: [workers], for: 4s}]", "expect.output_gap=3s"])
+        verdicts = {one["invariant"]: one["verdict"] for one in self.result()["findings"]}
+        self.assertEqual((verdicts["exactly-once"], verdicts["output-gap"]), ("holds", "violated"))
+
+    def test_a_kill_before_the_end_of_a_transaction_loses_what_was_committed_first(self):
+        self.wavetank(1, ["real.worker.command=[python3, app.py, --commit-first]", "real.verify.by=id"])
+        self.assertGreater(self.result()["accounting"]["lost"], 0)
+
+    def test_duplicates_that_come_after_the_input_has_ended_are_found(self):
+        self.wavetank(1, ["real.worker.command=[python3, app.py, --commit-outside]", "real.verify.by=id",
+                          "workload.duration=3s",
+                          "faults=[{on: {message: transaction.ended, to: workers}, kill: here}]"])
+        self.assertGreater(self.result()["findings"][0]["doubled"], 0)
+
+    def test_a_partition_without_traffic_is_inconclusive(self):
+        self.wavetank(6, ["workload.duration=2s", "faults=[{at: 1s, partition: [worker-1, worker-2], for: 1s}]"])
+
+    def test_an_application_that_never_returns_does_not_converge(self):
+        self.wavetank(1, ["workload.duration=4s", "expect.converge_within=3s",
+                          "faults=[{at: 3s, kill: workers, permanent: true}]"])
+        self.assertEqual(self.result()["outcome"], "not_converged")
+
+    def test_a_crash_loop_fails_although_another_worker_does_the_work(self):
+        command = ["sh", "-c", "mkdir $WAVETANK_DATA/lock && exec python3 app.py"]
+        text = self.wavetank(1, [f"real.worker.command={json.dumps(command)}", "expect.converge_within=8s"])
+        self.assertIn("File exists", text)
+        self.assertEqual(self.result()["outcome"], "not_converged")
+
+    def test_an_application_that_never_reads_is_reported_with_its_log(self):
+        text = self.wavetank(2, ["real.worker.command=[sh, -c, echo idle; sleep 300]", "real.ready_within=1s"])
+        self.assertRegex(text, r"(?s)no process has read from Kafka.*idle")
+
+    def test_a_sweep_that_runs_out_of_time_is_inconclusive(self):
+        self.assertIn("raise --budget", self.wavetank(6, ["workload.duration=2s"], "--budget", "1s", command="sweep"))
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1] + sys.argv[2:])
