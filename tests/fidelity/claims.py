@@ -39,11 +39,16 @@ def recorded() -> dict[str, tuple[list[str], Situations]]:
     for row in rows("celery/measured.csv"):
         celery[CELERY_FAULTS[row["fault"]]] += int(row["runs"])
     celery.update(CELERY_FAULTS[row["fault"]] for row in rows("celery/timeouts.csv"))
+    plans = collections.defaultdict(Situations)
+    for row in rows("../real/plans.csv"):
+        plans[row["example"]]["generated plan"] += 1
     return {
-        "flink-2": (["fidelity.py", "catch_up.py"], flink),
+        "flink-2": (["fidelity.py", "catch_up.py"], flink + plans["flink"]),
+        "kafka-consumer": (["../real/measure.py"], plans["consumer"]),
         "flink-1.12": (["published.py"],
                        Situations(f"published {fault_of(row['scenario'])}" for row in rows("published.csv"))),
-        "kafka-streams": (["streams.py"], Situations({"instance kill": len(rows("streams.csv"))})),
+        "kafka-streams": (["streams.py"],
+                          Situations({"instance kill": len(rows("streams.csv"))}) + plans["kafka-streams"]),
         "kafka": (["kafka.py"], Situations(f"broker {row['fault']}" for row in rows("kafka.csv"))),
         "spark": (["spark.py"], Situations({"driver kill": len({row["kill"] for row in rows("spark.csv")})})),
         "storm": (["storm.py"], Situations(fault_of(f"storm/{row['scenario']}") for row in rows("storm.csv"))),
@@ -65,7 +70,8 @@ def claimed(program: str) -> dict[str, tuple[str, Situations]]:
 def mistakes(program: str) -> list[str]:
     claims, records = claimed(program), recorded()
     found = [f"{model}: claimed or recorded, but not both" for model in sorted(claims.keys() ^ records.keys())]
-    dev = (HERE.parent.parent / "dev").read_text()
+    root = HERE.parent.parent
+    dev = (root / "dev").read_text() + (root / "cmake/real.sh").read_text()
     for model in sorted(claims.keys() & records.keys()):
         (version, situations), (scripts, runs) = claims[model], records[model]
         if situations != runs:
@@ -74,7 +80,7 @@ def mistakes(program: str) -> list[str]:
         found += [f"{model}: {scripts} do not name {product}" for product in version.split(" on ")
                   if f" {product}" not in " ".join(sources)]
         found += [f"{model}: ./dev does not run {script}" for script in scripts
-                  if f"tests/fidelity/{script} " not in dev]
+                  if f"{(HERE / script).resolve().relative_to(root)} " not in dev]
     return found
 
 
