@@ -144,6 +144,8 @@ int explore_faults(const Request& asked) {
   watcher.end();
   const bool corpus_written = report_supplies(request, *supplies);
   terminal_options.remark = failures.told();
+  if (explored.suite.runs.empty() && !explored.suite.interrupted)
+    terminal_options.remark += "The budget ended before the first plan had run; raise --budget.\n";
   say(reports::render_suite({explored.suite}, terminal_options), columns(request));
   const bool written = write_documents(request, {explored.suite}) && shrunk && failures.all_written() && corpus_written;
   const int code = scenarios::exit_code(explored.suite);
