@@ -36,6 +36,7 @@ ClientProperties producer_properties(const scenarios::Scenario& scenario) {
   const engine::KafkaConfig& kafka = pipeline::kafka_of(scenario);
   const auto ms = [](Duration value) { return std::to_string(value.ns / 1'000'000); };
   return {{"acks", kafka.acks},
+          {"partitioner", "murmur2"},
           {"enable.idempotence", kafka.acks == "all" ? "true" : "false"},
           {"linger.ms", ms(pipeline::workload_of(scenario).linger)},
           {"socket.timeout.ms", ms(kafka.request_timeout)},

@@ -10,6 +10,7 @@
 #include "oracle/events/columns.h"
 #include "real/judge/output.h"
 #include "systems/pipeline/machines.h"
+#include "systems/pipeline/workload/partitioning.h"
 
 namespace wavetank::real {
 namespace {
@@ -37,6 +38,10 @@ JsonInput::JsonInput(scenarios::Scenario scenario, uint64_t seed, int64_t unix_m
   topics_ = plan.topics;
   std::stable_partition(topics_.begin(), topics_.end(), [](const engine::TopicPlan& topic) { return topic.input; });
   for (uint32_t source = 0; source < inputs_.sources.size(); ++source) {
+    const engine::VertexSpec& vertex =
+        *std::ranges::find(pipeline::job_of(scenario_).vertices, topics_[source].vertex, &engine::VertexSpec::name);
+    by_key_.push_back(pipeline::partitioning_of(scenario_, vertex).by == pipeline::Partitioning::By::kKey &&
+                      pipeline::workload_of(scenario_, vertex.name).silent.partitions == 0);
     const pipeline::Workload& workload = inputs_.sources[source].workload;
     for (uint32_t partition = 0; partition < workload.partitions(); ++partition)
       if (workload.count(partition) > 0) waiting_.emplace(workload.arrival(partition, 0), source, partition, 0);
@@ -60,6 +65,8 @@ InputRecord JsonInput::peek() const {
 
   InputRecord record{&topics_[source], static_cast<int32_t>(partition), unix_ms_of(source, row.time_ns),
                      workload.key_text(row.key)};
+  // Kafka's own hash, or the topic would not be co-partitioned with those that the application writes.
+  if (by_key_[source]) record.partition = RD_KAFKA_PARTITION_UA;
   record.value = fmt::format(R"({{"{}":{},"time":{})", id_field_, sent() + 1, record.timestamp_ms);
   const auto add = [&](std::string_view field, const std::string& json) {
     record.value += fmt::format(",\"{}\":{}", field, json);

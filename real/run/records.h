@@ -37,6 +37,7 @@ class JsonInput {
   scenarios::Scenario scenario_;
   Topics topics_;
   pipeline::Inputs inputs_;
+  std::vector<bool> by_key_;  // by source
   std::string id_field_;
   int64_t shift_ms_;
   std::set<std::tuple<Time, uint32_t, uint32_t, uint64_t>> waiting_;  // arrival, source, partition, index
