@@ -117,6 +117,7 @@ void add_sink_finding(Finding& sum, const Finding& part, const std::string& labe
   sum.doubled += part.doubled;
   sum.witnesses.insert(sum.witnesses.end(), part.witnesses.begin(), part.witnesses.end());
   if (sum.advice.empty()) sum.advice = with_scenario_keys(part.advice);
+  if (sum.advice.find(" --") != std::string::npos) sum.advice.clear();
 }
 
 }  // namespace
