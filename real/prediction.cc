@@ -68,10 +68,12 @@ std::optional<scenarios::Prediction> predict(scenarios::Scenario scenario, const
     prediction.predicted_verdict = "inconclusive";
     prediction.reasons = {simulated.trouble.substr(0, simulated.trouble.find('\n'))};
   }
-  if (std::ranges::count(scenario.faults.faults, "drop", &faults::Fault::kind) != 0)
+  if (std::ranges::count(scenario.faults.faults, "drop", &faults::Fault::kind) != 0) {
+    prediction.predicted_verdict = "inconclusive";
     prediction.reasons.emplace_back(
         "a dropped message is sent again after engine.request.timeout; a real client waits for its own request "
         "timeout");
+  }
   for (const Finding& finding : simulated.findings)
     if (finding.verdict == Verdict::kViolated || finding.lost + finding.doubled > 0)
       prediction.reasons.push_back(finding.invariant + ": " + finding.summary);
