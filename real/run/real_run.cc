@@ -260,9 +260,18 @@ class RealSession {
     for (std::optional<Note> found = obstacle(); found; found = obstacle()) {
       if (cluster_.now() > deadline)
         abandon(fmt::format("{} is not ready after {}: {}", subject, format_option(limit), found->text),
-                cluster_.process(found->node).log_tail());
+                log_tails(found->node));
       pause(kRealPoll);
     }
+  }
+
+  /// The reason for an idle worker is often in its coordinator's log.
+  std::string log_tails(NodeId node) const {
+    std::string text = cluster_.process(node).log_tail();
+    for (const NodeId coordinator : roster_.nodes_of("coordinator"))
+      if (roster_.nodes[node].role == "worker" && cluster_.process(coordinator).exists())
+        text += cluster_.process(coordinator).log_tail();
+    return text;
   }
 
   std::filesystem::path shared_folder() const { return sandbox_.folder / "shared"; }
@@ -333,8 +342,7 @@ class RealSession {
            {timing, application_.history(), *injector_, convergence_, verification_, producer_->acknowledged(),
             input_.sent()},
            run);
-    if (!timing.converged)
-      run.trouble = "The application did not catch up.\n" + cluster_.process(application_.suspect()).log_tail();
+    if (!timing.converged) run.trouble = "The application did not catch up.\n" + log_tails(application_.suspect());
     scenarios::RealRun& real = run.real.emplace(scenarios::RealRun{origin_unix_ms_, options_.kafka.version});
     const std::vector<scenarios::NodeLane> lanes =
         scenarios::node_lanes(application_.history(), cluster_.nodes(), {}, timing.ended);
