@@ -394,7 +394,7 @@ expect: {{recovery_time: {{max: 1s}}}}
     def formats(cls):
         """The documents that `run` offers; events and rows of a single run are none for results."""
         offered = re.findall(r"--(\w+) FILE +Writes? ", cls.run_wavetank("run", "--help").stdout)
-        return [name for name in offered if name not in ("trace", "rows")]
+        return [name for name in offered if name not in ("trace", "rows", "calibrate")]
 
     def read(self, name):
         with open(self.documents.get(name, f"{self.folder}/{name}"), encoding="utf-8") as file:

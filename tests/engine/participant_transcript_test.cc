@@ -36,7 +36,7 @@ class ParticipantScript {
 
  private:
   std::string trigger(uint64_t checkpoint, const Command& command) {
-    static constexpr const char* kActions[] = {"ignore", "decline", "defer", "begin"};
+    static constexpr const char* kActions[] = {"ignore", "decline", "skip", "defer", "begin"};
     return kActions[static_cast<int>(core_.trigger(checkpoint, !command.has("starting"), command.has("busy")))];
   }
   std::string snapshot(uint64_t checkpoint, bool transaction) {
