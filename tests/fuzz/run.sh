@@ -8,7 +8,7 @@ mkdir -p "$out/corpus"
 
 # One translation unit compiles in a fraction of the time of twenty.
 printf '#include "%s"\n' env/{check,decimal,distribution,escape,nearest,option,time}.cc faults/selector.cc \
-  oracle/events/*.cc real/kafka/protocol.cc tests/fuzz/parsers.cc >"$out/all.cc"
+  env/roster.cc oracle/events/*.cc real/kafka/protocol.cc tests/fuzz/parsers.cc >"$out/all.cc"
 clang++ -std=c++20 -O1 -gline-tables-only -fsigned-char -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all \
   -I. -Iinclude "$out/all.cc" -o "$out/parsers" -lfmt -lsimdjson -lz -lzstd
 
