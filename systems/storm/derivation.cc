@@ -187,17 +187,20 @@ class Deriver {
     }
   }
 
+  /// Different rows can have the same result: a maximum does not show that an earlier running aggregate gave a replayed
+  /// record another value. The surviving steps of a key must be linked first.
   void link_steps(uint32_t vertex, oracle::RowArrivals arrivals, const engine::Rows& results, bool surviving) {
     RowStage& stage = out_.stages[vertex];
     for (size_t i = 0; i < arrivals.size(); ++i) {
       const uint32_t row = find_arrival(vertex, *arrivals[i].row);
       if (row == RowSet::kAbsent) continue;
       const uint32_t result = add_row(stage, results[i], 1, input_of(vertex).behind[row]);
-      if (result == stage.surviving.size()) {
-        stage.surviving.push_back(false);
-        stage.inputs.front().links.push_back({row, result});
-      }
-      if (surviving) stage.surviving[result] = true;
+      if (result == first_inputs_.size())
+        first_inputs_.push_back(row);
+      else if (row == first_inputs_[result] || !further_steps_.emplace(row, result).second)
+        continue;
+      stage.inputs.front().links.push_back({row, result});
+      stage.surviving.push_back(surviving);
     }
   }
 
@@ -205,6 +208,8 @@ class Deriver {
   void aggregate_running(uint32_t vertex) {
     const engine::VertexSpec& spec = job_.vertices[vertex];
     const auto evaluator = oracle::evaluator_of(spec).make_keyed(spec, job_.decimals);
+    first_inputs_.clear();
+    further_steps_.clear();
     std::set<uint64_t> seen;
     for (auto trace = log_.traces.rbegin(); trace != log_.traces.rend(); ++trace) {
       if (trace->vertex != vertex || trace->arrivals.empty()) continue;
@@ -226,6 +231,8 @@ class Deriver {
   Derivation out_;
   std::vector<std::pair<int64_t, uint32_t>> by_end_;          // the results of one key, ascending
   std::vector<std::pair<uint32_t, uint32_t>> earlier_links_;  // of the earlier traces of one window, ascending
+  std::vector<uint32_t> first_inputs_;                        // of one running aggregate, by result
+  std::set<std::pair<uint32_t, uint32_t>> further_steps_;     // its other links
 };
 
 }  // namespace

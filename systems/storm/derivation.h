@@ -31,7 +31,7 @@ struct RowStage {
   std::vector<Input> inputs = {};  ///< several only for a union
   /// Of a window, by input row: a bolt found it late.
   std::vector<bool> refused = {};
-  /// Of a running aggregate, by row: it is a step towards the last state of its key.
+  /// Of a running aggregate, by link: it is a step towards the last state of its key.
   std::vector<bool> surviving = {};
 };
 

@@ -111,10 +111,16 @@ class Tallier {
     std::vector<Presence> rows(from.set.size(), kNowhere);
     std::vector<uint32_t> in_state(from.set.size());
     std::vector<bool> dropped_later(from.set.size());
-    for (const RowStage::Link& link : input.links) {
+    std::vector<uint32_t> steps_left(presence_[stage].size());  // by result
+    for (const RowStage::Link& link : input.links) ++steps_left[link.to];
+    for (size_t i = 0; i < input.links.size(); ++i) {
+      const RowStage::Link& link = input.links[i];
       Presence step = presence_[stage][link.to];
-      if (stages_[stage].surviving[link.to] && step.loss == Loss::kLate) dropped_later[link.from] = true;
-      if (stages_[stage].surviving[link.to])
+      // Steps with the same result divide its copies, so that none counts twice.
+      step.most = step.per(steps_left[link.to]--).most;
+      presence_[stage][link.to].most -= step.most;
+      if (stages_[stage].surviving[i] && step.loss == Loss::kLate) dropped_later[link.from] = true;
+      if (stages_[stage].surviving[i])
         ++in_state[link.from];
       else if (step.least != 0)
         step = {0, step.most, Loss::kState};
