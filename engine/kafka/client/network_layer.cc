@@ -34,6 +34,14 @@ std::optional<Content> decode_sealed(const Message& message) {
   return content ? std::optional(std::move(*content)) : std::nullopt;
 }
 
+/// Requests are datagrams, whose receivers discard old copies as TCP would. A coordinator that has been reloaded cannot
+/// tell an old first JoinGroup of a static member from that of a new process, and would fence the running member.
+Delivery delivery_of(const Message& request) {
+  if (request.type != type_of<JoinGroup>) return Delivery::kDatagram;
+  const Membership from = decode_sealed<JoinGroup>(request).value().from;
+  return from.instance != 0 && from.generation == 0 ? Delivery::kStream : Delivery::kDatagram;
+}
+
 class NetworkLayer final : public Actor, private engine::ForwardingEnv {
  public:
   /// `pool` may be null.
@@ -190,10 +198,9 @@ class NetworkLayer final : public Actor, private engine::ForwardingEnv {
   void finish_turn() {
     for (const Event& event : turn_.events) report(event);
     for (NetworkClient::Outgoing& out : turn_.out) {
-      if (out.own)
-        world().send({out.broker}, engine::with_checksum(std::move(out.message)), Delivery::kStream);
-      else
-        world().send({out.broker}, std::move(out.message));
+      const Delivery delivery = out.own ? Delivery::kStream : delivery_of(out.message);
+      if (out.own) out.message = engine::with_checksum(std::move(out.message));
+      world().send({out.broker}, std::move(out.message), delivery);
     }
     turn_.events.clear();
     turn_.out.clear();
