@@ -41,8 +41,8 @@ class GroupHistory {
   std::optional<FatalError> fatal_error(NodeId node) const;
   /// Starts of tasks after their first.
   uint64_t restarts() const { return restarts_; }
-  /// Whether a task wrote its changelog after its successor had been assigned.
-  bool zombie_wrote() const { return zombie_writes_.seen(); }
+  /// The tasks whose changelog a former owner wrote after its successor had been assigned.
+  const std::set<int64_t>& overwritten_tasks() const { return zombie_writes_.overwritten(); }
 
   /// The number of instances whose state directory had an error.
   size_t failed_directories() const { return failed_directories_.size(); }

@@ -23,6 +23,7 @@
 #include "systems/kafka_streams/partition_output.h"
 #include "systems/kafka_streams/scale.h"
 #include "systems/kafka_streams/state_costs.h"
+#include "systems/kafka_streams/state_losses.h"
 #include "systems/kafka_streams/system.h"
 #include "systems/pipeline/checks/gathering.h"
 #include "systems/pipeline/run/pipeline_run.h"
@@ -333,7 +334,9 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
       return Cause{"streams.processing_guarantee",
                    "Under at_least_once a task's new owner repeats everything since the last commit. Set "
                    "streams.processing_guarantee to exactly_once_v2."};
-    if (violation.invariant == "at-least-once" && history_.zombie_wrote())
+    if (violation.invariant == "at-least-once" && expected_.compared &&
+        count_state_losses(application_, history_.overwritten_tasks(), expected_.compared->outputs) ==
+            violation.violations)
       return Cause{"streams.processing_guarantee",
                    "A thread that had lost its task overwrote the changelog with older state, which a later owner "
                    "restored. Only streams.processing_guarantee: exactly_once_v2 fences such writes."};

@@ -1,11 +1,16 @@
 // The output that a job must have under Kafka Streams, from the input logs and the order in which tasks took rows.
 #pragma once
 
+#include <memory>
 #include <span>
 
 #include "engine/operators/witness.h"
 #include "oracle/reference/reference.h"
 #include "systems/kafka_streams/operator_reference.h"
+
+namespace wavetank::pipeline {
+struct Gathered;
+}
 
 namespace wavetank::kafka_streams {
 
@@ -26,6 +31,8 @@ struct ExpectedRun {
   UpdateContents updates;
   /// As in OperatorResults, but an incomplete result of an earlier window is replaced by the records that it lacks.
   std::map<RowId, Shortfall> shortfalls;
+  /// The reference beside the committed output. Null until make_output_model().
+  std::shared_ptr<const pipeline::Gathered> compared;
 };
 
 /// The journals in `history` give only the order of rows, and when caches were flushed and operators restarted. A row

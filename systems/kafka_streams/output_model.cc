@@ -92,9 +92,8 @@ pipeline::Gathered gather_run(const pipeline::Deployment& deployment, ExpectedRu
 /// The reference reopens a window where Kafka Streams does, so its second final result is judged here.
 class StreamsOutput final : public pipeline::OutputModel {
  public:
-  StreamsOutput(std::unique_ptr<OutputModel> rows, std::vector<std::string> emitted_again,
-                std::shared_ptr<const pipeline::Gathered> gathered, const ExpectedRun& run)
-      : rows_(std::move(rows)), emitted_again_(std::move(emitted_again)), gathered_(std::move(gathered)), run_(run) {}
+  StreamsOutput(std::unique_ptr<OutputModel> rows, std::vector<std::string> emitted_again, const ExpectedRun& run)
+      : rows_(std::move(rows)), emitted_again_(std::move(emitted_again)), run_(run) {}
 
   Finding judge(oracle::Guarantee promised) const override {
     Finding finding = rows_->judge(promised);
@@ -114,7 +113,7 @@ class StreamsOutput final : public pipeline::OutputModel {
   pipeline::AbsentRows absent_rows(bool may_lack) const override {
     pipeline::AbsentRows absent = rows_->absent_rows(false);
     absent.merged_updates = !run_.updates.empty();
-    for (const auto& [sink, output] : gathered_->outputs)
+    for (const auto& [sink, output] : run_.compared->outputs)
       if (may_lack) add_absent_input(run_, output, absent);
     return absent;
   }
@@ -123,7 +122,6 @@ class StreamsOutput final : public pipeline::OutputModel {
  private:
   std::unique_ptr<OutputModel> rows_;
   std::vector<std::string> emitted_again_;
-  std::shared_ptr<const pipeline::Gathered> gathered_;
   const ExpectedRun& run_;
 };
 
@@ -150,6 +148,7 @@ std::unique_ptr<pipeline::OutputModel> make_output_model(const pipeline::Deploym
     output.difference_of = [&run](const oracle::OutputRow& expected, const oracle::OutputRow& actual) {
       return lacking_input(run, expected, actual);
     };
+  run.compared = gathered;
   std::vector<std::string> emitted_again;
   for (const ReopenedWindow& window : run.reopened)
     if (!application.topology.node_of(window.vertex)->emits_updates)
@@ -158,7 +157,7 @@ std::unique_ptr<pipeline::OutputModel> make_output_model(const pipeline::Deploym
           pipeline::key_names(deployment)(window.result.key), to_iso8601(window.result.time_ns)));
   return std::make_unique<StreamsOutput>(
       pipeline::reference_model(deployment, gathered, pipeline::ReplayedRows::kOfAnyState), std::move(emitted_again),
-      gathered, run);
+      run);
 }
 
 }  // namespace wavetank::kafka_streams

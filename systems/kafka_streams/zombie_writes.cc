@@ -14,7 +14,7 @@ void ZombieWrites::observe(const Event& event) {
     task.abandoned.merge(task.unacknowledged);
   } else if (kStateFlushed.matches(event)) {
     Task& task = tasks_[event.values[0]];
-    seen_ |= event.attempt < task.generation;
+    if (event.attempt < task.generation) overwritten_.insert(event.values[0]);
     task.overtaken.merge(task.abandoned);
     task.unacknowledged.insert(event.values[2]);
   } else if (kTaskPrepared.matches(event)) {
@@ -27,7 +27,7 @@ void ZombieWrites::observe(const Event& event) {
     // A flush from before the handover may wait in the producer or the network. It shows in a later restore.
     const auto [id, position, digest, whole, unused] = event.values;
     Task& task = tasks_[id];
-    seen_ |= whole == 0 ? !task.appended_late.empty() : task.appended_late.contains(digest);
+    if (whole == 0 ? !task.appended_late.empty() : task.appended_late.contains(digest)) overwritten_.insert(id);
     task.abandoned.erase(digest);
   }
 }

@@ -1,4 +1,4 @@
-// ZombieWrites: whether a former owner of a task has written to its changelog after its successor.
+// ZombieWrites: the tasks to whose changelog a former owner has written after its successor.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +13,7 @@ class ZombieWrites {
  public:
   void observe(const Event& event);
 
-  bool seen() const { return seen_; }
+  const std::set<int64_t>& overwritten() const { return overwritten_; }
 
  private:
   /// Flushes are known by the digests of their stores.
@@ -25,7 +25,7 @@ class ZombieWrites {
     std::set<int64_t> appended_late;   ///< overtaken, and only then acknowledged to the former owner
   };
   std::map<int64_t, Task> tasks_;
-  bool seen_ = false;
+  std::set<int64_t> overwritten_;
 };
 
 }  // namespace wavetank::kafka_streams
