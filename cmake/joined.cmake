@@ -8,6 +8,28 @@ endif()
 option(WAVETANK_JOIN "Compile the sources of a folder as one unit, which is faster" ${wavetank_join_default})
 set(WAVETANK_APART "" CACHE STRING "Sources that are not joined, so that editing one of them recompiles only that file")
 
+# Each unit costs about two seconds whatever its size, so small folders share one. Within a module, the folders that
+# match one of these expressions count as one folder, and their file-local names must differ.
+set(wavetank_shared_units
+    "engine(/events|/job|/record|/retry|/state|/checkpoint|/expression|/external)?"
+    "engine/barrier/(balancer|store)"
+    "engine/kafka(/groups|/transactions|/client|/protocol|/service)?"
+    "import(/files|/systems)?"
+    "oracle/(evaluators|reference|rows)"
+    "real(/.*)?"
+    "reports/(formats|verification)"
+    "scenarios(/run|/run/trace)?"
+    "systems(/advice|/search|/active_replicas)?"
+    "systems/(pulsar|zookeeper)"
+    "systems/barrier(/text|/evidence|/world)?"
+    "systems/barrier/checks(/causes)?"
+    "systems/kafka/.*"
+    "systems/pipeline(/search|/text)?"
+    "systems/pipeline/(invariants|run)"
+    "tuning/(measure|sizing)"
+    "verify(/query|/sources)?"
+    "verify/(ids|rows|spill)")
+
 # wavetank_join(VARIABLE NAME MOST [APART...]): replaces the sources in VARIABLE, except APART, by generated files that
 # each include at most MOST sources of one folder. Paths are relative to the project, so that a compiler cache has hits
 # in another clone. The global property wavetank_unit_of_SOURCE is the generated file that includes SOURCE.
@@ -20,6 +42,14 @@ function(wavetank_join variable name most)
   list(SORT ${variable})
   foreach(source ${${variable}})
     cmake_path(GET source PARENT_PATH folder)
+    foreach(shared ${wavetank_shared_units})
+      if(folder MATCHES "^${shared}$")
+        string(MD5 key "${shared}")
+        list(APPEND folders_of_${key} ${folder})
+        list(GET folders_of_${key} 0 folder)  # the first one names the unit
+        break()
+      endif()
+    endforeach()
     if(source IN_LIST ARGN OR source IN_LIST WAVETANK_APART)
       list(APPEND files ${source})
     else()

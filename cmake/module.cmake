@@ -6,21 +6,22 @@ if(NOT PROJECT_IS_TOP_LEVEL)
   set(wavetank_prefix wavetank_)
 endif()
 
-# wavetank_module(FOLDER [WITHOUT FOLDER...] [BUSY PATTERN...] [EXCEPT REGEX] [APART FILE...] [USES MODULE...]
-#                 [LINK LIBRARY...] [PRECOMPILE HEADER... | HEADERS_OF MODULE])
+# wavetank_module(FOLDER [WITHOUT FOLDER...] [BUSY PATTERN...] [EXCEPT REGEX] [WARM REGEX] [APART FILE...]
+#                 [USES MODULE...] [LINK LIBRARY...] [PRECOMPILE HEADER... | HEADERS_OF MODULE])
 #
 # Builds the sources below FOLDER into a library. The module oracle/events is named oracle_events, or
 # wavetank::oracle_events.
 #   WITHOUT  subfolders that are modules of their own
 #   BUSY     sources that run for each event or record; a release build compiles the others with -Og, in half the time
 #   EXCEPT   those of BUSY that are not
+#   WARM     those of BUSY that have a small share of every profile; -O1 compiles them in two thirds of the time
 #   APART    sources that are never joined with others, because they have their own compile definitions
 #   USES     other modules
 #   LINK     third-party libraries
 #   PRECOMPILE  headers that most of its units include, in addition to the common ones; only where sources are joined
 #   HEADERS_OF  the module whose precompiled headers it uses; default: env, which has the common ones
 function(wavetank_module folder)
-  cmake_parse_arguments(PARSE_ARGV 1 module "" "HEADERS_OF;EXCEPT" "WITHOUT;BUSY;APART;USES;LINK;PRECOMPILE")
+  cmake_parse_arguments(PARSE_ARGV 1 module "" "HEADERS_OF;EXCEPT;WARM" "WITHOUT;BUSY;APART;USES;LINK;PRECOMPILE")
   string(REPLACE "/" "_" name ${folder})
   set(target ${wavetank_prefix}${name})
   file(GLOB_RECURSE sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${folder}/*.cc)
@@ -39,21 +40,29 @@ function(wavetank_module folder)
     endif()
   endif()
   set(hot "")
+  set(warm "")
   set(cold "")
   foreach(source ${sources})
-    if(source IN_LIST busy)
-      list(APPEND hot ${source})
-    else()
+    if(NOT source IN_LIST busy)
       list(APPEND cold ${source})
+    elseif(module_WARM AND source MATCHES "${module_WARM}")
+      list(APPEND warm ${source})
+    else()
+      list(APPEND hot ${source})
     endif()
   endforeach()
   wavetank_join(hot ${name}_busy 40 ${module_APART})
+  wavetank_join(warm ${name}_warm 40 ${module_APART})
   wavetank_join(cold ${name} 40 ${module_APART})
-  if(CMAKE_BUILD_TYPE STREQUAL "Release" AND cold)
-    set_source_files_properties(${cold} PROPERTIES COMPILE_OPTIONS -Og)
+  if(CMAKE_BUILD_TYPE STREQUAL "Release")
+    set_property(SOURCE ${cold} PROPERTY COMPILE_OPTIONS -Og)
+    # The profile-guided build (optimized.cmake) compiles the same units in object libraries, and keeps -O2.
+    set_property(SOURCE ${warm} PROPERTY COMPILE_OPTIONS "$<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,STATIC_LIBRARY>:-O1>"
+                 "$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>")  # false warnings on std::optional at -O1
   endif()
+  list(APPEND hot ${warm})
 
-  add_library(${target} STATIC ${cold} ${hot})
+  add_library(${target} STATIC ${hot} ${cold})
   add_library(wavetank::${name} ALIAS ${target})
   set_target_properties(${target} PROPERTIES EXPORT_NAME ${name} WAVETANK_USES "${module_USES}" WAVETANK_BUSY "${hot}")
   if(hot)

@@ -18,7 +18,7 @@ set(wavetank_engine_headers engine/config.h engine/job/plan.h engine/log/directo
 wavetank_module(env BUSY env/*.cc LINK xxhash)
 wavetank_module(io USES env)
 wavetank_module(sim BUSY sim/*.cc USES env)
-wavetank_module(faults BUSY faults/*.cc USES env)
+wavetank_module(faults BUSY faults/*.cc WARM "^faults/kinds/" USES env)
 # LINK_ONLY, because simdjson's compile definitions would not match the precompiled header.
 wavetank_module(oracle/events BUSY oracle/events/*.cc USES env
                 LINK $<LINK_ONLY:simdjson::simdjson> ZLIB::ZLIB Iconv::Iconv zstd)
@@ -64,6 +64,7 @@ find_path(WAVETANK_LIBPQ_HEADERS libpq-fe.h PATH_SUFFIXES postgresql REQUIRED)
 
 wavetank_module(engine BUSY engine/*.cc
                 EXCEPT "^engine/(config|profiles|job/|events/|barrier/control/|barrier/roles/(coordinator|vocabulary|roles|.*journal)|kafka/(config|groups/|transactions/))"
+                WARM "^engine/(active_replicas|celery|consensus|kafka|pulsar|spark|storm|zookeeper|barrier/(balancer|store))"
                 USES env PRECOMPILE ${wavetank_engine_headers})
 wavetank_module(oracle WITHOUT oracle/events oracle/history BUSY oracle/*.cc USES oracle_events engine
                 HEADERS_OF engine)
