@@ -12,8 +12,9 @@ namespace {
 
 /// A fetch beyond the end of a partition returns only where it ends.
 constexpr uint64_t kBeyondEnd = uint64_t{1} << 62;
-/// The low bits of a sink's epoch count the retries of its task; the others are the run.
-constexpr uint32_t kRetryBits = 14;
+/// The low bits of a sink's epoch count the launches of its task; the others are the run. A new epoch is a replicated
+/// write, which a deposed leader cannot answer with an outdated sequence number.
+constexpr uint32_t kLaunchBits = 19;
 
 const FileInfo* latest(const std::vector<FileInfo>& files, FileKind kind) {
   const FileInfo* found = nullptr;
@@ -35,7 +36,7 @@ Query::Query(Env& env, const Application& application, TimerId timer, bool start
       scheduler_(application.stages, application.config),
       warm_(started),
       ends_(application.stages.input_partitions),
-      retries_(application.stages.units + 1) {
+      launches_(application.stages.units + 1) {
   for (const Source& source : application.stages.sources)
     for (uint32_t p = 0; p < source.partitions; ++p)
       readers_.emplace_back(engine::ReaderOptions{
@@ -181,14 +182,14 @@ void Query::start_batch() {
   step_ = Step::kPlanning;
 }
 
-uint32_t Query::epoch_of(uint32_t unit) const { return (run_ << kRetryBits) + retries_[unit]; }
+uint32_t Query::epoch_of(uint32_t unit) const { return (run_ << kLaunchBits) + launches_[unit]; }
 
 void Query::run_tasks() {
   if (!executors_) return;
   const Stages& stages = application_.stages;
   const OffsetEntry& entry = planner_.current();
   for (Placement& placed : scheduler_.poll(env_.now())) {
-    if (placed.attempt > 0 && ++retries_[placed.unit] >> kRetryBits != 0) failure_ = QueryFailure::kTask;
+    if (++launches_[placed.unit] >> kLaunchBits != 0) failure_ = QueryFailure::kTask;
     if (failure_) return;
     LaunchTask task{
         {}, placed.task, entry.batch, placed.unit, placed.attempt, epoch_of(placed.unit), entry.watermark_ns};

@@ -82,7 +82,7 @@ class Query {
   OffsetEntry recovered_;                         ///< until the commit log is read
   std::vector<engine::PartitionReader> readers_;  ///< by input partition; paused when their end is known
   std::vector<uint64_t> ends_;
-  std::vector<uint32_t> retries_;  ///< by unit, in this run
+  std::vector<uint32_t> launches_;  ///< by unit, in this run
   std::vector<engine::PartitionWriter> commits_;
   std::vector<uint64_t> rows_by_partition_;
 };
