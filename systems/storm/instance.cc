@@ -68,6 +68,8 @@ class StormEngine final : public pipeline::StreamEngine {
     setup_.log = &log_;
     workers_.resize(setup_.topology.workers);
     facts_.name_record = [this](uint64_t fingerprint) { return pipeline::name_record(deployment(), fingerprint); };
+    for (const pipeline::SourceInput& input : deployment().inputs.sources)
+      if (pipeline::workload_of(scenario(), input.source).bounded) bounded_.push_back(&input);
     facts_.name_key = pipeline::key_names(deployment());
   }
 
@@ -115,6 +117,7 @@ class StormEngine final : public pipeline::StreamEngine {
     if (kWorkerReassigned.matches(event)) reassigned(subject, event, out);
     if (kWorkerStarted.matches(event)) started(subject, event, out);
     if (kExecutorFinished.matches(event) && is_newest(subject, event)) finished_.insert(subject);
+    if (!bounded_.empty() && bounded_source_sent()) end_of_input_.seal();
     if (kSpoutEmitted.matches(event)) count_emission(event);
     if (kSpoutTimedOut.matches(event)) timed_out_ += event.values[1];
     if (kSpoutTimedOut.matches(event)) last_timeout_ = event.at;
@@ -130,6 +133,18 @@ class StormEngine final : public pipeline::StreamEngine {
 
   void advance(Stage stage) override {
     if (stage == Stage::kDrain) end_of_input_.seal();
+  }
+
+  /// The clients seal a bounded source as soon as they have sent it, also while faults are active.
+  bool bounded_source_sent() const {
+    return std::ranges::any_of(bounded_, [&](const pipeline::SourceInput* input) {
+      for (uint32_t partition = 0; partition < input->workload.partitions(); ++partition) {
+        const auto progress = deployment().ingest.find({input->topic, partition});
+        if (progress == deployment().ingest.end() || progress->second.sent < input->workload.count(partition))
+          return false;
+      }
+      return true;
+    });
   }
 
   bool is_newest(uint32_t task, const Event& event) const {
@@ -319,6 +334,7 @@ class StormEngine final : public pipeline::StreamEngine {
   OutputFacts facts_;
   std::set<NodeId> booted_;
   std::vector<WorkerState> workers_;
+  std::vector<const pipeline::SourceInput*> bounded_;
   std::set<uint32_t> finished_;  // tasks
   std::vector<Details::Point> replays_;
   std::optional<Time> last_timeout_;
