@@ -13,6 +13,7 @@
 #include "scenarios/run/common_past.h"
 #include "scenarios/search/failure_causes.h"
 #include "scenarios/search/planner.h"
+#include "scenarios/search/result_spool.h"
 #include "scenarios/search/search_extension.h"
 #include "scenarios/search/supply.h"
 #include "scenarios/suite/run_queue.h"
@@ -79,7 +80,7 @@ class Exploring {
         began_(wall_clock()),
         planner_(bases, options) {
     if (bases.empty()) bases_ = {generated_jobs(options)};
-    held_.resize(bases_.size());
+    held_ = std::vector<ResultSpool>(bases_.size());
   }
 
   Explored run() {
@@ -181,7 +182,7 @@ class Exploring {
     run.progress = {};
     run.chronicle = {};
     run.details = {.counters = run.details.counters};
-    held_[base].push_back(std::move(run));
+    held_[base].add(run);
   }
 
   Explored results() {
@@ -195,8 +196,7 @@ class Exploring {
     planner_.describe(bases_, exploration_);
     suite.exploration = exploration_;
     if (options_.shards > 1) suite.shard = fmt::format("{}/{}", options_.shard, options_.shards);
-    for (size_t i = 0; i < bases_.size(); ++i)
-      add(suite, with_plan(bases_[i], {}, bases_[i].name), std::move(held_[i]));
+    for (size_t i = 0; i < bases_.size(); ++i) add(suite, with_plan(bases_[i], {}, bases_[i].name), held_[i].take());
     for (auto& [number, failure] : failed_) {
       auto& [scenario, run] = failure;
       add(suite, scenario, {std::move(run)});
@@ -224,7 +224,7 @@ class Exploring {
   SuiteObserver& observer_;
   Time began_;
   Planner planner_;
-  std::vector<std::vector<RunResult>> held_;                   // by base
+  std::vector<ResultSpool> held_;                              // by base
   std::map<uint64_t, std::pair<Scenario, RunResult>> failed_;  // by plan number, since cheap plans run first
   Exploration exploration_;
   size_t groups_ = 0;
