@@ -1,6 +1,8 @@
 // `wavetank explore`: fault plans that nobody wrote, and what they find.
 #include <fmt/format.h>
+#include <sys/resource.h>
 
+#include <algorithm>
 #include <cstdio>
 
 #include "cli/build.h"
@@ -85,6 +87,16 @@ std::string understand(const Request& request, ExploreOptions& options) {
   return read ? std::string() : "--budget: " + read.error().message;
 }
 
+/// A generated scenario of a built-in system needs a small fraction of this limit. A run that reaches it is in a
+/// livelock, and would otherwise use up the budget. Unlike wall time, CPU time does not depend on the machine's load.
+void limit_cpu_time_of_run() {
+  constexpr rlim_t kSeconds = 20;
+  rlimit limit{};
+  if (::getrlimit(RLIMIT_CPU, &limit) != 0) return;
+  limit.rlim_cur = std::min(limit.rlim_cur, kSeconds);
+  ::setrlimit(RLIMIT_CPU, &limit);
+}
+
 }  // namespace
 
 int explore_faults(const Request& asked) {
@@ -100,6 +112,7 @@ int explore_faults(const Request& asked) {
   ExploreOptions options;
   options.trials.stop = stop;
   options.run_group = [&](const std::vector<const scenarios::Scenario*>& group, uint64_t seed) {
+    if (!request.system.empty() && request.settings.empty() && program().search_space) limit_cpu_time_of_run();
     return scenarios::run_group(group, seed, run_options);
   };
   std::string complaint = understand(request, options);

@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <memory>
 
 #include "faults/selector.h"
 #include "scenarios/search/draws.h"
@@ -177,9 +178,10 @@ class FailoverDraws {
 
 void add_failover_motifs(const FailoverSetting& setting, Reach& reach) {
   if (setting.group.size() < 2) return;
+  const auto shared = std::make_shared<const FailoverSetting>(setting);
   const auto add = [&](int64_t one_in, FaultPlan (FailoverDraws::*draw)()) {
     reach.motifs.push_back(
-        {one_in, [setting, draw](const Reach& own) { return (FailoverDraws(setting, own).*draw)(); }});
+        {one_in, [shared, draw](const Reach& own) { return (FailoverDraws(*shared, own).*draw)(); }});
   };
   add(7, &FailoverDraws::troubled_election);
   add(6, &FailoverDraws::returning_leader);

@@ -337,6 +337,13 @@ FaultPlan continued(FaultPlan plan, Trigger state, const Reach& reach) {
   return plan;
 }
 
+const Reach& some_role(const Reach& reach) {
+  if (reach.by_role.empty()) return reach;
+  std::vector<const Reach*> weighted;
+  for (const Reach& role : reach.by_role) weighted.insert(weighted.end(), static_cast<size_t>(role.weight), &role);
+  return *any_of(weighted);
+}
+
 FaultPlan within_budget(FaultPlan plan, const Reach& reach) {
   if (reach.limit) reach.limit(plan, reach);
   if (reach.excluded_kinds.empty()) return plan;
@@ -354,19 +361,19 @@ FaultPlan within_budget(FaultPlan plan, const Reach& reach) {
 
 FaultPlan generate_plan(const Reach& reach, uint64_t seed) {
   FaultPlan plan;
-  with_chance(seed, [&] { plan = some_plan(reach); });
+  with_chance(seed, [&] { plan = some_plan(some_role(reach)); });
   return within_budget(std::move(plan), reach);
 }
 
 FaultPlan mutate_plan(const FaultPlan& plan, const Reach& reach, uint64_t seed) {
   FaultPlan changed;
-  with_chance(seed, [&] { changed = like(plan, reach); });
+  with_chance(seed, [&] { changed = like(plan, some_role(reach)); });
   return within_budget(std::move(changed), reach);
 }
 
 FaultPlan continue_plan(const FaultPlan& plan, const Trigger& state, const Reach& reach, uint64_t seed) {
   FaultPlan longer;
-  with_chance(seed, [&] { longer = continued(plan, state, reach); });
+  with_chance(seed, [&] { longer = continued(plan, state, some_role(reach)); });
   return within_budget(std::move(longer), reach);
 }
 

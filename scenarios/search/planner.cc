@@ -29,7 +29,7 @@ constexpr size_t kFaultsOfSmallPlan = 3;
 /// A generated job gets so many plans at a time, which share its fault-free run.
 constexpr uint64_t kPlansOfJob = 3;
 /// So many if a survey of the scenario has cost a further run.
-constexpr uint64_t kPlansAfterSurvey = 4;
+constexpr uint64_t kPlansAfterSurvey = 5;
 /// From one state.
 constexpr uint64_t kContinuations = 4;
 constexpr size_t kMostFaultsBeforeBranch = 7;
@@ -156,8 +156,10 @@ Planner::Source Planner::source_at(const Start& start, size_t base) const {
   if (!options_.faults) return source;
   source.plans = search_extension_of(*start.scenario) != nullptr ? kPlansOfJob : kPlansAfterSurvey;
   if (start.scenario->faults.faults.empty()) return source;
-  source.draw = std::bind_front(mutate_plan, start.scenario->faults);
-  source.plans = start.alone ? 1 : 2;
+  source.draw = [known = start.scenario->faults](const Reach& reach, uint64_t seed) {
+    return seed % 2 == 0 ? mutate_plan(known, reach, seed) : generate_plan(reach, seed);
+  };
+  source.plans = start.alone ? 1 : source.plans - 1;
   source.repeats = true;
   source.alone = start.alone;
   return source;
@@ -195,7 +197,9 @@ Planner::Source Planner::source_after(Forerunner& other, size_t base, Random& ra
   Reach reach = *source.reach;
   const std::vector<faults::Trigger> states =
       triggers_at(other.states, other.scenario->system.kind().vocabulary, reach);
-  coverage_[other.scenario->system.kind().name].aim(reach.events, other.events);
+  const Coverage& coverage = coverage_[other.scenario->system.kind().name];
+  coverage.aim(reach.events, other.events);
+  for (Reach& role : reach.by_role) coverage.aim(role.events, other.events);
   const faults::FaultPlan& past = other.scenario->faults;
   const size_t room = only_small_plans(*source.scenario) ? kFaultsOfSmallPlan - 1 : kMostFaultsBeforeBranch;
   const bool can_continue = !states.empty() && past.faults.size() <= room && !(reach.is_fixed && reach.is_fixed(past));

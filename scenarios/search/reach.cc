@@ -42,44 +42,59 @@ void add_nodes(const Roster& roster, Reach& reach) {
       for (const NodeId node : roster.nodes_of(role.name)) reach.nodes.push_back(roster.nodes[node].name);
     reach.roles.push_back(role.name + "-*");
   }
-  CHECK(!reach.targets.roles.empty(), "the system has only clients, so there is nothing to inject faults into");
   for (const TaskNames& names : roster.tasks)
     if (!names.empty()) reach.tasks.push_back(names.back());
 }
 
-/// The group is the role that has a leader, or else the largest one.
-FailoverSetting failover_setting(const Roster& roster, const Survey& survey) {
+bool is_under_test(const Role& role) { return !role.client && !role.observer && role.count > 0; }
+
+/// The roles that do the system's work come before those that store its data, and these before the other services.
+int64_t weight_of(const Role& role, const Survey& survey) {
+  const auto works = [&](const std::string& name) { return std::ranges::count(survey.working_roles, name) != 0; };
+  if (works(role.name)) return 6;
+  const bool stores = std::ranges::any_of(survey.disk_operations, [&](const Occurrences& operation) {
+    return operation.role == role.name && operation.late != 0;
+  });
+  return stores ? 3 : 1;
+}
+
+FailoverSetting failover_setting(const Roster& roster, const Role& subject) {
   FailoverSetting setting;
-  std::pair<bool, uint32_t> best;
-  for (const Role& role : roster.roles) {
+  setting.role = subject.name + "-*";
+  for (const NodeId node : roster.nodes_of(subject.name)) setting.group.push_back(roster.nodes[node].name);
+  for (const Role& role : roster.roles)
     if (role.client && !role.observer && role.count > 0 && setting.clients.empty()) setting.clients = role.name + "-*";
-    const std::pair rank(std::ranges::count(survey.leading_roles, role.name) != 0, role.count);
-    if (role.client || role.observer || rank <= best) continue;
-    best = rank;
-    setting.role = role.name + "-*";
-    setting.group.clear();
-    for (const NodeId node : roster.nodes_of(role.name)) setting.group.push_back(roster.nodes[node].name);
-  }
   return setting;
 }
 
-void set_targets(const Survey& survey, const FailoverSetting& failover, Reach& reach) {
+void set_targets(const Survey& survey, const Role& subject, Reach& reach) {
   Targets& targets = reach.targets;
-  const std::string any = "any 1 of " + failover.role;
-  targets.leader = survey.leading_roles.empty() ? any : "leader-of(" + failover.role + ")";
+  const std::string nodes = subject.name + "-*";
+  const std::string any = "any 1 of " + nodes;
+  targets.leader = std::ranges::count(survey.leading_roles, subject.name) == 0 ? any : "leader-of(" + nodes + ")";
   targets.busy = targets.leader;
-  for (const Occurrences& operation : survey.disk_operations) targets.disks.push_back(operation.detail + "-*");
+  for (const Occurrences& operation : survey.disk_operations) targets.disks.push_back(operation.role + "-*");
   if (targets.disks.empty()) targets.disks = targets.roles;
   targets.misread = targets.disks.front();
   targets.providers = targets.roles;
   targets.consumers = {targets.leader, any};
   targets.victims = {targets.leader, any};
+  targets.subjects = {nodes};
+  for (const Occurrences& sent : survey.messages)
+    if (sent.role == subject.name && std::ranges::count(reach.roles, sent.detail + "-*") != 0)
+      targets.peers.push_back(sent.detail + "-*");
+  if (targets.peers.empty()) targets.peers = targets.roles;
 }
 
+/// Summed over all roles.
 Occurrences occurrences_of(const std::vector<Occurrences>& all, std::string_view name, std::string_view detail) {
-  const auto found =
-      std::ranges::find_if(all, [&](const Occurrences& one) { return one.name == name && one.detail == detail; });
-  return found != all.end() ? *found : Occurrences{std::string(name), std::string(detail)};
+  Occurrences sum{std::string(name), "", std::string(detail)};
+  for (const Occurrences& one : all) {
+    if (one.name != name || (!detail.empty() && one.detail != detail)) continue;
+    sum.count += one.count;
+    sum.late += one.late;
+  }
+  return sum;
 }
 
 uint32_t most_occurrences(const Occurrences& seen) { return seen.count + (seen.late == 0 ? kExtraOccurrences : 0); }
@@ -102,15 +117,13 @@ void add_events(const Vocabulary& vocabulary, const Roster& roster, const Survey
 void add_effects(const Vocabulary& vocabulary, const Survey& survey, FailoverSetting& failover, Reach& reach) {
   for (const MessageName& type : vocabulary.messages()) {
     if (type.internal) continue;
-    Occurrences seen{std::string(type.name), ""};
-    for (const Occurrences& sent : survey.messages) {
-      if (sent.name != type.name) continue;
-      seen.count += sent.count;
-      seen.late += sent.late;
-      if (sent.late != 0 && sent.detail + "-*" == failover.role)
-        failover.steady_messages.push_back(
-            {.kind = faults::Trigger::Kind::kEvent, .message = sent.name, .by = failover.role, .nth = sent.count});
-    }
+    const Occurrences seen = occurrences_of(survey.messages, type.name, "");
+    uint32_t steady = 0;
+    for (const Occurrences& sent : survey.messages)
+      if (sent.name == type.name && sent.late != 0 && sent.role + "-*" == failover.role) steady += sent.count;
+    if (steady != 0)
+      failover.steady_messages.push_back(
+          {.kind = faults::Trigger::Kind::kEvent, .message = seen.name, .by = failover.role, .nth = steady});
     reach.messages.push_back(seen.name);
     reach.effect_counts[seen.name] = most_occurrences(seen);
     if (seen.late == 0 && seen.count != 0)
@@ -121,6 +134,38 @@ void add_effects(const Vocabulary& vocabulary, const Survey& survey, FailoverSet
     reach.disk_operations.push_back(seen.name);
     uint32_t& most = reach.effect_counts[seen.name];
     most = std::max(most, most_occurrences(seen));
+  }
+}
+
+/// What the subject does, and the messages that it receives.
+void add_steps(const Survey& survey, const Role& subject, Reach& reach) {
+  const auto add = [&](const Occurrences& seen, faults::Trigger step) {
+    step.kind = faults::Trigger::Kind::kEvent;
+    step.by = seen.role + "-*";
+    step.nth = seen.count;
+    (seen.late != 0 ? reach.steady_steps : reach.startup_steps).push_back(std::move(step));
+  };
+  const auto may_fail = [&](const std::string& role) { return std::ranges::count(reach.roles, role + "-*") != 0; };
+  for (const Occurrences& seen : survey.events)
+    if (seen.role == subject.name && std::ranges::count(reach.events, seen.name, &EventPlace::event) != 0)
+      add(seen, {.event = seen.name, .phase = seen.detail});
+  for (const Occurrences& seen : survey.messages)
+    if ((seen.role == subject.name || seen.detail == subject.name) && may_fail(seen.role) && may_fail(seen.detail))
+      add(seen, {.message = seen.name, .to = seen.detail + "-*"});
+  for (const Occurrences& seen : survey.disk_operations)
+    if (seen.role == subject.name) add(seen, {.disk = seen.name});
+}
+
+/// Gives the subject more than half of the draws of a node or a role, and favours its events and messages.
+void favour_subject(const FailoverSetting& subject, Reach& reach) {
+  constexpr size_t kFurtherEntries = 2;
+  for (const size_t others = reach.nodes.size(); reach.nodes.size() < 2 * others;)
+    reach.nodes.insert(reach.nodes.end(), subject.group.begin(), subject.group.end());
+  reach.targets.roles.insert(reach.targets.roles.end(), reach.targets.roles.size(), subject.role);
+  for (const faults::Trigger& step : reach.steady_steps) {
+    if (!step.event.empty())
+      reach.events.insert(reach.events.end(), kFurtherEntries, {step.event, step.phase, step.nth});
+    if (!step.message.empty()) reach.messages.insert(reach.messages.end(), kFurtherEntries, step.message);
   }
 }
 
@@ -146,6 +191,25 @@ void add_child_motifs(const Roster& roster, Reach& reach) {
           {6, [parents = role.name + "-*"](const Reach& own) { return some_child_deaths(parents, own); }});
 }
 
+Reach reach_of_role(const Scenario& scenario, const Roster& roster, const Survey& survey, const Role& subject) {
+  const SearchHints hints = scenario.system->hints();
+  Reach reach;
+  reach.weight = weight_of(subject, survey);
+  set_durations(hints, survey, reach);
+  reach.spare = hints.expendable;
+  reach.excluded_kinds = hints.excluded_faults;
+  add_nodes(roster, reach);
+  FailoverSetting failover = failover_setting(roster, subject);
+  set_targets(survey, subject, reach);
+  add_events(scenario.system.kind().vocabulary, roster, survey, failover, reach);
+  add_effects(scenario.system.kind().vocabulary, survey, failover, reach);
+  add_steps(survey, subject, reach);
+  if (reach.targets.roles.size() > 1) favour_subject(failover, reach);
+  add_child_motifs(roster, reach);
+  add_failover_motifs(failover, reach);
+  return reach;
+}
+
 }  // namespace
 
 const SearchExtension* search_extension_of(const Scenario& scenario) {
@@ -154,20 +218,14 @@ const SearchExtension* search_extension_of(const Scenario& scenario) {
 
 Reach reach_of(const Scenario& scenario) {
   if (const SearchExtension* const extension = search_extension_of(scenario)) return extension->reach(scenario);
-  const SearchHints hints = scenario.system->hints();
   const Roster roster = roster_of(scenario);
   const Survey survey = survey_of(scenario);
-  Reach reach;
-  set_durations(hints, survey, reach);
-  reach.spare = hints.expendable;
-  reach.excluded_kinds = hints.excluded_faults;
-  add_nodes(roster, reach);
-  FailoverSetting failover = failover_setting(roster, survey);
-  set_targets(survey, failover, reach);
-  add_events(scenario.system.kind().vocabulary, roster, survey, failover, reach);
-  add_effects(scenario.system.kind().vocabulary, survey, failover, reach);
-  add_child_motifs(roster, reach);
-  add_failover_motifs(failover, reach);
+  std::vector<Reach> by_role;
+  for (const Role& role : roster.roles)
+    if (is_under_test(role)) by_role.push_back(reach_of_role(scenario, roster, survey, role));
+  CHECK(!by_role.empty(), "the system has only clients, so there is nothing to inject faults into");
+  Reach reach = *std::ranges::max_element(by_role, {}, &Reach::weight);
+  if (by_role.size() > 1) reach.by_role = std::move(by_role);
   return reach;
 }
 

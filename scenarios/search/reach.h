@@ -29,6 +29,8 @@ struct Targets {
   std::vector<std::string> consumers;  ///< nodes that need them
   std::vector<std::string> victims;    ///< single nodes that crash during an outage
   std::vector<std::string> roles;      ///< roles of which recurring faults pick one node
+  std::vector<std::string> subjects;   ///< roles that the patterns of role_motifs.h disrupt
+  std::vector<std::string> peers;      ///< roles that exchange messages with the subjects
   /// For a node whose files are read by others: the nodes that must restart to notice damage.
   std::map<std::string, std::string> readers;
 };
@@ -59,6 +61,9 @@ struct Reach {
   uint32_t most_effects = 1;  ///< about how often a role sends a message of one type, or does one thing to its disk
   /// The same by message type and disk operation, where a fault-free run has counted them.
   std::map<std::string, uint32_t> effect_counts;
+  /// Events, messages and disk operations of the subjects. `nth` is their number in a fault-free run.
+  std::vector<faults::Trigger> steady_steps;
+  std::vector<faults::Trigger> startup_steps;  ///< likewise, but only at the start, and so again in a recovery
   Targets targets;
   std::vector<std::string> excluded_kinds;  ///< of faults
   std::vector<Motif> motifs;
@@ -66,6 +71,9 @@ struct Reach {
   std::function<bool(const faults::FaultPlan&)> is_fixed;
   /// Optional: weakens a plan until the system promises to survive it.
   std::function<void(faults::FaultPlan&, const Reach&)> limit;
+  /// For a system with several roles: the same ranges aimed at each role. A new plan is drawn from one of them.
+  std::vector<Reach> by_role;
+  int64_t weight = 1;  ///< among those
 };
 
 /// From the system's SearchExtension, or else from its hints and a fault-free run in a child process. `scenario`'s

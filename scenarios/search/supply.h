@@ -13,7 +13,7 @@
 
 namespace wavetank::scenarios::search {
 
-/// A valid scenario. If it has faults, the first plan repeats them and the others mutate them.
+/// A valid scenario. If it has faults, the first plan repeats them and the others mutate or replace them.
 struct Start {
   std::shared_ptr<const Scenario> scenario;
   std::shared_ptr<const Reach> reach;

@@ -2,7 +2,9 @@
 #include "scenarios/search/survey.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
+#include <tuple>
 
 #include "faults/disk_match.h"
 #include "scenarios/run/simulation.h"
@@ -12,75 +14,87 @@
 namespace wavetank::scenarios::search {
 namespace {
 
-/// The times at which each thing happened, by name and detail.
-using TimesByName = std::map<std::pair<std::string, std::string>, std::vector<Time>>;
+/// The times at which each thing happened, by its type, its node, and its phase or receiver.
+using TimesById = std::map<std::tuple<uint64_t, NodeId, uint32_t>, std::vector<Time>>;
+/// The name, role and detail of Occurrences. Without a name, they are not counted.
+using Label = std::array<std::string_view, 3>;
 
 class Surveyor final : public Observer {
  public:
-  Surveyor(const Vocabulary& vocabulary, const Roster& roster) : vocabulary_(vocabulary), roster_(roster) {}
-
   void observe(const Event& /*event*/) override {}
   void about_to(const Effect& effect) override {
-    if (effect.message == 0) {
-      if (!roster_.role_of(effect.node).client)
-        disk_operations[{std::string(faults::name_of(effect.operation)), roster_.nodes[effect.node].role}].push_back(
-            effect.at);
-    } else if (const MessageName* const type = vocabulary_.find_message(effect.message)) {
-      messages[{std::string(type->name), roster_.nodes.at(effect.node).role}].push_back(effect.at);
-    }
+    if (effect.message == 0)
+      disk_operations[{static_cast<uint64_t>(effect.operation), effect.node, 0}].push_back(effect.at);
+    else
+      messages[{effect.message, effect.node, effect.receiver}].push_back(effect.at);
   }
 
-  TimesByName messages;
-  TimesByName disk_operations;
-
- private:
-  const Vocabulary& vocabulary_;
-  const Roster& roster_;
+  TimesById messages;
+  TimesById disk_operations;
 };
 
-std::vector<Occurrences> count_before(const TimesByName& all, Time end) {
+std::vector<Occurrences> count_before(const TimesById& all, Time end,
+                                      const std::function<Label(uint64_t, NodeId, uint32_t)>& label_of) {
   const Time middle = Time{} + (end - Time{}) / 2;
-  std::vector<Occurrences> counted;
-  for (const auto& [name, times] : all) {
+  std::map<Label, std::pair<uint32_t, uint32_t>> counts;
+  for (const auto& [id, times] : all) {
+    const Label label = std::apply(label_of, id);
     const auto last = std::ranges::lower_bound(times, end);
-    const auto late = std::ranges::lower_bound(times, middle);
-    if (last != times.begin())
-      counted.push_back(
-          {name.first, name.second, static_cast<uint32_t>(last - times.begin()), static_cast<uint32_t>(last - late)});
+    if (label[0].empty() || last == times.begin()) continue;
+    counts[label].first += static_cast<uint32_t>(last - times.begin());
+    counts[label].second += static_cast<uint32_t>(last - std::ranges::lower_bound(times, middle));
   }
+  std::vector<Occurrences> counted;
+  for (const auto& [label, count] : counts)
+    counted.push_back({std::string(label[0]), std::string(label[1]), std::string(label[2]), count.first, count.second});
   return counted;
+}
+
+void classify_roles(const faults::History& milestones, const Roster& roster, Survey& survey) {
+  for (size_t i = 0; i < milestones.size(); ++i) {
+    const Milestone step = faults::milestone_of(milestones[i]);
+    if (milestones[i].node >= roster.nodes.size()) continue;
+    const auto add_to = [&role = roster.nodes[milestones[i].node].role](std::vector<std::string>& roles) {
+      if (std::ranges::count(roles, role) == 0) roles.push_back(role);
+    };
+    if (step.kind == Milestone::kLeads) add_to(survey.leading_roles);
+    if (step.kind != Milestone::kElecting && !step.supporting) add_to(survey.working_roles);
+  }
 }
 
 Survey run_survey(const Scenario& scenario) {
   const Vocabulary& vocabulary = scenario.system.kind().vocabulary;
   Simulation simulation(scenario, 1, {.faults = false});
   const Roster& roster = simulation.roster();
-  Surveyor surveyor(vocabulary, roster);
+  Surveyor surveyor;
   simulation.cluster().watch_effects(&surveyor);
   simulation.run();
   const faults::History& history = simulation.history();
-  TimesByName events;
-  for (size_t i = 0; i < history.size(); ++i) {
-    const Event& event = history[i];
-    if (simulation.scenario().in_warm_up(event.at)) continue;
-    const EventType& type = vocabulary.type_of(event);
-    events[{std::string(type.name), std::string(type.phases.empty() ? "" : type.phases.at(event.phase))}].push_back(
-        event.at);
-  }
+  TimesById events;
+  for (size_t i = 0; i < history.size(); ++i)
+    if (const Event& event = history[i]; !simulation.scenario().in_warm_up(event.at))
+      events[{vocabulary.index_of(event), event.node, event.phase}].push_back(event.at);
+
+  const auto role_of = [&](NodeId node) {
+    return node < roster.nodes.size() ? std::string_view(roster.nodes[node].role) : std::string_view();
+  };
   const Time end = simulation.healed_at();
-  Survey survey{end - Time{},
-                count_before(events, end),
-                count_before(surveyor.messages, end),
-                count_before(surveyor.disk_operations, end),
-                {},
-                simulation.driver().gave_up()};
-  const faults::History& milestones = history.milestones();
-  for (size_t i = 0; i < milestones.size(); ++i) {
-    const Event& step = milestones[i];
-    if (step.kind != Milestone::kLeads) continue;
-    const std::string& role = roster.nodes.at(step.node).role;
-    if (std::ranges::count(survey.leading_roles, role) == 0) survey.leading_roles.push_back(role);
-  }
+  Survey survey;
+  survey.load = end - Time{};
+  survey.stalled = simulation.driver().gave_up();
+  survey.events = count_before(events, end, [&](uint64_t index, NodeId node, uint32_t phase) {
+    const EventType& type = vocabulary.events()[index];
+    return Label{type.name, role_of(node), type.phases.empty() ? "" : type.phases.at(phase)};
+  });
+  survey.messages = count_before(surveyor.messages, end, [&](uint64_t id, NodeId node, NodeId receiver) {
+    const MessageName* const type = vocabulary.find_message(static_cast<MessageType>(id));
+    return type == nullptr || type->internal ? Label{} : Label{type->name, role_of(node), role_of(receiver)};
+  });
+  survey.disk_operations = count_before(surveyor.disk_operations, end, [&](uint64_t kind, NodeId node, uint32_t) {
+    if (roster.role_of(node).client) return Label{};
+    return Label{faults::name_of(static_cast<DiskRequest::Kind>(kind)), role_of(node), ""};
+  });
+  classify_roles(history.milestones(), roster, survey);
   return survey;
 }
 

@@ -50,8 +50,15 @@ class ExploreSystems(unittest.TestCase):
 
     def test_all_searches_every_system(self):
         systems = re.search(r"\{(.*)\}", self.wavetank("init --system unknown", code=2))[1].split(",")
-        results = self.results(f"explore --system all --runs {4 * len(systems)}")
+        results = self.results(f"explore --system all --runs {5 * len(systems)}")
         self.assertEqual({run["system"] for run in results["runs"]}, set(systems))
+
+    def test_crashes_aim_at_the_system_more_than_at_its_services(self):
+        runs = self.results("explore --system spark --runs 96")["runs"]
+        roles = [fault["what"].partition("-")[0] for run in runs for fault in run["ledger"]
+                 if fault["kind"] in ("kill", "power_off") and fault["touched"]]
+        self.assertGreater(roles.count("worker") + roles.count("coordinator"), len(roles) / 2)
+        self.assertLessEqual({"broker", "store"}, set(roles))
 
     def test_results_do_not_depend_on_the_number_of_jobs(self):
         one, three = (self.results(f"explore --system celery --runs 60 -j {jobs}")["runs"] for jobs in (1, 3))

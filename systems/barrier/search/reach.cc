@@ -126,6 +126,8 @@ scenarios::search::Targets barrier_targets(const Roster& roster) {
                                      .consumers = {busy, "worker-*", leader},
                                      .victims = {busy, busy, leader, "any 1 of broker-*"},
                                      .roles = {"coordinator-*", "worker-*", "broker-*", "broker-*", "store-*"},
+                                     .subjects = {"worker-*", "worker-*", "worker-*", "coordinator-*", "broker-*"},
+                                     .peers = {"worker-*", "worker-*", "coordinator-*", "broker-*", "store-*"},
                                      .readers = {}};
   for (const NodeId store : roster.nodes_of("store")) targets.readers[roster.nodes[store].name] = "worker-*";
   for (const char* role : {"database", "service", "controller"}) {

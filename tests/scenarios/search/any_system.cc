@@ -9,6 +9,8 @@
 #include "scenarios/search/failover_motifs.h"
 #include "scenarios/search/generator.h"
 #include "scenarios/search/reductions.h"
+#include "scenarios/search/result_spool.h"
+#include "scenarios/search/role_motifs.h"
 #include "scenarios/search/shrink.h"
 #include "scenarios/search/survey.h"
 #include "scenarios/search/sweep.h"
@@ -78,6 +80,33 @@ TEST(SearchAnySystem, plans_use_every_allowed_kind_and_no_other) {
                                                           kind.name == "rolling_deploy" ||
                                                           std::ranges::count(excluded, kind.name) != 0)
         << kind.name;
+}
+
+TEST(SearchAnySystem, every_pattern_gives_valid_plans) {
+  const Scenario base = counting("");
+  Reach reach = reach_of(base);
+  aim_at_roles(reach);
+  for (const Motif& motif : std::vector(reach.motifs)) {
+    reach.motifs = {{1, motif.draw, true}};
+    uint64_t valid = 0;
+    for (uint64_t seed = 0; seed < 20; ++seed)
+      valid += read_back(with_plan(base, generate_plan(reach, seed), "plan")).scenario ? 1 : 0;
+    EXPECT_GE(valid, 14u) << write_scenario(with_plan(base, generate_plan(reach, 0), "plan"));
+  }
+}
+
+TEST(SearchAnySystem, a_spool_returns_results_of_any_size_in_order) {
+  const std::vector<size_t> sizes = {10, 3'000'000, 3'000'001, 5'000'000, 0};
+  ResultSpool spool;
+  for (const size_t size : sizes) {
+    RunResult result;
+    result.trouble.assign(size, 'x');
+    spool.add(result);
+  }
+  std::vector<size_t> taken;
+  for (const RunResult& result : spool.take()) taken.push_back(result.trouble.size());
+  EXPECT_EQ(taken, sizes);
+  EXPECT_TRUE(spool.take().empty());
 }
 
 TEST(SearchAnySystem, a_correct_system_survives_exploring) {
