@@ -13,6 +13,10 @@ namespace {
 using engine::Record;
 using oracle::RowArrival;
 
+/// The record or aggregate result of which a row is a stateless function: its stage and its number.
+using Origin = std::pair<uint32_t, uint32_t>;
+constexpr Origin kSeveralOrigins{UINT32_MAX, 0};
+
 uint32_t add_row(RowStage& stage, const Record& row, uint32_t ways, bool behind) {
   const uint32_t number = stage.set.add(row);
   if (number == stage.ways.size()) {
@@ -46,7 +50,7 @@ std::vector<RowArrival> history_of(const BoltTrace& trace) {
 class Deriver {
  public:
   Deriver(const engine::JobSpec& job, const Topology& topology, const TupleLog& log, const EndOfInput& end)
-      : job_(job), topology_(topology), log_(log), end_(end) {
+      : job_(job), topology_(topology), log_(log), end_(end), origins_(2 * job.vertices.size()) {
     out_.stages.reserve(2 * job.vertices.size());
     for (const engine::VertexSpec& vertex : job.vertices) out_.stages.push_back({RowSet(vertex.schema.width())});
   }
@@ -68,6 +72,18 @@ class Deriver {
 
  private:
   const RowStage& input_of(uint32_t vertex) const { return out_.stages[out_.stages[vertex].inputs.front().stage]; }
+
+  Origin origin_of(uint32_t stage, uint32_t row) const {
+    return origins_[stage].empty() ? Origin{stage, row} : origins_[stage][row];
+  }
+
+  /// Returns whether the row has no other origin so far.
+  bool note_origin(size_t stage, uint32_t row, Origin origin) {
+    std::vector<Origin>& origins = origins_[stage];
+    if (row == origins.size()) origins.push_back(origin);
+    if (origins[row] != origin) origins[row] = kSeveralOrigins;
+    return origins[row] != kSeveralOrigins;
+  }
 
   void read(uint32_t vertex, std::span<const oracle::InputPartition> input) {
     const Component& spout = topology_.components[vertex];
@@ -96,6 +112,7 @@ class Deriver {
       for (uint32_t row = 0; row < from.set.size(); ++row) {
         const uint32_t to = add_row(all, from.set.rows()[row], 0, from.behind[row]);
         all.ways[to] += from.ways[row];
+        note_origin(out_.stages.size(), to, origin_of(input, row));
         all.inputs.back().links.push_back({row, to});
       }
     }
@@ -118,7 +135,12 @@ class Deriver {
     for (size_t i = 0; i < results.size(); ++i) {
       const auto row = static_cast<uint32_t>(results[i].fingerprint);
       results[i].fingerprint = from.set.rows()[row].fingerprint;
-      stage.inputs.front().links.push_back({row, add_row(stage, results[i], from.ways[row], from.behind[row])});
+      const uint32_t to = add_row(stage, results[i], 0, from.behind[row]);
+      stage.inputs.front().links.push_back({row, to});
+      // Equal rows of one origin all occur. Of several origins, a rollback or a replay may have left only one.
+      const bool together = note_origin(vertex, to, origin_of(stage.inputs.front().stage, row));
+      uint32_t& ways = stage.ways[to];
+      ways = together || ways == 0 ? ways + from.ways[row] : std::min(ways, from.ways[row]);
     }
   }
 
@@ -229,6 +251,7 @@ class Deriver {
   const TupleLog& log_;
   const EndOfInput& end_;
   Derivation out_;
+  std::vector<std::vector<Origin>> origins_;                  // by stage and row; empty for spouts and aggregates
   std::vector<std::pair<int64_t, uint32_t>> by_end_;          // the results of one key, ascending
   std::vector<std::pair<uint32_t, uint32_t>> earlier_links_;  // of the earlier traces of one window, ascending
   std::vector<uint32_t> first_inputs_;                        // of one running aggregate, by result
