@@ -31,6 +31,10 @@ class Driver final : public Actor {
     env_->spend(application_.costs.per_message);
     if (message.type == type_of<DriverAlive>) return hear(from.node, head_of<DriverAlive>(message));
     if (!query_) return;
+    if (message.type == type_of<KillDriver>) {
+      if (head_of<KillDriver>(message).run == query_->run()) fail(QueryFailure::kFenced);
+      return;
+    }
     query_->receive(from, std::move(message));
     poll();
   }

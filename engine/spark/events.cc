@@ -135,7 +135,7 @@ std::vector<EventType> event_types() {
 std::vector<MessageName> message_types() {
   std::vector<MessageName> names =
       message_names<LaunchExecutor, RegisterExecutor, StopExecutor, ExecutorRemoved, LaunchTask, TaskStatus,
-                    FetchBlocks, FetchedBlocks, FileRequest, FileReply>();
+                    FetchBlocks, FetchedBlocks, FileRequest, FileReply, KillDriver>();
   for (const std::string_view name : {WorkerIdle::kName, DriverAlive::kName, Heartbeat::kName, Chunk::kName})
     names.push_back({.name = name, .frequent = true});
   return names;

@@ -73,6 +73,7 @@ class Executor final : public Actor {
 
   void launch(NodeId driver, const LaunchExecutor& request) {
     if (request.executor == id_ && mode_ == Mode::kRunning) return enroll();
+    if (request.executor.run < id_.run) return env_->send({driver}, make_message(KillDriver{request.executor.run}));
     if (request.executor <= id_) return;
     stop_actors();
     id_ = request.executor;

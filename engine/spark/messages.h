@@ -25,6 +25,11 @@ struct LaunchExecutor {
   uint32_t driver_incarnation = 0;
   bool started = false;  ///< its process is as old as the simulation, and needs no start-up time
 };
+/// From a worker that has served a later run. It stands for the master, which kills a driver that it has replaced.
+struct KillDriver {
+  static constexpr std::string_view kName = "driver.kill";
+  uint32_t run = 0;
+};
 /// From a worker without an executor, to all coordinators.
 struct WorkerIdle {
   static constexpr std::string_view kName = "worker.idle";
@@ -170,6 +175,7 @@ struct FileReply {
 
 BOOST_DESCRIBE_STRUCT(ExecutorId, (), (run, number))
 BOOST_DESCRIBE_STRUCT(LaunchExecutor, (), (executor, driver_incarnation, started))
+BOOST_DESCRIBE_STRUCT(KillDriver, (), (run))
 BOOST_DESCRIBE_STRUCT(WorkerIdle, (), (incarnation, exited))
 BOOST_DESCRIBE_STRUCT(DriverAlive, (), (run, incarnation))
 BOOST_DESCRIBE_STRUCT(RegisterExecutor, (), (executor, incarnation))
