@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "wavetank/check.h"
@@ -14,9 +15,14 @@ namespace {
 /// A quorum queue dates a delivery by its command, and reports it when that is committed.
 constexpr Duration kCommitAllowance = 5_s;
 
-bool absent_after(std::span<const NodeInterval> absences, NodeId node, Time time) {
-  return std::ranges::any_of(absences,
-                             [&](const NodeInterval& each) { return each.node == node && each.span.began >= time; });
+/// A crash during a partition is part of an absence that began earlier.
+bool absent_after(std::span<const NodeInterval> absences, const FaultLog& faults, NodeId node, Time time) {
+  constexpr std::array<std::string_view, 4> kCrashes = {"kill", "power_off", "replace", "stop"};
+  const bool crashed =
+      std::ranges::any_of(kCrashes, [&](std::string_view kind) { return faults.began(kind, node, time); });
+  return std::ranges::any_of(absences, [&](const NodeInterval& each) {
+    return each.node == node && (crashed ? each.span.ended : each.span.began) >= time;
+  });
 }
 
 }  // namespace
@@ -263,10 +269,10 @@ Cause Audit::cause_of_loss(const TaskRecord& task, std::span<const NodeInterval>
   for (uint32_t index = task.latest; index != kNone; index = copies_[index].previous) {
     const Copy& copy = copies_[index];
     if (copy.loss != Cause::kUnexplained) return copy.loss;
-    if (!celery.acks_late && copy.running && absent_after(absences, copy.started_at, copy.started))
+    if (!celery.acks_late && copy.running && absent_after(absences, faults_, copy.started_at, copy.started))
       return Cause::kWorkerDiedAfterAck;
     if (copy.state == State::kSent && !celery.awaits_confirms() && faults_.can_disconnect(node_of(copy.publisher)) &&
-        (broken_.contains(copy.publisher) || absent_after(absences, node_of(copy.publisher), copy.sent)))
+        (broken_.contains(copy.publisher) || absent_after(absences, faults_, node_of(copy.publisher), copy.sent)))
       return Cause::kPublishLost;
   }
   return Cause::kUnexplained;
