@@ -134,7 +134,7 @@ class CeleryInstance final : public Instance {
     Status status =
         Status::waiting(length_ != 0 ? fmt::format("the queue still holds {} messages", length_)
                                      : run_.roster().nodes[*busy].name + " is busy or cannot reach the queue");
-    status.advanced = now < std::max(healed_, audit_.last_progress()) + standstill_;
+    status.advanced = shrank() || now < std::max(healed_, audit_.last_progress()) + standstill_;
     return status;
   }
 
@@ -239,6 +239,15 @@ class CeleryInstance final : public Instance {
       add({"", "celery.heartbeat", "Heartbeats took too long. Raise celery.heartbeat."});
   }
 
+  /// Whether the queue is shorter than at any call since the last progress. Working off the copies of tasks that were
+  /// published many times finishes no new task.
+  bool shrank() {
+    if (std::exchange(shortest_since_, audit_.last_progress()) != audit_.last_progress()) shortest_ = length_;
+    if (length_ >= shortest_) return false;
+    shortest_ = length_;
+    return true;
+  }
+
   void note_exit(const Event& event) {
     ++exits_;
     last_exit_ = static_cast<Exit>(event.values[0]);
@@ -295,6 +304,8 @@ class CeleryInstance final : public Instance {
   Time visibility_timeout_;
   int64_t length_ = 0;
   int64_t longest_ = 0;
+  int64_t shortest_ = 0;
+  Time shortest_since_;
   std::vector<Details::Point> ready_{{}};
   std::vector<Details::Point> unacknowledged_{{}};
 };
