@@ -7,6 +7,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "engine/celery/protocol.h"
@@ -100,8 +101,7 @@ class CeleryInstance final : public Instance {
     if (event.kind == kQueueBlocked || event.kind == kQueueUnblocked) blocked_ = event.kind == kQueueBlocked;
     if (event.kind == kConnectionClosed && static_cast<Reason>(event.values[1]) == Reason::kConsumerTimeout)
       consumer_timeout_ = event.at;
-    if (event.kind == kMessageRequeued && static_cast<Reason>(event.values[4]) == Reason::kVisibilityTimeout)
-      visibility_timeout_ = event.at;
+    note_expiry(event);
     if (event.kind == kQueueInspected && event.values[1] != 0) activity_ = token_;
     if (event.kind == kQueueInspected) saw_empty_[event.node] = static_cast<uint32_t>(event.values[0]);
     if (event.kind != kQueueLength) return;
@@ -248,6 +248,15 @@ class CeleryInstance final : public Instance {
     return true;
   }
 
+  /// A worker still runs a delivery whose visibility timeout has expired, possibly much later.
+  void note_expiry(const Event& event) {
+    const std::pair delivery(event.values[1], event.values[3]);
+    const bool expires =
+        event.kind == kMessageRequeued && static_cast<Reason>(event.values[4]) == Reason::kVisibilityTimeout;
+    if (expires) expired_.insert(delivery);
+    if (expires || (event.kind == kTaskStarted && expired_.erase(delivery) != 0)) visibility_timeout_ = event.at;
+  }
+
   void note_exit(const Event& event) {
     ++exits_;
     last_exit_ = static_cast<Exit>(event.values[0]);
@@ -301,7 +310,8 @@ class CeleryInstance final : public Instance {
   bool blocked_ = false;
   Time healed_ = Time::never();
   Time consumer_timeout_;
-  Time visibility_timeout_;
+  Time visibility_timeout_;                        // when a delivery last expired, or an expired one started
+  std::set<std::pair<int64_t, int64_t>> expired_;  // message and number of the delivery
   int64_t length_ = 0;
   int64_t longest_ = 0;
   int64_t shortest_ = 0;
