@@ -134,6 +134,7 @@ class CeleryInstance final : public Instance {
     Status status =
         Status::waiting(length_ != 0 ? fmt::format("the queue still holds {} messages", length_)
                                      : run_.roster().nodes[*busy].name + " is busy or cannot reach the queue");
+    obstacle_ = find_obstacle();
     status.advanced = shrank() || now < std::max(healed_, audit_.last_progress()) + standstill_;
     return status;
   }
@@ -165,20 +166,10 @@ class CeleryInstance final : public Instance {
   std::optional<wavetank::Cause> explain(const Finding& violation) const override {
     if (violation.invariant != "convergence") return failures_.explain(violation);
     if (all_workers_exited()) return explain_exit(last_exit_, length_);
-    const Time since = std::max(healed_, audit_.last_progress());
-    Explanation why;
-    if (consumer_timeout_ > since)
-      why = celery::explain(Cause::kConsumerTimeout, config_.celery);
-    else if (visibility_timeout_ > since + standstill_ / 2)
-      why = celery::explain(Cause::kVisibilityTimeout, config_.celery);
-    else if (blocked_ && length_ * 10 > int64_t{config_.celery.broker.high_watermark} * 9)
-      why = {"flow control blocks the workers' retries", "celery.broker.high_watermark",
-             "Raise celery.broker.high_watermark: a task that waits to publish its retry cannot shorten the queue."};
-    else
-      return {};
-    return wavetank::Cause{.setting = std::string(why.setting),
-                           .advice = std::string(why.advice),
-                           .symptom = fmt::format("the queue still holds {} messages: {}", length_, why.text)};
+    if (obstacle_.setting.empty()) return {};
+    return wavetank::Cause{.setting = std::string(obstacle_.setting),
+                           .advice = std::string(obstacle_.advice),
+                           .symptom = fmt::format("the queue still holds {} messages: {}", length_, obstacle_.text)};
   }
 
   std::string event_text(const Event& event) const override {
@@ -224,6 +215,17 @@ class CeleryInstance final : public Instance {
   }
 
  private:
+  /// The setting that has kept the queue from draining since the last progress, if any.
+  Explanation find_obstacle() const {
+    const Time since = std::max(healed_, audit_.last_progress());
+    if (consumer_timeout_ > since) return celery::explain(Cause::kConsumerTimeout, config_.celery);
+    if (visibility_timeout_ > since + standstill_ / 2)
+      return celery::explain(Cause::kVisibilityTimeout, config_.celery);
+    if (!blocked_ || length_ * 10 <= int64_t{config_.celery.broker.high_watermark} * 9) return {};
+    return {"flow control blocks the workers' retries", "celery.broker.high_watermark",
+            "Raise celery.broker.high_watermark: a task that waits to publish its retry cannot shorten the queue."};
+  }
+
   void note_failure(const Event& event) {
     const auto add = [&](const Explanation& why) {
       failures_.add(event.at, {event_text(event), {std::string(why.setting), std::string(why.advice)}});
@@ -309,6 +311,7 @@ class CeleryInstance final : public Instance {
   bool drained_ = false;
   bool blocked_ = false;
   Time healed_ = Time::never();
+  Explanation obstacle_;  // at the last poll: the run continues briefly after its deadline
   Time consumer_timeout_;
   Time visibility_timeout_;                        // when a delivery last expired, or an expired one started
   std::set<std::pair<int64_t, int64_t>> expired_;  // message and number of the delivery
