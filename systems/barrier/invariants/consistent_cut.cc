@@ -308,9 +308,11 @@ class ConsistentCut final : public Invariant {
         const std::optional<uint64_t> sum = sum_between(partition, position.base, position.offset);
         known = sum.has_value();
         named += sum.value_or(0);
+        // A reset to the end also skips the seal of a bounded partition, which the final position excludes.
         if (const auto skips = skips_.find({book.attempt, partition}); skips != skips_.end())
           for (const auto& [from, to] : skips->second)
-            if (to <= position.offset) named -= sum_between(partition, from, to).value_or(0);
+            if (from < position.offset)
+              named -= sum_between(partition, from, std::min(to, position.offset)).value_or(0);
       }
       if (!known || book.received == named) return;
       const auto [word, which] = difference(book.received, named);
