@@ -157,7 +157,7 @@ Result<void> StateRestore::apply_redistributed(const Targets& targets, KeyGroupR
     if (Result<void> restored = targets.chain.restore(operators, range); !restored) return restored;
   }
   if (external_states.empty()) return {};
-  // A table has one partition, and so one task.
+  // A table has one partition, so only one task reads it.
   if (targets.table != nullptr) return targets.table->restore(external_states.front());
   return targets.calls->restore_merged(external_states);
 }

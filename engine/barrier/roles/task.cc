@@ -68,7 +68,8 @@ Task::Task(DeployTask deployment, const EngineConfig& config, const Layout& layo
     source_.emplace(deployment_.source_topic, deployment_.source_partitions, settings,
                     kafka::consumer_requests(config.request, layout, deployment_.source_topic),
                     config.weight.record_bytes(), &budget_);
-    if (settings.captures_changes()) table_ = std::make_unique<CdcSource>(context_, settings, config.weight);
+    if (settings.captures_changes() && !deployment_.source_partitions.empty())
+      table_ = std::make_unique<CdcSource>(context_, settings, config.weight);
   }
   if (is_fallible(deployment_.vertices.front()))
     calls_ = std::make_unique<ExternalCalls>(context_, deployment_, config, layout);
