@@ -25,6 +25,7 @@
 #include "real/run/plan.h"
 #include "real/sweep.h"
 #include "reports/baseline.h"
+#include "reports/ink.h"
 #include "reports/terminal.h"
 #include "reports/verdict.h"
 #include "reports/words.h"
