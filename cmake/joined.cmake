@@ -15,7 +15,7 @@ set(wavetank_shared_units
     "engine/barrier/(balancer|store)"
     "engine/kafka(/groups|/transactions|/client|/protocol|/service)?"
     "import(/files|/systems)?"
-    "oracle/(evaluators|reference|rows)"
+    "oracle/(evaluators|reference)"
     "real(/.*)?"
     "reports/(formats|verification)"
     "scenarios(/run|/run/trace)?"
