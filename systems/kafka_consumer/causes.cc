@@ -154,6 +154,14 @@ std::optional<Cause> cause_of_standstill(const Application& application, const G
         return Cause{fmt::format("job.sources.{}.offset_reset", application.topics[topic].vertex),
                      "A partition has no committed offset, so poll() throws with auto.offset.reset=none.", "earliest",
                      "the members find no committed offset"};
+  if (const auto left = history.left_by_replaced_member();
+      left && application.config.classic() && !application.config.eager())
+    return Cause{"consumer.partition_assignment_strategy",
+                 fmt::format("A cooperative rebalance revoked {}, and its owner restarted before the second rebalance "
+                             "had assigned it. A static member's return triggers no rebalance, so the partition stays "
+                             "unassigned until the next one. Use an eager assignor, or remove group.instance.id.",
+                             application.name_of(*left)),
+                 "range", "a revoked partition is never assigned"};
   if (history.totals().evictions > 1) return cause_of_eviction(application.config, history);
   return {};
 }

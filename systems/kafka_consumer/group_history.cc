@@ -67,6 +67,8 @@ void GroupHistory::assign(Partition& partition, const Event& event, std::vector<
   if (!partition.claims.empty()) interrupt(partition, partition.claims.back(), Interruption::kFailure, out);
   std::erase_if(partition.claims, [&](const Claim& claim) { return !alive(claim.node, claim.incarnation); });
   partition.claims.push_back({event.node, cluster_.incarnation(event.node), event.values[2], event.attempt});
+  partition.last_owner = event.node;
+  partition.assigned = event.at;
   out.push_back({Milestone::kAssigned, partition.unit, ++partition.epoch});
   out.push_back({Milestone::kRestoring, partition.unit, partition.epoch});
 }
@@ -192,6 +194,11 @@ void GroupHistory::follow_brokers(const Event& event, std::vector<Milestone>& ou
   const auto& values = event.values;
   open_.observe(event);
   if (kafka::kGroupRebalancing.matches(event)) ++totals_.rebalances;
+  if (kafka::kMemberReplaced.matches(event)) replaced_.insert(static_cast<NodeId>(values[3]));
+  if (kafka::kGroupStable.matches(event)) {
+    stable_ = event.at;
+    replaced_.clear();
+  }
   if (kafka::kBrokerFenced.matches(event)) totals_.broker_fenced = true;
   if (kafka::kCoordinatorLoaded.matches(event) &&
       partition_in(event) == kafka::coordinator_topics(application_.layout).of_group(kGroupId)) {
@@ -224,6 +231,15 @@ std::string GroupHistory::not_running() const {
     if (owners != 1 || partition.down || partition.claims.back().position < 0)
       return fmt::format("{} member consumes {}", owners > 1 ? "more than one" : "no", application_.name_of(id));
   }
+  return {};
+}
+
+std::optional<engine::PartitionId> GroupHistory::left_by_replaced_member() const {
+  for (const auto& [id, partition] : partitions_)
+    if (partition.assigned < stable_ && replaced_.contains(partition.last_owner) &&
+        std::ranges::none_of(partition.claims,
+                             [&](const Claim& claim) { return alive(claim.node, claim.incarnation); }))
+      return id;
   return {};
 }
 

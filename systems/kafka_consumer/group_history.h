@@ -48,6 +48,8 @@ class GroupHistory {
   std::string not_running() const;
   /// Why not all input is processed and its output readable; "" if it is.
   std::string not_finished() const;
+  /// A partition without a live owner whose last owner, after a later rebalance, was replaced as a static member.
+  std::optional<engine::PartitionId> left_by_replaced_member() const;
   /// The sum of the owners' positions.
   uint64_t consumed() const;
 
@@ -85,6 +87,8 @@ class GroupHistory {
     bool down = false;          ///< from kDetected until kServing
     Interruption interruption = Interruption::kFailure;  ///< the latest
     ProcessId interrupted_owner;
+    NodeId last_owner = kNoNode;
+    Time assigned = Time::never();
     std::vector<uint8_t> processed;  ///< by offset: how often, up to 2
     std::vector<Details::Span> spans;
   };
@@ -110,6 +114,8 @@ class GroupHistory {
   std::map<ProcessId, Process> processes_;
   std::set<int64_t> gave_up_;
   std::set<int64_t> succeeded_;  ///< dead members whose node has restarted
+  Time stable_;                  ///< when the latest rebalance ended
+  std::set<NodeId> replaced_;    ///< the nodes whose static member was replaced since then
   Totals totals_;
   std::optional<Event> last_exception_;
   NodeId coordinator_ = kNoNode;
