@@ -1,10 +1,11 @@
-# Takes pictures of a page, light and dark, for the documents. Usage: picture.py PAGE.html PREFIX; it writes
+# Takes pictures of a report's key figures and phases. Usage: picture.py PAGE.html PREFIX; it writes
 # PREFIX-light.png and PREFIX-dark.png.
 import sys
 
 from browser import Browser
 
 WIDTH, HEIGHT = 1120, 2010
+MARGIN = 12
 
 
 def main():
@@ -12,7 +13,9 @@ def main():
     with Browser() as browser:
         for theme in ("light", "dark"):
             tab = browser.open(page, WIDTH, HEIGHT, theme=theme)
-            tab.picture(f"{prefix}-{theme}.png", clip=(0, 0, WIDTH, HEIGHT))
+            top = tab.evaluate("document.querySelector('.tiles').getBoundingClientRect().top") - MARGIN
+            bottom = tab.evaluate("document.querySelector('.phases').getBoundingClientRect().bottom") + MARGIN
+            tab.picture(f"{prefix}-{theme}.png", clip=(0, top, WIDTH, bottom - top))
             tab.close()
 
 
