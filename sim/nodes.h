@@ -125,6 +125,7 @@ class Nodes {
   static constexpr size_t kManyActors = 256;
 
   static void prefetch(const ActorCell* cell) {
+    if (cell == nullptr) return;
     const auto* bytes = reinterpret_cast<const char*>(cell);
     for (size_t line = 0; line < sizeof(ActorCell); line += 64) prefetch_line(bytes + line);
   }
