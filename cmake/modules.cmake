@@ -18,7 +18,7 @@ set(wavetank_engine_headers engine/config.h engine/job/plan.h engine/log/directo
 wavetank_module(env BUSY env/*.cc LINK xxhash)
 wavetank_module(io USES env)
 wavetank_module(sim BUSY sim/*.cc USES env)
-wavetank_module(faults BUSY faults/*.cc WARM "^faults/kinds/" USES env)
+wavetank_module(faults BUSY faults/*.cc WARM "^faults/" USES env)
 # LINK_ONLY, because simdjson's compile definitions would not match the precompiled header.
 wavetank_module(oracle/events BUSY oracle/events/*.cc USES env
                 LINK $<LINK_ONLY:simdjson::simdjson> ZLIB::ZLIB Iconv::Iconv zstd)
@@ -70,6 +70,7 @@ wavetank_module(oracle WITHOUT oracle/events oracle/history BUSY oracle/*.cc USE
                 HEADERS_OF engine)
 wavetank_module(systems/pipeline BUSY systems/pipeline/workload/*.cc systems/pipeline/checks/*.cc
                                       systems/pipeline/run/*_client.cc systems/pipeline/run/pipeline_run.cc
+                WARM "^systems/pipeline/checks/"
                 USES scenarios scenarios_search engine oracle systems_kafka systems_keys
                 LINK yaml-cpp rapidcheck nlohmann_json::nlohmann_json
                 PRECOMPILE ${wavetank_harness_headers} ${wavetank_engine_headers} engine/events/events.h
