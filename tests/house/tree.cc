@@ -23,7 +23,7 @@ constexpr auto kFolders = std::to_array<std::string_view>(
 /// In a worktree .git is a file, and holds a path of its machine.
 bool is_text(const fs::path& path) {
   if (path.filename() == ".git") return false;
-  constexpr std::array<std::string_view, 7> binary = {".png", ".svg", ".gif", ".jpg", ".gz", ".zst", ".bin"};
+  constexpr std::array<std::string_view, 8> binary = {".png", ".svg", ".gif", ".jpg", ".gz", ".zst", ".bin", ".pyc"};
   return std::find(binary.begin(), binary.end(), path.extension().string()) == binary.end();
 }
 
