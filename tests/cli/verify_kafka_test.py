@@ -177,10 +177,14 @@ class Recovering(VerifyCase):
         if KAFKA.rd_kafka_version() < 0x0201_0000:
             outages.append(((topic_error, b"in", RETRIABLE["LEADER_NOT_AVAILABLE"]), (topic_error, b"in", 0)))
 
+        # A stopped broker binds its port again, which fails while a starting child process holds the old socket.
+        all_begun = threading.Barrier(len(outages), timeout=60)
+
         def attempt(outage):
             (begin, *how), (end, *back) = outage
             with Cluster({"in": VALUES}) as cluster:
                 begin(cluster.mock, *how)
+                all_begun.wait()
                 repair = threading.Timer(1, end, (cluster.mock, *back))
                 repair.start()
                 result = self.against(cluster)
