@@ -74,6 +74,7 @@ struct RealRequest {
   std::string calibrate;
   std::string budget = "10min";
   bool isolated = true;
+  bool testing = false;  ///< for `test` and `explore`: a scenario without faults is searched, and more is checked
 };
 
 /// What `list` has besides.

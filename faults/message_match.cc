@@ -67,7 +67,31 @@ class MatchRule final : public LinkRule {
   uint64_t repeated_ = 0;
 };
 
+/// The match counts each selected message as a lost one.
+class ProxyRule final : public LinkRule {
+ public:
+  ProxyRule(Injection& injection, const MessageMatch& match, ProxyAction action)
+      : match_(injection, match, lose, {}), action_(std::move(action)) {}
+
+  bool covers(NodeId from, NodeId to) const override { return match_.covers(from, to); }
+  RuleAction judge(const MessageInFlight& /*flight*/) override { return {}; }
+  std::optional<LinkLimit> limit() const override { return {}; }
+  void note_traffic() override {}
+  const ProxyAction* proxy_action() const override { return &action_; }
+  bool selects(const MessageInFlight& flight) override { return match_.judge(flight).kind != RuleAction::Kind::kPass; }
+
+ private:
+  static RuleAction lose(const MessageInFlight& /*flight*/, uint64_t /*draw*/) { return {RuleAction::Kind::kDrop, {}}; }
+
+  MatchRule match_;
+  ProxyAction action_;
+};
+
 }  // namespace
+
+void install_proxy_match(Injection& injection, const MessageMatch& match, ProxyAction action) {
+  injection.install(std::make_unique<ProxyRule>(injection, match, std::move(action)));
+}
 
 void check_match(const MessageMatch& match, SettingsCheck& check) {
   check.link("link", match.link);

@@ -61,5 +61,7 @@ using MessageDecision = std::function<RuleAction(const MessageInFlight& flight, 
 /// less elsewhere changes nothing here.
 void install_match(Injection& injection, const MessageMatch& match, MessageDecision decide,
                    std::optional<LinkLimit> limit = {});
+/// The same for what only a proxy can do.
+void install_proxy_match(Injection& injection, const MessageMatch& match, ProxyAction action);
 
 }  // namespace wavetank::faults

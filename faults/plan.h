@@ -54,7 +54,10 @@ struct FaultKind {
   std::unique_ptr<FaultEffect> (*make)();  ///< faults/kind.h
 };
 
+/// Those that apply to every simulated system.
 std::span<const FaultKind> fault_kinds();
+/// With those that need Kafka's protocol or the proxy of a real run.
+std::span<const FaultKind> all_fault_kinds();
 const FaultKind* find_fault_kind(std::string_view name);
 
 /// A mistake in one fault, for the reader to place: `key` is "nodes", "link", "on", "until", … ("" : the fault itself).

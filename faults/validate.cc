@@ -106,7 +106,7 @@ class Validation {
     const FaultKind* kind = find_fault_kind(fault.kind);
     if (kind == nullptr) {
       std::vector<std::string> names;
-      for (const FaultKind& known : fault_kinds()) names.emplace_back(known.name);
+      for (const FaultKind& known : all_fault_kinds()) names.emplace_back(known.name);
       mistake("", fmt::format("unknown fault `{}`", fault.kind), did_you_mean(fault.kind, names));
       return;
     }

@@ -5,11 +5,16 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "wavetank/time.h"
 
 namespace wavetank::scenarios {
+
+/// The checks that only `wavetank test` fails on, as findings and `expect.accept` name them.
+inline constexpr std::string_view kNeedlessDuplicates = "needless-duplicates";
+inline constexpr std::string_view kReordering = "reordering";
 
 struct LogLine {
   Duration at;  ///< since the input began; negative during the start
@@ -46,6 +51,69 @@ struct ClientFact {
   std::string value;  ///< several different values are joined with ", "
 };
 
+/// One line of a sequence diagram.
+struct DiagramStep {
+  enum class Kind : uint8_t {
+    kMessage,
+    kLostMessage,
+    kEvent,  ///< of the node `from` alone
+  };
+  BOOST_DESCRIBE_NESTED_ENUM(Kind, kMessage, kLostMessage, kEvent)
+  Time at;
+  Kind kind = Kind::kMessage;
+  std::string from;
+  std::string to;
+  std::string text;
+  bool decisive = false;  ///< the step at which it went wrong
+};
+
+/// Why a real run failed, as far as its record shows it.
+struct FailureCause {
+  std::string pattern;  ///< "early-commit"; "unknown" if the record fits no known pattern
+  std::string title;    ///< "The offset was committed before its result was safe"
+  std::string story;    ///< what happened, in whole sentences
+  std::string cure;     ///< the pattern's usual one
+  std::vector<DiagramStep> steps = {};
+};
+
+/// A process of the application ended by itself.
+struct ProcessExit {
+  Time at;
+  std::string node;
+  std::string how;         ///< "exited with code 1"
+  std::string last_error;  ///< that it logged just before; "": none
+};
+
+/// One fault of a search on real processes, or a few that belong together.
+struct SearchedFault {
+  enum class State : uint8_t {
+    kNotTried,
+    kNoEffect,  ///< the application did not take the step, or does not run in the cluster that the fault needs
+    kPassed,
+    kDoubtful,  ///< its run could not be judged, or failed in a way that no further run confirmed
+    kFailed,
+  };
+  BOOST_DESCRIBE_NESTED_ENUM(State, kNotTried, kNoEffect, kPassed, kDoubtful, kFailed)
+  std::string group;        ///< "lost requests and replies"
+  std::string description;  ///< "the reply to a Produce is lost"
+  State state = State::kNotTried;
+  bool standard = true;     ///< false: a combination beyond the standard set
+  std::string reason = {};  ///< for a state other than kPassed
+  std::vector<ProcessExit> exits = {};
+};
+
+/// What `wavetank test` or `explore --real` has tried.
+struct RealSearch {
+  std::string scenario;
+  std::vector<SearchedFault> faults = {};
+  std::vector<std::string> limits = {};  ///< what the search did not try or check, one sentence each
+  uint64_t runs = 0;
+  uint32_t parallel_runs = 1;                  ///< the most at one time
+  uint64_t orders = 0;                         ///< different sequences of three requests and replies that it has seen
+  std::optional<Duration> standard_time = {};  ///< until the standard set was complete; none: it was not
+  std::optional<Duration> found_after = {};    ///< until the first failure was confirmed
+};
+
 struct RealRun {
   int64_t began_unix_ms = 0;  ///< time 0 of the run
   std::string kafka_version = {};
@@ -53,8 +121,12 @@ struct RealRun {
   std::optional<Prediction> prediction = {};
   std::string record = {};  ///< the file from which `wavetank report` judges the run again; "": it was not kept
   std::vector<ClientFact> clients = {};
-  Duration longest_stall = {};  ///< of the loop that forwards the application's requests
-  uint32_t parallel_runs = 1;   ///< how many runs may have shared the machine, this one included
+  Duration longest_stall = {};             ///< of the loop that forwards the application's requests
+  uint32_t parallel_runs = 1;              ///< how many runs may have shared the machine, this one included
+  std::optional<FailureCause> cause = {};  ///< none: the run did not fail, or only by a limit on time
+  std::vector<ProcessExit> exits = {};
+  uint32_t repeats = 0;  ///< runs of the same plan, this one included; 0: it was not repeated
+  uint32_t failed_repeats = 0;
 };
 
 BOOST_DESCRIBE_STRUCT(LogLine, (), (at, text))
@@ -62,7 +134,14 @@ BOOST_DESCRIBE_STRUCT(ProcessLog, (), (node, lines, omitted))
 BOOST_DESCRIBE_STRUCT(PredictedFigure, (), (name, measured, predicted, measured_censored, predicted_censored))
 BOOST_DESCRIBE_STRUCT(Prediction, (), (measured_verdict, predicted_verdict, reasons, figures))
 BOOST_DESCRIBE_STRUCT(ClientFact, (), (name, value))
+BOOST_DESCRIBE_STRUCT(DiagramStep, (), (at, kind, from, to, text, decisive))
+BOOST_DESCRIBE_STRUCT(FailureCause, (), (pattern, title, story, cure, steps))
+BOOST_DESCRIBE_STRUCT(ProcessExit, (), (at, node, how, last_error))
+BOOST_DESCRIBE_STRUCT(SearchedFault, (), (group, description, state, standard, reason, exits))
+BOOST_DESCRIBE_STRUCT(RealSearch, (),
+                      (scenario, faults, limits, runs, parallel_runs, orders, standard_time, found_after))
 BOOST_DESCRIBE_STRUCT(RealRun, (),
-                      (began_unix_ms, kafka_version, logs, prediction, record, clients, longest_stall, parallel_runs))
+                      (began_unix_ms, kafka_version, logs, prediction, record, clients, longest_stall, parallel_runs,
+                       cause, exits, repeats, failed_repeats))
 
 }  // namespace wavetank::scenarios

@@ -404,6 +404,7 @@ struct SuiteResult {
   bool interrupted = false;
   bool stopped_at_max_fail = false;
   Duration wall_time;
+  std::vector<RealSearch> real_searches = {};  ///< of `wavetank test` and `explore --real`, one for each scenario
 };
 
 /// The invariants that `run` violates, without those that it is expected to.
@@ -490,6 +491,6 @@ BOOST_DESCRIBE_STRUCT(SweepRow, (), (event, places, faults))
 BOOST_DESCRIBE_STRUCT(Sweep, (), (seed, faults, rows, after_healing, causes))
 BOOST_DESCRIBE_STRUCT(SuiteResult, (),
                       (build, date, shard, exploration, sweep, interrupted, stopped_at_max_fail, planned, repeated,
-                       wall_time, settings, scenarios, runs))
+                       wall_time, settings, scenarios, runs, real_searches))
 
 }  // namespace wavetank::scenarios

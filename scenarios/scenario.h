@@ -97,6 +97,7 @@ struct Expectations {
   std::vector<std::string> violated;  ///< invariants that this scenario is meant to break
   AccountingLimits accounting = {};
   std::vector<std::string> accept = {};  ///< names of differences from the real system that leave a run passed
+  std::optional<uint32_t> exits = {};    ///< the most that the processes of a real run may make by themselves
   friend bool operator==(const Expectations&, const Expectations&) = default;
 };
 

@@ -41,15 +41,24 @@ namespace wavetank::faults {
 WAVETANK_FAULT_KINDS(WAVETANK_DECLARE_KIND)
 #undef WAVETANK_DECLARE_KIND
 
-std::span<const FaultKind> fault_kinds() {
+FaultKind hold_kind();
+FaultKind reject_kind();
+
+std::span<const FaultKind> all_fault_kinds() {
 #define WAVETANK_LIST_KIND(name) name##_kind(),
-  static const auto kinds = std::to_array<FaultKind>({WAVETANK_FAULT_KINDS(WAVETANK_LIST_KIND)});
+  static const auto kinds =
+      std::to_array<FaultKind>({WAVETANK_FAULT_KINDS(WAVETANK_LIST_KIND) hold_kind(), reject_kind()});
 #undef WAVETANK_LIST_KIND
   return kinds;
 }
 
+std::span<const FaultKind> fault_kinds() {
+  constexpr size_t kProxyKinds = 2;
+  return all_fault_kinds().first(all_fault_kinds().size() - kProxyKinds);
+}
+
 const FaultKind* find_fault_kind(std::string_view name) {
-  for (const FaultKind& kind : fault_kinds())
+  for (const FaultKind& kind : all_fault_kinds())
     if (kind.name == name) return &kind;
   return nullptr;
 }

@@ -22,7 +22,7 @@ using faults::Trigger;
 
 std::vector<std::string> kind_names() {
   std::vector<std::string> names;
-  for (const FaultKind& kind : faults::fault_kinds()) names.emplace_back(kind.name);
+  for (const FaultKind& kind : faults::all_fault_kinds()) names.emplace_back(kind.name);
   return names;
 }
 

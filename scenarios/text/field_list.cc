@@ -60,7 +60,7 @@ void FieldList::add_faults() {
   add("faults[].anchor", OptionType::kSection,
       "Written into reproducers: the event, in the form of `on`, at which a different build starts this fault.");
   add("faults[].until", OptionType::kText, "End the fault at this event, in the form of `on`, or after this duration.");
-  for (const faults::FaultKind& kind : faults::fault_kinds()) {
+  for (const faults::FaultKind& kind : faults::all_fault_kinds()) {
     std::string summary(kind.summary);
     if (!kind.scalar_key.empty()) summary += fmt::format(" A plain value sets `{}`.", kind.scalar_key);
     const std::string path = fmt::format("faults[].{}", kind.name);

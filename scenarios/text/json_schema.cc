@@ -25,7 +25,7 @@ SchemaJson fault_schema() {
   map.properties["until"] = text_or(event_trigger_options());
   map.properties["for"] = map.properties["restart_after"] = type_schema(*time_trigger_options().find("at"));
   SchemaJson one_kind = SchemaJson::array();
-  for (const faults::FaultKind& kind : faults::fault_kinds()) {
+  for (const faults::FaultKind& kind : faults::all_fault_kinds()) {
     SchemaJson settings =
         schema::either(schema::of_type({"string", "number", "array", "null"}), table_schema(*kind.arguments));
     map.properties[std::string(kind.name)] = schema::described(std::move(settings), kind.summary);

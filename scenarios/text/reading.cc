@@ -6,7 +6,9 @@
 
 #include <algorithm>
 
+#include "faults/kafka_errors.h"
 #include "faults/load_faults.h"
+#include "scenarios/real_run.h"
 #include "scenarios/text/fault_reader.h"
 #include "scenarios/text/name.h"
 #include "scenarios/text/override.h"
@@ -70,11 +72,12 @@ void Reading::read_keys(const SectionReader::Special& special) {
   check_header();
 }
 
-void Reading::read_faults(const faults::Roster& roster) {
+void Reading::read_faults(const faults::Roster& roster, bool real) {
+  const Vocabulary& own = scenario_.system.kind().vocabulary;
   const auto entry = std::ranges::find(root_.entries, "faults", &Node::Entry::key);
   if (entry != root_.entries.end())
-    scenario_.faults =
-        scenarios::read_faults(reader_, entry->value, place_of(*entry), roster, scenario_.system.kind().vocabulary);
+    scenario_.faults = scenarios::read_faults(reader_, entry->value, place_of(*entry), roster,
+                                              real ? faults::with_wire_steps(own) : own);
   check_failures(roster);
 }
 
@@ -122,7 +125,7 @@ void Reading::check_failures(const faults::Roster& roster) {
 void Reading::check_accepted(std::span<const SystemKind> systems) {
   const Node* const accept = find("expect.accept");
   if (accept == nullptr) return;
-  std::vector<std::string> known;
+  std::vector<std::string> known{std::string(kNeedlessDuplicates), std::string(kReordering)};
   for (const SystemKind& kind : systems)
     for (const DifferenceName& difference : kind.differences) known.emplace_back(difference.name);
   for (const std::string& setting : scenario_.unresolved) known.push_back(setting.substr(0, setting.find(' ')));

@@ -27,7 +27,8 @@ class Reading {
 
   /// Reads all top-level keys but `faults`; those that `special` accepts are left to it.
   void read_keys(const SectionReader::Special& special = {});
-  void read_faults(const faults::Roster& roster);
+  /// With `real`, a fault may also name the steps that only a real run sees.
+  void read_faults(const faults::Roster& roster, bool real = false);
 
   /// The value at a dotted path; null if it is not given.
   const Node* find(std::string_view path) const;

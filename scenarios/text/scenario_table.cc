@@ -210,9 +210,12 @@ std::vector<Option> accounting_options() {
   };
 }
 
-Option accept_option() {
-  return option("accept", &Expectations::accept,
-                "Names of differences from the real system that do not make a passing run inconclusive.");
+std::vector<Option> tolerance_options() {
+  return {option("accept", &Expectations::accept,
+                 "Names of differences from the real system that do not make a passing run inconclusive. For `wavetank "
+                 "test`, also `needless-duplicates` and `reordering`."),
+          option("exits", &Expectations::exits,
+                 "The most times that the application's processes may exit by themselves in a real run.")};
 }
 
 /// A system's own key of the same name takes precedence.
@@ -246,7 +249,7 @@ ScenarioTable::ScenarioTable(const SystemKind& kind) {
   append_relocated(cluster, hardware_options(), &cluster_in);
   append_unless_defined(expect, accounting_options(), &accounting_limits_in);
   append_relocated(expect, common_expect_options(), &expectations_in);
-  append_unless_defined(expect, {accept_option()}, &expectations_in);
+  append_unless_defined(expect, tolerance_options(), &expectations_in);
 
   top.push_back(shared_section("cluster", std::move(cluster), "The machines, their disks and the network."));
   std::ranges::move(own, std::back_inserter(top));

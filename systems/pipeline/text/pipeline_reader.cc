@@ -190,7 +190,7 @@ void PipelineReader::read_faults(faults::Roster roster) {
   const RealSpec& real = pipeline_.real;
   for (const auto& [role, process] : {std::pair("database", &real.database), std::pair("service", &real.service)})
     if (!process->command.empty() && !roster.nodes.empty() && roster.nodes_of(role).empty()) roster.add({role});
-  reading_.read_faults(roster);
+  reading_.read_faults(roster, !real.worker.command.empty());
 }
 
 void PipelineReader::check_size(uint64_t weight) {

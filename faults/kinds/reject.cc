@@ -1,0 +1,68 @@
+// reject: a Kafka broker answers requests with an error.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <set>
+
+#include "faults/kafka_errors.h"
+#include "faults/message_match.h"
+
+namespace wavetank::faults {
+
+FaultKind reject_kind();
+
+namespace {
+
+struct RejectSettings : MessageMatch {
+  std::string error;
+  bool acted = false;
+};
+
+const OptionTable& reject_options() {
+  static const OptionTable table(
+      "reject", match_options<RejectSettings>(
+                    {option("error", &RejectSettings::error, "Kafka's name of the error, such as NOT_ENOUGH_REPLICAS.")
+                         .must_be_given(),
+                     option("acted", &RejectSettings::acted,
+                            "The broker carries out the request, and then reports the error.")}));
+  return table;
+}
+
+class Reject final : public FaultEffect {
+ public:
+  void* settings() override { return &settings_; }
+  void check(SettingsCheck& check) const override {
+    check_match(settings_, check);
+    if (settings_.type.empty()) check.mistake("", "`reject` needs the requests as `type`");
+    for (const std::string& type : settings_.type) check_error(type, check);
+  }
+  void start(Injection& injection) override {
+    install_proxy_match(injection, settings_, {.rejection = Rejection{settings_.error, settings_.acted}});
+  }
+
+ private:
+  /// A model has its own names for requests, so any request's error is accepted for those.
+  void check_error(const std::string& type, SettingsCheck& check) const {
+    const bool native = std::ranges::any_of(
+        wire_steps(), [&](const WireStep& step) { return step.request == type || step.reply == type; });
+    std::set<std::string_view> possible;
+    for (const KafkaError& error : kafka_errors())
+      if ((!native || error.request == type) && error.acted == settings_.acted) possible.insert(error.name);
+    if (possible.contains(settings_.error)) return;
+    check.mistake("error", fmt::format("{} cannot be answered with {} {} the broker has acted{}{}", type,
+                                       settings_.error, settings_.acted ? "after" : "before",
+                                       possible.empty() ? "" : "; it can with ", fmt::join(possible, ", ")));
+  }
+
+  RejectSettings settings_;
+};
+
+}  // namespace
+
+FaultKind reject_kind() {
+  return {"reject", "Answer Kafka requests with an error that a real broker can return.",   &reject_options(), "link",
+          "for",    [] { return std::unique_ptr<FaultEffect>(std::make_unique<Reject>()); }};
+}
+
+}  // namespace wavetank::faults
