@@ -51,11 +51,12 @@ struct Trigger {
   std::string milestone = {};   ///< of kEvent, in place of `event`: one of milestone_names()
   std::string to = {};          ///< of a message: only to these nodes, a selector; "": to any
   CyclePhase cycle_phase = {};  ///< waited for once the rest has come
+  Duration since = {};          ///< of kEvent: occurrences before this time of the run do not count
   friend bool operator==(const Trigger&, const Trigger&) = default;
 };
 BOOST_DESCRIBE_STRUCT(Trigger, (),
                       (kind, at, period, jitter, event, message, disk, phase, by, nth, fault, milestone, to,
-                       cycle_phase))
+                       cycle_phase, since))
 
 /// What a kEvent waits for: "checkpoint.completed", "message log.produce", "disk sync", "milestone leads".
 std::string awaited(const Trigger& trigger);

@@ -33,11 +33,12 @@ bool Watcher::waits_for(const Effect& effect) const {
 }
 
 bool Watcher::selects(const Event& event, const Population& population, const Random& random) const {
-  return admits_node(trigger->by, event.node, population, random.child("by"));
+  return event.at >= Time{} + trigger->since && admits_node(trigger->by, event.node, population, random.child("by"));
 }
 
 bool Watcher::selects(const Effect& effect, const Population& population, const Random& random) const {
-  return admits_node(trigger->by, effect.node, population, random.child("by")) &&
+  return effect.at >= Time{} + trigger->since &&
+         admits_node(trigger->by, effect.node, population, random.child("by")) &&
          admits_node(trigger->to, effect.receiver, population, random.child("to"));
 }
 

@@ -111,6 +111,7 @@ const OptionTable& event_trigger_options() {
           option("by", &T::by, "Count only occurrences on these nodes."),
           option("to", &T::to, "Count only messages to these nodes. Without `by`, `here` is then the receiver."),
           option("nth", &T::nth, "The occurrence to wait for, counted from 1."),
+          option("since", &T::since, "Count only the occurrences from this time of the run on."),
           option("after", &T::at, "Delay between the event and the fault."),
       });
   return table;
