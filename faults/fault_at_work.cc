@@ -61,6 +61,7 @@ bool FaultAtWork::is_immediate() const {
 void FaultAtWork::undo() {
   effect_->end(*this);
   for (const auto& rule : message_rules_) scene_.cluster.remove_rule(rule.get());
+  if (scene_.wire != nullptr) scene_.wire->release(static_cast<Injection*>(this));
   for (const auto& rule : disk_rules_) scene_.cluster.remove_rule(rule.get());
   while (!slow_.empty()) slow_cpu(slow_.back(), 100);
   while (!skewed_.empty()) skew_clock(skewed_.back(), Duration{});

@@ -40,6 +40,8 @@ class FaultAtWork final : public Injection {
   void only_delays(Duration most) override;
   void only_hits_messages() override { scene_.ledger.harm(index_).last_missed = Time{}; }
   void hit(const RuleAction& verdict) override;
+  Wire* wire() override { return scene_.wire; }
+  void silences_connection() override { scene_.ledger.harm(index_).last_missed = Time::never(); }
   void again_after(Duration span) override { scene_.appoint(index_, Appointment::kAgain, span); }
   void take_down(NodeId node, bool power) override;
   void start_second(NodeId node) override { scene_.claims.start_second(node, *this); }

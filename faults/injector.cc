@@ -315,6 +315,8 @@ Injector::~Injector() = default;
 
 void Injector::overlook(Duration delay) { state_->scene.unnoticed = delay; }
 
+void Injector::connect(Wire* wire) { state_->scene.wire = wire; }
+
 void Injector::follow(const Cycle& cycle, uint64_t seed) {
   CHECK(!state_->armed && state_->vocabulary() != nullptr, "a cycle needs events, and must be given before arm()");
   state_->cycle = cycle;

@@ -18,6 +18,8 @@
 
 namespace wavetank::faults {
 
+class Wire;
+
 /// Use: make it with all nodes added, watch(history), then arm(), then run the cluster. It must outlive every run.
 /// An event trigger without an offset acts inside the report, that is between two effects of the engine; one that waits
 /// for an effect acts before it.
@@ -31,6 +33,9 @@ class Injector final : public Observer {
 
   /// Says that nobody misses a message or an answer that comes later by so little. Before arm().
   void overlook(Duration delay);
+
+  /// Gives the connections of the system's Kafka clients. `wire` may be null, and is not owned. Before arm().
+  void connect(Wire* wire);
 
   /// Gives the system's cycle, and the seed that decides `phase: any`. Before arm(), and only with a history. Without a
   /// cycle, a fault does not wait for its phase.

@@ -29,6 +29,22 @@ constexpr WireStep kWireSteps[] = {{"EndTxn", "EndTxnResponse"},
                                    {"LeaveGroup", "LeaveGroupResponse"},
                                    {"service.request", "service.reply"}};
 
+constexpr ModelledRequest kModelledRequests[] = {{"producer.produce", "Produce"},
+                                                 {"group.commit-offsets", "OffsetCommit"},
+                                                 {"group.fetch-offsets", "OffsetFetch"},
+                                                 {"group.join", "JoinGroup"},
+                                                 {"group.sync", "SyncGroup"},
+                                                 {"group.heartbeat", "Heartbeat"},
+                                                 {"group.consumer-heartbeat", "ConsumerGroupHeartbeat"},
+                                                 {"transaction.init-producer-id", "InitProducerId"},
+                                                 {"transaction.end", "EndTxn"},
+                                                 {"transaction.add-partition", "AddPartitionsToTxn", false},
+                                                 {"log.produce", "Produce"},
+                                                 {"log.fetch", "Fetch"},
+                                                 {"log.init-producer", "InitProducerId"},
+                                                 {"log.end-transaction", "EndTxn"},
+                                                 {"log.commit-offset", "OffsetCommit", false}};
+
 constexpr std::pair<int16_t, std::string_view> kKafkaErrorNames[] = {{1, "OFFSET_OUT_OF_RANGE"},
                                                                      {3, "UNKNOWN_TOPIC_OR_PARTITION"},
                                                                      {5, "LEADER_NOT_AVAILABLE"},
@@ -95,6 +111,8 @@ std::vector<KafkaError> make_kafka_errors() {
 }  // namespace
 
 std::span<const WireStep> wire_steps() { return kWireSteps; }
+
+std::span<const ModelledRequest> modelled_requests() { return kModelledRequests; }
 
 Vocabulary with_wire_steps(const Vocabulary& vocabulary) {
   std::vector<MessageName> messages(vocabulary.messages().begin(), vocabulary.messages().end());

@@ -21,6 +21,14 @@ inline constexpr std::string_view kAbandonedStep = "request.abandoned";
 /// `vocabulary` with the names of all of these.
 Vocabulary with_wire_steps(const Vocabulary& vocabulary);
 
+/// A request of Kafka by its name in the models.
+struct ModelledRequest {
+  std::string_view name;     ///< "producer.produce"
+  std::string_view request;  ///< "Produce"
+  bool answered = true;      ///< false: no simulated client waits for its reply, so only a real run can reject it
+};
+std::span<const ModelledRequest> modelled_requests();
+
 /// An error that leaves the broker in a state that a real one could be in with that reply. Errors that state a fact
 /// about a group or a producer, such as PRODUCER_FENCED, are not among them.
 struct KafkaError {

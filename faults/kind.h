@@ -15,6 +15,8 @@
 
 namespace wavetank::faults {
 
+class Wire;
+
 /// One fault at work, as its kind sees it. Everything done through it is undone by healing, shared fairly with other
 /// faults on the same node, and written into the ledger.
 class Injection {
@@ -44,6 +46,10 @@ class Injection {
   virtual void only_hits_messages() = 0;
   /// A message has got this verdict. Touches.
   virtual void hit(const RuleAction& verdict) = 0;
+  /// The connections of simulated Kafka clients; null if there are none, as on real processes.
+  virtual Wire* wire() = 0;
+  /// A connection is silent for as long as the fault lasts, which revokes only_hits_messages().
+  virtual void silences_connection() = 0;
   /// FaultEffect::again() is called after `span`, if the fault still lasts.
   virtual void again_after(Duration span) = 0;
 

@@ -33,7 +33,7 @@ class LinkRule : public MessageRule {
   virtual std::optional<LinkLimit> limit() const = 0;
   /// Takes the place of judge() for a rule with a limit: a covered link is in use.
   virtual void note_traffic() = 0;
-  /// Null for a rule whose judge() says all. Otherwise judge() passes every message, and a proxy asks selects().
+  /// Null for a rule whose judge() says all. Otherwise the proxy of a real run asks selects() in place of judge().
   virtual const ProxyAction* proxy_action() const { return nullptr; }
   /// Whether the proxy's action applies to a message. Counts it as a hit.
   virtual bool selects(const MessageInFlight& /*flight*/) { return false; }

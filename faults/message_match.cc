@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "faults/wire.h"
 #include "wavetank/check.h"
 
 namespace wavetank::faults {
@@ -28,6 +29,9 @@ class MatchRule final : public LinkRule {
   std::optional<LinkLimit> limit() const override { return limit_; }
   void note_traffic() override { injection_.touched(); }
 
+  /// From now on, a loss or a delay of a message that `wire` carries also affects the rest of its connection.
+  void use(Wire& wire) { wire_ = &wire; }
+
   RuleAction judge(const MessageInFlight& flight) override {
     if (!types_.empty() && std::find(types_.begin(), types_.end(), flight.message.type) == types_.end()) return {};
     if (weighted_size(flight.message) < match_.size_at_least.bytes) return {};
@@ -41,8 +45,14 @@ class MatchRule final : public LinkRule {
     if (match_.first != 0 && seen_ > match_.first) return {};
     const RuleAction verdict = decide_(flight, amount_.draw(sent, lane));
     if (verdict.kind != RuleAction::Kind::kPass) injection_.hit(verdict);
-    if (seen_ == std::max(match_.nth, match_.first)) injection_.harmless(verdict.delay);
-    return verdict;
+    const bool on_wire = wire_ != nullptr && wire_->carries(flight);
+    if (on_wire && verdict.kind == RuleAction::Kind::kDrop) {
+      silenced_ = true;
+      injection_.silences_connection();
+      return wire_->lose(flight, &injection_);
+    }
+    if (seen_ == std::max(match_.nth, match_.first) && !silenced_) injection_.harmless(verdict.delay);
+    return on_wire ? wire_->delay(flight, verdict.delay) : verdict;
   }
 
  private:
@@ -62,6 +72,8 @@ class MatchRule final : public LinkRule {
   KeyedRandom share_;
   KeyedRandom amount_;
   std::vector<MessageType> types_;
+  Wire* wire_ = nullptr;
+  bool silenced_ = false;
   uint64_t seen_ = 0;
   Time last_sent_{-1};
   uint64_t repeated_ = 0;
@@ -71,10 +83,13 @@ class MatchRule final : public LinkRule {
 class ProxyRule final : public LinkRule {
  public:
   ProxyRule(Injection& injection, const MessageMatch& match, ProxyAction action)
-      : match_(injection, match, lose, {}), action_(std::move(action)) {}
+      : match_(injection, match, lose, {}), action_(std::move(action)), wire_(injection.wire()) {}
 
   bool covers(NodeId from, NodeId to) const override { return match_.covers(from, to); }
-  RuleAction judge(const MessageInFlight& /*flight*/) override { return {}; }
+  RuleAction judge(const MessageInFlight& flight) override {
+    if (wire_ == nullptr || !action_.rejection || !wire_->carries(flight) || !selects(flight)) return {};
+    return wire_->reject(flight, *action_.rejection);
+  }
   std::optional<LinkLimit> limit() const override { return {}; }
   void note_traffic() override {}
   const ProxyAction* proxy_action() const override { return &action_; }
@@ -85,11 +100,22 @@ class ProxyRule final : public LinkRule {
 
   MatchRule match_;
   ProxyAction action_;
+  Wire* wire_;
 };
 
 }  // namespace
 
+void install_connection_match(Injection& injection, const MessageMatch& match, MessageDecision decide) {
+  auto rule = std::make_unique<MatchRule>(injection, match, std::move(decide), std::nullopt);
+  if (Wire* const wire = injection.wire(); wire != nullptr && !match.type.empty() && match.share > kOrdinaryLoss) {
+    wire->open();
+    rule->use(*wire);
+  }
+  injection.install(std::move(rule));
+}
+
 void install_proxy_match(Injection& injection, const MessageMatch& match, ProxyAction action) {
+  if (Wire* const wire = injection.wire()) wire->open();
   injection.install(std::make_unique<ProxyRule>(injection, match, std::move(action)));
 }
 

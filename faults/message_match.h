@@ -61,7 +61,9 @@ using MessageDecision = std::function<RuleAction(const MessageInFlight& flight, 
 /// less elsewhere changes nothing here.
 void install_match(Injection& injection, const MessageMatch& match, MessageDecision decide,
                    std::optional<LinkLimit> limit = {});
-/// The same for what only a proxy can do.
+/// The same for losses and delays. If `match` names types, they act on the connection of a Kafka client's message.
+void install_connection_match(Injection& injection, const MessageMatch& match, MessageDecision decide);
+/// The same for what only a proxy can do. Of that, a simulation carries out rejections.
 void install_proxy_match(Injection& injection, const MessageMatch& match, ProxyAction action);
 
 }  // namespace wavetank::faults

@@ -11,6 +11,7 @@
 #include "faults/node_claims.h"
 #include "faults/plan.h"
 #include "faults/selector.h"
+#include "faults/wire.h"
 #include "wavetank/cluster.h"
 
 namespace wavetank::faults {
@@ -39,6 +40,7 @@ struct Scene {
   NodeClaims claims;
   std::optional<Time> event_at;  ///< while an event is reported
   Duration unnoticed;            ///< nobody misses what comes later by so little
+  Wire* wire = nullptr;
 };
 
 }  // namespace wavetank::faults

@@ -21,7 +21,7 @@ namespace fs = std::filesystem;
 using scenarios::Node;
 
 void choose_from_files(const Importer& importer, RealInputs& inputs, Choices& choices) {
-  if (importer.name != "celery") choose_brokers(inputs.topics, choices);
+  if (importer.name != "celery") choose_brokers(inputs.topics, choices, importer.name.starts_with("kafka-"));
   importer.choose_settings(inputs, choices);
   choices.add_findings(inputs.findings);
 }

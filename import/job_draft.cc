@@ -149,6 +149,13 @@ double JobDraft::choose_rates() {
   return static_cast<double>(highest) / 3600;
 }
 
+double JobDraft::total_rate() const {
+  uint64_t per_hour = 0;
+  for (const std::string& source : sources_)
+    per_hour += choices_.value_of("workload.sources." + source + ".rate", Rate{}).per_hour;
+  return static_cast<double>(choices_.value_of("workload.rate", Rate{per_hour}).per_hour) / 3600;
+}
+
 double JobDraft::state_bytes() const {
   uint64_t bytes = 0;
   for (const std::string& name : keyed_)

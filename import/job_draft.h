@@ -44,6 +44,8 @@ class JobDraft {
   /// from the start of the run until the job works again, without restoring state.
   void add_crash(const std::string& fault, Duration outage);
 
+  /// Of all sources in a second, after complete().
+  double total_rate() const;
   const std::vector<std::string>& structure() const { return structure_; }
   const std::vector<ImportedVertex>& vertices() const { return vertices_; }
   const std::vector<std::string>& sinks() const { return sinks_; }

@@ -16,6 +16,12 @@ std::map<std::string, uint32_t> worker_steps(const Record& record, std::span<con
   return counts;
 }
 
+bool uses_librdkafka(std::span<const scenarios::ClientFact> clients) {
+  const auto library = std::ranges::find(clients, "library", &scenarios::ClientFact::name);
+  return library != clients.end() && (library->value.find("rdkafka") != std::string::npos ||
+                                      library->value.find("confluent-kafka") != std::string::npos);
+}
+
 std::optional<Duration> worker_startup(const Record& record) {
   std::optional<Duration> startup;
   for (auto start = record.events.begin(); start != record.events.end(); ++start) {

@@ -23,6 +23,17 @@ std::string conclusion_name(const scenarios::ScenarioResult& result) {
   return result.conclusion == kPassed ? "passed" : result.conclusion == kFailed ? "failed" : "inconclusive";
 }
 
+/// Applies KEY=VALUE in the section of the scenario's system. False if that lacks the key, or already has the value.
+bool change(scenarios::Scenario& scenario, std::string_view own_setting) {
+  const std::string setting = fmt::format("{}.{}", systems::traits_of(scenario).stream.section, own_setting);
+  const std::string before = scenarios::write_scenario(scenario);
+  scenarios::ReadResult read =
+      scenarios::read_scenario_text({&scenario.system.kind(), 1}, scenario.path, before, std::vector{setting});
+  if (!read.scenario || scenarios::write_scenario(*read.scenario) == before) return false;
+  scenario = std::move(*read.scenario);
+  return true;
+}
+
 /// Only the measured side.
 std::vector<scenarios::PredictedFigure> figures_of(const scenarios::RunResult& run) {
   const auto [gap, latency] = run.consumer.value_or(faults::ConsumerView{});
@@ -61,6 +72,8 @@ std::optional<double> busy_percent(const Experiment& experiment, const Record& b
 std::optional<scenarios::Prediction> predict(scenarios::Scenario scenario, const scenarios::RunResult& measured,
                                              const RealOptions& options) {
   if (std::string& start = pipeline::pipeline_of(scenario).start; start == "auto") start = "warm";
+  const bool other_library =
+      measured.real && uses_librdkafka(measured.real->clients) && change(scenario, "client=librdkafka");
   scenarios::SuiteObserver silent;
   const auto simulate = [](const scenarios::Scenario& each, uint64_t seed) { return scenarios::run(each, seed, {}); };
   const scenarios::SuiteResult suite =
@@ -74,12 +87,7 @@ std::optional<scenarios::Prediction> predict(scenarios::Scenario scenario, const
     prediction.predicted_verdict = "inconclusive";
     prediction.reasons = {simulated.trouble.substr(0, simulated.trouble.find('\n'))};
   }
-  if (std::ranges::count(scenario.faults.faults, "drop", &faults::Fault::kind) != 0) {
-    prediction.predicted_verdict = "inconclusive";
-    prediction.reasons.emplace_back(
-        "a dropped message is sent again after engine.request.timeout; a real client waits for its own request "
-        "timeout");
-  }
+  if (other_library) prediction.reasons.emplace_back("the clients are librdkafka's, as the real run's requests show");
   for (const Finding& finding : simulated.findings)
     if (finding.verdict == Verdict::kViolated || finding.lost + finding.doubled > 0)
       prediction.reasons.push_back(finding.invariant + ": " + finding.summary);
@@ -119,6 +127,7 @@ Result<std::vector<std::string>> calibrate(scenarios::Scenario scenario, const R
 Result<scenarios::Scenario> calibrated(scenarios::Scenario scenario, const std::vector<std::string>& settings) {
   for (engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
     std::erase_if(vertex.settings, [](const Setting& setting) { return setting.key == "cost"; });
+  change(scenario, "blocking_call=0s");
   scenarios::ReadResult read =
       scenarios::read_scenario_text({&scenario.system.kind(), 1}, "", scenarios::write_scenario(scenario), settings);
   if (!read.scenario) return make_error(ErrorCode::kInvalid, "cannot calibrate: " + read.problems.front().message);

@@ -6,6 +6,7 @@
 #include "engine/broker/broker.h"
 #include "engine/broker/controller_server.h"
 #include "engine/checksums.h"
+#include "engine/kafka/protocol/request.h"
 #include "engine/kafka/replication/controller.h"
 #include "engine/kafka/replication/replica_manager.h"
 #include "engine/kafka/service/coordinator_service.h"
@@ -38,7 +39,8 @@ std::unique_ptr<Actor> make_log_server(NodeId self, const Plan& plan, const Engi
   for (const TopicPlan& topic : all_topics(plan, layout)) {
     options.topics.push_back(topic.vertex);
     for (uint32_t partition = 0; partition < topic.partitions; ++partition)
-      if (HostedPartition hosted{{topic.topic, partition}, layout.replicas_of({topic.topic, partition}), topic.input};
+      if (HostedPartition hosted{
+              {topic.topic, partition}, kafka::replicas_of(layout, {topic.topic, partition}), topic.input};
           std::ranges::find(hosted.replicas, self) != hosted.replicas.end())
         options.partitions.push_back(std::move(hosted));
   }
@@ -57,7 +59,7 @@ std::unique_ptr<Actor> make_controller(const Plan& plan, const Layout& layout) {
   std::vector<kafka::PartitionState> partitions;
   for (const TopicPlan& topic : all_topics(plan, layout))
     for (PartitionId id{topic.topic, 0}; id.partition < topic.partitions; ++id.partition)
-      if (!layout.in_database(id)) partitions.push_back({id, layout.replicas_of(id)});
+      if (!layout.in_database(id)) partitions.push_back({id, kafka::replicas_of(layout, id)});
   kafka::Metadata initial = kafka::initial_metadata(layout.brokers, std::move(partitions));
   initial.min_in_sync = std::max(layout.min_in_sync, 1U);
   return behind_checksums(kafka::make_controller_role(layout.controllers, std::move(initial), *layout.kafka));

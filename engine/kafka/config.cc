@@ -52,6 +52,16 @@ const OptionTable& kafka_options() {
               "of clusters created with Kafka 4.1 or later (eligible.leader.replicas.version=1)."),
        option("broker_startup", &Config::broker_startup,
               "Time from the restart of a broker's process until it contacts the controller and fetches from leaders."),
+       option("offsets_replicas", &Config::offsets_replicas,
+              "Replicas of __consumer_offsets. A group has no coordinator while its partition is offline. 0: "
+              "cluster.replicas "
+              "(offsets.topic.replication.factor)."),
+       option("transaction_replicas", &Config::transaction_replicas,
+              "Replicas of __transaction_state. 0: cluster.replicas (transaction.state.log.replication.factor)."),
+       option(
+           "group_coordinator", &Config::group_coordinator,
+           "The number of the broker that is the preferred leader of the group's partition of __consumer_offsets. 0: "
+           "Wavetank chooses it. Real runs ignore this."),
        option("request_timeout", &Config::request_timeout,
               "A client closes a connection on which a request has had no response for this long "
               "(request.timeout.ms)."),

@@ -28,6 +28,9 @@ struct KafkaConfig {
   Duration cleaner_interval = 15_s;
   bool eligible_leader_replicas = false;
   Duration broker_startup = 5500_ms;  ///< measured: 5.2 s and 6.6 s
+  uint32_t offsets_replicas = 0;      ///< 0: as other topics
+  uint32_t transaction_replicas = 0;  ///< likewise
+  uint32_t group_coordinator = 0;     ///< counts the brokers from 1; 0: it follows from the group's id
 
   // Of clients.
   Duration request_timeout = 30_s;

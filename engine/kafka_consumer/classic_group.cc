@@ -72,18 +72,19 @@ class ClassicGroup final : public Group {
 
   KafkaError commit_refusal() const override {
     if (member_.membership().generation == 0) return KafkaError::kUnknownMember;
-    return rebalancing_ ? KafkaError::kRebalanceInProgress : KafkaError::kNone;
+    return rebalancing_ && !config_.librdkafka() ? KafkaError::kRebalanceInProgress : KafkaError::kNone;
   }
   void commit_failed(KafkaError error, const kafka::Membership& used) override { member_.commit_failed(error, used); }
   const kafka::Membership& membership() const override { return assigned_as_; }
   void leave() override { member_.leave(); }
   bool left() const override { return member_.left(); }
 
+  bool steady() const override { return member_.steady() && !assignment_ && !loss_; }
   void receive(const Message& message, Time now) override { member_.receive(message, now); }
   uint64_t poll(Time now, kafka::Outbox& out) override {
-    const uint64_t id = member_.membership().member;
+    const uint64_t evicted = now >= member_.poll_deadline() ? member_.membership().member : 0;
     member_.poll(now, out);
-    return member_.membership().member == 0 ? id : 0;
+    return evicted;
   }
   Time next_wake() const override { return member_.next_wake(); }
 

@@ -1,9 +1,11 @@
-// ConsumerConfig: the settings of an application with a plain Kafka consumer, with the defaults of Kafka 4.0.
+// ConsumerConfig: the settings of an application with a plain Kafka consumer, with the defaults of Kafka 4.0's Java
+// clients.
 #pragma once
 
 #include <cstdint>
 #include <string>
 
+#include "wavetank/hash.h"
 #include "wavetank/option.h"
 
 namespace wavetank::kafka_consumer {
@@ -11,6 +13,7 @@ namespace wavetank::kafka_consumer {
 enum class CommitMode : uint8_t { kAuto, kBefore, kAfter, kTransaction };
 
 struct ConsumerConfig {
+  std::string client = "java";
   // Properties of the consumer.
   std::string group_protocol = "classic";
   std::string assignment_strategy = "range";
@@ -20,7 +23,10 @@ struct ConsumerConfig {
   Duration session_timeout = 45_s;
   Duration heartbeat_interval;  ///< 0: the default of the protocol
   bool static_membership = false;
+  bool auto_offset_store = true;
+  std::string isolation_level = "read_uncommitted";
   // Properties of the producer.
+  bool idempotence = true;
   Duration linger = 5_ms;
   Duration transaction_timeout = 60_s;
   // The application's code and deployment.
@@ -28,12 +34,28 @@ struct ConsumerConfig {
   std::string commit = "auto";
   bool commit_on_revoke = false;
   bool await_sends = true;
+  bool await_each_record = false;
+  Duration blocking_call;
+  Duration revoke_time;
+  Duration assign_time;
   uint32_t handoff_queue = 0;
   bool close_on_error = true;
   Duration restart_delay = 10_s;
   bool new_group = false;
   Duration startup;
+  // The application's input.
+  Probability aborted_input;
 
+  bool librdkafka() const { return client == "librdkafka"; }
+  /// Whether librdkafka commits only the offsets that the application has stored itself.
+  bool stores_after_processing() const {
+    return librdkafka() && commit_mode() == CommitMode::kAuto && !auto_offset_store;
+  }
+  bool reads_aborted() const { return aborted_input != Probability::never() && isolation_level != "read_committed"; }
+  /// Whether the input record with this fingerprint is in an aborted transaction.
+  bool aborted(uint64_t fingerprint) const {
+    return mix64(fingerprint) % Probability::always().ppb < aborted_input.ppb;
+  }
   bool classic() const { return group_protocol == "classic"; }
   bool eager() const { return classic() && assignment_strategy != "cooperative_sticky"; }
   CommitMode commit_mode() const {

@@ -2,6 +2,7 @@
 #include "engine/kafka_consumer/consumer.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace wavetank::kafka_consumer {
 namespace {
@@ -14,7 +15,8 @@ std::unique_ptr<Group> make_group(const Application& application, uint64_t insta
                                      .session_timeout = config.session_timeout,
                                      .heartbeat_interval = config.effective_heartbeat_interval(),
                                      .max_poll_interval = config.max_poll_interval,
-                                     .cooperative = !config.eager()};
+                                     .cooperative = !config.eager(),
+                                     .ends_session = config.librdkafka()};
   return config.classic() ? make_classic_group(config, options, random) : make_incremental_group(options, random);
 }
 
@@ -33,11 +35,13 @@ Consumer::Consumer(const Application& application, uint64_t instance, Env& env, 
 
 size_t Consumer::poll(std::deque<RecordRun>& out) {
   const Time now = env_.now();
+  next_poll_ = listener_ends();
+  if (in_listener()) return 0;
   group_->polled(now);
-  next_poll_ = Time::never();
   if (now >= next_metadata_) refresh_metadata();
   if (!rebalance()) return 0;
-  if (now >= next_auto_commit_) {
+  const bool commits_in_poll = !config_.librdkafka();
+  if (commits_in_poll && now >= next_auto_commit_) {
     next_auto_commit_ = now + config_.auto_commit_interval;
     commit();
   }
@@ -46,7 +50,7 @@ size_t Consumer::poll(std::deque<RecordRun>& out) {
   if (exception_) return 0;
   const size_t records = fetcher_.take(std::max(1u, config_.max_poll_records / application_.weight.record), out);
   uncommitted_ = uncommitted_ || records != 0;
-  next_poll_ = std::min({fetcher_.fetch(outbox_), next_auto_commit_, next_metadata_});
+  next_poll_ = std::min({fetcher_.fetch(outbox_), commits_in_poll ? next_auto_commit_ : Time::never(), next_metadata_});
   return records;
 }
 
@@ -71,16 +75,31 @@ bool Consumer::rebalance() {
     }
     const bool lost = change->kind == Group::Change::kLost;
     const bool revokes = !kafka::without(fetcher_.owned(), change->owned).empty();
-    const bool commits =
-        (mode_ == CommitMode::kAuto && change->auto_commits) || (config_.commit_on_revoke && revokes && uncommitted_);
+    const bool gains = !kafka::without(change->owned, fetcher_.owned()).empty();
+    if (revokes && !listened_for_revocation()) return false;
+    const bool commits = (mode_ == CommitMode::kAuto && (config_.librdkafka() ? revokes : change->auto_commits)) ||
+                         (config_.commit_on_revoke && revokes && uncommitted_);
     if (!lost && (commits || revoking_) && !committed_for_revocation()) return false;
-    revoking_ = false;
+    revoking_ = listened_ = false;
     fetcher_.assign(change->owned, group_->membership(), lost);
     group_->applied(*change);
     fetch_positions();
+    if (gains) start_listener(config_.assign_time);
+    if (in_listener()) return false;
   }
-  revoking_ = false;
+  revoking_ = listened_ = false;
   return true;
+}
+
+bool Consumer::listened_for_revocation() {
+  if (!std::exchange(listened_, true)) start_listener(config_.revoke_time);
+  return !in_listener();
+}
+
+void Consumer::start_listener(Duration takes) {
+  if (takes == 0_s) return;
+  next_poll_ = listener_ends_ = env_.now() + takes;
+  env_.report(kListening(takes.ns));
 }
 
 bool Consumer::committed_for_revocation() {
@@ -93,8 +112,9 @@ void Consumer::fetch_positions() {
 }
 
 void Consumer::commit() {
-  kafka::Offsets offsets = fetcher_.consumed();
+  kafka::Offsets offsets = config_.librdkafka() ? fetcher_.stored() : fetcher_.consumed();
   if (offsets.empty()) return;
+  if (config_.librdkafka()) committing_ = offsets;
   uncommitted_ = false;
   committed_as_ = group_->membership();
   env_.report(in_phase(kOffsetCommit(), kBegun));
@@ -114,9 +134,10 @@ void Consumer::rewind() {
   fetch_positions();
 }
 
-bool Consumer::close(bool orderly) {
+bool Consumer::close() {
   if (leaving_) return group_->left();
-  const bool commits = mode_ == CommitMode::kAuto || (orderly && config_.commit_on_revoke && uncommitted_);
+  if (in_listener() || (!fetcher_.owned().empty() && !listened_for_revocation())) return false;
+  const bool commits = mode_ == CommitMode::kAuto || (config_.commit_on_revoke && uncommitted_);
   if ((commits || revoking_) && !committed_for_revocation()) return false;
   fetcher_.assign({}, group_->membership(), false);
   group_->leave();
@@ -130,12 +151,23 @@ void Consumer::receive(const Message& message) {
   fetcher_.receive(message);
 }
 
+/// The timer commits nothing during a rebalance.
+void Consumer::run_librdkafka_threads() {
+  if (env_.now() >= next_auto_commit_) {
+    next_auto_commit_ = env_.now() + config_.auto_commit_interval;
+    if (group_->steady() && !committing()) commit();
+  }
+  next_background_ = std::min(next_auto_commit_, fetcher_.fetch(outbox_));
+}
+
 bool Consumer::run_background() {
   const bool had_left = group_->left();
   if (const uint64_t member = group_->poll(env_.now(), outbox_); member != 0) env_.report(kEvicted(member));
+  if (config_.librdkafka()) run_librdkafka_threads();
   offsets_.poll(env_.now(), outbox_);
   const std::optional<KafkaError> result = offsets_.take_committed();
   if (result) {
+    if (*result == KafkaError::kNone) fetcher_.committed(committing_);
     end_commit(*result);
     group_->commit_failed(*result, committed_as_);
   }

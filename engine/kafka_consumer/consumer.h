@@ -1,6 +1,9 @@
-// Consumer: Kafka's KafkaConsumer. Rebalances and automatic commits happen inside poll().
+// Consumer: Kafka's KafkaConsumer, or that of librdkafka. Rebalances happen inside poll(). So do the Java client's
+// automatic commits and fetches, whereas librdkafka has threads for those.
 #pragma once
 
+#include <algorithm>
+#include <cstdint>
 #include <memory>
 
 #include "engine/kafka/client/offset_client.h"
@@ -22,14 +25,21 @@ class Consumer {
   size_t poll(std::deque<RecordRun>& out);
   Time next_poll() const { return next_poll_; }
   /// The application is still inside poll(), so max.poll.interval.ms does not run.
-  void still_polling() { group_->polled(env_.now()); }
+  void still_polling() {
+    if (!in_listener()) group_->polled(env_.now());
+  }
+  /// When the application's rebalance listener returns; never unless it is running.
+  Time listener_ends() const { return in_listener() ? listener_ends_ : Time::never(); }
   /// What poll() has thrown.
   std::optional<Exception> exception() const { return exception_; }
 
-  /// commitSync(): commits everything that poll() has returned. The application waits while committing().
+  /// commitSync(): commits everything that poll() has returned, or with librdkafka what is stored. The application
+  /// waits while committing().
   void commit();
   bool committing() const { return offsets_.committing(); }
   bool commit_succeeded() const { return commit_succeeded_; }
+  /// librdkafka's store_offsets().
+  void store(PartitionId id, uint32_t generation, uint64_t offset) { fetcher_.store(id, generation, offset); }
   /// For sendOffsetsToTransaction().
   kafka::Offsets consumed() const { return fetcher_.consumed(); }
   const kafka::Membership& membership() const { return group_->membership(); }
@@ -37,23 +47,28 @@ class Consumer {
   void rewind();
   void report_finished() { fetcher_.report_finished(); }
 
-  /// Commits if that is automatic, and leaves the group. Call it until it returns true. Unless `orderly`, the
-  /// application's rebalance listener does not commit.
-  bool close(bool orderly);
+  /// Calls the rebalance listener, commits if that is automatic, and leaves the group. Call it after each message and
+  /// at listener_ends(), until it returns true.
+  bool close();
 
   // The heartbeat and network thread.
 
   void receive(const Message& message);
   /// True if something that the application may be waiting for has timed out.
   bool run_background();
-  Time next_wake() const { return std::min(group_->next_wake(), offsets_.next_wake()); }
+  Time next_wake() const { return std::min({group_->next_wake(), offsets_.next_wake(), next_background_}); }
 
   size_t partitions() const { return fetcher_.owned().size(); }
 
  private:
   void refresh_metadata();
-  /// False while a rebalance waits for a commit.
+  /// False while a rebalance waits for the listener or a commit.
   bool rebalance();
+  /// Starts the listener once for a revocation, and is true when it has returned.
+  bool listened_for_revocation();
+  void start_listener(Duration takes);
+  bool in_listener() const { return env_.now() < listener_ends_; }
+  void run_librdkafka_threads();
   /// Starts one commit for a revocation, and is true when it has ended.
   bool committed_for_revocation();
   void end_commit(KafkaError error);
@@ -69,14 +84,18 @@ class Consumer {
   Fetcher fetcher_;
 
   kafka::Membership committed_as_;  ///< of the last commit
+  kafka::Offsets committing_;       ///< likewise, with librdkafka
   bool commit_succeeded_ = true;
   bool uncommitted_ = false;  ///< poll() has returned records since the last commit began, or that one failed
   bool revoking_ = false;
+  bool listened_ = false;  ///< for the revocation that is due
   bool leaving_ = false;
   std::optional<Exception> exception_;
   Time next_auto_commit_;
   Time next_metadata_;
   Time next_poll_;
+  Time next_background_ = Time::never();
+  Time listener_ends_{INT64_MIN};
 };
 
 }  // namespace wavetank::kafka_consumer

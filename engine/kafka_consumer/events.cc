@@ -17,6 +17,10 @@ const EventType kReleased{.name = "consumer.released",
                           .summary = "A member gave up a partition in a rebalance, or found that it had lost it.",
                           .phases = {"revoked", "lost"},
                           .level = EventLevel::kStep};
+const EventType kListening{.name = "consumer.listener",
+                           .values = {"duration"},
+                           .summary = "A member entered a rebalance listener that takes time.",
+                           .level = EventLevel::kStep};
 const EventType kPolled{.name = "consumer.polled",
                         .values = {"records"},
                         .summary = "A poll returned records.",
@@ -58,8 +62,8 @@ const EventType kFinished{.name = "consumer.finished",
                           .level = EventLevel::kAccounting};
 
 std::vector<EventType> consumer_events() {
-  return {kStarted,      kAssigned, kPositioned, kReleased, kPolled, kProcessed, kIdle,
-          kOffsetCommit, kAborted,  kSendFailed, kEvicted,  kThrown, kExited,    kFinished};
+  return {kStarted, kAssigned,   kPositioned, kReleased, kPolled, kProcessed, kIdle,     kOffsetCommit,
+          kAborted, kSendFailed, kEvicted,    kThrown,   kExited, kFinished,  kListening};
 }
 
 std::string_view reason_of(Exception exception) {

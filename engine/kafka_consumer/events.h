@@ -21,6 +21,7 @@ extern const EventType kStarted;       ///< no values
 extern const EventType kAssigned;      ///< topic, partition, member, instance
 extern const EventType kPositioned;    ///< topic, partition, offset
 extern const EventType kReleased;      ///< topic, partition, member
+extern const EventType kListening;     ///< duration in nanoseconds
 extern const EventType kPolled;        ///< records
 extern const EventType kProcessed;     ///< topic, partition, from, to
 extern const EventType kIdle;          ///< no values

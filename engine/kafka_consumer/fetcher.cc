@@ -8,6 +8,10 @@
 namespace wavetank::kafka_consumer {
 namespace {
 
+/// librdkafka's queued.min.messages and queued.max.messages.kbytes.
+constexpr uint64_t kQueuedRecords = 100'000;
+constexpr uint64_t kQueuedBytes = 64 << 20;
+
 /// Kafka's consumer retries a fetch indefinitely.
 engine::InputReader make_reader(const Application& application, PartitionId id) {
   return {{.partition = id,
@@ -23,6 +27,7 @@ void Fetcher::assign(const Partitions& owned, const kafka::Membership& member, b
     const Event event = in_phase(kReleased(id.topic, id.partition, member_), lost ? kLost : kRevoked);
     env_.report(in_generation(event, partitions_.at(id).generation));
     partitions_.erase(id);
+    for (const RecordRun& run : fetched_) queued_ -= run.partition == id ? run.rows.size() : 0;
     std::erase_if(fetched_, [&](const RecordRun& run) { return run.partition == id; });
   }
   member_ = member.member;
@@ -38,6 +43,7 @@ void Fetcher::assign(const Partitions& owned, const kafka::Membership& member, b
 
 void Fetcher::rewind() {
   fetched_.clear();
+  queued_ = 0;
   for (auto& [id, partition] : partitions_)
     partition = {make_reader(application_, id), partition.generation, std::nullopt, partition.first_position};
 }
@@ -77,8 +83,10 @@ size_t Fetcher::take(size_t most, std::deque<RecordRun>& out) {
     const size_t count = std::min(most - taken, run.rows.size());
     out.push_back({run.partition, run.generation, run.offset, run.rows.first(count), run.memory});
     taken += count;
+    queued_ -= count;
     run.rows = run.rows.subspan(count);
     partition.position = run.offset += count;
+    if (!application_.config.stores_after_processing()) partition.stored = partition.position;
     if (!run.rows.empty()) break;
     --partition.waiting;
     fetched_.pop_front();
@@ -88,8 +96,10 @@ size_t Fetcher::take(size_t most, std::deque<RecordRun>& out) {
 
 Time Fetcher::fetch(kafka::Outbox& out) {
   Time next = Time::never();
+  const bool prefetches = application_.config.librdkafka() && queued_ * application_.weight.record < kQueuedRecords &&
+                          queued_ * sizeof(engine::Record) * application_.weight.record_bytes() < kQueuedBytes;
   for (auto& [id, partition] : partitions_) {
-    if (!partition.initialized || partition.waiting != 0) continue;
+    if (!partition.initialized || (partition.waiting != 0 && !prefetches)) continue;
     if (std::optional<Message> request = partition.reader.poll(env_.now(), env_.random()))
       out.push_back({id, std::move(*request)});
     next = std::min(next, partition.reader.next_wake());
@@ -114,6 +124,7 @@ void Fetcher::receive(const Message& message) {
       if (rows.empty()) continue;
       fetched_.push_back({id, partition.generation, run.offset, rows, fetched->records});
       ++partition.waiting;
+      queued_ += rows.size();
     }
   }
 }
@@ -123,6 +134,24 @@ kafka::Offsets Fetcher::consumed() const {
   for (const auto& [id, partition] : partitions_)
     if (partition.position && !partition.reader.resetting()) offsets[id] = {*partition.position};
   return offsets;
+}
+
+void Fetcher::store(PartitionId id, uint32_t generation, uint64_t offset) {
+  if (const auto found = partitions_.find(id); found != partitions_.end() && found->second.generation == generation)
+    found->second.stored = offset;
+}
+
+kafka::Offsets Fetcher::stored() const {
+  kafka::Offsets offsets;
+  for (const auto& [id, partition] : partitions_)
+    if (partition.stored) offsets[id] = {*partition.stored};
+  return offsets;
+}
+
+void Fetcher::committed(const kafka::Offsets& offsets) {
+  for (auto& [id, partition] : partitions_)
+    if (const auto offset = offsets.find(id); offset != offsets.end() && partition.stored == offset->second.offset)
+      partition.stored.reset();
 }
 
 bool Fetcher::lacks_offset() const {

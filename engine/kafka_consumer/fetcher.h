@@ -21,8 +21,9 @@ struct RecordRun {
   Bytes memory;  ///< of `rows`
 };
 
-/// As in Kafka, a poll empties one partition's fetch before it takes from the next, and a partition is fetched again
-/// only by a poll that leaves none of its records waiting. It uses the Env for time, randomness and events.
+/// A poll empties one partition's fetch before it takes from the next. The Java client fetches a partition again only
+/// when none of its records wait, and librdkafka until its queue is full. It uses the Env for time, randomness and
+/// events.
 class Fetcher {
  public:
   /// Both outlive the fetcher.
@@ -45,6 +46,11 @@ class Fetcher {
 
   /// For each partition with a position, the offset after the last record that take() has returned.
   kafka::Offsets consumed() const;
+  /// librdkafka's offset store. Sets the offset of a partition, unless the member has lost it since `generation`.
+  void store(PartitionId id, uint32_t generation, uint64_t offset);
+  /// The stored offsets that have not been committed.
+  kafka::Offsets stored() const;
+  void committed(const kafka::Offsets& offsets);
   /// A partition has no valid offset, and auto.offset.reset is none.
   bool lacks_offset() const;
   /// Reports the partitions of which take() has returned the last record, once.
@@ -59,6 +65,7 @@ class Fetcher {
     bool initialized = false;                     ///< the reader has been given an offset, or is resetting
     bool finished = false;
     size_t waiting = 0;  ///< of the runs in `fetched_`
+    std::optional<uint64_t> stored = {};
   };
 
   void move_to(PartitionId id, Partition& partition);
@@ -69,6 +76,7 @@ class Fetcher {
   uint64_t member_ = 0;
   std::map<PartitionId, Partition> partitions_;
   std::deque<RecordRun> fetched_;
+  size_t queued_ = 0;  ///< the records of `fetched_`
 };
 
 }  // namespace wavetank::kafka_consumer

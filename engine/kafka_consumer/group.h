@@ -49,6 +49,8 @@ class Group {
 
   // The heartbeat thread.
 
+  /// It is in the group, and no rebalance has begun or is due.
+  virtual bool steady() const = 0;
   virtual void receive(const Message& message, Time now) = 0;
   /// Returns the member's id if max.poll.interval.ms has just expired, and otherwise 0.
   virtual uint64_t poll(Time now, kafka::Outbox& out) = 0;

@@ -47,6 +47,7 @@ class IncrementalGroup final : public Group {
   }
   bool left() const override { return closed_ && !call_.active(); }
 
+  bool steady() const override { return self_.generation != 0 && !loss_ && assigned_ == owned_; }
   void receive(const Message& message, Time now) override {
     const std::optional<KafkaError> error = call_.receive(message, now);
     if (!error || leaves_) return;

@@ -23,7 +23,8 @@ Output::Output(const Application& application, uint64_t transactional_id, Random
                .linger = application.config.linger,
                .batch_bytes = kBatchSize,
                .weight = application.weight.record_bytes(),
-               .delivery_timeout = application.layout.kafka->delivery_timeout},
+               .delivery_timeout = application.layout.kafka->delivery_timeout,
+               .idempotent = application.config.idempotence},
       producer_(std::in_place, options_, random) {}
 
 void Output::write(const RecordHandler::Results& results, Time now) {

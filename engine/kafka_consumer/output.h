@@ -23,6 +23,8 @@ class Output {
   bool full() const;
   /// Whether the database has acknowledged every write.
   bool stored() const;
+  /// Whether the brokers have, too.
+  bool acknowledged() const { return stored() && producer_->flushed(); }
   bool database_failed() const;
   /// The producer has failed, or a send has waited for buffer memory for max.block.ms.
   bool send_failed() const { return blocked_too_long_ || producer_->state() == kafka::Producer::State::kFailed; }

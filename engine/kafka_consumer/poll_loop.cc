@@ -43,6 +43,7 @@ Time PollLoop::run() {
   for (bool moved = true; moved && !exited();) {
     next_step_ = Time::never();
     next_record = state_ == State::kCommittingFirst ? Time::never() : queue_.process(budget);
+    store_offsets();
     moved = step() || run_background();
   }
   return std::min({next_step_, next_record, consumer_.next_wake(), output_.next_wake()});
@@ -60,6 +61,14 @@ bool PollLoop::run_background() {
                      [&](Address to, Message message) { env_.send(to, std::move(message)); });
   outbox_.clear();
   return timed_out || before != failures();
+}
+
+/// An application that awaits its sends stores an offset only when the record's results are safe.
+void PollLoop::store_offsets() {
+  if (queue_.finished().empty() || !(config_.await_sends ? output_.acknowledged() : output_.stored())) return;
+  for (const auto& [partition, finished] : queue_.finished())
+    consumer_.store(partition, finished.generation, finished.offset);
+  queue_.finished().clear();
 }
 
 bool PollLoop::step() {
@@ -81,7 +90,9 @@ bool PollLoop::step() {
     case State::kDraining:
       return drain();
     case State::kClosing:
-      return consumer_.close(!thrown_) && enter(State::kExited);
+      if (consumer_.close()) return enter(State::kExited);
+      next_step_ = consumer_.listener_ends();
+      return false;
     case State::kExited:
       break;
   }

@@ -49,7 +49,8 @@ class PollLoop {
   bool enter(State state);
 
   bool run_background();
-  bool idle() { return queue_.size() == 0 && output_.stored() && producer().flushed(); }
+  void store_offsets();
+  bool idle() const { return queue_.size() == 0 && output_.acknowledged(); }
   kafka::Producer& producer() { return output_.producer(); }
 
   const ConsumerConfig& config_;

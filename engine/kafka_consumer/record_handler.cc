@@ -37,12 +37,22 @@ RecordHandler::RecordHandler(const Application& application, Random& random)
     nodes_[vertices_[topic.topic]].topic = topic.topic;
   }
   quantum_ = static_cast<size_t>(std::max<int64_t>(1, kQuantumTime.ps / std::max<int64_t>(1, total.ps)));
+  if (application.config.await_each_record || application.config.blocking_call != 0_s) quantum_ = 1;
 }
 
 RecordHandler::Effort RecordHandler::process(uint32_t topic, engine::Batch rows) {
   for (auto& [destination, results] : results_) results.clear();
   const uint32_t source = vertices_.at(topic);
-  effort_ = {nodes_[source].cost * static_cast<int64_t>(rows.size()), {}};
+  const ConsumerConfig& config = application_.config;
+  // As in Kafka, the client discards aborted records, and its position passes them.
+  if (config.aborted_input != Probability::never() && !config.reads_aborted()) {
+    committed_.reset(rows.width());
+    for (const engine::Record& row : rows)
+      if (!config.aborted(row.fingerprint)) committed_.push_row(row);
+    rows = committed_;
+  }
+  const auto records = static_cast<int64_t>(rows.size());
+  effort_ = {nodes_[source].cost * records, config.blocking_call * (records * application_.weight.record)};
   size_t bytes = rows.size_bytes();
   forward(source, engine::Lane::kResults, rows);
   for (const auto& [destination, results] : results_) bytes += results.batch().size_bytes();

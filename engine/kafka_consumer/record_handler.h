@@ -17,7 +17,7 @@ class RecordHandler {
   /// What one call has taken, and how it ended.
   struct Effort {
     CpuTime cpu;
-    Duration sleep;                       ///< between retries
+    Duration sleep;                       ///< in blocking calls, and between retries
     std::optional<uint32_t> thrown = {};  ///< the vertex whose exception was not handled
   };
   /// By topic and lane.
@@ -26,7 +26,7 @@ class RecordHandler {
   /// Both outlive the handler.
   RecordHandler(const Application& application, Random& random);
 
-  /// The most records for one call. It is 1 if a record can throw or takes long.
+  /// The most records for one call. It is 1 if a record can throw, waits or takes long.
   size_t quantum() const { return quantum_; }
   /// Replaces results() with those of `rows`, which are from `topic`.
   Effort process(uint32_t topic, engine::Batch rows);
@@ -53,6 +53,7 @@ class RecordHandler {
   size_t quantum_ = 1;
   Results results_;
   Effort effort_;
+  engine::Rows committed_;  ///< the rows of a call without those of aborted transactions
 };
 
 }  // namespace wavetank::kafka_consumer

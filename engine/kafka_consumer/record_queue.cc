@@ -15,7 +15,7 @@ void RecordQueue::clear() {
 
 Time RecordQueue::process(CpuTime& budget) {
   Time next = Time::never();
-  while (next == Time::never() && !thrown_ && !runs_.empty() && (turn_ || !output_.full())) {
+  while (next == Time::never() && !thrown_ && !runs_.empty() && (turn_ || may_begin_turn())) {
     if (!turn_) {
       const RecordRun& run = runs_.front();
       const size_t records = std::min(run.rows.size(), handler_.quantum());
@@ -55,6 +55,7 @@ void RecordQueue::finish(const Turn& turn) {
   size_ -= turn.records;
   run.offset += turn.records;
   run.rows = run.rows.subspan(turn.records);
+  if (config_.stores_after_processing()) finished_[run.partition] = {run.generation, run.offset};
   if (run.rows.empty()) runs_.pop_front();
 }
 

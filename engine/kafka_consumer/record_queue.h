@@ -2,6 +2,7 @@
 #pragma once
 
 #include <deque>
+#include <map>
 #include <optional>
 
 #include "engine/kafka_consumer/fetcher.h"
@@ -14,7 +15,7 @@ class RecordQueue {
  public:
   /// All outlive the queue.
   RecordQueue(const Application& application, Env& env, Output& output)
-      : env_(env), output_(output), handler_(application, env.random()) {}
+      : config_(application.config), env_(env), output_(output), handler_(application, env.random()) {}
 
   /// For Consumer::poll(), whose result goes to added().
   std::deque<RecordRun>& runs() { return runs_; }
@@ -25,6 +26,12 @@ class RecordQueue {
 
   /// Processes records for at most `budget`, which it reduces. Returns when to call it again without a message.
   Time process(CpuTime& budget);
+  struct Finished {
+    uint32_t generation = 0;
+    uint64_t offset = 0;  ///< after the last processed record
+  };
+  /// How far partitions were processed since the caller last emptied this. Only if the application stores its offsets.
+  std::map<PartitionId, Finished>& finished() { return finished_; }
   /// The vertex that has thrown. Its record is still in the queue, and nothing more is processed.
   std::optional<uint32_t> thrown() const { return thrown_; }
 
@@ -35,14 +42,17 @@ class RecordQueue {
     Time ends = Time::never();  ///< known once the CPU time is spent
   };
 
+  bool may_begin_turn() const { return !output_.full() && (!config_.await_each_record || output_.acknowledged()); }
   void finish(const Turn& turn);
   void report_progress();
 
+  const ConsumerConfig& config_;
   Env& env_;
   Output& output_;
   RecordHandler handler_;
   std::deque<RecordRun> runs_;
   size_t size_ = 0;
+  std::map<PartitionId, Finished> finished_;
   std::optional<Turn> turn_;
   std::optional<uint32_t> thrown_;
   std::optional<Event> progress_;  ///< a kProcessed that the next records may extend

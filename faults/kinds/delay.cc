@@ -24,7 +24,7 @@ class Delay final : public FaultEffect {
   void* settings() override { return &settings_; }
   void check(SettingsCheck& check) const override { check_match(settings_, check); }
   void start(Injection& injection) override {
-    install_match(injection, settings_, [this](const MessageInFlight&, uint64_t draw) {
+    install_connection_match(injection, settings_, [this](const MessageInFlight&, uint64_t draw) {
       return RuleAction{RuleAction::Kind::kDelay, settings_.add.quantile(draw)};
     });
   }
@@ -37,12 +37,11 @@ class Delay final : public FaultEffect {
 
 FaultKind delay_kind() {
   return {"delay",
-          "Delay messages.",
+          "Delay messages. With the `type` of a Kafka request or reply, later ones on its connection wait behind it.",
           &delay_options(),
           "link",
           "for",
-          [] {
-            return std::unique_ptr<FaultEffect>(new Delay()); }};
+          [] { return std::unique_ptr<FaultEffect>(new Delay()); }};
 }
 
 }  // namespace wavetank::faults

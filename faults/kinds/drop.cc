@@ -19,7 +19,7 @@ class Drop final : public FaultEffect {
   void* settings() override { return &settings_; }
   void check(SettingsCheck& check) const override { check_match(settings_, check); }
   void start(Injection& injection) override {
-    install_match(injection, settings_, [](const MessageInFlight&, uint64_t) {
+    install_connection_match(injection, settings_, [](const MessageInFlight&, uint64_t) {
       return RuleAction{RuleAction::Kind::kDrop, {}};
     });
   }
@@ -31,9 +31,13 @@ class Drop final : public FaultEffect {
 }  // namespace
 
 FaultKind drop_kind() {
-  return {"drop",          "Drop messages.",
-          &drop_options(), "link",
-          "for",           [] { return std::unique_ptr<FaultEffect>(new Drop()); }};
+  return {"drop",
+          "Drop messages. With the `type` of a Kafka request or reply, its connection stays silent until the client "
+          "times out or the fault ends.",
+          &drop_options(),
+          "link",
+          "for",
+          [] { return std::unique_ptr<FaultEffect>(new Drop()); }};
 }
 
 }  // namespace wavetank::faults

@@ -42,13 +42,19 @@ class Reject final : public FaultEffect {
   }
 
  private:
-  /// A model has its own names for requests, so any request's error is accepted for those.
   void check_error(const std::string& type, SettingsCheck& check) const {
     const bool native = std::ranges::any_of(
         wire_steps(), [&](const WireStep& step) { return step.request == type || step.reply == type; });
+    const auto modelled = std::ranges::find(modelled_requests(), type, &ModelledRequest::name);
+    if (!native && modelled == modelled_requests().end())
+      return check.mistake("type",
+                           fmt::format("`reject` answers the requests of Kafka's clients, such as producer.produce or "
+                                       "log.produce; {} is not one that a broker can answer with an error",
+                                       type));
+    const std::string_view request = native ? std::string_view(type) : modelled->request;
     std::set<std::string_view> possible;
     for (const KafkaError& error : kafka_errors())
-      if ((!native || error.request == type) && error.acted == settings_.acted) possible.insert(error.name);
+      if (error.request == request && error.acted == settings_.acted) possible.insert(error.name);
     if (possible.contains(settings_.error)) return;
     check.mistake("error", fmt::format("{} cannot be answered with {} {} the broker has acted{}{}", type,
                                        settings_.error, settings_.acted ? "after" : "before",

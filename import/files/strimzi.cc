@@ -63,7 +63,7 @@ Result<void> read_strimzi(const std::vector<Resource>& all, KafkaTopics& topics)
   return {};
 }
 
-void choose_brokers(const KafkaTopics& topics, Choices& choices) {
+void choose_brokers(const KafkaTopics& topics, Choices& choices, bool has_coordinators) {
   Properties settings = topics.broker_settings;
   if (settings.all().empty()) return;
   choices.choose("cluster.replication", "kafka", Basis::kDerived, "the brokers are Kafka's");
@@ -72,10 +72,10 @@ void choose_brokers(const KafkaTopics& topics, Choices& choices) {
       import_property(row, *setting, choices);
   const std::string least = std::to_string(choices.value_of("cluster.min_in_sync", 1u));
   choices.guess("cluster.replicas", least, "add the topics; default.replication.factor is not set");
-  // The model replicates the coordinators' topics like all others.
+  // A model without coordinators keeps its transactions in the job's topics.
   const std::string replicas = choices.value_of<std::string>("cluster.replicas", "");
   for (const char* name : {"offsets.topic.replication.factor", "transaction.state.log.replication.factor"})
-    if (settings.value(name) == replicas) settings.take({name});
+    if (has_coordinators || settings.value(name) == replicas) settings.take({name});
   // These belong to the consumer protocol, and are imported with the client's settings.
   settings.take({"group.consumer.session.timeout.ms", "group.consumer.heartbeat.interval.ms"});
   const std::string harmless =

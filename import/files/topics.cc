@@ -1,12 +1,50 @@
 // Fields are separated by tabs or spaces. Older versions write no space after a colon.
 #include "import/files/topics.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <cstdint>
+#include <utility>
 
 #include "import/remaining.h"
 #include "import/text.h"
 
 namespace wavetank::imports {
+namespace {
+
+struct CoordinatorTopic {
+  std::string_view topic;
+  keys::RealKey replicas;
+};
+constexpr CoordinatorTopic kCoordinatorTopics[] = {
+    {"__consumer_offsets", {"kafka.offsets_replicas", "offsets.topic.replication.factor", keys::Form::kCount}},
+    {"__transaction_state",
+     {"kafka.transaction_replicas", "transaction.state.log.replication.factor", keys::Form::kCount}}};
+
+/// Kafka's Utils.abs(group.hashCode()), for a group id in ASCII.
+uint32_t group_hash(const std::string& group) {
+  uint32_t hash = 0;
+  for (const unsigned char c : group) hash = hash * 31 + c;
+  return hash <= INT32_MAX ? hash : (0 - hash) & INT32_MAX;
+}
+
+/// The model numbers the brokers from 1, in the order of their ids.
+void choose_group_coordinator(const KafkaTopics& topics, const std::string& group, Choices& choices) {
+  const std::map<std::string, Property>& leaders = topics.group_coordinators;
+  if (group.empty() || leaders.empty()) return;
+  const auto leader = leaders.find(std::to_string(group_hash(group) % leaders.size()));
+  if (leader == leaders.end()) return;
+  const std::string& id = leader->second.value;
+  const auto number = std::ranges::count_if(topics.brokers, [&](const std::string& other) {
+    return std::pair(other.size(), other) <= std::pair(id.size(), id);
+  });
+  if (number <= choices.value_of("cluster.brokers", 0u))
+    choices.choose("kafka.group_coordinator", std::to_string(number), Basis::kDerived,
+                   leader->second.place + ": the group's partition of __consumer_offsets");
+}
+
+}  // namespace
 
 void read_topics(const TextFile& file, KafkaTopics& topics) {
   int number = 0;
@@ -18,6 +56,13 @@ void read_topics(const TextFile& file, KafkaTopics& topics) {
       return words.end() - found > 1 ? *(found + 1) : "";
     };
     for (const std::string& id : words_of(field("Replicas"), ",")) topics.brokers.insert(id);
+    for (const CoordinatorTopic& own : kCoordinatorTopics)
+      if (field("Topic") == own.topic && !field("ReplicationFactor").empty())
+        topics.coordinator_topics.set(std::string(own.replicas.real),
+                                      {"ReplicationFactor", field("ReplicationFactor"), place});
+    if (const std::string replicas = field("Replicas");
+        field("Topic") == kCoordinatorTopics[0].topic && !replicas.empty())
+      topics.group_coordinators[field("Partition")] = {"Replicas", replicas.substr(0, replicas.find(',')), place};
     if (field("PartitionCount").empty() || field("Topic").starts_with('_')) continue;
     Properties& topic = topics.by_name[field("Topic")];
     for (const char* label : {"PartitionCount", "ReplicationFactor"}) topic.add({label, field(label), place});
@@ -25,6 +70,22 @@ void read_topics(const TextFile& file, KafkaTopics& topics) {
       if (const size_t equals = setting.find('='); equals != std::string::npos)
         topic.add({setting.substr(0, equals), setting.substr(equals + 1), place});
   }
+}
+
+void choose_coordinators(const KafkaTopics& topics, const std::string& group, Choices& choices) {
+  if (!topics.group_coordinators.empty() && !topics.broker_settings.find({"brokers"}))
+    choices.choose("cluster.brokers", std::to_string(topics.brokers.size()), Basis::kDerived,
+                   "the brokers that hold replicas");
+  for (const CoordinatorTopic& own : kCoordinatorTopics) {
+    std::optional<Property> factor = topics.coordinator_topics.find({std::string(own.replicas.real)});
+    if (!factor) factor = topics.broker_settings.find({std::string(own.replicas.real)});
+    if (!factor) continue;
+    import_property(own.replicas, *factor, choices);
+    if (factor->value == "1" && choices.value_of("cluster.brokers", 1u) > 1)
+      choices.remark(
+          fmt::format("{} has one replica, so the application can stall while a single broker is down.", own.topic));
+  }
+  choose_group_coordinator(topics, group, choices);
 }
 
 bool choose_topic(const KafkaTopics& topics, const std::string& topic, const std::string& vertex, Choices& choices) {

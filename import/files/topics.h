@@ -15,14 +15,20 @@ struct KafkaTopics {
   std::map<std::string, Properties> by_name;
   std::set<std::string> brokers;  ///< the ids of those that hold a replica
   Properties broker_settings;     ///< and their number as "brokers"
+  Properties coordinator_topics;  ///< their described replication factors, under the names of the brokers' settings
+  /// By partition of __consumer_offsets: the id of its preferred leader.
+  std::map<std::string, Property> group_coordinators;
 };
 
 void read_topics(const TextFile& file, KafkaTopics& topics);
 /// Reads the kinds Kafka, KafkaNodePool and KafkaTopic. Fails if there are two clusters.
 Result<void> read_strimzi(const std::vector<Resource>& all, KafkaTopics& topics);
 
-/// Chooses what `broker_settings` determine. A topic's own settings replace them later.
-void choose_brokers(const KafkaTopics& topics, Choices& choices);
+/// Chooses what `broker_settings` determine. A topic's own settings replace them later. With `has_coordinators`, it
+/// leaves their topics to choose_coordinators().
+void choose_brokers(const KafkaTopics& topics, Choices& choices, bool has_coordinators = false);
+/// Chooses the replicas of the coordinators' topics, and the broker that coordinates `group`, which may be "".
+void choose_coordinators(const KafkaTopics& topics, const std::string& group, Choices& choices);
 
 /// Chooses the partitions of `vertex` ("job.sources.clicks"), and for a source the brokers and their replication.
 /// Returns whether `topic` is described.

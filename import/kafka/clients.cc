@@ -15,12 +15,13 @@ namespace wavetank::imports {
 namespace {
 
 bool is_producer_setting(const std::string& name) {
-  return is_among(name, "acks linger.ms delivery.timeout.ms transaction.timeout.ms transactional.id");
+  return is_among(name,
+                  "acks enable.idempotence linger.ms delivery.timeout.ms transaction.timeout.ms transactional.id");
 }
 
 bool is_client_setting(const std::string& key) {
   return keys::find_real("kafka-streams", key) != nullptr || keys::find_real("kafka-consumer", key) != nullptr ||
-         is_among(key, "application.id group.id bootstrap.servers");
+         is_among(key, "application.id group.id bootstrap.servers metadata.broker.list");
 }
 
 /// The names of loggers and metrics have those of Kafka's packages.
@@ -114,7 +115,10 @@ const keys::RealKey* similar_row(const std::string& letters, bool streams) {
     for (const std::string& name : row.names()) {
       const std::string own = name == kConcurrency ? "concurrency" : letters_of(name);
       const bool similar = letters.ends_with(own) || (letters + "ms").ends_with(own);
-      if (row.line.empty() && (about_kafka ? similar : letters == own && mentions(name, "."))) return &row;
+      // The imported input has no transactions, so the isolation level is not worth a question.
+      if (row.line.empty() && name != "isolation.level" &&
+          (about_kafka ? similar : letters == own && mentions(name, ".")))
+        return &row;
     }
   return nullptr;
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "import/kafka/clients.h"
+#include "import/kafka/librdkafka.h"
 #include "import/systems/topology.h"
 #include "import/text.h"
 
@@ -29,6 +30,7 @@ void choose_client(bool streams, RealInputs& inputs, Choices& choices) {
   import_table(kafka_system(streams), client, choices);
   const std::optional<Property> id = client.take({"application.id", "group.id"});
   if (id && id->unknown.empty() && inputs.name.empty()) inputs.name = id->value;
+  choose_coordinators(inputs.topics, id && id->unknown.empty() ? id->value : "", choices);
   choose_replicas(inputs.pods, choices);
   choose_cpu(inputs.pods.fields.find({"cpu"}), choices);
   if (const auto member =
@@ -109,8 +111,22 @@ void choose_commit(Properties& client, Choices& choices) {
     choices.guess("consumer.commit", "after_processing", automatic->from() + " is false, so the code decides");
 }
 
+/// No setting says whether the code waits for its sends. Quarkus acknowledges a record only when its result is written.
+void guess_awaited_sends(Properties& client, Choices& choices) {
+  const std::string key = "consumer.await_sends";
+  if (choices.value_of<std::string>("consumer.commit", "") == "transaction" || client.find({kCommitStrategy})) return;
+  if (!client.find({kAckMode})) return choices.guess(key, "true", "the code decides; a send alone does not wait");
+  for (const auto& [name, property] : client.all())
+    if (name.ends_with(".producer.sync") && lower_case(property.value) == "true") {
+      client.take({name});
+      return choices.guess(key, "true", property.from());
+    }
+  choices.guess(key, "false", "Spring's KafkaTemplate.send() does not wait, unless the code waits for its result");
+}
+
 void choose_consumer_settings(RealInputs& inputs, Choices& choices) {
   Properties& client = inputs.settings;
+  choose_library(client, choices);
   // A group of equal members uses the first assignor, and it is cooperative only if all in the list are.
   if (std::optional<Property> assignors = client.find({"partition.assignment.strategy"});
       assignors && mentions(assignors->value, ",")) {
@@ -120,6 +136,7 @@ void choose_consumer_settings(RealInputs& inputs, Choices& choices) {
     client.set("partition.assignment.strategy", *assignors);
   }
   choose_commit(client, choices);
+  guess_awaited_sends(client, choices);
   choose_client(false, inputs, choices);
   if (choices.value_of<std::string>("consumer.group_protocol", "") != "consumer") return;
   for (const char* name : {"group.consumer.session.timeout.ms", "group.consumer.heartbeat.interval.ms"})
@@ -172,6 +189,12 @@ Result<void> draft_consumer_job(RealInputs& inputs, Choices& choices, JobDraft& 
   const uint32_t instances = guess_instances(choices);
   job.add_stand_in(false);
   job.complete(instances * std::clamp(choices.value_of("consumer.concurrency", 1u), 2u, 256u));
+  // A loop that waits for the brokers after each record handles only a few hundred in a second.
+  if (choices.value_of<std::string>("consumer.client", "") == "librdkafka") {
+    const bool batches = job.total_rate() > 100.0 * instances;
+    choices.guess("consumer.max_poll_records", batches ? "500" : "1",
+                  batches ? "at this rate, the code must process batches of records" : "poll() returns one record");
+  }
   choices.not_simulated("the application's code (each record is written to a topic)");
   job.set("summary", "A consumer crashes.");
   job.add_crash("at: 12s, phase: any, kill: worker-1", 15_s + choices.value_of("consumer.session_timeout", 45_s));

@@ -58,6 +58,8 @@ std::string cluster_properties(const BrokerSettings& settings) {
   for (const std::string prefix :
        {"default", "offsets.topic", "transaction.state.log", "share.coordinator.state.topic"})
     set(prefix + ".replication.factor", settings.replicas);
+  if (kafka.offsets_replicas != 0) set("offsets.topic.replication.factor", kafka.offsets_replicas);
+  if (kafka.transaction_replicas != 0) set("transaction.state.log.replication.factor", kafka.transaction_replicas);
   for (const char* key : {"offsets.topic.num.partitions", "transaction.state.log.num.partitions",
                           "share.coordinator.state.topic.num.partitions"})
     set(key, settings.brokers);

@@ -5,6 +5,7 @@
 
 #include "env/check.h"
 #include "faults/rolling_deploy.h"
+#include "faults/wire.h"
 #include "scenarios/load_ending.h"
 #include "scenarios/run/extended_instance.h"
 #include "scenarios/run/phased_faults.h"
@@ -39,6 +40,7 @@ Simulation::Simulation(const Scenario& scenario, uint64_t seed, const Simulation
                                                    Random(seed).child("faults"), &history_, roster_);
     const auto* extended = dynamic_cast<const ExtendedInstance*>(instance_.get());
     injector_->overlook(extended != nullptr ? extended->negligible_delay() : 0_s);
+    if (auto* const owner = dynamic_cast<faults::WireOwner*>(instance_.get())) injector_->connect(owner->wire());
     if (const std::optional<faults::Cycle> cycle = cycle_of(scenario_)) injector_->follow(*cycle, seed);
     injector_->arm();
   }

@@ -10,6 +10,8 @@
 namespace wavetank::kafka_consumer {
 namespace {
 
+constexpr std::string_view kUnsentResults = "A member stopped with unsent results in its producer";
+
 Cause unawaited_sends(std::string_view what_happened) {
   return {"consumer.await_sends",
           fmt::format("{}, and the offsets were committed all the same. Call flush() and check each send before the "
@@ -18,16 +20,22 @@ Cause unawaited_sends(std::string_view what_happened) {
           "true"};
 }
 
-/// Adds the other changes without which a commit after processing still loses records, or never gets past one.
-Cause commit_after_processing(const Application& application, const GroupHistory& history, std::string advice) {
-  Cause cause{"consumer.commit", std::move(advice), "after_processing"};
+bool commits_failed_poll(const ConsumerConfig& config, const GroupHistory& history) {
+  return config.commit_on_revoke && config.close_on_error && history.totals().exceptions != 0;
+}
+
+/// Adds the other changes without which `cause`'s still loses records, or never gets past one.
+Cause with_further_changes(const Application& application, const GroupHistory& history, Cause cause) {
+  const bool stores = cause.setting == "consumer.auto_offset_store";
   const auto also = [&](std::string_view setting, std::string_view value, std::string_view otherwise) {
     cause.value += fmt::format(" and {} to {}", setting, value);
     cause.advice += fmt::format(" Also set {} to {}, or {}.", setting, value, otherwise);
   };
-  if (application.config.handoff_queue != 0)
+  if (application.config.handoff_queue != 0 && !stores)
     also("consumer.handoff_queue", "0", "the commit covers records that still wait for another thread");
   if (!application.config.await_sends) also("consumer.await_sends", "true", "the commit covers unsent results");
+  if (commits_failed_poll(application.config, history) && !stores && cause.setting != "consumer.commit_on_revoke")
+    also("consumer.commit_on_revoke", "false", "close() commits the poll that an exception has ended");
   for (const size_t index : history.totals().throwing_vertices) {
     const engine::VertexSpec& vertex = application.job.vertices.at(index);
     if (std::ranges::any_of(vertex.settings, [](const auto& setting) { return setting.key == "poison"; }))
@@ -35,6 +43,20 @@ Cause commit_after_processing(const Application& application, const GroupHistory
            "each restart fails on the same poison record");
   }
   return cause;
+}
+
+Cause commit_after_processing(const Application& application, const GroupHistory& history, std::string advice) {
+  return with_further_changes(application, history, {"consumer.commit", std::move(advice), "after_processing"});
+}
+
+Cause store_after_processing(const Application& application, const GroupHistory& history) {
+  return with_further_changes(application, history,
+                              {"consumer.auto_offset_store",
+                               "librdkafka stores a record's offset when it hands the record over, and committed it "
+                               "before the record's results "
+                               "were safe. Set enable.auto.offset.store=false and store each offset after processing "
+                               "(consumer.auto_offset_store: false).",
+                               "false"});
 }
 
 }  // namespace
@@ -48,6 +70,13 @@ Cause cause_of_eviction(const ConsumerConfig& config, const GroupHistory& histor
                 "slow, until max.poll.interval.ms had passed. It left the group, so the next owner gets its "
                 "uncommitted records. Smaller polls do not help: raise consumer.max_poll_interval above the outage.",
             .symptom = kSymptom};
+  if (std::max(config.revoke_time, config.assign_time) >= config.max_poll_interval)
+    return {
+        .setting = "consumer.max_poll_interval",
+        .advice =
+            "A member's rebalance listener took longer than max.poll.interval.ms, so the member left the group. Raise "
+            "consumer.max_poll_interval above consumer.revoke_time and consumer.assign_time.",
+        .symptom = kSymptom};
   if (config.max_poll_records == 1)
     return {.setting = "consumer.max_poll_interval",
             .advice =
@@ -73,6 +102,10 @@ std::optional<Cause> cause_of_loss(const Application& application, const GroupHi
         application, history,
         "A member stopped between its commit and the processing of those records. Call commitSync() after "
         "processing, with enable.auto.commit=false (consumer.commit: after_processing).");
+  if (config.stores_after_processing())
+    return config.await_sends ? std::nullopt : std::optional(unawaited_sends(kUnsentResults));
+  if (config.librdkafka() && config.commit_mode() == CommitMode::kAuto)
+    return store_after_processing(application, history);
   if (config.handoff_queue != 0)
     return Cause{"consumer.handoff_queue",
                  "Offsets were committed while their records still waited for another thread, and the member then "
@@ -85,8 +118,32 @@ std::optional<Cause> cause_of_loss(const Application& application, const GroupHi
         "An exception ended the poll loop, and close() committed the whole poll, including its unfinished "
         "records. Set enable.auto.commit=false and commit after processing (consumer.commit: "
         "after_processing).");
-  if (!config.await_sends) return unawaited_sends("A member stopped with unsent results in its producer");
+  if (commits_failed_poll(config, history))
+    return with_further_changes(
+        application, history,
+        {"consumer.commit_on_revoke",
+         "An exception ended the poll loop, and close() called the rebalance listener, whose commitSync() committed "
+         "the whole "
+         "poll. Commit only the offsets of finished records there, or nothing (consumer.commit_on_revoke: false).",
+         "false"});
+  if (!config.await_sends) return unawaited_sends(kUnsentResults);
   return {};
+}
+
+std::optional<Cause> cause_of_dirty_reads(const ConsumerConfig& config) {
+  if (!config.reads_aborted()) return {};
+  return Cause{"consumer.isolation_level",
+               "The members processed the records of aborted transactions. Set isolation.level=read_committed "
+               "(consumer.isolation_level: read_committed).",
+               "read_committed"};
+}
+
+std::optional<Cause> cause_of_resent_batches(const ConsumerConfig& config) {
+  if (config.idempotence || config.commit_mode() == CommitMode::kTransaction) return {};
+  return Cause{"consumer.idempotence",
+               "The producer sent a batch again that the broker had already written. Set enable.idempotence=true "
+               "(consumer.idempotence: true).",
+               "true"};
 }
 
 std::optional<Cause> cause_of_repetition(const Application& application, const GroupHistory& history,
@@ -101,7 +158,8 @@ std::optional<Cause> cause_of_repetition(const Application& application, const G
   const Interruption usual =
       std::ranges::max_element(repeated, {}, [](const auto& each) { return each.second; })->first;
   if (usual == Interruption::kEviction) return cause_of_eviction(config, history);
-  if (usual == Interruption::kRevocation && config.commit_mode() == CommitMode::kAuto && !config.commit_on_revoke)
+  if (usual == Interruption::kRevocation && config.commit_mode() == CommitMode::kAuto && !config.commit_on_revoke &&
+      !config.librdkafka())
     return Cause{"consumer.commit_on_revoke",
                  "A member released partitions in a rebalance without committing them. Call commitSync() in "
                  "ConsumerRebalanceListener.onPartitionsRevoked() (consumer.commit_on_revoke: true).",

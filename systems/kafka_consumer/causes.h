@@ -15,6 +15,10 @@ std::optional<Cause> cause_of_loss(const Application& application, const GroupHi
 /// `after_stops` records were repeated because a `stop` fault killed a member that had not closed yet.
 std::optional<Cause> cause_of_repetition(const Application& application, const GroupHistory& history,
                                          uint64_t after_stops);
+/// Why there are results of aborted input.
+std::optional<Cause> cause_of_dirty_reads(const ConsumerConfig& config);
+/// Why results are duplicated although no record was processed twice.
+std::optional<Cause> cause_of_resent_batches(const ConsumerConfig& config);
 /// Why partitions were not consumed although their member had restarted.
 std::optional<Cause> cause_of_stall(const ConsumerConfig& config, const GroupHistory& history);
 /// Why the group does not reach the end of its input.

@@ -16,6 +16,7 @@
 #include "systems/kafka_consumer/group_history.h"
 #include "systems/kafka_consumer/output_model.h"
 #include "systems/kafka_consumer/ownership.h"
+#include "systems/kafka_consumer/standstill.h"
 #include "systems/kafka_consumer/system.h"
 #include "systems/pipeline/guarantee.h"
 #include "systems/pipeline/run/pipeline_run.h"
@@ -50,13 +51,19 @@ class ConsumerGroupEngine final : public pipeline::StreamEngine {
         history_(application_, cluster()),
         failures_(context.simulation, config.session_timeout + config.max_poll_interval + config.transaction_timeout) {}
 
-  void describe(Details& details) const override { history_.describe(details, pipeline::scaled_weight(scenario())); }
+  void describe(Details& details) const override {
+    history_.describe(details, pipeline::scaled_weight(scenario()));
+    details.counters.push_back(
+        {"milliseconds that partitions stood still", standstill_.total(context().history.node_marks()) / 1_ms});
+  }
 
   std::string event_text(const Event& event) const override {
     const auto partition = [&] { return application_.name_of(partition_in(event)); };
     if (kAssigned.matches(event)) return fmt::format("takes {} in generation {}", partition(), event.attempt);
     if (kPositioned.matches(event)) return fmt::format("continues {} at offset {}", partition(), event.values[2]);
     if (kReleased.matches(event)) return (event.phase == kLost ? "has lost " : "releases ") + partition();
+    if (kListening.matches(event))
+      return "spends " + for_people(Duration{event.values[0]}) + " in its rebalance listener";
     if (kEvicted.matches(event)) return "left the group, because it had not polled within max.poll.interval.ms";
     if (kThrown.matches(event))
       return fmt::format("the poll loop ended, because {}", reason_of(static_cast<Exception>(event.values[0])));
@@ -70,6 +77,7 @@ class ConsumerGroupEngine final : public pipeline::StreamEngine {
 
   void translate(const Event& event, std::vector<Milestone>& out) override {
     history_.follow(event, out);
+    standstill_.observe(event);
     note_failure(event);
   }
 
@@ -101,7 +109,7 @@ class ConsumerGroupEngine final : public pipeline::StreamEngine {
   }
 
   std::unique_ptr<pipeline::OutputModel> output_model(const pipeline::ReadBack& run) override {
-    return run.finished ? make_output_model(deployment()) : nullptr;
+    return run.finished ? make_output_model(deployment(), application_.config) : nullptr;
   }
 
   std::vector<NamedInvariant> invariants(const pipeline::ReadBack& /*run*/) override {
@@ -166,11 +174,15 @@ class ConsumerGroupEngine final : public pipeline::StreamEngine {
     }
     if (violation.invariant != pipeline::guarantee_invariant(scenario())) return {};
     const bool loses = violation.lost != 0 && pipeline::judged_guarantee(scenario()) != oracle::Guarantee::kAtMostOnce;
-    return loses ? cause_of_loss(application_, history_) : repetition();
+    if (loses) return cause_of_loss(application_, history_);
+    if (std::optional<Cause> cause = cause_of_dirty_reads(application_.config)) return cause;
+    const std::optional<Cause> repeated = repetition();
+    return repeated || violation.doubled == 0 ? repeated : cause_of_resent_batches(application_.config);
   }
 
   Application application_;
   GroupHistory history_;
+  Standstill standstill_;
   scenarios::SpontaneousFailures failures_;
 };
 

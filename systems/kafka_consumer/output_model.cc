@@ -44,7 +44,8 @@ void count_results_of_dead_letters(oracle::OutputEvidence& output) {
 
 }  // namespace
 
-std::unique_ptr<pipeline::OutputModel> make_output_model(const pipeline::Deployment& deployment) {
+std::unique_ptr<pipeline::OutputModel> make_output_model(const pipeline::Deployment& deployment,
+                                                         const ConsumerConfig& config) {
   const engine::JobSpec& job = deployment.job;
   const bool transient = has_transient_dead_letters(job);
   const bool rewrites = pipeline::claimed_guarantee(*deployment.scenario) != oracle::Guarantee::kExactlyOnce;
@@ -57,6 +58,7 @@ std::unique_ptr<pipeline::OutputModel> make_output_model(const pipeline::Deploym
       deployment, pipeline::reference_of(deployment, without_fatal_poison(job), dead_letters, {})));
   for (auto& [sink, output] : gathered->outputs) {
     const engine::VertexSpec& vertex = *std::ranges::find(job.vertices, sink, &engine::VertexSpec::name);
+    std::erase_if(output.expected, [&](const oracle::OutputRow& row) { return config.aborted(row.fingerprint); });
     output.rewrites = rewrites;
     output.latest_by_key = engine::sink_settings(vertex).primary_key == "key";
     output.dead_letters = std::ranges::any_of(job.vertices, engine::is_fallible);

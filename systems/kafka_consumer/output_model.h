@@ -3,11 +3,14 @@
 
 #include <memory>
 
+#include "engine/kafka_consumer/config.h"
 #include "systems/pipeline/run/output_model.h"
 
 namespace wavetank::kafka_consumer {
 
-/// The reference over the final input log. It uses no event of the members. `deployment` outlives the model.
-std::unique_ptr<pipeline::OutputModel> make_output_model(const pipeline::Deployment& deployment);
+/// The reference over the committed records of the final input log. It uses no event of the members. `deployment`
+/// outlives the model.
+std::unique_ptr<pipeline::OutputModel> make_output_model(const pipeline::Deployment& deployment,
+                                                         const ConsumerConfig& config);
 
 }  // namespace wavetank::kafka_consumer

@@ -18,6 +18,9 @@ keys::Rows own_keys() {
       {"consumer.commit", "enable.auto.commit", kWord,
        "true=auto false=after_processing false<before_processing false<transaction"},
       only_with("consumer.commit=auto", {"consumer.auto_commit_interval", "auto.commit.interval.ms", kMillis}),
+      only_with("consumer.client=librdkafka", {"consumer.auto_offset_store", "enable.auto.offset.store", kBoolean}),
+      {"consumer.isolation_level", "isolation.level", kWord,
+       "read_committed=read_committed read_uncommitted=read_uncommitted"},
       {"consumer.group_protocol", "group.protocol", kWord, "classic=classic consumer=consumer"},
       only_with(kClassic, {"consumer.partition_assignment_strategy", "partition.assignment.strategy", kWord,
                            "org.apache.kafka.clients.consumer.RangeAssignor=range "
@@ -36,6 +39,7 @@ keys::Rows own_keys() {
       {"consumer.max_poll_interval", "max.poll.interval.ms", kMillis},
       {"consumer.max_poll_records", "max.poll.records", kCount},
       {"consumer.concurrency", "spring.kafka.listener.concurrency", kCount},
+      {"consumer.idempotence", "enable.idempotence", kBoolean},
       {"consumer.linger", "linger.ms", kMillis},
       only_with("consumer.commit=transaction", {"consumer.transaction_timeout", "transaction.timeout.ms", kMillis}),
       {"job.sources.*.offset_reset", "auto.offset.reset", kWord, kOffsetReset},

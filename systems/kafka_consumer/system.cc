@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <tuple>
 
 #include "engine/external/lookup.h"
 #include "engine/kafka/protocol/events.h"
@@ -13,6 +14,7 @@
 #include "engine/operators/log_source.h"
 #include "engine/operators/registry.h"
 #include "scenarios/run/spontaneous_failures.h"
+#include "scenarios/text/reading.h"
 #include "systems/kafka/coordinators/invariants.h"
 #include "systems/kafka/replication/caveats.h"
 #include "systems/kafka_consumer/caveats.h"
@@ -62,12 +64,41 @@ double active_members(uint32_t members, uint32_t partitions, uint32_t workers) {
   return mean;
 }
 
+/// From its table of properties. A request's timeout is socket.timeout.ms, or less if the records expire sooner.
+void use_librdkafka_defaults(ConsumerConfig& config, engine::KafkaConfig& kafka, Duration delivery_timeout) {
+  config.max_poll_records = 1;
+  config.idempotence = false;
+  config.isolation_level = "read_committed";
+  kafka.request_timeout = std::clamp(delivery_timeout, 1_ms, 60_s);
+  kafka.delivery_timeout = 300_s;
+  kafka.reconnect_backoff = 100_ms;
+  kafka.reconnect_backoff_max = 10_s;
+  kafka.connection_setup_timeout = 30_s;
+}
+
 class KafkaConsumerSystem final : public pipeline::StreamSystem {
  public:
   std::vector<Section> sections() override {
     std::vector<Section> all = StreamSystem::sections();
     all.push_back({"consumer", &consumer_options(), &config_, "Settings of an application with a Kafka consumer."});
     return all;
+  }
+
+  bool read(scenarios::Reading& reading) override {
+    if (const scenarios::Node* const client = reading.find("consumer.client");
+        client != nullptr && client->text == "librdkafka") {
+      Duration delivery_timeout = 300_s;
+      // A malformed value is reported with the other keys.
+      if (const scenarios::Node* const given = reading.find("kafka.delivery_timeout"))
+        std::ignore = parse_option(given->text, delivery_timeout);
+      use_librdkafka_defaults(config_, kafka, delivery_timeout);
+    }
+    return StreamSystem::read(reading);
+  }
+  void adjust_defaults(scenarios::Scenario& defaults) const override {
+    StreamSystem::adjust_defaults(defaults);
+    auto& system = dynamic_cast<KafkaConsumerSystem&>(*defaults.system.get());
+    if (config_.librdkafka()) use_librdkafka_defaults(system.config_, system.kafka, kafka.delivery_timeout);
   }
 
   /// The units are the initial partitions of the sources, from 1.
@@ -89,8 +120,8 @@ class KafkaConsumerSystem final : public pipeline::StreamSystem {
 
   pipeline::ScaleRules scale_rules() const override {
     pipeline::ScaleRules rules = StreamSystem::scale_rules();
-    rules.largest_weight = std::max(config_.max_poll_records / 10, 1U);
-    rules.weight_limit = "consumer.max_poll_records";
+    rules.largest_weight = config_.await_each_record ? 1 : std::max(config_.max_poll_records / 10, 1U);
+    rules.weight_limit = config_.await_each_record ? "consumer.await_each_record" : "consumer.max_poll_records";
     return rules;
   }
 
@@ -117,6 +148,13 @@ class KafkaConsumerSystem final : public pipeline::StreamSystem {
     if (config_.max_poll_records == 0) problems.push_back({"consumer.max_poll_records", "must be at least 1"});
     if (config_.concurrency < 1 || config_.concurrency > 256)
       problems.push_back({"consumer.concurrency", "must be from 1 to 256"});
+    if (config_.await_each_record && !config_.await_sends)
+      problems.push_back(
+          {"consumer.await_each_record", "contradicts consumer.await_sends: false", "remove one of them"});
+    if (config_.await_each_record && engine.weight.record > 1)
+      problems.push_back({"consumer.await_each_record",
+                          "a simulated record cannot stand for several that are awaited one by one",
+                          "remove engine.weight.record"});
     if (!machines.replicates_as_kafka())
       problems.push_back({"cluster.brokers.replication", "a consumer group needs Kafka's brokers", "use `kafka`"});
     if (config_.commit_mode() != CommitMode::kTransaction) return problems;
@@ -147,6 +185,7 @@ class KafkaConsumerSystem final : public pipeline::StreamSystem {
 
   std::vector<scenarios::IgnoredKey> ignored_keys(const scenarios::Scenario& scenario) const override {
     std::vector<scenarios::IgnoredKey> keys = StreamSystem::ignored_keys(scenario);
+    if (!config_.librdkafka()) keys.push_back({"consumer.auto_offset_store", "without consumer.client: librdkafka"});
     if (guarantee() != oracle::Guarantee::kExactlyOnce && guarantee() != oracle::Guarantee::kUpsert)
       keys.push_back({"job.sinks.*.mode", "without consumer.commit: transaction", "", "transactional"});
     return keys;
@@ -220,6 +259,9 @@ class KafkaConsumerSystem final : public pipeline::StreamSystem {
     check("linger", config_.linger, 0_s);
     check("restart_delay", config_.restart_delay, 100_ms);
     check("startup", config_.startup, 0_s);
+    check("revoke_time", config_.revoke_time, 0_s);
+    check("assign_time", config_.assign_time, 0_s);
+    check("blocking_call", config_.blocking_call, 0_s);
     if (config_.session_timeout <= heartbeat)
       problems.push_back({"consumer.session_timeout",
                           "must be longer than consumer.heartbeat_interval, which is " + to_string(heartbeat)});

@@ -38,8 +38,9 @@ void add_broker_keys(const systems::StreamTraits& traits, const MachinesSpec& ma
   if (!traits.elects_coordinator)
     keys.push_back({"engine.consensus", kWithKafka, "use kafka.controller_fetch_timeout"});
   if (traits.uses_kafka_coordinators) return;
-  for (const char* key : {"kafka.transaction_sweep_interval", "kafka.initial_rebalance_delay", "kafka.segment_size",
-                          "kafka.cleaner_interval"})
+  for (const char* key :
+       {"kafka.transaction_sweep_interval", "kafka.initial_rebalance_delay", "kafka.segment_size",
+        "kafka.cleaner_interval", "kafka.offsets_replicas", "kafka.transaction_replicas", "kafka.group_coordinator"})
     keys.push_back({key, "", "only Kafka Streams and plain consumers use Kafka's group and transaction coordinators"});
 }
 

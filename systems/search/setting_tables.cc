@@ -69,6 +69,8 @@ constexpr SettingRow kPipeline[] = {
     {"kafka.segment_size", "1KiB|8KiB", 60},
     {"kafka.broker_startup|kafka.initial_rebalance_delay", "0s|500ms", 75},
     {"kafka.eligible_leader_replicas", "true", 30},
+    fixed("kafka.offsets_replicas|kafka.transaction_replicas|kafka.group_coordinator",
+          "fewer replicas only add outages that the faults of a plan do not allow for"),
     {"kafka.flush_interval", "0s|2s", 30},
 };
 

@@ -53,6 +53,7 @@ void GroupMember::leave() {
   send_leave();
   heartbeat_.cancel();
   changes_.clear();
+  nameless_ = false;
   state_ = State::kStopped;
 }
 
@@ -65,12 +66,14 @@ void GroupMember::send_leave() {
 
 void GroupMember::receive(const Message& message, Time now) {
   if (const auto error = heartbeat_.receive(message, now)) {
+    if (*error == KafkaError::kNone || *error == KafkaError::kRebalanceInProgress) confirmed_at_ = now;
     // While the member is syncing, the reply to its SyncGroup reports the rebalance.
     if (state_ == State::kStable || *error != KafkaError::kRebalanceInProgress) handle(*error);
     return;
   }
   const std::optional<KafkaError> error = call_.receive(message, now);
   if (!error || !rebalancing()) return;
+  confirmed_at_ = now;
   last_poll_ = std::max(last_poll_, now);  // the application waits in poll() while it rebalances
   if (*error == KafkaError::kNone) return state_ == State::kJoining ? joined(message, now) : synced(message);
   state_ = State::kUnjoined;
@@ -113,6 +116,7 @@ void GroupMember::lose(bool keep_id) {
   changes_.clear();
   if (had_partitions) changes_.push_back({GroupChange::kLost});
   if (!keep_id) self_.member = 0;
+  nameless_ = false;
   self_.generation = 0;
   state_ = State::kUnjoined;
   rejoin_ = true;
@@ -124,10 +128,18 @@ Time GroupMember::poll_deadline() const {
                                                                  : last_poll_ + options_.max_poll_interval;
 }
 
+Time GroupMember::session_deadline() const {
+  return options_.ends_session && state_ == State::kStable ? confirmed_at_ + options_.session_timeout : Time::never();
+}
+
 void GroupMember::poll(Time now, Outbox& out) {
   if (now >= poll_deadline()) {
     send_leave();
     lose(false);
+  }
+  if (now >= session_deadline()) {
+    lose(false);
+    nameless_ = true;
   }
   if (heartbeating() && now >= heartbeat_at_) {
     heartbeat_at_ = now + options_.heartbeat_interval;
@@ -139,13 +151,14 @@ void GroupMember::poll(Time now, Outbox& out) {
 
 Time GroupMember::next_wake() const {
   const Time heartbeat = heartbeating() ? heartbeat_at_ : Time::never();
-  return std::min({heartbeat, poll_deadline(), heartbeat_.next_wake(), call_.next_wake()});
+  return std::min({heartbeat, poll_deadline(), session_deadline(), heartbeat_.next_wake(), call_.next_wake()});
 }
 
 std::optional<GroupChange> GroupMember::take_change() {
   if (changes_.empty()) return std::nullopt;
   GroupChange change = std::move(changes_.front());
   changes_.pop_front();
+  if (std::exchange(nameless_, false)) heartbeat_.cancel();
   return change;
 }
 

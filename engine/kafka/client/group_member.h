@@ -18,6 +18,8 @@ struct MemberOptions {
   Duration heartbeat_interval = 3_s;   ///< heartbeat.interval.ms
   Duration max_poll_interval = 300_s;  ///< max.poll.interval.ms, which is also the rebalance timeout
   bool cooperative = true;             ///< false: eager rebalancing
+  /// As librdkafka: after a session timeout without a heartbeat's reply, it drops its partitions and its id.
+  bool ends_session = false;
 };
 
 /// What the owner of a GroupMember must react to.
@@ -66,6 +68,10 @@ class GroupMember {
 
   /// From join() until kAssigned. Kafka's consumer refuses to commit offsets meanwhile.
   bool rebalancing() const { return state_ == State::kJoining || state_ == State::kSyncing; }
+  /// It is in the group, and no rebalance has begun or is due.
+  bool steady() const { return state_ == State::kStable && !rejoin_ && changes_.empty(); }
+  /// When it leaves the group unless polled() is called.
+  Time poll_deadline() const;
   const Membership& membership() const { return self_; }
 
  private:
@@ -76,8 +82,8 @@ class GroupMember {
   void handle(KafkaError error);
   void lose(bool keep_id);
   void send_leave();
-  bool heartbeating() const { return state_ == State::kSyncing || state_ == State::kStable; }
-  Time poll_deadline() const;
+  bool heartbeating() const { return state_ == State::kSyncing || state_ == State::kStable || nameless_; }
+  Time session_deadline() const;
 
   MemberOptions options_;
   Random* random_;
@@ -85,10 +91,14 @@ class GroupMember {
   State state_ = State::kUnjoined;
   bool rejoin_ = true;
   bool owns_ = false;  ///< it has an assignment that it has neither revoked nor lost
+  /// Its session has ended, and it sends heartbeats without an id until its owner has taken the change. The coordinator
+  /// fences a static member for that.
+  bool nameless_ = false;
   uint64_t sequence_ = 0;
   Call call_;  ///< a join, sync or leave
   Call heartbeat_;
   Time heartbeat_at_ = Time::never();
+  Time confirmed_at_;  ///< of the coordinator's latest reply that showed it to be a member
   Time last_poll_ = Time::never();
   std::deque<GroupChange> changes_;
 };

@@ -116,7 +116,11 @@ bool NetworkClient::receive(NodeId from, const ReplyHead& reply, Turn& turn) {
 
 void NetworkClient::recall(Route& route, NodeId broker, Turn& turn) {
   if (std::ranges::count(route.pending, broker, &Pending::broker) == 0) return;
-  std::erase_if(route.pending, [&](const Pending& each) { return each.broker == broker && each.request.at_most_once; });
+  for (const Pending& pending : route.pending)
+    if (pending.broker == broker && pending.request.sender_retries) turn.failed.push_back(pending.request.key);
+  std::erase_if(route.pending, [&](const Pending& each) {
+    return each.broker == broker && (each.request.at_most_once || each.request.sender_retries);
+  });
   for (Pending& pending : route.pending)
     if (pending.broker == broker) pending.broker = kNoNode;
   route.retry_at = turn.now + retry_backoff(route.failures++, turn);

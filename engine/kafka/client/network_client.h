@@ -19,10 +19,11 @@ constexpr Duration kMaxProbeInterval = 8_s;
 struct ClientRequest {
   RequestKey key;
   Message message;
-  Bytes content;              ///< the part of its head that a retransmission repeats
-  Duration timeout;           ///< for the response
-  Duration max_silence = {};  ///< if not 0: it also times out this long after the broker's previous response
-  bool at_most_once = false;  ///< acks=0
+  Bytes content;                ///< the part of its head that a retransmission repeats
+  Duration timeout;             ///< for the response
+  Duration max_silence = {};    ///< if not 0: it also times out this long after the broker's previous response
+  bool at_most_once = false;    ///< acks=0
+  bool sender_retries = false;  ///< a failure goes to Turn::failed, and the client forgets the request
 };
 
 /// A pure core, after NetworkClient and Metadata of Kafka 4.0. It sends each request to the leader that its metadata
@@ -38,12 +39,13 @@ class NetworkClient {
     Message message;
     bool own = false;  ///< a Connect or a MetadataRequest
   };
-  /// What a call needs, and what it returns. The owner empties both vectors.
+  /// What a call needs, and what it returns. The owner empties the vectors.
   struct Turn {
     Time now;
     Random* random = nullptr;
     std::vector<Outgoing> out = {};
     std::vector<Event> events = {};
+    std::vector<RequestKey> failed = {};  ///< their outcome is unknown
   };
 
   /// `layout` has `kafka` set, and outlives the client. A client of kind kBroker takes its metadata from `self`.

@@ -66,6 +66,7 @@ class NetworkLayer final : public Actor, private engine::ForwardingEnv {
   }
 
   void receive(Address from, Message message) override {
+    if (message.type == type_of<ProxyNotice>) return take_notice(decode<ProxyNotice>(message.head).value());
     if (!in_use_ || !intercept(from.node, message)) actor_->receive(from, std::move(message));
   }
 
@@ -125,7 +126,8 @@ class NetworkLayer final : public Actor, private engine::ForwardingEnv {
         .message = {},
         .content = message.head.slice(kNumberBytes, message.head.size() - kNumberBytes - engine::kChecksumBytes),
         .timeout = layout_.kafka->request_timeout,
-        .at_most_once = message.type == type_of<engine::ProduceRequest> && layout_.kafka->acks.front() == '0'};
+        .at_most_once = message.type == type_of<engine::ProduceRequest> && layout_.kafka->acks.front() == '0',
+        .sender_retries = lacks_idempotence(message)};
     if (message.type == type_of<JoinGroup>) {
       const JoinGroup join = decode_sealed<JoinGroup>(message).value();
       session_timeout_ = join.session_timeout;
@@ -169,6 +171,15 @@ class NetworkLayer final : public Actor, private engine::ForwardingEnv {
     return true;
   }
 
+  void take_notice(const ProxyNotice& notice) {
+    Slot& slot = slots_.at(static_cast<size_t>(notice.client));
+    if (slot.client && notice.error)
+      slot.client->receive(notice.broker, *notice.error, turn());
+    else if (slot.client)
+      slot.client->disconnect(notice.broker, turn());
+    finish_turn();
+  }
+
   /// A broker's own requests follow its metadata at once. The message begins with the old and the new offset.
   void note_broker_metadata(const Message& message) {
     codec::Reader head(message.head);
@@ -204,6 +215,10 @@ class NetworkLayer final : public Actor, private engine::ForwardingEnv {
     }
     turn_.events.clear();
     turn_.out.clear();
+    for (const RequestKey& key : std::exchange(turn_.failed, {}))
+      actor_->receive(
+          layout_.broker_address(key.partition),
+          engine::with_checksum(make_message(BatchProduced{{key.number, key.partition, KafkaError::kTimedOut}})));
     Time next = Time::never();
     for (const Slot& slot : slots_)
       if (slot.client) next = std::min(next, slot.client->next_wake());

@@ -22,7 +22,7 @@ constexpr uint64_t kWeightedRequestBytes = 2 << 20;
 Producer::Producer(const ProducerOptions& options, Random& random)
     : options_(options), random_(&random), call_(random, options.max_block) {
   if (options.transactional_id == 0) {
-    id_ = random.next() >> 1;
+    id_ = random.next() >> 1 | (options.idempotent ? 0 : kWithoutIdempotence);
     epoch_ = 1;
     return;
   }
@@ -103,7 +103,7 @@ void Producer::end_transaction(bool commit) {
 
 void Producer::send_batch(PartitionId partition, Destination& to) {
   const auto count = static_cast<uint32_t>(to.sent_rows.size() / engine::row_bytes(to.sent.width));
-  const ProducerIdentity self{options_.transactional_id, id_, epoch_ + to.epoch_bumps};
+  const ProducerIdentity self{options_.transactional_id, id_ + to.retries, epoch_ + to.epoch_bumps};
   to.call.start(partition, ProduceBatch{{}, self, to.sequence, count, to.sent.width, to.sent.lane}, to.sent_rows);
   to.sequence += count;
 }
@@ -122,6 +122,11 @@ void Producer::batch_answered(PartitionId partition, Destination& to, KafkaError
   // The partition has lost acknowledged batches. An idempotent producer continues in a new epoch (KIP-360).
   if (error == KafkaError::kOutOfSequence && options_.transactional_id == 0) {
     ++to.epoch_bumps;
+    to.sequence = 0;
+    return send_batch(partition, to);
+  }
+  if (error == KafkaError::kTimedOut && options_.transactional_id == 0 && !options_.idempotent) {
+    ++to.retries;
     to.sequence = 0;
     return send_batch(partition, to);
   }

@@ -1,4 +1,4 @@
-// Producer: Kafka's idempotent or transactional producer, for any number of partitions.
+// Producer: Kafka's plain, idempotent or transactional producer, for any number of partitions.
 #pragma once
 
 #include <deque>
@@ -20,6 +20,7 @@ struct ProducerOptions {
   uint32_t weight = 1;                  ///< of the records' bytes; see Bytes::weight()
   Duration delivery_timeout = 120_s;    ///< delivery.timeout.ms: the producer then fails with kTimedOut
   Duration max_block = 60_s;            ///< max.block.ms: for initialization, and each step of a commit or abort
+  bool idempotent = true;               ///< enable.idempotence; transactions imply it
 };
 
 /// A pure core. Its owner passes it every message, calls poll() after each call and at next_wake(), and routes the
@@ -91,6 +92,7 @@ class Producer {
     std::deque<QueuedBatch> queue;
     uint64_t sequence = 0;
     uint32_t epoch_bumps = 0;  ///< of an idempotent producer, after the partition has lost batches
+    uint32_t retries = 0;      ///< of a producer without idempotence; each one takes a new producer id
     QueuedBatch sent;          ///< its rows are in `sent_rows`
     Bytes sent_rows;
     uint64_t end_offset = 0;

@@ -84,6 +84,40 @@ std::optional<ClientKind> classify(const Message& message) {
   }
 }
 
+std::optional<ClientKind> classify_reply(MessageType type) {
+  switch (type) {
+    case type_of<engine::PrepareTransactionsReply>:
+    case type_of<engine::ProduceReply>:
+    case type_of<engine::InitProducerReply>:
+    case type_of<engine::EndTransactionReply>:
+    case type_of<BatchProduced>:
+    case type_of<ProducerIdAssigned>:
+    case type_of<TransactionEnded>:
+      return ClientKind::kProducer;
+    case type_of<engine::FetchReply>:
+    case type_of<engine::ControlReply>:
+      return ClientKind::kConsumer;
+    case type_of<GroupJoined>:
+    case type_of<GroupSynced>:
+    case type_of<GroupHeartbeatReply>:
+    case type_of<ConsumerAssignment>:
+    case type_of<GroupLeft>:
+    case type_of<OffsetsCommitted>:
+    case type_of<OffsetsFetched>:
+      return ClientKind::kGroup;
+    default:
+      return std::nullopt;
+  }
+}
+
+bool lacks_idempotence(const Message& request) {
+  if (request.type != type_of<ProduceBatch>) return false;
+  ProduceBatch batch;
+  codec::Reader head(request.head);
+  codec::get(head, batch);
+  return batch.from.transactional_id == 0 && (batch.from.producer & kWithoutIdempotence) != 0;
+}
+
 RequestKey key_of(const Message& request) {
   codec::Reader head(request.head);
   return read_key(head);

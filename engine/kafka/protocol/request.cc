@@ -1,8 +1,10 @@
 // Error names and the coordinators' topics.
 #include "engine/kafka/protocol/request.h"
 
+#include <algorithm>
 #include <array>
 
+#include "engine/kafka/config.h"
 #include "engine/log/layout.h"
 
 namespace wavetank::kafka {
@@ -38,9 +40,26 @@ void add_coordinator_topics(engine::Layout& layout, uint32_t first_topic, uint32
 }
 
 CoordinatorTopics coordinator_topics(const engine::Layout& layout) {
-  for (const engine::InternalTopic& topic : layout.internal_topics)
-    if (topic.name == kTransactionTopic) return {topic.topic, topic.topic + 1, topic.partitions};
-  return {};
+  const auto first = std::ranges::find(layout.internal_topics, kTransactionTopic, &engine::InternalTopic::name);
+  if (first == layout.internal_topics.end()) return {};
+  CoordinatorTopics topics{first->topic, first->topic + 1, first->partitions};
+  for (uint32_t partition = 0; layout.kafka != nullptr && partition < topics.partitions; ++partition)
+    if (engine::broker_of({topics.offsets, partition}, static_cast<uint32_t>(layout.brokers.size())) + 1 ==
+        layout.kafka->group_coordinator)
+      topics.group_partition = partition;
+  return topics;
+}
+
+std::vector<NodeId> replicas_of(const engine::Layout& layout, PartitionId partition) {
+  if (layout.kafka == nullptr || layout.kafka->offsets_replicas + layout.kafka->transaction_replicas == 0)
+    return layout.replicas_of(partition);
+  const CoordinatorTopics topics = coordinator_topics(layout);
+  const uint32_t own = topics.partitions == 0                   ? 0
+                       : partition.topic == topics.offsets      ? layout.kafka->offsets_replicas
+                       : partition.topic == topics.transactions ? layout.kafka->transaction_replicas
+                                                                : 0;
+  if (own == 0) return layout.replicas_of(partition);
+  return engine::Layout{.brokers = layout.brokers, .replicas = own, .zones = layout.zones}.replicas_of(partition);
 }
 
 }  // namespace wavetank::kafka

@@ -2,7 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
+#include <vector>
 
 #include "engine/log/messages.h"
 
@@ -67,14 +69,19 @@ typename Asked::Answer reply_to(const Asked& request, KafkaError error = KafkaEr
 struct CoordinatorTopics {
   uint32_t transactions = 0;
   uint32_t offsets = 0;
-  uint32_t partitions = 0;  ///< of each; 0: the cluster has no coordinators
+  uint32_t partitions = 0;                       ///< of each; 0: the cluster has no coordinators
+  std::optional<uint32_t> group_partition = {};  ///< of every group, if kafka.group_coordinator is set
 
   PartitionId of_transactional_id(uint64_t id) const { return {transactions, static_cast<uint32_t>(id % partitions)}; }
-  PartitionId of_group(uint64_t group) const { return {offsets, static_cast<uint32_t>(group % partitions)}; }
+  PartitionId of_group(uint64_t group) const {
+    return {offsets, group_partition.value_or(static_cast<uint32_t>(group % partitions))};
+  }
 };
 
 /// Adds the two topics to `layout`, numbered `first_topic` and `first_topic + 1`. Its brokers then run coordinators.
 void add_coordinator_topics(engine::Layout& layout, uint32_t first_topic, uint32_t partitions);
 CoordinatorTopics coordinator_topics(const engine::Layout& layout);
+/// As Layout::replicas_of(), but the coordinators' topics can have a number of their own.
+std::vector<NodeId> replicas_of(const engine::Layout& layout, PartitionId partition);
 
 }  // namespace wavetank::kafka

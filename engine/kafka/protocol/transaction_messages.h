@@ -12,6 +12,10 @@ struct ProducerIdentity {
   uint32_t epoch = 0;
 };
 
+/// Set in the id of a producer without idempotence, which is negative in Kafka too. Its sequence numbers only stand for
+/// TCP's: it retries a batch under a new id, so that the broker appends it again.
+constexpr uint64_t kWithoutIdempotence = uint64_t{1} << 63;
+
 struct BatchProduced : Reply {
   static constexpr std::string_view kName = "producer.produced";
   uint64_t end_offset = 0;  ///< of the batch; 0 if it was a duplicate

@@ -2,6 +2,7 @@
 #include "engine/kafka/replication/events.h"
 
 #include "engine/kafka/client/events.h"
+#include "engine/kafka/client/requests.h"
 #include "engine/kafka/protocol/metadata_messages.h"
 #include "engine/kafka/replication/messages.h"
 #include "engine/log/loss.h"
@@ -92,6 +93,7 @@ std::vector<MessageName> replication_messages() {
   for (const std::string_view name : {BrokerHeartbeat::kName, FetchMetadata::kName, MetadataFetched::kName,
                                       FollowerFetch::kName, FollowerFetched::kName})
     names.push_back({.name = name, .frequent = true});
+  names.push_back({.name = ProxyNotice::kName, .internal = true});
   return names;
 }
 

@@ -197,7 +197,19 @@ bool refuses_offset_reset(const scenarios::Scenario& scenario) {
   });
 }
 
-Exposure exposure_of(const engine::EngineConfig& config, const FinishedRun& run) {
+/// Such a fault silences a connection to a broker, as it would under Flink, and nothing is retransmitted.
+bool drops_only_kafka_messages(const scenarios::Scenario& scenario) {
+  const auto is_of_log = [](const std::string& type) { return type.starts_with("log."); };
+  return pipeline::machines_of(scenario).replicates_as_kafka() &&
+         std::ranges::all_of(scenario.faults.faults, [&](const faults::Fault& fault) {
+           const auto types = std::ranges::find(fault.arguments, "type", &Setting::key);
+           return fault.kind != "drop" || (types != fault.arguments.end() && !types->values.empty() &&
+                                           std::ranges::all_of(types->values, is_of_log));
+         });
+}
+
+Exposure exposure_of(const scenarios::Scenario& scenario, const FinishedRun& run) {
+  const engine::EngineConfig& config = pipeline::engine_of(scenario);
   ExposureScan scan(config, run.plan);
   const faults::History& outline = run.history.outline();
   for (size_t i = 0; i < outline.size(); ++i) scan.observe(outline[i]);
@@ -217,7 +229,8 @@ Exposure exposure_of(const engine::EngineConfig& config, const FinishedRun& run)
   static constexpr std::array<std::string_view, 7> kDatagramFaults{"partition", "clog",    "drop", "duplicate",
                                                                    "reorder",   "corrupt", "echo"};
   for (const faults::LedgerEntry& fault : run.ledger)
-    if (fault.touched > 0 && std::ranges::count(kDatagramFaults, fault.kind) != 0)
+    if (fault.touched > 0 && std::ranges::count(kDatagramFaults, fault.kind) != 0 &&
+        (fault.kind != "drop" || !drops_only_kafka_messages(scenario)))
       exposure.messages_disturbed =
           std::max(exposure.messages_disturbed.value_or(0_s), fault.ended ? fault.end - fault.start : 0_s);
   return exposure;
@@ -230,7 +243,7 @@ class FlinkCaveats {
         run_(run),
         details_(details),
         config_(pipeline::engine_of(scenario)),
-        met_(exposure_of(config_, run)) {
+        met_(exposure_of(scenario, run)) {
     for (const faults::Episode& episode : run.episodes)
       longest_recovery_ = std::max(longest_recovery_, episode.total());
   }

@@ -161,7 +161,9 @@ class LogCaveats {
   /// Kafka's transaction.state.log.min.isr is 2, which a cluster with fewer than three replicas must override.
   void transaction_log() {
     const CoordinatorTopics topics = coordinator_topics(run_.layout);
-    if (topics.partitions == 0 || run_.layout.replicas < 3 || run_.layout.min_in_sync > 1) return;
+    if (topics.partitions == 0 || replicas_of(run_.layout, {topics.transactions, 0}).size() < 3 ||
+        run_.layout.min_in_sync > 1)
+      return;
     const bool alone = any_event([&](const Event& event) {
       return kInSyncShrunk.matches(event) && event.values[0] == topics.transactions && event.values[2] == 1;
     });

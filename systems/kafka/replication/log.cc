@@ -8,6 +8,7 @@
 
 #include "engine/kafka/client/events.h"
 #include "engine/kafka/client/network_client.h"
+#include "engine/kafka/protocol/request.h"
 #include "engine/kafka/replication/events.h"
 #include "systems/kafka/replication/lineage.h"
 
@@ -47,8 +48,20 @@ std::string partition_name(const LogRun& run, PartitionKey key) {
   return fmt::format("{}/{}", topic, key.second);
 }
 
+/// The setting for the number of a topic's replicas, and that number.
+std::pair<std::string, uint32_t> replication_of(const LogRun& run, int64_t topic) {
+  const CoordinatorTopics topics = coordinator_topics(run.layout);
+  const engine::KafkaConfig& config = *run.layout.kafka;
+  if (topics.partitions != 0 && topic == topics.offsets && config.offsets_replicas != 0)
+    return {"kafka.offsets_replicas", config.offsets_replicas};
+  if (topics.partitions != 0 && topic == topics.transactions && config.transaction_replicas != 0)
+    return {"kafka.transaction_replicas", config.transaction_replicas};
+  return {"cluster.replicas", run.layout.replicas};
+}
+
 Explanation explanation_of(const LogRun& run, const LostWrites& loss) {
   const std::string name = partition_name(run, loss.partition);
+  const auto [replicas_key, replicas] = replication_of(run, loss.partition.first);
   const auto explain = [](std::string setting, std::string value, const std::string& reason, std::string_view note) {
     std::string advice = fmt::format("{} Set {} to {}.{}", reason, setting, value, note);
     return Explanation{std::move(setting), std::move(value), std::move(advice)};
@@ -76,7 +89,7 @@ Explanation explanation_of(const LogRun& run, const LostWrites& loss) {
           " Every write then waits for fsync. Alternatively, keep replicas in zones that do not lose power together.");
     case LostWrites::Cause::kDiskLoss:
       return explain(
-          "cluster.replicas", fmt::format("at least {}", std::max(run.layout.replicas + 1, 3U)),
+          replicas_key, fmt::format("at least {}", std::max(replicas + 1, 3U)),
           fmt::format("The last in-sync replica of {} returned with an empty or corrupt disk, and became the "
                       "leader again.",
                       name),
@@ -149,6 +162,15 @@ bool is_log_node(const engine::Layout& layout, NodeId node) {
 
 bool is_away(const faults::NodeMark& mark) { return mark.state != NodeState::kUp || mark.partitions != 0; }
 
+/// Whether the partition of an event has records. That of a coordinator has none unless a client uses it.
+bool has_records(const LogRun& run, const Event& about) {
+  for (size_t i = 0; i < run.history.size(); ++i)
+    if (const Event& event = run.history[i];
+        kReplicaCommitted.matches(event) && event.values[0] == about.values[0] && event.values[1] == about.values[1])
+      return true;
+  return false;
+}
+
 std::optional<Explanation> explain_offline(const LogRun& run, const LogLineage& lineage) {
   std::map<NodeId, bool> away;
   for (const faults::NodeMark& mark : run.history.node_marks()) away[mark.node] = is_away(mark);
@@ -164,7 +186,8 @@ std::optional<Explanation> explain_offline(const LogRun& run, const LogLineage& 
     if (!away[leader]) continue;
     const std::string reason =
         fmt::format("{} is offline, because its last in-sync replica did not return.", partition_name(run, partition));
-    if (run.layout.replicas == 1) return Explanation{"cluster.replicas", "3", reason + " Set cluster.replicas to 3."};
+    if (const auto [key, replicas] = replication_of(run, partition.first); replicas == 1)
+      return Explanation{key, "3", fmt::format("{} Set {} to 3.", reason, key)};
     if (lineage.has_eligible_leader(partition))
       return Explanation{"kafka.eligible_leader_replicas", "true",
                          fmt::format("{} Another replica has all committed records. Set "
@@ -173,6 +196,24 @@ std::optional<Explanation> explain_offline(const LogRun& run, const LogLineage& 
     if (!run.layout.kafka->unclean_election)
       return Explanation{"kafka.unclean_election", "true",
                          reason + " Set kafka.unclean_election to true, if losing records is better than an outage."};
+  }
+  return std::nullopt;
+}
+
+/// An outage that has ended, of a coordinator's topic that is less replicated than the job's.
+std::optional<Explanation> explain_absent_coordinator(const LogRun& run) {
+  for (size_t i = 0; run.layout.replicas > 1 && i < run.history.size(); ++i) {
+    const Event event = run.history[i];
+    if (!kPartitionOffline.matches(event)) continue;
+    const auto [key, replicas] = replication_of(run, event.values[0]);
+    const CoordinatorTopics topics = coordinator_topics(run.layout);
+    if (replicas != 1 || !has_records(run, event)) continue;
+    return Explanation{
+        key, std::to_string(run.layout.replicas),
+        fmt::format("The only replica of {} was unavailable, so {} had no coordinator. Set {} to {}, and "
+                    "reassign the partitions of that topic.",
+                    partition_name(run, {event.values[0], event.values[1]}),
+                    event.values[0] == topics.offsets ? "the group" : "transactions", key, run.layout.replicas)};
   }
   return std::nullopt;
 }
@@ -258,6 +299,11 @@ std::vector<Service> log_services(const LogRun& run, const engine::RequestConfig
   brokers_only.tables.clear();
   for (uint32_t first = 0; first < run.layout.brokers.size(); ++first)
     add(brokers_only.replicas_of({0, first}), std::max(run.layout.min_in_sync, 1U));
+  const CoordinatorTopics topics = coordinator_topics(run.layout);
+  for (const uint32_t topic : {topics.transactions, topics.offsets})
+    for (uint32_t partition = 0; partition < topics.partitions; ++partition)
+      if (const uint32_t replicas = replication_of(run, topic).second; replicas != run.layout.replicas)
+        add(replicas_of(run.layout, {topic, partition}), std::clamp(run.layout.min_in_sync, 1U, replicas));
   add(run.layout.controllers, majority(run.layout.controllers.size()));
   services.back().outages = log_outages(run, failover);
   return services;
@@ -272,7 +318,8 @@ std::optional<Cause> explain_by_log(const LogRun& run, const Finding& violation)
     return as_cause(explanation_of(run, losses.front()));
   constexpr std::string_view kOfOutages[] = {"convergence", "recovery-time", "output-gap", "latency"};
   if (std::ranges::count(kOfOutages, violation.invariant) == 0) return {};
-  const std::optional<Explanation> outage = explain_offline(run, lineage);
+  std::optional<Explanation> outage = explain_offline(run, lineage);
+  if (!outage) outage = explain_absent_coordinator(run);
   return outage ? std::optional(as_cause(*outage)) : std::nullopt;
 }
 

@@ -21,6 +21,8 @@ namespace {
 
 /// Input that its producer gave up counts as read from this unit. Otherwise the job could never catch up.
 constexpr uint32_t kTimedOutInputUnit = UINT32_MAX;
+/// The same for input that the brokers lost.
+constexpr uint32_t kLostInputUnit = UINT32_MAX - 1;
 
 /// A deposed leader serves its own shorter log until it has reached the active controller, and it asks one controller
 /// after the other. The log must not be read back before that.
@@ -50,6 +52,7 @@ PipelineRun::PipelineRun(scenarios::Simulation& simulation, const Roster& roster
   if (simulation.scenario().load_after_recovery && pipeline_of(simulation.scenario()).rescale.empty())
     early_end_.emplace(context_.deployment);
   engine_ = make_engine(context_);
+  if (deployment().layout.kafka != nullptr) connections_.emplace(simulation.cluster(), deployment().layout);
 }
 
 std::unique_ptr<Actor> PipelineRun::boot(const NodePlace& node) {
@@ -81,6 +84,11 @@ void PipelineRun::translate(const Event& event, std::vector<Milestone>& out) {
   if (kafka::kRecordsTimedOut.matches(event))
     out.push_back(
         {Milestone::kRead, kTimedOutInputUnit, 0, static_cast<int64_t>(timed_out_records(deployment().ingest))});
+  if (!connections_) return;
+  connections_->observe(event);
+  if (!lost_input_.observe(event)) return;
+  if (const uint64_t lost = lost_input_.count(context_.acknowledged); lost != 0)
+    out.push_back({Milestone::kRead, kLostInputUnit, 0, static_cast<int64_t>(lost)});
 }
 
 Status PipelineRun::status(Stage stage) {
@@ -108,6 +116,7 @@ std::string PipelineRun::missing(Stage stage) {
   if (const uint64_t records = deployment().inputs.records();
       acknowledged + timed_out_records(deployment().ingest) < records)
     return fmt::format("brokers have acknowledged only {} of {} records", acknowledged, records);
+  context_.lost_input = lost_input_.count(context_.acknowledged);
   return engine_->missing(stage);
 }
 

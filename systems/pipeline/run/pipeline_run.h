@@ -6,7 +6,10 @@
 #include <memory>
 #include <optional>
 
+#include "faults/wire.h"
 #include "scenarios/load_ending.h"
+#include "systems/kafka/connections.h"
+#include "systems/kafka/replication/lost_input.h"
 #include "systems/pipeline/run/early_end.h"
 #include "systems/pipeline/run/stream_engine.h"
 
@@ -14,7 +17,7 @@ namespace wavetank::pipeline {
 
 class OutputRecovery;
 
-class PipelineRun final : public scenarios::ExtendedInstance, public scenarios::LoadEnding {
+class PipelineRun final : public scenarios::ExtendedInstance, public scenarios::LoadEnding, public faults::WireOwner {
  public:
   /// Called once, when the job and the log are laid out.
   using MakeEngine = std::function<std::unique_ptr<StreamEngine>(PipelineContext&)>;
@@ -35,6 +38,7 @@ class PipelineRun final : public scenarios::ExtendedInstance, public scenarios::
   void advance(Stage stage) override;
   void prepare(const scenarios::RunOptions& options) override;
   bool end_load_if_recovered(Duration tail) override;
+  faults::Wire* wire() override { return connections_ ? &*connections_ : nullptr; }
 
   // Judging: judging.cc.
   void adjust(faults::RecoveryOptions& options) const override;
@@ -72,6 +76,8 @@ class PipelineRun final : public scenarios::ExtendedInstance, public scenarios::
   bool replicated_;  // partitions have several replicas
   std::unique_ptr<StreamEngine> engine_;
   std::optional<EarlyEnd> early_end_;
+  std::optional<kafka::ClientConnections> connections_;  // if the brokers are Kafka's
+  kafka::LostInput lost_input_;
   size_t growth_seen_ = 0;  // of the log that is read back
   std::string rows_file_;
   std::optional<double> busy_;  // of the busiest task or worker, until the first fault

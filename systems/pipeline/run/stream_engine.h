@@ -1,6 +1,7 @@
 // StreamEngine: the part of a pipeline run that differs between engines. PipelineRun owns the rest.
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <optional>
@@ -29,6 +30,7 @@ struct PipelineContext {
   /// For the engine's tasks. Late records are either all noted here, or all written to the sinks' late lanes.
   engine::RunWitness witness = {};
   std::map<std::pair<int64_t, int64_t>, int64_t> acknowledged = {};  ///< input records, by topic and partition
+  uint64_t lost_input = 0;                                           ///< of those, the ones that the brokers have lost
   Stage stage = Stage::kLoad;
   Time first_served = Time::never();  ///< of the first milestone kServing or kRead
 };
@@ -118,8 +120,12 @@ class StreamEngine {
   const Roster& roster() const { return context_.roster; }
   Cluster& cluster() const { return context_.simulation.cluster(); }
   engine::RunWitness& witness() { return context_.witness; }
-  /// The number of records that the workload has for all partitions, less those that their producer gave up.
-  uint64_t input_records() const { return deployment().inputs.records() - timed_out_records(deployment().ingest); }
+  /// The number of records that the workload has for all partitions, less those that their producer gave up or the
+  /// brokers lost.
+  uint64_t input_records() const {
+    const uint64_t sent = deployment().inputs.records() - timed_out_records(deployment().ingest);
+    return sent - std::min(sent, context_.lost_input);
+  }
 
  private:
   PipelineContext& context_;

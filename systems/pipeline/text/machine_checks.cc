@@ -96,7 +96,15 @@ struct MachineChecker {
     if (reading_.find("engine.replication") != nullptr)
       reading_.report_at("engine.replication", "engine.replication applies only to `replication: raft`",
                          "use kafka.flush_interval, kafka.unclean_election and kafka.replica_lag_time");
-    reading_.report(kafka::config_problems(kafka_of(reading_.scenario())));
+    const engine::KafkaConfig& config = kafka_of(reading_.scenario());
+    reading_.report(kafka::config_problems(config));
+    for (const auto& [key, value] : {std::pair{"offsets_replicas", config.offsets_replicas},
+                                     {"transaction_replicas", config.transaction_replicas},
+                                     {"group_coordinator", config.group_coordinator}})
+      if (value > machines_.brokers)
+        reading_.report_at(fmt::format("kafka.{}", key),
+                           fmt::format("{} ({}) exceeds the number of brokers ({})", key, value, machines_.brokers),
+                           fmt::format("lower it, or set cluster.brokers to {}", value));
   }
 
   void check_in_sync() {

@@ -8,6 +8,7 @@
 #include <filesystem>
 
 #include "env/limits.h"
+#include "faults/kafka_errors.h"
 #include "scenarios/text/fault_reader.h"
 #include "systems/pipeline/scale/scale.h"
 #include "systems/pipeline/spec.h"
@@ -186,11 +187,31 @@ void PipelineReader::check_expected_sinks() {
   }
 }
 
+namespace {
+
+/// Refuses what only a real run could answer with an error.
+void check_rejections(scenarios::Reading& reading) {
+  for (const faults::Fault& fault : reading.scenario().faults.faults) {
+    const auto types = std::ranges::find(fault.arguments, "type", &Setting::key);
+    if (fault.kind != "reject" || types == fault.arguments.end()) continue;
+    if (!machines_of(reading.scenario()).replicates_as_kafka())
+      return reading.report_at("faults", "`reject` needs Kafka's brokers",
+                               "set cluster.brokers.replication to `kafka`");
+    for (const faults::ModelledRequest& request : faults::modelled_requests())
+      if (!request.answered && std::ranges::count(types->values, request.name) != 0)
+        reading.report_at("faults", fmt::format("no simulated client waits for a reply to {}", request.name),
+                          "`reject` another request, or add a section `real` and run with --real");
+  }
+}
+
+}  // namespace
+
 void PipelineReader::read_faults(faults::Roster roster) {
   const RealSpec& real = pipeline_.real;
   for (const auto& [role, process] : {std::pair("database", &real.database), std::pair("service", &real.service)})
     if (!process->command.empty() && !roster.nodes.empty() && roster.nodes_of(role).empty()) roster.add({role});
   reading_.read_faults(roster, !real.worker.command.empty());
+  if (real.worker.command.empty()) check_rejections(reading_);
 }
 
 void PipelineReader::check_size(uint64_t weight) {
