@@ -14,13 +14,19 @@ with_kafka() {
     -DoutputDirectory="$KAFKA_HOME/libs" && touch "$KAFKA_HOME/installed"
 }
 
-# Installs the Python examples' clients for the python3 that runs them, and builds the Java examples.
-with_real_examples() {
-  local example client
+# Installs the Python examples' clients for the python3 that runs them.
+with_python_clients() {
+  local client
   client=$PWD/build/real/python-$(cksum <<<"${real_python_clients[*]}" | cut -d' ' -f1)
   [[ -d $client/confluent_kafka ]] || step "installing the Python clients" \
     python3 -m pip install --target "$client" "${real_python_clients[@]}" || return 1
   export PYTHONPATH=$client${PYTHONPATH:+:$PYTHONPATH}
+}
+
+# Also builds the Java examples.
+with_real_examples() {
+  local example
+  with_python_clients || return
   for example in kafka-streams flink stock; do
     step "building the example $example" \
       mvn --batch-mode -f "examples/real/$example/pom.xml" compile dependency:copy-dependencies || return 1

@@ -1,6 +1,7 @@
 """Compares how a job ends in the simulation and on a real Flink: whether it runs, and how much output it committed.
 
-The scenarios are in endings/. endings.csv records what `./dev fidelity --measure` saw on Flink 2.0.2 and Kafka 3.9.1.
+The scenarios are in endings/. endings.csv records what `./dev fidelity --measure flink` saw on
+Flink 2.0.2 and Kafka 3.9.1.
 """
 import csv
 import dataclasses

@@ -1,0 +1,55 @@
+// Runs a JobManager, and submits a job that copies orders. With stateful=true, they pass through keyed state.
+import com.fasterxml.jackson.databind.ObjectMapper;
+import org.apache.flink.api.common.eventtime.WatermarkStrategy;
+import org.apache.flink.api.common.serialization.SimpleStringSchema;
+import org.apache.flink.configuration.Configuration;
+import org.apache.flink.configuration.GlobalConfiguration;
+import org.apache.flink.connector.base.DeliveryGuarantee;
+import org.apache.flink.connector.kafka.sink.KafkaRecordSerializationSchema;
+import org.apache.flink.connector.kafka.sink.KafkaSink;
+import org.apache.flink.connector.kafka.source.KafkaSource;
+import org.apache.flink.runtime.entrypoint.StandaloneSessionClusterEntrypoint;
+import org.apache.flink.streaming.api.datastream.DataStream;
+import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
+
+public final class FlinkCopy {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  public static void main(String[] arguments) throws Exception {
+    Settings settings = new Settings(arguments);
+    Configuration flink = GlobalConfiguration.loadConfiguration(settings.get("config"));
+    settings.of("flink.").forEach((name, value) -> flink.setString((String) name, (String) value));
+    flink.setString("execution.checkpointing.dir", "file://" + System.getenv("WAVETANK_SHARED"));
+    new StandaloneSessionClusterEntrypoint(flink).startCluster();
+
+    var environment = StreamExecutionEnvironment.createRemoteEnvironment("localhost", 8081, flink);
+    DataStream<String> orders = environment.fromSource(source(settings), WatermarkStrategy.noWatermarks(), "orders");
+    if (settings.get("stateful").equals("true"))
+      orders = orders.keyBy(order -> JSON.readTree(order).get("key").asLong()).reduce((last, next) -> next);
+    orders.sinkTo(sink(settings));
+    environment.executeAsync("copier");
+    Thread.currentThread().join();
+  }
+
+  private static KafkaSource<String> source(Settings settings) {
+    return KafkaSource.<String>builder()
+        .setProperties(settings.of("consumer."))
+        .setTopics("orders")
+        .setGroupId("copier") // its offsets show Wavetank when the job has caught up
+        .setValueOnlyDeserializer(new SimpleStringSchema())
+        .build();
+  }
+
+  private static KafkaSink<String> sink(Settings settings) {
+    return KafkaSink.<String>builder()
+        .setKafkaProducerConfig(settings.of("producer."))
+        .setRecordSerializer(
+            KafkaRecordSerializationSchema.builder()
+                .setTopic("copies")
+                .setValueSerializationSchema(new SimpleStringSchema())
+                .build())
+        .setDeliveryGuarantee(DeliveryGuarantee.valueOf(settings.get("guarantee")))
+        .setTransactionalIdPrefix("copier")
+        .build();
+  }
+}
