@@ -34,7 +34,13 @@ void TaskAttempt::note_reprocessed(uint32_t vertex, uint32_t input, Batch rows) 
 void TaskAttempt::save(uint64_t id) { task_->saves[id] = saves_[id] = mark(); }
 
 void TaskAttempt::commit(uint64_t id) {
-  if (const auto saved = saves_.find(id); saved != saves_.end()) task_->committed = task_->saves[id] = saved->second;
+  const auto saved = saves_.find(id);
+  if (saved == saves_.end()) return;
+  // The reply to a commit can arrive after a later attempt has continued from that save and has committed too.
+  const auto place = [](const Mark& mark) { return std::tie(mark.reprocessed, mark.arrivals); };
+  for (const TaskAttempt* later = task_->committed.attempt; later != nullptr; later = later->restored_.attempt)
+    if (later->restored_.attempt == this && place(later->restored_) >= place(saved->second)) return;
+  task_->committed = task_->saves[id] = saved->second;
 }
 
 TaskAttempt::Mark TaskAttempt::mark() const {

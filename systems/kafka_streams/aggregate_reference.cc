@@ -47,6 +47,7 @@ class AggregateReference {
   struct Window {
     int64_t start_ns;
     oracle::Totals totals;
+    oracle::Totals untaken = totals;  ///< of `shortfall.untaken`, whose copies of the rows lack the columns
     std::vector<Record> unsent = {};  ///< rows since the last update
     Shortfall shortfall = {};         ///< its untaken rows count when it closes, so earlier updates keep their values
   };
@@ -86,6 +87,7 @@ class AggregateReference {
     while (next != windows_.end() && next->first.first == row.key && next->second.start_ns <= end) {
       merged.start_ns = std::min(merged.start_ns, next->second.start_ns);
       merged.totals.add(next->second.totals);
+      merged.untaken.add(next->second.untaken);
       std::ranges::copy(next->second.unsent, std::back_inserter(merged.unsent));
       std::ranges::copy(next->second.shortfall.taken, std::back_inserter(merged.shortfall.taken));
       std::ranges::copy(next->second.shortfall.untaken, std::back_inserter(merged.shortfall.untaken));
@@ -110,7 +112,10 @@ class AggregateReference {
   void add_to(std::map<Place, Window>::iterator window, const Step& step) {
     const Record& row = *step.row;
     Shortfall& shortfall = window->second.shortfall;
-    if (windowed_ && step.use == Step::kUntaken) return shortfall.untaken.push_back(row);
+    if (windowed_ && step.use == Step::kUntaken) {
+      window->second.untaken.add(row);
+      return shortfall.untaken.push_back(row);
+    }
     if (!shortfall.untaken.empty()) shortfall.taken.push_back(row);
     window->second.totals.add(row);
     if (!node_.emits_updates) return;
@@ -135,7 +140,7 @@ class AggregateReference {
 
   void emit_with_untaken(const Place& place) {
     Window& window = windows_.at(place);
-    for (const Record& row : window.shortfall.untaken) window.totals.add(row);
+    window.totals.add(window.untaken);
     window.unsent = window.shortfall.untaken;
     emit(place);
     out_.shortfalls[row_id(out_.rows.back())] = std::move(window.shortfall);

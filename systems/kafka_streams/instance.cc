@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "engine/kafka/protocol/events.h"
@@ -22,6 +23,7 @@
 #include "systems/kafka_streams/output_model.h"
 #include "systems/kafka_streams/partition_output.h"
 #include "systems/kafka_streams/scale.h"
+#include "systems/kafka_streams/stale_restores.h"
 #include "systems/kafka_streams/state_costs.h"
 #include "systems/kafka_streams/state_losses.h"
 #include "systems/kafka_streams/system.h"
@@ -129,6 +131,7 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
         application_(deploy_application(deployment(), config, witness())),
         history_(application_, &pipeline::input_unit, cluster()),
         crashes_(application_),
+        stale_restores_(application_.topology),
         costs_(application_, scenario()),
         failures_(context.simulation, config.session_timeout + config.max_poll_interval + config.transaction_timeout) {
     application_.started_tasks = &history_.started_tasks();
@@ -176,6 +179,7 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
     history_.follow(event, out);
     if (scenario().in_warm_up(event.at)) history_.reset_counters();
     crashes_.follow(event);
+    if (application_.layout.replicas > 1) stale_restores_.observe(event);
     costs_.follow(event);
     note_failure(event);
   }
@@ -314,6 +318,19 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
     return cause;
   }
 
+  bool follows_stale_restore(const Finding& violation) const {
+    if (violation.invariant == "restored-state") return violation.violations <= stale_restores_.starts();
+    if (!expected_.compared || (violation.invariant != "at-least-once" && violation.invariant != "exactly-once"))
+      return false;
+    const auto losses = [&](const std::set<int64_t>& tasks) {
+      return count_state_losses(application_, tasks, expected_.compared->outputs);
+    };
+    if (losses(stale_restores_.tasks()) == 0) return false;
+    std::set<int64_t> damaged = stale_restores_.tasks();
+    damaged.insert(history_.overwritten_tasks().begin(), history_.overwritten_tasks().end());
+    return losses(damaged) == count_losses(expected_.compared->outputs);
+  }
+
   std::optional<Cause> explain(const Finding& violation) const override {
     if (const std::optional<FatalError> error = fatal_error(false); error && violation.invariant == "convergence")
       return cause_of(*error);
@@ -329,6 +346,12 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
           "A window operator keeps its stream time only in memory, also under exactly_once_v2. After a restart "
           "it accepts records for closed windows until a newer record arrives. Raise streams.grace until no "
           "record is late, or drop late records before the window."};
+    if (follows_stale_restore(violation))
+      return Cause{"kafka.broker_session_timeout",
+                   "A broker that had been replaced as the leader of a changelog reported its old end offset, so a "
+                   "restore ended early. Kafka's admin client asks the leader that it has cached, without a leader "
+                   "epoch, also under exactly_once_v2. Keep pauses and partitions of brokers shorter than "
+                   "kafka.broker_session_timeout."};
     if (application_.config.exactly_once()) return {};
     if (violation.invariant == "exactly-once" && history_.restarts() != 0)
       return Cause{"streams.processing_guarantee",
@@ -347,6 +370,7 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
   Application application_;
   GroupHistory history_;
   CrashPoints crashes_;
+  StaleRestores stale_restores_;
   StateCosts costs_;
   ExpectedRun expected_;
   LateRecords late_;

@@ -62,4 +62,10 @@ uint64_t count_state_losses(const Application& application, const std::set<int64
   return count;
 }
 
+uint64_t count_losses(const std::map<std::string, oracle::OutputEvidence>& outputs) {
+  uint64_t count = 0;
+  for (const auto& [sink, output] : outputs) count += oracle::compare_at_least_once(output).mismatches.size();
+  return count;
+}
+
 }  // namespace wavetank::kafka_streams

@@ -16,13 +16,15 @@ class ZombieWrites {
   const std::set<int64_t>& overwritten() const { return overwritten_; }
 
  private:
-  /// Flushes are known by the digests of their stores.
+  /// The generation of each flush, by the digest of its stores.
+  using Flushes = std::map<int64_t, uint32_t>;
   struct Task {
     uint32_t generation = 0;
-    std::set<int64_t> unacknowledged;  ///< of the owner
-    std::set<int64_t> abandoned;       ///< unacknowledged when the task moved, and not restored
-    std::set<int64_t> overtaken;       ///< abandoned, and a later owner has flushed
-    std::set<int64_t> appended_late;   ///< overtaken, and only then acknowledged to the former owner
+    Flushes unacknowledged;           ///< of the owner
+    Flushes abandoned;                ///< unacknowledged when the task moved, and not restored
+    Flushes overtaken;                ///< abandoned, and a later owner has flushed
+    std::set<int64_t> appended_late;  ///< overtaken, and then acknowledged or left in the former owner's producer
+    std::set<uint32_t> closed_dirty;  ///< the generations whose owner closed the task without waiting for its producer
   };
   std::map<int64_t, Task> tasks_;
   std::set<int64_t> overwritten_;

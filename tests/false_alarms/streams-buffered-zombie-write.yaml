@@ -1,6 +1,6 @@
-# A paused thread sends a changelog write that it had buffered before it lost its task.
+# A paused thread sends a buffered changelog write and learns of its commit, after a successor has processed the rest of
+# the input. No result depends on the overwritten state.
 # Seed: 400392
-# Caused by: streams.processing_guarantee
 version: 1
 name: streams-buffered-zombie-write
 system: kafka-streams

@@ -5,6 +5,7 @@
 #include <array>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "engine/checksums.h"
@@ -113,8 +114,20 @@ class NetworkLayer final : public Actor, private engine::ForwardingEnv {
         std::exchange(initialization_, request.key.number) != request.key.number)
       slots_[static_cast<size_t>(ClientKind::kProducer)].client.reset();
     NetworkClient& client = client_for(*kind, request.key.partition);
+    if (is_first_end_query(request)) client.invalidate_metadata();
     client.send(std::move(request), turn());
     finish_turn();
+  }
+
+  /// Kafka Streams asks its admin client for the end offset of a changelog. That client looks a partition's leader up
+  /// once, and then caches it. With one replica, the leader never changes.
+  bool is_first_end_query(const ClientRequest& request) {
+    const PartitionId partition = request.key.partition;
+    return request.message.type == type_of<engine::FetchRequest> && layout_.replicas > 1 &&
+           std::ranges::count(layout_.internal_topics, partition.topic, &engine::InternalTopic::topic) != 0 &&
+           !end_queried_.contains(partition) &&
+           decode_sealed<engine::FetchRequest>(request.message).value().max_bytes == 0 &&
+           end_queried_.insert(partition).second;
   }
 
   bool is_broker(NodeId node) const { return std::ranges::find(layout_.brokers, node) != layout_.brokers.end(); }
@@ -231,6 +244,7 @@ class NetworkLayer final : public Actor, private engine::ForwardingEnv {
   std::shared_ptr<ClientPool> pool_;
   std::array<Slot, kClientKinds> slots_;
   NetworkClient::Turn turn_;
+  std::set<PartitionId> end_queried_;
   Duration session_timeout_;     ///< of the latest JoinGroup
   uint64_t initialization_ = 0;  ///< the number of the latest InitProducerId
   Time armed_ = Time::never();
