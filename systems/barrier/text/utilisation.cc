@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <map>
 #include <tuple>
+#include <utility>
 
 #include "engine/barrier/balancer/router.h"
 #include "engine/barrier/roles/state_memory.h"
@@ -73,11 +74,16 @@ std::vector<double> shares_by_key(const pipeline::KeysSpec& keys, uint32_t group
   constexpr uint64_t kDistance = (uint64_t{1} << 63) / kDraws * 2;
   engine::barrier::balancer::Router router(engine::barrier::balancer::Method::kByKey, copies);
   std::vector<std::vector<double>> by_copy(copies, shares);
+  uint64_t last_key = 0;
+  double* share = nullptr;  // of its task; most draws repeat the key
   for (uint64_t i = 0; i < kDraws; ++i) {
     const uint64_t draw = i * kDistance + kDistance / 2;
     const uint64_t key = zipf ? zipf->rank(draw) : Random::scale(draw, count);
-    const uint32_t task = engine::owner_of_group(engine::key_group(key, groups), groups, parallelism);
-    by_copy[copies == 1 ? 0 : router.route(key)][task] += 1.0 * copies / kDraws;
+    if (std::exchange(last_key, key) != key || share == nullptr) {
+      const uint32_t task = engine::owner_of_group(engine::key_group(key, groups), groups, parallelism);
+      share = &by_copy[copies == 1 ? 0 : router.route(key)][task];
+    }
+    *share += 1.0 * copies / kDraws;
   }
   return std::ranges::max(by_copy, {}, [](const std::vector<double>& tasks) { return std::ranges::max(tasks); });
 }
