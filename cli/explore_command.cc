@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <utility>
 
 #include "cli/build.h"
 #include "cli/commands.h"
@@ -12,6 +13,7 @@
 #include "cli/explore_supplies.h"
 #include "cli/failure_folder.h"
 #include "cli/interruption.h"
+#include "cli/omitted_runs.h"
 #include "cli/output.h"
 #include "cli/plan.h"
 #include "cli/program.h"
@@ -99,6 +101,12 @@ void limit_cpu_time_of_run() {
   ::setrlimit(RLIMIT_CPU, &limit);
 }
 
+bool write_exploration(Request request, const scenarios::SuiteResult& suite, OmittedRuns& omitted) {
+  if (omitted.empty()) return write_documents(request, {suite});
+  const bool json_written = omitted.write_json(std::exchange(request.documents.at("json"), {}), suite);
+  return write_documents(request, {suite}) && json_written;
+}
+
 }  // namespace
 
 int explore_faults(const Request& asked) {
@@ -149,6 +157,8 @@ int explore_faults(const Request& asked) {
     watcher.clear();
     return failures.keep(scenario, result, origin_of(asked, scenario));
   };
+  OmittedRuns omitted;
+  if (wants_document(request, "json")) options.omit_run = [&](const RunResult& run) { omitted.add(run); };
   scenarios::search::Explored explored =
       scenarios::search::explore(plan.scenarios, options, run_one_with(run_options), watcher);
   explored.suite.build = this_build();
@@ -162,7 +172,8 @@ int explore_faults(const Request& asked) {
   if (explored.suite.runs.empty() && !explored.suite.interrupted)
     terminal_options.remark += "The budget ended before the first plan had run; raise --budget.\n";
   say(reports::render_suite({explored.suite}, terminal_options), columns(request));
-  const bool written = write_documents(request, {explored.suite}) && shrunk && failures.all_written() && corpus_written;
+  const bool written =
+      write_exploration(request, explored.suite, omitted) && shrunk && failures.all_written() && corpus_written;
   const int code = scenarios::exit_code(explored.suite);
   return code == 130 || written ? code : kOwnFailure;
 }

@@ -58,6 +58,25 @@ std::string corpus_folder_of(const Request& request, const scenarios::Scenario& 
   return fmt::format("{}-{:08x}", folder, static_cast<uint32_t>(hash_name(identity)));
 }
 
+void report_pairs(const Request& request, const Supplies& supplies) {
+  constexpr size_t kListed = 5;
+  uint64_t known = 0;
+  std::vector<std::string> missing;
+  for (const auto& supply : supplies) {
+    known += supply->pairs().known();
+    for (const std::string& pair : supply->pairs().missing())
+      missing.push_back(supplies.size() > 1 ? fmt::format("{}: {}", supply->name(), pair) : pair);
+  }
+  if (known == 0) return;
+  say(fmt::format("Covered {} of {} pairs of operators and settings.{}\n", reports::grouped(known - missing.size()),
+                  reports::grouped(known), missing.empty() ? "" : " Not reached:"));
+  const size_t listed = request.verbose ? missing.size() : std::min(missing.size(), kListed);
+  for (size_t i = 0; i < listed; ++i)
+    say(fmt::format("  {}\n", escape::terminal(missing[i * missing.size() / listed])));
+  if (listed < missing.size())
+    say(fmt::format("  and {} more, which --verbose lists\n", reports::grouped(missing.size() - listed)));
+}
+
 }  // namespace
 
 Plan plan_of_systems(const Request& request) {
@@ -129,6 +148,7 @@ bool report_supplies(const Request& request, const Supplies& supplies) {
       if (error.empty()) error = corpus->error();
     }
   }
+  report_pairs(request, supplies);
   if (discarded > 0)
     say(fmt::format("Discarded {} that did not converge without faults.\n", reports::counted(discarded, "variant")));
   if (!request.explore.corpus.empty())

@@ -1,6 +1,8 @@
 // How far an exploration came, in a few sentences.
 #pragma once
 
+#include <algorithm>
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -13,5 +15,10 @@ std::vector<std::string> exploration_sentences(const scenarios::Exploration& exp
 
 /// How many failing runs of a search each setting explains, and how many may be bugs. Empty if no setting explains any.
 std::vector<std::string> cause_sentences(const scenarios::FailureCauses& causes);
+
+/// How many runs were done. A long exploration counts more than it keeps.
+inline uint64_t runs_done(const scenarios::SuiteResult& suite) {
+  return suite.exploration ? std::max<uint64_t>(suite.exploration->plans, suite.runs.size()) : suite.runs.size();
+}
 
 }  // namespace wavetank::reports

@@ -9,6 +9,7 @@
 #include "reports/changes.h"
 #include "reports/consumer_text.h"
 #include "reports/drops.h"
+#include "reports/exploration_text.h"
 #include "reports/ink.h"
 #include "reports/objective.h"
 #include "reports/over_limit.h"
@@ -213,17 +214,17 @@ std::string failures_sentence(const SuiteResult& suite) {
   for (const ScenarioResult& scenario : suite.scenarios) failing += scenario.failing;
   std::string text;
   if (suite.interrupted)
-    text = fmt::format("Interrupted after {} of {} runs. ", grouped(suite.runs.size()), grouped(suite.planned));
+    text = fmt::format("Interrupted after {} of {} runs. ", grouped(runs_done(suite)), grouped(suite.planned));
   if (suite.stopped_at_max_fail)
     text +=
-        fmt::format("Stopped after {} of {} runs by --max-fail. ", grouped(suite.runs.size()), grouped(suite.planned));
+        fmt::format("Stopped after {} of {} runs by --max-fail. ", grouped(runs_done(suite)), grouped(suite.planned));
   const std::string scenarios = counted(suite.scenarios.size(), "scenario");
   if (suite.runs.empty()) return text + "Nothing was run.";
-  if (failing > 0 && suite.runs.size() == 1) return text + "The run failed.";
+  if (failing > 0 && runs_done(suite) == 1) return text + "The run failed.";
   if (failing > 0 && suite.scenarios.size() == 1)
-    return text + fmt::format("{} of {} failed.", grouped(failing), counted(suite.runs.size(), "run"));
+    return text + fmt::format("{} of {} failed.", grouped(failing), counted(runs_done(suite), "run"));
   if (failing > 0)
-    return text + fmt::format("{} of {} failed, in {} of {}.", grouped(failing), counted(suite.runs.size(), "run"),
+    return text + fmt::format("{} of {} failed, in {} of {}.", grouped(failing), counted(runs_done(suite), "run"),
                               grouped(failed), scenarios);
   if (failed > 0)
     return text +
@@ -231,8 +232,8 @@ std::string failures_sentence(const SuiteResult& suite) {
   if (open > 0)
     return text + fmt::format("No run failed, but {} of {} {} inconclusive.", grouped(open), scenarios,
                               open == 1 ? "is" : "are");
-  return text + fmt::format("{} of {} passed.",
-                            (suite.runs.size() > 1 ? "All " : "") + counted(suite.runs.size(), "run"), scenarios);
+  return text + fmt::format("{} of {} passed.", (runs_done(suite) > 1 ? "All " : "") + counted(runs_done(suite), "run"),
+                            scenarios);
 }
 
 std::string first_failure_sentence(const SuiteResult& suite) {
@@ -304,6 +305,9 @@ std::vector<std::string> summary_of(const Contents& contents) {
   add(first_failure_sentence(suite));
   for (std::string& change : changes_of(contents)) add(std::move(change));
   if (worse) add(failures_sentence(suite));
+  if (runs_done(suite) > suite.runs.size())
+    add(fmt::format("The following figures describe {} of the {}; `wavetank report` on the JSON results covers all.",
+                    grouped(suite.runs.size()), counted(runs_done(suite), "run")));
   if (const scenarios::RunResult* dropped = most_dropped(suite)) add(drops_advice(suite, *dropped));
   add(nothing_lost_sentence(suite));
   for (std::string& sentence : figure_sentences(suite)) add(std::move(sentence));

@@ -231,8 +231,8 @@ std::string last_words(const Contents& contents, const TerminalOptions& options)
   uint64_t failing_runs = 0;
   for (const ScenarioResult& scenario : suite.scenarios) failing_runs += scenario.failing;
   text += fmt::format("{}, {}, {} failing", counted(suite.scenarios.size(), "scenario"),
-                      counted(suite.runs.size(), "run"), failing_runs);
-  if (suite.runs.size() < suite.planned) text += fmt::format(", {} not run", suite.planned - suite.runs.size());
+                      counted(runs_done(suite), "run"), failing_runs);
+  if (runs_done(suite) < suite.planned) text += fmt::format(", {} not run", suite.planned - runs_done(suite));
   if (suite.repeated > 0) text += fmt::format(", {} repeated to compare digests", suite.repeated);
   text += fmt::format(", in {}\n", for_people(suite.wall_time));
   if (suite.stopped_at_max_fail) text += "stopped by --max-fail\n";

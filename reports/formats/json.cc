@@ -59,9 +59,7 @@ JsonValue key_figures_json(const Contents& contents) {
   return {std::move(list)};
 }
 
-}  // namespace
-
-std::string to_json(const Contents& contents) {
+JsonValue results_document(const Contents& contents) {
   const scenarios::SuiteResult& suite = contents.suite;
   const SuiteVerdict verdict = verdict_of(contents);
   JsonValue document = as_json(suite);
@@ -84,7 +82,28 @@ std::string to_json(const Contents& contents) {
     members.push_back({"key_figures", key_figures_json(contents)});
   if (contents.comparison) members.push_back({"comparison", as_json(*contents.comparison)});
   if (contents.trends) members.push_back({"history", as_json(*contents.trends)});
-  return to_text(document);
+  return document;
+}
+
+}  // namespace
+
+std::string to_json(const Contents& contents) { return to_text(results_document(contents)); }
+
+std::pair<std::string, std::string> json_around_further_runs(const Contents& contents) {
+  JsonValue document = results_document(contents);
+  std::string whole = to_text(document);
+  auto& members = std::get<JsonValue::Object>(document.value);
+  members.erase(std::ranges::find(members, "runs", &JsonMember::name) + 1, members.end());
+  const size_t cut = whole.rfind('}', to_text(document).rfind(']')) + 1;
+  std::string rest = whole.substr(cut);
+  whole.resize(cut);
+  return {std::move(whole), std::move(rest)};
+}
+
+std::string further_run_json(const scenarios::SuiteResult& suite, const scenarios::RunResult& run) {
+  JsonValue json = as_json(run);
+  add_what_follows(json, suite, run);
+  return ",\n" + to_text(json);
 }
 
 Result<std::optional<Comparison>> read_comparison(const JsonValue& document) {

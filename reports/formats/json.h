@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "reports/contents.h"
 #include "reports/json_value.h"
@@ -19,6 +20,12 @@ namespace wavetank::reports {
 /// UTF-8 are replaced. Ends in a newline.
 std::string to_json(const Contents& contents);
 inline std::string to_json(const scenarios::SuiteResult& suite) { return to_json(Contents{suite}); }
+
+/// For runs that a suite is too large to keep: to_json() in two parts, between which further runs can be written. The
+/// suite has at least one run.
+std::pair<std::string, std::string> json_around_further_runs(const Contents& contents);
+/// One of those runs, with the comma before it. `suite` supplies only the settings.
+std::string further_run_json(const scenarios::SuiteResult& suite, const scenarios::RunResult& run);
 
 /// Reads the results of this or any earlier release; unknown members are ignored. Fails for another kind of file, a
 /// newer schema, and a required member that is missing or wrong; the message names it ("runs[3].episodes[0].began_ns:

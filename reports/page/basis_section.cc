@@ -5,6 +5,7 @@
 #include <set>
 
 #include "reports/answer.h"
+#include "reports/exploration_text.h"
 #include "reports/ink.h"
 #include "reports/page/sections.h"
 #include "reports/real_text.h"
@@ -53,9 +54,9 @@ void write_facts(Html& html, const Contents& page) {
     fact("Build", suite.build.version);
     if (!processes_records(suite)) fact("System", systems_of(suite));
     fact("Scenarios", suite.scenarios.size() == 1 ? suite.scenarios.front().name : grouped(suite.scenarios.size()));
-    fact("Runs", suite.planned == suite.runs.size()
-                     ? grouped(suite.runs.size())
-                     : fmt::format("{} of {}", grouped(suite.runs.size()), grouped(suite.planned)));
+    fact("Runs", suite.planned == runs_done(suite)
+                     ? grouped(runs_done(suite))
+                     : fmt::format("{} of {}", grouped(runs_done(suite)), grouped(suite.planned)));
     fact("Seeds", seeds_of(suite));
     fact("Determinism checked on", suite.repeated == 0 ? "" : counted(suite.repeated, "run"));
     fact(suite.runs.size() > 1  ? "Longest run"

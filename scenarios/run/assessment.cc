@@ -169,7 +169,7 @@ class Assessment {
     explain_violations(instance, result_.findings);
   }
 
-  void describe(const RunOptions& options, std::vector<EventOccurrence>& reached_at) {
+  void describe(const RunOptions& options, AssessedRun& run) {
     const Narrator narrator{*history_.vocabulary(), simulation_.roster(), simulation_.instance()};
     TimelineOptions timeline;
     Gauges gauges;
@@ -182,9 +182,9 @@ class Assessment {
       result_.anchors = find_anchors(history_, result_.ledger, scenario_.warm_up != 0_s);
     if (options.keep_reached) {
       result_.event_kinds = kinds_of_events(history_);
-      result_.reached =
-          reached_places(history_, result_.ledger, gauges, &reached_at,
-                         find_rare_states(rare_states_of(scenario_), history_, simulation_.state_marks()));
+      result_.reached = reached_places(
+          history_, result_.ledger, gauges, &run.reached_at,
+          find_rare_states(rare_states_of(scenario_), history_, simulation_.state_marks(), &run.near_misses));
     }
     if (options.keep_steps) result_.steps = engine_steps(history_, narrator);
   }
@@ -301,7 +301,7 @@ AssessedRun assess(Simulation& simulation, const FaultFreeRun& fault_free, const
   result.phase = measure_phase(simulation, result);
   advise(scenario, options.all_remedies, result);
   if (early) result.details.measures.push_back({"load ended early at", simulation.duration()});
-  assessment.describe(options, run.reached_at);
+  assessment.describe(options, run);
   if (extension == nullptr && !options.rows_file.empty())
     result.trouble =
         fmt::format("cannot write {}: the system `{}` has no output rows", options.rows_file, result.system);

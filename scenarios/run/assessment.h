@@ -5,7 +5,9 @@
 
 #include "faults/recovery.h"
 #include "scenarios/run/run.h"
+#include "scenarios/run/trace/rare_states.h"
 #include "scenarios/run/trace/reached.h"
+#include "scenarios/run/trace/step_log.h"
 #include "wavetank/bytes.h"
 
 namespace wavetank::scenarios {
@@ -24,6 +26,8 @@ struct FaultFreeRun {
 struct AssessedRun {
   RunResult result;                         ///< without its wall time
   std::vector<EventOccurrence> reached_at;  ///< for each of `result.reached`, the event that reached it first
+  std::vector<NearMiss> near_misses = {};   ///< like `reached_at` and `steps`, only with RunOptions::keep_reached
+  std::vector<ProtocolStep> steps = {};     ///< from run_group()
 };
 
 Outcome outcome_of(const std::vector<faults::Finding>& findings);

@@ -18,6 +18,7 @@
 #include "scenarios/run/probe_sample.h"
 #include "scenarios/run/process_fork.h"
 #include "scenarios/run/simulation.h"
+#include "scenarios/run/trace/step_log.h"
 #include "scenarios/text/reader.h"
 #include "wavetank/system.h"
 
@@ -57,8 +58,12 @@ AssessedRun run_from_start(const Scenario& scenario, uint64_t seed, const RunOpt
   Simulation simulation(scenario, seed,
                         {.world = {.digest_payloads = options.digest_payloads, .trace_file = options.trace_file}});
   if (ExtendedInstance* const extension = extension_of(simulation)) extension->prepare(options);
+  std::optional<StepLog> steps;
+  if (options.keep_reached) steps.emplace(simulation);
   simulation.run();
-  return assess(simulation, fault_free, options);
+  AssessedRun run = assess(simulation, fault_free, options);
+  if (steps) run.steps = steps->take();
+  return run;
 }
 
 class Trunk {
@@ -108,6 +113,8 @@ class Trunk {
     simulation_->injector()->hold(std::move(plans), [this](size_t plan, bool releasable) {
       if (role_ == Role::kTrunk) releasable ? branch(plan) : leave_out_from(plan - 1);
     });
+    // After the injector, as in a run from the start: the order of the observers decides the order in the log.
+    if (options_.keep_reached) steps_.emplace(*simulation_);
     simulation_->driver().begin(true);
   }
 
@@ -184,7 +191,9 @@ class Trunk {
   AssessedRun finish_member() {
     while (!simulation_->driver().over() && simulation_->cluster().run_until(Time::never())) continue;
     if (!fault_free_) fault_free_ = ask_until_recovered(server_, *simulation_);
-    return assess(*simulation_, *fault_free_, options_);
+    AssessedRun run = assess(*simulation_, *fault_free_, options_);
+    if (steps_) run.steps = steps_->take();
+    return run;
   }
 
   AssessedRun start_again() {
@@ -201,6 +210,7 @@ class Trunk {
   ForkGuard guard_;
   ForkedServer server_;
   Scenario scenario_;  // the first member's, until this process becomes another member
+  std::optional<StepLog> steps_;
   std::optional<Simulation> simulation_;
   std::optional<FaultFreeRun> fault_free_;
   std::vector<Time> deadlines_;  // by plan: it must be released before this time

@@ -30,7 +30,7 @@ Duration estimated_cost_per_plan(const PlanSet& plans) {
 }
 
 bool can_join(const DrawnPlan& plan, const DrawnPlan& first) {
-  return plan.base == first.base && plan.seed == first.seed &&
+  return plan.base == first.base && plan.seed == first.seed && plan.sweep == first.sweep &&
          time_triggers_of(plan.faults) == time_triggers_of(first.faults);
 }
 
@@ -45,7 +45,7 @@ std::vector<DrawnPlan> in_running_order(std::vector<DrawnPlan> batch) {
   std::ranges::stable_sort(sets, {}, estimated_cost_per_plan);
   batch.clear();
   for (PlanSet& set : sets) {
-    std::ranges::stable_sort(set, {}, estimated_length);
+    if (set.front().sweep == 0) std::ranges::stable_sort(set, {}, estimated_length);
     std::ranges::move(set, std::back_inserter(batch));
   }
   return batch;

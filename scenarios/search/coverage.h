@@ -20,6 +20,8 @@ class Coverage {
   /// Whether an added run had this entry of RunResult::reached. A rare state counts as new for its first few runs.
   bool has(uint64_t place) const;
 
+  bool has_reached_rare_state(uint64_t place) const { return rare_states_.contains(place); }
+
   /// How far it came, of all that `scenario`'s system has; seed and plans are left alone.
   void describe(const Scenario& scenario, Exploration& exploration) const;
   /// Leaves of `places` those of the `kinds` that some added run had, each the more often the fewer runs had it.

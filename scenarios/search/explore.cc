@@ -35,8 +35,21 @@ Scenario generated_jobs(const ExploreOptions& options) {
   return all;
 }
 
-/// What a plan's process answers: an encoded RunResult, and AssessedRun::reached_at.
-using PlanAnswer = std::pair<Bytes, std::vector<EventOccurrence>>;
+/// What a plan's process answers: an AssessedRun whose result is encoded.
+struct PlanAnswer {
+  Bytes result;
+  std::vector<EventOccurrence> reached_at;
+  std::vector<NearMiss> near_misses;
+  std::vector<ProtocolStep> steps;
+};
+BOOST_DESCRIBE_STRUCT(PlanAnswer, (), (result, reached_at, near_misses, steps))
+
+/// The passing runs of one base.
+struct PassingRuns {
+  ResultSpool kept;
+  uint64_t count = 0;
+  ScenarioResult omitted;  ///< the counts of those that are not kept
+};
 
 /// One plan, and what came of it.
 struct Plan {
@@ -54,9 +67,10 @@ struct Plan {
   }
 
   void end(ChildEnding ending) {
-    const Result<PlanAnswer> answer = decode<PlanAnswer>(ending.answer);
-    if (answer) ending.answer = answer->first;
-    run = {result_of(ending), answer ? answer->second : std::vector<EventOccurrence>()};
+    Result<PlanAnswer> decoded = decode<PlanAnswer>(ending.answer);
+    if (decoded) ending.answer = decoded->result;
+    PlanAnswer answer = decoded ? std::move(*decoded) : PlanAnswer();
+    run = {result_of(ending), std::move(answer.reached_at), std::move(answer.near_misses), std::move(answer.steps)};
     run->result.seed = drawn.seed;
   }
 };
@@ -80,7 +94,7 @@ class Exploring {
         began_(wall_clock()),
         planner_(bases, options) {
     if (bases.empty()) bases_ = {generated_jobs(options)};
-    held_ = std::vector<ResultSpool>(bases_.size());
+    held_ = std::vector<PassingRuns>(bases_.size());
   }
 
   Explored run() {
@@ -145,7 +159,7 @@ class Exploring {
     pool.start_group(tokens, [&] {
       const AssessedRun run =
           options_.run_group ? options_.run_group(group, seed) : AssessedRun{run_one_(*group.front(), seed), {}};
-      return encode(PlanAnswer(encode(run.result), run.reached_at));
+      return encode(PlanAnswer{encode(run.result), run.reached_at, run.near_misses, run.steps});
     });
   }
 
@@ -157,7 +171,7 @@ class Exploring {
       const bool generated = !options_.supplies.empty() && options_.supplies[base]->generated(scenario);
       accept_violations(generated || generates_jobs_ ? std::vector<std::string>{"*"} : options_.accepted_settings, run);
     }
-    if (planner_.learn(plan.drawn, scenario, run, plan.run->reached_at)) {
+    if (planner_.learn(plan.drawn, scenario, *plan.run)) {
       exploration_.last_new = done_ * options_.shards + options_.shard;
       ++exploration_.kept;
     }
@@ -182,7 +196,14 @@ class Exploring {
     run.progress = {};
     run.chronicle = {};
     run.details = {.counters = run.details.counters};
-    held_[base].add(run);
+    add_passing(run, held_[base]);
+  }
+
+  void add_passing(const RunResult& run, PassingRuns& runs) {
+    add_causes(run, exploration_.causes);
+    if (runs.count++ <= (options_.most_kept - 1) / bases_.size()) return runs.kept.add(run);
+    add_passing_runs(judge(ScenarioResult{.searched = true}, {&run}, false), runs.omitted);
+    if (options_.omit_run) options_.omit_run(run);
   }
 
   Explored results() {
@@ -196,19 +217,22 @@ class Exploring {
     planner_.describe(bases_, exploration_);
     suite.exploration = exploration_;
     if (options_.shards > 1) suite.shard = fmt::format("{}/{}", options_.shard, options_.shards);
-    for (size_t i = 0; i < bases_.size(); ++i) add(suite, with_plan(bases_[i], {}, bases_[i].name), held_[i].take());
+    for (size_t i = 0; i < bases_.size(); ++i) {
+      if (held_[i].count == 0) continue;
+      add(suite, with_plan(bases_[i], {}, bases_[i].name), held_[i].kept.take());
+      add_passing_runs(held_[i].omitted, suite.scenarios.back());
+    }
     for (auto& [number, failure] : failed_) {
       auto& [scenario, run] = failure;
+      add_causes(run, suite.exploration->causes);
       add(suite, scenario, {std::move(run)});
       explored.failed.push_back(std::move(scenario));
     }
-    suite.exploration->causes = failure_causes(suite.runs);
     return explored;
   }
 
   /// A scenario with its runs, judged.
   static void add(SuiteResult& suite, const Scenario& scenario, std::vector<RunResult> runs) {
-    if (runs.empty()) return;
     std::vector<const RunResult*> judged;
     for (const RunResult& run : runs) judged.push_back(&run);
     suite.scenarios.push_back(judge_searched(scenario, judged));
@@ -224,7 +248,7 @@ class Exploring {
   SuiteObserver& observer_;
   Time began_;
   Planner planner_;
-  std::vector<ResultSpool> held_;                              // by base
+  std::vector<PassingRuns> held_;                              // by base
   std::map<uint64_t, std::pair<Scenario, RunResult>> failed_;  // by plan number, since cheap plans run first
   Exploration exploration_;
   size_t groups_ = 0;

@@ -30,6 +30,10 @@ struct ExploreOptions {
   std::vector<std::string> accepted_settings;
   /// Keeps a failing run for later; what it answers is the file's path. May be empty.
   std::function<std::string(const Scenario&, const RunResult&)> keep_failure;
+  /// The results keep only the first passing runs, so that memory does not grow: so many, shared among the bases.
+  uint64_t most_kept = 500;
+  /// Takes each later passing run, which the results only count. May be empty.
+  std::function<void(const RunResult&)> omit_run;
   /// As run_group(), in place of RunOne. If it is empty, every plan runs alone and no run is continued.
   std::function<AssessedRun(const std::vector<const Scenario*>&, uint64_t seed)> run_group;
 };
@@ -49,7 +53,7 @@ Scenario with_plan(const Scenario& base, const faults::FaultPlan& plan, const st
 void waive_relaxed(const Scenario& planned, RunResult& run);
 
 /// Runs plans for `bases` until the budget is spent; those that can share a fault-free run share a seed. Plans come
-/// from generate_plan, or mutate or continue one that was the first to let a kind of fault take effect in some step of
+/// from generate_plan, or mutate or sweep one that was the first to let a kind of fault take effect in some step of
 /// the protocol, or to bring the engine to some place (see reached_places). Without bases, a few plans at a time share
 /// a job from `options.generate`; what fails is then "job-17". The same for any number of jobs, where no budget of time
 /// ends it. `observer` is told of each plan as of a run of a suite; planned is 0 where there are as many as there is

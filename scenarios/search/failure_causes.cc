@@ -45,23 +45,25 @@ void accept_violations(const std::vector<std::string>& patterns, RunResult& run)
   run.outcome = Outcome::kHeld;
 }
 
+void add_causes(const RunResult& run, FailureCauses& causes) {
+  const bool failing = is_failure(run, {});
+  const faults::Finding* const finding = failing ? explained_violation(run) : accepted_violation(run);
+  if (finding == nullptr) {
+    causes.unexplained += failing;
+    return;
+  }
+  const auto known = std::ranges::find_if(causes.settings, [&](const SettingFailures& each) {
+    return each.setting == finding->setting && each.example.empty() != failing;
+  });
+  if (known == causes.settings.end())
+    causes.settings.push_back({finding->setting, 1, failing ? run.scenario : "", finding->advice});
+  else
+    ++known->runs;
+}
+
 FailureCauses failure_causes(std::span<const RunResult> runs) {
   FailureCauses causes;
-  for (const RunResult& run : runs) {
-    const bool failing = is_failure(run, {});
-    const faults::Finding* const finding = failing ? explained_violation(run) : accepted_violation(run);
-    if (finding == nullptr) {
-      causes.unexplained += failing;
-      continue;
-    }
-    const auto known = std::ranges::find_if(causes.settings, [&](const SettingFailures& each) {
-      return each.setting == finding->setting && each.example.empty() != failing;
-    });
-    if (known == causes.settings.end())
-      causes.settings.push_back({finding->setting, 1, failing ? run.scenario : "", finding->advice});
-    else
-      ++known->runs;
-  }
+  for (const RunResult& run : runs) add_causes(run, causes);
   return causes;
 }
 

@@ -20,5 +20,7 @@ void accept_violations(const std::vector<std::string>& patterns, RunResult& run)
 /// Counts the failing and the accepted ones of `runs` by cause. Settings are in order of first occurrence. Accepted
 /// runs have no reproducer, so their entries have no `example`.
 FailureCauses failure_causes(std::span<const RunResult> runs);
+/// The same for one further run.
+void add_causes(const RunResult& run, FailureCauses& causes);
 
 }  // namespace wavetank::scenarios::search

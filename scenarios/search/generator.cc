@@ -214,14 +214,6 @@ class FaultMaker {
   bool has_place_ = false;  ///< of the fault that is made
 };
 
-/// An id that the plan has not.
-std::string free_id(const FaultPlan& plan) {
-  for (size_t number = plan.faults.size() + 1;; ++number) {
-    std::string id = fmt::format("F{}", number);
-    if (std::ranges::find(plan.faults, id, &Fault::id) == plan.faults.end()) return id;
-  }
-}
-
 /// What a machine holds is gone for good, where the others can do without it: the machine stays away, a new one takes
 /// its place, or its disk is damaged and then read. A second one might be one too many.
 FaultPlan some_loss(const Reach& reach) {
@@ -344,6 +336,15 @@ const Reach& some_role(const Reach& reach) {
   return *any_of(weighted);
 }
 
+}  // namespace
+
+std::string free_id(const FaultPlan& plan) {
+  for (size_t number = plan.faults.size() + 1;; ++number) {
+    std::string id = fmt::format("F{}", number);
+    if (std::ranges::find(plan.faults, id, &Fault::id) == plan.faults.end()) return id;
+  }
+}
+
 FaultPlan within_budget(FaultPlan plan, const Reach& reach) {
   if (reach.limit) reach.limit(plan, reach);
   if (reach.excluded_kinds.empty()) return plan;
@@ -356,8 +357,6 @@ FaultPlan within_budget(FaultPlan plan, const Reach& reach) {
   }
   return closed_part(plan, allowed);
 }
-
-}  // namespace
 
 FaultPlan generate_plan(const Reach& reach, uint64_t seed) {
   FaultPlan plan;

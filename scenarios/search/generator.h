@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 
 #include "faults/plan.h"
 #include "scenarios/search/reach.h"
@@ -22,5 +23,11 @@ faults::FaultPlan mutate_plan(const faults::FaultPlan& plan, const Reach& reach,
 /// the run equals that of `plan` until that event.
 faults::FaultPlan continue_plan(const faults::FaultPlan& plan, const faults::Trigger& state, const Reach& reach,
                                 uint64_t seed);
+
+/// `plan` without what the system does not promise to survive.
+faults::FaultPlan within_budget(faults::FaultPlan plan, const Reach& reach);
+
+/// An id that no fault of `plan` has.
+std::string free_id(const faults::FaultPlan& plan);
 
 }  // namespace wavetank::scenarios::search

@@ -48,6 +48,14 @@ bool is_mutable(const faults::FaultPlan& plan, const Reach& reach) {
   });
 }
 
+Choices with_changes(Choices choices, const std::vector<Variation::Change>& changes) {
+  for (const Variation::Change& change : changes) {
+    std::erase_if(choices, [&](const Choice& choice) { return choice.dimension == change.key; });
+    choices.push_back({change.key, change.value});
+  }
+  return choices;
+}
+
 std::vector<std::vector<std::string>> by_folder(const std::vector<std::string>& files) {
   std::map<std::string, std::vector<std::string>> folders;
   for (const std::string& file : files) folders[std::filesystem::path(file).parent_path().string()].push_back(file);
@@ -74,14 +82,68 @@ Start Supply::next(Random& random) {
   }
   const bool vetted = parts_.whole_system && parts_.variation->space().vetted;
   if (!varies() || (!vetted && (!base_start_.scenario || random.below(4) == 0))) return unchanged_base();
-  std::optional<Scenario> known = random.below(catalogue_repeats_ ? 4 : 2) == 0 ? from_catalogue(random) : std::nullopt;
+  std::optional<Scenario> known = random.below(catalogue_repeats_ ? 5 : 3) == 0 ? from_catalogue(random) : std::nullopt;
   if (known && !catalogue_repeats_ && known->expect.violated.empty()) {
     Start start = start_at(std::move(*known));
     start.alone = !is_mutable(start.scenario->faults, *start.reach);
     return start;
   }
-  const std::optional<Start> start = varied(known ? *known : new_job(random), Variation::Extent::kManyKeys, random);
+  const std::optional<Start> start = known ? varied(*known, Variation::Extent::kManyKeys, random) : covering(random);
   return start ? *start : unchanged_base();
+}
+
+JobProfile Supply::profile_of(Scenario& scenario) const {
+  const SearchSpace& space = parts_.variation->space();
+  JobProfile profile = parts_.whole_system && space.profile ? space.profile(scenario) : JobProfile();
+  for (Choice& value : parts_.variation->paired_values(scenario)) profile.choices.push_back(std::move(value));
+  return profile;
+}
+
+/// The candidate with the most new pairs for its size. Once all pairs are covered that is the first, so the values
+/// then have the frequencies of the system's table.
+Supply::Candidate Supply::best_candidate(Random& random) {
+  constexpr int kCandidates = 6;
+  const SearchSpace& space = parts_.variation->space();
+  std::vector<std::vector<Variation::Change>> settings;
+  for (int i = 0; i < kCandidates; ++i) settings.push_back(parts_.variation->draw_paired(random));
+  std::optional<Candidate> best;
+  Choices best_choices;
+  uint64_t best_gain = 0;
+  for (int i = 0; i < kCandidates; ++i) {
+    Scenario job = parts_.whole_system && space.generate ? space.generate(random.next()) : without_faults(parts_.base);
+    const JobProfile profile = profile_of(job);
+    for (const std::vector<Variation::Change>& changes : settings) {
+      Choices choices = with_changes(profile.choices, changes);
+      const uint64_t gain = pairs_.gain(choices) * 1000 / profile.size;
+      if (best && gain <= best_gain) continue;
+      best = {job, changes};
+      best_choices = std::move(choices);
+      best_gain = gain;
+    }
+  }
+  pairs_.tried(best_choices);
+  return std::move(best.value());
+}
+
+std::optional<Start> Supply::covering(Random& random) {
+  Candidate candidate = best_candidate(random);
+  std::optional<Scenario> job = parts_.whole_system ? lightened(candidate.job) : std::move(candidate.job);
+  if (!job) job = new_job(random);
+  std::optional<Start> start = varied(*job, Variation::Extent::kManyKeys, random, &candidate.changes);
+  if (!start) return std::nullopt;
+  Scenario made = *start->scenario;
+  start->choices = std::make_shared<const Choices>(with_changes(profile_of(made).choices, candidate.changes));
+  return start;
+}
+
+/// With the pinned settings; nothing if those make it invalid.
+std::optional<Scenario> Supply::lightened(const Scenario& scenario) const {
+  if (const auto& lighten = parts_.variation->space().lighten) {
+    Scenario light = scenario;
+    lighten(light);
+    if (std::optional<Scenario> valid = parts_.variation->with(light)) return valid;
+  }
+  return parts_.variation->with(scenario);
 }
 
 Start Supply::vary(const Start& start, Random& random) {
@@ -93,8 +155,9 @@ Start Supply::unchanged_base() {
   return base_start_;
 }
 
-std::optional<Start> Supply::varied(const Scenario& scenario, Variation::Extent extent, Random& random) {
-  Scenario changed = parts_.variation->vary(without_faults(scenario), extent, random);
+std::optional<Start> Supply::varied(const Scenario& scenario, Variation::Extent extent, Random& random,
+                                    std::vector<Variation::Change>* paired) {
+  Scenario changed = parts_.variation->vary(without_faults(scenario), extent, random, paired);
   if (settings_text(changed) == base_settings_) return std::nullopt;
   if (!(parts_.whole_system && parts_.variation->space().vetted) && survey_of(changed).stalled) {
     ++discarded_;
@@ -132,7 +195,7 @@ std::optional<Scenario> Supply::from_catalogue(Random& random) {
         (!space.suitable || space.suitable(*scenario))) {
       if (space.forget_expectations) space.forget_expectations(*scenario);
       for (faults::Fault& fault : scenario->faults.faults) fault.must_touch = false;
-      if (std::optional<Scenario> pinned = parts_.variation->with(*scenario)) return pinned;
+      if (std::optional<Scenario> pinned = lightened(*scenario)) return pinned;
     }
     std::erase(parts_.catalogue, file);
   }

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "scenarios/search/generation/corpus.h"
+#include "scenarios/search/generation/pair_coverage.h"
 #include "scenarios/search/generation/variation.h"
 #include "scenarios/search/reach.h"
 
@@ -17,8 +18,9 @@ namespace wavetank::scenarios::search {
 struct Start {
   std::shared_ptr<const Scenario> scenario;
   std::shared_ptr<const Reach> reach;
-  std::optional<uint64_t> seed = {};  ///< with which its faults reached new coverage
-  bool alone = false;                 ///< the system survives these faults only as they are
+  std::optional<uint64_t> seed = {};            ///< with which its faults reached new coverage
+  bool alone = false;                           ///< the system survives these faults only as they are
+  std::shared_ptr<const Choices> choices = {};  ///< of a newly generated scenario, for Supply::pairs(); otherwise null
 };
 
 /// Whether generated scenarios set a key.
@@ -49,21 +51,36 @@ class Supply {
   /// Generates up to `most` scenarios without the catalogue and without running them. Requires a variation.
   std::vector<SettingUse> setting_uses(uint64_t most, Random random) const;
 
+  const std::string& name() const { return parts_.base.name; }
   bool varies() const { return parts_.variation != nullptr; }
   /// Null if there is none.
   Corpus* corpus() { return parts_.corpus ? &*parts_.corpus : nullptr; }
+  /// The caller reports the choices of each scenario that it has run.
+  PairCoverage& pairs() { return pairs_; }
   /// Varied scenarios whose fault-free run did not converge.
   uint64_t discarded() const { return discarded_; }
 
  private:
+  /// A job with new values for paired keys.
+  struct Candidate {
+    Scenario job;
+    std::vector<Variation::Change> changes;
+  };
+
   Scenario new_job(Random& random) const;
+  std::optional<Scenario> lightened(const Scenario& scenario) const;
+  JobProfile profile_of(Scenario& scenario) const;
+  Candidate best_candidate(Random& random);
+  std::optional<Start> covering(Random& random);
   std::optional<Scenario> from_catalogue(Random& random);
-  std::optional<Start> varied(const Scenario& scenario, Variation::Extent extent, Random& random);
+  std::optional<Start> varied(const Scenario& scenario, Variation::Extent extent, Random& random,
+                              std::vector<Variation::Change>* paired = nullptr);
   Start unchanged_base();
 
   Parts parts_;
   std::string base_settings_;
   Start base_start_;
+  PairCoverage pairs_;
   std::vector<std::vector<std::string>> unread_;  // of the catalogue in this pass, by folder
   bool catalogue_repeats_ = false;
   uint64_t discarded_ = 0;

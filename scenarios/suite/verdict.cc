@@ -266,15 +266,27 @@ void ask_of_accounting(const Scenario& scenario, const SystemExpectations& own, 
     if (invariant.guarantee) asked.guarantees.emplace_back(invariant.name);
 }
 
+void add_counters(const std::vector<Details::Counter>& counters, ScenarioResult& result) {
+  for (const Details::Counter& counter : counters) {
+    auto sum = std::ranges::find(result.counters, counter.name, &Details::Counter::name);
+    if (sum == result.counters.end()) sum = result.counters.insert(sum, {counter.name});
+    sum->value += counter.value;
+  }
+}
+
+void add_differences(const std::vector<ReachedDifference>& differences, ScenarioResult& result) {
+  for (const ReachedDifference& difference : differences)
+    if (std::ranges::count(result.differences, difference.name, &ReachedDifference::name) == 0)
+      result.differences.push_back(difference);
+}
+
 void add_run_figures(const RunResult& run, ScenarioResult& result) {
   if (run.consumer) add_consumer(*run.consumer, result.consumer ? *result.consumer : result.consumer.emplace());
   if (run.accounting)
     add_accounting(*run.accounting, result.accounting ? *result.accounting : result.accounting.emplace());
   for (const std::string& caveat : run.caveats)
     if (!contains(result.caveats, caveat)) result.caveats.push_back(caveat);
-  for (const ReachedDifference& difference : run.differences)
-    if (std::ranges::count(result.differences, difference.name, &ReachedDifference::name) == 0)
-      result.differences.push_back(difference);
+  add_differences(run.differences, result);
 }
 
 std::optional<StatedFailures> stated_failures(const Scenario& scenario) {
@@ -357,12 +369,7 @@ ScenarioResult judge(const ScenarioResult& asked, const Runs& runs, bool complet
   if (!result.searched) result.phases_tried = phases_tried(runs);
   result.runs = runs.size();
   result.complete = complete;
-  for (const RunResult* run : runs)
-    for (const Details::Counter& counter : run->details.counters) {
-      auto sum = std::ranges::find(result.counters, counter.name, &Details::Counter::name);
-      if (sum == result.counters.end()) sum = result.counters.insert(sum, {counter.name});
-      sum->value += counter.value;
-    }
+  for (const RunResult* run : runs) add_counters(run->details.counters, result);
   if (runs.empty()) return result;
   for (const RunResult* run : runs)
     if (is_failure(*run, asked.expected_violations)) result.failing_seeds.push_back(run->seed);
@@ -381,6 +388,22 @@ ScenarioResult judge(const ScenarioResult& asked, const Runs& runs, bool complet
   if (!result.reasons.empty()) result.conclusion = Conclusion::kInconclusive;
   if (result.failing > 0 || result.failed_over_suite) result.conclusion = Conclusion::kFailed;
   return result;
+}
+
+void add_passing_runs(const ScenarioResult& more, ScenarioResult& result) {
+  result.runs += more.runs;
+  for (const InvariantTally& tally : more.invariants) {
+    auto sum = std::ranges::find(result.invariants, tally.invariant, &InvariantTally::invariant);
+    if (sum == result.invariants.end()) sum = result.invariants.insert(sum, {tally.invariant, tally.sentence});
+    sum->held += tally.held;
+    sum->not_exercised += tally.not_exercised;
+    sum->waived += tally.waived;
+  }
+  add_counters(more.counters, result);
+  if (more.consumer) add_consumer(*more.consumer, result.consumer ? *result.consumer : result.consumer.emplace());
+  if (more.accounting)
+    add_accounting(*more.accounting, result.accounting ? *result.accounting : result.accounting.emplace());
+  add_differences(more.differences, result);
 }
 
 }  // namespace wavetank::scenarios

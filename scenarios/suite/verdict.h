@@ -29,4 +29,8 @@ inline ScenarioResult judge_searched(const Scenario& scenario, const std::vector
   return judge(asked, runs, false);
 }
 
+/// Adds the counts of `more`, which judges further passing runs of the same search, to `result`. The recovery
+/// statistics, the caveats and the conclusion stay those of the runs of `result`.
+void add_passing_runs(const ScenarioResult& more, ScenarioResult& result);
+
 }  // namespace wavetank::scenarios

@@ -17,9 +17,11 @@ constexpr systems::SettingRow kSearchedSettings[] = {
      "kafka; cluster.brokers=3; cluster.replicas=3; cluster.min_in_sync=2|"
      "kafka; cluster.brokers=3; cluster.replicas=2; cluster.min_in_sync=1",
      25},
+    // The job generator draws these too, and the search covers them in pairs.
+    {"engine.protocol|engine.checkpoint.mode|engine.checkpoint.max_concurrent|engine.restart.scope|workload.bounded",
+     "", 100},
     systems::with_job(
-        "workload.bounded|cluster.brokers|cluster.coordinators|cluster.stores|cluster.workers.count|cluster."
-        "network.loss|"
+        "cluster.brokers|cluster.coordinators|cluster.stores|cluster.workers.count|cluster.network.loss|"
         "engine.consensus|engine.transaction_timeout|engine.deployment|engine.checkpoint.timeout|engine.store|"
         "engine.heartbeat|engine.request.timeout|engine.request.delivery_timeout|engine.retention.time|"
         "engine.retention.size|engine.scheduler.mode|engine.channel.buffer|engine.costs.per_record"),

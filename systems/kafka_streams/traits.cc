@@ -14,6 +14,7 @@ constexpr systems::SettingRow kSearchedSettings[] = {
     {"streams.processing_guarantee", "exactly_once_v2|at_least_once", 100},
     {"streams.commit_interval", "300ms|1s|3s", 95},
     {"streams.session_timeout", "6s|10s", 95},
+    {"streams.transaction_timeout", "4s|10s|30s", 65},
     {"streams.heartbeat_interval", "500ms|2s", 30},
     {"streams.max_poll_interval|streams.task_timeout", "15s|40s", 50},
     {"streams.threads", "1|2", 30},

@@ -5,6 +5,7 @@
 #include "systems/pipeline/search/stream_job.h"
 #include "systems/pipeline/spec.h"
 #include "systems/pipeline/system.h"
+#include "systems/search/job_profile.h"
 #include "systems/search/setting_tables.h"
 #include "systems/traits.h"
 
@@ -39,6 +40,8 @@ scenarios::search::SearchSpace search_space_of(const SystemKind& kind) {
   scenarios::search::SearchSpace space{.vetted = true};
   const Traits& traits = traits_of(kind);
   add_settings(traits.searched_settings, traits.searched_ratios, space);
+  for (const SettingRule& rule : space.rules)
+    if (rule.percent >= scenarios::search::kPairedPercent) space.paired_keys.insert(rule.key);
   if (!has_job) return space;
   if (traits.generate_job != nullptr) {
     space.generate = traits.generate_job;
@@ -47,6 +50,10 @@ scenarios::search::SearchSpace search_space_of(const SystemKind& kind) {
     space.generate = [&kind](uint64_t seed) { return pipeline::generate_stream_job(kind, seed); };
   }
   add_pipeline_settings(space);
+  space.profile = [own = traits.generate_job != nullptr](const scenarios::Scenario& job) {
+    return profile_of_job(job, own);
+  };
+  space.lighten = lighten_job;
   space.suitable = is_suitable_pipeline;
   space.forget_expectations = [](scenarios::Scenario& scenario) { pipeline::expected_output(scenario) = {}; };
   return space;

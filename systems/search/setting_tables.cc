@@ -63,7 +63,7 @@ constexpr SettingRow kPipeline[] = {
     {"kafka.broker_heartbeat_interval", "500ms"},
     {"kafka.replica_lag_time", "2s|5s|10s", 75},
     {"kafka.replica_socket_timeout|kafka.request_timeout", "3s|10s", 60},
-    {"kafka.delivery_timeout", "30s|1min"},
+    {"kafka.delivery_timeout", "20s|30s|1min", 20},
     {"kafka.leader_rebalance_interval|kafka.metadata_max_age", "3s|10s", 50},
     {"kafka.high_watermark_checkpoint_interval|kafka.transaction_sweep_interval|kafka.cleaner_interval", "1s|3s", 60},
     {"kafka.segment_size", "1KiB|8KiB", 60},

@@ -107,6 +107,24 @@ class ExploreSystems(unittest.TestCase):
         before[0].write_text("{")
         self.assertIn("skipped 1 file", self.wavetank("explore --system celery --runs 1 --corpus corpus"))
 
+    def test_the_summary_lists_the_pairs_that_were_not_reached(self):
+        def missing(runs):
+            text = self.wavetank(f"explore --system zookeeper --runs {runs} --verbose")
+            covered, known = map(int, re.search(r"Covered (\d+) of (\d+) pairs", text).groups())
+            self.assertEqual(len(re.findall(r"^  \S+=.* with \S+=", text, re.MULTILINE)), known - covered)
+            return known - covered
+
+        self.assertGreater(missing(4), 2 * missing(48))
+
+    def test_the_json_has_the_runs_that_a_long_search_does_not_keep(self):
+        short = "tasks.yaml --set workload.duration=1s --accept-setting * --no-faults"
+        text = self.wavetank(f"explore {short} --runs 520 --json results.json")
+        self.assertIn("520 runs, 0 failing", text)
+        self.assertIn("500 of the 520 runs", text)
+        results = json.loads((self.folder / "results.json").read_text())
+        self.assertEqual((len({run["seed"] for run in results["runs"]}), results["scenarios"][0]["runs"]), (520, 520))
+        self.assertNotIn("500 of the", self.wavetank("report results.json"))
+
     def test_mistakes_are_usage_errors(self):
         self.assertIn("celery", self.wavetank("explore --system celeri", code=2))
         self.assertIn("--vary-settings", self.wavetank("explore tasks.yaml --system celery", code=2))

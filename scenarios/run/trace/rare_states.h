@@ -9,6 +9,7 @@
 #include "env/state_marks.h"
 #include "faults/history.h"
 #include "scenarios/scenario.h"
+#include "wavetank/codec.h"
 #include "wavetank/hash.h"
 #include "wavetank/rare_state.h"
 
@@ -21,8 +22,20 @@ std::vector<RareState> rare_states_of(const Scenario& scenario);
 constexpr uint64_t place_of_rare_state(std::string_view name) { return hash_name(name) | ~uint64_t{UINT32_MAX}; }
 constexpr bool is_rare_state(uint64_t place) { return place >> 32 == UINT32_MAX; }
 
-/// The place of each state that the run reached, by the number of events up to then.
+/// How close a run came to a rare state that it did not reach: one of the state's `after` events occurred.
+struct NearMiss {
+  uint64_t place = 0;
+  Time opened;  ///< the time of that event
+  /// Between the interval that it opened and the nearest `on` event; kNoSuchEvent if there was none.
+  Duration distance = kNoSuchEvent;
+
+  static constexpr Duration kNoSuchEvent{INT64_MAX};
+};
+BOOST_DESCRIBE_STRUCT(NearMiss, (), (place, opened, distance))
+
+/// The place of each state that the run reached, by the number of events up to then. `near_misses`, unless null,
+/// receives the closest approach to each other state.
 std::multimap<size_t, uint64_t> find_rare_states(const std::vector<RareState>& states, const faults::History& history,
-                                                 const StateMarks& marks);
+                                                 const StateMarks& marks, std::vector<NearMiss>* near_misses = nullptr);
 
 }  // namespace wavetank::scenarios

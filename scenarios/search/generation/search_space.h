@@ -3,12 +3,23 @@
 
 #include <cstdint>
 #include <functional>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "scenarios/scenario.h"
+#include "scenarios/search/generation/pair_coverage.h"
 #include "wavetank/setting_rules.h"
 
 namespace wavetank::scenarios::search {
+
+/// A system's own rule with at least this SettingRule::percent is covered in pairs.
+constexpr uint32_t kPairedPercent = 20;
+
+struct JobProfile {
+  Choices choices;
+  uint64_t size = 1;  ///< roughly proportional to the cost of a run
+};
 
 struct SearchSpace {
   std::vector<SettingRule> rules;
@@ -22,6 +33,12 @@ struct SearchSpace {
   /// The rules give only settings that work. A fault-free run that does not converge is then a failure; otherwise its
   /// scenario is discarded.
   bool vetted = false;
+  /// The keys whose values are covered in pairs, with each other and with the choices of `profile`.
+  std::set<std::string> paired_keys = {};
+  /// Optional: the operators and other properties of a job.
+  std::function<JobProfile(const Scenario&)> profile = {};
+  /// Optional: makes a scenario cheaper to simulate, with about the same behaviour. The result may be invalid.
+  std::function<void(Scenario&)> lighten = {};
 };
 
 }  // namespace wavetank::scenarios::search

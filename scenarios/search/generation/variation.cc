@@ -2,6 +2,7 @@
 #include "scenarios/search/generation/variation.h"
 
 #include <algorithm>
+#include <functional>
 #include <sstream>
 #include <utility>
 
@@ -15,7 +16,10 @@ Variation::Variation(const SystemKind& kind, SearchSpace space, std::vector<std:
     : space_(std::move(space)), pinned_(std::move(pinned)), table_(kind) {
   const std::unique_ptr<System> defaults = kind.make();
   if (const auto* const own = dynamic_cast<const SettingRules*>(defaults.get())) {
-    for (SettingRule& rule : own->setting_rules()) space_.rules.push_back(std::move(rule));
+    for (SettingRule& rule : own->setting_rules()) {
+      if (rule.percent >= kPairedPercent) space_.paired_keys.insert(rule.key);
+      space_.rules.push_back(std::move(rule));
+    }
     for (SettingRatio& ratio : own->setting_ratios()) space_.ratios.push_back(std::move(ratio));
   }
   for (const std::string& setting : pinned_)
@@ -29,18 +33,45 @@ std::optional<Scenario> Variation::with(const Scenario& scenario, std::vector<st
   return read_scenario_text({&scenario.system.kind(), 1}, "", write_scenario(scenario), overrides).scenario;
 }
 
-Scenario Variation::vary(Scenario scenario, Extent extent, Random& random) const {
+Scenario Variation::vary(Scenario scenario, Extent extent, Random& random, std::vector<Change>* paired) const {
   if (space_.forget_expectations) space_.forget_expectations(scenario);
-  const std::vector<Change> drawn = draw(scenario, extent, random);
+  std::vector<Change> drawn = draw(scenario, extent, random);
+  const auto of_paired_key = [&](const Change& change) { return space_.paired_keys.contains(change.key); };
+  if (paired != nullptr) {
+    std::erase_if(drawn, of_paired_key);
+    drawn.insert(drawn.end(), paired->begin(), paired->end());
+  }
+  std::vector<Change> made;
   // The cluster decides which of the other keys have an effect.
   for (const bool of_cluster : {true, false}) {
     std::vector<Change> changes;
     for (const Change& change : drawn)
       if (change.key.starts_with("cluster.") == of_cluster && why_ignored(scenario, change.key).empty())
         changes.push_back(change);
-    apply(changes, scenario);
+    apply(changes, scenario, made);
   }
+  std::erase_if(made, std::not_fn(of_paired_key));
+  if (paired != nullptr) *paired = std::move(made);
   return scenario;
+}
+
+std::vector<Variation::Change> Variation::draw_paired(Random& random) const {
+  std::vector<Change> changes;
+  for (const SettingRule& rule : rules_)
+    if (!rule.values.empty() && is_paired(rule) && random.below(100) < rule.percent)
+      changes.push_back({rule.key, rule.values[random.below(rule.values.size())]});
+  return changes;
+}
+
+Choices Variation::paired_values(Scenario& scenario) const {
+  // Such a key's default is usually too slow for a search, or unsafe.
+  constexpr uint32_t kNearlyAlways = 65;
+  Choices choices;
+  for (const SettingRule& rule : rules_)
+    if (is_paired(rule) && (rule.values.empty() || rule.percent < kNearlyAlways))
+      if (std::string value = text_at(scenario, rule.key); !value.empty())
+        choices.push_back({rule.key, std::move(value)});
+  return choices;
 }
 
 std::vector<Variation::Change> Variation::draw(const Scenario& scenario, Extent extent, Random& random) const {
@@ -65,7 +96,7 @@ std::vector<Variation::Change> Variation::draw(const Scenario& scenario, Extent 
   return changes;
 }
 
-void Variation::apply(std::span<const Change> changes, Scenario& scenario) const {
+void Variation::apply(std::span<const Change> changes, Scenario& scenario, std::vector<Change>& made) const {
   if (changes.empty()) return;
   std::vector<std::string> overrides;
   for (const Change& change : changes)
@@ -76,9 +107,10 @@ void Variation::apply(std::span<const Change> changes, Scenario& scenario) const
   }
   if (std::optional<Scenario> changed = with(scenario, overrides); changed && acceptable(scenario, *changed)) {
     scenario = std::move(*changed);
+    made.insert(made.end(), changes.begin(), changes.end());
   } else if (changes.size() > 1) {
-    apply(changes.first(changes.size() / 2), scenario);
-    apply(changes.subspan(changes.size() / 2), scenario);
+    apply(changes.first(changes.size() / 2), scenario, made);
+    apply(changes.subspan(changes.size() / 2), scenario, made);
   }
 }
 
@@ -107,18 +139,22 @@ bool Variation::acceptable(Scenario& before, Scenario& after) const {
 }
 
 Duration Variation::duration_at(Scenario& scenario, const std::string& key) const {
+  Duration value;
+  return parse_option(text_at(scenario, key), value) ? value : 0_s;
+}
+
+std::string Variation::text_at(Scenario& scenario, const std::string& key) const {
   const OptionTable* table = &table_.top();
   void* object = &scenario;
   std::istringstream parts(key);
   for (std::string part; std::getline(parts, part, '.');) {
     const Option* const option = table->find(part);
     if (option == nullptr) break;
-    if (Duration value; option->section == nullptr)
-      return option->get && parse_option(option->get(object), value) ? value : 0_s;
+    if (option->section == nullptr) return option->get ? option->get(object) : "";
     table = option->section;
     object = option->enter(object);
   }
-  return 0_s;
+  return {};
 }
 
 }  // namespace wavetank::scenarios::search

@@ -54,6 +54,7 @@ class JobMaker {
     make_upkeep();
     add_external_features(scenario_, random_.child("external"));
     make_protocol(random_.child("protocol"));
+    make_bottleneck(random_.child("bottleneck"));
     const std::vector<engine::JobProblem> problems = engine::bind_schemas(pipeline::job_of(scenario_));
     CHECK(problems.empty(), "{}: {}", problems.front().vertex, problems.front().message);
     if (engine::make_plan(pipeline::job_of(scenario_)).regions > 1 && !one_in(3))
@@ -287,6 +288,27 @@ class JobMaker {
     if ((kind != 1 && kind != 2) || !engine.checkpoint.aligns()) return;
     engine.protocol = "unaligned";
     if (kind == 2) engine.checkpoint.alignment_timeout = random.below(2) == 0 ? 5_ms : 200_ms;
+  }
+
+  /// One slow keyed operator, with small buffers before it. After a recovery, the backlog then causes backpressure for
+  /// several checkpoints, even with few records.
+  void make_bottleneck(Random random) {
+    constexpr int64_t kBusyPercent = 35;
+    if (!small_ || random.below(3) != 0) return;
+    uint64_t per_hour = 0;
+    for (VertexSpec& vertex : pipeline::job_of(scenario_).vertices) {
+      if (vertex.kind == VertexKind::kSource) per_hour += pipeline::workload_of(scenario_, vertex.name).rate.per_hour;
+      if (vertex.kind != VertexKind::kOperator) continue;
+      // The rate of its input would not be known.
+      if (vertex.type == "flat_map") return;
+      if (!engine::type_of_vertex(vertex).keyed) continue;
+      const Duration between_records = 3600_s / static_cast<int64_t>(per_hour);
+      std::erase_if(vertex.settings, [](const Setting& setting) { return setting.key == "cost"; });
+      vertex.settings.push_back(
+          {"cost", {format_option(1_us * (std::min(between_records, 50_ms) * kBusyPercent / 100_us))}});
+      pipeline::engine_of(scenario_).channel.buffer = ByteSize{256};
+      return;
+    }
   }
 
   /// Else every incremental snapshot would hold all of it.

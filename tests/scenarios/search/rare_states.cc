@@ -50,6 +50,26 @@ TEST(RareStatePattern, matches_between_after_and_until_for_the_same_value) {
   EXPECT_DEATH(positions_of_state(state, events), "unknown event `count.lost`");
 }
 
+TEST(RareStatePattern, a_miss_has_the_distance_to_the_nearest_interval) {
+  faults::History history(counter::systems().front().vocabulary, {});
+  const auto add = [&](Event event, Duration at) {
+    event.at = Time{} + at;
+    history.append(event);
+  };
+  for (const Duration start : {0_s, 10_s}) {
+    add(counter::kCommitted(0, 1), start + 1_s);
+    add(counter::kLeads(), start + 2_s);
+  }
+  add(counter::kRestored(1), 15_s);
+  const RareState state{
+      .name = "state", .on = {"count.restored"}, .after = {"count.committed"}, .until = {"server.leads"}};
+  std::vector<NearMiss> misses;
+  EXPECT_TRUE(find_rare_states({state}, history, StateMarks({}), &misses).empty());
+  ASSERT_EQ(misses.size(), 1U);
+  EXPECT_EQ(misses.front().opened, Time{} + 11_s);
+  EXPECT_EQ(misses.front().distance, 3_s);
+}
+
 TEST(RareStateMark, keeps_the_digest_and_is_new_coverage_for_a_few_runs) {
   const SystemKind kind =
       system_kind<MarkingCounter>("marking", {counter::kRestored, counter::kCommitted, counter::kLeads});

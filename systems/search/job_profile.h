@@ -1,0 +1,16 @@
+// What `explore` needs to know of a stream job to cover its properties in pairs, and to run it cheaply.
+#pragma once
+
+#include "scenarios/search/generation/search_space.h"
+
+namespace wavetank::systems {
+
+/// The operators and the number of keyed stages. `checkpoints`: the job runs on `engine.checkpoint`, so its guarantee,
+/// its sink modes, its rescaling and the ratio of its timeouts count too.
+scenarios::search::JobProfile profile_of_job(const scenarios::Scenario& scenario, bool checkpoints);
+
+/// Raises `engine.weight.record` until the sources have few simulated records, and lets producers batch them. The load
+/// on CPUs, links and disks stays the same, and so does the backpressure.
+void lighten_job(scenarios::Scenario& scenario);
+
+}  // namespace wavetank::systems
