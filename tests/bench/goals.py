@@ -19,7 +19,8 @@ sys.dont_write_bytecode = True
 from measuring import NotMeasured, measure  # noqa: E402
 
 GOALS_COMMIT = "15a7428"
-OTHER_COMMITS = {"short-sweep": "feebe2a"}  # by row
+OTHER_COMMITS = {"short-sweep": "feebe2a", "plans": "0356d57"}  # by row
+PLANS = 600  # of each system
 
 
 @dataclass(frozen=True)
@@ -137,6 +138,17 @@ def explore(trial: Trial) -> list[Figure]:
     return [*figures, Figure(f"explore, median of {len(seconds)} planted defects", median, "s", 0.5)]
 
 
+def plans(trial: Trial) -> list[Figure]:
+    """The CPU time of a plan. A false alarm of an earlier build does not end the search."""
+    figures = []
+    for system in ("barrier", "kafka-streams"):
+        options = ["--system", system, "-j", "1", "--seed", str(trial.round_number), "--runs", str(PLANS)]
+        command: list[str | Path] = [trial.build / "wavetank", "explore", *options, "--max-fail", str(PLANS)]
+        usage = measure(command, trial.folder, (0, 1))
+        figures.append(Figure(f"a plan of explore --system {system}", 1000 * usage.cpu_seconds / PLANS, "ms", 1 / 3))
+    return figures
+
+
 def demo(trial: Trial) -> list[Figure]:
     """Builds the commit that is checked out, without uncommitted changes."""
     clone = trial.folder / "clone"
@@ -156,6 +168,7 @@ ROWS = {
     "hold": kernel_row("hold_bench"),
     "messages": kernel_row("message_bench"),
     "explore": Row(explore, ["wavetank"], 1),
+    "plans": Row(plans, ["wavetank"], 3),
     "demo": Row(demo, [], 1),
 }
 
