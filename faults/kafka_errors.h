@@ -18,6 +18,8 @@ struct WireStep {
 std::span<const WireStep> wire_steps();
 /// A step that the proxy infers: a client no longer waits for a request or a reply that the fault `hold` keeps back.
 inline constexpr std::string_view kAbandonedStep = "request.abandoned";
+/// Likewise: a Fetch names a changelog, so its client restores state.
+inline constexpr std::string_view kRestoreStep = "changelog.fetch";
 /// `vocabulary` with the names of all of these.
 Vocabulary with_wire_steps(const Vocabulary& vocabulary);
 

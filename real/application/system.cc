@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "env/check.h"
+#include "faults/kafka_errors.h"
 #include "real/application/sample.h"
 #include "real/application/spec.h"
 #include "real/application/validation.h"
@@ -201,11 +202,9 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
 };
 
 SystemKind make_application_kind() {
-  std::vector<MessageName> messages;
-  for (const ProtocolStep& step : native_steps()) messages.insert(messages.end(), {{step.request}, {step.reply}});
   SystemKind kind = system_kind<ApplicationSystem>(
-      "application", {{.name = "marked", .summary = "A process printed `WAVETANK event marked`."}},
-      std::move(messages));
+      "application", {{.name = "marked", .summary = "A process printed `WAVETANK event marked`."}}, {});
+  kind.vocabulary = faults::with_wire_steps(kind.vocabulary);
   kind.summary = "An existing Kafka application, which `wavetank test` runs on real brokers.";
   return kind;
 }

@@ -200,6 +200,25 @@ bool Network::accepts(NodeId node, uint16_t port) const {
   return ::connect(socket.number(), reinterpret_cast<const sockaddr*>(&server), sizeof server) == 0;
 }
 
+std::set<uint16_t> Network::listening_ports(NodeId node) const {
+  std::string sockets;
+  within(node, [&] { sockets = tcp_sockets(); });
+  const std::string own = fmt::format("{:08X}", ::inet_addr(address_of(node).c_str()));
+  std::set<uint16_t> ports;
+  std::istringstream lines(sockets);
+  for (std::string line; std::getline(lines, line);) {
+    std::string number;
+    std::string local;
+    std::string peer;
+    std::string state;
+    std::istringstream(line) >> number >> local >> peer >> state;
+    const std::string address = local.substr(0, local.find(':'));
+    if (state == "0A" && (address.ends_with(own) || address.find_first_not_of('0') == std::string::npos))
+      ports.insert(static_cast<uint16_t>(std::stoul(local.substr(address.size() + 1), nullptr, 16)));
+  }
+  return ports;
+}
+
 void Network::within(NodeId node, const std::function<void()>& action) const {
   if (!sandbox_.isolated) return action();
   require(::setns(namespace_of(node), CLONE_NEWNET) == 0, "enter a network namespace");

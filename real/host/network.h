@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -44,6 +45,9 @@ class Network {
 
   /// Whether a server accepts connections on the node's 127.0.0.1.
   bool accepts(NodeId node, uint16_t port) const;
+
+  /// The ports on which other nodes can reach a server of this one.
+  std::set<uint16_t> listening_ports(NodeId node) const;
 
   /// Sockets, threads and processes that `action` creates belong to `node`.
   void within(NodeId node, const std::function<void()>& action) const;

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "real/kafka/wire.h"
+#include "wavetank/hash.h"
 
 namespace wavetank::real {
 namespace {
@@ -39,6 +40,7 @@ void read_batches(std::string_view bytes, PartitionEntry& entry, Exchange& excha
       entry.records += big_endian(bytes.substr(57, 4));
     }
     if (!exchange.reply) {
+      entry.digest ^= static_cast<uint32_t>(hash_name(bytes.substr(kHeader, static_cast<size_t>(size) - kHeader)));
       exchange.producer_id = big_endian(bytes.substr(43, 8));
       exchange.producer_epoch = static_cast<int32_t>(big_endian(bytes.substr(51, 2)));
     }
@@ -53,7 +55,7 @@ void read_place_field(const WireValue& value, PartitionEntry& entry, Exchange& e
     for (const char byte : value.bytes) entry.topic_id += fmt::format("{:02x}", static_cast<uint8_t>(byte));
   if (names_partition(value)) entry.partition = static_cast<int32_t>(value.number);
   if (is_one_of(name, {"FetchOffset", "CommittedOffset", "BaseOffset", "Offset"})) entry.offset = value.number;
-  if (name == "ErrorCode" && value.number != 0) entry.error = static_cast<int16_t>(value.number);
+  if (name.ends_with("ErrorCode") && value.number != 0) entry.error = static_cast<int16_t>(value.number);
   if (name == "Records") read_batches(value.bytes, entry, exchange);
 }
 

@@ -22,6 +22,8 @@ class Describer {
   /// Likewise, for the reply to `request`, which has the API key `key`.
   Exchange reply(std::string_view bytes, int key, const Exchange& request);
 
+  const Definitions& definitions() const { return definitions_; }
+
  private:
   void read(std::string_view bytes, int key, Exchange& exchange);
   void name_topics(Exchange& exchange);

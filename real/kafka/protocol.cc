@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "real/kafka/messages.h"
 #include "real/kafka/wire.h"
 
 namespace wavetank::real {
@@ -22,8 +23,8 @@ std::optional<std::vector<Frame>> KafkaProtocol::read(bool from_server, std::str
     const size_t size = size_t{4} + static_cast<uint32_t>(big_endian(rest.substr(0, 4)));
     if (size < (from_server ? 8U : 12U) || size > kLargestFrame) return std::nullopt;
     if (rest.size() < size) break;
-    const std::string_view content = rest.substr(4, size - 4);
-    frames.push_back({std::string(rest.substr(0, size)), from_server ? match_reply(content) : note_request(content)});
+    const std::string_view whole = rest.substr(0, size);
+    frames.push_back(from_server ? match_reply(whole) : Frame{std::string(whole), note_request(whole.substr(4))});
     rest.remove_prefix(size);
   }
   buffer.erase(0, buffer.size() - rest.size());
@@ -36,14 +37,36 @@ Exchange KafkaProtocol::note_request(std::string_view content) {
   return unanswered_.back().request;
 }
 
-Exchange KafkaProtocol::match_reply(std::string_view content) {
-  const auto correlation = static_cast<int32_t>(big_endian(content.substr(0, 4)));
+void KafkaProtocol::reject(Frame& request, const faults::KafkaError& error) {
+  const auto asked = std::find_if(unanswered_.rbegin(), unanswered_.rend(), [&](const Unanswered& each) {
+    return each.request.correlation == request.exchange.correlation;
+  });
+  if (asked == unanswered_.rend()) return;
+  asked->error = &error;
+  if (!reaches_broker(error)) request.bytes = harmless_request(request.exchange.correlation);
+}
+
+Frame KafkaProtocol::match_reply(std::string_view bytes) {
+  const auto correlation = static_cast<int32_t>(big_endian(bytes.substr(4, 4)));
   const auto asked =
       std::ranges::find(unanswered_, correlation, [](const Unanswered& each) { return each.request.correlation; });
-  if (asked == unanswered_.end()) return {.correlation = correlation, .reply = true};
-  Exchange reply = describer_.reply(content, asked->key, asked->request);
+  Frame frame{std::string(bytes), {.correlation = correlation, .reply = true}};
+  if (asked == unanswered_.end()) return frame;
+  const auto describe = [&] {
+    return describer_.reply(std::string_view(frame.bytes).substr(4), asked->key, asked->request);
+  };
+  const faults::KafkaError* const error = asked->error;
+  if (error == nullptr || reaches_broker(*error)) frame.exchange = describe();
+  // An error of the broker's own stays.
+  if (error != nullptr && frame.exchange.any_error() == 0)
+    if (auto reply = error_reply(describer_.definitions(), asked->request, *error, bytes.substr(4))) {
+      frame.bytes = std::move(*reply);
+      frame.exchange = describe();
+      frame.exchange.treatment = Treatment::kRejected;
+      frame.exchange.delay = time_until(*error, asked->request);
+    }
   unanswered_.erase(unanswered_.begin(), asked + 1);  // replies come in order
-  return reply;
+  return frame;
 }
 
 }  // namespace wavetank::real

@@ -19,15 +19,18 @@ class KafkaProtocol final : public Protocol {
 
   /// A frame's bytes include the size prefix. A reply without a request has no `api`.
   std::optional<std::vector<Frame>> read(bool from_server, std::string_view bytes) override;
+  /// A request on which the broker must not act becomes a harmless one, which keeps the order of the replies.
+  void reject(Frame& request, const faults::KafkaError& error) override;
 
  private:
   struct Unanswered {
     int key = 0;
     Exchange request;
+    const faults::KafkaError* error = nullptr;
   };
 
   Exchange note_request(std::string_view content);
-  Exchange match_reply(std::string_view content);
+  Frame match_reply(std::string_view bytes);
 
   Describer& describer_;
   std::array<std::string, 2> unfinished_;

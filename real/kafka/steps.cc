@@ -29,31 +29,17 @@ constexpr ProtocolStep kProtocolSteps[] = {
     {"Fetch", "log.fetch", "log.fetched", false},
 };
 
-constexpr ProtocolStep kNativeSteps[] = {
-    {"EndTxn", "EndTxn", "EndTxnResponse", true},
-    {"TxnOffsetCommit", "TxnOffsetCommit", "TxnOffsetCommitResponse", true},
-    {"OffsetCommit", "OffsetCommit", "OffsetCommitResponse", true},
-    {"Produce", "Produce", "ProduceResponse", true},
-    {"JoinGroup", "JoinGroup", "JoinGroupResponse", false},
-    {"SyncGroup", "SyncGroup", "SyncGroupResponse", false},
-    {"Heartbeat", "Heartbeat", "HeartbeatResponse", false},
-    {"ConsumerGroupHeartbeat", "ConsumerGroupHeartbeat", "ConsumerGroupHeartbeatResponse", false},
-    {"LeaveGroup", "LeaveGroup", "LeaveGroupResponse", false},
-    {"OffsetFetch", "OffsetFetch", "OffsetFetchResponse", false},
-    {"InitProducerId", "InitProducerId", "InitProducerIdResponse", false},
-    {"AddPartitionsToTxn", "AddPartitionsToTxn", "AddPartitionsToTxnResponse", false},
-    {"AddOffsetsToTxn", "AddOffsetsToTxn", "AddOffsetsToTxnResponse", false},
-    {"Fetch", "Fetch", "FetchResponse", false},
-    {"ListOffsets", "ListOffsets", "ListOffsetsResponse", false},
-    {"Metadata", "Metadata", "MetadataResponse", false},
-    {"FindCoordinator", "FindCoordinator", "FindCoordinatorResponse", false},
-    {"OffsetForLeaderEpoch", "OffsetForLeaderEpoch", "OffsetForLeaderEpochResponse", false},
-    {kServiceApi, "service.request", "service.reply", false},
-};
-
 }  // namespace
 
-std::span<const ProtocolStep> native_steps() { return kNativeSteps; }
+std::span<const ProtocolStep> native_steps() {
+  static const std::vector<ProtocolStep> kSteps = [] {
+    std::vector<ProtocolStep> steps;
+    for (const faults::WireStep& step : faults::wire_steps())
+      steps.push_back({step.request.starts_with(kServiceApi) ? kServiceApi : step.request, step.request, step.reply});
+    return steps;
+  }();
+  return kSteps;
+}
 
 std::string_view step_name(std::span<const ProtocolStep> steps, const Exchange& exchange) {
   const auto step = std::ranges::find(steps, exchange.api, &ProtocolStep::api);

@@ -14,7 +14,7 @@ struct ProtocolStep {
   std::string_view api;  ///< as Exchange::api
   std::string_view request;
   std::string_view reply;  ///< "": the simulator has no such message
-  bool swept;              ///< `sweep` tries it by default
+  bool swept = false;      ///< `sweep` tries it by default
 };
 
 /// The steps for which a model has messages, under the names of those, so that one fault plan runs both ways. Each API

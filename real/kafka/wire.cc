@@ -87,7 +87,98 @@ class WireReader {
   bool ok_ = true;
 };
 
+class WireWriter {
+ public:
+  WireWriter(int version, bool flexible) : version_(version), flexible_(flexible) {}
+
+  std::string take() { return std::move(bytes_); }
+
+  void write_struct(const WireValue& value) {
+    const auto is_tagged = [&](const WireValue& child) { return child.field->tagged.contains(version_); };
+    for (const WireValue& child : value.children)
+      if (!is_tagged(child)) write(child);
+    if (flexible_) varint(static_cast<uint64_t>(std::ranges::count_if(value.children, is_tagged)));
+    for (const WireValue& child : value.children) {
+      if (!is_tagged(child)) continue;
+      WireWriter inner(version_, flexible_);
+      inner.write(child);
+      varint(child.field->tag);
+      varint(inner.bytes_.size());
+      bytes_ += inner.bytes_;
+    }
+  }
+
+ private:
+  void varint(uint64_t value) {
+    for (; value >= 0x80; value >>= 7) bytes_ += static_cast<char>(value | 0x80);
+    bytes_ += static_cast<char>(value);
+  }
+
+  void length(const WireValue& value, size_t size, uint32_t width) {
+    const int64_t count = value.null ? -1 : static_cast<int64_t>(size);
+    if (value.field->flexible ? value.field->flexible->contains(version_) : flexible_)
+      varint(static_cast<uint64_t>(count + 1));
+    else
+      bytes_ += big_endian_bytes(count, width);
+  }
+
+  void write(const WireValue& value) {
+    const FieldDefinition& field = *value.field;
+    if (field.array) {
+      length(value, value.children.size(), 4);
+      for (const WireValue& item : value.children) write_item(item);
+      return;
+    }
+    if (field.type == FieldDefinition::Type::kStruct && field.nullable.contains(version_)) {
+      bytes_ += big_endian_bytes(value.null ? -1 : 1, 1);
+      if (value.null) return;
+    }
+    write_item(value);
+  }
+
+  void write_item(const WireValue& value) {
+    using enum FieldDefinition::Type;
+    const FieldDefinition& field = *value.field;
+    if (field.type == kStruct) return write_struct(value);
+    if (field.type == kString || field.type == kBytes) length(value, value.bytes.size(), field.type == kString ? 2 : 4);
+    if (field.type == kFixed) bytes_.append(field.width - value.bytes.size(), '\0');
+    bytes_ += field.type == kSigned || field.type == kUnsigned ? big_endian_bytes(value.number, field.width)
+                                                               : std::string(value.bytes);
+  }
+
+  int version_;
+  bool flexible_;
+  std::string bytes_;
+};
+
 }  // namespace
+
+std::string encode_message(const MessageDefinition& message, int version, const WireValue& value) {
+  WireWriter writer(version, message.flexible.contains(version));
+  writer.write_struct(value);
+  return writer.take();
+}
+
+WireValue blank_struct(const FieldDefinition& definition, int version) {
+  WireValue value{&definition};
+  for (const FieldDefinition& field : definition.fields) {
+    if (!field.versions.contains(version) || field.tagged.contains(version)) continue;
+    const bool null = !field.array && field.nullable.contains(version);
+    const bool nested = field.type == FieldDefinition::Type::kStruct && !field.array && !null;
+    value.children.push_back(nested ? blank_struct(field, version) : WireValue{&field, null});
+  }
+  return value;
+}
+
+std::string framed(std::string_view content) {
+  return big_endian_bytes(static_cast<int64_t>(content.size()), 4).append(content);
+}
+
+std::string big_endian_bytes(int64_t number, uint32_t width) {
+  std::string bytes;
+  for (uint32_t shift = 8 * width; shift > 0; shift -= 8) bytes += static_cast<char>(number >> (shift - 8));
+  return bytes;
+}
 
 const WireValue* WireValue::find(std::string_view name) const {
   const auto found = std::ranges::find_if(children, [&](const WireValue& child) { return child.field->name == name; });

@@ -1,8 +1,9 @@
-// Decoding one of Kafka's messages by its definition.
+// Decoding and encoding one of Kafka's messages by its definition.
 #pragma once
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -26,6 +27,15 @@ struct WireValue {
 /// or the bytes do not fit its definition.
 std::optional<WireValue> decode_message(const MessageDefinition& message, int version, std::string_view& bytes);
 
+/// The inverse of decode_message(), except that tagged fields which the definition lacks are gone.
+std::string encode_message(const MessageDefinition& message, int version, const WireValue& value);
+/// A struct with zeros, empty strings and arrays, null where that is allowed for others, and no tagged fields.
+WireValue blank_struct(const FieldDefinition& definition, int version);
+/// `content` after its size.
+std::string framed(std::string_view content);
+
+/// The last `width` bytes of `number`.
+std::string big_endian_bytes(int64_t number, uint32_t width);
 /// A signed big-endian integer of 1 to 8 bytes.
 int64_t big_endian(std::string_view bytes);
 

@@ -48,6 +48,7 @@ void Activity::apply(const ProcessEvent& event) {
   if (event.kind == kInputBegan) return begin_input(event.at);
   Process& process = processes_.at(event.node);
   if (event.kind == kMarked) return note(event.at, event.node, event.text);
+  if (event.kind == kStopping || event.kind == kPaused || event.kind == kResumed) return;
   change(event.at);
   if (event.kind == kReady) {
     process.ready = true;

@@ -45,7 +45,8 @@ std::optional<Obstacle> idle_owner(const Activity& activity, const Activity::Gro
   for (const Activity::Member* member : activity.live_members(group, period)) {
     std::set<TopicPartition> idle = activity.partitions_in(member->assignment);
     std::erase_if(idle, [&](const TopicPartition& partition) {
-      return activity.current_read(member->node, partition, {std::max(period.from, member->assigned), period.to});
+      return names_changelog(partition.topic) ||
+             activity.current_read(member->node, partition, {std::max(period.from, member->assigned), period.to});
     });
     if (!idle.empty())
       return Obstacle{fmt::format("{} owns {} but does not fetch {}", name_of_node(activity, member->node),
@@ -102,12 +103,17 @@ class EndReview {
   std::optional<Obstacle> first_obstacle() const {
     if (!survey_.input_complete) return Obstacle{"the brokers have not acknowledged all input", kNoNode, true};
     if (std::optional<Obstacle> found = stopped_process()) return found;
-    if (!has_finished()) {
-      if (std::optional<Obstacle> found = absent_worker(activity_, survey_.absent, period_)) return found;
-      if (std::optional<Obstacle> found = unowned_input()) return found;
-      if (std::optional<Obstacle> found = unconsumed_input()) return found;
-    }
-    return unfinished_output();
+    if (has_finished()) return unfinished_output();
+    if (std::optional<Obstacle> found = absent_worker(activity_, survey_.absent, period_)) return found;
+    if (std::optional<Obstacle> found = unowned_input()) return found;
+    if (!survey_.unanswered_groups.empty())
+      return Obstacle{fmt::format("the offsets of the group '{}' are not available", survey_.unanswered_groups.front()),
+                      kNoNode, true};
+    std::optional<Obstacle> other = unfetched_input();
+    if (!other) other = unfinished_output();
+    std::optional<Obstacle> uncommitted = uncommitted_input();
+    if (uncommitted) uncommitted->only_commits = !other;
+    return uncommitted ? uncommitted : other;
   }
 
  private:
@@ -148,18 +154,21 @@ class EndReview {
                     node};
   }
 
-  std::optional<Obstacle> unconsumed_input() const {
-    if (!survey_.unanswered_groups.empty())
-      return Obstacle{fmt::format("the offsets of the group '{}' are not available", survey_.unanswered_groups.front()),
-                      kNoNode, true};
+  std::optional<Obstacle> uncommitted_input() const {
     for (const std::string& group : activity_.groups_in_use())
       if (std::optional<Obstacle> found =
               stalled(lags_of(group), fmt::format("not committed in the group '{}'", group)))
         return found;
+    return std::nullopt;
+  }
+
+  std::optional<Obstacle> unfetched_input() const {
     std::map<TopicPartition, int64_t> unfetched;
     for (const PartitionState& state : survey_.partitions)
       if (const Activity::Read* const read = read_of(state.partition);
-          read != nullptr && !state.output && read->position >= 0 && read->position < state.data_end)
+          read != nullptr && !state.output &&
+          (!names_changelog(state.partition.topic) || activity_.read_at_start().contains(state.partition)) &&
+          read->position >= 0 && read->position < state.data_end)
         unfetched[state.partition] = state.data_end - read->position;
     return stalled(unfetched, "not fetched");
   }
@@ -180,7 +189,8 @@ class EndReview {
       }
     if (const auto found = activity_.groups().find(group); found != activity_.groups().end() && !topics.empty())
       for (const TopicPartition& partition : activity_.partitions_in(found->second.ever_assigned))
-        if (activity_.written().contains(partition)) topics.insert(partition.topic);
+        if (activity_.written().contains(partition) && !names_changelog(partition.topic))
+          topics.insert(partition.topic);
     std::map<TopicPartition, int64_t> lags;
     bool commits_last_offset = true;
     for (const PartitionState& state : survey_.partitions) {
@@ -282,6 +292,10 @@ std::optional<Obstacle> absent_worker(const Activity& activity, const std::vecto
                                      : fmt::format(" has not rejoined the group '{}'", process.last_group);
   if (!process.last_partitions.empty()) text += "; it last had " + partition_names(process.last_partitions);
   return Obstacle{text, absent.front()};
+}
+
+bool names_changelog(std::string_view topic) {
+  return topic.ends_with("-changelog") || topic.starts_with("changelog__");
 }
 
 std::string partition_names(const std::set<TopicPartition>& partitions) {

@@ -10,9 +10,10 @@
 namespace wavetank::real {
 
 struct Obstacle {
-  std::string text;       ///< a clause: "worker-1 has not rejoined the group 'shipping'"
-  NodeId node = kNoNode;  ///< whose log most likely has the reason
-  bool of_kafka = false;  ///< the brokers are unavailable, so the application is not to blame
+  std::string text;           ///< a clause: "worker-1 has not rejoined the group 'shipping'"
+  NodeId node = kNoNode;      ///< whose log most likely has the reason
+  bool of_kafka = false;      ///< the brokers are unavailable, so the application is not to blame
+  bool only_commits = false;  ///< everything was fetched, and only committed offsets are behind
 };
 
 /// Why the input cannot begin: each of `inputs` needs an owner that fetches it, in a group that has settled. A worker
@@ -25,6 +26,9 @@ std::optional<Obstacle> obstacle_to_end(const Activity& activity, const Survey& 
 
 /// Why a worker that took part when the input began does so no longer, although it runs.
 std::optional<Obstacle> absent_worker(const Activity& activity, const std::vector<NodeId>& excused, TimeSpan period);
+
+/// A framework may have its changelogs assigned to its members, but reads them only to restore state.
+bool names_changelog(std::string_view topic);
 
 /// "orders/0, orders/1 and orders/3", with at most six names.
 std::string partition_names(const std::set<TopicPartition>& partitions);

@@ -25,6 +25,8 @@ constexpr std::chrono::milliseconds kHoldPoll{20};
 /// Above this, a pump stops reading, as a full TCP window would stop the sender.
 constexpr size_t kMostQueuedBytes = size_t{16} << 20;
 
+class Pump;
+
 struct RelayedConnection {
   struct End {
     NodeId node;
@@ -36,14 +38,27 @@ struct RelayedConnection {
   End server;
   std::unique_ptr<Protocol> protocol;
   std::set<const void*> drop_causes = {};
+  std::vector<std::weak_ptr<Pump>> pumps = {};
+  bool client_left = false;
 
-  void reset() {
+  static void reset(End& end) {
     SocketError ignored;
-    for (End* end : {&client, &server}) {
-      end->socket.set_option(asio::socket_base::linger(true, 0), ignored);
-      end->socket.close(ignored);
-    }
+    end.socket.set_option(asio::socket_base::linger(true, 0), ignored);
+    end.socket.close(ignored);
   }
+  void reset() {
+    reset(client);
+    reset(server);
+  }
+  bool joins(NodeId one, NodeId other) const {
+    return std::minmax(client.node, server.node) == std::minmax(one, other);
+  }
+};
+
+struct QueuedFrame {
+  SteadyClock::time_point due;
+  std::string bytes;
+  const void* held_for = nullptr;
 };
 
 class Pump : public std::enable_shared_from_this<Pump> {
@@ -62,30 +77,47 @@ class Pump : public std::enable_shared_from_this<Pump> {
     if (!reading_) return;
     from_.socket.async_read_some(asio::buffer(buffer_), [self = shared_from_this()](SocketError error, size_t size) {
       self->ended_ = error || !self->enqueue({self->buffer_.data(), size});
+      if (self->ended_ && !self->replies_) self->note_client_left();
       if (!self->writing_) self->write();
       self->read();
     });
   }
 
+  void release(const void* cause) {
+    bool released = false;
+    for (QueuedFrame& frame : queue_)
+      if (frame.held_for == cause) std::tie(frame.held_for, released) = std::pair(nullptr, true);
+    if (released) timer_.cancel();
+  }
+
  private:
+  void note_client_left() {
+    connection_->client_left = true;
+    connection_->rules.client_left(connection_->number);
+  }
+
   bool enqueue(std::string_view bytes) {
     std::optional<std::vector<Frame>> frames = connection_->protocol->read(replies_, bytes);
     if (!frames) return false;
-    for (Frame& frame : *frames) {
-      if (dropping_) break;
-      frame.exchange.client = connection_->client.node;
-      frame.exchange.server = connection_->server.node;
-      frame.exchange.connection = connection_->number;
-      const Action action = connection_->rules.decide(frame);
-      dropping_ = action.treatment == Treatment::kDropped;
-      if (dropping_) {
-        connection_->drop_causes.insert(action.cause);
-        break;
-      }
-      queued_bytes_ += frame.bytes.size();
-      queue_.emplace_back(SteadyClock::now() + std::chrono::nanoseconds(action.delay.ns), std::move(frame.bytes));
-    }
+    for (Frame& frame : *frames)
+      if (!dropping_) enqueue_frame(frame);
     return true;
+  }
+
+  void enqueue_frame(Frame& frame) {
+    frame.exchange.client = connection_->client.node;
+    frame.exchange.server = connection_->server.node;
+    frame.exchange.connection = connection_->number;
+    frame.behind = queue_.empty() ? nullptr : queue_.back().held_for;
+    frame.orphaned = replies_ && connection_->client_left;
+    const Action action = connection_->rules.decide(frame);
+    dropping_ = action.treatment == Treatment::kDropped;
+    if (dropping_) return void(connection_->drop_causes.insert(action.cause));
+    if (action.error != nullptr) connection_->protocol->reject(frame, *action.error);
+    queued_bytes_ += frame.bytes.size();
+    queue_.push_back({SteadyClock::now() + std::chrono::nanoseconds(action.delay.ns), std::move(frame.bytes),
+                      action.treatment == Treatment::kHeld ? action.cause : nullptr});
+    if (action.disconnect) RelayedConnection::reset(connection_->client);
   }
 
   /// A delayed frame still arrives after its sender has died, as it would on a network.
@@ -95,18 +127,17 @@ class Pump : public std::enable_shared_from_this<Pump> {
       if (ended_) to_.socket.shutdown(Tcp::socket::shutdown_send, ignored_);
       return;
     }
-    const bool held = connection_->rules.holds(from_.node, to_.node);
-    if (held || queue_.front().first > SteadyClock::now()) {
-      timer_.expires_at(held ? SteadyClock::now() + kHoldPoll : queue_.front().first);
+    const bool held = queue_.front().held_for != nullptr || connection_->rules.holds(from_.node, to_.node);
+    if (held || queue_.front().due > SteadyClock::now()) {
+      timer_.expires_at(held ? SteadyClock::now() + kHoldPoll : queue_.front().due);
       return timer_.async_wait([self = shared_from_this()](SocketError) { self->write(); });
     }
-    asio::async_write(to_.socket, asio::buffer(queue_.front().second),
-                      [self = shared_from_this()](SocketError, size_t) {
-                        self->queued_bytes_ -= self->queue_.front().second.size();
-                        self->queue_.pop_front();
-                        if (!self->reading_) self->read();
-                        self->write();
-                      });
+    asio::async_write(to_.socket, asio::buffer(queue_.front().bytes), [self = shared_from_this()](SocketError, size_t) {
+      self->queued_bytes_ -= self->queue_.front().bytes.size();
+      self->queue_.pop_front();
+      if (!self->reading_) self->read();
+      self->write();
+    });
   }
 
   std::shared_ptr<RelayedConnection> connection_;
@@ -115,7 +146,7 @@ class Pump : public std::enable_shared_from_this<Pump> {
   RelayedConnection::End& to_;
   asio::steady_timer timer_;
   std::array<char, 1 << 16> buffer_{};
-  std::deque<std::pair<SteadyClock::time_point, std::string>> queue_;
+  std::deque<QueuedFrame> queue_;
   size_t queued_bytes_ = 0;
   SocketError ignored_;  // the pump that reads a broken socket notices it
   bool reading_ = false;
@@ -165,8 +196,8 @@ struct Relay::State {
     entrance.acceptor.async_accept([this, &entrance](SocketError error, Tcp::socket socket) {
       if (error == asio::error::operation_aborted || !entrance.acceptor.is_open()) return;
       const Tcp::endpoint peer = socket.remote_endpoint(error);
-      const NodeId client =
-          error ? kNoNode : rules.client_at({entrance.route.entrance.node, peer.address().to_string(), peer.port()});
+      const Endpoint origin{entrance.route.entrance.node, peer.address().to_string(), peer.port()};
+      const NodeId client = error ? kNoNode : rules.client_at(origin, entrance.route.local);
       if (const Endpoint* const server = choose_server(entrance); server != nullptr && client != kNoNode)
         connect({client, std::move(socket)}, *server, entrance.route);
       accept(entrance);
@@ -182,7 +213,11 @@ struct Relay::State {
     network.within(server.node, [&] { socket.open(Tcp::v4()); });
     socket.async_connect(socket_address(server), [connection](SocketError error) {
       if (error) return connection->reset();
-      for (const bool replies : {false, true}) std::make_shared<Pump>(connection, replies)->read();
+      for (const bool replies : {false, true}) {
+        const auto pump = std::make_shared<Pump>(connection, replies);
+        connection->pumps.push_back(pump);
+        pump->read();
+      }
     });
   }
 
@@ -228,11 +263,19 @@ void Relay::reset_server(NodeId server) {
   for (const auto& connection : state_->connections_where(served)) connection->reset();
 }
 
+void Relay::reset_between(NodeId one, NodeId other) {
+  const auto joins = [&](const RelayedConnection& each) { return each.joins(one, other); };
+  for (const auto& connection : state_->connections_where(joins)) connection->reset();
+}
+
+void Relay::release(const void* cause) {
+  for (const auto& connection : state_->connections_where([](const RelayedConnection&) { return true; }))
+    for (const std::weak_ptr<Pump>& each : connection->pumps)
+      if (const std::shared_ptr<Pump> pump = each.lock()) pump->release(cause);
+}
+
 bool Relay::is_connected(NodeId one, NodeId other) const {
-  const auto joins = [&](const RelayedConnection& each) {
-    return std::minmax(each.client.node, each.server.node) == std::minmax(one, other);
-  };
-  return !state_->connections_where(joins).empty();
+  return !state_->connections_where([&](const RelayedConnection& each) { return each.joins(one, other); }).empty();
 }
 
 void Relay::run_for(Duration time) { state_->context.run_for(std::chrono::nanoseconds(time.ns)); }

@@ -42,6 +42,11 @@ std::string Exchange::field(std::string_view name) const {
   return found == fields.end() ? "" : found->value;
 }
 
+int16_t Exchange::any_error() const {
+  const auto failed = std::ranges::find_if(partitions, [](const PartitionEntry& each) { return each.error != 0; });
+  return error != 0 || failed == partitions.end() ? error : failed->error;
+}
+
 const Stream* Record::stream(std::string_view name, bool input) const {
   const auto found = std::ranges::find_if(streams, [&](const Stream& each) {
     return each.name == name && each.reference == 0 && (each.kind == Stream::Kind::kInput) == input;

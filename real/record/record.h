@@ -34,10 +34,17 @@ struct PartitionEntry {
   int64_t records = 0;    ///< in the batches that the message carries
   int32_t sequence = -1;  ///< of the first of those batches
   int16_t error = 0;
+  uint32_t digest = 0;  ///< of the records in a Produce request, without their sequence numbers
 };
 
 /// What the proxy did with a frame.
-enum class Treatment : uint8_t { kPassed, kDelayed, kDropped };
+enum class Treatment : uint8_t {
+  kPassed,
+  kDelayed,
+  kDropped,
+  kHeld,      ///< until a fault ended; `delay` says for how long
+  kRejected,  ///< a request that the broker never got, or a reply into which the proxy wrote an error
+};
 
 /// A request or a reply, when it reached the proxy. Of a service other than Kafka, only the first members are known.
 struct Exchange {
@@ -70,6 +77,8 @@ struct Exchange {
 
   /// "" if the message does not have it.
   std::string field(std::string_view name) const;
+  /// That of the whole request, or else the first one of a partition; 0: none.
+  int16_t any_error() const;
 };
 
 struct ProcessEvent {
@@ -81,8 +90,12 @@ struct ProcessEvent {
     kEnded,     ///< by a fault
     kMarked,    ///< it printed `WAVETANK event`, with the name `text`
     kInputBegan,
+    kStopping,  ///< it got the shutdown signal
+    kPaused,
+    kResumed,
   };
-  BOOST_DESCRIBE_NESTED_ENUM(Kind, kStarted, kReady, kExited, kFinished, kEnded, kMarked, kInputBegan)
+  BOOST_DESCRIBE_NESTED_ENUM(Kind, kStarted, kReady, kExited, kFinished, kEnded, kMarked, kInputBegan, kStopping,
+                             kPaused, kResumed)
   Time at;
   NodeId node = kNoNode;
   Kind kind = Kind::kStarted;
@@ -167,6 +180,12 @@ struct Ending {
   Survey survey;  ///< the last one
 };
 
+/// The outputs that fail on more than their guarantee, because the runs without faults met these checks.
+struct StrictOutputs {
+  std::vector<std::string> ordered;
+  std::vector<std::string> without_duplicates;
+};
+
 /// What the run was. The file has it on its first line.
 struct RecordHeader {
   std::string scenario;  ///< as a scenario file, without the values of environment variables
@@ -179,6 +198,7 @@ struct RecordHeader {
   std::vector<std::string> inputs;  ///< topics
   uint32_t parallel_runs = 1;
   Duration longest_stall;  ///< of the loop that forwards requests
+  StrictOutputs strict = {};
 };
 
 struct TimeSpan {
@@ -214,9 +234,9 @@ struct Record {
 /// The records that a consumer saw while the run lasted, in that order.
 std::vector<const StoredRecord*> in_order_seen(const Stream& stream);
 
-BOOST_DESCRIBE_ENUM(Treatment, kPassed, kDelayed, kDropped)
+BOOST_DESCRIBE_ENUM(Treatment, kPassed, kDelayed, kDropped, kHeld, kRejected)
 BOOST_DESCRIBE_STRUCT(TopicPartition, (), (topic, partition))
-BOOST_DESCRIBE_STRUCT(PartitionEntry, (), (topic, topic_id, partition, offset, records, sequence, error))
+BOOST_DESCRIBE_STRUCT(PartitionEntry, (), (topic, topic_id, partition, offset, records, sequence, error, digest))
 BOOST_DESCRIBE_STRUCT(Exchange, (),
                       (at, client, server, connection, api, version, correlation, reply, treatment, delay, decoded,
                        client_id, group, member, transaction, epoch, producer_id, producer_epoch, error, partitions,
@@ -230,9 +250,10 @@ BOOST_DESCRIBE_STRUCT(PartitionState, (), (partition, end, stable, read, data_en
 BOOST_DESCRIBE_STRUCT(GroupOffset, (), (group, partition, offset))
 BOOST_DESCRIBE_STRUCT(Survey, (), (at, input_complete, partitions, offsets, unanswered_groups, outage, absent))
 BOOST_DESCRIBE_STRUCT(Ending, (), (input_ended, healed, caught_up, ended, survey))
+BOOST_DESCRIBE_STRUCT(StrictOutputs, (), (ordered, without_duplicates))
 BOOST_DESCRIBE_STRUCT(RecordHeader, (),
                       (scenario, path, seed, kafka_version, began_unix_ms, query, nodes, inputs, parallel_runs,
-                       longest_stall))
+                       longest_stall, strict))
 BOOST_DESCRIBE_STRUCT(TimeSpan, (), (from, to))
 BOOST_DESCRIBE_STRUCT(FaultOutcome, (), (ledger, disrupted, lanes))
 BOOST_DESCRIBE_STRUCT(Record, (), (header, input, streams, events, exchanges, faults, ending, logs))

@@ -4,15 +4,42 @@
 #include <algorithm>
 
 #include "env/check.h"
+#include "real/kafka/messages.h"
+#include "real/progress/obstacles.h"
 #include "scenarios/suite/pool.h"
 
 namespace wavetank::real {
+namespace {
+
+/// Requests that follow each other more closely are taken to be in flight together, not to be a retry.
+constexpr Duration kShortestClientTimeout = 1_s;
+
+bool fetches_changelog(const Exchange& exchange) {
+  return exchange.api == "Fetch" && !exchange.reply &&
+         std::ranges::any_of(exchange.partitions,
+                             [](const PartitionEntry& each) { return names_changelog(each.topic); });
+}
+
+/// A producer that has abandoned a batch may send other records with its sequence number.
+bool repeats(const Exchange& request, const Exchange& earlier) {
+  const auto is_repeated = [&](const PartitionEntry& one) {
+    return std::ranges::any_of(request.partitions, [&](const PartitionEntry& other) {
+      return one.topic == other.topic && one.partition == other.partition && one.offset == other.offset &&
+             (one.digest == other.digest || (request.producer_id >= 0 && one.sequence == other.sequence));
+    });
+  };
+  return request.client == earlier.client && request.server == earlier.server && request.api == earlier.api &&
+         request.api != kServiceApi &&
+         (earlier.partitions.empty() || std::ranges::any_of(earlier.partitions, is_repeated));
+}
+
+}  // namespace
 
 ProcessCluster::ProcessCluster(const Sandbox& sandbox, Network& network, std::vector<ProtocolStep> steps,
                                ProcessWatcher& watcher)
     : sandbox_(sandbox),
       network_(network),
-      steps_(std::move(steps)),
+      model_steps_(std::move(steps)),
       watcher_(watcher),
       relay_(network, *this),
       origin_(scenarios::wall_clock()) {}
@@ -35,6 +62,16 @@ void ProcessCluster::report(NodeId node, Event event) {
   event.at = now();
   event.node = node;
   for (Observer* observer : observers_) observer->observe(event);
+}
+
+void ProcessCluster::skip(Duration time) {
+  for (const auto& [at, call] : std::exchange(calls_, {})) calls_.emplace(at - time, call);
+}
+
+void ProcessCluster::forget(Observer* observer) {
+  std::erase(observers_, observer);
+  std::erase(effect_observers_, observer);
+  calls_.clear();
 }
 
 void ProcessCluster::start(NodeId node) {
@@ -77,17 +114,20 @@ void ProcessCluster::power_off(NodeId node) {
 void ProcessCluster::pause(NodeId node) {
   nodes_.at(node).process.signal(SIGSTOP);
   nodes_[node].state = NodeState::kPaused;
+  watcher_.signalled(node, now(), ProcessEvent::Kind::kPaused);
 }
 
 void ProcessCluster::resume(NodeId node) {
   nodes_.at(node).process.signal(SIGCONT);
   nodes_[node].state = NodeState::kUp;
+  watcher_.signalled(node, now(), ProcessEvent::Kind::kResumed);
 }
 
 void ProcessCluster::post(Address to, Message message) {
   CHECK(message.type == kTerminate, "a real process receives only the shutdown signal");
   nodes_.at(to.node).stopping = true;
   nodes_[to.node].process.signal(SIGTERM);
+  watcher_.signalled(to.node, now(), ProcessEvent::Kind::kStopping);
   if (nodes_[to.node].server != nullptr) nodes_[to.node].server->set_stopped(true);
 }
 
@@ -101,10 +141,21 @@ void ProcessCluster::add_rule(MessageRule* rule) {
 }
 
 void ProcessCluster::remove_rule(MessageRule* rule) {
-  if (const auto found = std::ranges::find(rules_, rule); found != rules_.end()) relay_.reset_dropped(*found);
+  const void* const cause = dynamic_cast<faults::LinkRule*>(rule);
+  relay_.reset_dropped(cause);
+  relay_.release(cause);
+  for (const Hold& hold : holds_)
+    for (const size_t exchange : hold.exchanges)
+      if (hold.cause == cause) watcher_.released(exchange, now());
+  std::erase_if(holds_, [&](const Hold& hold) { return hold.cause == cause; });
   std::erase(rules_, rule);
   std::erase(unused_limits_, rule);
   apply_limits();
+}
+
+void ProcessCluster::reset_connections(NodeId a, NodeId b) {
+  relay_.reset_between(a, b);
+  just_reset_.emplace_back(std::minmax(a, b));
 }
 
 void ProcessCluster::apply_limits() {
@@ -140,8 +191,8 @@ void ProcessCluster::look_for_traffic() {
 }
 
 /// Without namespaces, all clients have the same address, and only the owner of the socket tells them apart.
-NodeId ProcessCluster::client_at(const Endpoint& peer) const {
-  if (sandbox_.isolated) return network_.node_at(peer.address) != kNoNode ? network_.node_at(peer.address) : peer.node;
+NodeId ProcessCluster::client_at(const Endpoint& peer, bool local) const {
+  if (sandbox_.isolated) return local ? peer.node : network_.node_at(peer.address);
   for (const std::string& inode : sockets_with_port(peer.port))
     for (NodeId node = 0; node < nodes_.size(); ++node)
       if (nodes_[node].process.has_socket(inode)) return node;
@@ -157,29 +208,91 @@ Action ProcessCluster::decide(Frame& frame) {
   Exchange& exchange = frame.exchange;
   // Wavetank reads tables through the relay too, and that is no step of the application.
   if (exchange.api.empty() || specs_[exchange.client].role == "console") return {};
-  const Action action = exchange.reply ? action_for(exchange.server, exchange.client, frame)
-                                       : action_for(exchange.client, exchange.server, frame);
+  // A client of another service may have closed only its own direction.
+  const bool unread = frame.orphaned && exchange.api != kServiceApi;
+  if (!exchange.reply) note_retry(exchange);
+  Action action = unread           ? Action{Treatment::kDropped}
+                  : exchange.reply ? action_for(exchange.server, exchange.client, frame)
+                                   : action_for(exchange.client, exchange.server, frame);
+  if (action.treatment == Treatment::kPassed && frame.behind != nullptr &&
+      std::ranges::count(holds_, frame.behind, &Hold::cause) != 0)
+    action = {Treatment::kHeld, {}, frame.behind};
   exchange.at = now();
-  exchange.treatment = action.treatment;
-  exchange.delay = action.delay;
-  watcher_.exchanged(std::move(exchange));
+  exchange.delay = action.delay += exchange.delay;
+  if (action.treatment != Treatment::kPassed) exchange.treatment = action.treatment;
+  if (action.treatment != Treatment::kHeld) {
+    watcher_.exchanged(std::move(exchange));
+    return action;
+  }
+  auto hold = std::ranges::find_if(holds_, [&](const Hold& each) {
+    return each.cause == action.cause && each.request.connection == exchange.connection;
+  });
+  if (hold == holds_.end()) {
+    const Exchange* const request = exchange.reply ? watcher_.request_of(exchange) : nullptr;
+    hold = holds_.insert(hold, {action.cause, request != nullptr ? *request : exchange, {}, now()});
+  }
+  hold->exchanges.push_back(watcher_.exchanged(std::move(exchange)));
   return action;
+}
+
+void ProcessCluster::announce(std::string_view step, NodeId from, NodeId to) {
+  for (Observer* observer : effect_observers_)
+    observer->about_to({.at = now(), .node = from, .message = message_type(step), .receiver = to});
+}
+
+void ProcessCluster::announce_abandoned(const std::function<bool(Hold&)>& abandons) {
+  std::vector<std::pair<NodeId, NodeId>> links;
+  for (Hold& hold : holds_)
+    if (!hold.abandoned && (hold.abandoned = abandons(hold)))
+      links.emplace_back(hold.request.client, hold.request.server);
+  for (const auto& [client, server] : links) announce(faults::kAbandonedStep, client, server);
+}
+
+/// Some clients keep the connection of a request that has timed out, and only send it again.
+void ProcessCluster::note_retry(const Exchange& request) {
+  announce_abandoned(
+      [&](Hold& hold) { return now() >= hold.since + kShortestClientTimeout && repeats(request, hold.request); });
+}
+
+void ProcessCluster::client_left(uint32_t connection) {
+  announce_abandoned([&](const Hold& hold) { return hold.request.connection == connection; });
 }
 
 Action ProcessCluster::action_for(NodeId from, NodeId to, const Frame& frame) {
   if (state(from) == NodeState::kDown || state(to) == NodeState::kDown) return {};  // it was sent before the crash
-  const std::string_view name = step_name(steps_, frame.exchange);
-  if (name.empty()) return {};
-  const MessageType type = message_type(name);
-  for (Observer* observer : effect_observers_)
-    observer->about_to({.at = now(), .node = from, .message = type, .receiver = to});
+  std::vector<std::string_view> names{step_name(model_steps_, frame.exchange),
+                                      step_name(native_steps(), frame.exchange)};
+  std::erase(names, "");
+  if (fetches_changelog(frame.exchange)) names.push_back(faults::kRestoreStep);
+  just_reset_.clear();
+  for (const std::string_view name : names) announce(name, from, to);
   for (const NodeId node : {from, to})
     if (state(node) == NodeState::kDown) return {Treatment::kDropped, {}, &nodes_[node]};
+  if (std::ranges::count(just_reset_, std::pair<NodeId, NodeId>(std::minmax(from, to))) != 0)
+    return {Treatment::kDropped};
+  for (const std::string_view name : rules_.empty() ? std::vector<std::string_view>() : names) {
+    const Message message{message_type(name), {}, Bytes::copy_of(frame.bytes)};
+    if (const Action action = action_of_rules({{from}, {to}, message, now()}, frame.exchange);
+        action.treatment != Treatment::kPassed || action.error != nullptr)
+      return action;
+  }
+  return {};
+}
+
+Action ProcessCluster::action_of_rules(const MessageInFlight& flight, const Exchange& exchange) {
   Action sum;
   for (faults::LinkRule* rule : rules_) {
-    if (rule->limit() || !rule->covers(from, to)) continue;
-    const Message message{type, {}, Bytes::copy_of(frame.bytes)};
-    const RuleAction action = rule->judge({{from}, {to}, message, now()});
+    if (rule->limit() || !rule->covers(flight.from.node, flight.to.node)) continue;
+    const faults::ProxyAction* const proxy = rule->proxy_action();
+    if (proxy != nullptr && !proxy->rejection && rule->selects(flight))
+      return {Treatment::kHeld, {}, rule, nullptr, proxy->disconnect};
+    if (proxy != nullptr && proxy->rejection) {
+      const faults::KafkaError* const error =
+          faults::find_kafka_error(exchange.api, proxy->rejection->error, proxy->rejection->acted);
+      if (error != nullptr && can_answer(*error, exchange) && rule->selects(flight))
+        return {.treatment = reaches_broker(*error) ? Treatment::kPassed : Treatment::kRejected, .error = error};
+    }
+    const RuleAction action = rule->judge(flight);
     if (action.kind == RuleAction::Kind::kDrop) return {Treatment::kDropped, {}, rule};
     if (action.kind == RuleAction::Kind::kDelay) sum = {Treatment::kDelayed, sum.delay + action.delay};
   }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <deque>
+#include <functional>
 #include <map>
 #include <vector>
 
@@ -24,7 +25,14 @@ class ProcessWatcher {
   virtual void exited(NodeId node, Time at, const ProcessEnding& ending) = 0;
   /// By a fault.
   virtual void ended(NodeId node, Time at) = 0;
-  virtual void exchanged(Exchange exchange) = 0;
+  /// A fault has sent the shutdown signal, or has paused or resumed the process.
+  virtual void signalled(NodeId node, Time at, ProcessEvent::Kind kind) = 0;
+  /// Returns a number for released().
+  virtual size_t exchanged(Exchange exchange) = 0;
+  /// The request to which `reply` belongs; null if it is unknown.
+  virtual const Exchange* request_of(const Exchange& reply) const = 0;
+  /// The frame of a held exchange goes on its way.
+  virtual void released(size_t exchange, Time at) = 0;
 };
 
 /// A server within Wavetank, in place of a node's process. The relay in front of it carries out most faults.
@@ -37,7 +45,7 @@ class BuiltInServer {
 
 class ProcessCluster final : public Cluster, private RelayRules {
  public:
-  /// All references must outlive the cluster.
+  /// All references must outlive the cluster. `steps` are a model's names, which faults may use besides Kafka's.
   ProcessCluster(const Sandbox& sandbox, Network& network, std::vector<ProtocolStep> steps, ProcessWatcher& watcher);
 
   /// In the order of the roster. A node with neither a command nor a server stays down, so no fault can hit it.
@@ -54,6 +62,14 @@ class ProcessCluster final : public Cluster, private RelayRules {
   Time origin() const { return origin_; }
   /// Passes an event to the observers.
   void report(NodeId node, Event event);
+  /// When the earliest call is due; Time::never() if there is none.
+  Time next_call() const { return calls_.empty() ? Time::never() : calls_.begin()->first; }
+  /// Makes all calls due earlier, as if this much time had passed for the faults.
+  void skip(Duration time);
+  /// Drops all calls, and no longer tells `observer` of anything.
+  void forget(Observer* observer);
+  /// Whether a process that got the shutdown signal has exited.
+  bool has_shut_down(NodeId node) const { return nodes_.at(node).stopping && !nodes_[node].running; }
 
   std::span<const NodeSpec> nodes() const override { return specs_; }
   NodeState state(NodeId node) const override { return nodes_.at(node).state; }
@@ -69,6 +85,8 @@ class ProcessCluster final : public Cluster, private RelayRules {
   void post(Address to, Message message) override;
   void add_rule(MessageRule* rule) override;
   void remove_rule(MessageRule* rule) override;
+  /// Only those that lead through the relay.
+  void reset_connections(NodeId a, NodeId b) override;
   Time now() const override;
   void watch(Observer* observer) override { observers_.push_back(observer); }
   void watch_effects(Observer* observer) override { effect_observers_.push_back(observer); }
@@ -87,7 +105,6 @@ class ProcessCluster final : public Cluster, private RelayRules {
   void remove_rule(DiskRule* /*rule*/) override { only_simulated(); }
   void skew_clock(NodeId /*node*/, Duration /*offset*/) override { only_simulated(); }
   void slow_cpu(NodeId /*node*/, uint32_t /*percent*/) override { only_simulated(); }
-  void reset_connections(NodeId /*a*/, NodeId /*b*/) override { only_simulated(); }
   Random random(std::string_view /*name*/) const override { only_simulated(); }
   void stop() override { only_simulated(); }
   std::vector<ActorId> children(NodeId /*node*/) const override { only_simulated(); }
@@ -104,23 +121,39 @@ class ProcessCluster final : public Cluster, private RelayRules {
     bool silent = false;
   };
 
+  /// A frame that a fault keeps back, and those that wait behind it.
+  struct Hold {
+    const void* cause;
+    Exchange request;  ///< that is held, or whose reply is
+    std::vector<size_t> exchanges;
+    Time since;
+    bool abandoned = false;
+  };
+
   [[noreturn]] static void only_simulated() { abandon("a fault needs an operation that only the simulator has"); }
-  NodeId client_at(const Endpoint& peer) const override;
+  NodeId client_at(const Endpoint& peer, bool local) const override;
   Action decide(Frame& frame) override;
   bool holds(NodeId from, NodeId to) const override;
+  void client_left(uint32_t connection) override;
   Action action_for(NodeId from, NodeId to, const Frame& frame);
+  Action action_of_rules(const MessageInFlight& flight, const Exchange& exchange);
+  void announce(std::string_view step, NodeId from, NodeId to);
+  void note_retry(const Exchange& request);
+  void announce_abandoned(const std::function<bool(Hold&)>& abandons);
   void apply_limits();
   void look_for_traffic();
 
   const Sandbox& sandbox_;
   Network& network_;
-  std::vector<ProtocolStep> steps_;
+  std::vector<ProtocolStep> model_steps_;
   ProcessWatcher& watcher_;
   Relay relay_;
   std::vector<NodeSpec> specs_;
   std::deque<Node> nodes_;
   std::vector<faults::LinkRule*> rules_;
-  std::vector<faults::LinkRule*> unused_limits_;  // no covered link has had a connection yet
+  std::vector<Hold> holds_;
+  std::vector<std::pair<NodeId, NodeId>> just_reset_;  // by the faults that the current frame has triggered
+  std::vector<faults::LinkRule*> unused_limits_;       // no covered link has had a connection yet
   Time next_traffic_check_;
   std::vector<Observer*> observers_;
   std::vector<Observer*> effect_observers_;

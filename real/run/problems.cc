@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <set>
 
+#include "faults/kafka_errors.h"
 #include "faults/possible_nodes.h"
 #include "scenarios/text/section_reader.h"
 
@@ -25,7 +26,10 @@ constexpr RealFault kRealFaults[] = {{"kill"},
                                      {"partition", true},
                                      {"limit_bandwidth", true},
                                      {"delay"},
-                                     {"drop"}};
+                                     {"drop"},
+                                     {"hold"},
+                                     {"reject"},
+                                     {"reset_connections"}};
 
 std::vector<std::string> argument(const faults::Fault& fault, std::string_view key) {
   const auto found = std::ranges::find(fault.arguments, key, &Setting::key);
@@ -45,12 +49,29 @@ std::set<std::string> selected_roles(const faults::Fault& fault, std::string_vie
 
 bool is_kafka_role(const std::string& role) { return role == "broker" || role == "controller"; }
 
+/// "" if no step has this name.
+std::string_view api_of(const std::string& name, const Setup& setup) {
+  for (const std::span<const ProtocolStep> steps : {std::span<const ProtocolStep>(setup.steps), native_steps()})
+    for (const ProtocolStep& step : steps)
+      if (step.request == name || step.reply == name) return step.api;
+  return {};
+}
+
 std::string wrong_with_message(const std::string& name, const Setup& setup) {
+  if (name == faults::kAbandonedStep || name == faults::kRestoreStep || !api_of(name, setup).empty()) return {};
   std::set<std::string_view> names;
   for (const ProtocolStep& step : setup.steps) names.insert({step.request, step.reply});
   names.erase("");
-  return names.contains(name) ? ""
-                              : fmt::format("a real run does not see `{}`; it sees {}", name, fmt::join(names, ", "));
+  return fmt::format("a real run does not see `{}`; it sees Kafka's requests by their names, such as Produce{}{}", name,
+                     names.empty() ? "" : ", and ", fmt::join(names, ", "));
+}
+
+std::string wrong_with_error(const faults::Fault& fault, const std::string& type, const Setup& setup) {
+  const std::vector<std::string> error = argument(fault, "error");
+  const bool acted = argument(fault, "acted") == std::vector<std::string>{"true"};
+  if (error.empty() || faults::find_kafka_error(api_of(type, setup), error.front(), acted) != nullptr) return {};
+  return fmt::format("a broker cannot answer {} with {} {} it has acted", api_of(type, setup), error.front(),
+                     acted ? "after" : "before");
 }
 
 std::string wrong_with_kind(const std::string& kind, bool isolated) {
@@ -75,8 +96,10 @@ std::string wrong_with_effect(const faults::Fault& fault, const Setup& setup) {
   const std::vector<std::string> types = argument(fault, "type");
   if (types.empty() && (fault.kind == "delay" || fault.kind == "drop"))
     return fmt::format("a real `{}` applies only to requests and replies; name them as `type`", fault.kind);
-  for (const std::string& type : types)
+  for (const std::string& type : types) {
     if (std::string wrong = wrong_with_message(type, setup); !wrong.empty()) return wrong;
+    if (std::string wrong = wrong_with_error(fault, type, setup); !wrong.empty()) return wrong;
+  }
   return {};
 }
 
@@ -115,6 +138,13 @@ void ProblemList::check_faults(const Setup& setup, bool isolated) {
     else
       problems_.push_back(document_.problem(list->items[index].line, list->items[index].column, wrong));
   }
+}
+
+bool names_service_steps(const faults::FaultPlan& plan) {
+  const auto is_service_step = [](const std::string& name) { return name.starts_with("service."); };
+  return std::ranges::any_of(plan.faults, [&](const faults::Fault& fault) {
+    return is_service_step(fault.trigger.message) || std::ranges::any_of(argument(fault, "type"), is_service_step);
+  });
 }
 
 bool are_pairs(const std::vector<std::string>& items) {

@@ -29,6 +29,9 @@ class ProblemList {
   std::vector<scenarios::Problem> problems_;
 };
 
+/// Whether a fault waits for, or applies to, the requests or replies of a service other than Kafka.
+bool names_service_steps(const faults::FaultPlan& plan);
+
 /// Whether each item has the form NAME=VALUE.
 bool are_pairs(const std::vector<std::string>& items);
 

@@ -76,7 +76,7 @@ void Recorder::exited(NodeId node, Time at, const ProcessEnding& ending) {
 }
 
 /// An assignment names an owner too, so that `owner-of(orders/3)` needs no help from a member of a consumer group.
-void Recorder::exchanged(Exchange exchange) {
+size_t Recorder::exchanged(Exchange exchange) {
   activity_.apply(exchange);
   if (exchange.assignment && exchange.treatment != Treatment::kDropped)
     for (const TopicPartition& partition : activity_.partitions_in(*exchange.assignment))
@@ -84,6 +84,14 @@ void Recorder::exchanged(Exchange exchange) {
         if (std::ranges::count(setup_.roster.tasks[unit], partition_name(partition)) != 0)
           events_.emplace_back(exchange.client, kOwnsUnit(unit));
   record_.exchanges.push_back(std::move(exchange));
+  return record_.exchanges.size() - 1;
+}
+
+const Exchange* Recorder::request_of(const Exchange& reply) const {
+  const auto found = std::find_if(record_.exchanges.rbegin(), record_.exchanges.rend(), [&](const Exchange& each) {
+    return !each.reply && each.connection == reply.connection && each.correlation == reply.correlation;
+  });
+  return found == record_.exchanges.rend() ? nullptr : &*found;
 }
 
 void Recorder::begin_input(Time now) {

@@ -20,7 +20,12 @@ class Recorder final : public ProcessWatcher {
   void logged(NodeId node, Time at, const std::string& line) override;
   void exited(NodeId node, Time at, const ProcessEnding& ending) override;
   void ended(NodeId node, Time at) override { add({at, node, ProcessEvent::Kind::kEnded}); }
-  void exchanged(Exchange exchange) override;
+  void signalled(NodeId node, Time at, ProcessEvent::Kind kind) override { add({at, node, kind}); }
+  size_t exchanged(Exchange exchange) override;
+  const Exchange* request_of(const Exchange& reply) const override;
+  void released(size_t exchange, Time at) override {
+    record_.exchanges[exchange].delay = at - record_.exchanges[exchange].at;
+  }
   void add(ProcessEvent event);
 
   /// Makes `now` time 0 in all that was recorded. From then on, events can trigger faults.

@@ -82,9 +82,25 @@ void Services::add_aliases(const std::vector<Alias>& aliases, const Route& route
     for (const NodePlace& node : site_.setup.roster.nodes) {
       const RoleSetup* const role = site_.setup.role_of(node.id);
       if (role != nullptr ? role->port == alias.port || role->http : node.role != "console") continue;
-      site_.cluster.add_route({{node.id, address, alias.port}, route.servers, route.protocol});
+      site_.cluster.add_route({{node.id, address, alias.port}, route.servers, route.protocol, true});
       if (!site_.sandbox.isolated) break;
     }
+  }
+}
+
+/// Every other node gets the server's address as one of its own, so the application reaches the relay there.
+void Services::relay_ports_of(const RoleSetup& role) {
+  for (const NodeId server : site_.setup.roster.nodes_of(role.role)) {
+    const std::set<uint16_t> ports = site_.network.listening_ports(server);
+    if (ports.empty()) continue;
+    const std::string address = site_.network.add_alias(site_.network.address_of(server));
+    for (const NodePlace& node : site_.setup.roster.nodes)
+      for (const uint16_t port : ports)
+        if (node.id != server)
+          site_.cluster.add_route({{node.id, address, port},
+                                   {{server, address, port}},
+                                   [] { return std::make_unique<TurnProtocol>(); },
+                                   true});
   }
 }
 
@@ -134,6 +150,7 @@ void Services::start_application() {
   for (const RoleSetup& role : setup.roles) {
     for (const NodeId node : setup.roster.nodes_of(role.role)) site_.cluster.start(node);
     if (role.role != "worker" || !setup.backlog) wait_for(subject, setup.ready_within, [&] { return unready(role); });
+    if (role.relayed && site_.sandbox.isolated) relay_ports_of(role);
   }
   const std::vector<TopicPartition> inputs = partitions(true);
   // With a backlog, the work begins with the first fetch, and nothing can wait for the group to settle.

@@ -33,6 +33,7 @@ class Services {
   void add_processes();
   void add_routes();
   void add_aliases(const std::vector<Alias>& aliases, const Route& route);
+  void relay_ports_of(const RoleSetup& role);
   void probe_ports();
   void create_requested_topics();
   std::vector<TopicPartition> partitions(bool only_inputs) const;

@@ -35,6 +35,7 @@ struct RoleSetup {
   std::vector<Alias> aliases = {};
   std::optional<HttpSetup> http = {};  ///< in place of the command
   bool may_finish = false;             ///< exit code 0 ends its work
+  bool relayed = false;                ///< the relay takes over the ports that it listens on once it is ready
 
   bool announces() const { return !http && (!ready.empty() || port != 0); }
 };
@@ -51,9 +52,9 @@ struct Setup {
   Roster roster;                 ///< has the roles broker, controller, worker, client and console
   std::vector<RoleSetup> roles;  ///< the application's, in the order in which they start
   KafkaSetup kafka;
-  std::vector<TopicSetup> topics;  ///< that exist before the application starts; the inputs come first
-  std::vector<ProtocolStep> steps;
-  bool backlog = false;  ///< the whole input is written before the application starts
+  std::vector<TopicSetup> topics;   ///< that exist before the application starts; the inputs come first
+  std::vector<ProtocolStep> steps;  ///< by the names of the scenario's model, if it has one
+  bool backlog = false;             ///< the whole input is written before the application starts
   /// The number of partitions of a topic that the application asks for; 0: such topics are not created.
   uint32_t default_partitions = 0;
   Duration ready_within;

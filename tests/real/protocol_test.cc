@@ -8,13 +8,12 @@
 #include <tuple>
 
 #include "real/kafka/steps.h"
+#include "real/kafka/wire.h"
 #include "systems/built_in.h"
 #include "tests/real/example_wire.h"
 
 namespace wavetank::real {
 namespace {
-
-std::string framed(const std::string& content) { return wire_number(content.size(), 4) + content; }
 
 /// Feeds `frames` in pieces of generated sizes, and expects them back.
 void expect_frames(Protocol& protocol, bool replies, const std::vector<Frame>& frames) {

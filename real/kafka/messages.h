@@ -1,0 +1,33 @@
+// The messages that Wavetank writes itself: error replies, and the request that ends a member's session.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "faults/kafka_errors.h"
+#include "real/kafka/definitions.h"
+#include "real/record/record.h"
+
+namespace wavetank::real {
+
+/// Whether a real broker could answer this very request with `error`, which must be one of its API.
+bool can_answer(const faults::KafkaError& error, const Exchange& request);
+/// Whether the broker gets the request: it is to act on it, or the request changes nothing.
+bool reaches_broker(const faults::KafkaError& error);
+/// How long a real broker takes to give the error.
+Duration time_until(const faults::KafkaError& error, const Exchange& request);
+
+/// The frame that answers `request` with `error`. If reaches_broker(), it is made from `real_reply`, which follows the
+/// size prefix. Nothing if that cannot be decoded, or has no place for the error.
+std::optional<std::string> error_reply(const Definitions& definitions, const Exchange& request,
+                                       const faults::KafkaError& error, std::string_view real_reply);
+
+/// The frame of a request that changes nothing and is always answered.
+std::string harmless_request(int32_t correlation);
+
+/// The frame with which the member that `seen` names leaves its group, under the protocol that `seen` belongs to. ""
+/// if the definitions lack the request.
+std::string leave_request(const Definitions& definitions, const Exchange& seen);
+
+}  // namespace wavetank::real
