@@ -73,6 +73,7 @@ struct RealRequest {
   std::string keep;
   std::string calibrate;
   std::string budget = "10min";
+  std::string longest_error = "60s";
   bool isolated = true;
   bool testing = false;  ///< for `test` and `explore`: a scenario without faults is searched, and more is checked
 };

@@ -12,6 +12,7 @@
 #include "io/inputs.h"
 #include "io/output_file.h"
 #include "reports/ink.h"
+#include "reports/search_text.h"
 #include "reports/words.h"
 #include "scenarios/suite/reproducer.h"
 
@@ -39,15 +40,18 @@ std::string what_failed(const scenarios::RunResult& result) {
 }  // namespace
 
 std::vector<std::string> FailureFolder::remarks(const scenarios::RunResult& result, const std::string& path,
-                                                const std::string& origin) const {
+                                                const std::string& origin, const Reproduce& reproduce) const {
   scenarios::RunResult again = result;
   again.path = path;
+  if (reproduce) again.command = reproduce(path);
   std::vector<std::string> lines = {
       fmt::format("{}, seed {}: {}: {}", result.scenario, result.seed, reports::name_of(result.outcome),
                   what_failed(result)),
       "Reproduce: " + reports::reproduce_command(again, {}),
       "Found by: " + (origin.empty() ? reports::reproduce_command(result, settings_) : origin),
   };
+  if (result.real && result.real->cause) lines.push_back("Cause: " + result.real->cause->title + ".");
+  if (result.real && result.real->repeats > 0) lines.push_back(reports::repeats_sentence(*result.real));
   if (result.real) return lines;
   if (result.outcome != scenarios::Outcome::kNondeterministic)
     lines.insert(lines.begin() + 2,
@@ -68,7 +72,7 @@ std::string FailureFolder::free_path(const scenarios::Scenario& reproducer, uint
 }
 
 std::string FailureFolder::keep(const scenarios::Scenario& scenario, const scenarios::RunResult& result,
-                                const std::string& origin) {
+                                const std::string& origin, const Reproduce& reproduce) {
   if (request_.failures.empty()) return {};
   if (kept_[scenario.path] >= kMostOfScenario) {
     ++left_out_[scenario.name];
@@ -84,8 +88,8 @@ std::string FailureFolder::keep(const scenarios::Scenario& scenario, const scena
   // This very file has just been run, and shows the failure already.
   if (io::is_input(path)) return path;
   const bool replaces = std::filesystem::exists(path, refused);
-  const Result<void> written =
-      io::write_file(path, scenarios::reproducer_text(reproducer, remarks(result, path, origin), folder.string()));
+  const Result<void> written = io::write_file(
+      path, scenarios::reproducer_text(reproducer, remarks(result, path, origin, reproduce), folder.string()));
   if (written) {
     ++kept_[scenario.path];
     replaced_ += replaces;

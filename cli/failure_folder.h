@@ -1,6 +1,7 @@
 // The folder that keeps failing runs, each as a scenario file that shows the failure again.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -15,6 +16,9 @@ namespace wavetank::cli {
 
 class FailureFolder {
  public:
+  /// Gives the command that runs a reproducer, from its path.
+  using Reproduce = std::function<std::string(const std::string&)>;
+
   /// `settings`: the `--set` of all runs. Both must outlive it; the folder is made when the first run fails.
   FailureFolder(const Request& request, const std::vector<std::string>& settings)
       : request_(request), settings_(settings) {}
@@ -24,7 +28,7 @@ class FailureFolder {
   /// failure only: the same scenario and seed that break the same promises.
   /// `origin`: the command that came to it; "" : the run itself.
   std::string keep(const scenarios::Scenario& scenario, const scenarios::RunResult& result,
-                   const std::string& origin = {});
+                   const std::string& origin = {}, const Reproduce& reproduce = {});
 
   /// How many are kept, how many are not, and what was there before: a line; "" when nothing was to be kept.
   std::string told() const;
@@ -33,7 +37,7 @@ class FailureFolder {
  private:
   std::string free_path(const scenarios::Scenario& reproducer, uint64_t seed) const;
   std::vector<std::string> remarks(const scenarios::RunResult& result, const std::string& path,
-                                   const std::string& origin) const;
+                                   const std::string& origin, const Reproduce& reproduce) const;
 
   const Request& request_;
   const std::vector<std::string>& settings_;

@@ -1,4 +1,4 @@
-// The runs without faults are judged like any other once both exist, so their report shows what can be judged.
+// The runs without faults come first. They give an application its reference, and show what the search may vary.
 #include "program/application_test.h"
 
 #include <fmt/format.h>
@@ -8,10 +8,11 @@
 #include <iterator>
 
 #include "env/escape.h"
-#include "real/application/standard_faults.h"
+#include "program/real_search.h"
 #include "real/application/verdict.h"
 #include "real/judge/client_facts.h"
 #include "real/judge/judge.h"
+#include "real/judge/strict.h"
 #include "scenarios/suite/retrial.h"
 #include "scenarios/suite/verdict.h"
 #include "scenarios/text/name.h"
@@ -28,37 +29,38 @@ void tell(const std::string& line) { fmt::print(stderr, "{}\n", escape::terminal
 class ApplicationTest {
  public:
   ApplicationTest(const Request& request, scenarios::Scenario scenario, RealRuns& runs)
-      : request_(request), scenario_(std::move(scenario)), runs_(runs) {}
+      : request_(request), scenario_(std::move(scenario)), runs_(runs) {
+    if (request.command == Command::kExplore) scenario_.faults = {};
+  }
 
   /// Fails if a record cannot be read again, or `keep` fails.
   Result<scenarios::SuiteResult> run(const KeepScenario& keep, std::string& remark) {
-    runs_.references.clear();
-    runs_.commit_interval = {};
+    runs_.application = {};
+    runs_.begin_test();
     const scenarios::Scenario calm = without_faults();
-    scenarios::SuiteResult suite =
-        runs_.run({.scenarios = {calm}, .seeds = {1, 2}, .origin = origin(), .preparatory = true});
-    if (suite.interrupted || refuse_unfinished(suite)) return suite;
+    scenarios::SuiteResult suite = runs_.run(fault_free_batch(calm));
+    if (spec() != nullptr) set_burst_aside(calm, suite);
+    if (suite.interrupted) return suite;
+    if (refuse_unfinished(suite)) {
+      if (scenarios::exit_code(suite) != kUsageError)
+        remark += "No fault was injected, because the runs without faults did not pass.\n";
+      return suite;
+    }
     if (Result<void> learnt = learn(calm, suite); !learnt) return tl::unexpected(learnt.error());
-    if (refuse_silent(suite)) return suite;
+    if (spec() != nullptr && refuse_silent(suite)) return suite;
     tell_findings(suite.runs.front());
     if (keep) {
       Result<scenarios::Scenario> kept = keep(learnt_scenario(suite.runs.front()));
       if (!kept) return tl::unexpected(kept.error());
       scenario_ = std::move(*kept);
     }
-    if (std::ranges::none_of(outputs_, can_show_loss)) {
+    if (spec() != nullptr && std::ranges::none_of(outputs_, can_show_loss)) {
       remark += "No fault was injected, because no output can be judged.\n";
       return suite;
     }
-    scenarios::SuiteResult faulty = runs_.run(fault_batch(suite.runs.front().wall_time));
-    if (scenario_.faults.faults.empty() && scenarios::exit_code(faulty) == kHeld)
-      remark +=
-          "Only the faults above were tried. For pauses, partitions, lost requests or broker failures, add `faults`.\n";
-    if (scenario_.faults.faults.empty() && real::kills_precede_commits(first_) && !has_only_updates())
-      remark +=
-          "The restore of state was not tested, because the first commit came late. If the application has state, "
-          "lower "
-          "the input's `rate` until it lasts for three commit intervals.\n";
+    if (searches()) return run_search(request_, subject(), origin(), runs_, std::move(suite));
+    scenarios::SuiteResult faulty =
+        runs_.run({.scenarios = {scenario_}, .seeds = request_.seeds, .max_fail = request_.max_fail});
     // Each shard has made its own runs without faults, and merging would take them for one run with two results.
     return request_.shard.index > 1 && scenarios::exit_code(suite) == kHeld
                ? faulty
@@ -69,28 +71,48 @@ class ApplicationTest {
   static bool can_show_loss(const real::LearntOutput& output) {
     return output.doubt.empty() && !output.spec.dead_letters;
   }
-  bool has_only_updates() const {
-    return std::ranges::all_of(
-        outputs_, [](const real::LearntOutput& each) { return each.spec.updates || each.spec.dead_letters; });
+  /// Null for the scenario of a job.
+  const real::ApplicationSpec* spec() const { return real::application_of(scenario_); }
+  bool searches() const { return scenario_.faults.faults.empty(); }
+  std::string origin() const {
+    return fmt::format("wavetank {} {}", request_.command == Command::kExplore ? "explore --real" : "test",
+                       escape::shell(scenario_.path));
   }
-  const real::ApplicationSpec& spec() const { return *real::application_of(scenario_); }
-  std::string origin() const { return "wavetank test " + escape::shell(scenario_.path); }
 
   scenarios::Scenario without_faults() const {
-    scenarios::Scenario calm = scenario_;
-    calm.name = scenarios::as_scenario_name(calm.name + " without faults");
-    calm.summary = "The two runs that give the reference.";
-    calm.faults = {};
-    calm.expect = {.converge_within = calm.expect.converge_within};
-    real::application_of(calm)->output_gap.reset();
-    real::application_of(calm)->latency = {};
+    scenarios::Scenario calm = real::without_faults_and_limits(scenario_);
+    if (!searches()) calm.name = scenarios::as_scenario_name(calm.name + " without faults");
+    calm.summary = "The runs without faults.";
     return calm;
   }
 
+  RealBatch fault_free_batch(const scenarios::Scenario& calm) const {
+    RealBatch batch{.scenarios = {calm}, .seeds = {1}, .origin = origin(), .preparatory = true, .varies_input = true};
+    if (spec() != nullptr) batch.seeds.push_back(kReorderedSeed);
+    if (spec() == nullptr || !spec()->backlog) batch.seeds.push_back(kBurstSeed);
+    return batch;
+  }
+
+  /// An application's output may depend on its rate, so that run is no reference, and it need not succeed.
+  void set_burst_aside(const scenarios::Scenario& calm, scenarios::SuiteResult& suite) {
+    const auto burst = std::ranges::find(suite.runs, kBurstSeed, &scenarios::RunResult::seed);
+    if (burst == suite.runs.end()) return;
+    if (Result<real::Record> record = runs_.record_of(*burst)) burst_ = std::move(*record);
+    suite.runs.erase(burst);
+    --suite.planned;
+    judge_again(calm, suite);
+  }
+
+  static void judge_again(const scenarios::Scenario& calm, scenarios::SuiteResult& suite) {
+    std::vector<const scenarios::RunResult*> runs;
+    for (const scenarios::RunResult& run : suite.runs) runs.push_back(&run);
+    suite.scenarios = {scenarios::judge(asked_of_real(calm), runs, true)};
+  }
+
   /// Whatever goes wrong without a fault is a matter of the set-up, and no verdict on the application.
-  static bool refuse_unfinished(scenarios::SuiteResult& suite) {
+  bool refuse_unfinished(scenarios::SuiteResult& suite) const {
     for (scenarios::RunResult& run : suite.runs)
-      if (run.outcome == scenarios::Outcome::kNotConverged) {
+      if (run.outcome == scenarios::Outcome::kNotConverged && spec() != nullptr) {
         run.outcome = scenarios::Outcome::kSetUpFailed;
         run.trouble = "a run without faults did not finish, so there is no reference\n" + run.trouble +
                       "If the application is only slow, raise expect.converge_within. If a topic never falls silent, "
@@ -101,45 +123,95 @@ class ApplicationTest {
 
   bool refuse_silent(scenarios::SuiteResult& suite) const {
     if (std::ranges::any_of(
-            runs_.references,
+            runs_.application.references,
             [](const real::Stream& each) { return !each.records.empty() || !each.unreadable.empty(); }) &&
         std::ranges::any_of(outputs_, [](const real::LearntOutput& each) { return !each.spec.dead_letters; }))
       return false;
-    const auto worker = std::ranges::find(first_.header.nodes, "worker", &real::RecordedNode::role);
-    const std::set<std::string> internal = real::internal_topics(first_);
+    const real::Record& first = records_.front();
+    const auto worker = std::ranges::find(first.header.nodes, "worker", &real::RecordedNode::role);
+    const std::set<std::string> internal = real::internal_topics(first);
     const std::string trouble = fmt::format(
         "the application read its input, but wrote no result{}\nIf it writes to a table, a file{}, name that under "
         "`outputs`.\n{}",
         outputs_.empty() ? "" : " outside its dead letters",
         internal.empty() ? " or an HTTP service"
                          : fmt::format(" or to {}, which it seems to keep for itself", fmt::join(internal, ", ")),
-        first_.log_tail(static_cast<NodeId>(worker - first_.header.nodes.begin())));
+        first.log_tail(static_cast<NodeId>(worker - first.header.nodes.begin())));
     for (scenarios::RunResult& run : suite.runs)
       std::tie(run.outcome, run.trouble) = std::pair(scenarios::Outcome::kSetUpFailed, trouble);
     return true;
   }
 
   Result<void> learn(const scenarios::Scenario& calm, scenarios::SuiteResult& suite) {
-    std::vector<real::Record> records;
     for (const scenarios::RunResult& run : suite.runs) {
       Result<real::Record> record = runs_.record_of(run);
       if (!record) return make_error(ErrorCode::kInputOutput, record.error().message);
-      runs_.commit_interval = std::max(runs_.commit_interval, real::Activity::replay(*record).commit_interval());
-      std::ranges::move(real::references_in(records.emplace_back(std::move(*record)), static_cast<uint32_t>(run.seed)),
-                        std::back_inserter(runs_.references));
+      records_.push_back(std::move(*record));
     }
-    const real::ApplicationRun judged;
-    for (size_t i = 0; i < records.size(); ++i) {
-      records[i].streams.insert(records[i].streams.end(), runs_.references.begin(), runs_.references.end());
-      scenarios::RunResult again = real::judge(*experiment_of(calm, judged), records[i]);
+    if (spec() != nullptr)
+      learn_reference(calm, suite);
+    else
+      burst_ = records_.back();
+    learn_strict_checks(calm);
+    return {};
+  }
+
+  void learn_reference(const scenarios::Scenario& calm, scenarios::SuiteResult& suite) {
+    real::ApplicationRun& learnt = runs_.application;
+    for (size_t i = 0; i < records_.size(); ++i) {
+      learnt.commit_interval = std::max(learnt.commit_interval, real::Activity::replay(records_[i]).commit_interval());
+      std::ranges::move(real::references_in(records_[i], static_cast<uint32_t>(i) + 1),
+                        std::back_inserter(learnt.references));
+    }
+    const auto judge = [&](real::Record& record) {
+      record.streams.insert(record.streams.end(), learnt.references.begin(), learnt.references.end());
+      return real::judge(*experiment_of(calm, learnt), record);
+    };
+    for (size_t i = 0; i < records_.size(); ++i) {
+      scenarios::RunResult again = judge(records_[i]);
       std::tie(again.wall_time, again.options, again.command) =
           std::tuple(suite.runs[i].wall_time, suite.runs[i].options, origin());
       suite.runs[i] = std::move(again);
     }
-    suite.scenarios = {scenarios::judge(asked_of_real(calm), {&suite.runs[0], &suite.runs[1]}, true)};
-    first_ = std::move(records.front());
-    outputs_ = real::learnt_outputs(spec(), first_);
-    return {};
+    judge_again(calm, suite);
+    outputs_ = real::learnt_outputs(*spec(), records_.front());
+    learnt.origins = real::reference_origins(*spec(), records_.front()).value_or(real::ReferenceOrigins());
+    if (!burst_) return;
+    const scenarios::RunResult burst = judge(*burst_);
+    records_.push_back(*burst_);
+    if (real::judge_real(calm, {&burst}, true).conclusion != scenarios::ScenarioResult::Conclusion::kPassed)
+      burst_.reset();
+  }
+
+  /// What each of the runs without faults has met, the burst included.
+  void learn_strict_checks(const scenarios::Scenario& calm) {
+    std::optional<real::StrictOutputs> all;
+    for (const real::Record& record : records_) {
+      scenarios::RunResult ignored;
+      const real::StrictOutputs own = real::strict_outputs(record, experiment_of(calm, runs_.application)
+                                                                       ->judge_output(record, true, ignored)
+                                                                       .value_or(real::OutputJudgement()));
+      if (!all) all = own;
+      for (const auto member : {&real::StrictOutputs::ordered, &real::StrictOutputs::without_duplicates})
+        std::erase_if((*all).*member,
+                      [&](const std::string& name) { return std::ranges::count(own.*member, name) == 0; });
+    }
+    // Without that run, nothing shows that the application keeps the order of a backlog.
+    if (all && spec() != nullptr && !spec()->backlog && records_.size() < 3) all->ordered.clear();
+    runs_.set_strict(all.value_or(real::StrictOutputs()));
+  }
+
+  real::SearchSubject subject() const {
+    const real::Record& first = records_.front();
+    const real::Setup setup = experiment_of(scenario_, runs_.application)->setup();
+    real::SearchSubject subject{
+        .scenario = real::without_faults_and_limits(scenario_),
+        .profile = real::profile_of(first, burst_ ? *burst_ : real::Record(), setup.failure_timeout),
+        .divisible = burst_ && (spec() == nullptr || !runs_.application.origins.empty()),
+        .keeps_rate = !burst_};
+    for (const real::RoleSetup& role : setup.roles)
+      if (role.role != "worker" && role.role != "coordinator") subject.services.push_back(role.role);
+    return subject;
   }
 
   void tell_findings(const scenarios::RunResult& run) const {
@@ -147,7 +219,7 @@ class ApplicationTest {
     for (const real::LearntOutput& output : outputs_)
       tell(fmt::format("  {}: {}", output.spec.name,
                        output.doubt.empty() ? output.summary : "cannot be judged: " + output.doubt));
-    if (const std::set<std::string> internal = real::internal_topics(first_); !internal.empty())
+    if (const std::set<std::string> internal = real::internal_topics(records_.front()); !internal.empty())
       tell(fmt::format("  not judged: {}", fmt::join(internal, ", ")));
     for (const scenarios::ClientFact& fact : run.real.value_or(scenarios::RealRun()).clients)
       tell(fmt::format("  {}: {}", fact.name, fact.value));
@@ -165,20 +237,11 @@ class ApplicationTest {
     return learnt;
   }
 
-  RealBatch fault_batch(Duration usual_run) const {
-    if (!scenario_.faults.faults.empty())
-      return {.scenarios = {scenario_}, .seeds = request_.seeds, .max_fail = request_.max_fail};
-    return {.scenarios = real::standard_fault_runs(scenario_, first_, has_only_updates()),
-            .seeds = request_.seeds,
-            .origin = origin(),
-            .max_fail = std::max<uint64_t>(request_.max_fail, 1),
-            .usual_run = usual_run};
-  }
-
   const Request& request_;
   scenarios::Scenario scenario_;
   RealRuns& runs_;
-  real::Record first_;  // with both references
+  std::vector<real::Record> records_;  // without faults; an application's have both references
+  std::optional<real::Record> burst_;  // none: the output depends on the rate
   std::vector<real::LearntOutput> outputs_;
 };
 
@@ -188,16 +251,21 @@ int test_scenarios(const Request& request, const std::vector<scenarios::Scenario
                    const KeepScenario& keep) {
   std::optional<scenarios::SuiteResult> whole;
   std::string remark;
+  bool by_reference = false;
   for (const scenarios::Scenario& scenario : scenarios) {
+    const bool application = real::application_of(scenario) != nullptr;
+    by_reference |= application;
+    runs.set_strict({});
     Result<scenarios::SuiteResult> part =
-        real::application_of(scenario) != nullptr
+        application || request.real.testing
             ? ApplicationTest(request, scenario, runs).run(keep, remark)
             : runs.run({.scenarios = {scenario}, .seeds = request.seeds, .max_fail = request.max_fail});
     if (!part) return real_failure(part.error());
     whole = whole ? scenarios::joined(std::move(*whole), std::move(*part)) : std::move(*part);
     if (const int code = scenarios::exit_code(*whole); code == kInterrupted || code == kUsageError) break;
   }
-  return runs.report(std::move(whole).value_or(scenarios::SuiteResult()), remark + std::string(kReferenceNote));
+  return runs.report(std::move(whole).value_or(scenarios::SuiteResult()),
+                     remark + std::string(by_reference ? kReferenceNote : ""));
 }
 
 }  // namespace wavetank::cli

@@ -1,4 +1,4 @@
-// The course of `wavetank test`: two runs without faults, and then the runs with faults.
+// The course of `wavetank test`: the runs without faults, and then the search or the scenario's own faults.
 #pragma once
 
 #include <functional>
@@ -11,7 +11,7 @@ namespace wavetank::cli {
 /// Gets the scenario with what the runs without faults have shown, and returns the one that gets the faults.
 using KeepScenario = std::function<Result<scenarios::Scenario>(scenarios::Scenario learnt)>;
 
-/// Tests each application, runs any other scenario as `run --real` does, and reports. Returns the exit code.
+/// Tests each scenario and reports. Without RealRequest::testing, that of a job is only run. Returns the exit code.
 int test_scenarios(const Request& request, const std::vector<scenarios::Scenario>& scenarios, RealRuns& runs,
                    const KeepScenario& keep = {});
 

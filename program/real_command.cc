@@ -34,6 +34,9 @@ namespace wavetank::cli {
 namespace {
 
 constexpr std::string_view kCalibrationComment = "Calibrated by a real run";
+constexpr std::string_view kSweepLimits =
+    "A sweep leaves out the start, lost and late requests, error codes, second faults, and failures of brokers\n"
+    "and services. `wavetank test` tries them all.\n";
 
 Result<scenarios::search::SweepOptions> real_sweep_options(const Request& request) {
   constexpr std::string_view kKinds[] = {"kill", "stop", "pause", "replace", "partition"};
@@ -88,7 +91,7 @@ int sweep_real(const Request& request, const scenarios::Scenario& scenario, Real
   for (const real::SweptStep& step : steps)
     batch.scenarios.insert(batch.scenarios.end(), step.runs.begin(), step.runs.end());
   scenarios::SuiteResult suite = scenarios::joined(std::move(first), runs.run(batch));
-  std::string remark;
+  std::string remark(kSweepLimits);
   suite.sweep = sweep_table(steps, *options, suite, remark);
   return runs.report(std::move(suite), remark);
 }
@@ -160,25 +163,31 @@ void add_real_options(CLI::App& command, Request& request, std::vector<CLI::Opti
        command.add_flag_callback(
            "--no-isolation", [&own] { own.isolated = false; },
            "Run on this machine's own network, without namespaces and without network faults")});
-  if (command.get_name() != "run")
+  if (command.get_name() == "sweep" || command.get_name() == "test")
     options.push_back(
-        command.add_option("--budget", own.budget, "Start no run that would end after this time (default: 10min)")
-            ->type_name("TIME"));
+        command.add_option("--budget", own.budget, "End after about this time (default: 10min)")->type_name("TIME"));
+  if (command.get_name() == "explore" || command.get_name() == "test")
+    options.push_back(command
+                          .add_option("--longest-error", own.longest_error,
+                                      "Let an error or a delay last up to this long (default: 60s)")
+                          ->type_name("TIME"));
   for (CLI::Option* option : options) option->group("Real processes");
 }
 
 void describe_real(CLI::App& command, Request& request) {
-  const bool sweep = command.get_name() == "sweep";
+  const std::string& name = command.get_name();
   CLI::Option* const wanted = command.add_flag(
       "--real", request.real.wanted,
-      sweep ? "Run the scenario's commands on a real Kafka, with a fault before and after each kind of protocol step, "
-              "until a run fails. One run at a time, unless -j says otherwise"
-            : "Run the commands of the scenario's section `real` on a real Kafka, and compare with the simulation. One "
-              "run "
-              "at a time, unless -j says otherwise");
+      name == "sweep"
+          ? "Run the scenario's commands on a real Kafka, with a fault before and after each kind of protocol step, "
+            "until a run fails. One run at a time, unless -j says otherwise"
+      : name == "explore"
+          ? "Search the scenario's real application as `wavetank test` does, by default for 1h and until one failure"
+          : "Run the commands of the scenario's section `real` on a real Kafka, and compare with the simulation. One "
+            "run at a time, unless -j says otherwise");
   wanted->group("Real processes");
   std::vector<CLI::Option*> options;
-  if (!sweep)
+  if (name == "run")
     options.push_back(add_scenario_output(command, "--calibrate", request.real.calibrate,
                                           "Write a copy of the scenario with the measured start-up time and cost"));
   add_real_options(command, request, options);
@@ -187,7 +196,8 @@ void describe_real(CLI::App& command, Request& request) {
     for (const CLI::Option* option : options)
       if (option->count() > 0 && wanted->count() == 0) throw CLI::ValidationError(option->get_name() + " needs --real");
     for (const char* name : {"--anchored", "--check-determinism", "--digest-payloads", "--probe", "--trace", "--rows",
-                             "--no-fork", "--from-start", "--usual-failures", "--remedies"})
+                             "--no-fork", "--from-start", "--usual-failures", "--remedies", "--system",
+                             "--vary-settings", "--corpus", "--runs", "--no-faults", "--accept-setting"})
       if (const CLI::Option* const option = command.get_option_no_throw(name);
           option != nullptr && option->count() > 0 && wanted->count() > 0)
         throw CLI::ValidationError(fmt::format("{} applies only to a simulation, not to --real", name));
@@ -198,6 +208,11 @@ int run_on_real_processes(const Request& asked) {
   Request request = asked;
   request.seeds_given = true;  // a simulation's reproducer is a scenario like any other here
   request.real.wanted = true;
+  if (request.command == Command::kExplore) {
+    if (request.paths.empty()) return real_failure({ErrorCode::kInvalid, "explore --real needs a scenario"});
+    request.real.testing = true;
+    request.real.budget = request.explore.budget.empty() ? "1h" : request.explore.budget;
+  }
   const Plan plan = make_plan(request);
   if (plan.exit_code != kHeld) return plan.exit_code;
   const bool sweep = request.command == Command::kSweep;
@@ -209,12 +224,12 @@ int run_on_real_processes(const Request& asked) {
                          fmt::format("{} takes one scenario of a simulated job", sweep ? "sweep" : "--calibrate")});
   if (!copy.empty() && !spares_other_scenario(copy, fmt::format("# {}", kCalibrationComment))) return kUsageError;
   for (scenarios::Scenario scenario : plan.scenarios) {
-    if (sweep) scenario.faults = {};
+    if (sweep || request.command == Command::kExplore) scenario.faults = {};
     if (complain({.problems = experiment_of(scenario, {})->problems(request.real.isolated)})) return kUsageError;
   }
   const auto runs = RealRuns::open(request, plan.settings);
   if (!runs) return runs.error();
-  if (application) return test_scenarios(request, plan.scenarios, **runs);
+  if (application || request.real.testing) return test_scenarios(request, plan.scenarios, **runs);
   return sweep ? sweep_real(request, plan.scenarios.front(), **runs) : run_plan(request, plan, **runs);
 }
 

@@ -109,6 +109,9 @@ tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& reque
   std::unique_ptr<RealRuns> runs(new RealRuns(request, std::move(settings)));
   if (const Result<void> read = parse_option(request.real.budget, runs->budget_); !read)
     return refuse("--budget: " + read.error().message);
+  if (const Result<void> read = parse_option(request.real.longest_error, runs->longest_error_);
+      !read || runs->longest_error_ < 2_s)
+    return refuse("--longest-error: " + (read ? "it must be at least 2s" : read.error().message));
   if (const Result<void> read =
           request.timeout.empty() ? Result<void>() : parse_option(request.timeout, runs->timeout_);
       !read)
@@ -140,17 +143,21 @@ Result<real::Record> RealRuns::record_of(const scenarios::RunResult& run) const 
 
 scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint64_t seed,
                                        const RealBatch& batch) const {
-  const real::ApplicationRun application{references, references.empty() && seed == 2, commit_interval};
-  const std::unique_ptr<real::Experiment> experiment = experiment_of(scenario, application);
+  real::ApplicationRun own = application;
+  own.reordered = batch.varies_input && seed == kReorderedSeed;
+  const std::unique_ptr<real::Experiment> experiment = experiment_of(scenario, own);
   // Shrinking makes up plans that real processes may not be able to carry out.
   if (const std::vector<scenarios::Problem> problems = experiment->problems(options_.isolated); !problems.empty())
     return real::set_up_failure(scenario, seed, {ErrorCode::kInvalid, problems.front().message});
   real::RealOptions options = options_;
-  options.parallel_runs = static_cast<uint32_t>(
-      std::clamp<size_t>(batch.scenarios.size() * batch.seeds.size(), 1, std::max(request_.jobs, 1U)));
+  options.parallel_runs =
+      static_cast<uint32_t>(std::clamp<size_t>(batch.scenarios.size() * batch.seeds.size(), 1, jobs_for(batch)));
+  options.burst = batch.varies_input && seed == kBurstSeed;
   const std::string title = escape::terminal(fmt::format("{}, seed {}", scenario.name, seed));
   ::dprintf(terminal_.number(), "real run: %s%s\n", title.c_str(),
-            scenario.faults.faults.empty() ? ", without faults" : "");
+            options.burst                    ? ", without faults, with a burst of input"
+            : scenario.faults.faults.empty() ? ", without faults"
+                                             : "");
   if (batch.origin.empty() || request_.verbose || !request_.real.keep.empty())
     options.progress = [&, label = options.parallel_runs > 1 ? title + ": " : ""](const std::string& stage) {
       ::dprintf(terminal_.number(), "  %s%s\n", label.c_str(), escape::terminal(stage).c_str());
@@ -167,11 +174,22 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
   return std::move(result);
 }
 
+uint32_t RealRuns::jobs_for(const RealBatch& batch) const {
+  if (request_.jobs != 0) return request_.jobs;
+  return batch.varies_input && options_.isolated ? static_cast<uint32_t>(batch.seeds.size()) : 1;
+}
+
+void RealRuns::begin_test() {
+  test_began_ = scenarios::wall_clock();
+  options_.kafka.prepared = real::prepared_folder(options_.kafka);
+  options_.relay_services = true;
+}
+
 scenarios::SuiteOptions RealRuns::suite_options(const RealBatch& batch) const {
   scenarios::SuiteOptions options{.seeds = batch.seeds, .chosen_seeds = batch.chosen_seeds};
   if (!batch.preparatory)
     std::tie(options.shard, options.shards) = std::pair(request_.shard.index, request_.shard.count);
-  options.jobs = std::max(request_.jobs, 1U);
+  options.jobs = jobs_for(batch);
   options.max_fail = batch.max_fail;
   options.watchdog = timeout_;
   options.stop = options_.stop;
@@ -191,7 +209,8 @@ scenarios::SuiteResult RealRuns::run(const RealBatch& batch) {
     for (const scenarios::Scenario& scenario : batch.scenarios)
       if (scenario.name == result.scenario && scenario.path == result.path && !failed_to_start(result) &&
           scenarios::is_failure(result, scenario.expect.violated)) {
-        keep_failure(scenario, result, batch.origin);
+        const Result<real::Record> record = record_of(result);
+        keep_failure(scenario, result, batch.origin, record ? &*record : nullptr);
         ++failing;
       }
   const bool cut_short = std::exchange(suite.stopped_at_max_fail,
@@ -215,18 +234,22 @@ void RealRuns::note_budget(scenarios::SuiteResult& suite) {
   next->reasons.push_back(reason);
 }
 
-void RealRuns::keep_failure(const scenarios::Scenario& scenario, scenarios::RunResult& run, const std::string& origin) {
-  run.reproducer = failures_.keep(scenario, run, origin);
+void RealRuns::keep_failure(const scenarios::Scenario& scenario, scenarios::RunResult& run, const std::string& origin,
+                            const real::Record* record) {
+  const bool tested = real::application_of(scenario) != nullptr || request_.real.testing;
+  const auto test_command = [&](const std::string& path) {
+    return fmt::format("wavetank test {}{}", escape::shell(path), real_options_text(request_.real));
+  };
+  run.reproducer = failures_.keep(scenario, run, origin, tested ? FailureFolder::Reproduce(test_command) : nullptr);
   if (!origin.empty()) run.command = origin;
   if (run.reproducer.empty()) return;
-  if (real::application_of(scenario) != nullptr)
-    run.command = fmt::format("wavetank test {}{}", escape::shell(run.reproducer), real_options_text(request_.real));
+  if (tested)
+    run.command = test_command(run.reproducer);
   else if (!origin.empty())
     run.command = fmt::format("wavetank run {} --seed {} {}", escape::shell(run.reproducer), run.seed, run.options);
   const std::string path =
       std::filesystem::path(run.reproducer).replace_extension().string() + std::string(real::kRecordEnding);
-  const Result<real::Record> record = record_of(run);
-  if (record && run.real && write_or_complain(path, real::record_bytes(*record))) run.real->record = path;
+  if (record != nullptr && run.real && write_or_complain(path, real::record_bytes(*record))) run.real->record = path;
 }
 
 void RealRuns::shrink(const RealBatch& batch, scenarios::SuiteResult& suite) {

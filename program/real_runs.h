@@ -15,13 +15,19 @@
 
 namespace wavetank::cli {
 
+/// With RealBatch::varies_input, the run with this seed interleaves the partitions differently,
+inline constexpr uint64_t kReorderedSeed = 2;
+/// and the one with this seed gets the second half of its input at once.
+inline constexpr uint64_t kBurstSeed = 3;
+
 struct RealBatch {
   std::vector<scenarios::Scenario> scenarios;
   std::vector<uint64_t> seeds;
   std::vector<std::vector<uint64_t>> chosen_seeds = {};
   /// The command that has made these scenarios up; "": they are the user's own. Made-up ones get no prediction.
   std::string origin = {};
-  bool preparatory = false;  ///< every shard needs these runs and their records, so none is left out
+  bool preparatory = false;   ///< every shard needs these runs and their records, so none is left out
+  bool varies_input = false;  ///< its runs go at once, unless `-j` limits them
   uint64_t max_fail = 0;
   /// With it, no run starts that would end after `--budget` if it took this long.
   std::optional<Duration> usual_run = {};
@@ -39,16 +45,26 @@ class RealRuns {
   /// Prints the report, with `remark` below it, and writes the documents. Returns the exit code.
   int report(scenarios::SuiteResult suite, const std::string& remark = {});
 
+  /// Writes the reproducer and, unless that is null, the record. `origin` is as in RealBatch.
+  void keep_failure(const scenarios::Scenario& scenario, scenarios::RunResult& run, const std::string& origin,
+                    const real::Record* record);
+
+  /// Starts the budget of one scenario's test. From then on, brokers start from a prepared state, and the requests to
+  /// all services are seen.
+  void begin_test();
+  Time test_began() const { return test_began_; }
+  Duration budget() const { return budget_; }
+  Duration longest_error() const { return longest_error_; }
+  void set_strict(real::StrictOutputs outputs) { options_.strict = std::move(outputs); }
   const real::RealOptions& options() const { return options_; }
-  /// For the runs of an application. While it is empty, the run with seed 2 interleaves the input differently.
-  std::vector<real::Stream> references;
-  Duration commit_interval;  ///< the longest of those runs
+
+  real::ApplicationRun application;  ///< what the runs without faults have shown
 
  private:
   RealRuns(const Request& request, std::vector<std::string> settings);
   scenarios::SuiteOptions suite_options(const RealBatch& batch) const;
   scenarios::RunResult run_one(const scenarios::Scenario& scenario, uint64_t seed, const RealBatch& batch) const;
-  void keep_failure(const scenarios::Scenario& scenario, scenarios::RunResult& run, const std::string& origin);
+  uint32_t jobs_for(const RealBatch& batch) const;
   void note_budget(scenarios::SuiteResult& suite);
   void shrink(const RealBatch& batch, scenarios::SuiteResult& suite);
 
@@ -61,7 +77,9 @@ class RealRuns {
   verify::Descriptor terminal_;  // standard error, which a run's own process does not inherit
   Duration budget_;
   Duration timeout_ = 86'400_s;
+  Duration longest_error_ = 60_s;
   Time began_;
+  Time test_began_;
   std::string remark_;
   bool written_ = true;
 };

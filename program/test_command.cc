@@ -82,18 +82,20 @@ void describe_test(CLI::App& command, TestRequest& own, Request& request, Option
   command.add_flag("--check", own.check, "Only check that this machine has all that a test needs");
   command.add_flag("--install-kafka", own.install, "Download Kafka with Maven into the user's cache");
   add_settings(command, request);
-  command.add_option("--seeds", texts.seeds, "Run each fault N times")->type_name("N|A..B");
-  command.add_option("-j,--jobs", request.jobs, "Number of parallel runs (default: 1)")
+  command.add_option("--seeds", texts.seeds, "Run the scenario's own faults N times")->type_name("N|A..B");
+  command
+      .add_option("-j,--jobs", request.jobs,
+                  "The most runs at once (default: as many as the cores allow in a search, else 1)")
       ->type_name("N")
       ->check(CLI::Range(0U, 1024U).description(""));
   command.add_option("--shard", texts.shard, "Run one shard of the faults, such as 2/4")->type_name("2/4|auto");
   command
       .add_option("--max-fail", request.max_fail,
-                  "Stop after N failing runs (default: 1, or all of the scenario's own runs)")
+                  "Stop after N failures (default: 1, or all runs of the scenario's own faults)")
       ->type_name("N");
   command
       .add_flag("--shrink{auto}", request.shrink.budget,
-                "Shrink the plan of a failing run, for at most TIME (default: 10min)")
+                "Shrink the scenario's own faults if they fail, for at most TIME (default: 10min)")
       ->type_name("[=TIME]");
   command
       .add_option("--failures", request.failures,
@@ -105,9 +107,10 @@ void describe_test(CLI::App& command, TestRequest& own, Request& request, Option
   std::vector<CLI::Option*> options;
   add_real_options(command, request, options);
   command.footer(
-      "Runs the application twice without faults on a real Kafka, writes what it has learnt as a scenario, and then "
-      "compares\n"
-      "its output under faults with that reference. This finds what faults change, not what is always wrong.\n"
+      "Runs the application on a real Kafka, first without faults. It then searches for a fault under which results "
+      "are\n"
+      "lost, duplicated or reordered, or the application gets stuck, and says why. A scenario with faults gets only "
+      "those.\n"
       "\n"
       "Examples:\n"
       "  wavetank test --input orders.v1=sample.jsonl -- java -jar payments.jar\n"
@@ -206,7 +209,8 @@ int test_command_line(const Request& request, const TestRequest& own) {
                         [&](scenarios::Scenario learnt) { return write_test_scenario(std::move(learnt), own.file); });
 }
 
-int run_test(const Request& request, const TestRequest& own) {
+int run_test(Request request, const TestRequest& own) {
+  request.real.testing = true;
   if (own.install) {
     fmt::print(stderr, "Downloading Kafka with Maven.\n");
     const Result<std::string> home = real::install_kafka();

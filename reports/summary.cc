@@ -243,7 +243,8 @@ std::string first_failure_sentence(const SuiteResult& suite) {
   const std::string which = suite.runs.size() > 1
                                 ? fmt::format("First failure (scenario `{}`, seed {})", run->scenario, run->seed)
                                 : "Failure";
-  return fmt::format("{}: {}.", which, printable(headline(*run)));
+  const std::string what = printable(headline(*run));
+  return fmt::format("{}: {}{}", which, what, what.ends_with('.') ? "" : ".");
 }
 
 const faults::LedgerEntry* struck_in_vain(const scenarios::RunResult& run) {

@@ -15,6 +15,7 @@
 #include "reports/real_text.h"
 #include "reports/remedy_text.h"
 #include "reports/scale.h"
+#include "reports/search_text.h"
 #include "reports/summary.h"
 #include "reports/sweep_table.h"
 #include "reports/terminal_sections.h"
@@ -251,6 +252,7 @@ std::string changes_text(const Contents& contents, const TerminalOptions& option
 }
 
 std::string render_suite(const Contents& contents, const TerminalOptions& options) {
+  if (!contents.suite.real_searches.empty()) return render_searches(contents, options);
   const Ink ink(options.color);
   const SuiteResult& suite = contents.suite;
   std::string text = failure_tables_text(suite, options.color, options.width());

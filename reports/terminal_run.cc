@@ -18,6 +18,7 @@
 #include "reports/real_text.h"
 #include "reports/remedy_text.h"
 #include "reports/scale.h"
+#include "reports/search_text.h"
 #include "reports/shrunk_text.h"
 #include "reports/terminal.h"
 #include "reports/terminal_sections.h"
@@ -125,6 +126,7 @@ class RunReport {
     add(fitted(ignored()));
     add(indented_lines(run_.trouble, 2));
     if (fails_ || options_.verbose) add(violations_text(run_, options_, 0));
+    add(cause_text(run_, options_, 0));
     text += remedies() + changes_text(contents_, options_);
     return text + "\n" + fitted(remarks()) + ending() + verdict() + "\n";
   }
@@ -291,7 +293,8 @@ class RunReport {
 }  // namespace
 
 std::string render_run(const Contents& contents, const TerminalOptions& options) {
-  return RunReport(contents, options).text();
+  return contents.suite.real_searches.empty() ? RunReport(contents, options).text()
+                                              : render_searches(contents, options);
 }
 
 std::string render_failure(const RunResult& run, const std::vector<std::string>& settings,
@@ -302,7 +305,8 @@ std::string render_failure(const RunResult& run, const std::vector<std::string>&
   text += indented_lines(run.trouble, kDepth) + violations_text(run, options, kDepth);
   if (options.verbose) text += story_section(run, options, kDepth);
   if (options.verbose || options.all_timeline) text += timeline_section(run, options, kDepth);
-  return text + reproduce_lines(run, settings, kDepth) + shrunk_lines(run, kDepth, ink);
+  return text + cause_text(run, options, kDepth) + reproduce_lines(run, settings, kDepth) +
+         shrunk_lines(run, kDepth, ink);
 }
 
 std::string render_failure_line(const RunResult& run, const TerminalOptions& options) {

@@ -10,6 +10,7 @@
 #include <tuple>
 
 #include "env/escape.h"
+#include "wavetank/hash.h"
 
 namespace wavetank::real {
 namespace {
@@ -184,6 +185,7 @@ class Comparer {
   void add_missing(const Row& row, const std::set<size_t>& diverted) {
     const std::optional<size_t> cause = reference_.cause_of(row.fields, input_);
     result_.untraced_loss |= !cause;
+    if (cause && !diverted.contains(*cause)) result_.lost_inputs.push_back(*cause);
     (cause && diverted.contains(*cause) ? result_.diverted : result_.lost)
         .add(row_text(row.fields) + (cause ? ", whose input was due at " + to_string(input_.due(*cause), 3) : ""));
   }
@@ -194,7 +196,9 @@ class Comparer {
     std::vector<std::string> parts;
     std::set<std::string> changed;
     bool lower = false;
-    const bool traced = reference_.cause_of(wanted.fields, input_).has_value();
+    const std::optional<size_t> cause = reference_.cause_of(wanted.fields, input_);
+    const bool traced = cause.has_value();
+    if (cause) result_.wrong_inputs.push_back(*cause);
     for (const auto& entry : names) {
       const std::string& name = entry.first;
       const auto text = [&](const Row& row) { return row.fields.contains(name) ? row.fields.at(name) : "nothing"; };
@@ -230,6 +234,22 @@ void Differences::add(std::string example) {
 OutputComparison compare_output(const Reference& reference, const Stream& output, const InputIndex& input,
                                 const std::set<size_t>& diverted) {
   return Comparer(reference, input).run(output, diverted);
+}
+
+std::vector<TracedResult> traced_results(const Reference& reference, const Stream& output, const InputIndex& input) {
+  std::map<Fields, size_t> usual_copies;
+  for (const Row& row : reference.all) ++usual_copies[row.fields];
+  std::vector<TracedResult> results;
+  for (const Row& row : reference.rows_of(output)) {
+    const std::optional<size_t> cause = reference.cause_of(row.fields, input);
+    if (!cause || !row.record->current || usual_copies[row.fields] > 1) continue;
+    results.push_back({{output.name, output.kind == Stream::Kind::kTopic ? row.record->partition : -1},
+                       row.record->offset,
+                       *cause,
+                       hash_name(fmt::to_string(row.fields)),
+                       row.record->key.has_value()});
+  }
+  return results;
 }
 
 OutputTimes output_times(const Reference& reference, const Stream& output, const InputIndex& input) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "real/application/reference.h"
+#include "real/cause/damage.h"
 #include "real/judge/timing.h"
 
 namespace wavetank::real {
@@ -28,7 +29,9 @@ struct OutputComparison {
   Differences unexpected;
   Differences as_updates;  ///< right if the output holds updates and wrong if it holds events, or the other way round
   Differences superseded;  ///< earlier results of a key that had only one without faults
-  bool untraced_loss = false;  ///< no field names the input of a lost result
+  bool untraced_loss = false;        ///< no field names the input of a lost result
+  std::vector<size_t> lost_inputs;   ///< as far as the lost results name them
+  std::vector<size_t> wrong_inputs;  ///< likewise, of those that are higher, lower or changed
   std::set<std::string> changed_fields;
   std::vector<const StoredRecord*> excess;  ///< those that are duplicated or unexpected
   std::string serial;                       ///< a field that was left out only here, as a serial number
@@ -37,6 +40,9 @@ struct OutputComparison {
 /// `diverted` has the input records that a fault sent to a dead-letter topic.
 OutputComparison compare_output(const Reference& reference, const Stream& output, const InputIndex& input,
                                 const std::set<size_t>& diverted);
+
+/// The current results that name their input. Those of which the reference has several equal ones are left out.
+std::vector<TracedResult> traced_results(const Reference& reference, const Stream& output, const InputIndex& input);
 
 struct OutputTimes {
   std::vector<ResultTimes> results;  ///< in the order in which they were seen, without repetitions

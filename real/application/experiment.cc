@@ -11,6 +11,7 @@
 #include "real/application/validation.h"
 #include "real/application/verdict.h"
 #include "real/judge/client_facts.h"
+#include "real/progress/obstacles.h"
 #include "real/run/problems.h"
 #include "real/run/tables.h"
 #include "scenarios/text/reader.h"
@@ -25,8 +26,8 @@ constexpr uint32_t kMostReplicas = 3;
 constexpr Duration kFurtherPatience = 10_s;
 
 bool names_internal_topic(const std::string& topic) {
-  constexpr std::string_view kEndings[] = {"-changelog", "-repartition", ".internal", "heartbeats", "heartbeat"};
-  return topic.starts_with('_') || topic.starts_with("changelog__") || topic.starts_with("repartition__") ||
+  constexpr std::string_view kEndings[] = {"-repartition", ".internal", "heartbeats", "heartbeat"};
+  return topic.starts_with('_') || names_changelog(topic) || topic.starts_with("repartition__") ||
          std::ranges::any_of(kEndings, [&](std::string_view ending) { return topic.ends_with(ending); });
 }
 
@@ -71,7 +72,6 @@ class ApplicationExperiment final : public Experiment {
 
   Setup setup() const override {
     Setup setup{.roster = scenario().system->roster(),
-                .steps = {native_steps().begin(), native_steps().end()},
                 .backlog = spec_.backlog,
                 .ready_within = spec_.ready_within,
                 .restart_delay = spec_.restart_delay,
@@ -140,6 +140,18 @@ class ApplicationExperiment final : public Experiment {
   void prepare(Record& record) const override {
     record.header.scenario = scenarios::write_scenario(without_secrets(scenario()));
     record.streams = run_.references;
+  }
+
+  void fit_to_input(Record& record) const override {
+    std::set<InputPlace> sent;
+    for (const InputEntry& input : record.input) sent.insert({{input.topic, input.partition}, input.offset});
+    std::erase_if(record.streams, [](const Stream& stream) { return stream.reference != 0; });
+    for (size_t i = 0; i < run_.origins.size(); ++i) {
+      Stream& reference = record.streams.emplace_back(run_.references[i]);
+      reference.records.clear();
+      for (size_t row = 0; row < run_.origins[i].size(); ++row)
+        if (sent.contains(run_.origins[i][row])) reference.records.push_back(run_.references[i].records[row]);
+    }
   }
 
   Result<OutputJudgement> judge_output(const Record& record, bool caught_up, scenarios::RunResult& run) const override {

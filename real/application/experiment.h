@@ -9,11 +9,16 @@
 
 namespace wavetank::real {
 
+using InputPlace = std::pair<TopicPartition, int64_t>;
+/// By reference and record: the input of each result. Each partition has the same records in every run.
+using ReferenceOrigins = std::vector<std::vector<InputPlace>>;
+
 struct ApplicationRun {
   /// The outputs of both runs without faults. While there are none, a run only observes.
   std::vector<Stream> references = {};
   bool reordered = false;         ///< the partitions' input is interleaved differently
   Duration commit_interval = {};  ///< of the runs without faults; a short run with a fault may not show it
+  ReferenceOrigins origins = {};  ///< empty: a run must send the whole input
 };
 
 /// `scenario` must be an application's. It and `run` must outlive the experiment.

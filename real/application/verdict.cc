@@ -9,6 +9,7 @@
 #include <array>
 #include <cctype>
 #include <deque>
+#include <iterator>
 
 #include "oracle/guarantee.h"
 #include "real/application/comparison.h"
@@ -271,8 +272,15 @@ OutputJudgement judge_by_reference(const ApplicationSpec& spec, const Record& re
     const OutputComparison found = compare_output(output.reference, output.own, review.input(), letters.inputs);
     verdicts.add(output, found, letters);
     if (output.reference.doubt.empty()) judgement.missing += found.lost.count + found.lower.count + found.changed.count;
-    if (!output.spec.dead_letters) add_times(output, review.input(), judgement, run);
+    if (output.spec.dead_letters) continue;
+    add_times(output, review.input(), judgement, run);
+    std::ranges::move(traced_results(output.reference, output.own, review.input()),
+                      std::back_inserter(judgement.results));
+    std::ranges::copy(found.lost_inputs, std::back_inserter(judgement.lost));
+    std::ranges::copy(found.wrong_inputs, std::back_inserter(judgement.wrong));
   }
+  std::ranges::sort(judgement.lost);
+  std::ranges::sort(judgement.wrong);
   verdicts.finish();
   run.counts.dead_letters = letters.count;
   if (letters.count > 0)
@@ -288,6 +296,28 @@ std::vector<LearntOutput> learnt_outputs(const ApplicationSpec& spec, const Reco
   for (const JudgedOutput& output : review.outputs())
     all.push_back({output.spec, summary_of(output), blind_spot(output)});
   return all;
+}
+
+std::optional<ReferenceOrigins> reference_origins(const ApplicationSpec& spec, const Record& record) {
+  const OutputReview review(spec, record);
+  ReferenceOrigins origins;
+  for (const Stream& stream : record.streams) {
+    if (stream.reference == 0) continue;
+    std::vector<InputPlace>& places = origins.emplace_back();
+    const auto output =
+        std::ranges::find(review.outputs(), stream.name, [](const JudgedOutput& each) { return each.spec.name; });
+    if (output == review.outputs().end()) continue;
+    if (output->spec.updates) return std::nullopt;
+    for (const Row& row : output->reference.rows_of(stream)) {
+      const std::optional<size_t> cause = output->spec.dead_letters
+                                              ? review.input().source_of(*row.record)
+                                              : output->reference.cause_of(row.fields, review.input());
+      if (!cause || !row.record->current) return std::nullopt;
+      const InputEntry& input = record.input[*cause];
+      places.push_back({{input.topic, input.partition}, input.offset});
+    }
+  }
+  return origins;
 }
 
 bool names_dead_letters(const std::string& topic) {

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "real/application/experiment.h"
 #include "real/application/spec.h"
 #include "real/run/experiment.h"
 
@@ -20,6 +21,10 @@ struct LearntOutput {
   std::string doubt;    ///< "": it can be judged
 };
 std::vector<LearntOutput> learnt_outputs(const ApplicationSpec& spec, const Record& record);
+
+/// For the references of a record that has the whole input. Nothing if a judged result names no input record or is
+/// changed later, so that the reference says nothing about a part of the input.
+std::optional<ReferenceOrigins> reference_origins(const ApplicationSpec& spec, const Record& record);
 
 /// Whether a topic is called like one for dead letters, such as `orders.DLT`.
 bool names_dead_letters(const std::string& topic);

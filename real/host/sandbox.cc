@@ -12,6 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <array>
 #include <cstdio>
 #include <cstring>
 #include <fstream>
@@ -161,12 +162,17 @@ std::vector<ProcessEntry> descendants_of(pid_t ancestor) {
   std::multimap<pid_t, ProcessEntry> children;
   for (const auto& entry : std::filesystem::directory_iterator("/proc")) {
     ProcessEntry each{std::atoi(entry.path().filename().c_str())};
-    // After the name in parentheses come the state, the parent, the process group and the session.
+    // After the name in parentheses come the state, the parent, the process group, the session and, from the eighth
+    // field after that, four counts of CPU time.
     const std::string status = each.pid > 0 ? contents_of(entry.path() / "stat") : "";
-    if (const size_t name_end = status.rfind(')');
-        name_end != std::string::npos &&
-        std::sscanf(status.c_str() + name_end, ") %*c %d %*d %d", &each.parent, &each.session) == 2)
-      children.emplace(each.parent, each);
+    std::array<uint64_t, 4> ticks{};
+    const size_t name_end = status.rfind(')');
+    if (name_end == std::string::npos ||
+        std::sscanf(status.c_str() + name_end, ") %*c %d %*d %d %*s %*s %*s %*s %*s %*s %*s %lu %lu %lu %lu",
+                    &each.parent, &each.session, ticks.data(), &ticks[1], &ticks[2], &ticks[3]) < 2)
+      continue;
+    each.cpu_ticks = ticks[0] + ticks[1] + ticks[2] + ticks[3];
+    children.emplace(each.parent, each);
   }
   std::vector<ProcessEntry> found{{ancestor}};
   for (size_t i = 0; i < found.size(); ++i)

@@ -42,6 +42,7 @@ struct ProcessEntry {
   pid_t pid = 0;
   pid_t parent = 0;
   pid_t session = 0;
+  uint64_t cpu_ticks = 0;  ///< its own, and those of the children that it has waited for
 };
 /// The processes that descend from `ancestor`, parents first.
 std::vector<ProcessEntry> descendants_of(pid_t ancestor);

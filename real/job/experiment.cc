@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <iterator>
 
 #include "faults/judge.h"
@@ -53,6 +54,27 @@ void check_sizes(const pipeline::ExpectedOutput& expect, const verify::Verificat
   std::vector<NamedInvariant> limits;
   limits.push_back(pipeline::check_output_size(std::move(sizes)));
   std::ranges::move(faults::judge(limits, {}, {}), std::back_inserter(run.findings));
+}
+
+/// Ranges have the places of input records, and a row may have an id in its key.
+void trace_damage(const Record& record, const verify::OutputResult& output, const std::string& id_field,
+                  OutputJudgement& judgement) {
+  for (const verify::Range& range : output.ranges)
+    for (size_t index = 0; index < record.input.size(); ++index)
+      if (const InputEntry& input = record.input[index];
+          (range.kind == verify::Range::Kind::kLost || range.kind == verify::Range::Kind::kChanged) &&
+          input.topic == range.source && input.partition == range.partition && input.offset == range.first)
+        (range.kind == verify::Range::Kind::kLost ? judgement.lost : judgement.wrong).push_back(index);
+  using enum verify::RowDifference::Kind;
+  for (const verify::RowDifference& row : output.rows) {
+    const size_t at = (", " + row.key).find(fmt::format(", {}=", id_field));
+    if (at == std::string::npos || row.kind == kDuplicated || row.kind == kUnexpected) continue;
+    if (const size_t index = std::strtoull(&row.key[at + id_field.size() + 1], nullptr, 10) - 1;
+        index < record.input.size())
+      (row.kind == kMissing ? judgement.lost : judgement.wrong).push_back(index);
+  }
+  std::ranges::sort(judgement.lost);
+  std::ranges::sort(judgement.wrong);
 }
 
 class JobExperiment final : public Experiment {
@@ -107,6 +129,12 @@ class JobExperiment final : public Experiment {
           "The application got the key, time, value and columns of each line of the event file, not the line itself. "
           "`wavetank test` sends records as they are.");
     OutputJudgement judgement{times_of(record, run), missing_output(verification)};
+    const std::string id = output_id_field(scenario());
+    for (const Stream& stream : record.streams)
+      if (stream.kind == Stream::Kind::kTopic || stream.kind == Stream::Kind::kRows)
+        std::ranges::move(traced_results(stream, record.input, id, verification.method == verify::Method::kId),
+                          std::back_inserter(judgement.results));
+    for (const verify::OutputResult& output : verification.outputs) trace_damage(record, output, id, judgement);
     judge_guarantee(scenario(), verification, caught_up, run);
     if (caught_up) check_sizes(pipeline::expected_output(scenario()), verification, run);
     return judgement;

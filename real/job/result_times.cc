@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "oracle/events/columns.h"
+#include "wavetank/hash.h"
 
 namespace wavetank::real {
 namespace {
@@ -23,15 +24,23 @@ class DueTimes {
         event_times_.emplace_back(each.event_time_ms, each.due);
   }
 
+  /// Nothing unless the row has the id of an input record.
+  std::optional<size_t> input_of(const nlohmann::json& row) const {
+    const nlohmann::json::json_pointer pointer(pointer_);
+    if (!row.is_object() || !row.contains(pointer)) return std::nullopt;
+    const uint64_t index = event_files::plain_integer(plain_text(row.at(pointer))).value_or(0) - uint64_t{1};
+    return index < input_.size() ? std::optional(index) : std::nullopt;
+  }
+
   /// Time::never() if it is unknown, or if the id has come before.
   Time of(std::string_view value) {
     const nlohmann::json row = nlohmann::json::parse(value, nullptr, false);
     if (!row.is_object()) return Time::never();
-    if (const nlohmann::json::json_pointer pointer(pointer_); row.contains(pointer)) {
-      const uint64_t index = event_files::plain_integer(plain_text(row.at(pointer))).value_or(0) - uint64_t{1};
-      if (index >= seen_.size() || seen_[index]) return Time::never();
-      seen_[index] = true;
-      return input_[index].due;
+    if (row.contains(nlohmann::json::json_pointer(pointer_))) {
+      const std::optional<size_t> index = input_of(row);
+      if (!index || seen_[*index]) return Time::never();
+      seen_[*index] = true;
+      return input_[*index].due;
     }
     const auto time = row.find(row.contains("window_end") ? "window_end" : "time");
     if (time == row.end()) return Time::never();
@@ -49,6 +58,21 @@ class DueTimes {
 };
 
 }  // namespace
+
+std::vector<TracedResult> traced_results(const Stream& output, const std::vector<InputEntry>& input,
+                                         const std::string& id_field, bool one_for_each) {
+  const DueTimes ids(input, id_field);
+  std::vector<TracedResult> results;
+  for (const StoredRecord& each : output.records)
+    if (const auto index = ids.input_of(nlohmann::json::parse(each.value.value_or(""), nullptr, false));
+        index && each.current)
+      results.push_back({{output.name, output.kind == Stream::Kind::kTopic ? each.partition : -1},
+                         each.offset,
+                         *index,
+                         one_for_each ? 0 : hash_name(each.value.value_or("")),
+                         each.key.has_value()});
+  return results;
+}
 
 std::vector<ResultTimes> result_times(const Stream& output, const std::vector<InputEntry>& input,
                                       const std::string& id_field) {

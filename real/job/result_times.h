@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "real/cause/damage.h"
 #include "real/judge/timing.h"
 #include "real/record/record.h"
 
@@ -13,5 +14,8 @@ namespace wavetank::real {
 /// input reaches its `window_end` or `time`. Others, and repetitions of an id, are left out.
 std::vector<ResultTimes> result_times(const Stream& output, const std::vector<InputEntry>& input,
                                       const std::string& id_field);
+/// With `one_for_each`, all results of an input record are copies, whatever their values.
+std::vector<TracedResult> traced_results(const Stream& output, const std::vector<InputEntry>& input,
+                                         const std::string& id_field, bool one_for_each);
 
 }  // namespace wavetank::real

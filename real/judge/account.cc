@@ -33,25 +33,26 @@ void add_timing_caveats(const Record& record, std::vector<std::string>& all) {
                               record.header.parallel_runs));
 }
 
-/// ", after logging: …" with the last error of the two seconds before an exit; "" if there was none.
+/// The last error of the two seconds before an exit, or else their last line; "" if there was none.
 std::string error_before(const Record& record, const ProcessEvent& exit) {
   std::string error;
+  bool is_error = false;
   for (const scenarios::ProcessLog& log : record.logs)
     for (const scenarios::LogLine& line : log.lines)
       if (const Time at = Time{} + line.at; log.node == record.header.nodes[exit.node].name && at + 2_s > exit.at &&
-                                            at <= exit.at + 200_ms && reports_error(line.text))
-        error = ", after logging: " + escape::excerpt(line.text, 200);
+                                            at <= exit.at + 200_ms && (reports_error(line.text) || !is_error)) {
+        is_error = reports_error(line.text);
+        error = escape::excerpt(line.text, 200);
+      }
   return error;
 }
 
 void add_process_caveats(const Record& record, const Activity& activity, std::vector<std::string>& all) {
-  std::vector<const ProcessEvent*> exits;
-  for (const ProcessEvent& event : record.events)
-    if (event.kind == ProcessEvent::Kind::kExited) exits.push_back(&event);
-  if (!exits.empty())
-    all.push_back(fmt::format("Processes exited by themselves and were restarted (exits: {}; the last was {} at {}{}).",
-                              exits.size(), record.header.nodes[exits.back()->node].name,
-                              to_string(exits.back()->at, 3), error_before(record, *exits.back())));
+  if (const std::vector<scenarios::ProcessExit> exits = exits_of(record); !exits.empty())
+    all.push_back(
+        fmt::format("Processes exited by themselves and were restarted (exits: {}; the last was {} at {}{}{}).",
+                    exits.size(), exits.back().node, to_string(exits.back().at, 3),
+                    exits.back().last_error.empty() ? "" : ", after logging: ", exits.back().last_error));
   // With a backlog, time 0 is the first fetch of any worker.
   if (record.ending.input_ended == Time{}) return;
   for (NodeId node = 0; node < record.header.nodes.size(); ++node)
@@ -68,6 +69,14 @@ void add_process_caveats(const Record& record, const Activity& activity, std::ve
 }
 
 }  // namespace
+
+std::vector<scenarios::ProcessExit> exits_of(const Record& record) {
+  std::vector<scenarios::ProcessExit> exits;
+  for (const ProcessEvent& event : record.events)
+    if (event.kind == ProcessEvent::Kind::kExited)
+      exits.push_back({event.at, record.header.nodes[event.node].name, event.text, error_before(record, event)});
+  return exits;
+}
 
 std::vector<std::string> timeline_of(const Record& record, const Activity& activity) {
   std::multimap<Time, std::string> entries;

@@ -9,8 +9,10 @@
 #include "env/check.h"
 #include "faults/judge.h"
 #include "faults/recovery_outage.h"
+#include "real/cause/cause.h"
 #include "real/judge/account.h"
 #include "real/judge/client_facts.h"
+#include "real/judge/strict.h"
 #include "real/progress/obstacles.h"
 #include "scenarios/run/accounting_check.h"
 #include "scenarios/run/assessment.h"
@@ -152,9 +154,16 @@ scenarios::RunResult judge(const Experiment& experiment, const Record& record) {
               .logs = record.logs,
               .clients = client_facts(record, activity),
               .longest_stall = header.longest_stall,
-              .parallel_runs = header.parallel_runs};
+              .parallel_runs = header.parallel_runs,
+              .exits = exits_of(record)};
   const Result<OutputJudgement> output = experiment.judge_output(record, !obstacle, run);
   if (!output) return set_up_failure(scenario, header.seed, output.error());
+  const Calls calls(record);
+  const Damage damage = judge_strictly(scenario, calls, *output, run);
+  const bool damaged = std::ranges::count(run.findings, Verdict::kViolated, &Finding::verdict) != 0;
+  if (const bool stuck = obstacle && !obstacle->of_kafka; damaged || stuck)
+    run.real->cause = explain_failure(calls, damage, output->results, stuck ? obstacle : std::nullopt);
+  judge_exits(scenario, run.real->exits.size(), run);
   measure_times(scenario, {output->times, run.ledger, ending.input_ended, ending.ended, !obstacle},
                 output->missing == 0 && !run.counts.unread, run);
   if (output->missing > 0 && !obstacle && run.consumer)

@@ -48,15 +48,20 @@ auto cluster_metadata(rd_kafka_t* client) {
   return owned(metadata, rd_kafka_metadata_destroy);
 }
 
-/// -1 if the leader does not answer.
-int64_t end_offset(rd_kafka_t* client, const TopicPartition& each) {
-  int64_t first = 0;
-  int64_t end = 0;
-  const auto error =
-      rd_kafka_query_watermark_offsets(client, each.topic.c_str(), each.partition, &first, &end, kQueryTimeoutMs);
+/// -1 where the leader does not answer. The call for a partition's watermarks would ignore its timeout if that leader
+/// has gone.
+std::vector<int64_t> end_offsets(rd_kafka_t* client, const std::vector<TopicPartition>& partitions) {
+  const auto list = owned(rd_kafka_topic_partition_list_new(0), rd_kafka_topic_partition_list_destroy);
+  for (const TopicPartition& each : partitions)
+    rd_kafka_topic_partition_list_add(list.get(), each.topic.c_str(), each.partition)->offset = RD_KAFKA_OFFSET_END;
   // The client caches an old leader, and also that a topic is unknown.
-  if (error != RD_KAFKA_RESP_ERR_NO_ERROR) cluster_metadata(client);
-  return error == RD_KAFKA_RESP_ERR_NO_ERROR ? end : -1;
+  if (!partitions.empty() &&
+      rd_kafka_offsets_for_times(client, list.get(), kQueryTimeoutMs) != RD_KAFKA_RESP_ERR_NO_ERROR)
+    cluster_metadata(client);
+  std::vector<int64_t> ends;
+  for (const rd_kafka_topic_partition_t& each : std::span(list->elems, list->cnt))
+    ends.push_back(each.err == RD_KAFKA_RESP_ERR_NO_ERROR ? std::max<int64_t>(each.offset, -1) : -1);
+  return ends;
 }
 
 /// Over all topics, because a coordinator needs its partition of an internal one.
@@ -103,8 +108,7 @@ std::string Admin::create_topic(const TopicSetup& topic) const {
 }
 
 NodeId Admin::leader(const std::vector<TopicPartition>& partitions) const {
-  for (const TopicPartition& each : partitions)
-    if (end_offset(uncommitted_, each) < 0) return kNoNode;
+  if (std::ranges::count(end_offsets(uncommitted_, partitions), -1) != 0) return kNoNode;
   if (const auto metadata = cluster_metadata(uncommitted_))
     for (const rd_kafka_metadata_topic& topic : std::span(metadata->topics, metadata->topic_cnt))
       if (topic.topic == partitions.front().topic && topic.partition_cnt > 0)
@@ -131,13 +135,15 @@ void Admin::add_offsets(Survey& survey, const std::string& group) {
 void Admin::complete(Survey& survey, const std::set<std::string>& groups, uint32_t min_in_sync) {
   survey.outage = outage_of(uncommitted_, min_in_sync);
   for (const std::string& group : groups) add_offsets(survey, group);
-  for (PartitionState& state : survey.partitions) {
-    state.stable = end_offset(committed_, state.partition);
-    state.end = state.stable < 0 ? -1 : end_offset(uncommitted_, state.partition);
-    if (state.end >= 0) continue;
-    if (survey.outage.empty())
+  std::vector<TopicPartition> partitions;
+  for (const PartitionState& state : survey.partitions) partitions.push_back(state.partition);
+  const std::vector<int64_t> stable = end_offsets(committed_, partitions);
+  const std::vector<int64_t> ends = end_offsets(uncommitted_, partitions);
+  for (size_t i = 0; i < partitions.size(); ++i) {
+    PartitionState& state = survey.partitions[i];
+    std::tie(state.stable, state.end) = std::pair(stable[i], stable[i] < 0 ? -1 : ends[i]);
+    if (state.end < 0 && survey.outage.empty())
       survey.outage = fmt::format("the leader of {} does not answer", partition_name(state.partition));
-    return;  // each further question would wait for its timeout
   }
 }
 
@@ -206,7 +212,11 @@ void Follower::follow(const TopicPartition& partition) {
           "read the topic " + partition.topic);
 }
 
-void Follower::poll(const std::function<void(const TopicPartition&, int64_t)>& receive) {
+void Follower::poll(bool with_content, const std::function<void(const TopicPartition&, StoredRecord)>& receive) {
+  const auto copy = [&](const void* bytes, size_t size) {
+    return with_content && bytes != nullptr ? std::optional(std::string(static_cast<const char*>(bytes), size))
+                                            : std::nullopt;
+  };
   for (int i = 0; i < kRecordsPerPoll && rd_kafka_queue_length(records_) > 0; ++i) {
     const auto record = owned(rd_kafka_consume_queue(records_, 0), rd_kafka_message_destroy);
     if (!record || record->rkt == nullptr) continue;
@@ -215,7 +225,11 @@ void Follower::poll(const std::function<void(const TopicPartition&, int64_t)>& r
     if (record->err == RD_KAFKA_RESP_ERR__PARTITION_EOF) found->second.read = record->offset;
     if (record->err != RD_KAFKA_RESP_ERR_NO_ERROR) continue;
     found->second.read = found->second.data_end = record->offset + 1;
-    receive(found->first, record->offset);
+    receive(found->first, {.partition = record->partition,
+                           .offset = record->offset,
+                           .timestamp_ms = rd_kafka_message_timestamp(record.get(), nullptr),
+                           .key = copy(record->key, record->key_len),
+                           .value = copy(record->payload, record->len)});
   }
 }
 

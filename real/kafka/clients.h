@@ -90,8 +90,8 @@ class Follower {
 
   /// Does nothing for a partition that it follows already. The partition need not exist yet.
   void follow(const TopicPartition& partition);
-  /// Calls `receive` with the offset of each new record. Does not wait.
-  void poll(const std::function<void(const TopicPartition&, int64_t offset)>& receive);
+  /// Calls `receive` with each new record, which has its key and value only `with_content`. Does not wait.
+  void poll(bool with_content, const std::function<void(const TopicPartition&, StoredRecord)>& receive);
   /// With `read` and `data_end`.
   const std::map<TopicPartition, PartitionState>& positions() const { return positions_; }
 

@@ -11,6 +11,7 @@
 #include "env/escape.h"
 #include "io/output_file.h"
 #include "real/host/sandbox.h"
+#include "wavetank/hash.h"
 
 namespace wavetank::real {
 namespace {
@@ -37,11 +38,12 @@ tl::unexpected<Error> missing_piece(std::string message, std::string hint) {
   return tl::unexpected(Error{ErrorCode::kInvalid, std::move(message), std::move(hint)});
 }
 
-std::filesystem::path cached_kafka() {
+std::filesystem::path cache_folder() {
   const std::string cache = variable("XDG_CACHE_HOME");
-  return std::filesystem::path(cache.empty() ? variable("HOME") + "/.cache" : cache) / "wavetank" /
-         fmt::format("kafka-{}", kInstalledKafka);
+  return std::filesystem::path(cache.empty() ? variable("HOME") + "/.cache" : cache) / "wavetank";
 }
+
+std::filesystem::path cached_kafka() { return cache_folder() / fmt::format("kafka-{}", kInstalledKafka); }
 
 /// From the file `release` of its installation; 0 if that is unknown.
 int java_version(const std::string& java) {
@@ -100,6 +102,19 @@ Result<KafkaInstallation> find_kafka(std::string home) {
   if (!definitions) return missing_piece(definitions.error().message, hint);
   found.definitions = std::move(*definitions);
   return found;
+}
+
+std::string prepared_folder(const KafkaInstallation& kafka) {
+  std::error_code error;
+  const std::filesystem::path java = std::filesystem::canonical(kafka.java, error);
+  const std::string identity =
+      fmt::format("{}\n{}\n{}\n{}", java.string(), kafka.libraries,
+                  std::filesystem::last_write_time(java, error).time_since_epoch().count(),
+                  std::filesystem::last_write_time(kafka.libraries, error).time_since_epoch().count());
+  const std::filesystem::path folder =
+      std::filesystem::absolute(cache_folder()) / fmt::format("prepared-{:016x}", hash_name(identity));
+  std::filesystem::create_directories(folder, error);
+  return ::access(folder.c_str(), W_OK) == 0 ? folder.string() : "";
 }
 
 Result<std::string> install_kafka() {

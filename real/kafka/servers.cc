@@ -5,20 +5,46 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cstdlib>
+#include <filesystem>
 
+#include "env/escape.h"
 #include "io/output_file.h"
+#include "wavetank/hash.h"
 
 namespace wavetank::real {
 namespace {
 
 constexpr uint16_t kControllerPort = 9093;
 
-/// Its arguments are Java, the class path and the properties. A replaced disk is formatted again.
+constexpr const char* kJavaOptions = "-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData";
+constexpr const char* kClassArchive = "classes.jsa";
+
+/// A replaced disk is formatted again. A formatted folder differs between nodes only in its ids, so it is copied from
+/// `template` if that exists, and to there if not.
 constexpr const char* kServerScript = R"(
-options="-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Dlog4j2.level=INFO $KAFKA_OPTS"
-[ -e "$WAVETANK_DATA/meta.properties" ] ||
-  "$1" $options -cp "$2" kafka.tools.StorageTool format -t d2F2ZXRhbmstY2x1c3Rlcg -c "$3" || exit
-exec "$1" $options -cp "$2" kafka.Kafka "$3")";
+java=$1 options="$2 -Dlog4j2.level=INFO $KAFKA_OPTS" classes=$3 path=$4 properties=$5 template=$6 node=$7
+if [ -e "$WAVETANK_DATA/meta.properties" ]; then
+  :
+elif [ -d "$template" ]; then
+  cp -R "$template/." "$WAVETANK_DATA" || exit
+  sed -i "/^directory.id=/d; s/^node.id=.*/node.id=$node/" "$WAVETANK_DATA/meta.properties" || exit
+else
+  "$java" $options -cp "$path" kafka.tools.StorageTool format -t d2F2ZXRhbmstY2x1c3Rlcg -c "$properties" || exit
+  if [ -n "$template" ] && copy=$(mktemp -d "$template.XXXXXX"); then
+    cp -R "$WAVETANK_DATA/." "$copy" && mv -T "$copy" "$template" 2>/dev/null || rm -rf "$copy"
+  fi
+fi
+exec "$java" $options "$classes" -cp "$path" kafka.Kafka "$properties")";
+
+/// Java maps an archive of parsed classes in place of loading them. Until there is one, brokers list their classes.
+std::string class_option(const KafkaInstallation& kafka, const NodePlace& node, const Sandbox& sandbox) {
+  const std::filesystem::path folder = kafka.prepared;
+  if (has_class_archive(kafka)) return "-XX:SharedArchiveFile=" + (folder / kClassArchive).string();
+  if (folder.empty() || node.role != "broker") return "-Xshare:auto";
+  return fmt::format("-XX:DumpLoadedClassList={}/{:x}.list", kafka.prepared,
+                     hash_name(sandbox.folder.string() + node.name));
+}
 
 std::string node_properties(const NodePlace& node, const std::vector<NodeId>& controllers, const Network& network) {
   const std::string address = network.address_of(node.id);
@@ -99,9 +125,33 @@ Command KafkaServers::command(const NodePlace& node, const Sandbox& sandbox) con
   const std::string file = sandbox.folder / (node.name + ".properties");
   const std::string own = node_properties(node, roster.nodes_of(combined ? "broker" : "controller"), network);
   if (const Result<void> written = io::write_file(file, properties + own); !written) abandon(written.error().message);
-  return {{"/bin/sh", "-c", kServerScript, "kafka", installation.java, installation.libraries + "/*", file},
+  const std::string formatted = installation.prepared.empty()
+                                    ? ""
+                                    : fmt::format("{}/{}-{:016x}", installation.prepared,
+                                                  combined ? "combined" : node.role, hash_name(properties));
+  return {{"/bin/sh", "-c", kServerScript, "kafka", installation.java, kJavaOptions,
+           class_option(installation, node, sandbox), installation.libraries + "/*", file, formatted,
+           std::to_string(node.id)},
           {},
           sandbox.folder};
+}
+
+bool has_class_archive(const KafkaInstallation& kafka) {
+  std::error_code ignored;
+  return !kafka.prepared.empty() &&
+         std::filesystem::exists(std::filesystem::path(kafka.prepared) / kClassArchive, ignored);
+}
+
+bool create_class_archive(const KafkaInstallation& kafka) {
+  // The last line of a list may be incomplete, because its broker was killed.
+  const std::string command = fmt::format(
+      "cd {0} && list=$(ls -S *.list 2>/dev/null | head -n 1) && [ -n \"$list\" ] && sed '$d' \"$list\" >$$.classes && "
+      "{1} {2} -Xshare:dump -XX:SharedClassListFile=$$.classes -XX:SharedArchiveFile=$$.partial -cp {3} >/dev/null "
+      "2>&1 "
+      "&& mv -f $$.partial {4}; status=$?; cd {0} && rm -f -- *.list $$.classes $$.partial; exit $status",
+      escape::shell(kafka.prepared), escape::shell(kafka.java), kJavaOptions, escape::shell(kafka.libraries + "/*"),
+      kClassArchive);
+  return !kafka.prepared.empty() && std::system(command.c_str()) == 0;
 }
 
 }  // namespace wavetank::real

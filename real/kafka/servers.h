@@ -41,4 +41,9 @@ struct KafkaServers {
   Command command(const NodePlace& node, const Sandbox& sandbox) const;
 };
 
+/// Whether KafkaInstallation::prepared has the archive of classes that about halves a broker's start.
+bool has_class_archive(const KafkaInstallation& kafka);
+/// Makes it from the classes that earlier brokers have loaded, which takes a few seconds. False if that fails.
+bool create_class_archive(const KafkaInstallation& kafka);
+
 }  // namespace wavetank::real

@@ -18,6 +18,8 @@ struct RealOptions {
   bool burst = false;  ///< the second half of the input is sent at once, to measure the capacity
   bool isolated = true;
   uint32_t parallel_runs = 1;
+  bool relay_services = false;  ///< also those whose port the scenario does not name, and even if no fault needs it
+  StrictOutputs strict = {};
 };
 
 /// Only inside `sandbox`, which it abandons if the run cannot start or the application fails before any fault.

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "real/cause/damage.h"
 #include "real/judge/timing.h"
 #include "real/progress/activity.h"
 #include "real/run/setup.h"
@@ -40,8 +41,11 @@ class Output {
 };
 
 struct OutputJudgement {
-  SinkTimes times;       ///< empty if they could not be measured
-  uint64_t missing = 0;  ///< results that more output could still make right
+  SinkTimes times;                         ///< empty if they could not be measured
+  uint64_t missing = 0;                    ///< results that more output could still make right
+  std::vector<TracedResult> results = {};  ///< in the order of each partition of each output
+  std::vector<size_t> lost = {};           ///< as in Damage
+  std::vector<size_t> wrong = {};
 };
 
 class Experiment {
@@ -61,6 +65,8 @@ class Experiment {
   virtual std::vector<std::unique_ptr<Output>> other_outputs(Site& site) const = 0;
   /// Stores what judge_output() needs besides the observations: the scenario, and any query or reference.
   virtual void prepare(Record& record) const = 0;
+  /// Makes that fit a run which has sent only the beginning of its input.
+  virtual void fit_to_input(Record& /*record*/) const {}
 
   /// Adds the findings, counts and caveats about the output to `run`. Unless the application has `caught_up`, missing
   /// output is no violation. Reads nothing but the scenario and the record. Fails if the output cannot be interpreted.

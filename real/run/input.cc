@@ -16,18 +16,33 @@ void InputFeeder::connect() {
   });
 }
 
+Time InputFeeder::schedule_time() const {
+  return position_ + Duration{static_cast<int64_t>(static_cast<double>((site_.now() - speed_since_).ns) * speed_)};
+}
+
+void InputFeeder::set_speed(double speed) {
+  if (speed == speed_) return;
+  position_ = schedule_time();
+  speed_since_ = site_.now();
+  speed_ = speed;
+}
+
 size_t InputFeeder::poll() {
   if (!producer_ || (!site_.input_began && !site_.setup.backlog)) return 0;
   Record& record = site_.recorder.record();
   const Time now = site_.now();
   const int64_t began_ms = site_.input_began ? record.header.began_unix_ms : unix_now_ms() - (now - Time{}) / 1_ms;
+  const Time reached = schedule_time();
+  const bool on_schedule = speed_since_ == Time{} && speed_ == 1;
   size_t sent = 0;
-  for (; sent < kRecordsPerStep && std::min(source_->next_due(), last_due()) <= now; ++sent, source_->advance()) {
+  for (; sent < kRecordsPerStep && std::min(source_->next_due(), last_due()) <= reached; ++sent, source_->advance()) {
     if (source_->next_due() == Time::never()) break;
     const InputRecord next = source_->peek(began_ms, now);
     if (!producer_->send(next, record.input.size())) break;
     record.input.push_back({.topic = next.topic,
-                            .due = site_.setup.backlog ? Time{} : source_->next_due(),
+                            .due = site_.setup.backlog ? Time{}
+                                   : on_schedule       ? source_->next_due()
+                                                       : now,
                             .sent = now,
                             .event_time_ms = next.event_time_ms});
   }

@@ -20,16 +20,33 @@ class InputFeeder {
   /// A task of the loop. Returns how many records it has sent.
   size_t poll();
 
+  /// From now on, the input's schedule runs this many times as fast as the clock; 0 stops it.
+  void set_speed(double speed);
+  /// Sends all that is left at once.
+  void flush() { position_ = Time{} + source_->duration(); }
+  /// The share of the input's schedule that has passed.
+  double progress() const {
+    return static_cast<double>(schedule_time().ns) / static_cast<double>(source_->duration().ns);
+  }
+  bool is_exhausted() const { return source_->next_due() == Time::never(); }
+
   Duration duration() const { return site_.setup.backlog ? 0_s : source_->duration(); }
   /// When the last record is sent.
   Time last_due() const { return Time{} + duration() / (burst_ ? 2 : 1); }
-  /// Every record was sent, and acknowledged or refused.
-  bool complete() const { return source_->next_due() == Time::never() && producer_->idle(); }
+  /// Every record that will come at the current speed was sent, and acknowledged or refused.
+  bool complete() const {
+    return (is_exhausted() || (speed_ == 0 && source_->next_due() > position_)) && producer_->idle();
+  }
 
  private:
+  Time schedule_time() const;
+
   Site& site_;
   std::unique_ptr<InputSource> source_;
   bool burst_;
+  double speed_ = 1;
+  Time position_;  // in the schedule, at `speed_since_`
+  Time speed_since_;
   std::optional<Producer> producer_;
 };
 

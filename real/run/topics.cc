@@ -62,7 +62,9 @@ void Topics::discover() {
 void Topics::poll() {
   const Time now = site_.now();
   if (now >= next_discovery_ || site_.activity().written().size() != known_written_) discover();
-  follower_->poll([&](const TopicPartition& partition, int64_t offset) {
+  follower_->poll(keeps_records_, [&](const TopicPartition& partition, StoredRecord record) {
+    const int64_t offset = record.offset;
+    if (keeps_records_) kept_[partition].push_back(std::move(record));
     if (!outputs_.contains(partition.topic)) return;
     seen_[partition].emplace(offset, now);
     site_.note_result(partition.topic);
@@ -93,12 +95,27 @@ void Topics::add_times(Stream& stream) const {
   }
 }
 
-std::vector<Stream> Topics::read_back() {
+std::vector<Stream> Topics::empty_streams() const {
   std::vector<Stream> streams;
   for (const std::string& topic : site_.recorder.record().header.inputs)
     streams.push_back({topic, Stream::Kind::kInput});
   for (const std::string& topic : outputs_)
     streams.push_back({.name = topic, .transactional = site_.activity().written_in_transactions().contains(topic)});
+  return streams;
+}
+
+std::vector<Stream> Topics::followed() const {
+  std::vector<Stream> streams = empty_streams();
+  for (Stream& stream : streams) {
+    for (const auto& [partition, records] : kept_)
+      if (partition.topic == stream.name) stream.records.insert(stream.records.end(), records.begin(), records.end());
+    if (stream.kind == Stream::Kind::kTopic) add_times(stream);
+  }
+  return streams;
+}
+
+std::vector<Stream> Topics::read_back() {
+  std::vector<Stream> streams = empty_streams();
   for (Stream& stream : streams) {
     // A topic that nobody has created or written has nothing to read.
     const auto first = follower_->positions().lower_bound({stream.name, INT32_MIN});

@@ -20,11 +20,17 @@ class Topics final : public Output {
   /// From the start, because the brokers may have lost records since they were first read.
   std::vector<Stream> read_back() override;
 
+  /// From now on, followed() has the records. Before the first one comes.
+  void keep_records() { keeps_records_ = true; }
+  /// As read_back(), but at once, and as the records were when they were first read.
+  std::vector<Stream> followed() const;
+
   /// Of the inputs, the outputs, and whatever else a consumer group reads; without the brokers' ends.
   std::vector<PartitionState> positions() const;
 
  private:
   void discover();
+  std::vector<Stream> empty_streams() const;
   void add_times(Stream& stream) const;
 
   Site& site_;
@@ -32,6 +38,8 @@ class Topics final : public Output {
   std::optional<Follower> follower_;
   std::set<std::string> outputs_;
   std::map<TopicPartition, std::map<int64_t, Time>> seen_;  // by offset
+  std::map<TopicPartition, std::vector<StoredRecord>> kept_;
+  bool keeps_records_ = false;
   Time next_discovery_;
   size_t known_written_ = 0;
 };

@@ -172,6 +172,7 @@ std::string html_page(const Contents& page) {
   const Depth depth = depth_of(page);
   const auto sections = [&](Html& html) {
     write_verdict(html, page);
+    write_real_searches(html, page.suite);
     write_comparison(html, page);
     write_basis(html, page);
     write_predictions(html, page.suite);

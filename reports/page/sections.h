@@ -31,6 +31,9 @@ void write_comparison(Html& html, const Contents& page);
 void write_history(Html& html, const Contents& page);
 void write_coverage(Html& html, const Contents& page);
 void write_appendix(Html& html, const Contents& page);
+/// The story of a real run's failure, its sequence diagram, its cure and its command.
+void write_cause(Html& html, const scenarios::SuiteResult& suite, const scenarios::RunResult& run);
+void write_real_searches(Html& html, const scenarios::SuiteResult& suite);
 void write_predictions(Html& html, const scenarios::SuiteResult& suite);
 
 /// Of a tuning: the answer above, then what it rests on.

@@ -13,6 +13,7 @@
 #include "reports/page/sections.h"
 #include "reports/real_text.h"
 #include "reports/remedy_text.h"
+#include "reports/search_text.h"
 #include "reports/summary.h"
 #include "reports/usual_failures.h"
 #include "reports/verdict.h"
@@ -27,7 +28,7 @@ using scenarios::SuiteResult;
 constexpr size_t kReasonsInLead = 2;
 
 /// A search has a scenario for each plan of faults that it tried.
-bool is_search(const SuiteResult& suite) { return suite.exploration || suite.sweep; }
+bool is_search(const SuiteResult& suite) { return suite.exploration || suite.sweep || !suite.real_searches.empty(); }
 
 /// Whether the key figures show all that is wrong with the first failing run.
 bool fails_only_limits(const SuiteResult& suite) {
@@ -112,6 +113,17 @@ void write_verdict_figures(Html& html, const Contents& page, const std::vector<S
     write_key_tiles(html, worst_figures(all));
 }
 
+/// The figures of such a suite are those of its runs without faults, which would mislead here.
+void write_search_lead(Html& html, const SuiteResult& suite) {
+  for (const scenarios::RealSearch& search : suite.real_searches)
+    html.in("p", {{"class", "sentence"}}, [&] { html.prose(search_sentence(search)); });
+  if (const std::string failure = first_failure_sentence(suite); !failure.empty())
+    html.in("p", {{"class", "explanation"}}, [&] { html.prose(failure); });
+  for (const scenarios::ScenarioResult& scenario : suite.scenarios)
+    for (const std::string& reason : scenario.reasons)
+      html.in("p", {{"class", "explanation"}}, [&] { html.prose("Reason: " + reason); });
+}
+
 void write_best_remedy(Html& html, const RunResult& run, bool name_scenario) {
   html.in("div", {{"class", "panel best-remedy"}}, [&] {
     html.element("h2", name_scenario ? "Best remedy for " + run.scenario : "Best remedy");
@@ -157,7 +169,12 @@ void write_verdict(Html& html, const Contents& page) {
   const RunResult* const run = all.empty() || is_search(suite) ? nullptr : worst_run(suite, all.front());
   html.in("section", {{"class", "verdict"}, {"id", "verdict"}, {"aria-labelledby", "verdict-title"}}, [&] {
     write_verdict_title(html, verdict);
-    write_verdict_figures(html, page, all, verdict);
+    const RunResult* const explained = explained_run(suite);
+    if (explained != nullptr) write_cause(html, suite, *explained);
+    if (suite.real_searches.empty())
+      write_verdict_figures(html, page, all, verdict);
+    else if (explained == nullptr)
+      write_search_lead(html, suite);
     if (run != nullptr)
       html.in("div", {{"class", "panels"}}, [&] {
         write_run_lag(html, suite, all.front(), several);

@@ -9,6 +9,7 @@
 #include <set>
 
 #include "env/check.h"
+#include "scenarios/suite/real_search.h"
 #include "scenarios/suite/verdict.h"
 
 namespace wavetank::scenarios {
@@ -58,6 +59,7 @@ class Merging {
       if (const std::string trouble = take(shard); !trouble.empty())
         return wavetank::make_error(ErrorCode::kInvalid, trouble);
     judge_all();
+    add_search_doubts(suite_);
     return std::move(suite_);
   }
 
@@ -103,6 +105,7 @@ class Merging {
     suite_.stopped_at_max_fail |= results.stopped_at_max_fail;
     suite_.wall_time += results.wall_time;
     if (results.exploration) add(*results.exploration);
+    suite_.real_searches.insert(suite_.real_searches.end(), results.real_searches.begin(), results.real_searches.end());
     for (ScenarioResult& scenario : results.scenarios)
       if (std::string trouble = take(scenario, shard); !trouble.empty()) return trouble;
     return {};
@@ -172,7 +175,7 @@ class Merging {
     for (RunResult& run : shard.results.runs) {
       if (run.scenario != scenario.name || run.path != scenario.path) continue;
       RunKey key{run.seed, options_of(run), {}};
-      if (shard.results.exploration)
+      if (shard.results.exploration || !shard.results.real_searches.empty())
         key.plan = fmt::format("{} {} {}", shard.results.shard, to_string(run.digest), alike[run.digest]++);
       if (std::string trouble = take(std::move(run), key, runs_[place], shard); !trouble.empty()) return trouble;
     }

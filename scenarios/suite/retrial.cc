@@ -106,6 +106,7 @@ SuiteResult joined(SuiteResult first, SuiteResult second) {
   };
   append(first.scenarios, second.scenarios);
   append(first.runs, second.runs);
+  append(first.real_searches, second.real_searches);
   if (first.shard.empty()) first.shard = second.shard;
   first.planned += second.planned;
   first.repeated += second.repeated;

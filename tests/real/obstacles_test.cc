@@ -160,6 +160,17 @@ TEST(End, a_group_that_ended_with_its_process_holds_nothing_up) {
   EXPECT_EQ(run.end_obstacle().text, "");
 }
 
+TEST(End, a_changelog_that_is_assigned_need_not_be_consumed) {
+  Transcript run;
+  run.work();
+  Exchange write = run.exchange(0, "Produce", false);
+  write.partitions = Transcript::entries({0}, 0, "changelog__totals");
+  run.activity.apply(write);
+  run.heartbeat(0, 1, {{Transcript::entries({0})[0], write.partitions[0]}});
+  run.survey.partitions.push_back({{"changelog__totals", 0}, 9, 9, 9, 8});
+  EXPECT_EQ(run.end_obstacle().text, "");
+}
+
 TEST(End, a_repartition_topic_must_be_consumed_too) {
   Transcript run;
   run.work();

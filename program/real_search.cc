@@ -1,0 +1,79 @@
+// Each failure becomes a scenario of the suite, with the one run that shows it.
+#include "program/real_search.h"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+
+#include "cli/run_one.h"
+#include "env/escape.h"
+#include "real/kafka/servers.h"
+#include "real/record/file.h"
+#include "real/search/search.h"
+#include "scenarios/suite/real_search.h"
+#include "scenarios/suite/verdict.h"
+#include "scenarios/text/reader.h"
+
+namespace wavetank::cli {
+namespace {
+
+void tell_progress(const std::string& line) { fmt::print(stderr, "{}\n", escape::terminal(line)); }
+
+real::SearchSettings search_settings(const Request& request, const RealRuns& runs) {
+  return {.experiment_of =
+              [&runs](const scenarios::Scenario& scenario) { return experiment_of(scenario, runs.application); },
+          .tell = tell_progress,
+          .options = runs.options(),
+          .began = runs.test_began(),
+          .deadline = runs.test_began() + runs.budget(),
+          .cores = processors(),
+          .jobs = request.jobs,
+          .shard = request.shard.index,
+          .shards = request.shard.count,
+          .max_fail = std::max<uint64_t>(request.max_fail, 1),
+          .seed = request.seeds.empty() ? 1 : request.seeds.front(),
+          .longest_error = runs.longest_error()};
+}
+
+void keep_unconfirmed(const Request& request, const real::Record& record, scenarios::RealSearch& search) {
+  const Result<std::string> folder = real::create_new_folder(request.failures, search.scenario + "-unconfirmed");
+  const std::string path = fmt::format("{}/{}{}", folder.value_or(""), search.scenario, real::kRecordEnding);
+  if (folder && real::write_record(path, record))
+    search.limits.push_back(
+        fmt::format("A failure did not repeat. `wavetank report {}` shows it.", escape::shell(path)));
+}
+
+}  // namespace
+
+Result<scenarios::SuiteResult> run_search(const Request& request, real::SearchSubject subject,
+                                          const std::string& origin, RealRuns& runs,
+                                          scenarios::SuiteResult fault_free) {
+  if (const real::KafkaInstallation& kafka = runs.options().kafka;
+      !kafka.prepared.empty() && !real::has_class_archive(kafka)) {
+    tell_progress("Preparing a faster start of the brokers, once for this machine.");
+    real::create_class_archive(kafka);
+  }
+  Result<real::SearchResult> found = real::search_for_failure(std::move(subject), search_settings(request, runs));
+  if (!found) return tl::unexpected(found.error());
+  scenarios::SuiteResult suite = std::move(fault_free);
+  size_t number = request.shard.index;
+  for (real::FoundFailure& failure : found->failures) {
+    if (number > 1) failure.run.scenario = failure.scenario.name += fmt::format("-{}", number);
+    number += request.shard.count;
+    failure.scenario.text =
+        scenarios::write_scenario(failure.scenario, std::filesystem::absolute(failure.scenario.path).parent_path());
+    runs.keep_failure(failure.scenario, failure.run, origin, failure.record ? &*failure.record : nullptr);
+    suite.scenarios.push_back(scenarios::judge(asked_of_real(failure.scenario), {&failure.run}, true));
+    suite.runs.push_back(std::move(failure.run));
+    ++suite.planned;
+  }
+  for (const real::Record& record : found->unconfirmed)
+    if (!request.failures.empty()) keep_unconfirmed(request, record, found->summary);
+  suite.real_searches.push_back(std::move(found->summary));
+  suite.interrupted = found->interrupted;
+  if (request.shard.count > 1) suite.shard = fmt::format("{}/{}", request.shard.index, request.shard.count);
+  scenarios::add_search_doubts(suite);
+  return suite;
+}
+
+}  // namespace wavetank::cli

@@ -1,0 +1,21 @@
+// Why a real run failed: a pure function of its record, like the verdict.
+#pragma once
+
+#include <optional>
+
+#include "real/cause/calls.h"
+#include "real/cause/damage.h"
+#include "real/progress/obstacles.h"
+
+namespace wavetank::real {
+
+/// `damage` has only what violates a check, and `obstacle` is why the application did not catch up. If the requests
+/// prove no known pattern, the cause is "unknown" and shows what happened to the first damaged record.
+scenarios::FailureCause explain_failure(const Calls& calls, const Damage& damage,
+                                        const std::vector<TracedResult>& results,
+                                        const std::optional<Obstacle>& obstacle);
+
+/// Whether nothing on the wire excuses a copy: its input was fetched once, and no send of that process failed.
+bool is_needless(const Calls& calls, const ResultPair& copies);
+
+}  // namespace wavetank::real

@@ -1,0 +1,49 @@
+// Copies and inversions among traced results.
+#include "real/cause/damage.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+
+#include "real/cause/calls.h"
+
+namespace wavetank::real {
+namespace {
+
+std::vector<ResultPair> by_input(std::vector<ResultPair> pairs) {
+  std::ranges::stable_sort(pairs, {}, [](const ResultPair& pair) { return pair.second.input; });
+  return pairs;
+}
+
+}  // namespace
+
+std::vector<ResultPair> duplicates_among(const std::vector<TracedResult>& results) {
+  std::vector<ResultPair> pairs;
+  std::map<std::tuple<std::string, size_t, uint64_t>, const TracedResult*> originals;
+  for (const TracedResult& result : results)
+    if (const auto [known, added] = originals.try_emplace({result.output.topic, result.input, result.content}, &result);
+        !added)
+      pairs.push_back({*known->second, result});
+  return by_input(std::move(pairs));
+}
+
+std::vector<ResultPair> reorderings_among(const std::vector<TracedResult>& results, const Record& record) {
+  std::vector<ResultPair> pairs;
+  std::set<std::pair<TopicPartition, size_t>> seen;
+  std::map<std::string, std::set<int32_t>> partitions;
+  for (const TracedResult& result : results) partitions[result.output.topic].insert(result.output.partition);
+  std::map<std::pair<TopicPartition, TopicPartition>, std::map<int64_t, const TracedResult*>> written;  // by offset
+  for (const TracedResult& result : results) {
+    const InputEntry& input = record.input[result.input];
+    if (result.output.partition < 0 || input.offset < 0 || !seen.emplace(result.output, result.input).second) continue;
+    if (!result.keyed && partitions[result.output.topic].size() > 1) continue;
+    auto& earlier = written[{partition_of(input), result.output}];
+    if (const auto next = earlier.upper_bound(input.offset); next != earlier.end())
+      pairs.push_back({*next->second, result});
+    earlier[input.offset] = &result;
+  }
+  return by_input(std::move(pairs));
+}
+
+}  // namespace wavetank::real

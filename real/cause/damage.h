@@ -1,0 +1,40 @@
+// Damage: what is wrong with a run's results, in terms of the input records that they belong to.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "real/record/record.h"
+
+namespace wavetank::real {
+
+/// A result that names its input record.
+struct TracedResult {
+  TopicPartition output;  ///< partition -1: the output is no topic
+  int64_t offset = 0;
+  size_t input = 0;      ///< an index into Record::input
+  uint64_t content = 0;  ///< results of one input with the same content are copies
+  bool keyed = true;     ///< false: the producer may send it, and each copy, to any partition
+};
+
+/// Two results of one output, in the order in which it has them.
+struct ResultPair {
+  TracedResult first;
+  TracedResult second;
+};
+
+/// Lists are ascending by input, and have only what can be traced.
+struct Damage {
+  std::vector<size_t> lost;   ///< indices into Record::input
+  std::vector<size_t> wrong;  ///< likewise
+  std::vector<ResultPair> duplicated;
+  std::vector<ResultPair> reordered;  ///< the second belongs to an earlier record of the same input partition
+};
+
+/// `results` are in the order of each partition of each output.
+std::vector<ResultPair> duplicates_among(const std::vector<TracedResult>& results);
+/// Only the first result of each input counts, so a replay alone is no reordering. Results without a key have an order
+/// only in a topic of one partition.
+std::vector<ResultPair> reorderings_among(const std::vector<TracedResult>& results, const Record& record);
+
+}  // namespace wavetank::real

@@ -1,0 +1,157 @@
+// Why an application did not catch up after its faults had ended.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "real/cause/patterns.h"
+#include "real/judge/account.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr Pattern kDeadCoordinator{
+    "dead-coordinator", "The client did not look for a new coordinator",
+    "This is a bug of the client, which must send FindCoordinator when its coordinator is unreachable. Upgrade it, or "
+    "let the process exit when a call takes too long."};
+constexpr Pattern kInterruptedRestore{
+    "interrupted-restore", "A rebalance interrupted a restore, which never went on",
+    "This is a bug of the framework. Upgrade it, or restart a worker whose lag does not fall."};
+constexpr Pattern kNoRetry{"no-retry", "A request failed, and the process neither repeated it nor exited",
+                           "Retry the request, or let the process exit on that error so that it is restarted."};
+constexpr Pattern kCrashLoop{
+    "crash-loop", "A process keeps exiting although the faults have ended",
+    "Find what it cannot start from in its log, such as a state that a kill has left half written."};
+
+constexpr size_t kFewestLoopExits = 3;
+
+class StallReview {
+ public:
+  StallReview(const Calls& calls, const Obstacle& obstacle)
+      : calls_(calls), record_(calls.record()), obstacle_(obstacle), story_(calls, {}) {}
+
+  Explanation explain() {
+    if (Explanation found = crash_loop()) return found;
+    for (const Call& call : calls_.all())
+      if (calls_.record().header.nodes[call.by.node].role == "worker") latest_[call.by.node] = call.by;
+    for (const auto& [node, process] : latest_) {
+      if ((obstacle_.node != kNoNode && node != obstacle_.node) || calls_.end_of(process) != nullptr) continue;
+      if (Explanation found = dead_coordinator(process)) return found;
+      if (Explanation found = interrupted_restore(process)) return found;
+      if (Explanation found = no_retry(process)) return found;
+    }
+    return std::nullopt;
+  }
+
+ private:
+  std::string outcome() const { return fmt::format("At the end, {}.", obstacle_.text); }
+  std::string silence_since(Time at) const { return for_people(record_.ending.ended - at); }
+
+  Explanation crash_loop() {
+    std::vector<scenarios::ProcessExit> exits = exits_of(record_);
+    std::erase_if(exits, [&](const scenarios::ProcessExit& exit) {
+      return exit.at < record_.ending.healed || exit.node != exits.back().node;
+    });
+    if (exits.size() < kFewestLoopExits) return std::nullopt;
+    for (const ProcessEvent& event : record_.events)
+      if (event.kind == ProcessEvent::Kind::kExited && event.at >= exits.end()[-kFewestLoopExits].at)
+        story_.show(&event, event.at == exits.back().at);
+    const scenarios::ProcessExit& last = exits.back();
+    return story_
+        .say(fmt::format("{} exited {} times after the last fault. The last time it {}{}.", last.node, exits.size(),
+                         last.how, last.last_error.empty() ? "" : ", after logging: " + last.last_error))
+        .as(kCrashLoop);
+  }
+
+  Explanation dead_coordinator(Incarnation process) {
+    for (const char* api : {"EndTxn", "AddPartitionsToTxn", "AddOffsetsToTxn", "OffsetCommit", "Heartbeat"}) {
+      const Call* const last = calls_.last(api, [&](const Call& call) { return call.by == process; });
+      if (last == nullptr || std::ranges::count(record_.ending.survey.absent, last->request->server) == 0) continue;
+      const auto death = std::find_if(record_.events.rbegin(), record_.events.rend(), [&](const ProcessEvent& event) {
+        return event.node == last->request->server && event.kind == ProcessEvent::Kind::kEnded;
+      });
+      const std::string kind = last->request->transaction.empty() ? "0" : "1";
+      if (death == record_.events.rend() || calls_.first("FindCoordinator", [&](const Call& call) {
+            return call.by == process && call.sent() > death->at &&
+                   (call.request->field("KeyType") == "1") == (kind == "1");
+          }) != nullptr)
+        continue;
+      const std::string& worker = calls_.name(process.node);
+      return story_.show(last)
+          .show(&*death)
+          .note(record_.ending.ended, process.node, "has sent no FindCoordinator", true)
+          .say(
+              fmt::format("{} coordinated the {} of {} and was killed. In the {} that followed, {} never asked another "
+                          "broker for the new coordinator.",
+                          calls_.name(death->node), kind == "1" ? "transactions" : "group", worker,
+                          silence_since(death->at), worker))
+          .say(outcome())
+          .as(kDeadCoordinator);
+    }
+    return std::nullopt;
+  }
+
+  static const PartitionEntry* restored_in(const Exchange& fetch) {
+    const auto found = std::ranges::find_if(fetch.partitions,
+                                            [](const PartitionEntry& entry) { return names_changelog(entry.topic); });
+    return found == fetch.partitions.end() ? nullptr : &*found;
+  }
+
+  Explanation interrupted_restore(Incarnation process) {
+    const Call* const rebalance = calls_.last("JoinGroup", [&](const Call& call) { return call.by == process; });
+    const Call* const restore = rebalance == nullptr ? nullptr : calls_.last("Fetch", [&](const Call& call) {
+      return call.by == process && call.sent() < rebalance->sent() && restored_in(*call.request) != nullptr;
+    });
+    // A commit shows that the restore had ended.
+    const auto commits = [&](const Call& call) { return call.by == process && call.sent() > restore->sent(); };
+    if (restore == nullptr || calls_.first("TxnOffsetCommit", commits) != nullptr ||
+        calls_.first("OffsetCommit", commits) != nullptr)
+      return std::nullopt;
+    const PartitionEntry& entry = *restored_in(*restore->request);
+    const std::string& worker = calls_.name(process.node);
+    return Story(calls_, {entry.topic, entry.partition})
+        .note(restore->sent(), process.node, "restores " + partition_name({entry.topic, entry.partition}))
+        .show(restore)
+        .show(rebalance, true)
+        .show(calls_.last("SyncGroup", [&](const Call& call) { return call.by == process; }))
+        .note(record_.ending.ended, process.node, "has committed nothing since")
+        .say(
+            fmt::format("{0} was restoring its state from {1} when the group rebalanced. In the {2} that followed, {0} "
+                        "stayed in the group but committed nothing.",
+                        worker, partition_name({entry.topic, entry.partition}), silence_since(rebalance->sent())))
+        .say(outcome())
+        .as(kInterruptedRestore);
+  }
+
+  Explanation no_retry(Incarnation process) {
+    const Call* failed = nullptr;
+    for (const char* api : {"Produce", "EndTxn", "TxnOffsetCommit", "AddOffsetsToTxn", "AddPartitionsToTxn", "Fetch",
+                            "InitProducerId", "OffsetFetch", "ListOffsets", "JoinGroup", "SyncGroup", "OffsetCommit"})
+      if (const Call* const last = calls_.last(api, [&](const Call& call) { return call.by == process; });
+          last != nullptr && !last->acknowledged() && last->request->field("Acks") != "0" &&
+          last->sent() + 20_s < record_.ending.ended && (failed == nullptr || last->sent() < failed->sent()))
+        failed = last;
+    if (failed == nullptr) return std::nullopt;
+    const std::string& worker = calls_.name(process.node);
+    return story_.show(failed, true)
+        .note(record_.ending.ended, process.node, fmt::format("has sent no further {}", failed->api()))
+        .say(fmt::format("The last {0} of {1} {2}. In the {3} that followed, {1} sent no other, and kept running.",
+                         failed->api(), worker, failure_text(*failed), silence_since(failed->sent())))
+        .say(outcome())
+        .as(kNoRetry);
+  }
+
+  const Calls& calls_;
+  const Record& record_;
+  const Obstacle& obstacle_;
+  std::map<NodeId, Incarnation> latest_;
+  Story story_;
+};
+
+}  // namespace
+
+Explanation explain_stall(const Calls& calls, const Obstacle& obstacle) {
+  return StallReview(calls, obstacle).explain();
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,141 @@
+// A message is labelled with its API and the few fields that explanations rest on.
+#include "real/cause/story.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "faults/kafka_errors.h"
+#include "real/proxy/protocol.h"
+
+namespace wavetank::real {
+namespace {
+
+std::string records_text(int64_t count) { return fmt::format("{} {}", count, count == 1 ? "record" : "records"); }
+
+std::string request_details(const Exchange& request, const PartitionEntry* entry) {
+  if (request.api == "EndTxn") return request.field("Committed") == "1" ? "commit" : "abort";
+  if (entry == nullptr) return {};
+  const std::string name = partition_name({entry->topic, entry->partition});
+  if (request.api == "Produce")
+    return fmt::format("{} to {}{}{}", records_text(entry->records), name,
+                       request.producer_id >= 0 ? fmt::format(", sequence {}", entry->sequence) : "",
+                       request.field("Acks") == "0" ? ", acks=0" : "");
+  if (request.api == "OffsetFetch") return name + (request.field("RequireStable") == "1" ? ", stable only" : "");
+  if (entry->offset < 0) return name;
+  return fmt::format("{} {} {}{}", name, request.api == "Fetch" ? "from" : "at", entry->offset,
+                     request.api == "TxnOffsetCommit" && request.epoch < 0 ? ", no generation" : "");
+}
+
+std::string reply_details(const Exchange& reply, const PartitionEntry* entry) {
+  if (reply.any_error() != 0) return error_text(reply.any_error());
+  if (entry == nullptr) return "ok";
+  const std::string name = partition_name({entry->topic, entry->partition});
+  if (reply.api == "Fetch" && entry->records > 0)
+    return entry->records == 1
+               ? fmt::format("offset {} of {}", entry->offset, name)
+               : fmt::format("offsets {} to {} of {}", entry->offset, entry->offset + entry->records - 1, name);
+  if (reply.api == "OffsetFetch" && entry->offset < 0) return "no committed offset";
+  if (reply.api == "Produce") return fmt::format("ok, at offset {}", entry->offset);
+  return entry->offset >= 0 ? fmt::format("offset {}", entry->offset) : "ok";
+}
+
+}  // namespace
+
+Story& Story::say(const std::string& text) {
+  text_ += (text_.empty() || text.empty() ? "" : " ") + text;
+  return *this;
+}
+
+std::string Story::details(const Exchange& exchange) const {
+  if (exchange.api == kServiceApi) return exchange.reply ? "reply" : "request";
+  const PartitionEntry* entry = entry_for(&exchange, subject_);
+  if (entry == nullptr && exchange.api == "Produce" && !exchange.partitions.empty())
+    entry = &exchange.partitions.front();
+  if (exchange.reply) return reply_details(exchange, entry);
+  const std::string more = request_details(exchange, entry);
+  return exchange.api + (more.empty() ? "" : " " + more);
+}
+
+void Story::add(const Exchange& exchange, bool decisive) {
+  using Kind = scenarios::DiagramStep::Kind;
+  if (exchange.server >= calls_.record().header.nodes.size()) return;
+  const std::string& client = calls_.name(exchange.client);
+  const std::string& server = calls_.name(exchange.server);
+  const bool late = exchange.delay > 0_s;
+  steps_.push_back({exchange.at + exchange.delay,
+                    exchange.treatment == Treatment::kDropped ? Kind::kLostMessage : Kind::kMessage,
+                    exchange.reply ? server : client, exchange.reply ? client : server,
+                    details(exchange) + (late ? fmt::format(" ({} late)", for_people(exchange.delay)) : ""), decisive});
+}
+
+/// A fetch is shown by its records if it has any, because its request may be long ago and need not name the partition.
+Story& Story::show(const Call* call, bool decisive) {
+  if (call == nullptr || std::ranges::count(shown_, call) != 0) return *this;
+  shown_.push_back(call);
+  const PartitionEntry* const fetched = call->api() == "Fetch" ? entry_for(call->reply, subject_) : nullptr;
+  const bool only_reply = fetched != nullptr && fetched->records > 0;
+  if (!only_reply) {
+    add(*call->request, decisive);
+    if (call->reply != nullptr && call->api() != "Fetch") add(*call->reply, false);
+    return *this;
+  }
+  // A batch can begin before the offset that was asked for.
+  const PartitionEntry* const asked = entry_for(call->request, subject_);
+  const int64_t skipped =
+      asked != nullptr ? std::clamp<int64_t>(asked->offset - fetched->offset, 0, fetched->records - 1) : 0;
+  Exchange reply = *call->reply;
+  reply.partitions = {*fetched};
+  reply.partitions.front().offset += skipped;
+  reply.partitions.front().records -= skipped;
+  add(reply, decisive);
+  return *this;
+}
+
+Story& Story::show(const ProcessEvent* event, bool decisive) {
+  using enum ProcessEvent::Kind;
+  if (event == nullptr || std::ranges::count(shown_, event) != 0) return *this;
+  shown_.push_back(event);
+  return note(event->at, event->node,
+              event->kind == kPaused    ? "is paused"
+              : event->kind == kResumed ? "resumes"
+              : event->kind == kStarted ? "starts"
+              : event->kind == kEnded   ? "is killed"
+                                        : ending_text(*event),
+              decisive);
+}
+
+Story& Story::note(Time at, NodeId node, std::string text, bool decisive) {
+  steps_.push_back({at, scenarios::DiagramStep::Kind::kEvent, calls_.name(node), "", std::move(text), decisive});
+  return *this;
+}
+
+scenarios::FailureCause Story::as(const Pattern& pattern) {
+  std::ranges::stable_sort(steps_, {}, &scenarios::DiagramStep::at);
+  return {std::string(pattern.name), std::string(pattern.title), text_, std::string(pattern.cure), steps_};
+}
+
+std::string place_text(const InputEntry& input) {
+  return fmt::format("offset {} of {}", input.offset, partition_name(partition_of(input)));
+}
+
+std::string ending_text(const ProcessEvent& event) {
+  return event.kind == ProcessEvent::Kind::kEnded      ? "was killed"
+         : event.kind == ProcessEvent::Kind::kStopping ? "got SIGTERM"
+                                                       : event.text;
+}
+
+std::string failure_text(const Call& call) {
+  if (call.request->treatment == Treatment::kDropped) return "was lost";
+  if (call.reply == nullptr) return "got no reply";
+  if (call.reply->treatment == Treatment::kDropped) return "went unanswered, because its reply was lost";
+  if (call.reply->any_error() != 0) return "was answered with " + error_text(call.reply->any_error());
+  return fmt::format("was answered {} late", for_people(call.request->delay + call.reply->delay));
+}
+
+std::string error_text(int16_t code) {
+  const std::string_view name = faults::kafka_error_name(code);
+  return name.empty() ? fmt::format("error {}", code) : std::string(name);
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,54 @@
+// Story: collects the sentences of an explanation and the steps of its diagram.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "real/cause/calls.h"
+
+namespace wavetank::real {
+
+struct Pattern {
+  std::string_view name;
+  std::string_view title;
+  std::string_view cure;
+};
+
+using Explanation = std::optional<scenarios::FailureCause>;
+
+class Story {
+ public:
+  /// The diagram shows only what a request says of `subject`, if it names that. `calls` must outlive the story.
+  Story(const Calls& calls, TopicPartition subject) : calls_(calls), subject_(std::move(subject)) {}
+
+  /// Adds whole sentences.
+  Story& say(const std::string& text);
+  /// These ignore null, and what the diagram has already.
+  Story& show(const Call* call, bool decisive = false);
+  Story& show(const ProcessEvent* event, bool decisive = false);
+  Story& note(Time at, NodeId node, std::string text, bool decisive = false);
+
+  scenarios::FailureCause as(const Pattern& pattern);
+
+ private:
+  void add(const Exchange& exchange, bool decisive);
+  std::string details(const Exchange& exchange) const;
+
+  const Calls& calls_;
+  TopicPartition subject_;
+  std::string text_;
+  std::vector<const void*> shown_;
+  std::vector<scenarios::DiagramStep> steps_;
+};
+
+/// "offset 12 of orders/2".
+std::string place_text(const InputEntry& input);
+/// "was killed", "got SIGTERM" or "exited with code 1".
+std::string ending_text(const ProcessEvent& event);
+/// Of a call that was not acknowledged: "was answered with NOT_COORDINATOR", "was lost".
+std::string failure_text(const Call& call);
+/// "NOT_COORDINATOR", or "error 123".
+std::string error_text(int16_t code);
+
+}  // namespace wavetank::real

@@ -1,0 +1,23 @@
+// LoadMeter: whether this machine has room for another run.
+#pragma once
+
+#include <cstdint>
+
+#include "wavetank/time.h"
+
+namespace wavetank::real {
+
+class LoadMeter {
+ public:
+  /// The cores that the descendants of this process have used since the last call.
+  double cores_in_use(Time now);
+
+ private:
+  Time measured_;
+  uint64_t ticks_ = 0;
+};
+
+/// In bytes; UINT64_MAX if the kernel does not say.
+uint64_t available_memory();
+
+}  // namespace wavetank::real

@@ -1,0 +1,132 @@
+// At-least-once allows both a copy and a new order. Only what an application never does without faults is held against
+// it.
+#include "real/judge/strict.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "real/cause/cause.h"
+#include "real/cause/story.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr size_t kMostStrictWitnesses = 5;
+/// Each is examined against all calls of the run.
+constexpr size_t kMostExaminedCopies = 5000;
+
+struct StrictCheck {
+  std::string_view name;
+  std::string_view sentence;
+  std::string_view problem;  ///< follows "3 results"
+};
+
+constexpr StrictCheck kDuplicatesCheck{scenarios::kNeedlessDuplicates,
+                                       "A result is written twice only after a replay or a failed send.",
+                                       "written twice although the input was fetched once and no send failed"};
+constexpr StrictCheck kOrderCheck{
+    scenarios::kReordering,
+    "Results first appear in the order of their input partition, within each partition of the output.",
+    "first written after the result of a later record of the same input partition"};
+
+std::string witness_of(const ResultPair& pair, const Record& record) {
+  const std::string output = partition_name(pair.second.output);
+  const std::string own = place_text(record.input[pair.second.input]);
+  if (pair.first.input == pair.second.input)
+    return fmt::format("{} has the result of {} at offsets {} and {}", output, own, pair.first.offset,
+                       pair.second.offset);
+  return fmt::format("{} has the result of {} at offset {}, after that of offset {}", output, own, pair.second.offset,
+                     record.input[pair.first.input].offset);
+}
+
+/// Returns the violations.
+std::vector<ResultPair> apply_check(const StrictCheck& check, std::vector<ResultPair> pairs,
+                                    const std::vector<std::string>& outputs, const Record& record,
+                                    scenarios::RunResult& run) {
+  const auto is_lenient = [&](const ResultPair& pair) {
+    return std::ranges::count(outputs, pair.second.output.topic) == 0;
+  };
+  const auto summary = [&](size_t count) {
+    return fmt::format("{} {} {}", count, count == 1 ? "result was" : "results were", check.problem);
+  };
+  if (const auto allowed = std::ranges::find_if(pairs, is_lenient); allowed != pairs.end())
+    run.caveats.push_back(
+        fmt::format("{}: {}.", summary(std::ranges::count_if(pairs, is_lenient)), witness_of(*allowed, record)));
+  std::erase_if(pairs, is_lenient);
+  if (outputs.empty()) return pairs;
+  Finding& finding = run.findings.emplace_back(Finding{std::string(check.name), std::string(check.sentence)});
+  finding.violations = pairs.size();
+  finding.verdict = pairs.empty() ? Verdict::kHolds : Verdict::kViolated;
+  finding.summary = pairs.empty() ? "none" : summary(pairs.size());
+  if (!pairs.empty()) finding.advice = fmt::format("If that is harmless, set `expect: {{accept: [{}]}}`.", check.name);
+  for (size_t i = 0; i < std::min(pairs.size(), kMostStrictWitnesses); ++i)
+    finding.witnesses.push_back(witness_of(pairs[i], record));
+  return pairs;
+}
+
+std::vector<ResultPair> needless_among(std::vector<ResultPair> copies, const Calls& calls) {
+  copies.resize(std::min(copies.size(), kMostExaminedCopies));
+  std::erase_if(copies, [&](const ResultPair& each) { return !is_needless(calls, each); });
+  return copies;
+}
+
+}  // namespace
+
+Damage judge_strictly(const scenarios::Scenario& scenario, const Calls& calls, const OutputJudgement& output,
+                      scenarios::RunResult& run) {
+  const Record& record = calls.record();
+  const auto strict = [&](std::string_view check, const std::vector<std::string>& outputs) {
+    return std::ranges::count(scenario.expect.accept, check) != 0 ? std::vector<std::string>() : outputs;
+  };
+  Damage damage;
+  const std::vector<ResultPair> copies = duplicates_among(output.results);
+  for (const Finding& finding : run.findings) {
+    if (finding.verdict != Verdict::kViolated) continue;
+    if (finding.lost > 0) damage.lost = output.lost;
+    damage.wrong = output.wrong;
+    if (finding.invariant == "exactly-once") damage.duplicated = copies;
+  }
+  if (damage.duplicated.empty())
+    damage.duplicated =
+        apply_check(kDuplicatesCheck, needless_among(copies, calls),
+                    strict(kDuplicatesCheck.name, record.header.strict.without_duplicates), record, run);
+  damage.reordered = apply_check(kOrderCheck, reorderings_among(output.results, record),
+                                 strict(kOrderCheck.name, record.header.strict.ordered), record, run);
+  return damage;
+}
+
+void judge_exits(const scenarios::Scenario& scenario, size_t exits, scenarios::RunResult& run) {
+  if (!scenario.expect.exits) return;
+  const bool holds = exits <= *scenario.expect.exits;
+  run.findings.push_back(
+      {.invariant = "exits",
+       .sentence = "The application's processes exit by themselves no more often than `expect.exits`.",
+       .verdict = holds ? Verdict::kHolds : Verdict::kViolated,
+       .summary =
+           fmt::format("{} {}, and the limit is {}", exits, exits == 1 ? "exit" : "exits", *scenario.expect.exits),
+       .violations = holds ? 0 : exits - *scenario.expect.exits});
+}
+
+StrictOutputs strict_outputs(const Record& fault_free, const OutputJudgement& output) {
+  std::map<std::string, std::set<int32_t>> partitions;
+  std::set<std::string> keyless;
+  for (const TracedResult& result : output.results) {
+    if (result.output.partition >= 0) partitions[result.output.topic].insert(result.output.partition);
+    if (!result.keyed) keyless.insert(result.output.topic);
+  }
+  StrictOutputs strict;
+  for (const auto& [topic, own] : partitions) {
+    strict.without_duplicates.push_back(topic);
+    if (own.size() == 1 || !keyless.contains(topic)) strict.ordered.push_back(topic);
+  }
+  for (const ResultPair& pair : reorderings_among(output.results, fault_free))
+    std::erase(strict.ordered, pair.second.output.topic);
+  for (const ResultPair& pair : duplicates_among(output.results))
+    std::erase(strict.without_duplicates, pair.second.output.topic);
+  return strict;
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,20 @@
+// The checks beyond the guarantee: needless duplicates, the order of results, and exits.
+#pragma once
+
+#include "real/cause/calls.h"
+#include "real/run/experiment.h"
+
+namespace wavetank::real {
+
+/// Adds a finding for the outputs in RecordHeader::strict, and a caveat for the others. Returns what counts against the
+/// run: the violations of these checks, and those of the guarantee that `run` has already.
+Damage judge_strictly(const scenarios::Scenario& scenario, const Calls& calls, const OutputJudgement& output,
+                      scenarios::RunResult& run);
+
+/// Adds the finding of `expect.exits`, if the scenario has that.
+void judge_exits(const scenarios::Scenario& scenario, size_t exits, scenarios::RunResult& run);
+
+/// The topics whose results name their input, and meet the checks in a run without faults.
+StrictOutputs strict_outputs(const Record& fault_free, const OutputJudgement& output);
+
+}  // namespace wavetank::real

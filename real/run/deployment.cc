@@ -1,0 +1,150 @@
+// What a run with one plan and a run with many have in common.
+#include "real/run/deployment.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+
+#include "real/run/problems.h"
+#include "wavetank/system.h"
+
+namespace wavetank::real {
+namespace {
+
+Setup setup_for(const Experiment& experiment, const RealOptions& options) {
+  Setup setup = experiment.setup();
+  for (RoleSetup& role : setup.roles)
+    role.relayed = (options.relay_services || names_service_steps(experiment.scenario().faults)) && role.port == 0 &&
+                   role.role != "worker" && role.role != "coordinator";
+  return setup;
+}
+
+Record prepared_record(const Experiment& experiment, uint64_t seed, const RealOptions& options) {
+  Record record{{.path = experiment.scenario().path,
+                 .seed = seed,
+                 .kafka_version = options.kafka.version,
+                 .parallel_runs = options.parallel_runs,
+                 .strict = options.strict}};
+  experiment.prepare(record);
+  return record;
+}
+
+std::unique_ptr<InputSource> open_input(const Experiment& experiment, uint64_t seed) {
+  Result<std::unique_ptr<InputSource>> source = experiment.input(seed);
+  if (!source) abandon(source.error().message, source.error().hint);
+  return std::move(*source);
+}
+
+}  // namespace
+
+Deployment::Deployment(const Experiment& experiment, uint64_t seed, const RealOptions& options, const Sandbox& sandbox)
+    : experiment_(experiment),
+      options_(options),
+      setup_(setup_for(experiment, options)),
+      site_(sandbox, setup_, options.kafka, prepared_record(experiment, seed, options),
+            experiment.scenario().system.kind().vocabulary),
+      services_(site_),
+      input_(site_, open_input(experiment, seed), options.burst),
+      outputs_(experiment.other_outputs(site_)) {
+  site_.tasks.emplace_back([this] {
+    services_.supervise(any_fault_started());
+    input_.poll();
+    if (!site_.input_began) return;
+    site_.recorder.report_events(site_.cluster);
+    for (const std::unique_ptr<Output>& output : outputs_) output->poll();
+  });
+}
+
+void Deployment::start() {
+  options_.progress("starting Kafka " + options_.kafka.version);
+  services_.start_kafka();
+  input_.connect();
+  auto topics = std::make_unique<Topics>(site_, experiment_);
+  topics_ = topics.get();
+  outputs_.insert(outputs_.begin(), std::move(topics));
+  if (setup_.backlog) options_.progress("writing the backlog");
+  while (setup_.backlog && !input_.complete()) site_.step();
+  options_.progress("starting the application");
+  services_.start_application();
+}
+
+void Deployment::begin_input() {
+  site_.input_began = true;
+  site_.recorder.record().header.began_unix_ms = unix_now_ms();
+  site_.recorder.begin_input(site_.cluster.reset_clock());
+  site_.cluster.watch(&site_.recorder.history());
+}
+
+void Deployment::copy_ledger(const std::vector<faults::LedgerEntry>& ledger, size_t first) {
+  std::vector<faults::LedgerEntry>& known = site_.recorder.record().faults.ledger;
+  known.resize(first + ledger.size());
+  for (size_t i = 0; i < ledger.size(); ++i) {
+    faults::LedgerEntry& own = known[first + i];
+    if (ledger[i].started && !own.started) site_.annotate(kNoNode, fmt::format("fault {} started", ledger[i].id));
+    if (ledger[i].ended && !own.ended) site_.annotate(kNoNode, fmt::format("fault {} ended", ledger[i].id));
+    own = ledger[i];
+  }
+}
+
+bool Deployment::any_fault_started() {
+  return std::ranges::any_of(site_.recorder.record().faults.ledger, &faults::LedgerEntry::started);
+}
+
+const Survey& Deployment::survey(uint32_t in_sync) {
+  Survey survey{.input_complete = input_.complete(), .partitions = topics_->positions()};
+  site_.await([&, groups = site_.activity().groups_in_use()] { services_.admin().complete(survey, groups, in_sync); });
+  for (const PartitionState& position : topics_->positions())
+    if (const auto state = std::ranges::find(survey.partitions, position.partition, &PartitionState::partition);
+        state != survey.partitions.end())
+      std::tie(state->read, state->data_end) = std::pair(position.read, position.data_end);
+  const NodeId broker = setup_.roster.nodes_of("broker").front();
+  for (const NodePlace& node : setup_.roster.nodes)
+    if (site_.cluster.state(node.id) != NodeState::kUp || is_cut_off(node.id)) survey.absent.push_back(node.id);
+  if (survey.outage.empty() && is_cut_off(broker))
+    survey.outage = "no worker can reach " + setup_.roster.nodes[broker].name;
+  survey.at = site_.now();
+  return site_.recorder.record().ending.survey = std::move(survey);
+}
+
+/// From all brokers; or, for a broker, from all workers.
+bool Deployment::is_cut_off(NodeId node) const {
+  return std::ranges::all_of(
+      setup_.roster.nodes_of(setup_.roster.nodes[node].role == "broker" ? "worker" : "broker"),
+      [&](NodeId other) { return site_.network.is_cut(node, other) || site_.network.is_cut(other, node); });
+}
+
+int64_t Deployment::progress() {
+  const Survey& survey = site_.recorder.record().ending.survey;
+  const Activity& activity = site_.activity();
+  int64_t sum = 0;
+  for (const GroupOffset& each : survey.offsets) sum += each.offset;
+  for (const PartitionState& state : survey.partitions) {
+    int64_t furthest = 0;
+    for (NodeId node = 0; node < activity.nodes().size() && !state.output; ++node)
+      if (const Activity::Read* const read = activity.current_read(node, state.partition, until(survey.at)))
+        furthest = std::max(furthest, read->position);
+    sum += furthest;
+  }
+  return sum;
+}
+
+void Deployment::read_back(bool followed) {
+  std::vector<Stream> streams;
+  for (const std::unique_ptr<Output>& output : outputs_)
+    std::ranges::move(followed && output.get() == topics_ ? topics_->followed() : output->read_back(),
+                      std::back_inserter(streams));
+  std::vector<Stream>& known = site_.recorder.record().streams;
+  std::erase_if(known, [](const Stream& stream) { return stream.reference == 0; });
+  std::ranges::move(streams, std::back_inserter(known));
+}
+
+Record Deployment::snapshot() {
+  Record copy = site_.recorder.record();
+  copy.ending.ended = site_.now();
+  copy.header.longest_stall = site_.longest_stall;
+  copy.logs = site_.logs();
+  return copy;
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,56 @@
+// Deployment: Kafka, the application, its input and its outputs in one sandbox, and what can be asked of them.
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "real/run/driver.h"
+#include "real/run/input.h"
+#include "real/run/services.h"
+#include "real/run/topics.h"
+
+namespace wavetank::real {
+
+/// It must never be destroyed, because its threads and clients may wait for a dead broker. The sandbox ends them.
+class Deployment {
+ public:
+  /// The references must outlive it.
+  Deployment(const Experiment& experiment, uint64_t seed, const RealOptions& options, const Sandbox& sandbox);
+
+  Site& site() { return site_; }
+  InputFeeder& input() { return input_; }
+  /// After start().
+  Topics& topics() { return *topics_; }
+
+  /// Returns when the input can begin.
+  void start();
+  /// Makes this moment time 0.
+  void begin_input();
+
+  /// Writes `ledger` into the record from its entry `first` on, and notes in the logs what has changed.
+  void copy_ledger(const std::vector<faults::LedgerEntry>& ledger, size_t first);
+  bool any_fault_started();
+
+  /// Asks the brokers, and keeps the answer in the record. Fewer than `in_sync` replicas count as an outage.
+  const Survey& survey(uint32_t in_sync);
+  /// The sum of all committed and fetched offsets at the latest survey, which grows while the application works.
+  int64_t progress();
+  /// Puts the inputs and outputs into the record. With `followed`, topics are as Topics::followed() has them.
+  void read_back(bool followed = false);
+  /// The record as if the run ended now.
+  Record snapshot();
+
+ private:
+  bool is_cut_off(NodeId node) const;
+
+  const Experiment& experiment_;
+  const RealOptions& options_;
+  Setup setup_;
+  Site site_;
+  Services services_;
+  InputFeeder input_;
+  std::vector<std::unique_ptr<Output>> outputs_;
+  Topics* topics_ = nullptr;  // the first of outputs_, once Kafka runs
+};
+
+}  // namespace wavetank::real

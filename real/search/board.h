@@ -1,0 +1,46 @@
+// TrialBoard: how the runs of a search, each in a process of its own, share out the trials and report on them.
+#pragma once
+
+#include <array>
+#include <atomic>
+#include <memory>
+#include <vector>
+
+#include "real/search/trial.h"
+#include "verify/sources/descriptor.h"
+#include "wavetank/result.h"
+
+namespace wavetank::real {
+
+/// Processes that are forked after its creation share it.
+class TrialBoard {
+ public:
+  static constexpr size_t kMostTrials = 1 << 16;
+
+  static Result<TrialBoard> create();
+
+  /// False if someone has it already.
+  bool claim(size_t trial) const { return !shared_->claimed[trial].exchange(true); }
+  void give_back(size_t trial) const { shared_->claimed[trial] = false; }
+  bool is_claimed(size_t trial) const { return shared_->claimed[trial]; }
+  /// While it is paused, runs begin no further trial, so that a confirmation has the cores.
+  void set_paused(bool paused) const { shared_->paused = paused; }
+  bool is_paused() const { return shared_->paused; }
+
+  /// A trial that has only been begun is reported as kNotTried, so that it is known if its run dies.
+  void report(uint64_t run, const TrialOutcome& outcome) const;
+  /// Those that are new, each with its run. For one process only.
+  std::vector<std::pair<uint64_t, TrialOutcome>> take_reports();
+
+ private:
+  struct Shared {
+    std::atomic<bool> paused;
+    std::array<std::atomic<bool>, kMostTrials> claimed;
+  };
+
+  std::shared_ptr<Shared> shared_;
+  verify::Descriptor reports_;
+  off_t read_ = 0;
+};
+
+}  // namespace wavetank::real

@@ -1,0 +1,169 @@
+// Real runs take half a minute, so all variants of a round run at once, and a round is repeated only after a success.
+#include "real/search/confirmation.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+
+#include "scenarios/text/fault_text.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr uint64_t kRepeats = 3;
+constexpr uint64_t kRunsOfVariant = 2;
+constexpr size_t kMostVariants = 3;
+constexpr int64_t kMostTriesInRun = 4;
+constexpr Duration kLongestRepeatedPlan = 40_s;
+constexpr Duration kShortestShrunkFault = 20_s;
+
+bool has_failed(const scenarios::RunResult& run) {
+  return run.outcome == scenarios::Outcome::kViolated || run.outcome == scenarios::Outcome::kNotConverged;
+}
+
+bool fails_alike(const scenarios::RunResult& one, const scenarios::RunResult& other) {
+  const auto pattern = [](const scenarios::RunResult& run) {
+    return run.real && run.real->cause ? run.real->cause->pattern : "";
+  };
+  return scenarios::violated_by(one) == scenarios::violated_by(other) && pattern(one) == pattern(other);
+}
+
+/// Without one fault that no other waits for, and then with a quarter of the time for a long fault of messages.
+std::vector<Trial> smaller_trials(const Trial& trial) {
+  std::vector<Trial> smaller;
+  const std::vector<faults::Fault>& faults = trial.faults;
+  for (size_t i = faults.size(); faults.size() > 1 && i-- > 0;) {
+    if (std::ranges::any_of(faults, [&](const faults::Fault& other) { return other.trigger.fault == faults[i].id; }))
+      continue;
+    std::vector<faults::Fault>& rest = smaller.emplace_back(trial).faults;
+    rest.erase(rest.begin() + static_cast<ptrdiff_t>(i));
+  }
+  for (size_t i = 0; i < faults.size(); ++i)
+    if (const Duration lasting = faults[i].lasting.value_or(0_s);
+        faults[i].kind == "reject" && lasting >= kShortestShrunkFault)
+      smaller.emplace_back(trial).faults[i].lasting = 1_s * (lasting / 4_s);
+  smaller.resize(std::min(smaller.size(), kMostVariants));
+  for (Trial& each : smaller)
+    if (!each.description.starts_with("shrunk from")) each.description.insert(0, "shrunk from this plan: ");
+  return smaller;
+}
+
+}  // namespace
+
+const scenarios::RunResult* Confirmation::Plan::first_failure() const {
+  const auto found = std::ranges::find_if(runs, has_failed);
+  return found == runs.end() ? nullptr : &*found;
+}
+
+uint32_t Confirmation::Plan::failures() const { return static_cast<uint32_t>(std::ranges::count_if(runs, has_failed)); }
+
+Confirmation::Confirmation(const SearchSubject& subject, const Trial& trial, const TrialOutcome& outcome,
+                           std::optional<std::pair<Trial, Duration>> previous)
+    : subject_(subject), previous_(std::move(previous)) {
+  ask_for(add_plan(trial, outcome.length), kRepeats);
+}
+
+size_t Confirmation::add_plan(Trial trial, Duration length) {
+  scenarios::Scenario scenario = scenario_with(subject_, trial, length);
+  plans_.push_back({std::move(scenario), std::move(trial), length});
+  return plans_.size() - 1;
+}
+
+void Confirmation::ask_for(size_t plan, uint64_t runs) {
+  for (; runs > 0; --runs) waiting_.push_back({plan, ++plans_[plan].started});
+}
+
+std::optional<Confirmation::Attempt> Confirmation::next_attempt() {
+  if (waiting_.empty()) return std::nullopt;
+  const Attempt attempt = waiting_.front();
+  waiting_.pop_front();
+  ++running_;
+  return attempt;
+}
+
+void Confirmation::finish(Attempt attempt, scenarios::RunResult run, bool may_shrink) {
+  --running_;
+  if (!first_ && has_failed(run)) first_ = smallest_ = attempt.plan;
+  plans_[attempt.plan].runs.push_back(std::move(run));
+  while (running_ == 0 && waiting_.empty() && !is_done()) advance(may_shrink);
+}
+
+void Confirmation::advance(bool may_shrink) {
+  if (!smallest_) {
+    stage_ = stage_ == Stage::kAlone ? Stage::kAgain : Stage::kDone;
+    if (!is_done()) try_again();
+    return;
+  }
+  bool has_shrunk = stage_ < Stage::kShrinking;
+  for (size_t i = smaller_from_; stage_ == Stage::kShrinking && i < plans_.size() && !has_shrunk; ++i) {
+    const scenarios::RunResult* const failure = plans_[i].first_failure();
+    has_shrunk = failure != nullptr && fails_alike(*failure, *plans_[*smallest_].first_failure());
+    if (has_shrunk) smallest_ = i;
+  }
+  stage_ = has_shrunk && may_shrink      ? Stage::kShrinking
+           : stage_ == Stage::kRepeating ? Stage::kDone
+                                         : Stage::kRepeating;
+  if (stage_ == Stage::kShrinking) try_smaller();
+  if (stage_ == Stage::kRepeating) ask_for(*smallest_, kRepeats - std::min(kRepeats, plans_[*smallest_].started));
+}
+
+/// A failure that needs luck gets several tries in each run, and one that needs an earlier fault gets that.
+void Confirmation::try_again() {
+  const Plan& own = plans_.front();
+  const Duration period = 1_s * (own.length / 1_s + 1);
+  Trial repeated = own.trial;
+  const bool repeatable = !repeated.fresh && std::ranges::none_of(repeated.faults, &faults::Fault::permanent);
+  int64_t count = 1;
+  for (; repeatable && count < kMostTriesInRun && period * (count + 1) <= kLongestRepeatedPlan; ++count)
+    std::ranges::move(shifted(own.trial.faults, period * count, fmt::format("again{}-", count)),
+                      std::back_inserter(repeated.faults));
+  if (count > 1) repeated.description += fmt::format(", {} times", count);
+  ask_for(count > 1 ? add_plan(std::move(repeated), period * count) : 0, kRepeats);
+  if (!previous_) return;
+  Trial both = previous_->first;
+  const Duration offset = 1_s * (previous_->second / 1_s + 1);
+  for (faults::Fault& fault : both.faults) fault.permanent = false;
+  for (faults::Fault& fault : shifted(own.trial.faults, offset, "then-")) both.faults.push_back(std::move(fault));
+  both.description += "; then " + own.trial.description;
+  both.fast = false;
+  ask_for(add_plan(std::move(both), offset + own.length), kRunsOfVariant);
+}
+
+void Confirmation::try_smaller() {
+  smaller_from_ = plans_.size();
+  const Plan& plan = plans_[smallest_.value_or(0)];
+  for (Trial& trial : smaller_trials(plan.trial)) {
+    const Duration length = std::min(plan.length, planned_length(trial, subject_.profile));
+    ask_for(add_plan(std::move(trial), length), kRunsOfVariant);
+  }
+}
+
+std::pair<size_t, size_t> Confirmation::passed_runs() const {
+  std::pair<size_t, size_t> counts;
+  for (const Plan& plan : plans_) {
+    counts.first += std::ranges::count(plan.runs, scenarios::Outcome::kHeld, &scenarios::RunResult::outcome);
+    counts.second += plan.runs.size();
+  }
+  return counts;
+}
+
+const Confirmation::Plan* Confirmation::failed_plan() const { return smallest_ ? &plans_[*smallest_] : nullptr; }
+
+std::optional<scenarios::ShrunkFailure> Confirmation::shrunk() const {
+  if (!first_ || !smallest_ || first_ == smallest_) return std::nullopt;
+  const Plan& plan = plans_[*smallest_];
+  scenarios::ShrunkFailure shrunk{.seed = plan.first_failure()->seed,
+                                  .violated = scenarios::violated_by(*plan.first_failure()),
+                                  .faults_before = plans_[*first_].trial.faults.size(),
+                                  .complete = smaller_from_ > *smallest_};
+  for (const faults::Fault& fault : plan.scenario.faults.faults) shrunk.faults.push_back(scenarios::fault_text(fault));
+  for (size_t i = *first_ + 1; i < plans_.size(); ++i)
+    for (const scenarios::RunResult& run : plans_[i].runs) {
+      ++shrunk.runs;
+      shrunk.wall_time += run.wall_time;
+    }
+  return shrunk;
+}
+
+}  // namespace wavetank::real

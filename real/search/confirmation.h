@@ -1,0 +1,71 @@
+// Confirmation: repeats a candidate in runs of its own and with real waiting, and shrinks its plan. It starts nothing
+// itself.
+#pragma once
+
+#include <deque>
+#include <optional>
+#include <vector>
+
+#include "real/search/variation.h"
+#include "scenarios/result.h"
+
+namespace wavetank::real {
+
+class Confirmation {
+ public:
+  struct Plan {
+    scenarios::Scenario scenario;
+    Trial trial;
+    Duration length;
+    std::vector<scenarios::RunResult> runs = {};
+    uint64_t started = 0;
+
+    /// Null if no run has failed.
+    const scenarios::RunResult* first_failure() const;
+    uint32_t failures() const;
+  };
+  struct Attempt {
+    size_t plan = 0;
+    uint64_t seed = 0;
+  };
+
+  /// `previous` is the trial before it in its run, which may have left what made it fail. `subject` must outlive it.
+  Confirmation(const SearchSubject& subject, const Trial& trial, const TrialOutcome& outcome,
+               std::optional<std::pair<Trial, Duration>> previous);
+
+  /// Nothing while the attempts that decide on the next ones have not ended.
+  std::optional<Attempt> next_attempt();
+  void finish(Attempt attempt, scenarios::RunResult run, bool may_shrink);
+
+  const Plan& plan(size_t index) const { return plans_[index]; }
+  /// The smallest plan that has failed; null while none has.
+  const Plan* failed_plan() const;
+  /// How many of all its runs have passed, and how many there were.
+  std::pair<size_t, size_t> passed_runs() const;
+  /// Whether it has had a first round without a failure, so that the search should go on beside it.
+  bool is_doubtful() const { return stage_ == Stage::kAgain && !first_; }
+  bool is_done() const { return stage_ == Stage::kDone; }
+  /// Nothing unless failed_plan() is smaller than the plan that failed first.
+  std::optional<scenarios::ShrunkFailure> shrunk() const;
+
+ private:
+  enum class Stage : uint8_t { kAlone, kAgain, kShrinking, kRepeating, kDone };
+
+  size_t add_plan(Trial trial, Duration length);
+  void ask_for(size_t plan, uint64_t runs);
+  void advance(bool may_shrink);
+  void try_again();
+  void try_smaller();
+
+  const SearchSubject& subject_;
+  std::optional<std::pair<Trial, Duration>> previous_;
+  std::deque<Plan> plans_;
+  std::deque<Attempt> waiting_;
+  size_t running_ = 0;
+  Stage stage_ = Stage::kAlone;
+  std::optional<size_t> first_;     // plan that failed
+  std::optional<size_t> smallest_;  // likewise
+  size_t smaller_from_ = 0;         // the plans of the current round of shrinking
+};
+
+}  // namespace wavetank::real

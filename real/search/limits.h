@@ -1,0 +1,15 @@
+// What a search does not try or check, so that a pass claims no more than it has shown.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "real/run/driver.h"
+#include "real/search/variation.h"
+
+namespace wavetank::real {
+
+/// Whole sentences.
+std::vector<std::string> limits_of(const SearchSubject& subject, const RealOptions& options, Duration longest_error);
+
+}  // namespace wavetank::real

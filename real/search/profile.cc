@@ -1,0 +1,120 @@
+// Timeouts are read from the requests, and periods are measured.
+#include "real/search/profile.h"
+
+#include <algorithm>
+#include <cmath>
+#include <cstdlib>
+#include <set>
+
+#include "real/kafka/steps.h"
+#include "real/measurement.h"
+#include "real/progress/obstacles.h"
+#include "real/proxy/protocol.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr uint32_t kMostStepsPerRecord = 8;
+
+double seconds_of(Duration time) { return static_cast<double>(time.ns) / 1e9; }
+
+bool is_periodic(std::string_view api) {
+  constexpr std::string_view kOfTheStart[] = {"JoinGroup",       "SyncGroup",   "OffsetFetch",
+                                              "InitProducerId",  "ListOffsets", "Metadata",
+                                              "FindCoordinator", "LeaveGroup",  "OffsetForLeaderEpoch"};
+  return std::ranges::count(kOfTheStart, api) == 0;
+}
+
+void add_step(const Record& record, std::string_view api, const std::string& peer, Profile& profile) {
+  const std::vector<RecordedNode>& nodes = record.header.nodes;
+  const Time end = record.ending.input_ended > Time{} ? record.ending.input_ended : record.ending.ended;
+  const Exchange* example = nullptr;
+  std::set<NodeId> senders;
+  int64_t count = 0;
+  for (const Exchange& each : record.exchanges) {
+    if (each.reply || each.api != api || nodes[each.client].role != "worker" ||
+        (api == kServiceApi && nodes[each.server].role != peer))
+      continue;
+    if (example == nullptr || !each.transaction.empty()) example = &each;
+    if (each.at < Time{} || each.at > end) continue;
+    ++count;
+    senders.insert(each.client);
+  }
+  if (example == nullptr) return;
+  Profile::Step& step = profile.steps.emplace_back(Profile::Step{std::string(api), peer, *example});
+  // A commit that comes only after a short input is a steady step all the same.
+  if (is_periodic(api))
+    step.period =
+        count > 0 ? (end - Time{}) * std::ssize(senders) / count : std::max(example->at - Time{}, end - Time{});
+  const auto inputs = std::max<int64_t>(std::ssize(record.input), 1);
+  step.per_record = static_cast<uint32_t>(std::clamp<int64_t>((count + inputs / 2) / inputs, 1, kMostStepsPerRecord));
+}
+
+double capacity_in(const Record& burst) {
+  if (burst.input.empty()) return 0;
+  const Time sent = burst.input[burst.input.size() * 3 / 4].sent;
+  Time last = sent;
+  for (const Stream& stream : burst.streams)
+    for (const StoredRecord& each : stream.records)
+      if (stream.reference == 0 && each.written != Time::never()) last = std::max(last, each.written);
+  return last == sent ? 0 : static_cast<double>(burst.input.size()) / 2 / seconds_of(last - sent);
+}
+
+Duration milliseconds_of(const Exchange& exchange, std::string_view field) {
+  return 1_ms * std::clamp<int64_t>(std::strtoll(exchange.field(field).c_str(), nullptr, 10), 0, INT32_MAX);
+}
+
+}  // namespace
+
+const Profile::Step* Profile::step(std::string_view api) const {
+  const auto found = std::ranges::find(steps, api, &Step::api);
+  return found == steps.end() ? nullptr : &*found;
+}
+
+const Profile::Step* Profile::commit() const {
+  return step("EndTxn") != nullptr ? step("EndTxn") : step("OffsetCommit");
+}
+
+Duration Profile::absence() const {
+  Duration heartbeat;
+  for (const Step& each : steps)
+    if (each.api.ends_with("Heartbeat")) heartbeat = each.period;
+  return 1_s * ((session + heartbeat + std::min(commit_period(), 5_s)) / 1_s + 2);
+}
+
+double Profile::high_rate() const {
+  const double wanted = std::max(rate, usual_rate() * 10);
+  return std::round(capacity > 0 ? std::clamp(capacity * 2, usual_rate() * 3, wanted) : wanted);
+}
+
+Profile profile_of(const Record& fault_free, const Record& burst, Duration failure_timeout) {
+  const std::vector<RecordedNode>& nodes = fault_free.header.nodes;
+  const Activity activity = Activity::replay(fault_free);
+  Profile profile{.workers = static_cast<uint32_t>(std::ranges::count(nodes, "worker", &RecordedNode::role)),
+                  .brokers = static_cast<uint32_t>(std::ranges::count(nodes, "broker", &RecordedNode::role)),
+                  .rate = static_cast<double>(fault_free.input.size()) /
+                          seconds_of(std::max(fault_free.ending.input_ended - Time{}, 1_s)),
+                  .capacity = capacity_in(burst),
+                  .startup = worker_startup(fault_free).value_or(2_s)};
+  for (const ProtocolStep& step : native_steps())
+    if (step.api != kServiceApi) add_step(fault_free, step.api, "brokers", profile);
+  for (const RecordedNode& node : nodes)
+    if (std::ranges::count(profile.steps, node.role, &Profile::Step::peer) == 0)
+      add_step(fault_free, kServiceApi, node.role, profile);
+  for (const auto& [name, group] : activity.groups()) {
+    profile.in_group |= !group.ever_assigned.empty();
+    profile.session = std::max(profile.session, group.session_timeout);
+  }
+  if (profile.session == 0_s) profile.session = failure_timeout;
+  for (const TopicPartition& written : activity.written()) profile.restores |= names_changelog(written.topic);
+  for (const Exchange& each : fault_free.exchanges) {
+    if (each.api == "InitProducerId" && !each.transaction.empty())
+      profile.transaction_timeout =
+          std::max(profile.transaction_timeout, milliseconds_of(each, "TransactionTimeoutMs"));
+    if (each.api.ends_with("OffsetCommit") && each.at > Time{} && profile.first_commit == 0_s)
+      profile.first_commit = each.at - Time{};
+  }
+  return profile;
+}
+
+}  // namespace wavetank::real

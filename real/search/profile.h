@@ -1,0 +1,56 @@
+// Profile: what the runs without faults show of an application, which is all that the search knows of it.
+#pragma once
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "real/record/record.h"
+
+namespace wavetank::real {
+
+struct Profile {
+  /// One kind of request of the workers.
+  struct Step {
+    std::string api;
+    std::string peer;  ///< whom it goes to, as a selector: "brokers", or a service's role
+    Exchange example;
+    /// The usual time between two while input flows; 0s if it comes only when a worker starts or the group changes.
+    Duration period = {};
+    uint32_t per_record = 1;  ///< how many one input record takes
+
+    bool is_steady() const { return period > 0_s; }
+    bool is_service() const { return peer != "brokers"; }
+    std::string request() const { return is_service() ? "service.request" : api; }
+    std::string reply() const { return is_service() ? "service.reply" : api + "Response"; }
+  };
+
+  std::vector<Step> steps;  ///< the commit protocol first
+  uint32_t workers = 1;
+  uint32_t brokers = 1;
+  bool in_group = false;
+  bool restores = false;         ///< it keeps its state in a changelog
+  double rate = 0;               ///< records a second that the scenario sends
+  double capacity = 0;           ///< records a second that the application works off; 0: not measured
+  Duration session;              ///< after which a silent worker loses its partitions
+  Duration transaction_timeout;  ///< 0s: it has no transactions
+  Duration first_commit;         ///< after the input began; 0s: it commits nothing
+  Duration startup;              ///< of a worker
+
+  /// Null if the workers never took it.
+  const Step* step(std::string_view api) const;
+  /// The step that makes progress durable: EndTxn or OffsetCommit; null if there is none.
+  const Step* commit() const;
+  Duration commit_period() const { return commit() != nullptr ? commit()->period : 0_s; }
+  /// For how long a worker must be away until another has its partitions and has committed work in them.
+  Duration absence() const;
+  /// Records a second: the rate of most trials, and the one at which requests are in flight together.
+  double usual_rate() const { return std::min(rate, 20.0); }
+  double high_rate() const;
+};
+
+/// `burst` is a run whose second half of the input came at once. Without a consumer group, the session is
+/// `failure_timeout`.
+Profile profile_of(const Record& fault_free, const Record& burst, Duration failure_timeout);
+
+}  // namespace wavetank::real

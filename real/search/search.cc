@@ -1,0 +1,287 @@
+// Each run has a process of its own. Runs mostly wait, so their number follows the load, not the number of cores.
+#include "real/search/search.h"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+
+#include "real/application/spec.h"
+#include "real/host/load.h"
+#include "real/judge/judge.h"
+#include "real/search/campaign.h"
+#include "real/search/candidates.h"
+#include "real/search/limits.h"
+#include "scenarios/suite/pool.h"
+
+namespace wavetank::real {
+namespace {
+
+using State = scenarios::SearchedFault::State;
+
+constexpr uint32_t kRunsPerCore = 7;
+constexpr uint32_t kMostRuns = 64;
+/// Below the first share of the cores, a run is added. Above the second, runs wait before their next trial.
+constexpr double kBusyShare = 0.75;
+constexpr double kOverloadedShare = 0.95;
+constexpr uint64_t kMemoryOfRun = uint64_t{3} << 29;
+constexpr Duration kLoadPeriod = 1_s;
+constexpr Duration kShortestRun = 20_s;
+constexpr Duration kProgressPeriod = 30_s;
+constexpr Duration kLongestRun = 3600_s;
+constexpr size_t kCombinationsPerRun = 12;
+
+uint32_t most_runs(const SearchSettings& settings) {
+  if (!settings.options.isolated) return 1;
+  return settings.jobs != 0 ? settings.jobs : std::min(settings.cores * kRunsPerCore, kMostRuns);
+}
+
+std::vector<Trial> trials_of_shard(const SearchSubject& subject, const SearchSettings& settings) {
+  SearchScope scope{{subject.profile.workers, 1}, settings.options.isolated, {}, settings.longest_error};
+  if (const ApplicationSpec* const application = application_of(subject.scenario))
+    for (const ServiceSpec& service : application->services)
+      if (service.http) scope.built_in_services.push_back(service.name);
+  std::vector<Trial> own;
+  size_t number = 0;
+  for (Trial& trial : standard_trials(subject.profile, scope))
+    if (number++ % settings.shards == settings.shard - 1) own.push_back(std::move(trial));
+  return own;
+}
+
+class Search {
+ public:
+  Search(SearchContext& context, TrialBoard board) : context_(context), board_(std::move(board)) {}
+
+  SearchResult run() {
+    settings_.tell(fmt::format("Searching. The standard set has {} faults.", agenda_.standard_count()));
+    while (!is_stopped() && (!is_over() || candidates_.has_begun())) {
+      const std::vector<scenarios::ChildEnding> endings = searching_.wait(100_ms);
+      for (auto& [run, outcome] : board_.take_reports()) take_report(run, std::move(outcome));
+      for (const scenarios::ChildEnding& ending : endings) take_ending(ending);
+      candidates_.poll(!is_over() && (options_.parallel_runs > 1 || runs_.empty()));
+      measure_load();
+      board_.set_paused(candidates_.needs_cores() ||
+                        (load_share_ > kOverloadedShare && runs_.size() > 2 * settings_.cores));
+      if (is_over()) searching_.kill_all();
+      if (!is_over() && !board_.is_paused()) start_run();
+      if (searching_.idle()) ::usleep(50'000);
+      tell_progress();
+    }
+    searching_.kill_all();
+    return gather();
+  }
+
+ private:
+  struct Run {
+    size_t trial = 0;  ///< that it has claimed last
+    ClusterShape shape;
+    bool began = false;
+  };
+
+  bool is_stopped() const { return options_.stop != nullptr && *options_.stop != 0; }
+  bool is_over() const {
+    return exhausted_ || candidates_.has_enough() || scenarios::wall_clock() > settings_.deadline;
+  }
+
+  void tell_progress() {
+    if (!result_.summary.standard_time && agenda_.standard_tried() == agenda_.standard_count()) {
+      result_.summary.standard_time = context_.elapsed();
+      if (!is_over()) context_.tell("The standard set is complete. Combinations get the rest of the budget.");
+    }
+    if (context_.elapsed() < next_progress_ || candidates_.needs_cores() || is_over()) return;
+    next_progress_ = context_.elapsed() + kProgressPeriod;
+    if (agenda_.standard_tried() > 0)
+      context_.tell(fmt::format(
+          "{} of {} standard faults{} tried; {} at once", agenda_.standard_tried(), agenda_.standard_count(),
+          agenda_.combinations_tried() > 0 ? fmt::format(" and {} combinations", agenda_.combinations_tried()) : "",
+          runs_.size() == 1 ? "1 run" : fmt::format("{} runs", runs_.size())));
+  }
+
+  void measure_load() {
+    const Time now = scenarios::wall_clock();
+    if (now < next_measurement_) return;
+    next_measurement_ = now + kLoadPeriod;
+    load_share_ = load_.cores_in_use(now) / settings_.cores;
+    // A single idle second is often a coincidence.
+    may_grow_ = std::exchange(was_idle_, load_share_ < kBusyShare) && was_idle_;
+  }
+
+  bool has_room() {
+    if (searching_.full() || scenarios::wall_clock() + kShortestRun > settings_.deadline) return false;
+    return runs_.size() < 2 * settings_.cores || (std::exchange(may_grow_, false) && available_memory() > kMemoryOfRun);
+  }
+
+  /// One that no running campaign could take comes first, unless its turn is far off.
+  std::optional<size_t> next_trial() const {
+    const std::vector<Trial>& trials = agenda_.trials();
+    std::optional<size_t> first;
+    for (size_t index = 0; index < trials.size() && (!first || trials[index].rank <= trials[*first].rank + 1);
+         ++index) {
+      if (board_.is_claimed(index)) continue;
+      const auto could_take = [&](const auto& run) { return run.second.shape == trials[index].shape; };
+      if (trials[index].fresh || std::ranges::none_of(runs_, could_take)) return index;
+      if (!first) first = index;
+    }
+    return first;
+  }
+
+  void start_run() {
+    if (!has_room()) return;
+    const size_t wanted = kCombinationsPerRun * options_.parallel_runs;
+    if (!next_trial() && agenda_.trials().size() + wanted <= TrialBoard::kMostTrials) agenda_.add_combinations(wanted);
+    const std::optional<size_t> index = next_trial();
+    exhausted_ = !index && runs_.empty() && candidates_.empty();
+    if (!index || !board_.claim(*index)) return;
+    const uint64_t token = next_token_++;
+    runs_[token] = {*index, agenda_.trials()[*index].shape};
+    ++result_.summary.runs;
+    result_.summary.parallel_runs = std::max(result_.summary.parallel_runs, static_cast<uint32_t>(runs_.size()));
+    searching_.start(token, [&] {
+      return Bytes::copy_of(subject_.divisible ? campaign(token, *index) : single_run(token, *index));
+    });
+  }
+
+  /// In its own process. These two return why the run could not go on, or "".
+  std::string campaign(uint64_t token, size_t first) const {
+    const CampaignScenario made = campaign_scenario(subject_, agenda_.trials()[first].shape);
+    const std::unique_ptr<Experiment> experiment = settings_.experiment_of(made.scenario);
+    const CampaignOrder order{
+        token, first, agenda_.trials(), board_, subject_.profile, made.speed, [&](size_t trial, const Record& record) {
+          std::ignore = context_.spool.add(trial, record);
+        }};
+    const Result<std::string> folder =
+        options_.keep.empty() ? std::string() : create_new_folder(options_.keep, made.scenario.name + "-search");
+    const auto work = [&](const Sandbox& sandbox) {
+      run_campaign(*experiment, options_, sandbox, order);
+      return Bytes();
+    };
+    const Result<Bytes> done = folder.and_then([&](const std::string& path) {
+      return in_sandbox(work, {path, options_.isolated, options_.stop});
+    });
+    return done ? "" : done.error().message;
+  }
+
+  std::string single_run(uint64_t token, size_t index) const {
+    const Trial& trial = agenda_.trials()[index];
+    TrialOutcome outcome{.trial = static_cast<uint32_t>(index), .length = planned_length(trial, subject_.profile)};
+    const scenarios::Scenario scenario = scenario_with(subject_, trial, outcome.length);
+    const RealOutcome run = run_real(*settings_.experiment_of(scenario), settings_.seed, options_);
+    if (!run.record || !run.result.real) return run.result.trouble.substr(0, run.result.trouble.find('\n'));
+    const scenarios::ScenarioResult judged = judge_real(scenario, {&run.result}, true);
+    const auto violated = std::ranges::find(run.result.findings, Verdict::kViolated, &Finding::verdict);
+    outcome.state = judged.failing > 0                                                    ? State::kFailed
+                    : std::ranges::any_of(judged.faults, &scenarios::FaultTally::vacuous) ? State::kNoEffect
+                    : judged.reasons.empty()                                              ? State::kPassed
+                                                                                          : State::kDoubtful;
+    outcome.reason = violated != run.result.findings.end() ? violated->invariant + ": " + violated->summary
+                     : judged.reasons.empty()              ? ""
+                                                           : judged.reasons.front();
+    outcome.exits = run.result.real->exits;
+    outcome.orders = orders_in(*run.record, Time{});
+    if (outcome.state == State::kFailed) std::ignore = context_.spool.add(index, *run.record);
+    board_.report(token, outcome);
+    return {};
+  }
+
+  void take_report(uint64_t token, TrialOutcome outcome) {
+    const size_t index = outcome.trial;
+    const State state = outcome.state;
+    if (const auto run = runs_.find(token); run != runs_.end()) {
+      std::tie(run->second.trial, run->second.began) = std::pair(index, true);
+      failed_starts_.erase(run->second.shape);
+    }
+    if (state == State::kNotTried) return;
+    // A candidate counts as untried until its confirmation has ended.
+    if (state == State::kFailed) {
+      outcome.state = State::kNotTried;
+      candidates_.add(index);
+    }
+    agenda_.note(std::move(outcome));
+    for (size_t other = 0; state == State::kNoEffect && other < agenda_.standard_count(); ++other)
+      if (!board_.is_claimed(other) && agenda_.is_pointless(other) && board_.claim(other))
+        agenda_.conclude(other, State::kNoEffect,
+                         fmt::format("a restart does not lead to a {}", agenda_.trials()[other].step));
+  }
+
+  void take_ending(const scenarios::ChildEnding& ending) {
+    const Run run = runs_.extract(ending.token).mapped();
+    const std::string trouble = ending.answered ? std::string(ending.answer.text()) : ending.trouble;
+    if (agenda_.outcome(run.trial).state != State::kNotTried || !agenda_.outcome(run.trial).reason.empty()) return;
+    if (run.began && !trouble.empty()) return agenda_.conclude(run.trial, State::kDoubtful, trouble);
+    board_.give_back(run.trial);
+    // A busy machine can keep one run from starting.
+    if (!trouble.empty() && ++failed_starts_[run.shape] % 2 == 0) abandon_shape(run.shape, trouble);
+  }
+
+  void abandon_shape(ClusterShape shape, const std::string& trouble) {
+    const Profile& profile = subject_.profile;
+    const bool reduced = shape.brokers < profile.brokers;
+    const bool own = shape == ClusterShape{profile.workers, profile.brokers};
+    if (own && std::exchange(subject_.divisible, false))
+      return result_.summary.limits.push_back(
+          fmt::format("Each fault needed a run of its own, because with a pause in the input, {}.", trouble));
+    // An application may be meant to run only once, as with a fixed transactional id.
+    const bool single = !reduced && shape.workers > profile.workers;
+    if (single)
+      result_.summary.limits.push_back(
+          fmt::format("No worker was paused and no partition was moved, because with a second worker, {}.", trouble));
+    for (size_t index = 0; index < agenda_.trials().size(); ++index) {
+      if (agenda_.trials()[index].shape != shape) continue;
+      if (reduced)
+        agenda_.trial(index).shape.brokers = profile.brokers;
+      else if (board_.claim(index))
+        agenda_.conclude(
+            index, single ? State::kNoEffect : State::kDoubtful,
+            fmt::format("with {} workers and {} brokers, and no fault: {}", shape.workers, shape.brokers, trouble));
+    }
+  }
+
+  SearchResult gather() {
+    candidates_.finish();
+    scenarios::RealSearch& summary = result_.summary;
+    scenarios::RealSearch tried = agenda_.summary();
+    std::tie(summary.scenario, summary.faults, summary.orders) =
+        std::tie(subject_.scenario.name, tried.faults, tried.orders);
+    std::ranges::move(limits_of(subject_, options_, settings_.longest_error), std::back_inserter(summary.limits));
+    result_.interrupted = is_stopped();
+    return std::move(result_);
+  }
+
+  SearchContext& context_;
+  SearchSubject& subject_ = context_.subject;
+  const SearchSettings& settings_ = context_.settings;
+  const RealOptions& options_ = context_.options;
+  Agenda& agenda_ = context_.agenda;
+  SearchResult& result_ = context_.result;
+  TrialBoard board_;
+  Candidates candidates_{context_};
+  scenarios::ProcessPool searching_{{options_.parallel_runs, kLongestRun}};
+  std::map<uint64_t, Run> runs_;  // by token
+  uint64_t next_token_ = 0;
+  std::map<ClusterShape, uint32_t> failed_starts_;
+  bool exhausted_ = false;
+  LoadMeter load_;
+  double load_share_ = 0;  // of the cores
+  bool was_idle_ = false;
+  bool may_grow_ = false;
+  Time next_measurement_;
+  Duration next_progress_;
+};
+
+}  // namespace
+
+Result<SearchResult> search_for_failure(SearchSubject subject, const SearchSettings& settings) {
+  Result<TrialBoard> board = TrialBoard::create();
+  if (!board) return tl::unexpected(board.error());
+  Result<Spool> spool = Spool::create();
+  if (!spool) return tl::unexpected(spool.error());
+  RealOptions options = settings.options;
+  options.parallel_runs = most_runs(settings);
+  Agenda agenda(trials_of_shard(subject, settings), subject.profile, settings.seed + settings.shard);
+  SearchContext context{std::move(subject), settings, std::move(options), std::move(*spool), std::move(agenda)};
+  return Search(context, std::move(*board)).run();
+}
+
+}  // namespace wavetank::real

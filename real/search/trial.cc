@@ -1,0 +1,64 @@
+// Placing a trial in a run, and what it has covered there.
+#include "real/search/trial.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "wavetank/hash.h"
+
+namespace wavetank::real {
+namespace {
+
+bool is_idle_polling(const Exchange& exchange) {
+  if (exchange.treatment != Treatment::kPassed || exchange.any_error() != 0) return false;
+  if (exchange.api == "Fetch")
+    return std::ranges::none_of(exchange.partitions, [](const PartitionEntry& each) { return each.records > 0; });
+  return exchange.api.ends_with("Heartbeat") || exchange.api == "Metadata" || exchange.api == "ApiVersions";
+}
+
+}  // namespace
+
+std::vector<faults::Fault> shifted(std::vector<faults::Fault> faults, Duration start, const std::string& prefix) {
+  for (faults::Fault& fault : faults) {
+    fault.id.insert(0, prefix);
+    if (!fault.trigger.fault.empty()) fault.trigger.fault.insert(0, prefix);
+    if (fault.trigger.kind == faults::Trigger::Kind::kTime) fault.trigger.at += start;
+    if (fault.trigger.kind == faults::Trigger::Kind::kEvent) fault.trigger.since += start;
+  }
+  return faults;
+}
+
+Duration planned_length(const Trial& trial, const Profile& profile) {
+  Duration longest;
+  bool takes_worker = false;
+  for (const faults::Fault& fault : trial.faults) {
+    const Duration own = fault.kind == "rolling_deploy" ? 80_s : fault.lasting.value_or(15_s);
+    longest = std::max(longest, fault.trigger.at + fault.trigger.since + own);
+    takes_worker |= fault.kind == "kill" || fault.kind == "stop" || fault.kind == "replace";
+  }
+  const Duration restart = takes_worker ? profile.session * (trial.step.empty() ? 1 : 2) : 0_s;
+  return std::max(longest, restart) + profile.commit_period() + profile.startup + 2_s;
+}
+
+std::vector<uint64_t> orders_in(const Record& record, Time from) {
+  std::multimap<Time, std::pair<NodeId, uint64_t>> steps;
+  for (auto each = std::ranges::lower_bound(record.exchanges, from, {}, &Exchange::at); each != record.exchanges.end();
+       ++each)
+    if (!is_idle_polling(*each))
+      steps.emplace(each->at, std::pair(each->client, hash_name(each->api) + (each->reply ? 1 : 0) +
+                                                          (uint64_t{static_cast<uint8_t>(each->treatment)} << 1) +
+                                                          (uint64_t{static_cast<uint16_t>(each->any_error())} << 8)));
+  for (const ProcessEvent& event : record.events)
+    if (event.at >= from) steps.emplace(event.at, std::pair(event.node, static_cast<uint64_t>(event.kind)));
+  std::map<NodeId, std::pair<uint64_t, uint64_t>> latest;
+  std::set<uint64_t> orders;
+  for (const auto& [at, step] : steps) {
+    auto& [second, third] = latest[step.first];
+    orders.insert(mix64(mix64(mix64(second) + third) + step.second));
+    second = std::exchange(third, step.second);
+  }
+  return {orders.begin(), orders.end()};
+}
+
+}  // namespace wavetank::real

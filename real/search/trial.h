@@ -1,0 +1,56 @@
+// Trial: one fault of a search, or a few that belong together, apart from any run.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "faults/plan.h"
+#include "real/search/profile.h"
+#include "scenarios/real_run.h"
+
+namespace wavetank::real {
+
+struct ClusterShape {
+  uint32_t workers = 1;
+  uint32_t brokers = 1;
+  friend auto operator<=>(const ClusterShape&, const ClusterShape&) = default;
+};
+
+struct Trial {
+  std::string group;        ///< as SearchedFault
+  std::string description;  ///< likewise
+  /// Their times count from the beginning of the trial.
+  std::vector<faults::Fault> faults;
+  ClusterShape shape;
+  std::string step = {};      ///< a request that a restart must provoke; "": none
+  Duration patience = {};     ///< with which a step is waited for, once the application is steady
+  bool fast = false;          ///< the input has Profile::high_rate()
+  bool fresh = false;         ///< it must be the first of its run
+  bool real_waiting = false;  ///< it tests the client's own timers, so no session is ended early
+  bool standard = true;
+  int rank = 0;  ///< lower ones find more, and come first
+};
+
+struct TrialOutcome {
+  uint32_t trial = 0;
+  /// kFailed is only a candidate, until a run of its own confirms it.
+  scenarios::SearchedFault::State state = scenarios::SearchedFault::State::kNotTried;
+  std::string reason = {};
+  bool stuck = false;     ///< the application did not catch up
+  Duration length = {};   ///< until the application had recovered, had there been no shortcuts
+  int64_t previous = -1;  ///< the trial before it in its run; -1: none
+  std::vector<scenarios::ProcessExit> exits = {};
+  std::vector<uint64_t> orders = {};  ///< as orders_in()
+};
+BOOST_DESCRIBE_STRUCT(TrialOutcome, (), (trial, state, reason, stuck, length, previous, exits, orders))
+
+/// `faults` as they are if their trial begins at `start`, with `prefix` before their ids.
+std::vector<faults::Fault> shifted(std::vector<faults::Fault> faults, Duration start, const std::string& prefix = {});
+/// An upper bound for TrialOutcome::length.
+Duration planned_length(const Trial& trial, const Profile& profile);
+
+/// A hash of each sequence of three requests, replies or signals of one worker from `from` on, without idle polling.
+/// Ascending, and each once.
+std::vector<uint64_t> orders_in(const Record& record, Time from);
+
+}  // namespace wavetank::real

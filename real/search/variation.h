@@ -1,0 +1,32 @@
+// The scenarios that a search derives from the user's: another cluster, another rate, and one trial as a plan.
+#pragma once
+
+#include <optional>
+
+#include "real/search/trial.h"
+#include "scenarios/scenario.h"
+
+namespace wavetank::real {
+
+struct SearchSubject {
+  scenarios::Scenario scenario;  ///< without faults, and without limits on times and counts
+  Profile profile;
+  /// Its output can be judged after any part of the input, so one run can take many trials.
+  bool divisible = true;
+  bool keeps_rate = false;                 ///< its output depends on the rate of the input
+  std::vector<std::string> services = {};  ///< the roles of other servers
+};
+
+/// `scenario` as the subject of a search has it. A generated input lasts no longer than the search needs to learn.
+scenarios::Scenario without_faults_and_limits(scenarios::Scenario scenario);
+
+struct CampaignScenario {
+  scenarios::Scenario scenario;
+  double speed = 1;  ///< as CampaignOrder
+};
+CampaignScenario campaign_scenario(const SearchSubject& subject, ClusterShape shape);
+
+/// An ordinary scenario with the trial's faults after a first commit, whose input lasts for `length` more.
+scenarios::Scenario scenario_with(const SearchSubject& subject, const Trial& trial, Duration length);
+
+}  // namespace wavetank::real

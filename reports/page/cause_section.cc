@@ -1,0 +1,153 @@
+// The cause of a real run's failure with its sequence diagram, and what a search has tried.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "reports/page/sections.h"
+#include "reports/search_text.h"
+#include "reports/words.h"
+
+namespace wavetank::reports {
+namespace {
+
+using scenarios::DiagramStep;
+
+constexpr int kDiagramWidth = 960;
+constexpr int kTimeColumn = 90;
+constexpr int kStepHeight = 34;
+constexpr int kDiagramHead = 44;
+
+class SequenceDiagram {
+ public:
+  /// Brokers stand between the first node and the others, so that most arrows are short.
+  explicit SequenceDiagram(const std::vector<DiagramStep>& steps) : steps_(steps) {
+    for (const DiagramStep& step : steps)
+      for (const std::string& node : {step.from, step.to})
+        if (!node.empty() && std::ranges::count(nodes_, node) == 0) nodes_.push_back(node);
+    const auto is_worker = [](const std::string& node) { return node.starts_with("worker"); };
+    const auto others = std::stable_partition(nodes_.begin(), nodes_.end(), is_worker);
+    if (others != nodes_.begin()) std::rotate(nodes_.begin() + 1, others, nodes_.end());
+  }
+
+  void write(Html& html, const std::string& label) const {
+    const int height = kDiagramHead + kStepHeight * static_cast<int>(steps_.size());
+    html.in("svg",
+            {{"class", "sequence"},
+             {"viewBox", fmt::format("0 0 {} {}", kDiagramWidth, height)},
+             {"role", "img"},
+             {"aria-label", label}},
+            [&] {
+              for (const std::string& node : nodes_) {
+                html.empty("path", {{"class", "lifeline"}, {"d", fmt::format("M{} 24V{}", x_of(node), height)}});
+                write_label(html, "node", x_of(node), 16, node);
+              }
+              for (size_t i = 0; i < steps_.size(); ++i)
+                html.in("g", {{"class", steps_[i].decisive ? "decisive" : "step"}}, [&] {
+                  write_step(html, steps_[i], kDiagramHead + kStepHeight * static_cast<int>(i) + kStepHeight / 2);
+                });
+            });
+  }
+
+ private:
+  int x_of(const std::string& node) const {
+    const auto place = static_cast<int>(std::ranges::find(nodes_, node) - nodes_.begin());
+    return kTimeColumn + (kDiagramWidth - kTimeColumn) * (2 * place + 1) / (2 * static_cast<int>(nodes_.size()));
+  }
+
+  static void write_label(Html& html, const char* kind, int x, int y, const std::string& text) {
+    html.element("text", {{"class", kind}, {"x", std::to_string(x)}, {"y", std::to_string(y)}}, text);
+  }
+
+  void write_step(Html& html, const DiagramStep& step, int y) const {
+    write_label(html, "time", kTimeColumn - 20, y, fmt::format("{:.3f} s", static_cast<double>(step.at.ns) / 1e9));
+    const int from = x_of(step.from);
+    if (step.kind == DiagramStep::Kind::kEvent) {
+      const int half = 4 * static_cast<int>(width_of(step.text)) + 10;
+      html.empty("path", {{"class", "event"},
+                          {"d", fmt::format("M{} {}h{}v24h-{}z", from - half, y - 16, 2 * half, 2 * half)}});
+      return write_label(html, "label", from, y, step.text);
+    }
+    const int to = x_of(step.to);
+    const int direction = to > from ? 1 : -1;
+    const bool lost = step.kind == DiagramStep::Kind::kLostMessage;
+    const int end = lost ? to - 24 * direction : to;
+    const std::string head =
+        lost ? "m-5 -5l10 10m0 -10l-10 10" : fmt::format("m{0} -4l{1} 4l{0} 4", -8 * direction, 8 * direction);
+    html.empty("path", {{"class", "arrow"}, {"d", fmt::format("M{} {}H{}{}", from, y + 2, end, head)}});
+    write_label(html, "label", (from + to) / 2, y - 5, step.text + (lost ? " (lost)" : ""));
+  }
+
+  const std::vector<DiagramStep>& steps_;
+  std::vector<std::string> nodes_;
+};
+
+void write_sentences(Html& html, const std::vector<std::string>& sentences) {
+  html.in("ul", {}, [&] {
+    for (const std::string& sentence : sentences) html.in("li", {}, [&] { html.prose(sentence); });
+  });
+}
+
+void write_search_rows(Html& html, const Details::Table& table, const scenarios::RealSearch& search) {
+  const auto head = [&] {
+    for (const std::string& column : table.columns) html.element("th", {{"scope", "col"}}, column);
+  };
+  write_table(html, fmt::format("{} of {}", table.title, search.scenario), table.title, head, [&] {
+    for (const std::vector<std::string>& row : table.rows)
+      html.in("tr", {}, [&] {
+        for (const std::string& cell : row) html.element("td", cell);
+      });
+  });
+}
+
+void write_real_search(Html& html, const scenarios::RealSearch& search) {
+  html.in("p", {}, [&] { html.prose(search_sentence(search)); });
+  write_search_rows(html, search_table(search), search);
+  if (const std::vector<std::string> exits = exit_sentences(search); !exits.empty()) {
+    html.element("h3", "Exits");
+    html.element("p", {{"class", "quiet"}}, "An exit is a legitimate answer to a fault. The process was restarted.");
+    write_sentences(html, exits);
+  }
+  html.element("h3", "Limits");
+  write_sentences(html, search.limits);
+  Details::Table all{"Each fault", {"Fault", "Result"}};
+  for (const scenarios::SearchedFault& fault : search.faults)
+    all.rows.push_back({fault.description, state_text(fault)});
+  html.in("details", {{"class", "alternative"}}, [&] {
+    html.element("summary", fmt::format("Each fault ({})", search.faults.size()));
+    write_search_rows(html, all, search);
+  });
+}
+
+}  // namespace
+
+void write_cause(Html& html, const scenarios::SuiteResult& suite, const scenarios::RunResult& run) {
+  if (!run.real || !run.real->cause) return;
+  const scenarios::FailureCause& cause = *run.real->cause;
+  html.element("p", {{"class", "sentence"}}, cause.title + ".");
+  html.element("p", {{"class", "explanation"}}, cause.story);
+  if (!cause.steps.empty())
+    html.in("div", {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Sequence diagram"}},
+            [&] { SequenceDiagram(cause.steps).write(html, cause.story); });
+  if (!cause.cure.empty())
+    html.in("p", {}, [&] {
+      html.element("strong", "Usual cure: ");
+      html.prose(cause.cure);
+    });
+  const scenarios::ScenarioResult* const scenario = scenario_of(suite, run);
+  const std::string plan =
+      run.real->repeats > 0 && scenario != nullptr ? fmt::format("The fault: {} ", scenario->summary) : "";
+  html.element("p", {{"class", "setting"}},
+               fmt::format("{}The result: {}. {}", plan, headline(run), repeats_sentence(*run.real)));
+  write_copyable(html, reproduce_command(run, suite.settings));
+}
+
+void write_real_searches(Html& html, const scenarios::SuiteResult& suite) {
+  if (suite.real_searches.empty()) return;
+  html.in("section", {{"id", "search"}, {"aria-labelledby", "search-title"}}, [&] {
+    write_heading(html, "search", "What was tried",
+                  "The application settled after each fault, and its output was judged.");
+    for (const scenarios::RealSearch& search : suite.real_searches) write_real_search(html, search);
+  });
+}
+
+}  // namespace wavetank::reports

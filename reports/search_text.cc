@@ -1,0 +1,167 @@
+// The terminal ends with the failure and its cause, because that is where it stops scrolling.
+#include "reports/search_text.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+#include "env/escape.h"
+#include "reports/ink.h"
+#include "reports/verdict.h"
+#include "reports/words.h"
+#include "reports/wrapped.h"
+#include "scenarios/suite/real_search.h"
+
+namespace wavetank::reports {
+namespace {
+
+using scenarios::SearchedFault;
+using SearchState = SearchedFault::State;
+
+constexpr size_t kListedExits = 5;
+
+std::string step_line(const scenarios::DiagramStep& step) {
+  using enum scenarios::DiagramStep::Kind;
+  const std::string parties = step.kind == kEvent ? step.from : fmt::format("{} -> {}", step.from, step.to);
+  return fmt::format("{} {:>8.3f} s  {:<22}  {}{}", step.decisive ? ">" : " ", static_cast<double>(step.at.ns) / 1e9,
+                     parties, step.text, step.kind == kLostMessage ? " (lost)" : "");
+}
+
+std::string search_table_text(const scenarios::RealSearch& search, const Ink& ink) {
+  const Details::Table table = search_table(search);
+  size_t width = 0;
+  for (const std::vector<std::string>& row : table.rows) width = std::max(width, row.front().size());
+  const auto line = [&](const std::vector<std::string>& cells) {
+    std::string text = fmt::format("  {:<{}}", cells.front(), width);
+    for (size_t i = 1; i < cells.size(); ++i) text += fmt::format("  {:>{}}", cells[i], table.columns[i].size());
+    return escape::terminal(text);
+  };
+  std::string text = ink.faint(line(table.columns)) + "\n";
+  for (const std::vector<std::string>& row : table.rows) text += line(row) + "\n";
+  return text;
+}
+
+std::string search_text(const scenarios::RealSearch& search, const TerminalOptions& options) {
+  const Ink ink(options.color);
+  const auto prose = [&](const std::string& text, size_t depth) {
+    return wrapped(fmt::format("{:{}}{}\n", "", depth, escape::terminal(text)), options.width());
+  };
+  std::string text = prose(search_sentence(search), 0) + search_table_text(search, ink);
+  for (const SearchedFault& fault : search.faults)
+    if (options.verbose) text += prose(fault.description + ": " + state_text(fault), 4);
+  const std::vector<std::string> exits = exit_sentences(search);
+  if (!exits.empty()) text += "\nProcesses exited and were restarted, which is a legitimate answer to a fault:\n";
+  for (size_t i = 0; i < exits.size(); ++i)
+    if (i < kListedExits || options.verbose) text += prose(exits[i], 2);
+  if (exits.size() > kListedExits && !options.verbose)
+    text += fmt::format("  … and {} more\n", exits.size() - kListedExits);
+  if (search.found_after) return text;
+  text += "\n";
+  for (const std::string& limit : search.limits) text += prose(limit, 0);
+  return text + (options.verbose ? "" : "--verbose lists each fault, and why some had no effect.\n");
+}
+
+}  // namespace
+
+const scenarios::RunResult* explained_run(const scenarios::SuiteResult& suite) {
+  const auto found = std::ranges::find_if(
+      suite.runs, [&](const scenarios::RunResult& run) { return run.real && run.real->cause && failing(suite, run); });
+  return found == suite.runs.end() ? nullptr : &*found;
+}
+
+std::string repeats_sentence(const scenarios::RealRun& run) {
+  return run.repeats == 0
+             ? ""
+             : fmt::format("The plan failed in {} of {}.", run.failed_repeats, counted(run.repeats, "run"));
+}
+
+std::string cause_text(const scenarios::RunResult& run, const TerminalOptions& options, size_t depth) {
+  if (!run.real || !run.real->cause) return {};
+  const scenarios::FailureCause& cause = *run.real->cause;
+  const auto prose = [&](const std::string& text) {
+    return text.empty() ? "" : wrapped(fmt::format("{:{}}{}\n", "", depth, escape::terminal(text)), options.width());
+  };
+  std::string text =
+      fmt::format("{:{}}{}\n", "", depth, Ink(options.color).strong(escape::terminal("Why: " + cause.title + ".")));
+  text += prose(cause.story);
+  for (const scenarios::DiagramStep& step : cause.steps)
+    text += fmt::format("{:{}}{}\n", "", depth, escape::terminal(step_line(step)));
+  return text + prose(cause.cure.empty() ? "" : "Usual cure: " + cause.cure) + prose(repeats_sentence(*run.real));
+}
+
+std::string search_sentence(const scenarios::RealSearch& search) {
+  const size_t tried =
+      search.faults.size() - faults_in(search, SearchState::kNotTried) - faults_in(search, SearchState::kNoEffect);
+  std::string text = fmt::format("The search of `{}` injected {} in {}, up to {} at once.", search.scenario,
+                                 counted(tried, "fault"), counted(search.runs, "run"), search.parallel_runs);
+  if (search.found_after)
+    return text + fmt::format(" A failure was confirmed after {}.", for_people(*search.found_after));
+  return text +
+         (search.standard_time ? fmt::format(" The standard set took {}.", for_people(*search.standard_time)) : "");
+}
+
+Details::Table search_table(const scenarios::RealSearch& search) {
+  constexpr SearchState kColumns[] = {SearchState::kPassed, SearchState::kFailed, SearchState::kDoubtful,
+                                      SearchState::kNoEffect, SearchState::kNotTried};
+  Details::Table table{"Faults tried", {"faults", "passed", "failed", "in doubt", "no effect", "not tried"}};
+  for (const SearchedFault& first : search.faults) {
+    if (std::ranges::any_of(table.rows, [&](const auto& row) { return row.front() == first.group; })) continue;
+    std::vector<std::string>& row = table.rows.emplace_back(1, first.group);
+    for (const SearchState state : kColumns) {
+      const auto count = std::ranges::count_if(
+          search.faults, [&](const SearchedFault& each) { return each.group == first.group && each.state == state; });
+      row.push_back(count == 0 ? "-" : std::to_string(count));
+    }
+  }
+  return table;
+}
+
+std::vector<std::string> exit_sentences(const scenarios::RealSearch& search) {
+  struct Kind {
+    const SearchedFault* fault;
+    const scenarios::ProcessExit* exit;
+    size_t count = 0;
+  };
+  std::vector<Kind> kinds;
+  std::map<std::string, size_t> places;
+  for (const SearchedFault& fault : search.faults)
+    for (const scenarios::ProcessExit& exit : fault.exits) {
+      // Times, ports and offsets differ between exits for one reason.
+      std::string key = exit.last_error;
+      std::erase_if(key, [](char c) { return c >= '0' && c <= '9'; });
+      const size_t place = places.try_emplace(exit.how + key, kinds.size()).first->second;
+      if (place == kinds.size()) kinds.push_back({&fault, &exit});
+      ++kinds[place].count;
+    }
+  std::vector<std::string> sentences;
+  for (const Kind& kind : kinds)
+    sentences.push_back(fmt::format("{} {} when {}{}{}{}", kind.exit->node, kind.exit->how, kind.fault->description,
+                                    kind.count > 1 ? fmt::format(" ({} such exits)", kind.count) : "",
+                                    kind.exit->last_error.empty() ? "" : ": ", kind.exit->last_error));
+  return sentences;
+}
+
+std::string state_text(const SearchedFault& fault) {
+  constexpr std::array<std::string_view, 5> kWords{"not tried", "no effect", "passed", "in doubt", "failed"};
+  const std::string word(kWords.at(static_cast<size_t>(fault.state)));
+  return fault.reason.empty() ? word : fmt::format("{} ({})", word, fault.reason);
+}
+
+std::string render_searches(const Contents& contents, const TerminalOptions& options) {
+  const scenarios::SuiteResult& suite = contents.suite;
+  const Ink ink(options.color);
+  std::string text;
+  for (const scenarios::RealSearch& search : suite.real_searches) text += "\n" + search_text(search, options);
+  for (const scenarios::RunResult& run : suite.runs)
+    if (failing(suite, run)) text += "\n" + render_failure(run, suite.settings, options);
+  text += changes_text(contents, options) + "\n" + wrapped(options.remark, options.width());
+  for (const scenarios::ScenarioResult& scenario : suite.scenarios)
+    for (const std::string& reason : scenario.reasons)
+      text += wrapped(fmt::format("? {}\n", escape::terminal(reason)), options.width());
+  const SuiteVerdict verdict = verdict_of(contents);
+  return text + ink.toned(verdict.tone, verdict.in_capitals()) + "\n";
+}
+
+}  // namespace wavetank::reports

@@ -1,0 +1,48 @@
+// The scenario's own runs are those without faults, which alone prove nothing.
+#include "scenarios/suite/real_search.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace wavetank::scenarios {
+namespace {
+
+constexpr size_t kListedSearchDoubts = 5;
+
+std::vector<std::string> search_doubts(const RealSearch& search) {
+  using enum SearchedFault::State;
+  std::vector<std::string> doubts;
+  if (const size_t left = faults_in(search, kNotTried); left > 0)
+    doubts.push_back(fmt::format(
+        "the search ended before {} of the {} standard faults; raise --budget, or use --shard or more cores", left,
+        std::ranges::count(search.faults, true, &SearchedFault::standard)));
+  else if (faults_in(search, kPassed) == 0)
+    doubts.emplace_back("no fault was injected and judged");
+  size_t listed = 0;
+  for (const SearchedFault& fault : search.faults)
+    if (fault.state == kDoubtful && listed++ < kListedSearchDoubts)
+      doubts.push_back(fault.description + ": " + fault.reason);
+  if (listed > kListedSearchDoubts) doubts.push_back(fmt::format("and {} more in doubt", listed - kListedSearchDoubts));
+  return doubts;
+}
+
+}  // namespace
+
+size_t faults_in(const RealSearch& search, SearchedFault::State state) {
+  return static_cast<size_t>(std::ranges::count(search.faults, state, &SearchedFault::state));
+}
+
+void add_search_doubts(SuiteResult& suite) {
+  for (const RealSearch& search : suite.real_searches) {
+    const auto scenario = std::ranges::find(suite.scenarios, search.scenario, &ScenarioResult::name);
+    if (search.found_after || scenario == suite.scenarios.end()) continue;
+    for (std::string& doubt : search_doubts(search)) {
+      scenario->reasons.push_back(std::move(doubt));
+      if (scenario->conclusion == ScenarioResult::Conclusion::kPassed)
+        scenario->conclusion = ScenarioResult::Conclusion::kInconclusive;
+    }
+  }
+}
+
+}  // namespace wavetank::scenarios

@@ -1,0 +1,14 @@
+// What a search on real processes adds to the verdict of its scenario.
+#pragma once
+
+#include "scenarios/result.h"
+
+namespace wavetank::scenarios {
+
+size_t faults_in(const RealSearch& search, SearchedFault::State state);
+
+/// Makes a scenario inconclusive whose search has found no failure, but has left a fault of the standard set untried or
+/// any fault in doubt.
+void add_search_doubts(SuiteResult& suite);
+
+}  // namespace wavetank::scenarios

@@ -1,0 +1,188 @@
+// The parts of the search that decide: the standard set, the agenda, the confirmation and the verdict.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <set>
+
+#include "real/job/experiment.h"
+#include "real/search/agenda.h"
+#include "real/search/confirmation.h"
+#include "scenarios/suite/real_search.h"
+#include "scenarios/text/reader.h"
+#include "systems/built_in.h"
+#include "systems/pipeline/spec.h"
+
+namespace wavetank::real {
+namespace {
+
+using SearchState = scenarios::SearchedFault::State;
+
+scenarios::ReadResult read_job(const std::string& text) {
+  return scenarios::read_scenario_text(systems::built_in_systems(), "job.yaml", text);
+}
+
+constexpr const char* kSearchedJob = R"(version: 1
+name: orders
+system: kafka-consumer
+cluster: {workers: {count: 1}}
+job: {sources: {orders: {partitions: 4}}, sinks: {shipments: {from: orders}}}
+workload: {rate: 20/s, duration: 8s}
+real: {worker: {command: [app]}, database: {command: [db]}}
+)";
+
+SearchSubject transactional_subject(const char* acks = "-1") {
+  SearchSubject subject{read_job(kSearchedJob).scenario.value_or(scenarios::Scenario()),
+                        {.in_group = true,
+                         .rate = 20,
+                         .session = 45_s,
+                         .transaction_timeout = 60_s,
+                         .first_commit = 1_s,
+                         .startup = 1_s}};
+  for (const char* api : {"EndTxn", "TxnOffsetCommit", "Produce", "Fetch", "Heartbeat", "JoinGroup", "SyncGroup",
+                          "OffsetFetch", "ListOffsets"}) {
+    const bool steady = subject.profile.steps.size() < 5;
+    subject.profile.steps.push_back({api,
+                                     "brokers",
+                                     {.api = api,
+                                      .version = 9,
+                                      .decoded = true,
+                                      .transaction = "t",
+                                      .fields = {{"Acks", api == std::string("Produce") ? acks : ""}}},
+                                     steady ? 1_s : 0_s});
+  }
+  subject.profile.steps.push_back({"service", "database", {}, 10_ms, 3});
+  return subject;
+}
+
+const Trial& trial_named(const std::vector<Trial>& trials, const std::string& description) {
+  return trials.at(static_cast<size_t>(std::ranges::find(trials, description, &Trial::description) - trials.begin()));
+}
+
+std::string complaint_about(const SearchSubject& subject, const Trial& trial) {
+  const scenarios::ReadResult read = read_job(scenarios::write_scenario(scenario_with(subject, trial, 10_s)));
+  if (!read.scenario) return read.problems.front().message;
+  const std::vector<scenarios::Problem> problems = job_experiment(*read.scenario)->problems(true);
+  return problems.empty() ? "" : problems.front().message;
+}
+
+TEST(StandardSet, each_trial_and_combination_is_a_scenario_that_reads_back_and_can_run) {
+  const SearchSubject subject = transactional_subject();
+  const std::vector<Trial> trials = standard_trials(subject.profile, {});
+  Random random(1);
+  std::set<std::string> descriptions;
+  for (const Trial& trial : trials) {
+    EXPECT_EQ(complaint_about(subject, trial), "") << trial.description;
+    EXPECT_TRUE(descriptions.insert(trial.description).second) << trial.description;
+    const Trial both = combined(trial, trials[random.below(trials.size())], subject.profile, random);
+    EXPECT_EQ(complaint_about(subject, both), "") << both.description;
+  }
+}
+
+TEST(StandardSet, durations_follow_the_session_and_a_service_is_interrupted_after_each_of_its_replies) {
+  const SearchSubject subject = transactional_subject();
+  const std::vector<Trial> trials = standard_trials(subject.profile, {});
+  const Trial& pause = trial_named(trials, "a worker is paused at an EndTxn");
+  EXPECT_GT(pause.faults.front().lasting, 45_s);
+  EXPECT_EQ(pause.shape.workers, 2U);
+  EXPECT_EQ(trial_named(trials, "a worker is killed at the reply to request 3 to database").faults.front().trigger.nth,
+            3U);
+  EXPECT_EQ(trial_named(trials, "the transaction coordinator is lost").shape.brokers, 3U);
+  EXPECT_TRUE(trials.front().fresh);
+}
+
+TEST(StandardSet, a_write_without_acknowledgements_gets_no_error_and_no_reply) {
+  const auto of_replies = [](const char* acks) {
+    return std::ranges::count_if(standard_trials(transactional_subject(acks).profile, {}), [](const Trial& trial) {
+      return trial.description.starts_with("Produce is answered") ||
+             trial.description.find("reply to a Produce") != std::string::npos;
+    });
+  };
+  EXPECT_GT(of_replies("-1"), 0);
+  EXPECT_EQ(of_replies("0"), 0);
+}
+
+TEST(StandardSet, the_input_of_a_reproducer_outlasts_its_fault) {
+  const SearchSubject subject = transactional_subject();
+  const scenarios::Scenario scenario = scenario_with(
+      subject, trial_named(standard_trials(subject.profile, {}), "a worker is paused at an EndTxn"), 50_s);
+  EXPECT_GT(scenario.faults.faults.front().trigger.since, subject.profile.first_commit);
+  EXPECT_GT(pipeline::workload_of(scenario).duration, scenario.faults.faults.front().trigger.since + 50_s);
+}
+
+TEST(SearchAgenda, a_trial_with_orders_of_its_own_is_combined_most) {
+  const Profile profile = transactional_subject().profile;
+  const std::vector<Trial> all = standard_trials(profile, {});
+  Agenda agenda(
+      {trial_named(all, "a worker is killed at an EndTxn"), trial_named(all, "a worker is killed at a Produce"),
+       trial_named(all, "a worker is killed at a Fetch")},
+      profile, 1);
+  agenda.note({.trial = 0, .state = SearchState::kPassed, .orders = {1}});
+  agenda.note({.trial = 1, .state = SearchState::kPassed, .orders = {1, 2, 3, 4, 5, 6, 7, 8, 9}});
+  agenda.add_combinations(100);
+  const auto led_by = [&](size_t index) {
+    return std::ranges::count_if(agenda.trials(), [&](const Trial& trial) {
+      return trial.description.starts_with(agenda.trials()[index].description + ";");
+    });
+  };
+  EXPECT_GT(led_by(1), 80);
+  EXPECT_EQ(led_by(2), 0);
+  EXPECT_EQ(agenda.summary().faults.size(), 3U);
+}
+
+/// Runs a confirmation to its end, in which a plan fails if it has a fault of the kind `culprit`.
+void confirm_all(Confirmation& confirmation, const std::string& culprit) {
+  while (const std::optional<Confirmation::Attempt> attempt = confirmation.next_attempt()) {
+    const bool fails =
+        std::ranges::count(confirmation.plan(attempt->plan).scenario.faults.faults, culprit, &faults::Fault::kind) != 0;
+    confirmation.finish(
+        *attempt, {.seed = attempt->seed, .outcome = fails ? scenarios::Outcome::kViolated : scenarios::Outcome::kHeld},
+        true);
+  }
+  EXPECT_TRUE(confirmation.is_done());
+}
+
+TEST(SearchConfirmation, a_failure_that_the_previous_trial_has_caused_is_confirmed_and_shrunk_to_that) {
+  const SearchSubject subject = transactional_subject();
+  const std::vector<Trial> all = standard_trials(subject.profile, {});
+  const std::pair previous(trial_named(all, "a worker is paused at an EndTxn"), 50_s);
+  Confirmation confirmation(subject, trial_named(all, "a worker is killed at a Produce"), {.length = 5_s}, previous);
+  confirm_all(confirmation, "pause");
+  ASSERT_NE(confirmation.failed_plan(), nullptr);
+  EXPECT_EQ(confirmation.failed_plan()->scenario.faults.faults.size(), 1U);
+  EXPECT_EQ(confirmation.failed_plan()->failures(), 3U);
+  EXPECT_EQ(confirmation.shrunk().value_or(scenarios::ShrunkFailure()).faults_before, 2U);
+
+  Confirmation harmless(subject, previous.first, {.length = 5_s}, std::nullopt);
+  confirm_all(harmless, "drop");
+  EXPECT_EQ(harmless.failed_plan(), nullptr);
+  EXPECT_EQ(harmless.passed_runs(), (std::pair<size_t, size_t>(6, 6)));
+}
+
+TEST(SearchVerdict, only_a_whole_standard_set_without_doubts_passes) {
+  using Conclusion = scenarios::ScenarioResult::Conclusion;
+  const auto conclusion = [](const std::vector<SearchState>& states) {
+    scenarios::SuiteResult suite{.scenarios = {{.name = "orders", .conclusion = Conclusion::kPassed}},
+                                 .real_searches = {{"orders"}}};
+    for (const SearchState state : states) suite.real_searches.front().faults.push_back({.state = state});
+    scenarios::add_search_doubts(suite);
+    return suite.scenarios.front().conclusion;
+  };
+  EXPECT_EQ(conclusion({SearchState::kPassed, SearchState::kNoEffect}), Conclusion::kPassed);
+  EXPECT_EQ(conclusion({SearchState::kPassed, SearchState::kNotTried}), Conclusion::kInconclusive);
+  EXPECT_EQ(conclusion({SearchState::kPassed, SearchState::kDoubtful}), Conclusion::kInconclusive);
+  EXPECT_EQ(conclusion({SearchState::kNoEffect}), Conclusion::kInconclusive);
+}
+
+TEST(RejectFault, an_error_that_no_broker_could_give_is_refused) {
+  const auto complaint = [](const std::string& settings) {
+    const scenarios::ReadResult read = read_job(kSearchedJob + ("faults: [{at: 1s, reject: {" + settings + "}}]"));
+    return read.scenario ? "" : read.problems.front().message;
+  };
+  EXPECT_EQ(complaint("type: Produce, error: NOT_ENOUGH_REPLICAS"), "");
+  EXPECT_NE(complaint("type: Produce, error: NOT_ENOUGH_REPLICAS, acted: true").find("REQUEST_TIMED_OUT"),
+            std::string::npos);
+  EXPECT_NE(complaint("type: EndTxn, error: PRODUCER_FENCED"), "");
+}
+
+}  // namespace
+}  // namespace wavetank::real
