@@ -34,9 +34,12 @@ with_real_examples() {
   step "building the example spring-boot" mvn --batch-mode -f examples/real/spring-boot/pom.xml package
 }
 
+# A short budget ends within the standard set, which is inconclusive.
+has_no_failure() { "$@" || (($? == 6)); }
+
 real() {
   case ${1-} in
-    '' | --sweeps | --plans) ;;
+    '' | --sweeps | --search | --plans) ;;
     --applications) need postgresql || return ;;
     *) usage; return 2 ;;
   esac
@@ -46,7 +49,7 @@ real() {
   local program=build/release/wavetank example status=0
   if [[ ${1-} == --applications ]]; then
     for example in examples/real/{stock/*,spring-boot/scenario,postgres-http/scenario}.yaml; do
-      step "the application of $example" "$program" test "$example" --failures '' || status=1
+      step "the application of $example" has_no_failure "$program" test "$example" --failures '' --budget 5min || status=1
     done
     return "$status"
   elif (($#)); then

@@ -1,6 +1,7 @@
 """Measures `--real` on examples/real, and prints CSV. `./dev real` installs what it needs.
 
 sweeps: sweeps the consumer with each mistake and without one. Exits with 1 if a verdict is wrong.
+search: the same with `explore --real` for ten minutes. Both print the faults a minute, so that they can be compared.
 plans:  calibrates each example on its own scenario, then runs eight generated fault plans on real processes and in the
         simulator. Exits with 1 if one passes and the other fails.
 
@@ -41,14 +42,21 @@ def wavetank(name: str, *command: str | Path) -> dict:
     return json.loads(results.read_text())
 
 
-def sweep(options: argparse.Namespace, variant: str) -> Rows:
+def try_consumer(options: argparse.Namespace, variant: str) -> Rows:
     flags = [] if variant == "correct" else [f"--{variant}"]
+    command, budget = ("sweep", "30min") if options.measurement == "sweeps" else ("explore", "10min")
     began = time.monotonic()
-    results = wavetank(variant, options.program, "sweep", EXAMPLES / "consumer/scenario.yaml", "--budget", "30min",
+    results = wavetank(f"{command}-{variant}", options.program, command, EXAMPLES / "consumer/scenario.yaml",
+                       "--budget", options.budget or budget,
                        "--set", f"real.worker.command={json.dumps(['python3', 'app.py', *flags])}")
+    wall = time.monotonic() - began
     failed = [run for run in results["runs"] if run["failing"]]
-    row = {"consumer": variant, "verdict": results["verdict"], "runs": len(results["runs"]),
-           "wall_s": round(time.monotonic() - began)}
+    searched = [fault for search in results.get("real_searches", []) for fault in search["faults"]]
+    faults = (sum(fault["state"] in ("passed", "failed") for fault in searched) if command == "explore"
+              else sum(bool(run["ledger"]) for run in results["runs"]))
+    row = {"consumer": variant, "verdict": results["verdict"], "faults": faults, "wall_s": round(wall),
+           "faults_per_minute": round(faults * 60 / wall, 1),
+           "cause": " ".join((run["real"].get("cause") or {}).get("pattern", "") for run in failed)}
     # A mistake counts as found only if the run without faults did not show it.
     yield row, results["exit_code"] == len(flags) and all(run["ledger"] for run in failed)
 
@@ -82,12 +90,13 @@ def run_plans(options: argparse.Namespace, example: str) -> Rows:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("program")
-    parser.add_argument("measurement", choices=("sweeps", "plans"))
+    parser.add_argument("measurement", choices=("sweeps", "search", "plans"))
     parser.add_argument("names", nargs="*", help="variants of the consumer, or examples (default: all)")
     parser.add_argument("--seed", type=int, default=1, help="of the plans (default: 1)")
     parser.add_argument("--only", type=int, nargs="+", metavar="PLAN", help="these plans, with the last calibration")
+    parser.add_argument("--budget", help="of each sweep or search")
     options = parser.parse_intermixed_args()
-    measure, known = (sweep, VARIANTS) if options.measurement == "sweeps" else (run_plans, DURATIONS)
+    measure, known = (run_plans, DURATIONS) if options.measurement == "plans" else (try_consumer, VARIANTS)
     if unknown := set(options.names) - set(known):
         parser.error(f"unknown: {', '.join(sorted(unknown))}; choose from {', '.join(known)}")
     table, status = csv.writer(sys.stdout, lineterminator="\n"), 0
