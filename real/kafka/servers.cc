@@ -84,8 +84,11 @@ std::string cluster_properties(const BrokerSettings& settings) {
   for (const std::string prefix :
        {"default", "offsets.topic", "transaction.state.log", "share.coordinator.state.topic"})
     set(prefix + ".replication.factor", settings.replicas);
-  if (kafka.offsets_replicas != 0) set("offsets.topic.replication.factor", kafka.offsets_replicas);
-  if (kafka.transaction_replicas != 0) set("transaction.state.log.replication.factor", kafka.transaction_replicas);
+  // A search may start fewer brokers than the scenario has.
+  for (const auto& [prefix, replicas] : {std::pair("offsets.topic", kafka.offsets_replicas),
+                                         std::pair("transaction.state.log", kafka.transaction_replicas)})
+    if (replicas != 0)
+      set(fmt::format("{}.replication.factor", prefix), std::min<uint32_t>(replicas, settings.brokers));
   for (const char* key : {"offsets.topic.num.partitions", "transaction.state.log.num.partitions",
                           "share.coordinator.state.topic.num.partitions"})
     set(key, settings.brokers);

@@ -105,7 +105,7 @@ class Search {
     next_measurement_ = now + kLoadPeriod;
     load_share_ = load_.cores_in_use(now) / settings_.cores;
     // A single idle second is often a coincidence.
-    may_grow_ = std::exchange(was_idle_, load_share_ < kBusyShare) && was_idle_;
+    may_grow_ = std::exchange(was_idle_, std::max(load_share_, load_.machine_share()) < kBusyShare) && was_idle_;
   }
 
   bool has_room() {
