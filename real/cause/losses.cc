@@ -186,20 +186,31 @@ class LossReview {
         .as(kIgnoredSendFailure);
   }
 
-  /// A process that has written the result of a later record, and has had no failed write, skipped this one.
-  bool went_past() const {
-    return std::ranges::any_of(results_, [&](const TracedResult& result) {
+  /// The write with which the committing process stored the result of the next record.
+  const Call* next_write() const {
+    for (const TracedResult& result : results_) {
       const InputEntry& other = calls_.record().input[result.input];
-      if (partition_of(other) != partition_ || other.offset != input_.offset + 1) return false;
+      if (partition_of(other) != partition_ || other.offset != input_.offset + 1) continue;
       const Call* const writer = calls_.writer_of(result.output, result.offset);
-      return writer != nullptr && writer->by == commit_->by;
-    });
+      if (writer != nullptr && writer->by == commit_->by) return writer;
+    }
+    return nullptr;
+  }
+
+  bool has_failed_write_until(Time until) const {
+    return calls_.first("Produce", [&](const Call& call) {
+      return is_later_write(call) && call.sent() <= until && !call.accepted();
+    }) != nullptr;
   }
 
   Explanation early_commit() {
     const Call* const failed = abandoned_write(Time::never());
     const ProcessEvent* const end = calls_.end_of(commit_->by);
-    if (failed == nullptr && (end == nullptr || went_past())) return std::nullopt;
+    if (failed == nullptr && end == nullptr) return std::nullopt;
+    // A process that stored the next result, and had no failed write until shortly after, has skipped this record.
+    if (const Call* const next = next_write();
+        next != nullptr && (failed == nullptr || !has_failed_write_until(next->sent() + 1_s)))
+      return std::nullopt;
     story_.show(delivery_).show(failed).show(commit_, true);
     story_.say(fmt::format("{} committed offset {} of {} before the result of offset {} was acknowledged.", worker(),
                            offset_in(*commit_), partition_name(partition_), input_.offset));

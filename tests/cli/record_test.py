@@ -84,6 +84,21 @@ class RecordTest(unittest.TestCase):
         entries.remove(own_results(entries, "payments.v1")[0])
         self.assertEqual(self.judged(1, entries)["findings"]["at-least-once"]["lost"], 1)
 
+    def test_each_failure_of_a_real_client_gets_the_cause_that_its_record_is_named_after(self):
+        patterns = [path.name.split(".")[0] for path in RECORDS.glob("causes/*")]
+        self.assertGreaterEqual(len(patterns), 10)
+        for pattern in sorted(patterns):
+            with self.subTest(pattern):
+                cause = self.judged(1, f"causes/{pattern}")["real"]["cause"]
+                self.assertEqual(cause["pattern"], pattern)
+                self.assertTrue(any(step["decisive"] for step in cause["steps"]))
+                self.assertIn(cause["cure"], self.text)
+
+    def test_a_loss_that_no_request_explains_has_an_unknown_cause(self):
+        entries = entries_of("payments")
+        entries.remove(own_results(entries, "payments.v1")[0])
+        self.assertEqual(self.judged(1, entries)["real"]["cause"]["pattern"], "unknown")
+
     def test_a_truncated_or_newer_record_is_refused(self):
         entries = entries_of("lost")
         self.assertIn("truncated", self.report(2, self.written(entries[:-1])))

@@ -69,20 +69,23 @@ class KafkaTest(unittest.TestCase):
                                  "workload.duration=4s", "faults=[{at: 2s, kill: worker-1, restart_after: 1s}]"])
         self.assertRegex(text, r"(?s)worker-1 has not rejoined.*orders/.*stuck")
 
-    def application(self, code, *options):
+    def application(self, code, budget, *options):
         (self.folder / "orders.jsonl").write_text('{"id":"a","key":1,"value":2,"time":3}\n')
         done = subprocess.run([PROGRAM, "test", "--input", "orders=orders.jsonl", "--records", "100", "--unique", "id",
-                               "--key", "key", "--rate", "25/s", "--", "python3", SCENARIO.parent / "app.py", *options],
+                               "--key", "key", "--rate", "25/s", "--budget", budget, "--json", "run.json",
+                               "--", "python3", SCENARIO.parent / "app.py", *options],
                               cwd=self.folder, text=True, capture_output=True, check=False)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return done.stdout + done.stderr
 
-    def test_one_command_passes_a_correct_application_and_writes_its_scenario(self):
-        self.application(0)
+    def test_one_command_writes_a_scenario_and_is_inconclusive_if_its_budget_ends_within_the_standard_set(self):
+        self.assertIn("raise --budget", self.application(6, "90s"))
+        (search,) = json.loads((self.folder / "run.json").read_text())["real_searches"]
+        self.assertIn("passed", {fault["state"] for fault in search["faults"]})
         self.assertRegex((self.folder / "wavetank-test.yaml").read_text(), r"(?s)exactly_once.*session.timeout.ms=6000")
 
     def test_one_command_finds_the_loss_of_an_early_commit(self):
-        self.assertIn("lost", self.application(1, "--commit-first"))
+        self.assertIn("committed before its result was safe", self.application(1, "5min", "--commit-first"))
         self.assertEqual(len(list(self.folder.glob("wavetank-failures/*.record.jsonl.gz"))), 1)
 
 
