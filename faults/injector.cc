@@ -150,9 +150,16 @@ void Injector::State::happened(const std::vector<Watcher>& interested, const Ste
   // Faults may kill, killing may report, and a report comes back here: what is ours is put aside and restored.
   const std::optional<Time> outer = std::exchange(scene.event_at, step.at);
   ++depth;
-  for (const Watcher& watcher : interested)
-    if (watcher.waits_for(step) && watcher.selects(step, scene.population, works[watcher.fault]->random()))
-      anchor_came(watcher, watcher.here(step), sequence);
+  for (const Watcher& watcher : interested) {
+    if (!watcher.waits_for(step)) continue;
+    FaultAtWork& work = *works[watcher.fault];
+    // In an `until`, `here` is the node at which this fault has started.
+    if (watcher.trigger->by == kHere || watcher.trigger->to == kHere) {
+      if (work.here == kNoNode) continue;
+      scene.population.bound[std::string(kHere)] = {work.here};
+    }
+    if (watcher.selects(step, scene.population, work.random())) anchor_came(watcher, watcher.here(step), sequence);
+  }
   --depth;
   scene.event_at = outer;
 }

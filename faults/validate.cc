@@ -219,8 +219,9 @@ class Validation {
   void check_event(const Trigger& trigger, std::string_view key) {
     if (trigger.nth == 0) mistake(key, "`nth` must be at least 1");
     if (!trigger.to.empty() && trigger.message.empty()) mistake(key, "`to` applies only together with `message`");
+    const bool has_here = key == "until" && plan_.faults[place_].trigger.kind == Trigger::Kind::kEvent;
     for (const std::string& nodes : {trigger.by, trigger.to})
-      if (!nodes.empty() && !roster_.nodes.empty())
+      if (!nodes.empty() && !roster_.nodes.empty() && !(has_here && nodes == kHere))
         if (const Result<void> valid = validate_selector(nodes, roster_, bound_); !valid)
           mistake(key, valid.error().message, valid.error().hint);
     const int given =
