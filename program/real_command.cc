@@ -164,8 +164,8 @@ void add_real_options(CLI::App& command, Request& request, std::vector<CLI::Opti
            "--no-isolation", [&own] { own.isolated = false; },
            "Run on this machine's own network, without namespaces and without network faults")});
   if (command.get_name() == "sweep" || command.get_name() == "test")
-    options.push_back(
-        command.add_option("--budget", own.budget, "End after about this time (default: 10min)")->type_name("TIME"));
+    options.push_back(command.add_option("--budget", own.budget, "Start no new fault after this time (default: 10min)")
+                          ->type_name("TIME"));
   if (command.get_name() == "explore" || command.get_name() == "test")
     options.push_back(command
                           .add_option("--longest-error", own.longest_error,

@@ -107,8 +107,8 @@ tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& reque
     return tl::unexpected(real_failure({ErrorCode::kInvalid, message}));
   };
   std::unique_ptr<RealRuns> runs(new RealRuns(request, std::move(settings)));
-  if (const Result<void> read = parse_option(request.real.budget, runs->budget_); !read)
-    return refuse("--budget: " + read.error().message);
+  if (const Result<void> read = parse_option(request.real.budget, runs->budget_); !read || runs->budget_ < 0_s)
+    return refuse("--budget: " + (read ? "it must not be negative" : read.error().message));
   if (const Result<void> read = parse_option(request.real.longest_error, runs->longest_error_);
       !read || runs->longest_error_ < 2_s)
     return refuse("--longest-error: " + (read ? "it must be at least 2s" : read.error().message));

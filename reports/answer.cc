@@ -11,6 +11,7 @@
 #include "reports/drops.h"
 #include "reports/ink.h"
 #include "reports/remedy_text.h"
+#include "reports/search_text.h"
 #include "reports/usual_failures.h"
 #include "reports/words.h"
 #include "reports/wrapped.h"
@@ -114,6 +115,15 @@ Opening opening_of_usual_failures(const SuiteResult& suite, const ScenarioResult
   return opening;
 }
 
+/// The figures of such a suite are those of its runs without faults, which would mislead.
+Opening opening_of_real_search(const SuiteResult& suite) {
+  Opening opening;
+  for (const scenarios::RealSearch& search : suite.real_searches) opening.sentences.push_back(search_sentence(search));
+  if (const RunResult* const run = explained_run(suite))
+    opening.sentences.push_back(fmt::format("{}. {}", run->real->cause->title, run->real->cause->story));
+  return opening;
+}
+
 }  // namespace
 
 std::string in_prose(std::vector<std::string> items, size_t most) {
@@ -183,6 +193,7 @@ const RunResult* quoted_run(const SuiteResult& suite) {
 }
 
 Opening opening_of(const SuiteResult& suite) {
+  if (!suite.real_searches.empty()) return opening_of_real_search(suite);
   const RunResult* const run = quoted_run(suite);
   if (run == nullptr) return {};
   const ScenarioResult& scenario = *scenario_of(suite, *run);

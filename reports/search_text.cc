@@ -50,7 +50,9 @@ std::string search_text(const scenarios::RealSearch& search, const TerminalOptio
   };
   std::string text = prose(search_sentence(search), 0) + search_table_text(search, ink);
   for (const SearchedFault& fault : search.faults)
-    if (options.verbose) text += prose(fault.description + ": " + state_text(fault), 4);
+    if (options.verbose || fault.state == SearchState::kFailed ||
+        (search.found_after && fault.state == SearchState::kDoubtful))
+      text += prose(fault.description + ": " + state_text(fault), 4);
   const std::vector<std::string> exits = exit_sentences(search);
   if (!exits.empty()) text += "\nProcesses exited and were restarted, which is a legitimate answer to a fault:\n";
   for (size_t i = 0; i < exits.size(); ++i)

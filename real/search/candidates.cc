@@ -89,7 +89,8 @@ void Candidates::take_attempt(Entry& entry, const scenarios::ChildEnding& ending
   if (known || !entry.is_confirmed()) return;
   ++confirmed_;
   if (!context_.result.summary.found_after) context_.result.summary.found_after = context_.elapsed();
-  context_.tell("Confirmed. Shrinking and repeating the plan.");
+  context_.tell(fmt::format("Confirmed: {}. Shrinking and repeating the plan.",
+                            entry.confirmation->plan(attempt.plan).trial.description));
 }
 
 void Candidates::end(Entry& entry) {

@@ -90,6 +90,8 @@ class Search {
       result_.summary.standard_time = context_.elapsed();
       if (!is_over()) context_.tell("The standard set is complete. Combinations get the rest of the budget.");
     }
+    if (scenarios::wall_clock() > settings_.deadline && candidates_.has_begun() && !std::exchange(told_overtime_, true))
+      context_.tell("The budget has ended. A candidate is still being repeated, which can take some minutes.");
     if (context_.elapsed() < next_progress_ || candidates_.needs_cores() || is_over()) return;
     next_progress_ = context_.elapsed() + kProgressPeriod;
     if (agenda_.standard_tried() > 0)
@@ -262,6 +264,7 @@ class Search {
   uint64_t next_token_ = 0;
   std::map<ClusterShape, uint32_t> failed_starts_;
   bool exhausted_ = false;
+  bool told_overtime_ = false;
   LoadMeter load_;
   double load_share_ = 0;  // of the cores
   bool was_idle_ = false;

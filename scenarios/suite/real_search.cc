@@ -14,9 +14,9 @@ std::vector<std::string> search_doubts(const RealSearch& search) {
   using enum SearchedFault::State;
   std::vector<std::string> doubts;
   if (const size_t left = faults_in(search, kNotTried); left > 0)
-    doubts.push_back(fmt::format(
-        "the search ended before {} of the {} standard faults; raise --budget, or use --shard or more cores", left,
-        std::ranges::count(search.faults, true, &SearchedFault::standard)));
+    doubts.push_back(
+        fmt::format("{} of the {} standard faults were not tried; raise --budget, or use --shard or more cores", left,
+                    std::ranges::count(search.faults, true, &SearchedFault::standard)));
   else if (faults_in(search, kPassed) == 0)
     doubts.emplace_back("no fault was injected and judged");
   size_t listed = 0;
