@@ -12,7 +12,6 @@
 #include "reports/verdict.h"
 #include "reports/words.h"
 #include "reports/wrapped.h"
-#include "scenarios/suite/real_search.h"
 
 namespace wavetank::reports {
 namespace {
@@ -94,8 +93,9 @@ std::string cause_text(const scenarios::RunResult& run, const TerminalOptions& o
 }
 
 std::string search_sentence(const scenarios::RealSearch& search) {
-  const size_t tried =
-      search.faults.size() - faults_in(search, SearchState::kNotTried) - faults_in(search, SearchState::kNoEffect);
+  const auto tried = static_cast<size_t>(std::ranges::count_if(search.faults, [](const SearchedFault& fault) {
+    return fault.state != SearchState::kNotTried && fault.state != SearchState::kNoEffect;
+  }));
   std::string text = fmt::format("The search of `{}` injected {} in {}, up to {} at once.", search.scenario,
                                  counted(tried, "fault"), counted(search.runs, "run"), search.parallel_runs);
   if (search.found_after)

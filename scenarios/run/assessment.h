@@ -5,9 +5,9 @@
 
 #include "faults/recovery.h"
 #include "scenarios/run/run.h"
+#include "scenarios/run/step_log.h"
 #include "scenarios/run/trace/rare_states.h"
 #include "scenarios/run/trace/reached.h"
-#include "scenarios/run/trace/step_log.h"
 #include "wavetank/bytes.h"
 
 namespace wavetank::scenarios {

@@ -18,7 +18,7 @@
 #include "scenarios/run/probe_sample.h"
 #include "scenarios/run/process_fork.h"
 #include "scenarios/run/simulation.h"
-#include "scenarios/run/trace/step_log.h"
+#include "scenarios/run/step_log.h"
 #include "scenarios/text/reader.h"
 #include "wavetank/system.h"
 

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "faults/plan.h"
-#include "scenarios/run/trace/step_log.h"
+#include "scenarios/run/step_log.h"
 #include "scenarios/search/reach.h"
 #include "wavetank/random.h"
 

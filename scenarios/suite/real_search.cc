@@ -10,6 +10,10 @@ namespace {
 
 constexpr size_t kListedSearchDoubts = 5;
 
+size_t faults_in(const RealSearch& search, SearchedFault::State state) {
+  return static_cast<size_t>(std::ranges::count(search.faults, state, &SearchedFault::state));
+}
+
 std::vector<std::string> search_doubts(const RealSearch& search) {
   using enum SearchedFault::State;
   std::vector<std::string> doubts;
@@ -28,10 +32,6 @@ std::vector<std::string> search_doubts(const RealSearch& search) {
 }
 
 }  // namespace
-
-size_t faults_in(const RealSearch& search, SearchedFault::State state) {
-  return static_cast<size_t>(std::ranges::count(search.faults, state, &SearchedFault::state));
-}
 
 void add_search_doubts(SuiteResult& suite) {
   for (const RealSearch& search : suite.real_searches) {

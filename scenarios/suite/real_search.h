@@ -5,8 +5,6 @@
 
 namespace wavetank::scenarios {
 
-size_t faults_in(const RealSearch& search, SearchedFault::State state);
-
 /// Makes a scenario inconclusive whose search has found no failure, but has left a fault of the standard set untried or
 /// any fault in doubt.
 void add_search_doubts(SuiteResult& suite);

@@ -232,7 +232,7 @@ scenarios::search::Explored explore_with(uint32_t jobs, uint64_t runs) {
   scenarios::SuiteObserver nobody;
   scenarios::search::ExploreOptions options;
   options.trials.jobs = jobs;
-  options.trials.most_runs = runs;
+  options.most_failing = options.trials.most_runs = runs;
   options.seed = 3;
   return scenarios::search::explore({base()}, options, fake_run, nobody);
 }

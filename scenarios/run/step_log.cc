@@ -1,5 +1,5 @@
 // Counting every step as the injector does, and keeping the first of each kind.
-#include "scenarios/run/trace/step_log.h"
+#include "scenarios/run/step_log.h"
 
 #include <algorithm>
 
