@@ -16,7 +16,7 @@ std::string records_text(int64_t count) { return fmt::format("{} {}", count, cou
 std::string request_details(const Exchange& request, const PartitionEntry* entry) {
   if (request.api == "EndTxn") return request.field("Committed") == "1" ? "commit" : "abort";
   if (entry == nullptr) return {};
-  const std::string name = partition_name({entry->topic, entry->partition});
+  std::string name = partition_name({entry->topic, entry->partition});
   if (request.api == "Produce")
     return fmt::format("{} to {}{}{}", records_text(entry->records), name,
                        request.producer_id >= 0 ? fmt::format(", sequence {}", entry->sequence) : "",
