@@ -33,11 +33,16 @@ std::vector<ResultPair> reorderings_among(const std::vector<TracedResult>& resul
   std::set<std::pair<TopicPartition, size_t>> seen;
   std::map<std::string, std::set<int32_t>> partitions;
   for (const TracedResult& result : results) partitions[result.output.topic].insert(result.output.partition);
+  // A round-robin producer sends a copy to another partition, and offsets do not say which of the two came first.
+  std::set<std::pair<std::string, size_t>> scattered;
+  for (const ResultPair& copy : duplicates_among(results))
+    if (copy.first.output != copy.second.output) scattered.emplace(copy.first.output.topic, copy.first.input);
   std::map<std::pair<TopicPartition, TopicPartition>, std::map<int64_t, const TracedResult*>> written;  // by offset
   for (const TracedResult& result : results) {
     const InputEntry& input = record.input[result.input];
     if (result.output.partition < 0 || input.offset < 0 || !seen.emplace(result.output, result.input).second) continue;
     if (!result.keyed && partitions[result.output.topic].size() > 1) continue;
+    if (scattered.contains({result.output.topic, result.input})) continue;
     auto& earlier = written[{partition_of(input), result.output}];
     if (const auto next = earlier.upper_bound(input.offset); next != earlier.end())
       pairs.push_back({*next->second, result});

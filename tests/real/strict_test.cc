@@ -102,6 +102,15 @@ TEST(StrictChecks, results_without_a_key_have_an_order_only_in_a_topic_of_one_pa
   EXPECT_TRUE(reorderings_among(results, record).empty());
 }
 
+TEST(StrictChecks, a_late_copy_in_another_partition_is_no_reordering) {
+  const Record record{
+      .input = {{.topic = "in", .partition = 0, .offset = 0}, {.topic = "in", .partition = 0, .offset = 1}}};
+  std::vector<TracedResult> results{{{"out", 1}, 0, 1}, {{"out", 1}, 1, 0}};
+  EXPECT_EQ(reorderings_among(results, record).size(), 1U);
+  results.push_back({{"out", 2}, 0, 0});
+  EXPECT_TRUE(reorderings_among(results, record).empty());
+}
+
 TEST(StrictChecks, exits_fail_only_beyond_a_limit) {
   scenarios::Scenario scenario;
   scenarios::RunResult run;
