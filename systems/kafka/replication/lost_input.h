@@ -14,7 +14,7 @@ class LostInput {
   /// By topic and partition.
   using Acknowledged = std::map<std::pair<int64_t, int64_t>, int64_t>;
 
-  /// Takes every event of the run. True if count() may have grown for good.
+  /// Takes every event of the run. True if count() may have grown permanently.
   bool observe(const Event& event);
   /// Of the records that their producers count as acknowledged. It is 0 until a partition has changed its leader or has
   /// had a gap. It can then be slightly too high: a producer's control record has an offset too, and with acks=0
