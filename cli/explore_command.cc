@@ -3,6 +3,7 @@
 #include <sys/resource.h>
 
 #include <algorithm>
+#include <cstdint>
 #include <cstdio>
 #include <utility>
 
@@ -157,6 +158,8 @@ int explore_faults(const Request& asked) {
     watcher.clear();
     return failures.keep(scenario, result, origin_of(asked, scenario));
   };
+  // Scripts rely on a row for each recovery of each run.
+  if (wants_document(request, "csv")) options.most_kept = UINT64_MAX;
   OmittedRuns omitted;
   if (wants_document(request, "json")) options.omit_run = [&](const RunResult& run) { omitted.add(run); };
   scenarios::search::Explored explored =
