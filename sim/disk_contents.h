@@ -69,7 +69,6 @@ class DiskContents {
 
   uint64_t used_bytes() const { return used_; }
   uint64_t capacity_bytes() const { return capacity_; }
-  void set_capacity_bytes(uint64_t bytes) { capacity_ = bytes; }
 
  private:
   using FileNumber = uint64_t;

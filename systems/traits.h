@@ -95,9 +95,7 @@ struct Traits {
   void (*refine_model)(const ScenarioSettings& settings, Model& model) = nullptr;
   keys::KeyTable real_keys = {};
   std::vector<Fidelity> fidelity = {};  ///< a row for each Model::name
-  /// Another name by which users know the system, and what `system:` tells those who write it.
-  std::string_view alias = {};
-  std::string_view alias_hint = {};
+  std::string_view alias = {};          ///< another name by which users know the system
   /// Systems without a model for which this one can stand in, each with what `system:` tells those who write it.
   std::vector<std::pair<std::string_view, std::string_view>> stands_in_for = {};
   std::string_view load_unit = {};  ///< of `workload.rate`, in a system without a stream job: "tasks"

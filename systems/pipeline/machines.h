@@ -63,9 +63,6 @@ const engine::EngineConfig& engine_of(const scenarios::Scenario& scenario);
 MachinesSpec& machines_of(scenarios::Scenario& scenario);
 const MachinesSpec& machines_of(const scenarios::Scenario& scenario);
 
-/// `cluster.workers.zones`, or else `cluster.zones`.
-const std::vector<std::string>& worker_zones(const scenarios::Scenario& scenario);
-
 const engine::KafkaConfig& kafka_of(const scenarios::Scenario& scenario);
 
 }  // namespace wavetank::pipeline

@@ -38,11 +38,6 @@ const engine::KafkaConfig& kafka_of(const scenarios::Scenario& scenario) {
   return pipeline_in<const PipelineSystem>(scenario).kafka;
 }
 
-const std::vector<std::string>& worker_zones(const scenarios::Scenario& scenario) {
-  const std::vector<std::string>& own = machines_of(scenario).workers.zones;
-  return own.empty() ? scenario.cluster.zones : own;
-}
-
 const WorkloadSpec& workload_of(const scenarios::Scenario& scenario, const std::string& source) {
   const PipelineSpec& pipeline = pipeline_of(scenario);
   for (const SourceWorkload& own : pipeline.source_workloads)

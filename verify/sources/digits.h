@@ -19,8 +19,6 @@ struct Digits {
   static std::optional<Digits> of(std::string_view text);
 
   int count() const { return static_cast<int>(digits.size()); }
-  /// Whether the decimals end in a zero that only a fixed number of places explains. Programs write 1.0 for a double.
-  bool is_padded() const { return !scientific && places > 1 && places > count() - exponent; }
   /// Whether these are the digits of the nearest double, so that a double does not lose any.
   bool fits_double() const;
   /// Without an exponent and without trailing zeros.

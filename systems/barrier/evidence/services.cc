@@ -33,13 +33,6 @@ std::span<const ServiceDescription> service_descriptions() {
   return kDescriptions;
 }
 
-Availability always_available() {
-  std::vector<Service> services;
-  for (const ServiceDescription& each : service_descriptions())
-    services.push_back({.name = std::string(each.name), .needs = 0});
-  return {std::move(services), {}, Time::never()};
-}
-
 Uptime uptime_of(const Availability& availability, std::span<const std::string_view> services, Needs more) {
   for (const std::string_view name : services) more.services.emplace_back(name);
   return availability.of(more);

@@ -36,9 +36,6 @@ struct ServiceDescription {
 
 std::span<const ServiceDescription> service_descriptions();
 
-/// A timeline in which every service exists and has no outage.
-Availability always_available();
-
 /// When all of `services` and of `more` were available.
 Uptime uptime_of(const Availability& availability, std::span<const std::string_view> services, Needs more = {});
 /// The nodes of the services with this name; a node that belongs to several is repeated.
