@@ -12,7 +12,5 @@ namespace wavetank::faults {
 /// "source offsets not checked: the log could not be read back (3 cases)". An empty `part` stands for the whole
 /// invariant, and a `count` of 0 is left out.
 std::string waiver_text(std::string_view part, std::string_view reason, uint64_t count = 0);
-/// True if some waiver of `finding` covers the whole invariant.
-bool waived_in_full(const Finding& finding);
 
 }  // namespace wavetank::faults

@@ -306,7 +306,6 @@ void PartitionWriter::acknowledge(const ProduceReply& reply) {
     const uint64_t sequence = oldest.header.sequence;
     // Nothing that was appended has the sequence of the seal.
     if (seal ? sequence != reply.sequence : sequence + oldest.header.count > reply.next_sequence) break;
-    if (seal) seal_acknowledged_ = true;
     newest_begun_ = std::max(newest_begun_, oldest.header.transaction);
     acknowledged_ = oldest.header.sequence + oldest.header.count;
     queue_.erase(queue_.begin());
@@ -383,14 +382,13 @@ void PartitionWriter::ended(const EndTransactionReply& reply) {
     commit_refused_ = end->commit && reply.status == LogStatus::kAborted;
     return give_up(reply.status);
   }
-  (end->commit ? committed_ : aborted_).push_back(end->transaction);
+  if (end->commit) committed_.push_back(end->transaction);
   ends_.erase(end);
 }
 
 void PartitionWriter::give_up(LogStatus status) { failure_ = status; }
 
 std::vector<uint64_t> PartitionWriter::take_committed() { return std::exchange(committed_, {}); }
-std::vector<uint64_t> PartitionWriter::take_aborted() { return std::exchange(aborted_, {}); }
 std::vector<uint64_t> PartitionWriter::take_skipped() { return std::exchange(skipped_, {}); }
 
 }  // namespace wavetank::engine

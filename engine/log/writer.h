@@ -67,7 +67,6 @@ class PartitionWriter {
   uint64_t acknowledged_sequence() const { return acknowledged_; }
   /// Batches (and the seal) queued or in flight.
   size_t unacknowledged() const { return queue_.size(); }
-  bool seal_acknowledged() const { return seal_acknowledged_; }
   /// The broker has given the promise that prepare() asked for last.
   bool prepared() const { return !preparation_.has_value(); }
   /// The newest transaction of which the broker has a batch.
@@ -76,9 +75,8 @@ class PartitionWriter {
   const Promise& promise() const { return promise_; }
   /// Transactions told to end whose end is not yet known.
   size_t ending() const { return ends_.size(); }
-  /// Transactions whose commit (abort) became known since the last call.
+  /// Transactions whose commit became known since the last call.
   std::vector<uint64_t> take_committed();
-  std::vector<uint64_t> take_aborted();
   /// Skippable commits that the broker has refused since the last call.
   std::vector<uint64_t> take_skipped();
   /// A commit came too late: the broker had aborted the transaction.
@@ -157,7 +155,6 @@ class PartitionWriter {
   uint64_t newest_begun_ = 0;
   std::vector<End> ends_;
   std::vector<uint64_t> committed_;
-  std::vector<uint64_t> aborted_;
   std::vector<uint64_t> skipped_;
   std::optional<LogStatus> failure_;
   size_t in_flight_ = 0;
@@ -175,7 +172,6 @@ class PartitionWriter {
   bool open_called_ = false;
   bool opened_ = false;
   bool sealing_ = false;
-  bool seal_acknowledged_ = false;
   bool commit_refused_ = false;
 };
 

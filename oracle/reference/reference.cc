@@ -296,9 +296,4 @@ int64_t LateJudge::watermark_before(uint64_t offset) const {
   return largest < none + out_of_order_.ns ? none : largest - out_of_order_.ns;
 }
 
-bool LateJudge::may_be_late(uint64_t offset, int64_t window_end_ns) const {
-  const int64_t watermark = watermark_before(offset);
-  return watermark != std::numeric_limits<int64_t>::min() && window_end_ns <= watermark;
-}
-
 }  // namespace wavetank::oracle

@@ -81,8 +81,6 @@ ReferenceOutput evaluate(const engine::JobSpec& job, std::span<const InputPartit
 class LateJudge {
  public:
   LateJudge(std::span<const engine::Record> partition, Duration out_of_order);
-  /// May the record at `offset` have been late for a window that ends at `window_end_ns`?
-  bool may_be_late(uint64_t offset, int64_t window_end_ns) const;
   /// The furthest that any task's watermark can have come when the record at `offset` was read; INT64_MIN before the
   /// first record.
   int64_t watermark_before(uint64_t offset) const;

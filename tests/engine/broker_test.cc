@@ -423,7 +423,7 @@ TEST(Broker, readers_and_the_seal_meet_at_the_end) {
         if (const auto fetched = reader.receive(each.message)) read += server.records_in(fetched->reply);
   }
   EXPECT_TRUE(reader.sealed());
-  EXPECT_TRUE(writer.seal_acknowledged());
+  EXPECT_EQ(writer.unacknowledged(), 0u);
   EXPECT_EQ(read, 60u);
 }
 

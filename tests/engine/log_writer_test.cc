@@ -192,7 +192,6 @@ TEST(LogWriter, in_any_weather_every_record_is_in_the_log_once_and_in_order) {
     weather.run(writer, 120_s);
     RC_ASSERT(!writer.failure());
     RC_ASSERT(writer.unacknowledged() == 0u);
-    RC_ASSERT(writer.seal_acknowledged());
     RC_ASSERT(writer.acknowledged_sequence() == keys);
     RC_ASSERT(writer.next_wake() == Time::never());
     RC_ASSERT(keys_in(weather.broker, true) == counted_to(keys));
@@ -225,7 +224,6 @@ TEST(LogWriter, in_any_weather_what_is_committed_shows_once_and_what_is_aborted_
     std::vector<uint64_t> told = writer.take_committed();
     std::sort(told.begin(), told.end());
     RC_ASSERT(told == committed);
-    RC_ASSERT(writer.take_aborted().size() == 20 - committed.size());
     weather.flush(writer);
     RC_ASSERT(keys_in(weather.broker, true) == expected);
     RC_ASSERT(weather.broker.log.stable_end() == weather.broker.log.durable_end());
@@ -318,7 +316,6 @@ TEST(LogWriter, answers_that_always_come_after_the_next_attempt_are_answers) {
     bench.now = std::max(bench.now, std::min(bench.writer.next_wake(), bench.now + 60_s));
   }
   EXPECT_EQ(bench.writer.unacknowledged(), 0u);
-  EXPECT_TRUE(bench.writer.seal_acknowledged());
 }
 
 TEST(LogWriter, who_is_told_who_leads_sends_there_at_once) {

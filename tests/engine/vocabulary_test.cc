@@ -8,6 +8,7 @@
 #include <regex>
 #include <set>
 #include <string>
+#include <string_view>
 
 #include "tests/where.h"
 
@@ -40,7 +41,10 @@ std::set<std::string> declared_names() {
 TEST(Vocabulary, every_message_of_the_engine_is_known_by_name) {
   const std::set<std::string> names = declared_names();
   EXPECT_GT(names.size(), 30u);
-  for (const std::string& name : names) EXPECT_EQ(message_name(message_type(name)), name);
+  std::set<std::string> known;
+  for (const std::string_view name : message_names()) known.emplace(name);
+  for (const std::string_view name : local_message_names()) known.emplace(name);
+  for (const std::string& name : names) EXPECT_TRUE(known.contains(name)) << name;
 }
 
 TEST(Vocabulary, no_two_messages_share_a_type) {
@@ -57,8 +61,6 @@ TEST(Vocabulary, reasons_have_names_where_they_are_reasons) {
   EXPECT_EQ(reason_name(EventKind::kJobFailing, 99), "");
   EXPECT_EQ(reason_name(EventKind::kJobRunning, 0), "");
 }
-
-TEST(Vocabulary, a_stranger_has_no_name) { EXPECT_EQ(message_name(message_type("engine.no-such-message")), ""); }
 
 }  // namespace
 }  // namespace wavetank::engine::barrier

@@ -91,8 +91,9 @@ TEST(Checker, a_wait_that_cannot_be_judged_is_counted_and_never_held) {
   const Finding partly = finding_of_waits({seconds(1, 2), seconds(11, 20), {second(12)}});
   EXPECT_EQ(partly.verdict, Verdict::kWaived);
   EXPECT_EQ(partly.summary, "2 of 3 cases not checked: kv was unavailable");
-  EXPECT_FALSE(waived_in_full(partly));
-  EXPECT_TRUE(waived_in_full(finding_of_waits({seconds(11, 20)})));
+  const Finding wholly = finding_of_waits({seconds(11, 20)});
+  ASSERT_EQ(wholly.waivers.size(), 1u);
+  EXPECT_TRUE(wholly.waivers[0].starts_with("not checked: ")) << wholly.waivers[0];
   EXPECT_EQ(finding_of_waits({seconds(1, 9), seconds(11, 20)}).verdict, Verdict::kViolated);
 }
 

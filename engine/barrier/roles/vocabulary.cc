@@ -1,7 +1,6 @@
 // The tables of names; those of messages are made from the structs themselves, and a test looks whether one is missing.
 #include "engine/barrier/roles/vocabulary.h"
 
-#include <algorithm>
 #include <array>
 
 #include "engine/barrier/channel/messages.h"
@@ -53,17 +52,6 @@ std::vector<std::string_view> message_names() {
 }
 
 std::vector<std::string_view> local_message_names() { return {kWithinWorker.begin(), kWithinWorker.end()}; }
-
-std::string_view message_name(MessageType type) {
-  static const std::vector<std::string_view> names = [] {
-    auto all = message_names();
-    append(all, kWithinWorker);
-    return all;
-  }();
-  const auto found =
-      std::find_if(names.begin(), names.end(), [type](std::string_view name) { return message_type(name) == type; });
-  return found == names.end() ? std::string_view() : *found;
-}
 
 namespace {
 

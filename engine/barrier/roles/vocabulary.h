@@ -16,9 +16,6 @@ std::vector<std::string_view> message_names();
 /// The names of the messages that stay within a worker.
 std::vector<std::string_view> local_message_names();
 
-/// "checkpoint.acknowledge" for its type; "" for a type that is none of the engine's messages.
-std::string_view message_name(MessageType type);
-
 /// What the value "reason" of an event of that kind means: "worker-lost"; "" when it means nothing known.
 std::string_view reason_name(EventKind kind, int64_t reason);
 

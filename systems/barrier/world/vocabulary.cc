@@ -72,13 +72,6 @@ std::map<std::string, std::string, std::less<>> barrier_unreachable_events(bool 
           {std::string(engine::events::JobFinished::kName), why}};
 }
 
-faults::History barrier_history() {
-  return {barrier_vocabulary(), [own = BarrierMilestones()](const Event& event, std::vector<Milestone>& out) mutable {
-            pipeline::add_log_milestones(event, true, out);
-            own(event, out);
-          }};
-}
-
 void BarrierMilestones::operator()(const Event& event, std::vector<Milestone>& out) {
   namespace events = engine::events;
   const auto reach = [&](Milestone::Kind kind, uint32_t unit = 0) { out.push_back({kind, unit, event.attempt}); };

@@ -39,7 +39,4 @@ class BarrierMilestones {
   std::map<int64_t, int64_t> uncommitted_;   // by task: the newest checkpoint for which it has output to commit
 };
 
-/// An empty history for the events of the barrier engine.
-faults::History barrier_history();
-
 }  // namespace wavetank::barrier

@@ -18,7 +18,7 @@ TEST(Waivers, turn_held_into_waived_and_never_hide_a_violation) {
   const faults::Finding partial = after_waiver(faults::Verdict::kHolds, "source offsets");
   EXPECT_EQ(partial.verdict, faults::Verdict::kWaived);
   EXPECT_EQ(partial.summary, "source offsets not checked: the log could not be read back");
-  EXPECT_FALSE(faults::waived_in_full(partial));
+  EXPECT_EQ(partial.waivers, WaiverTexts{"source offsets not checked: the log could not be read back"});
 
   const faults::Finding violated = after_waiver(faults::Verdict::kViolated, "");
   EXPECT_EQ(violated.verdict, faults::Verdict::kViolated);
@@ -30,7 +30,7 @@ TEST(Waivers, replace_not_exercised_only_if_they_cover_the_whole_check) {
   EXPECT_EQ(after_waiver(faults::Verdict::kNotExercised, "source offsets").verdict, faults::Verdict::kNotExercised);
   const faults::Finding whole = after_waiver(faults::Verdict::kNotExercised, "");
   EXPECT_EQ(whole.verdict, faults::Verdict::kWaived);
-  EXPECT_TRUE(faults::waived_in_full(whole));
+  EXPECT_EQ(whole.waivers, WaiverTexts{"not checked: the log could not be read back"});
 }
 
 TEST(Waivers, of_a_run_apply_only_to_the_invariants_that_list_them) {

@@ -18,6 +18,7 @@
 #include "systems/built_in.h"
 #include "systems/pipeline/checks/gathering.h"
 #include "systems/pipeline/checks/rows.h"
+#include "tests/barrier/run/empty_history.h"
 
 namespace wavetank::barrier {
 namespace {

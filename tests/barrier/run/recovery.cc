@@ -9,6 +9,7 @@
 #include "faults/recovery_span.h"
 #include "systems/barrier/trace/slot_waits.h"
 #include "systems/barrier/world/vocabulary.h"
+#include "tests/barrier/run/empty_history.h"
 
 namespace wavetank::barrier::recovery_test {
 namespace {

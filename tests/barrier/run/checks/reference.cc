@@ -156,11 +156,9 @@ TEST(Reference, windows_of_times_before_1970_begin_at_multiples_too) {
 TEST(LateJudge, no_verdict_before_the_partitions_own_watermark_is_justified) {
   const Records partition{{0, 100, 0, 0}, {0, 150, 0, 0}, {0, 90, 0, 0}};
   const oracle::LateJudge judge(partition, 20_ns);
-  EXPECT_FALSE(judge.may_be_late(0, 0));
-  EXPECT_TRUE(judge.may_be_late(1, 80));
-  EXPECT_FALSE(judge.may_be_late(1, 81));
-  EXPECT_TRUE(judge.may_be_late(2, 130));
-  EXPECT_FALSE(judge.may_be_late(2, 131));
+  EXPECT_EQ(judge.watermark_before(0), INT64_MIN);
+  EXPECT_EQ(judge.watermark_before(1), 80);
+  EXPECT_EQ(judge.watermark_before(2), 130);
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "scenarios/suite/suite.h"
 #include "systems/barrier/trace/chronicling.h"
 #include "systems/barrier/world/vocabulary.h"
+#include "tests/barrier/run/empty_history.h"
 
 namespace wavetank::barrier {
 namespace {
