@@ -6,6 +6,7 @@
 #include <iterator>
 
 #include "env/check.h"
+#include "env/nearest_rank.h"
 
 namespace wavetank::faults {
 namespace {
@@ -39,7 +40,7 @@ std::vector<LatencyBin> LatencyHistogram::bins() const {
 OutputLatency LatencyHistogram::latency() const { return {results_, quantile(50), quantile(99), quantile(100)}; }
 
 Duration LatencyHistogram::quantile(uint64_t percent) const {
-  const uint64_t rank = (results_ * percent + 99) / 100;
+  const uint64_t rank = nearest_rank(percent, results_);
   uint64_t seen = 0;
   for (const LatencyBin& bin : bins_)
     if ((seen += bin.results) >= rank) return bin.largest;

@@ -6,6 +6,7 @@
 #include <limits>
 #include <map>
 
+#include "env/nearest_rank.h"
 #include "reports/baseline.h"
 
 namespace wavetank::reports {
@@ -20,7 +21,7 @@ constexpr int64_t kUnfinishedLength = std::numeric_limits<int64_t>::max();
 
 std::optional<Duration> quantile(const Lengths& sorted, uint64_t percent) {
   if (sorted.empty()) return std::nullopt;
-  const size_t rank = std::max<size_t>((sorted.size() * percent + 99) / 100, 1);
+  const size_t rank = nearest_rank(percent, sorted.size());
   const int64_t length = sorted[rank - 1];
   return length == kUnfinishedLength ? std::nullopt : std::optional(Duration{length});
 }

@@ -6,6 +6,7 @@
 #include <map>
 #include <utility>
 
+#include "env/nearest_rank.h"
 #include "wavetank/random.h"
 
 namespace wavetank::reports {
@@ -36,7 +37,7 @@ Lengths sorted_lengths(const std::vector<SeededRecovery>& recoveries) {
 
 /// The nearest rank's value; `lengths` are left in another order.
 int64_t percentile_of(Lengths& lengths, uint64_t percent) {
-  const size_t rank = std::max<size_t>((lengths.size() * percent + 99) / 100, 1);
+  const size_t rank = nearest_rank(percent, lengths.size());
   const auto place = lengths.begin() + static_cast<std::ptrdiff_t>(rank - 1);
   std::nth_element(lengths.begin(), place, lengths.end());
   return *place;

@@ -9,6 +9,7 @@
 #include <tuple>
 #include <utility>
 
+#include "env/nearest_rank.h"
 #include "reports/ink.h"
 
 namespace wavetank::reports {
@@ -25,9 +26,7 @@ std::string elections_sentence(const TakeoverKind& kind) {
     if (!each->censored) all.push_back(each->detect + each->elect);
   if (all.size() < 2) return {};
   std::ranges::sort(all);
-  const auto quantile = [&](uint32_t percent) {
-    return for_people(all[(all.size() * percent + 99) / 100 - 1]);  // the nearest rank
-  };
+  const auto quantile = [&](uint32_t percent) { return for_people(all[nearest_rank(percent, all.size()) - 1]); };
   return fmt::format("A new {} was elected after {} (p50), {} (p90) and {} (max).",
                      kind.typical().role.empty() ? "coordinator" : "leader", quantile(50), quantile(90),
                      for_people(all.back()));

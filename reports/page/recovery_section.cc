@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "env/nearest_rank.h"
 #include "reports/ink.h"
 #include "reports/page/sections.h"
 #include "scenarios/result.h"
@@ -25,7 +26,7 @@ struct Recoveries {
 };
 
 std::string Recoveries::quantile(uint64_t percent) const {
-  const size_t rank = std::max<size_t>((ordered.size() * percent + 99) / 100, 1);
+  const size_t rank = nearest_rank(percent, ordered.size());
   return (rank > ordered.size() - censored ? "> " : "") + for_people(ordered[rank - 1]);
 }
 

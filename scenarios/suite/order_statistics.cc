@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "env/check.h"
+#include "env/nearest_rank.h"
 
 namespace wavetank::scenarios {
 namespace {
@@ -70,10 +71,6 @@ std::optional<uint64_t> upper_bound_rank(uint32_t percent, uint64_t sample) {
   for (uint64_t rank = nearest_rank(percent, std::max<uint64_t>(sample, 1)); rank <= sample; ++rank)
     if (1 - binomial_at_most(rank - 1, sample, percent) <= kSignificance) return rank;
   return std::nullopt;
-}
-
-uint64_t nearest_rank(uint32_t percent, uint64_t sample) {
-  return std::max<uint64_t>((sample * percent + 99) / 100, 1);
 }
 
 }  // namespace wavetank::scenarios

@@ -24,7 +24,4 @@ LimitVerdict judge_limit(uint32_t percent, Duration limit, uint64_t have, uint64
 /// The rank, from 1, of the order statistic that bounds the quantile from above; none when the sample is too small.
 std::optional<uint64_t> upper_bound_rank(uint32_t percent, uint64_t sample);
 
-/// The nearest rank, from 1, of the `percent` quantile among `sample` > 0 values.
-uint64_t nearest_rank(uint32_t percent, uint64_t sample);
-
 }  // namespace wavetank::scenarios

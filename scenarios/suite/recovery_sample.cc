@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "env/check.h"
+#include "env/nearest_rank.h"
 #include "scenarios/suite/order_statistics.h"
 
 namespace wavetank::scenarios {

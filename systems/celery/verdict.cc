@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <map>
 
+#include "env/nearest_rank.h"
+
 namespace wavetank::celery {
 namespace {
 
@@ -63,7 +65,7 @@ Finding held_if(bool exercised, std::string summary) {
 }
 
 Duration percentile_of(const std::vector<Duration>& ascending, size_t percent) {
-  return ascending[(ascending.size() * percent + 99) / 100 - 1];
+  return ascending[nearest_rank(percent, ascending.size()) - 1];
 }
 
 }  // namespace

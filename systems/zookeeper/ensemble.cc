@@ -5,6 +5,7 @@
 #include <map>
 
 #include "engine/zookeeper/events.h"
+#include "env/nearest_rank.h"
 
 namespace wavetank::zookeeper {
 namespace {
@@ -110,7 +111,7 @@ void add_percentiles(Details& details, const std::string& name, std::vector<Dura
   std::ranges::sort(samples);
   for (const size_t percent : {size_t{50}, size_t{99}})
     details.measures.push_back(
-        {fmt::format("p{} {}", percent, name), samples[(samples.size() * percent + 99) / 100 - 1]});
+        {fmt::format("p{} {}", percent, name), samples[nearest_rank(percent, samples.size()) - 1]});
 }
 
 }  // namespace wavetank::zookeeper

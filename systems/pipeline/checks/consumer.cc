@@ -9,6 +9,7 @@
 
 #include "engine/events/events.h"
 #include "engine/kafka/config.h"
+#include "env/nearest_rank.h"
 #include "faults/latency_histogram.h"
 #include "faults/output_series.h"
 #include "oracle/reference/reference.h"
@@ -136,12 +137,11 @@ class ConsumerMeter {
     faults::OutputLatency& latency = evidence_.view.latency;
     if (latency.results == 0) return evidence_;
     evidence_.lag = lag_.points();
-    const auto rank = [&](uint64_t percent) { return (latency.results * percent + 99) / 100; };
     const faults::OutputLatency sample = latencies_.latency();
     latency.p50 = sample.p50;
     latency.p99 = sample.p99;
-    latency.p50_censored = rank(50) > latency.results - latency.censored;
-    latency.p99_censored = rank(99) > latency.results - latency.censored;
+    latency.p50_censored = nearest_rank(50, latency.results) > latency.results - latency.censored;
+    latency.p99_censored = nearest_rank(99, latency.results) > latency.results - latency.censored;
     return evidence_;
   }
 

@@ -5,6 +5,8 @@
 
 #include <vector>
 
+#include "env/nearest_rank.h"
+
 namespace wavetank::scenarios {
 namespace {
 
