@@ -19,4 +19,9 @@ inline std::string counted(uint64_t number, std::string_view noun) {
   return grouped(number).append(" ").append(noun).append(number == 1 ? "" : "s");
 }
 
+/// As counted(), without separators: "20000 records".
+inline std::string quantity(uint64_t number, std::string_view noun) {
+  return std::to_string(number).append(" ").append(noun).append(number == 1 ? "" : "s");
+}
+
 }  // namespace wavetank

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "env/counted.h"
 #include "oracle/history/register_search.h"
 
 namespace wavetank {
@@ -17,10 +18,6 @@ namespace {
 using KeyHistory = std::vector<const ClientHistory::Entry*>;
 
 constexpr size_t kCounterexampleLines = 5;
-
-std::string counted(uint64_t count, std::string_view noun) {
-  return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
-}
 
 /// The unexplained operation and those that say most about it, in the order of their invocations.
 std::vector<std::string> counterexample(const KeyHistory& entries, const ClientHistory::Entry& unexplained) {
@@ -78,27 +75,29 @@ Finding check_linearizability(const ClientHistory& history, uint64_t max_steps) 
     if (first == nullptr || outcome.unexplained->returned < first->returned) first = outcome.unexplained;
   }
   if (undecided > 0) {
-    finding.waivers = {fmt::format("{} undecided: the search exceeded {} steps", counted(undecided, "key"), max_steps)};
+    finding.waivers = {
+        fmt::format("{} undecided: the search exceeded {} steps", quantity(undecided, "key"), max_steps)};
     finding.advice = "Use more keys, fewer concurrent clients or unique values, or raise max_steps.";
   }
 
   if (first != nullptr) {
     finding.verdict = Verdict::kViolated;
     finding.summary = fmt::format("{} of {} not linearizable; no order of operations explains the response at {}",
-                                  finding.violations, counted(keys.size(), "key"), to_string(first->returned.at));
+                                  finding.violations, quantity(keys.size(), "key"), to_string(first->returned.at));
     finding.witnesses = counterexample(keys[first->operation.key], *first);
     finding.advice.clear();
   } else if (undecided > 0) {
     finding.verdict = Verdict::kWaived;
-    finding.summary = fmt::format("{} of {} undecided", undecided, counted(keys.size(), "key"));
+    finding.summary = fmt::format("{} of {} undecided", undecided, quantity(keys.size(), "key"));
   } else if (std::ranges::none_of(history.entries(), oracle::observes)) {
     finding.summary = "no read or compare-and-set returned";
   } else {
     const auto unknown =
         std::ranges::count(history.entries(), ClientHistory::Outcome::kUnknown, &ClientHistory::Entry::outcome);
     finding.verdict = Verdict::kHolds;
-    finding.summary = fmt::format("{} on {}, {} with an unknown outcome",
-                                  counted(history.entries().size(), "operation"), counted(keys.size(), "key"), unknown);
+    finding.summary =
+        fmt::format("{} on {}, {} with an unknown outcome", quantity(history.entries().size(), "operation"),
+                    quantity(keys.size(), "key"), unknown);
   }
   return finding;
 }

@@ -7,6 +7,7 @@
 #include <map>
 
 #include "env/calendar.h"
+#include "env/counted.h"
 #include "oracle/reference/ways.h"
 #include "oracle/rows/row_difference.h"
 #include "systems/kafka_streams/absent_input.h"
@@ -102,8 +103,7 @@ class StreamsOutput final : public pipeline::OutputModel {
     if (promised == oracle::Guarantee::kAtLeastOnce) return finding;
     for (const std::string& witness : emitted_again_)
       if (finding.witnesses.size() < pipeline::Violations::kKept) finding.witnesses.push_back(witness);
-    const std::string summary =
-        pipeline::quantity(emitted_again_.size(), "closed window") + " emitted again after a restart";
+    const std::string summary = quantity(emitted_again_.size(), "closed window") + " emitted again after a restart";
     if (finding.verdict != Verdict::kViolated) finding.violated_parts.emplace_back(kOnlyEmittedAgain);
     finding.summary = finding.verdict == Verdict::kViolated ? finding.summary + "; " + summary : summary;
     finding.verdict = Verdict::kViolated;

@@ -12,7 +12,6 @@
 
 namespace wavetank::barrier {
 
-using pipeline::quantity;
 using pipeline::Violations;
 
 NamedInvariant check_transaction_outcome(std::vector<pipeline::ControlEvidence> controls,

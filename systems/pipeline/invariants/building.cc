@@ -1,8 +1,6 @@
 // The helpers of the stream engines' invariants.
 #include "systems/pipeline/invariants/building.h"
 
-#include <fmt/format.h>
-
 #include "faults/judge.h"
 
 namespace wavetank::pipeline {
@@ -18,10 +16,6 @@ class FinalInvariant final : public Invariant {
 };
 
 }  // namespace
-
-std::string quantity(uint64_t count, std::string_view noun) {
-  return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
-}
 
 Finding Violations::finding(bool exercised, std::string summary) const {
   Checker all = checker_;

@@ -8,15 +8,13 @@
 #include <type_traits>
 #include <utility>
 
+#include "env/counted.h"
 #include "faults/history.h"
 #include "scenarios/run/invariant_description.h"
 #include "systems/pipeline/checks/waiver.h"
 #include "wavetank/invariant.h"
 
 namespace wavetank::pipeline {
-
-/// "1 checkpoint", "3 checkpoints".
-std::string quantity(uint64_t count, std::string_view noun);
 
 /// A Checker for invariants that write their own summary.
 class Violations {

@@ -8,6 +8,7 @@
 #include <deque>
 #include <new>
 
+#include "env/counted.h"
 #include "env/escape.h"
 #include "env/limits.h"
 #include "oracle/events/columns.h"
@@ -33,10 +34,6 @@ constexpr const char* kColumnSettings[] = {"key", "time", "value"};
 constexpr std::string_view kNullKey = "(null)";
 
 int line_number(uint64_t line) { return static_cast<int>(std::min<uint64_t>(line, INT_MAX)); }
-
-std::string counted(uint64_t count, std::string_view noun) {
-  return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
-}
 
 event_files::ReaderOptions reader_options(const WorkloadSpec& spec) {
   event_files::ReaderOptions options{{spec.key, spec.time}, spec.file,     spec.format,   spec.separator,
@@ -244,7 +241,7 @@ class TableBuilder {
         bad_line(event.line, in_field(2, invalid("the value does not fit in 64 bits").value()).value());
       } else {
         const std::string message = fmt::format("the value does not fit in 64 bits with the {} that line {} has",
-                                                counted(table_.decimals, "decimal place"), finest_line);
+                                                quantity(table_.decimals, "decimal place"), finest_line);
         bad_line(event.line,
                  in_field(2, invalid(message, "set workload.decimals to round to fewer places").value()).value());
       }
@@ -261,18 +258,18 @@ class TableBuilder {
 
   void describe(const event_files::FileInfo& info) {
     std::vector<std::string> parts{
-        fmt::format("{} {}", counted(table_.events.size(), "event"), describe_span(table_.events))};
+        fmt::format("{} {}", quantity(table_.events.size(), "event"), describe_span(table_.events))};
     if (std::string times = columns_->times.description(); !times.empty()) parts.push_back(std::move(times));
     parts.insert(parts.end(), info.detected.begin(), info.detected.end());
     if (columns_->values.has_decimal_comma()) parts.emplace_back("decimal comma");
     if (rounded_ > 0)
       parts.push_back(
-          fmt::format("{} rounded to {}", counted(rounded_, "value"), counted(rounded_to_, "decimal place")));
-    if (keyless_ > 0) parts.push_back(counted(keyless_, "null key") + " spread round-robin over the partitions");
-    if (deletes_ > 0) parts.push_back(counted(deletes_, "delete") + " read from 'before'");
-    if (valueless_ > 0) parts.push_back(counted(valueless_, "delete") + " without a value counted as 0");
-    if (tombstones_ > 0) parts.push_back(counted(tombstones_, "tombstone") + " skipped");
-    if (bad_lines_ > 0) parts.push_back(counted(bad_lines_, "bad line") + " skipped");
+          fmt::format("{} rounded to {}", quantity(rounded_, "value"), quantity(rounded_to_, "decimal place")));
+    if (keyless_ > 0) parts.push_back(quantity(keyless_, "null key") + " spread round-robin over the partitions");
+    if (deletes_ > 0) parts.push_back(quantity(deletes_, "delete") + " read from 'before'");
+    if (valueless_ > 0) parts.push_back(quantity(valueless_, "delete") + " without a value counted as 0");
+    if (tombstones_ > 0) parts.push_back(quantity(tombstones_, "tombstone") + " skipped");
+    if (bad_lines_ > 0) parts.push_back(quantity(bad_lines_, "bad line") + " skipped");
     table_.description = fmt::format("{}", fmt::join(parts, "; "));
   }
 
