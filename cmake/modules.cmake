@@ -89,7 +89,7 @@ wavetank_module(verify WITHOUT verify/result verify/job BUSY verify/ids/*.cc ver
                 verify/sources/source.cc verify/sources/cells.cc verify/sources/*_dump.cc verify/sources/value_fields.cc
                 verify/sources/partitions.cc verify/sources/json_tree.cc verify/sources/json_splitter.cc
                 verify/sources/avro_schema.cc
-                USES verify_result oracle_events
+                USES verify_result oracle_events io
                 LINK $<LINK_ONLY:simdjson::simdjson> rdkafka avro SQLite::SQLite3 OpenSSL::Crypto Threads::Threads
                      ${CMAKE_DL_LIBS})
 # Both libraries are loaded at run time.

@@ -2,7 +2,6 @@
 #include "import/flink/rest_client.h"
 
 #include <curl/curl.h>
-#include <dlfcn.h>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -16,6 +15,7 @@
 #include "import/flink/answers.h"
 #include "import/flink/flink_text.h"
 #include "import/flink/secrets.h"
+#include "io/client_library.h"
 
 namespace wavetank::imports {
 namespace {
@@ -24,46 +24,28 @@ constexpr long kMostRedirects = 3;  ///< a standby JobManager redirects to the l
 constexpr auto kRetryAfter = std::chrono::milliseconds(500);
 constexpr const char* kTokenVariable = "WAVETANK_FLINK_TOKEN";
 
-/// libcurl is loaded on first use. With the twenty libraries that it needs, linking it would slow down the start of
-/// every command and the fork of every run.
 struct Curl {
-  decltype(&curl_easy_init) easy_init = nullptr;
-  decltype(&curl_easy_cleanup) easy_cleanup = nullptr;
-  decltype(&curl_easy_setopt) easy_setopt = nullptr;
-  decltype(&curl_easy_perform) easy_perform = nullptr;
-  decltype(&curl_easy_getinfo) easy_getinfo = nullptr;
-  decltype(&curl_easy_strerror) easy_strerror = nullptr;
-  decltype(&curl_easy_unescape) easy_unescape = nullptr;
-  decltype(&curl_free) free = nullptr;
+  io::ClientLibrary library{"libcurl.so.4"};
+#define WAVETANK_FIND(name) decltype(&curl_##name) name = library.find<decltype(curl_##name)>("curl_" #name)
+  WAVETANK_FIND(easy_init);
+  WAVETANK_FIND(easy_cleanup);
+  WAVETANK_FIND(easy_setopt);
+  WAVETANK_FIND(easy_perform);
+  WAVETANK_FIND(easy_getinfo);
+  WAVETANK_FIND(easy_strerror);
+  WAVETANK_FIND(easy_unescape);
+  WAVETANK_FIND(free);
+#undef WAVETANK_FIND
 };
 
-Result<Curl> open_libcurl() {
-  void* const library = ::dlopen("libcurl.so.4", RTLD_NOW | RTLD_LOCAL);
-  const auto find = [&]<class Function>(const char* name, Function& function) {
-    function = reinterpret_cast<Function>(::dlsym(library, name));
-    return function != nullptr;
-  };
-  Curl curl;
-  if (library != nullptr && find("curl_easy_init", curl.easy_init) && find("curl_easy_cleanup", curl.easy_cleanup) &&
-      find("curl_easy_setopt", curl.easy_setopt) && find("curl_easy_perform", curl.easy_perform) &&
-      find("curl_easy_getinfo", curl.easy_getinfo) && find("curl_easy_strerror", curl.easy_strerror) &&
-      find("curl_easy_unescape", curl.easy_unescape) && find("curl_free", curl.free))
-    return curl;
-  return make_error(
-      ErrorCode::kInputOutput,
-      fmt::format("importing from a URL needs libcurl: {}. Install it (Debian: libcurl4), or import saved "
-                  "responses",
-                  ::dlerror()));
-}
-
-const Result<Curl>& opened_libcurl() {
-  static const Result<Curl> curl = open_libcurl();
+const Curl& opened_libcurl() {
+  static const Curl curl;
   return curl;
 }
 
 const Curl& libcurl() {
-  CHECK(opened_libcurl().has_value(), "{}", opened_libcurl().error().message);
-  return *opened_libcurl();
+  CHECK(opened_libcurl().library.problem().empty(), "{}", opened_libcurl().library.problem());
+  return opened_libcurl();
 }
 
 size_t receive(const char* bytes, size_t size, size_t count, void* body) {
@@ -89,8 +71,12 @@ std::string origin_of(const std::string& url) {
 }  // namespace
 
 Result<void> load_http_library() {
-  if (const Result<Curl>& curl = opened_libcurl(); !curl) return tl::unexpected(curl.error());
-  return {};
+  const std::string& problem = opened_libcurl().library.problem();
+  if (problem.empty()) return {};
+  return make_error(
+      ErrorCode::kInputOutput,
+      fmt::format("importing from a URL needs libcurl: {}. Install it (Debian: libcurl4), or import saved responses",
+                  problem));
 }
 
 bool is_url(const std::string& source) {

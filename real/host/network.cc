@@ -33,8 +33,8 @@ void run_iproute(std::string_view tool, const std::string& commands, std::string
     abandon(fmt::format("this system does not support {}: `{}` (from iproute2) failed", purpose, tool), output);
 }
 
-verify::Descriptor current_namespace() {
-  verify::Descriptor own(::open("/proc/thread-self/ns/net", O_RDONLY | O_CLOEXEC));
+io::Descriptor current_namespace() {
+  io::Descriptor own(::open("/proc/thread-self/ns/net", O_RDONLY | O_CLOEXEC));
   require(static_cast<bool>(own), "open a network namespace");
   return own;
 }
@@ -77,7 +77,7 @@ NodeId Network::node_at(const std::string& address) const {
 
 /// An abstract socket is a lock that ends with its process, so that parallel runs get different ranges.
 void Network::claim_loopback_range() {
-  range_lock_ = verify::Descriptor(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  range_lock_ = io::Descriptor(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
   for (int second = 77; second < 255; ++second) {
     prefix_ = fmt::format("127.{}", second);
     sockaddr_un name{.sun_family = AF_UNIX};
@@ -121,7 +121,7 @@ void Network::create_namespaces(const Roster& roster) {
 void Network::write_hosts() const {
   std::string text;
   for (const auto& [name, address] : hosts_) text += fmt::format("{} {}\n", address, name);
-  const verify::Descriptor file(
+  const io::Descriptor file(
       ::open((sandbox_.folder / "hosts").c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644));
   require(file && ::write(file.number(), text.data(), text.size()) >= 0, "write the nodes' /etc/hosts");
 }
@@ -194,8 +194,8 @@ bool Network::is_connected(NodeId from, NodeId to) const {
 }
 
 bool Network::accepts(NodeId node, uint16_t port) const {
-  verify::Descriptor socket;
-  within(node, [&] { socket = verify::Descriptor(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)); });
+  io::Descriptor socket;
+  within(node, [&] { socket = io::Descriptor(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)); });
   const sockaddr_in server{.sin_family = AF_INET, .sin_port = htons(port), .sin_addr = {htonl(INADDR_LOOPBACK)}};
   return ::connect(socket.number(), reinterpret_cast<const sockaddr*>(&server), sizeof server) == 0;
 }

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "faults/link_rule.h"
+#include "io/descriptor.h"
 #include "real/host/sandbox.h"
-#include "verify/sources/descriptor.h"
 #include "wavetank/roster.h"
 
 namespace wavetank::real {
@@ -64,9 +64,9 @@ class Network {
   const Sandbox& sandbox_;
   std::string prefix_ = "10.77";
   std::map<std::string, std::string> hosts_;  // addresses, by name
-  verify::Descriptor range_lock_;
-  verify::Descriptor router_;
-  std::vector<verify::Descriptor> nodes_;
+  io::Descriptor range_lock_;
+  io::Descriptor router_;
+  std::vector<io::Descriptor> nodes_;
   LinkLimits limits_;
 };
 

@@ -13,6 +13,7 @@
 #include <array>
 #include <cstdio>
 #include <cstring>
+#include <span>
 
 #include "env/escape.h"
 
@@ -62,7 +63,7 @@ NodeProcess::NodeProcess(const Sandbox& sandbox, std::string name, int network_n
                                      fmt::format(R"(JAVA_TOOL_OPTIONS={} -Djava.io.tmpdir="{}.tmp")",
                                                  java != nullptr ? java : "", data)});
   command_.env.insert(command_.env.begin(), variables.begin(), variables.end());
-  log_ = verify::Descriptor(::open((data + ".log").c_str(), O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC, 0600));
+  log_ = io::Descriptor(::open((data + ".log").c_str(), O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC, 0600));
   require(static_cast<bool>(log_), "create the log of " + name_);
 }
 

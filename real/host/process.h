@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "io/descriptor.h"
 #include "real/host/sandbox.h"
 #include "scenarios/real_run.h"
-#include "verify/sources/descriptor.h"
 
 namespace wavetank::real {
 
@@ -65,7 +65,7 @@ class NodeProcess {
   std::string name_;
   int network_namespace_;
   Command command_;
-  verify::Descriptor log_;
+  io::Descriptor log_;
   std::string uid_map_;
   std::string gid_map_;
   pid_t pid_ = 0;

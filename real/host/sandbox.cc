@@ -19,7 +19,7 @@
 #include <map>
 #include <sstream>
 
-#include "verify/sources/descriptor.h"
+#include "io/descriptor.h"
 #include "wavetank/codec.h"
 
 namespace wavetank::real {
@@ -144,7 +144,7 @@ Result<Bytes> in_sandbox(const std::function<Bytes(const Sandbox&)>& work, const
   const Result<std::string> folder = temporary ? create_temporary_folder() : options.folder;
   if (!folder) return tl::unexpected(folder.error());
   const Sandbox sandbox{std::filesystem::absolute(*folder), options.isolated, ::geteuid(), ::getegid()};
-  const verify::Descriptor file(::memfd_create("reply", MFD_CLOEXEC));
+  const io::Descriptor file(::memfd_create("reply", MFD_CLOEXEC));
   reply_file = file.number();
   const pid_t parent = ::getpid();
   const pid_t guard = ::fork();
@@ -188,7 +188,7 @@ void require(bool done, const std::string& action) {
 }
 
 bool write_kernel_file(const char* path, std::string_view text) {
-  const verify::Descriptor file(::open(path, O_WRONLY | O_CLOEXEC));
+  const io::Descriptor file(::open(path, O_WRONLY | O_CLOEXEC));
   return file && ::write(file.number(), text.data(), text.size()) >= 0;
 }
 

@@ -28,7 +28,7 @@ const std::map<std::string_view, std::vector<std::string_view>> kAllowed = {
     {"scenarios", {"env/", "io/", "faults/", "oracle/events/"}},
     {"systems", {"env/", "io/", "engine/", "faults/", "oracle/", "scenarios/"}},
     {"tuning", {"env/", "io/", "engine/", "faults/", "scenarios/", "systems/"}},
-    {"verify", {"env/", "engine/", "faults/", "oracle/", "scenarios/", "systems/"}},
+    {"verify", {"env/", "io/", "engine/", "faults/", "oracle/", "scenarios/", "systems/"}},
     {"reports",
      {"env/", "io/", "scenarios/result.h", "scenarios/accounting.h", "scenarios/remedies.h", "tuning/result/",
       "verify/result/", "faults/finding.h", "faults/consumer_view.h"}},

@@ -52,10 +52,6 @@ tl::unexpected<Error> temporary_failure(const std::string& directory) {
 
 }  // namespace
 
-Descriptor::~Descriptor() {
-  if (number_ >= 0) ::close(number_);
-}
-
 Result<size_t> read_some(const Descriptor& descriptor, std::span<char> out, const Control& control) {
   while (!control.stopped()) {
     pollfd wanted{descriptor.number(), POLLIN, 0};

@@ -5,28 +5,13 @@
 #include <string_view>
 #include <utility>
 
+#include "io/descriptor.h"
 #include "oracle/events/byte_stream.h"
 #include "verify/control.h"
 
 namespace wavetank::verify {
 
-/// Owns a file descriptor.
-class Descriptor {
- public:
-  explicit Descriptor(int number = -1) : number_(number) {}
-  Descriptor(Descriptor&& other) noexcept : number_(std::exchange(other.number_, -1)) {}
-  Descriptor& operator=(Descriptor&& other) noexcept {
-    std::swap(number_, other.number_);
-    return *this;
-  }
-  ~Descriptor();
-
-  int number() const { return number_; }
-  explicit operator bool() const { return number_ >= 0; }
-
- private:
-  int number_;
-};
+using io::Descriptor;
 
 /// Reads what is there, waiting for at least one byte; 0 at the end. Fails soon after `control` is stopped.
 Result<size_t> read_some(const Descriptor& descriptor, std::span<char> out, const Control& control);

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <array>
 
-#include "verify/sources/client_library.h"
+#include "io/client_library.h"
 #include "verify/sources/database.h"
 #include "verify/sources/deadline.h"
 #include "verify/sources/duckdb.h"
@@ -17,7 +17,7 @@ namespace wavetank::verify {
 namespace {
 
 struct Libpq {
-  ClientLibrary library{"libpq.so.5"};
+  io::ClientLibrary library{"libpq.so.5"};
 #define WAVETANK_FIND(name) decltype(&::name) name = library.find<decltype(::name)>(#name)
   WAVETANK_FIND(PQconninfoParse);
   WAVETANK_FIND(PQconninfoFree);

@@ -9,8 +9,8 @@
 #include <set>
 
 #include "env/limits.h"
+#include "io/client_library.h"
 #include "oracle/events/byte_stream.h"
-#include "verify/sources/client_library.h"
 #include "verify/sources/deadline.h"
 #include "verify/sources/json_tree.h"
 #include "verify/sources/url.h"
@@ -19,7 +19,7 @@ namespace wavetank::verify {
 namespace {
 
 struct Libcurl {
-  ClientLibrary library{"libcurl.so.4"};
+  io::ClientLibrary library{"libcurl.so.4"};
 #define WAVETANK_FIND(name) decltype(&curl_##name) name = library.find<decltype(curl_##name)>("curl_" #name)
   WAVETANK_FIND(global_init);
   WAVETANK_FIND(easy_init);

@@ -5,7 +5,7 @@
 
 #include <string>
 
-namespace wavetank::verify {
+namespace wavetank::io {
 
 /// libpq and libcurl each need some twenty other libraries. Linking them would slow down the start of every command
 /// and the fork of every run. The library stays loaded.
@@ -29,4 +29,4 @@ class ClientLibrary {
   std::string problem_;
 };
 
-}  // namespace wavetank::verify
+}  // namespace wavetank::io
