@@ -9,6 +9,7 @@
 #include "io/descriptor.h"
 #include "real/host/sandbox.h"
 #include "scenarios/real_run.h"
+#include "verify/sources/descriptor.h"
 
 namespace wavetank::real {
 
