@@ -9,7 +9,6 @@
 #include "io/descriptor.h"
 #include "real/host/sandbox.h"
 #include "scenarios/real_run.h"
-#include "verify/sources/descriptor.h"
 
 namespace wavetank::real {
 

@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
+#include "io/descriptor.h"
 #include "real/record/record.h"
-#include "verify/sources/descriptor.h"
 #include "wavetank/result.h"
 
 namespace wavetank::real {
@@ -19,7 +19,7 @@ class Spool {
   Result<Record> find(uint64_t key) const;
 
  private:
-  verify::Descriptor file_;
+  io::Descriptor file_;
 };
 
 }  // namespace wavetank::real

@@ -10,6 +10,8 @@
 #include <filesystem>
 #include <tuple>
 
+#include "verify/sources/descriptor.h"
+
 namespace wavetank::real {
 namespace {
 
@@ -22,7 +24,7 @@ struct ReportHeader {
 
 Result<TrialBoard> TrialBoard::create() {
   std::error_code ignored;
-  Result<verify::Descriptor> file = verify::temporary_file(std::filesystem::temp_directory_path(ignored));
+  Result<io::Descriptor> file = verify::temporary_file(std::filesystem::temp_directory_path(ignored));
   if (!file) return tl::unexpected(file.error());
   ::fcntl(file->number(), F_SETFL, O_APPEND);
   void* const memory = ::mmap(nullptr, sizeof(Shared), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);

@@ -6,8 +6,8 @@
 #include <memory>
 #include <vector>
 
+#include "io/descriptor.h"
 #include "real/search/trial.h"
-#include "verify/sources/descriptor.h"
 #include "wavetank/result.h"
 
 namespace wavetank::real {
@@ -39,7 +39,7 @@ class TrialBoard {
   };
 
   std::shared_ptr<Shared> shared_;
-  verify::Descriptor reports_;
+  io::Descriptor reports_;
   off_t read_ = 0;
 };
 

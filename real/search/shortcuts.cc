@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "io/descriptor.h"
 #include "real/kafka/messages.h"
 
 namespace wavetank::real {
@@ -19,7 +20,7 @@ constexpr Duration kLastRequests = 200_ms;
 constexpr Duration kShortestWait = 1_s;
 
 void send_and_wait(const std::string& address, const std::string& request) {
-  const verify::Descriptor socket(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  const io::Descriptor socket(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
   const timeval limit{.tv_sec = 5};
   for (const int option : {SO_RCVTIMEO, SO_SNDTIMEO})
     ::setsockopt(socket.number(), SOL_SOCKET, option, &limit, sizeof limit);
