@@ -79,6 +79,8 @@ class ApplicationExperiment final : public Experiment {
                 .failure_timeout = kFurtherPatience};
     for (const InputSpec& input : spec_.inputs)
       setup.topics.push_back({input.name, read_sample(input).map(&Sample::partitions).value_or(1), true});
+    for (const OutputSpec& output : spec_.outputs)
+      if (output.partitions != 0) setup.topics.push_back({output.name, output.partitions});
     setup.default_partitions = setup.topics.front().partitions;
     setup.kafka = application_kafka(scenario(), spec_, setup);
     std::vector<Alias> taken = setup.kafka.aliases;

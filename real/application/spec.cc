@@ -76,6 +76,9 @@ const OptionTable& output_options() {
               "`auto` is exactly_once for a topic that is written in transactions, and otherwise at_least_once. With "
               "`none`, the output is not judged.")
            .one_of({"auto", "exactly_once", "at_least_once", "none"}),
+       option("partitions", &O::partitions,
+              "Create the topic with this many partitions before the application starts. By default, it is created "
+              "when the application asks for it."),
        option("ignore", &O::ignore, "Fields that are not compared, besides timestamps and generated ids."),
        option("updates", &O::updates,
               "Only the last value of each key counts. By default, the fault-free runs show that."),

@@ -45,6 +45,7 @@ struct OutputSpec {
   std::string database = {};
   std::string query = {};
   std::string file = {};
+  uint32_t partitions = 0;  ///< 0: the topic is left to the application and the brokers
 };
 
 struct ServiceSpec {

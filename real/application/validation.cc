@@ -109,6 +109,9 @@ class SpecReview {
     if (spec_.is_topic(output)) check_topic(path);
     if (spec_.is_topic(output) && std::ranges::count(spec_.inputs, output.name, &InputSpec::name) != 0)
       add(path, fmt::format("the topic {} is an input", output.name));
+    if (output.partitions != 0 && !spec_.is_topic(output)) add(path, "only a topic has `partitions`");
+    if (output.partitions > kMostPartitions)
+      add({"outputs", output.name, "partitions"}, fmt::format("partitions must be at most {}", kMostPartitions));
     if (!output.database.empty() && !output.file.empty()) add(path, "an output has either `database` or `file`");
     if (!output.query.empty() && output.database.empty()) add(path, "`query` needs `database`");
     for (const std::string& location : {output.database, output.file})

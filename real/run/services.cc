@@ -17,6 +17,14 @@ constexpr Duration kKafkaStartsWithin = 180_s;
 /// Kafka Streams and Connect ask for a topic first, and then create it with settings of their own.
 constexpr Duration kTopicCreationDelay = 3_s;
 
+/// Some clients fail when a topic is missing, instead of waiting for its creation.
+std::string missing_topic_remark(const Site& site) {
+  const auto& unknown = site.activity().unknown_topics();
+  if (unknown.empty() || site.setup.default_partitions == 0) return "";
+  return fmt::format("; the topic {0} did not exist yet. To create it first: --set outputs.{0}.partitions={1}",
+                     unknown.begin()->first, site.setup.default_partitions);
+}
+
 bool is_kafka_server(const NodePlace& node) { return node.role == "broker" || node.role == "controller"; }
 
 }  // namespace
@@ -181,7 +189,8 @@ void Services::supervise(bool after_fault) {
       restarts_.erase(node.id);
       continue;
     }
-    if (!after_fault) site_.fail(fmt::format("{} {} before any fault", node.name, exit), node.id);
+    if (!after_fault)
+      site_.fail(fmt::format("{} {} before any fault{}", node.name, exit, missing_topic_remark(site_)), node.id);
     if (site_.now() >= restarts_.try_emplace(node.id, site_.now() + site_.setup.restart_delay).first->second) {
       restarts_.erase(node.id);
       site_.cluster.launch(node.id);

@@ -47,8 +47,6 @@ func run(ctx context.Context) error {
 		RequiredAcks: kafka.RequireAll,        // the default waits for no acknowledgement
 		BatchSize:    1,                       // the default waits a second for more messages
 		ErrorLogger:  log.Default(),
-
-		AllowAutoTopicCreation: true,
 	}
 	defer writer.Close()
 	for {

@@ -8,4 +8,4 @@ workers:
 inputs:
   orders: {file: ../orders.jsonl, records: 1200, unique: id, key: customer, partitions: 4}
 outputs:
-  payments: {guarantee: at_least_once}
+  payments: {guarantee: at_least_once, partitions: 4}
