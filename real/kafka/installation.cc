@@ -45,6 +45,8 @@ std::filesystem::path cache_folder() {
 
 std::filesystem::path cached_kafka() { return cache_folder() / fmt::format("kafka-{}", kInstalledKafka); }
 
+bool has_maven() { return !find_program("mvn", variable("PATH")).empty(); }
+
 /// From the file `release` of its installation; 0 if that is unknown.
 int java_version(const std::string& java) {
   constexpr std::string_view kKey = "JAVA_VERSION=\"";
@@ -81,8 +83,9 @@ Result<std::string> find_java() {
 }
 
 Result<KafkaInstallation> find_kafka(std::string home) {
-  const std::string hint =
-      "wavetank test --install-kafka\nor unpack Apache Kafka 4, and name its folder with --kafka-home or KAFKA_HOME";
+  const std::string hint = fmt::format(
+      "{}wavetank test --install-kafka\nor unpack Apache Kafka 4, and name its folder with --kafka-home or KAFKA_HOME",
+      has_maven() ? "" : "sudo apt-get install maven\n");
   std::error_code error;
   if (home.empty()) home = variable("KAFKA_HOME");
   if (home.empty() && std::filesystem::exists(cached_kafka() / "libs", error)) home = cached_kafka();
@@ -121,7 +124,7 @@ Result<std::string> install_kafka() {
   const std::filesystem::path home = cached_kafka();
   std::error_code error;
   if (std::filesystem::exists(home / "libs", error)) return home;
-  if (find_program("mvn", variable("PATH")).empty())
+  if (!has_maven())
     return missing_piece("installing Kafka needs Maven, and there is no `mvn` on the PATH",
                          "sudo apt-get install maven");
   std::filesystem::create_directories(home, error);
