@@ -27,6 +27,11 @@ using scenarios::SuiteResult;
 
 constexpr size_t kReasonsInLead = 2;
 
+/// Where a run has failed, that is the reason for the verdict, and the others only add to it.
+std::string reason_sentence(const scenarios::ScenarioResult& scenario, const std::string& reason) {
+  return (scenario.failing > 0 ? "Also: " : "Reason: ") + reason;
+}
+
 /// A search has a scenario for each plan of faults that it tried.
 bool is_search(const SuiteResult& suite) { return suite.exploration || suite.sweep || !suite.real_searches.empty(); }
 
@@ -52,7 +57,7 @@ std::vector<std::string> lead_of(const Contents& page, const std::vector<Scenari
   const std::vector<std::string> changes = changes_of(page);
   lead.insert(single && all.front().regressed ? lead.begin() : lead.end(), changes.begin(), changes.end());
   for (size_t i = 0; single && i < std::min(all.front().scenario->reasons.size(), kReasonsInLead); ++i)
-    lead.push_back("Reason: " + all.front().scenario->reasons[i]);
+    lead.push_back(reason_sentence(*all.front().scenario, all.front().scenario->reasons[i]));
   if (all.size() > 1 && !is_search(suite) && !all.front().scenario->reasons.empty())
     lead.push_back(fmt::format("`{}`: {}", all.front().scenario->name, all.front().scenario->reasons.front()));
   std::erase(lead, "");
@@ -121,7 +126,7 @@ void write_search_lead(Html& html, const SuiteResult& suite) {
     html.in("p", {{"class", "explanation"}}, [&] { html.prose(failure); });
   for (const scenarios::ScenarioResult& scenario : suite.scenarios)
     for (const std::string& reason : scenario.reasons)
-      html.in("p", {{"class", "explanation"}}, [&] { html.prose("Reason: " + reason); });
+      html.in("p", {{"class", "explanation"}}, [&] { html.prose(reason_sentence(scenario, reason)); });
 }
 
 void write_best_remedy(Html& html, const RunResult& run, bool name_scenario) {
