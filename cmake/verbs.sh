@@ -91,7 +91,8 @@ pack_standalone() {
 # A bare Debian 13 has no useradd.
 on_bare_system() {
   debian "$1" - --variant=apt --format=null --customize-hook='mkdir "$1/try"' \
-    --customize-hook="copy-in $(echo build/package/wavetank*) tests/package/use.sh tests/import/files /try" \
+    --customize-hook="copy-in $(echo build/package/wavetank*) tests/package/use.sh tests/package/test.sh /try" \
+    --customize-hook='copy-in tests/import/files examples/clients/java examples/clients/orders.jsonl /try' \
     --customize-hook='chmod -R a+rX "$1/try" && install -d -o 1000 "$1/user"' \
     --customize-hook='echo "user:*:1000:100::/user:/bin/bash" >>"$1/etc/passwd"' "${@:2}"
 }
@@ -99,15 +100,22 @@ on_bare_system() {
 # use_hook PROGRAM DIGEST: the hook in which an ordinary user runs a scenario, verify and an import.
 use_hook() { echo "--customize-hook=chroot \"\$1\" runuser --login user -c 'bash /try/use.sh $1 /try/files $2'"; }
 
-# try_standalone RELEASE DIGEST: the tarball with nothing installed, and then the wheel with only Python.
-try_standalone() {
+# test_hook PROGRAM: the hook that follows `wavetank test --check`, and then tests the Java example.
+test_hook() { echo "--customize-hook=bash tests/package/enter.sh \"\$1\" bash /try/test.sh $1"; }
+
+# try_tarball RELEASE DIGEST: with nothing installed.
+try_tarball() {
   on_bare_system "$1" \
     --customize-hook='chroot "$1" sh -ec "tar -xzf /try/*.tar.gz -C /usr/local --strip-components=1"' \
-    "$(use_hook /usr/local/bin/wavetank "$2")" \
-    --customize-hook='chroot "$1" sh -ec "rm -r /usr/local/bin/wavetank ~user/.cache/wavetank"' \
+    "$(use_hook /usr/local/bin/wavetank "$2")" "$(test_hook /usr/local/bin/wavetank)"
+}
+
+# try_wheel RELEASE DIGEST: with only Python.
+try_wheel() {
+  on_bare_system "$1" \
     --customize-hook='chroot "$1" apt-get install --yes --no-install-recommends python3-venv' \
     --customize-hook='chroot "$1" runuser --login user -c "python3 -m venv venv && venv/bin/pip install --no-index /try/*.whl"' \
-    "$(use_hook '~/venv/bin/wavetank' "$2")"
+    "$(use_hook /user/venv/bin/wavetank "$2")" "$(test_hook /user/venv/bin/wavetank)"
 }
 
 # try_package DIGEST: the Debian package's program, and the Paxos example against its library.
@@ -122,10 +130,12 @@ try_package() {
 
 try_packages() {
   local digest release status=0
-  need mmdebstrap || return
+  # shellcheck disable=SC2154 # real.sh sets real_packages
+  need mmdebstrap "${real_packages[@]}" && build_client java || return
   digest=$(build/release/wavetank run smoke --failures '' | grep -oE '\b[0-9a-f]{32}\b') || return 1
   for release in $(printf '%s\n' "$(this_release)" trixie | uniq); do
-    step "trying the tarball and the wheel on a bare $release" try_standalone "$release" "$digest" || status=1
+    step "trying the tarball on a bare $release" try_tarball "$release" "$digest" || status=1
+    step "trying the wheel on a bare $release" try_wheel "$release" "$digest" || status=1
   done
   step "trying the Debian package on a bare $(this_release)" try_package "$digest" || status=1
   return "$status"

@@ -1,0 +1,26 @@
+#!/usr/bin/env bash
+# Runs `wavetank test` on a bare Debian, after only the commands that its check prints: test.sh PROGRAM.
+# Root runs this script in place of sudo; everything else runs as `user`. /try has the built Java example.
+set -euxo pipefail
+wavetank=$1
+
+as_user() { runuser --login user -c "${*@Q}" </dev/null; }
+
+if advice=$(as_user "$wavetank" test --check 2>&1); then exit 1; fi  # a bare system lacks something
+while read -r -a words; do
+  case ${words[*]} in
+    'sudo apt-get install '*) DEBIAN_FRONTEND=noninteractive "${words[@]:1}" --yes </dev/null ;;
+    'wavetank '*) as_user "$wavetank" "${words[@]:1}" ;;
+  esac
+done <<<"$advice"
+as_user "$wavetank" test --check
+
+# The budget ends within the standard set of faults, which is inconclusive.
+status=0
+as_user "$wavetank" test --input orders=/try/orders.jsonl --records 300 --unique id --budget 1min --html report.html \
+  -- java -cp '/try/java/build/classes:/try/java/build/dependency/*' Payments >/tmp/test.txt 2>&1 || status=$?
+cat /tmp/test.txt
+((status == 6))
+grep -F 'payments: 300 results, exactly once' /tmp/test.txt
+grep -E 'injected [1-9][0-9]* fault' /tmp/test.txt
+test -s /user/report.html
