@@ -105,10 +105,20 @@ void Activity::apply_topics(const Exchange& exchange) {
   }
 }
 
+/// A session belongs to the broker, so a client may continue it on another connection, as franz-go does.
+std::set<TopicPartition>& Activity::fetch_session_of(const Exchange& exchange) {
+  std::set<TopicPartition>& session = fetch_sessions_[exchange.connection];
+  if (const std::string id = exchange.field("SessionId"); !id.empty() && id != "0") {
+    uint32_t& connection = session_connections_.try_emplace({exchange.client, id}, exchange.connection).first->second;
+    if (connection != exchange.connection) session = fetch_sessions_[std::exchange(connection, exchange.connection)];
+  }
+  return session;
+}
+
 /// A fetch within a session (KIP-227) lists only the partitions that have changed.
 void Activity::apply_fetch(const Exchange& exchange) {
   Process& process = processes_[exchange.client];
-  std::set<TopicPartition>& session = fetch_sessions_[exchange.connection];
+  std::set<TopicPartition>& session = fetch_session_of(exchange);
   const std::string epoch = exchange.field(exchange.api == "Fetch" ? "SessionEpoch" : "ShareSessionEpoch");
   if (epoch.empty() || epoch == "0" || epoch == "-1") session.clear();
   for (const TopicPartition& partition : partitions_in(exchange.forgotten)) session.erase(partition);
@@ -131,6 +141,8 @@ void Activity::apply_fetch(const Exchange& exchange) {
 }
 
 void Activity::apply_fetched(const Exchange& exchange) {
+  if (const std::string id = exchange.field("SessionId"); !id.empty())
+    session_connections_.try_emplace({exchange.client, id}, exchange.connection);
   Process& process = processes_[exchange.client];
   for (const PartitionEntry& entry : exchange.partitions) {
     const auto found = process.reads.find({entry.topic, entry.partition});

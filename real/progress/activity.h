@@ -98,6 +98,7 @@ class Activity {
  private:
   void begin_input(Time at);
   void end_process(NodeId node);
+  std::set<TopicPartition>& fetch_session_of(const Exchange& exchange);
   void apply_fetch(const Exchange& exchange);
   void apply_fetched(const Exchange& exchange);
   void apply_group_request(const Exchange& exchange);
@@ -110,9 +111,10 @@ class Activity {
   std::set<std::string> inputs_;
   std::vector<Process> processes_;
   std::map<std::string, Group> groups_;
-  std::map<uint32_t, std::set<TopicPartition>> fetch_sessions_;            // by connection
-  std::map<std::pair<uint32_t, std::string>, std::vector<Time>> commits_;  // by connection and API
-  std::map<std::string, std::string> topic_names_;                         // by id
+  std::map<uint32_t, std::set<TopicPartition>> fetch_sessions_;             // by connection
+  std::map<std::pair<NodeId, std::string>, uint32_t> session_connections_;  // by client and session id
+  std::map<std::pair<uint32_t, std::string>, std::vector<Time>> commits_;   // by connection and API
+  std::map<std::string, std::string> topic_names_;                          // by id
   std::map<TopicPartition, int64_t> delivered_;  // after the last input record that any process has got
   std::map<std::string, Time> unknown_topics_;
   std::set<std::string> created_topics_;

@@ -89,6 +89,24 @@ TEST(Start, a_fetch_of_another_topic_does_not_start_the_input) {
   EXPECT_TRUE(run.start_obstacle().starts_with("no process has read"));
 }
 
+TEST(Start, a_fetch_session_outlives_its_connection) {
+  Transcript run;
+  const auto fetch_in_session = [&](const char* id, uint32_t connection) {
+    Exchange request = run.exchange(0, "Fetch", false);
+    request.connection = connection;
+    request.fields = {{"SessionId", id}, {"SessionEpoch", "1"}};
+    run.activity.apply(request);
+    return run.activity.current_read(0, {"orders", 1}, {run.now, run.now}) != nullptr;
+  };
+  run.fetch(0, {0, 1});
+  Exchange reply = run.exchange(0, "Fetch", true);
+  reply.fields = {{"SessionId", "7"}};
+  run.activity.apply(reply);
+  run.wait(60_s);
+  EXPECT_FALSE(fetch_in_session("8", 5));
+  EXPECT_TRUE(fetch_in_session("7", 6));
+}
+
 TEST(Start, the_input_waits_until_a_partition_has_moved_under_the_consumer_protocol) {
   Transcript run;
   run.heartbeat(0, 1, Transcript::entries({0, 1}));
