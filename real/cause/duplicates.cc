@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "real/cause/patterns.h"
 #include "real/proxy/protocol.h"
@@ -16,6 +17,10 @@ constexpr Pattern kUnfencedZombie{
     "unfenced-zombie", "A worker that had lost its partitions could still commit its transaction",
     "Send the offsets with the consumer's group metadata, not only the group's name, so that the coordinator can "
     "fence an old generation (KIP-447). That may need a newer client."};
+constexpr Pattern kForgetfulZombie{
+    kUnfencedZombie.name, kUnfencedZombie.title,
+    "The client had named its generation before, and dropped it when it left the group. Do not begin a transaction "
+    "if the consumer's group metadata has no generation; poll again instead."};
 constexpr Pattern kUnstableOffsets{
     "unstable-offsets", "A new owner read the committed offset while a transaction was about to change it",
     "Let the consumer ask for stable offsets (KIP-447), which may need a newer client or an option, or make the "
@@ -57,7 +62,8 @@ class DuplicateReview {
       std::swap(writers_[0], writers_[1]);
     }
     fetches_ = fetches;
-    return replay();
+    if (Explanation found = replay()) return found;
+    return late_zombie();
   }
 
  private:
@@ -110,8 +116,8 @@ class DuplicateReview {
         .as(kRepeatedEffect);
   }
 
-  Explanation replay() {
-    const Call& write = *writers_[0];
+  /// The EndTxn that has committed a write, and the request that has added the input's offset to it; each may be null.
+  std::pair<const Call*, const Call*> commit_of(const Call& write) const {
     const auto of_transaction = [&](const Call& call) {
       return call.by == write.by && call.request->transaction == write.request->transaction && call.accepted();
     };
@@ -121,16 +127,26 @@ class DuplicateReview {
     const Call* const offsets = calls_.commit_beyond(input_, [&](const Call& call) {
       return of_transaction(call) && call.api() == "TxnOffsetCommit" && end != nullptr && call.sent() <= end->sent();
     });
+    return {end, offsets};
+  }
+
+  void show_pause(Incarnation process, Time from) {
+    const ProcessEvent* const pause = calls_.event_of(process, ProcessEvent::Kind::kPaused, from);
+    if (pause != nullptr) story_.show(pause).show(calls_.event_of(process, ProcessEvent::Kind::kResumed, pause->at));
+  }
+
+  Explanation replay() {
+    const Call& write = *writers_[0];
+    const auto [end, offsets] = commit_of(write);
     const Call* const asked = calls_.last("OffsetFetch", [&](const Call& call) {
       return call.by == fetches_[1]->by && call.done() <= fetches_[1]->done() && call.sent() > fetches_[0]->done() &&
              entry_for(call.reply, partition_) != nullptr;
     });
-    const ProcessEvent* const pause = calls_.event_of(write.by, ProcessEvent::Kind::kPaused, fetches_[0]->done());
-    story_.show(fetches_[0]).show(&write).show(pause).show(fetches_[1]).show(writers_[1]);
-    if (pause != nullptr) story_.show(calls_.event_of(write.by, ProcessEvent::Kind::kResumed, pause->at));
+    story_.show(fetches_[0]).show(&write).show(fetches_[1]).show(writers_[1]);
+    show_pause(write.by, fetches_[0]->done());
     if (write.request->transaction.empty() || (end != nullptr && offsets == nullptr)) return without_offset(end, asked);
     if (end == nullptr || asked == nullptr || asked->done() > end->done()) return std::nullopt;
-    if (offsets->done() > asked->done()) return zombie(*offsets, end, asked);
+    if (offsets->done() > asked->done()) return zombie(0, *offsets, end, asked);
     if (asked->request->field("RequireStable") == "1") return std::nullopt;
     return story_.show(offsets)
         .show(asked, true)
@@ -146,17 +162,34 @@ class DuplicateReview {
         .as(kUnstableOffsets);
   }
 
-  Explanation zombie(const Call& offsets, const Call* end, const Call* asked) {
+  /// A zombie may also fetch the record after the new owner has.
+  Explanation late_zombie() {
+    const Call& write = *writers_[1];
+    const std::pair<const Call*, const Call*> commit = commit_of(write);
+    if (commit.second == nullptr) return std::nullopt;
+    const Call* const assigned = calls_.last("SyncGroup", [&](const Call& call) {
+      return call.acknowledged() && call.done() <= commit.second->sent() && call.reply->assignment &&
+             std::ranges::any_of(*call.reply->assignment, [&](const PartitionEntry& each) {
+               return TopicPartition{each.topic, each.partition} == partition_;
+             });
+    });
+    if (assigned == nullptr || assigned->by == write.by) return std::nullopt;
+    show_pause(write.by, Time{});
+    return zombie(1, *commit.second, commit.first, nullptr);
+  }
+
+  Explanation zombie(size_t which, const Call& offsets, const Call* end, const Call* asked) {
     if (offsets.request->epoch >= 0) return std::nullopt;
+    const Call* const with_generation = calls_.first(
+        "TxnOffsetCommit", [&](const Call& call) { return call.by == offsets.by && call.request->epoch >= 0; });
     return story_.show(asked)
         .show(&offsets, true)
         .show(end)
         .say(fmt::format(
-            "{0} fetched {1}, and then lost the partition to {2}, which processed that record too. {0} still "
-            "committed its transaction: its TxnOffsetCommit named no generation and no member, so the "
-            "coordinator could not refuse it.",
-            name_of_writer(0), place_text(input_), name_of_writer(1)))
-        .as(kUnfencedZombie);
+            "{0} had lost {1} to {2}, and both processed offset {3}. {0} still committed its transaction: "
+            "its TxnOffsetCommit named no generation and no member, so the coordinator could not refuse it.",
+            name_of_writer(which), partition_name(partition_), name_of_writer(1 - which), input_.offset))
+        .as(with_generation != nullptr ? kForgetfulZombie : kUnfencedZombie);
   }
 
   Explanation without_offset(const Call* end, const Call* asked) {

@@ -21,6 +21,10 @@ constexpr Pattern kEarlyCommit{
 constexpr Pattern kIgnoredSendFailure{"ignored-send-failure", "A send failed, and its offset was committed anyway",
                                       "Treat a failed send as fatal for its record: retry it, exit, or write it to a "
                                       "dead-letter topic before the commit."};
+constexpr Pattern kIncompleteTransaction{
+    kIgnoredSendFailure.name, "A transaction was committed although one of its writes had failed",
+    "Wait for the result of each send before the commit, and abort the transaction if one has failed. Most clients do "
+    "that by themselves."};
 constexpr Pattern kSkippedOnReplay{
     "skipped-on-replay", "A record was interrupted between two calls to a service, and skipped when it came again",
     "Write the mark that a record is done and the record's effect in one transaction."};
@@ -42,6 +46,7 @@ class LossReview {
     delivery_ = delivery_before(*commit_);
     if (Explanation found = no_acks()) return found;
     if (Explanation found = skipped_on_replay()) return found;
+    if (Explanation found = incomplete_transaction()) return found;
     if (Explanation found = ignored_failure()) return found;
     return early_commit();
   }
@@ -165,6 +170,27 @@ class LossReview {
       const PartitionEntry* const same = entry_for(other.request, {entry.topic, entry.partition});
       return same != nullptr && same->digest == entry.digest;
     });
+  }
+
+  /// Offsets in a transaction count only from its end, so the failure may follow the TxnOffsetCommit.
+  Explanation incomplete_transaction() {
+    const auto of_transaction = [&](const Call& call) {
+      return call.by == commit_->by && call.request->transaction == commit_->request->transaction;
+    };
+    const Call* const end = calls_.first("EndTxn", [&](const Call& call) {
+      return of_transaction(call) && call.sent() >= commit_->sent() && call.accepted();
+    });
+    if (end == nullptr || end->request->field("Committed") != "1") return std::nullopt;
+    const Call* const failed = abandoned_write(end->sent());
+    if (failed == nullptr || !of_transaction(*failed) || failed->done() > end->sent()) return std::nullopt;
+    return story_.show(delivery_)
+        .show(failed)
+        .show(commit_)
+        .show(end, true)
+        .say(fmt::format("{0} fetched {1}. A Produce that followed {2}. {0} did not send those records again, and "
+                         "committed the transaction with offset {3}.",
+                         worker(), place_text(input_), failure_text(*failed), offset_in(*commit_)))
+        .as(kIncompleteTransaction);
   }
 
   /// The process must have known of the failure, and have gone on working after its commit.

@@ -85,12 +85,12 @@ class RecordTest(unittest.TestCase):
         self.assertEqual(self.judged(1, entries)["findings"]["at-least-once"]["lost"], 1)
 
     def test_each_failure_of_a_real_client_gets_the_cause_that_its_record_is_named_after(self):
-        patterns = [path.name.split(".")[0] for path in RECORDS.glob("causes/*")]
-        self.assertGreaterEqual(len(patterns), 10)
-        for pattern in sorted(patterns):
-            with self.subTest(pattern):
-                cause = self.judged(1, f"causes/{pattern}")["real"]["cause"]
-                self.assertEqual(cause["pattern"], pattern)
+        names = [path.name.removesuffix(".record.jsonl.gz") for path in RECORDS.glob("causes/*")]
+        self.assertGreaterEqual(len(names), 10)
+        for name in sorted(names):
+            with self.subTest(name):
+                cause = self.judged(1, f"causes/{name}")["real"]["cause"]
+                self.assertEqual(cause["pattern"], name.split(".")[0])
                 self.assertTrue(any(step["decisive"] for step in cause["steps"]))
                 self.assertIn(cause["cure"], self.text)
 
