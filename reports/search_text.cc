@@ -139,7 +139,8 @@ std::vector<std::string> exit_sentences(const scenarios::RealSearch& search) {
     }
   std::vector<std::string> sentences;
   for (const Kind& kind : kinds)
-    sentences.push_back(fmt::format("{} {} when {}{}{}{}", kind.exit->node, kind.exit->how, kind.fault->description,
+    sentences.push_back(fmt::format("{} {} under the fault \"{}\"{}{}{}", kind.exit->node, kind.exit->how,
+                                    kind.fault->description,
                                     kind.count > 1 ? fmt::format(" ({} such exits)", kind.count) : "",
                                     kind.exit->last_error.empty() ? "" : ": ", kind.exit->last_error));
   return sentences;

@@ -33,6 +33,12 @@ void add_timing_caveats(const Record& record, std::vector<std::string>& all) {
                               record.header.parallel_runs));
 }
 
+/// Of Java or JavaScript. A function's name may contain "error".
+bool is_stack_frame(std::string_view line) {
+  const size_t indent = line.find_first_not_of(" \t");
+  return indent != 0 && indent != std::string_view::npos && line.substr(indent).starts_with("at ");
+}
+
 /// The last error of the two seconds before an exit, or else their last line; "" if there was none.
 std::string error_before(const Record& record, const ProcessEvent& exit) {
   std::string error;
@@ -40,7 +46,8 @@ std::string error_before(const Record& record, const ProcessEvent& exit) {
   for (const scenarios::ProcessLog& log : record.logs)
     for (const scenarios::LogLine& line : log.lines)
       if (const Time at = Time{} + line.at; log.node == record.header.nodes[exit.node].name && at + 2_s > exit.at &&
-                                            at <= exit.at + 200_ms && (reports_error(line.text) || !is_error)) {
+                                            at <= exit.at + 200_ms && !is_stack_frame(line.text) &&
+                                            (reports_error(line.text) || !is_error)) {
         is_error = reports_error(line.text);
         error = escape::excerpt(line.text, 200);
       }

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "real/judge/account.h"
+
 namespace wavetank::real {
 namespace {
 
@@ -120,6 +122,14 @@ TEST(StrictChecks, exits_fail_only_beyond_a_limit) {
   EXPECT_TRUE(scenarios::violated_by(run).empty());
   judge_exits(scenario, 2, run);
   EXPECT_EQ(scenarios::violated_by(run), std::vector<std::string>{"exits"});
+}
+
+TEST(StrictChecks, an_exit_quotes_its_error_and_no_stack_frame) {
+  Record record;
+  record.header.nodes = {{"worker-1", "worker"}};
+  record.events = {{Time{} + 3_s, 0, ProcessEvent::Kind::kExited, "exited with code 1"}};
+  record.logs = {{"worker-1", {{2_s, "Error: fenced"}, {2_s, "    at createError (error.js:5:1)"}, {2_s, "}"}}}};
+  EXPECT_EQ(exits_of(record).at(0).last_error, "Error: fenced");
 }
 
 }  // namespace
