@@ -102,6 +102,16 @@ test_client() {
   esac
 }
 
+# confirm_failures PROGRAM NAME: runs each reproducer five times, and reads the topics of these runs with Kafka's own tool.
+confirm_failures() {
+  local results=build/clients/$2 reproducer
+  for reproducer in "$results"/failures/*.yaml; do
+    "$1" test "$reproducer" --seeds 5 --jobs 5 --failures '' --keep "$results/kept" 2>&1 | tee -a "$results/repeats.txt"
+    [[ ${PIPESTATUS[0]} == [016] ]] || return 1
+  done
+  python3 -B tests/real/second_reader.py "$KAFKA_HOME" "$results/kept" | tee "$results/second-reader.txt"
+}
+
 # test_clients PROGRAM [NAME…]: any verdict is a result; a client that cannot be built or tested is an error.
 test_clients() {
   local program=$1 names=("${@:2}") name verdict lines=() status=0
@@ -109,6 +119,7 @@ test_clients() {
   for name in "${names[@]}"; do
     verdict="not tested"
     build_client "$name" && step "testing $name" test_client "$program" "$name" || status=1
+    [[ $verdict != failed ]] || step "confirming its failure" confirm_failures "$program" "$name" || status=1
     lines+=("$(printf '  %-16s %-8s %s' "$name" "$(client_version "$name")" "$verdict")")
   done
   say "" "${lines[@]}" "" "Reports and reproducers: build/clients/NAME"
