@@ -19,6 +19,10 @@ constexpr Pattern kInterruptedRestore{
     "This is a bug of the framework. Upgrade it, or restart a worker whose lag does not fall."};
 constexpr Pattern kNoRetry{"no-retry", "A request failed, and the process neither repeated it nor exited",
                            "Retry the request, or let the process exit on that error so that it is restarted."};
+constexpr Pattern kUnsentOffsets{
+    "unsent-offsets", "The client added its group to a transaction, but never sent the offsets",
+    "This is a bug of the client; librdkafka can hang in send_offsets_to_transaction() whatever its timeout. Upgrade "
+    "it, or let a watchdog end a process that no longer polls."};
 constexpr Pattern kCrashLoop{
     "crash-loop", "A process keeps exiting although the faults have ended",
     "Find what it cannot start from in its log, such as a state that a kill has left half written."};
@@ -39,6 +43,7 @@ class StallReview {
       if (Explanation found = dead_coordinator(process)) return found;
       if (Explanation found = interrupted_restore(process)) return found;
       if (Explanation found = no_retry(process)) return found;
+      if (Explanation found = unsent_offsets(process)) return found;
     }
     return std::nullopt;
   }
@@ -139,6 +144,22 @@ class StallReview {
                          failed->api(), worker, failure_text(*failed), silence_since(failed->sent())))
         .say(outcome())
         .as(kNoRetry);
+  }
+
+  Explanation unsent_offsets(Incarnation process) {
+    const Call* const added = calls_.last("AddOffsetsToTxn", [&](const Call& call) { return call.by == process; });
+    if (added == nullptr || !added->acknowledged() || added->sent() + 20_s > record_.ending.ended) return std::nullopt;
+    for (const char* api : {"TxnOffsetCommit", "EndTxn"})
+      if (calls_.first(api, [&](const Call& call) { return call.by == process && call.sent() > added->sent(); }) !=
+          nullptr)
+        return std::nullopt;
+    return story_.show(added)
+        .note(record_.ending.ended, process.node, "has sent no TxnOffsetCommit", true)
+        .say(fmt::format("The last AddOffsetsToTxn of {0} succeeded. In the {1} that followed, {0} neither sent the "
+                         "offsets nor ended the transaction, and kept running.",
+                         calls_.name(process.node), silence_since(added->sent())))
+        .say(outcome())
+        .as(kUnsentOffsets);
   }
 
   const Calls& calls_;
