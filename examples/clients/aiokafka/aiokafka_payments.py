@@ -1,7 +1,7 @@
 """Copies orders to payments with aiokafka.
 
 Claim: exactly once, with the transactional producer.
-https://aiokafka.readthedocs.io/en/stable/examples/manual_commit.html
+https://aiokafka.readthedocs.io/en/stable/examples/transaction_example.html
 https://aiokafka.readthedocs.io/en/stable/producer.html#transactional-producer
 
 The documentation derives the transactional id from the shard, which is the input partition here. An id for each
