@@ -28,8 +28,8 @@ constexpr DifferenceName kLibrdkafkaQueueFull{
     "rejects such a send at once, so an application that does not retry it exits or loses the record."};
 constexpr DifferenceName kLibrdkafkaOffsetsHang{
     "librdkafka-offsets-hang",
-    "The group's coordinator returned on the same broker, and the transactions resumed. librdkafka 2.16 can then wait "
-    "in send_offsets_to_transaction() until that call's timeout, which is unlimited by default."};
+    "The group's coordinator returned on the same broker, and the transactions resumed. librdkafka 2.16 can then hang "
+    "in send_offsets_to_transaction(), whatever that call's timeout."};
 
 void add_timeout_limits(const ConsumerConfig& config, Details& details) {
   const auto outside = [](Duration value, Duration least, Duration most) { return value < least || value > most; };
