@@ -8,7 +8,21 @@ namespace {
 
 constexpr size_t kRecordsPerStep = 5000;
 
+bool is_idempotent(const ClientProperties& producer) {
+  const auto found = producer.find("enable.idempotence");
+  return found != producer.end() && found->second == "true";
+}
+
 }  // namespace
+
+int64_t offset_after_predecessor(const std::vector<InputEntry>& input, size_t index) {
+  for (size_t i = index; i-- > 0;) {
+    if (input[i].topic != input[index].topic) continue;
+    if (!input[i].error.empty()) return -1;  // it may have been written nevertheless
+    if (input[i].partition == input[index].partition) return input[i].offset < 0 ? -1 : input[i].offset + 1;
+  }
+  return 0;
+}
 
 void InputFeeder::connect() {
   site_.network.within(site_.setup.roster.nodes_of("client").at(0), [&] {
@@ -52,7 +66,10 @@ size_t InputFeeder::poll() {
     if (!entry.error.empty()) continue;
     entry.acknowledged = now;
     entry.partition = delivery.partition;
-    entry.offset = delivery.offset;
+    // A write whose reply was lost is acknowledged without an offset once a later one has succeeded.
+    entry.offset = delivery.offset < 0 && is_idempotent(site_.setup.kafka.producer)
+                       ? offset_after_predecessor(record.input, delivery.index)
+                       : delivery.offset;
     if (entry.partition == 0 && entry.topic == record.header.inputs.front()) site_.recorder.set_leader(delivery.broker);
   }
   return sent;

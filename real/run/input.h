@@ -3,11 +3,15 @@
 
 #include <memory>
 #include <optional>
+#include <vector>
 
 #include "real/run/experiment.h"
 #include "real/run/site.h"
 
 namespace wavetank::real {
+
+/// The offset of an acknowledged record of an idempotent producer, the only writer of its partition; -1 if unknown.
+int64_t offset_after_predecessor(const std::vector<InputEntry>& input, size_t index);
 
 class InputFeeder {
  public:

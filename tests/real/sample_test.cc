@@ -8,6 +8,7 @@
 
 #include "real/application/field_text.h"
 #include "real/host/sandbox.h"
+#include "real/run/input.h"
 
 namespace wavetank::real {
 namespace {
@@ -76,6 +77,17 @@ TEST(Sample, the_second_reference_interleaves_the_partitions_differently_and_kee
   };
   EXPECT_EQ(order(false), "abcd");
   EXPECT_EQ(order(true), "bdac");
+}
+
+TEST(Input, a_record_that_is_acknowledged_without_an_offset_follows_its_predecessor) {
+  std::vector<InputEntry> input{{.topic = "a", .partition = 1, .offset = 7},
+                                {.topic = "b", .partition = 1, .offset = 3},
+                                {.topic = "a", .partition = 0},
+                                {.topic = "a", .partition = 1}};
+  EXPECT_EQ(offset_after_predecessor(input, 2), 0);
+  EXPECT_EQ(offset_after_predecessor(input, 3), 8);
+  input[2].error = "timed out";
+  EXPECT_EQ(offset_after_predecessor(input, 3), -1);
 }
 
 TEST(Variables, only_those_that_wavetank_defines_expand) {
