@@ -183,6 +183,10 @@ class LossReview {
     if (end == nullptr || end->request->field("Committed") != "1") return std::nullopt;
     const Call* const failed = abandoned_write(end->sent());
     if (failed == nullptr || !of_transaction(*failed) || failed->done() > end->sent()) return std::nullopt;
+    const Call* const own_end = calls_.first("EndTxn", [&](const Call& call) {
+      return of_transaction(call) && call.sent() >= failed->sent() && call.accepted();
+    });
+    if (own_end != end) return std::nullopt;  // the write belongs to an earlier transaction
     return story_.show(delivery_)
         .show(failed)
         .show(commit_)

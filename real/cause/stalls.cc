@@ -19,10 +19,11 @@ constexpr Pattern kInterruptedRestore{
     "This is a bug of the framework. Upgrade it, or restart a worker whose lag does not fall."};
 constexpr Pattern kNoRetry{"no-retry", "A request failed, and the process neither repeated it nor exited",
                            "Retry the request, or let the process exit on that error so that it is restarted."};
-constexpr Pattern kUnsentOffsets{
-    "unsent-offsets", "The client added its group to a transaction, but never sent the offsets",
-    "This is a bug of the client; librdkafka can hang in send_offsets_to_transaction() whatever its timeout. Upgrade "
-    "it, or let a watchdog end a process that no longer polls."};
+constexpr Pattern kUnsentOffsets{"unsent-offsets",
+                                 "The client added its group to a transaction, but never sent the offsets",
+                                 "This is a bug of the client; librdkafka 2.16 can hang in "
+                                 "send_offsets_to_transaction() whatever its timeout. Let a "
+                                 "watchdog end a process that no longer polls."};
 constexpr Pattern kCrashLoop{
     "crash-loop", "A process keeps exiting although the faults have ended",
     "Find what it cannot start from in its log, such as a state that a kill has left half written."};
@@ -149,7 +150,7 @@ class StallReview {
   Explanation unsent_offsets(Incarnation process) {
     const Call* const added = calls_.last("AddOffsetsToTxn", [&](const Call& call) { return call.by == process; });
     if (added == nullptr || !added->acknowledged() || added->sent() + 20_s > record_.ending.ended) return std::nullopt;
-    for (const char* api : {"TxnOffsetCommit", "EndTxn"})
+    for (const char* api : {"TxnOffsetCommit", "EndTxn", "FindCoordinator"})
       if (calls_.first(api, [&](const Call& call) { return call.by == process && call.sent() > added->sent(); }) !=
           nullptr)
         return std::nullopt;
