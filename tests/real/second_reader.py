@@ -1,4 +1,4 @@
-"""Counts the lost and duplicated payments of examples/clients in the folders that `wavetank test --keep` leaves.
+"""Counts the missing and duplicated payments of examples/clients in the folders that `wavetank test --keep` leaves.
 
 usage: second_reader.py KAFKA_HOME KEPT_FOLDER
 
@@ -50,12 +50,12 @@ def read(kafka_home: str, run: Path, topic: str) -> tuple[Counter, int]:
 
 
 def main(kafka_home: str, kept: str) -> None:
-    print(f"{'run':40} orders   lost  duplicated  in open transactions")
+    print(f"{'run':40} orders  missing  duplicated  in open transactions")
     for run in sorted(Path(kept).iterdir()):
         orders, _ = read(kafka_home, run, "orders")
         payments, undecided = read(kafka_home, run, "payments")
-        lost, duplicated = (orders - payments).total(), (payments - orders).total()
-        print(f"{run.name:40} {orders.total():6} {lost:6} {duplicated:11} {undecided:21}")
+        missing, duplicated = (orders - payments).total(), (payments - orders).total()
+        print(f"{run.name:40} {orders.total():6} {missing:8} {duplicated:11} {undecided:21}")
 
 
 if __name__ == "__main__":
