@@ -16,8 +16,8 @@ constexpr Pattern kNoAcks{"no-acks", "A write without acknowledgements was lost"
                           "Set `acks` to `all`, so that the producer learns of a lost write and sends it again."};
 constexpr Pattern kEarlyCommit{
     "early-commit", "An offset was committed before its result was safe",
-    "Commit an offset only after the results of all earlier records are acknowledged: wait for the sends or flush the "
-    "producer, and turn off commits in the background, or store offsets for them only after processing."};
+    "Commit an offset only after the results of all earlier records are acknowledged. Turn off commits in the "
+    "background (`enable.auto.commit`), and wait for the sends or flush the producer before each commit."};
 constexpr Pattern kIgnoredSendFailure{"ignored-send-failure", "A send failed, and its offset was committed anyway",
                                       "Treat a failed send as fatal for its record: retry it, exit, or write it to a "
                                       "dead-letter topic before the commit."};

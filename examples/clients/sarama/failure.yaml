@@ -1,0 +1,17 @@
+# The failure that docs/clients.md describes. Repeat it with: wavetank test failure.yaml --seeds 10
+version: 1
+name: sarama-hold
+summary: "An EndTxn arrives after its own retry."
+system: application
+workers:
+  command: [build/payments]
+  count: 2
+inputs:
+  orders: {file: ../orders.jsonl, records: 1200, unique: id, key: customer, partitions: 4, rate: 75/s}
+outputs:
+  payments: {guarantee: exactly_once}
+faults:
+  - on: {message: EndTxn, by: workers, since: 5s}
+    hold: {link: "here -> brokers", type: EndTxn, nth: 1, disconnect: true}
+    for: 22s
+    until: {message: ProduceResponse, to: here}
