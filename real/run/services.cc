@@ -21,8 +21,10 @@ constexpr Duration kTopicCreationDelay = 3_s;
 std::string missing_topic_remark(const Site& site) {
   const auto& unknown = site.activity().unknown_topics();
   if (unknown.empty() || site.setup.default_partitions == 0) return "";
-  return fmt::format("; the topic {0} did not exist yet. To create it first: --set outputs.{0}.partitions={1}",
-                     unknown.begin()->first, site.setup.default_partitions);
+  return fmt::format(
+      "; the topic {0} did not exist yet. To create it first, add `{0}: {{partitions: {1}}}` to the "
+      "scenario's `outputs`, or pass --output {0} --set outputs.{0}.partitions={1}",
+      unknown.begin()->first, site.setup.default_partitions);
 }
 
 bool is_kafka_server(const NodePlace& node) { return node.role == "broker" || node.role == "controller"; }

@@ -130,7 +130,7 @@ class RealTest(unittest.TestCase):
                                               "workers: {command: [./app]}\ninputs: {a.v1: {file: in.jsonl}}\n")
         self.command(0, "validate", "job.yaml", "--set", "inputs.a.v1.records=5")
         self.assertIn("at most", self.command(2, "validate", "job.yaml", "--set", "inputs.a.v1.partitions=5000"))
-        self.command(0, "validate", "job.yaml", "--set", "outputs.b.v1.partitions=2")
+        self.command(0, "validate", "job.yaml", "--set", "outputs={b.v1: {}}", "--set", "outputs.b.v1.partitions=2")
         self.assertIn("only a topic", self.command(2, "validate", "job.yaml", "--set", "outputs.b={file: b, partitions: 2}"))
         for command in ("run", "explore", "tune", "sweep"):
             self.assertIn("wavetank test", self.command(2, command, "job.yaml"))
