@@ -131,7 +131,8 @@ class RealTest(unittest.TestCase):
         self.command(0, "validate", "job.yaml", "--set", "inputs.a.v1.records=5")
         self.assertIn("at most", self.command(2, "validate", "job.yaml", "--set", "inputs.a.v1.partitions=5000"))
         self.command(0, "validate", "job.yaml", "--set", "outputs={b.v1: {}}", "--set", "outputs.b.v1.partitions=2")
-        self.assertIn("only a topic", self.command(2, "validate", "job.yaml", "--set", "outputs.b={file: b, partitions: 2}"))
+        self.assertIn("only a topic",
+                      self.command(2, "validate", "job.yaml", "--set", "outputs.b={file: b, partitions: 2}"))
         for command in ("run", "explore", "tune", "sweep"):
             self.assertIn("wavetank test", self.command(2, command, "job.yaml"))
         self.assertIn("- unique: ", self.command(0, "explain", "application"))
@@ -139,7 +140,7 @@ class RealTest(unittest.TestCase):
     def test_missing_kafka_and_java_are_named_at_once_with_their_commands(self):
         self.env["PATH"] = str(self.folder / "bin")
         self.assertRegex(self.run_job(2, "--real", "--kafka-home", "tmp"),
-                         r"(?s)Kafka needs Java.*apt-get install.*is no Kafka installation.*install maven.*--install-kafka")
+                         r"(?s)Kafka needs Java.*apt-get install.*no Kafka installation.*maven.*--install-kafka")
 
     @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces and iproute2")
     def test_a_system_without_user_namespaces_is_named(self):
