@@ -73,6 +73,8 @@ std::optional<real::KafkaInstallation> check_machine(const RealRequest& request)
   if (request.isolated &&
       real::find_program("ip", fmt::format("{}:/usr/sbin:/sbin", path != nullptr ? path : "")).empty())
     missing.push_back({ErrorCode::kInvalid, "a real run needs the program `ip`", "sudo apt-get install iproute2"});
+  if (request.isolated && ::access("/etc/hosts", F_OK) != 0)
+    missing.push_back({ErrorCode::kInvalid, "a real run needs the file /etc/hosts", "sudo apt-get install netbase"});
   if (const Result<void> possible = request.isolated ? real::check_namespaces() : Result<void>(); !possible)
     missing.push_back(possible.error());
   for (const Error& error : missing) real_failure(error);

@@ -5,6 +5,7 @@ set -euo pipefail
 
 # Downloads over HTTPS may pass through a proxy, which this machine trusts.
 if [[ -d /usr/local/share/ca-certificates ]]; then cp -r --parents /usr/local/share/ca-certificates "$1"; fi
+if [[ -x $1/usr/sbin/update-ca-certificates ]]; then chroot "$1" env -i PATH=/usr/sbin:/usr/bin update-ca-certificates; fi
 
 # shellcheck disable=SC2016 # the inner shell expands them
 exec unshare --mount --pid --fork -- bash -ec '
@@ -13,4 +14,4 @@ exec unshare --mount --pid --fork -- bash -ec '
   mount --rbind /dev dev
   mount -t proc proc proc
   pivot_root . mnt
-  exec env -i PATH=/usr/sbin:/usr/bin sh -c "umount --lazy /mnt && exec \"\$@\"" sh "$@"' "$@"
+  exec env -i PATH=/usr/sbin:/usr/bin "$@"' "$@"
