@@ -17,7 +17,7 @@ as_user "$wavetank" test --check
 
 # The budget ends within the standard set of faults, which is inconclusive.
 status=0
-as_user "$wavetank" test --input orders=/try/orders.jsonl --records 300 --unique id --budget 1min --html report.html \
+as_user "$wavetank" test --input orders=/try/orders.jsonl --records 300 --unique id --budget 2min --html report.html \
   -- java -cp '/try/java/build/classes:/try/java/build/dependency/*' Payments >/tmp/test.txt 2>&1 || status=$?
 cat /tmp/test.txt
 ((status == 6))
