@@ -17,6 +17,13 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   list(APPEND wavetank_private_options "SHELL:--param ggc-min-heapsize=1500000")
 endif()
 
+# For code that does not run for each event or record. Without these passes, g++ compiles it in 7 % less time.
+set(wavetank_cold_options -Og)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  list(APPEND wavetank_cold_options -fno-guess-branch-probability -fno-reorder-blocks -fno-forward-propagate
+       -fno-cprop-registers -fno-shrink-wrap -fno-combine-stack-adjustments -fno-compare-elim -fira-region=one)
+endif()
+
 if(PROJECT_IS_TOP_LEVEL)
   set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
   if(NOT CMAKE_BUILD_TYPE)

@@ -55,7 +55,7 @@ function(wavetank_module folder)
   wavetank_join(warm ${name}_warm 40 ${module_APART})
   wavetank_join(cold ${name} 40 ${module_APART})
   if(CMAKE_BUILD_TYPE STREQUAL "Release")
-    set_property(SOURCE ${cold} PROPERTY COMPILE_OPTIONS -Og)
+    set_property(SOURCE ${cold} PROPERTY COMPILE_OPTIONS ${wavetank_cold_options})
     # The profile-guided build (optimized.cmake) compiles the same units in object libraries, and keeps -O2.
     set_property(SOURCE ${warm} PROPERTY COMPILE_OPTIONS "$<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,STATIC_LIBRARY>:-O1>"
                  "$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>")  # false warnings on std::optional at -O1

@@ -83,6 +83,9 @@ wavetank_module(systems/barrier BUSY systems/barrier/world/*.cc systems/barrier/
 wavetank_module(systems WITHOUT systems/pipeline systems/advice systems/barrier systems/kafka systems/keys
                 USES systems_barrier oracle_history
                 HEADERS_OF systems_pipeline)
+# g++ 12 takes the members of each system's static Traits for uninitialised, on the path on which an allocation throws.
+set_property(TARGET ${wavetank_prefix}systems ${wavetank_prefix}systems_barrier APPEND
+             PROPERTY COMPILE_OPTIONS $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 wavetank_module(tuning WITHOUT tuning/result USES tuning_result systems LINK muparser::muparser
                 HEADERS_OF systems_pipeline)
 wavetank_module(verify WITHOUT verify/result verify/job BUSY verify/ids/*.cc verify/rows/*.cc verify/spill/*.cc

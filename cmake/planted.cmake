@@ -18,7 +18,8 @@ function(wavetank_replaceable unit variable)
   endif()
   add_library(${target} OBJECT EXCLUDE_FROM_ALL ${unit})
   target_link_libraries(${target} main)
-  target_compile_options(${target} PRIVATE -Og -fPIC -fsemantic-interposition -w)  # the first build has the warnings
+  # The first build has the warnings.
+  target_compile_options(${target} PRIVATE ${wavetank_cold_options} -fPIC -fsemantic-interposition -w)
   wavetank_compile(${target} REUSE_FROM replaceable_headers)
 endfunction()
 
@@ -56,7 +57,7 @@ foreach(patch ${patches} ${unseen})
   else()
     wavetank_compile(wavetank-${name} REUSE_FROM env)
   endif()
-  target_compile_options(wavetank-${name} PRIVATE -Og)  # each runs for less time than optimising it would take
+  target_compile_options(wavetank-${name} PRIVATE ${wavetank_cold_options})  # optimising would outlast its run
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     target_compile_options(wavetank-${name} PRIVATE -Wno-maybe-uninitialized)  # false warnings on std::optional at -Og
   endif()

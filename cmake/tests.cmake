@@ -21,7 +21,7 @@ function(wavetank_tests name)
   else()
     wavetank_compile(${name}_test REUSE_FROM house_test)
   endif()
-  target_compile_options(${name}_test PRIVATE -Og)  # the time is spent in the libraries, which are optimised
+  target_compile_options(${name}_test PRIVATE ${wavetank_cold_options})  # the time is spent in the libraries
   # The Validator tests need third-party tools; `./dev page` installs those and runs them.
   gtest_discover_tests(${name}_test DISCOVERY_MODE PRE_TEST TEST_FILTER -Validator.* TEST_PREFIX ${name}.
                        PROPERTIES TIMEOUT 300 LABELS ${tests_LABEL})
