@@ -121,7 +121,7 @@ Vocabulary with_wire_steps(const Vocabulary& vocabulary) {
   };
   for (const WireStep& step : kWireSteps)
     for (const std::string_view name : {step.request, step.reply}) add(name);
-  for (const std::string_view name : {kAbandonedStep, kRestoreStep}) add(name);
+  for (const std::string_view name : kInferredSteps) add(name);
   return Vocabulary({vocabulary.events().begin(), vocabulary.events().end()}, std::move(messages));
 }
 

@@ -20,6 +20,9 @@ std::span<const WireStep> wire_steps();
 inline constexpr std::string_view kAbandonedStep = "request.abandoned";
 /// Likewise: a Fetch names a changelog, so its client restores state.
 inline constexpr std::string_view kRestoreStep = "changelog.fetch";
+/// Likewise: a Produce is answered while `hold` keeps back an EndTxn of the same transactional id.
+inline constexpr std::string_view kNextWriteStep = "transaction.next-write";
+inline constexpr std::string_view kInferredSteps[] = {kAbandonedStep, kRestoreStep, kNextWriteStep};
 /// `vocabulary` with the names of all of these.
 Vocabulary with_wire_steps(const Vocabulary& vocabulary);
 

@@ -258,12 +258,21 @@ void ProcessCluster::client_left(uint32_t connection) {
   announce_abandoned([&](const Hold& hold) { return hold.request.connection == connection; });
 }
 
+/// A worker may have several producers, and only the writes of the same one are exposed to its late EndTxn.
+bool ProcessCluster::follows_held_end(const Exchange& exchange) const {
+  return exchange.api == "Produce" && exchange.reply && exchange.any_error() == 0 &&
+         std::ranges::any_of(holds_, [&](const Hold& hold) {
+           return hold.request.api == "EndTxn" && hold.request.transaction == exchange.transaction;
+         });
+}
+
 Action ProcessCluster::action_for(NodeId from, NodeId to, const Frame& frame) {
   if (state(from) == NodeState::kDown || state(to) == NodeState::kDown) return {};  // it was sent before the crash
   std::vector<std::string_view> names{step_name(model_steps_, frame.exchange),
                                       step_name(native_steps(), frame.exchange)};
   std::erase(names, "");
   if (fetches_changelog(frame.exchange)) names.push_back(faults::kRestoreStep);
+  if (follows_held_end(frame.exchange)) names.push_back(faults::kNextWriteStep);
   just_reset_.clear();
   for (const std::string_view name : names) announce(name, from, to);
   for (const NodeId node : {from, to})

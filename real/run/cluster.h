@@ -138,6 +138,7 @@ class ProcessCluster final : public Cluster, private RelayRules {
   Action action_for(NodeId from, NodeId to, const Frame& frame);
   Action action_of_rules(const MessageInFlight& flight, const Exchange& exchange);
   void announce(std::string_view step, NodeId from, NodeId to);
+  bool follows_held_end(const Exchange& exchange) const;
   void note_retry(const Exchange& request);
   void announce_abandoned(const std::function<bool(Hold&)>& abandons);
   void apply_limits();

@@ -58,7 +58,7 @@ std::string_view api_of(const std::string& name, const Setup& setup) {
 }
 
 std::string wrong_with_message(const std::string& name, const Setup& setup) {
-  if (name == faults::kAbandonedStep || name == faults::kRestoreStep || !api_of(name, setup).empty()) return {};
+  if (std::ranges::count(faults::kInferredSteps, name) != 0 || !api_of(name, setup).empty()) return {};
   std::set<std::string_view> names;
   for (const ProtocolStep& step : setup.steps) names.insert({step.request, step.reply});
   names.erase("");

@@ -56,6 +56,16 @@ Fault on_nodes(std::string id, Trigger trigger, std::string kind, std::string no
   return fault;
 }
 
+Fault slow_acknowledgement(Trigger trigger) {
+  Fault fault{"slow",
+              std::move(trigger),
+              "delay",
+              {{"link", {"brokers -> here"}}, {"type", {"ProduceResponse"}}, {"first", {"1"}}, {"add", {"100ms"}}},
+              500_ms};
+  fault.must_touch = false;
+  return fault;
+}
+
 Duration whole_seconds(Duration time) { return 1_s * ((time + 999_ms) / 1_s); }
 
 /// A request of the workers, or the reply to it.
@@ -323,13 +333,21 @@ class StandardSet {
                                  : kSlow)
         .fast = step.api == "Produce";
     if (step.is_service() || (!reaches_state(step))) return;
-    // A late EndTxn matters only once the next transaction has written something.
     Fault overtaken = request.message_fault("hold", whole_seconds(step.period * 3 + profile_.startup + 10_s),
                                             {{"nth", {"1"}}, {"disconnect", {"true"}}});
-    overtaken.until = step.api == "EndTxn" ? step_trigger("ProduceResponse", "", request.target())
-                                           : step_trigger(reply.name(), "", request.target(), step.is_steady() ? 2 : 1);
-    add_at(request, group, request.text() + " arrives after its own retry", overtaken,
-           rank_of(step, step.api == "EndTxn"));
+    overtaken.until = step_trigger(reply.name(), "", request.target(), step.is_steady() ? 2 : 1);
+    Trial& trial = add_at(request, group, request.text() + " arrives after its own retry", overtaken,
+                          rank_of(step, step.api == "EndTxn"));
+    if (step.api == "EndTxn") aim_at_next_transaction(trial);
+  }
+
+  /// A late EndTxn matters only between two writes of the next transaction. The fast input gives it several, and the
+  /// slow reply to the first one keeps the client from finishing before the EndTxn has arrived.
+  static void aim_at_next_transaction(Trial& trial) {
+    const Trigger written = step_trigger(std::string(faults::kNextWriteStep), "", "workers");
+    trial.fast = true;
+    trial.faults.back().until = written;
+    trial.faults.push_back(slow_acknowledgement(written));
   }
 
   /// A late request that only reads has no effect that its lost twin would not have.
@@ -365,13 +383,7 @@ class StandardSet {
   /// A fast input alone does not do that, because the brokers answer within a millisecond.
   static void keep_writes_in_flight(Trial& trial) {
     trial.fast = true;
-    trial.faults.push_back(
-        {"slow",
-         after_start_of(trial.faults.back().id, 0_s),
-         "delay",
-         {{"link", {"brokers -> here"}}, {"type", {"ProduceResponse"}}, {"first", {"1"}}, {"add", {"100ms"}}},
-         500_ms});
-    trial.faults.back().must_touch = false;
+    trial.faults.push_back(slow_acknowledgement(after_start_of(trial.faults.back().id, 0_s)));
   }
 
   /// Most clients list offsets only for a partition that has no committed one.

@@ -101,6 +101,16 @@ TEST(StandardSet, a_write_without_acknowledgements_gets_no_error_and_no_reply) {
   EXPECT_EQ(of_replies("0"), 0);
 }
 
+TEST(StandardSet, a_late_end_of_a_transaction_arrives_before_its_producer_can_write_again) {
+  const std::vector<Trial> trials = standard_trials(transactional_subject().profile, {});
+  const Trial& late = trial_named(trials, "an EndTxn arrives after its own retry");
+  ASSERT_EQ(late.faults.size(), 2U);
+  EXPECT_EQ(late.faults[0].until.value_or(faults::Trigger()).message, "transaction.next-write");
+  EXPECT_EQ(late.faults[1].trigger.message, "transaction.next-write");
+  EXPECT_EQ(late.faults[1].kind, "delay");
+  EXPECT_TRUE(late.fast);
+}
+
 TEST(StandardSet, the_input_of_a_reproducer_outlasts_its_fault) {
   const SearchSubject subject = transactional_subject();
   const scenarios::Scenario scenario = scenario_with(
