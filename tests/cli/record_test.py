@@ -4,6 +4,7 @@
 import gzip
 import json
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -12,6 +13,7 @@ from pathlib import Path
 
 BINARY = os.path.abspath(sys.argv[1])
 RECORDS = Path(__file__).resolve().parents[1] / "real/records"
+JUDGED_BY_QUERY = {"skipped-on-replay", "stale-state"}
 
 
 def entries_of(name):
@@ -89,6 +91,8 @@ class RecordTest(unittest.TestCase):
         self.assertGreaterEqual(len(names), 10)
         for name in sorted(names):
             with self.subTest(name):
+                if name in JUDGED_BY_QUERY and not shutil.which("duckdb"):
+                    self.skipTest("no duckdb to run the query with")
                 cause = self.judged(1, f"causes/{name}")["real"]["cause"]
                 self.assertEqual(cause["pattern"], name.split(".")[0])
                 self.assertTrue(any(step["decisive"] for step in cause["steps"]))
