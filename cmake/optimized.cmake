@@ -26,6 +26,9 @@ function(wavetank_second_build name)
     wavetank_compile(${module}-${name} REUSE_FROM ${headers})
     # -dumpdir gives a unit the same profile file in both builds. The first build of each unit has the warnings.
     target_compile_options(${module}-${name} PRIVATE ${ARGN} "SHELL:-dumpdir ${profile}/${module}-" -w)
+    # At link time, the mod/ref analysis of g++ 12 can conclude that std::map::at does not read its key, and the
+    # caller then never stores it. Both builds go without the analysis, so that the profile matches the code.
+    target_compile_options(${module}-${name} PRIVATE -fno-ipa-modref)
     # ccache would not see the profile.
     set_target_properties(${module}-${name} PROPERTIES CXX_COMPILER_LAUNCHER "" EXPORT_COMPILE_COMMANDS OFF)
     target_sources(wavetank-${name} PRIVATE $<TARGET_OBJECTS:${module}-${name}>)

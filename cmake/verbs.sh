@@ -153,7 +153,7 @@ try_arm_package() {
 }
 
 package() {
-  local try='' arm='' quick='' config=CPackConfig option made needs scenarios
+  local try='' arm='' quick='' config=CPackConfig option made needs
   for option in "$@"; do
     case $option in
       --try) try=yes ;;
@@ -167,8 +167,8 @@ package() {
   if [[ -z $quick && -f build/release/CPackOptimized.cmake ]]; then
     config=CPackOptimized
     compile release "wavetank with profile-guided optimisation" wavetank-optimized || return 1
-    mapfile -t scenarios < <(some_scenarios 60)
-    step "comparing its digests with the ordinary build's" same_digests build/release/profile "${scenarios[@]}" -- \
+    # The whole catalogue, because a miscompiled function may belong to only a few scenarios.
+    step "comparing its digests with the ordinary build's" same_digests build/release/profile scenarios/catalog -- \
       build/release/wavetank-optimized || return 1
   fi
   rm -rf build/package
