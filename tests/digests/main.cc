@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "scenarios/run/run.h"
+#include "scenarios/suite/run_limits.h"
 #include "scenarios/suite/suite.h"
 #include "scenarios/text/reader.h"
 #include "systems/built_in.h"
@@ -24,6 +25,8 @@ int print_digests(const std::vector<std::string>& arguments) {
   std::vector<Scenario> scenarios;
   for (size_t i = 3; i < arguments.size(); ++i)
     scenarios.push_back(systems::read_scenario(arguments[i]).scenario.value());
+  // The default timeout is meant for the release build; sanitized and unoptimised builds are many times slower.
+  options.watchdog = default_timeout(scenarios) * 10;
 
   const RunOptions run_options{.digest_payloads = true, .probe_share = kProbedShare};
   const auto run_one = [&](const Scenario& scenario, uint64_t seed) { return run(scenario, seed, run_options); };
