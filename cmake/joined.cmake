@@ -20,7 +20,7 @@ set(wavetank_shared_units
     "engine/kafka_(consumer|streams)"
     "faults(/kinds)?"
     "import(/.*)?"
-    "oracle/(evaluators|reference|rows)"
+    "oracle/(evaluators|reference)"
     "real/(application|cause|search)"
     "real/(host|kafka|progress|record)"
     "real(/job|/judge|/run)?"
