@@ -65,7 +65,7 @@ find_path(WAVETANK_LIBPQ_HEADERS libpq-fe.h PATH_SUFFIXES postgresql REQUIRED)
 wavetank_module(engine BUSY engine/*.cc
                 EXCEPT "^engine/(config|profiles|job/|events/|barrier/control/|barrier/roles/(coordinator|vocabulary|roles|.*journal)|kafka/(config|groups/|transactions/))"
                 WARM "^engine/(active_replicas|celery|consensus|kafka|pulsar|spark|storm|zookeeper|barrier/(balancer|store))"
-                USES env PRECOMPILE ${wavetank_engine_headers})
+                USES env oracle_history PRECOMPILE ${wavetank_engine_headers})
 wavetank_module(oracle WITHOUT oracle/events oracle/history BUSY oracle/*.cc USES oracle_events engine
                 HEADERS_OF engine)
 wavetank_module(systems/pipeline BUSY systems/pipeline/workload/*.cc systems/pipeline/checks/*.cc
