@@ -17,6 +17,10 @@ constexpr Pattern kDeadCoordinator{
 constexpr Pattern kInterruptedRestore{
     "interrupted-restore", "A rebalance interrupted a restore, which never went on",
     "This is a bug of the framework. Upgrade it, or restart a worker whose lag does not fall."};
+constexpr Pattern kUnfinishedRebalance{
+    "unfinished-rebalance", "The client joined its group, but never sent SyncGroup",
+    "Find what the client or its assignor waits for, with a thread dump. Kafka Streams waits for its admin client "
+    "there, for up to default.api.timeout.ms."};
 constexpr Pattern kNoRetry{"no-retry", "A request failed, and the process neither repeated it nor exited",
                            "Retry the request, or let the process exit on that error so that it is restarted."};
 constexpr Pattern kUnsentOffsets{"unsent-offsets",
@@ -29,6 +33,8 @@ constexpr Pattern kCrashLoop{
     "Find what it cannot start from in its log, such as a state that a kill has left half written."};
 
 constexpr size_t kFewestLoopExits = 3;
+/// A request counts as missing only if the client has had this long to send it.
+constexpr Duration kShortestSilence = 20_s;
 
 class StallReview {
  public:
@@ -42,6 +48,7 @@ class StallReview {
     for (const auto& [node, process] : latest_) {
       if ((obstacle_.node != kNoNode && node != obstacle_.node) || calls_.end_of(process) != nullptr) continue;
       if (Explanation found = dead_coordinator(process)) return found;
+      if (Explanation found = unfinished_rebalance(process)) return found;
       if (Explanation found = interrupted_restore(process)) return found;
       if (Explanation found = no_retry(process)) return found;
       if (Explanation found = unsent_offsets(process)) return found;
@@ -52,6 +59,11 @@ class StallReview {
  private:
   std::string outcome() const { return fmt::format("At the end, {}.", obstacle_.text); }
   std::string silence_since(Time at) const { return for_people(record_.ending.ended - at); }
+  bool is_long_ago(Time at) const { return at + kShortestSilence < record_.ending.ended; }
+  bool follows(const Call& earlier, std::string_view api) const {
+    return calls_.first(api, [&](const Call& call) { return call.by == earlier.by && call.sent() > earlier.sent(); }) !=
+           nullptr;
+  }
 
   Explanation crash_loop() {
     std::vector<scenarios::ProcessExit> exits = exits_of(record_);
@@ -97,6 +109,20 @@ class StallReview {
     return std::nullopt;
   }
 
+  Explanation unfinished_rebalance(Incarnation process) {
+    const Call* const join = calls_.last("JoinGroup", [&](const Call& call) { return call.by == process; });
+    if (join == nullptr || !join->acknowledged() || !is_long_ago(join->done()) || follows(*join, "SyncGroup"))
+      return std::nullopt;
+    return story_.show(join)
+        .note(record_.ending.ended, process.node, "has sent no SyncGroup", true)
+        .say(
+            fmt::format("The last JoinGroup of {0} succeeded. In the {1} that followed, {0} did not send the SyncGroup "
+                        "that completes a rebalance, and kept running.",
+                        calls_.name(process.node), silence_since(join->done())))
+        .say(outcome())
+        .as(kUnfinishedRebalance);
+  }
+
   static const PartitionEntry* restored_in(const Exchange& fetch) {
     const auto found = std::ranges::find_if(fetch.partitions,
                                             [](const PartitionEntry& entry) { return names_changelog(entry.topic); });
@@ -135,7 +161,7 @@ class StallReview {
                             "InitProducerId", "OffsetFetch", "ListOffsets", "JoinGroup", "SyncGroup", "OffsetCommit"})
       if (const Call* const last = calls_.last(api, [&](const Call& call) { return call.by == process; });
           last != nullptr && !last->acknowledged() && last->request->field("Acks") != "0" &&
-          last->sent() + 20_s < record_.ending.ended && (failed == nullptr || last->sent() < failed->sent()))
+          is_long_ago(last->sent()) && (failed == nullptr || last->sent() < failed->sent()))
         failed = last;
     if (failed == nullptr) return std::nullopt;
     const std::string& worker = calls_.name(process.node);
@@ -149,11 +175,9 @@ class StallReview {
 
   Explanation unsent_offsets(Incarnation process) {
     const Call* const added = calls_.last("AddOffsetsToTxn", [&](const Call& call) { return call.by == process; });
-    if (added == nullptr || !added->acknowledged() || added->sent() + 20_s > record_.ending.ended) return std::nullopt;
+    if (added == nullptr || !added->acknowledged() || !is_long_ago(added->sent())) return std::nullopt;
     for (const char* api : {"TxnOffsetCommit", "EndTxn", "FindCoordinator"})
-      if (calls_.first(api, [&](const Call& call) { return call.by == process && call.sent() > added->sent(); }) !=
-          nullptr)
-        return std::nullopt;
+      if (follows(*added, api)) return std::nullopt;
     return story_.show(added)
         .note(record_.ending.ended, process.node, "has sent no TxnOffsetCommit", true)
         .say(fmt::format("The last AddOffsetsToTxn of {0} succeeded. In the {1} that followed, {0} neither sent the "
