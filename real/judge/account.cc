@@ -29,8 +29,7 @@ void add_timing_caveats(const Record& record, std::vector<std::string>& all) {
     all.push_back(fmt::format("Wavetank's proxy stood still for up to {}, which delayed the application's requests.",
                               for_people(record.header.longest_stall)));
   if (record.header.parallel_runs > 1)
-    all.push_back(fmt::format("Up to {} runs shared this machine, so the times include waiting for a core.",
-                              record.header.parallel_runs));
+    all.emplace_back("Several runs shared this machine, so the times include waiting for a core.");
 }
 
 /// Of Java or JavaScript. A function's name may contain "error".
