@@ -20,6 +20,7 @@ namespace {
 struct JudgedOutput {
   OutputSpec spec;
   const Stream& own;
+  const Stream& without_faults;
   Reference reference;
   bool has_reference = false;  ///< it had results, or existed, in a run without faults
 
@@ -68,7 +69,7 @@ class OutputReview {
     spec.dead_letters |= kind == Stream::Kind::kTopic && names_dead_letters(spec.name);
     Reference reference = learn_reference({*streams[1], *streams[2], input_, record.header}, spec);
     spec.updates = reference.mode == Reference::Mode::kUpdates;
-    outputs_.push_back({std::move(spec), *streams[0], std::move(reference), known});
+    outputs_.push_back({std::move(spec), *streams[0], *streams[1], std::move(reference), known});
   }
 
   InputIndex input_;
@@ -243,6 +244,8 @@ void add_times(const JudgedOutput& output, const InputIndex& input, OutputJudgem
         fmt::format("{}: no field names the input of a result, so its latency is the delay beyond that without faults.",
                     output.spec.name));
   judgement.times[output.spec.name] = std::move(times.results);
+  judgement.times_without_faults[output.spec.name] =
+      output_times(output.reference, output.without_faults, input).results;
 }
 
 std::string summary_of(const JudgedOutput& output) {

@@ -113,6 +113,16 @@ Finding check_real_recoveries(const scenarios::Scenario& scenario, const Record&
   return finding;
 }
 
+/// A recovery that may be understated can still break a limit, but meets none.
+void doubt_recovery_time(Finding& finding, scenarios::RunResult& run) {
+  run.caveats.emplace_back(
+      "The recovery time may be too short, because the run does not show the usual delay of its results. Inject the "
+      "first fault later, and let the input outlast the recovery.");
+  if (finding.verdict != Verdict::kHolds) return;
+  finding.verdict = Verdict::kWaived;
+  finding.waivers = {"the run does not show the usual delay of its results"};
+}
+
 /// Nothing that Kafka's outage explains counts against the application. What it wrote wrongly before still does.
 void excuse_outage(const std::string& outage, scenarios::RunResult& run) {
   constexpr std::string_view kExplained[] = {"convergence", "recovery-time", "output-gap", "latency", "accounting"};
@@ -166,8 +176,9 @@ scenarios::RunResult judge(const Experiment& experiment, const Record& record) {
     name_library_settings(run.real->clients, *run.real->cause);
   }
   judge_exits(scenario, run.real->exits.size(), run);
-  measure_times(scenario, {output->times, run.ledger, ending.input_ended, ending.ended, !obstacle},
-                output->missing == 0 && !run.counts.unread, run);
+  const TimedRun timing{output->times, run.ledger, ending.input_ended,
+                        ending.ended,  !obstacle,  &output->times_without_faults};
+  measure_times(scenario, timing, output->missing == 0 && !run.counts.unread, run);
   if (output->missing > 0 && !obstacle && run.consumer)
     run.caveats.emplace_back("Recovery time, output gap and latency cover only the results that came.");
   run.findings.push_back(check_input_count(record));
@@ -175,6 +186,7 @@ scenarios::RunResult judge(const Experiment& experiment, const Record& record) {
   run.findings.push_back(scenarios::check_convergence(
       {ending.healed, ending.caught_up, scenario.expect.converge_within, obstacle ? obstacle->text : "", true}));
   run.findings.push_back(check_real_recoveries(scenario, record, run));
+  if (lacks_usual_delay(timing)) doubt_recovery_time(run.findings.back(), run);
   if (std::optional<Finding> finding = scenarios::check_accounting(run.accounting, scenario.expect.accounting))
     run.findings.push_back(std::move(*finding));
   if (obstacle && obstacle->of_kafka)

@@ -9,6 +9,36 @@
 #include "faults/output_series.h"
 
 namespace wavetank::real {
+namespace {
+
+/// `results` must not be empty.
+faults::SinkOutput output_of(const std::vector<ResultTimes>& results, Time first_fault) {
+  faults::OutputSeries series;
+  for (const ResultTimes& result : results)
+    series.add(faults::WrittenResults::one(result.due, result.written, result.seen));
+  return {series, first_fault};
+}
+
+std::span<const ResultTimes> reference_of(const TimedRun& run, const std::string& sink) {
+  if (run.without_faults == nullptr) return {};
+  const auto found = run.without_faults->find(sink);
+  if (found == run.without_faults->end()) return {};
+  return found->second;
+}
+
+void limit_to_reference(std::span<const ResultTimes> reference, faults::UsualOutput& usual) {
+  if (reference.empty()) return;
+  Duration delay;
+  Duration commit_wait;
+  for (const ResultTimes& result : reference) {
+    delay = std::max(delay, result.written - result.due);
+    commit_wait = std::max(commit_wait, result.seen - result.written);
+  }
+  if (!usual.delay.before_fault) usual.delay.peak = std::min(usual.delay.peak, delay);
+  if (!usual.commit_wait.before_fault) usual.commit_wait.peak = std::min(usual.commit_wait.peak, commit_wait);
+}
+
+}  // namespace
 
 faults::ConsumerView consumer_view(const TimedRun& run) {
   faults::ConsumerView view;
@@ -35,14 +65,25 @@ std::vector<faults::Episode> recoveries(const TimedRun& run) {
   if (hits.empty()) return {};
   std::vector<faults::SinkOutput> sinks;
   for (const auto& [sink, results] : run.sinks) {
-    faults::OutputSeries series;
-    for (const ResultTimes& result : results)
-      series.add(faults::WrittenResults::one(result.due, result.written, result.seen));
-    if (!results.empty()) sinks.emplace_back(series, hits.front().first_effect);
+    if (results.empty()) continue;
+    sinks.push_back(output_of(results, hits.front().first_effect));
+    limit_to_reference(reference_of(run, sink), sinks.back().usual);
   }
   std::vector<faults::Episode> outages;
   if (!run.converged) outages.push_back(faults::unfinished_recovery(hits, run.ended));
   return faults::output_recoveries(sinks, hits, outages);
+}
+
+bool lacks_usual_delay(const TimedRun& run) {
+  const std::vector<faults::LedgerEntry> hits = faults::effective_faults(run.ledger);
+  if (hits.empty()) return false;
+  return std::ranges::any_of(run.sinks, [&](const auto& entry) {
+    const auto& [sink, results] = entry;
+    if (results.empty() || !reference_of(run, sink).empty() || results[results.size() / 2].seen <= run.input_ended)
+      return false;
+    const faults::UsualOutput usual = output_of(results, hits.front().first_effect).usual;
+    return !usual.delay.before_fault || !usual.commit_wait.before_fault;
+  });
 }
 
 faults::ProgressCurve result_progress(const SinkTimes& sinks, Time ResultTimes::*step) {

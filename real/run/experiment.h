@@ -46,6 +46,7 @@ struct OutputJudgement {
   std::vector<TracedResult> results = {};  ///< in the order of each partition of each output
   std::vector<size_t> lost = {};           ///< as in Damage
   std::vector<size_t> wrong = {};
+  SinkTimes times_without_faults = {};  ///< of the first reference run, if there is one
 };
 
 class Experiment {

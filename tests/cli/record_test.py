@@ -61,6 +61,13 @@ class RecordTest(unittest.TestCase):
         self.assertEqual(self.judged(1, "stalled")["outcome"], "not_converged")
         self.assertRegex(self.text, "worker-1 has not rejoined .* orders/2 and orders/3.* waiting for the lock")
 
+    def test_a_stall_that_delays_nearly_every_result_counts_as_recovery_time(self):
+        entries = entries_of("early-stall")
+        entries[0]["header"]["scenario"] += "  recovery_time: {max: 60s}\n"
+        run = self.judged(1, entries)
+        self.assertEqual(run["findings"]["recovery-time"]["verdict"], "violated")
+        self.assertGreater(run["episodes"][0]["total_ns"], run["consumer"]["longest_gap"]["length_ns"])
+
     def test_a_fault_that_never_started_proves_nothing(self):
         self.assertEqual(self.judged(6, "fault-missed")["findings"]["exactly-once"]["verdict"], "holds")
 

@@ -50,6 +50,30 @@ TEST(RealTiming, an_open_transaction_that_hides_written_output_is_an_outage) {
   EXPECT_EQ(episodes[0].total(), 20_s);
 }
 
+TEST(RealTiming, the_reference_run_gives_the_usual_delay_if_every_result_waited_for_the_recovery) {
+  const Interval none{Time{}, Time{}};
+  const Interval outage{Time{}, second(100)};
+  const SinkTimes reference = steady_output(none);
+  const std::vector ledger{hit_at("crash", 1)};
+  for (const SinkTimes& sinks : {steady_output(outage), steady_output(none, outage)}) {
+    TimedRun run{sinks, ledger, second(60), second(105)};
+    EXPECT_TRUE(lacks_usual_delay(run));
+    run.without_faults = &reference;
+    EXPECT_FALSE(lacks_usual_delay(run));
+    const std::vector<faults::Episode> episodes = recoveries(run);
+    ASSERT_EQ(episodes.size(), 1U);
+    EXPECT_EQ(episodes[0].total(), 99_s);
+  }
+}
+
+TEST(RealTiming, output_before_the_fault_or_after_the_recovery_shows_the_usual_delay) {
+  for (const Interval stalled : {Interval{second(1), second(10)}, Interval{second(20), second(100)}}) {
+    const SinkTimes sinks = steady_output(stalled);
+    const std::vector ledger{hit_at("crash", stalled.began.ns / (1_s).ns)};
+    EXPECT_FALSE(lacks_usual_delay({sinks, ledger, second(60), second(105)}));
+  }
+}
+
 TEST(RealTiming, an_application_that_does_not_catch_up_has_an_unfinished_recovery) {
   const SinkTimes sinks = steady_output({Time{}, Time{}});
   const std::vector ledger{hit_at("crash", 20)};
