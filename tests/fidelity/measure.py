@@ -163,7 +163,8 @@ def measure_recovery(options, file, scenario, folder):
         raise EngineError(f"the fault was not injected; see {folder}")
     if run["failing"]:
         print(f"  the run did not pass; see {folder}/report.txt", file=sys.stderr)
-    struck, healed = (run["real"]["began_unix_ms"] / 1000 + fault[key] / 1e9 for key in ("start_ns", "end_ns"))
+    times = fault["start_ns"], fault["end_ns"] or fault["start_ns"]  # a permanent fault has no end
+    struck, healed = (run["real"]["began_unix_ms"] / 1000 + at / 1e9 for at in times)
     progress = Progress(job["progress"], number(scenario["workload"]["rate"]))
     if progress.usual(struck)[1] >= SLACK_S:
         raise EngineError(f"the job was not keeping up before the fault: raise its nth, or free the CPU; see {folder}")
