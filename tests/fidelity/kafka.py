@@ -1,6 +1,6 @@
 """Compares simulated failovers of a Kafka broker with measured ones. Usage: kafka.py WAVETANK [SEEDS]
 
-kafka.csv records six runs of Kafka 4.0.2 with its Java clients and default timers, on loopback and a busy machine. An
+kafka.csv records six runs of Kafka 4.0.2 with its Java clients and default timers, on loopback and an idle machine. An
 idempotent producer with acks=all writes 100 records a second to three partitions, and a consumer without a group reads
 them. One of three brokers, which leads one partition and follows the others, gets SIGKILL, or SIGSTOP for 40 s, or
 SIGKILL and an immediate restart. The figures are the longest gaps in the writes and the reads of its partition, and in

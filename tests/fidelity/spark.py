@@ -1,11 +1,12 @@
 """Compares the simulated recovery from a Spark driver kill with a measured one. Usage: spark.py WAVETANK
 
 spark.csv records three kills of Spark 4.0.0 (local[8], trigger 10 s) with two queries from Kafka to Kafka, on an
-overloaded machine of 2 cores. Times are seconds after the kill. The simulation is given the time until the first
+idle machine of 2 cores. Times are seconds after the kill. The simulation is given the time until the first
 batch starts, the mean duration of a query's first batches, and the duration of its usual batch. It predicts when the
 first output appears, when the backlog batch (the second after the restart) ends, and which sinks get duplicates.
 """
 import csv
+import itertools
 import json
 import pathlib
 import statistics
@@ -15,14 +16,14 @@ import tempfile
 
 FOLDER = pathlib.Path(__file__).parent / "spark"
 TOLERANCE = 0.25
-USUAL_BATCH_S = {"pass-through": 3.0, "sum": 4.0}
+USUAL_BATCH_S = {"pass-through": 1.2, "sum": 2.0}
 RECORD_WORK_S = 0.5  # of a usual batch: 1,000 records of 2 ms in four tasks
 # The two queries ran in one process, so a kill aimed at one hit the other anywhere.
 TRIGGERS = {
     "first-output": "on: {event: sink.written, nth: %d}",
-    "in-batch": "at: 42s",
-    "after-batch": "at: 44s",
-    "between-batches": "at: 48500ms",
+    "in-batch": "at: 40700ms",
+    "after-batch": "at: 41900ms",
+    "between-batches": "at: 47700ms",
 }
 SINK_WRITES_BEFORE = {"pass-through": 12, "sum": 8}
 
@@ -60,13 +61,17 @@ faults:
 
 
 def predict(run: dict) -> tuple[float, float, int]:
-    """The first output and the end of the backlog batch, in seconds after the kill, and the duplicated rows."""
+    """The first output and the end of the backlog batch, in seconds after the kill, and the duplicated rows.
+
+    The first output is the middle between two samples of the progress, which are about a second apart.
+    """
     killed = run["ledger"][0]["start_ns"] / 1e9
-    gap = run["consumer"]["longest_gap"]
+    resumed = next((before["at_ns"] + after["at_ns"]) / 2e9 for before, after in itertools.pairwise(run["progress"])
+                   if before["at_ns"] / 1e9 > killed + 1 and after["committed"] > before["committed"])
     (batches,) = (table["rows"] for table in run["details"]["tables"] if table["title"] == "Batches")
     ends = [seconds(started) + seconds(took) - killed for _, started, took, _, _ in batches]
     duplicates = sum(finding["doubled"] for finding in run["findings"])
-    return (gap["began_ns"] + gap["length_ns"]) / 1e9 - killed, [end for end in ends if end > 0][1], duplicates
+    return resumed - killed, [end for end in ends if end > 0][1], duplicates
 
 
 def compare(program: str, row: dict[str, str], first_batch_s: float) -> bool:

@@ -1,6 +1,6 @@
 """Compares simulated recoveries of Kafka Streams with measured ones. Usage: streams.py WAVETANK [SEEDS]
 
-streams.csv records eleven SIGKILLs of one of two instances of Kafka Streams 4.0.2, on an overloaded machine of 2
+streams.csv records eleven SIGKILLs of one of two instances of Kafka Streams 4.0.2, on an idle machine of 2
 cores. Times are seconds after the kill. The simulation is given the settings and, where the instance was restarted,
 when it joined the group and how long it took to open its stores. (The model assumes that a new JVM loses that time
 again on its first records.) It predicts the first committed output of each orphaned partition, and the arrival of the

@@ -17,4 +17,4 @@ storm:
   message_timeout: 10s
   nimbus: {task_timeout: 120s}
 faults:
-  - {at: 3s, kill: owner-of(results), restart_after: 36200ms}
+  - {at: 3s, kill: owner-of(results), restart_after: 3800ms}
