@@ -68,6 +68,16 @@ class RecordTest(unittest.TestCase):
         self.assertEqual(run["findings"]["recovery-time"]["verdict"], "violated")
         self.assertGreater(run["episodes"][0]["total_ns"], run["consumer"]["longest_gap"]["length_ns"])
 
+    def test_without_a_reference_such_a_stall_meets_no_limit_on_recovery_time(self):
+        entries = entries_of("duplicated")
+        entries[0]["header"]["scenario"] += "  recovery_time: {max: 60s}\n"
+        self.assertEqual(self.judged(1, entries)["findings"]["recovery-time"]["verdict"], "holds")
+        (ending,) = (entry["ending"] for entry in entries if "ending" in entry)
+        for result in (entry["record"] for entry in entries if entry.get("record", {}).get("seen_ns")):
+            result["written_ns"] = result["seen_ns"] = ending["caught_up_ns"]
+        self.assertEqual(self.judged(1, entries)["findings"]["recovery-time"]["verdict"], "waived")
+        self.assertIn("does not show the usual delay", self.text)
+
     def test_a_fault_that_never_started_proves_nothing(self):
         self.assertEqual(self.judged(6, "fault-missed")["findings"]["exactly-once"]["verdict"], "holds")
 
