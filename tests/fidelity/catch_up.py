@@ -5,6 +5,7 @@ usage: catch_up.py PROGRAM [SEEDS]
 catch_up.csv holds one row for each real run of a scenario in catch_up/. Each is predicted twice: with the profile's
 defaults, and with the stall per checkpoint that was measured at the long interval alone. Exits with 1 if
 a total of the second prediction is more than 20 % from the median of the real runs.
+The recorded runs at 3 s had 110 s of input and a permanent kill; both recoveries ended within that input.
 """
 import bisect
 import csv

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../scenarios/catalog/scenario.schema.json
 # The measured application also had a window, on input that needed no repartition topic. Its work is part of the costs:
 # a record slept 4 ms, and the survivor caught up at 225 records/s without commits and at about 206 with one a second.
+# Those rates are from runs on a busy machine, not from those of streams.csv.
 version: 1
 name: streams-instance-killed
 system: kafka-streams
