@@ -1,6 +1,7 @@
 // Damage: what is wrong with a run's results, in terms of the input records that they belong to.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -23,12 +24,26 @@ struct ResultPair {
   TracedResult second;
 };
 
+/// A result that violates the guarantee of its output.
+struct DamagedResult {
+  enum class Kind : uint8_t { kLost, kDuplicated, kTooLow, kWrong };
+  Kind kind = Kind::kLost;
+  std::string output;  ///< the name of its stream
+  std::string text;    ///< identifies the result for people: "trip=t-1"
+  /// Ascending indices into Record::input: the input record that the result names, or else all those that have its key.
+  std::vector<size_t> inputs = {};
+  std::optional<StoredRecord> expected = {};  ///< the record that holds it in the first fault-free run
+  std::vector<StoredRecord> found = {};       ///< the records of this run that hold the wrong result, or its copies
+  std::string idempotency_key = {};           ///< the header or field, if another value of it is the damage
+};
+
 /// Lists are ascending by input, and have only what can be traced.
 struct Damage {
   std::vector<size_t> lost;   ///< indices into Record::input
   std::vector<size_t> wrong;  ///< likewise
   std::vector<ResultPair> duplicated;
   std::vector<ResultPair> reordered;  ///< the second belongs to an earlier record of the same input partition
+  std::vector<DamagedResult> results = {};
 };
 
 /// `results` are in the order of each partition of each output.

@@ -35,6 +35,9 @@ struct PartitionEntry {
   int32_t sequence = -1;  ///< of the first of those batches
   int16_t error = 0;
   uint32_t digest = 0;  ///< of the records in a Produce request, without their sequence numbers
+  /// The digest_of() each key and each value in a Produce request. Empty if its batches could not be unpacked.
+  std::vector<uint32_t> keys = {};
+  std::vector<uint32_t> values = {};
 };
 
 /// What the proxy did with a frame.
@@ -236,7 +239,8 @@ std::vector<const StoredRecord*> in_order_seen(const Stream& stream);
 
 BOOST_DESCRIBE_ENUM(Treatment, kPassed, kDelayed, kDropped, kHeld, kRejected)
 BOOST_DESCRIBE_STRUCT(TopicPartition, (), (topic, partition))
-BOOST_DESCRIBE_STRUCT(PartitionEntry, (), (topic, topic_id, partition, offset, records, sequence, error, digest))
+BOOST_DESCRIBE_STRUCT(PartitionEntry, (),
+                      (topic, topic_id, partition, offset, records, sequence, error, digest, keys, values))
 BOOST_DESCRIBE_STRUCT(Exchange, (),
                       (at, client, server, connection, api, version, correlation, reply, treatment, delay, decoded,
                        client_id, group, member, transaction, epoch, producer_id, producer_epoch, error, partitions,

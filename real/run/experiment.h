@@ -47,6 +47,7 @@ struct OutputJudgement {
   std::vector<size_t> lost = {};           ///< as in Damage
   std::vector<size_t> wrong = {};
   SinkTimes times_without_faults = {};  ///< of the first reference run, if there is one
+  std::vector<DamagedResult> damaged = {};
 };
 
 class Experiment {
