@@ -25,7 +25,7 @@ struct RecoveryPhases {
   Duration catch_up;
 };
 
-/// A recovery: from a fault's first effect until source progress matches the fault-free baseline's and holds.
+/// A recovery: from a fault's first effect until the job runs and its results are on time again.
 struct Episode {
   std::vector<std::string> faults;  ///< ids of the faults it is blamed on
   Time began;

@@ -150,6 +150,9 @@ struct ReachedDifference {
   friend bool operator==(const ReachedDifference&, const ReachedDifference&) = default;
 };
 
+/// Recovery times are comparable only between results with the same RunResult::recovery_rule.
+inline constexpr uint32_t kRecoveryRule = 1;
+
 struct RunResult {
   std::string scenario;  ///< its name
   std::string path;      ///< its file
@@ -197,6 +200,10 @@ struct RunResult {
   std::optional<std::vector<faults::Episode>> legacy_episodes = {};
   /// The most input records that had arrived and were not yet read. None: not measured.
   std::optional<uint64_t> peak_lag = {};
+  /// The rule by which `episodes` were measured, as kRecoveryRule. 0: a release up to 0.3 wrote the result.
+  uint32_t recovery_rule = 0;
+  /// How much later than without faults the results stayed after the last recovery. None: not noticeably.
+  std::optional<Duration> stays_slower_by = {};
 };
 
 /// How one invariant fared over all runs of a scenario.
@@ -463,7 +470,7 @@ BOOST_DESCRIBE_STRUCT(RunResult, (),
                        remedies, episodes, takeovers, ledger, anchors, timeline, story, progress, steps, chronicle,
                        encounters, event_kinds, reached, counts, trouble, options, reproducer, shrunk, consumer,
                        caveats, system, details, command, copies, accounting, differences, scale, real, phase,
-                       legacy_episodes, peak_lag))
+                       legacy_episodes, peak_lag, recovery_rule, stays_slower_by))
 BOOST_DESCRIBE_STRUCT(InvariantTally, (),
                       (invariant, sentence, held, violated, not_exercised, required, expected_violated, waived))
 BOOST_DESCRIBE_STRUCT(FaultTally, (), (id, kind, runs_started, runs_touched, touched, must_touch, vacuous))

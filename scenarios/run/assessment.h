@@ -21,6 +21,7 @@ struct FaultFreeRun {
   faults::ProgressCurve progress = {};
   bool reads_input = false;
   Bytes summary = {};  ///< from ExtendedInstance::summarize(); empty if the run was stopped early
+  Bytes output = {};   ///< the encoded times of its results; empty if the system does not report them
 };
 
 struct AssessedRun {

@@ -30,7 +30,7 @@ bool needs_fault_free_run(const Scenario& scenario, const RunOptions& options) {
 FaultFreeRun fault_free_run_of(const Scenario& scenario, uint64_t seed, const RunOptions& options) {
   if (!needs_fault_free_run(scenario, options)) {
     if (scenario.faults.faults.empty() || !options.undisturbed) return {};
-    return {.exists = true, .progress = *options.undisturbed};
+    return *options.undisturbed;
   }
   Simulation simulation(scenario, seed, {.faults = false});
   simulation.driver().begin(false);

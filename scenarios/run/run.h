@@ -23,6 +23,8 @@ enum class FaultFreeExtent : uint8_t {
   kNone,            ///< recovery is not measured either
 };
 
+struct FaultFreeRun;
+
 struct RunOptions {
   std::string trace_file;        ///< every step of the run as a line of JSON; "" : none
   std::string rows_file;         ///< what the sinks hold in the end, as CSV; "" : none
@@ -32,9 +34,8 @@ struct RunOptions {
   Probability probe_share;       ///< of the runs that do so without being told: scenario and seed choose them
   bool keep_steps = false;       ///< the result has every event of the engine
   bool keep_reached = false;     ///< the result says which kinds of events there were, and where the engine was
-  /// The progress of this scenario and seed without faults, where somebody knows it: else a run without them comes
-  /// first.
-  std::shared_ptr<const faults::ProgressCurve> undisturbed;
+  /// The fault-free run of this scenario and seed, if it is known. Otherwise it is simulated.
+  std::shared_ptr<const FaultFreeRun> undisturbed;
   FaultFreeExtent fault_free = FaultFreeExtent::kWhole;
   bool from_start = false;    ///< never fork a simulation: the fault-free run and every run with faults start at time 0
   bool all_remedies = false;  ///< also list the remedies that are estimated to save little

@@ -42,11 +42,12 @@ struct RecoveryFacts {
   faults::RecoveryLimits limits = {};
   std::vector<CalmScope> calm = {};
   RecoveryRemedies remedies = {};
-  bool measured = true;     ///< false: a fault took effect, but the fault-free run reported no progress
-  bool spare_lost = false;  ///< as lost_spare_node()
+  bool measured = true;      ///< false: a fault took effect, but the fault-free run reported no progress
+  bool spare_lost = false;   ///< as lost_spare_node()
+  bool job_was_hit = false;  ///< a fault affected the working job, and the times of its results were measured
 };
 
-/// Not exercised without a recovery, unless the loss of a spare node cost no time.
+/// Not exercised without a recovery, unless a fault hit the job or a spare node and cost no time.
 Finding check_recovery_time(const RecoveryFacts& facts);
 
 /// Whether a node was down or cut off before `until` that its quorum or one of `services` can do without.

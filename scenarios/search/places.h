@@ -30,6 +30,7 @@ struct PlacesOfRun {
   std::vector<Place> places;          ///< events, then messages and disk operations; each in order of time
   uint64_t after_healing = 0;         ///< those that came when all input had arrived: no fault starts there
   faults::ProgressCurve undisturbed;  ///< the progress of that run
+  Bytes output = {};                  ///< as FaultFreeRun::output
 };
 
 /// Runs `scenario` without its faults, in a process of its own, and lists its places that any of `wanted` means; none

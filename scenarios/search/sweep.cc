@@ -215,7 +215,7 @@ Swept sweep(const Scenario& base, const SweepOptions& options, const RunOptions&
     return swept;
   }
   RunOptions each = run_options;
-  each.undisturbed = std::make_shared<faults::ProgressCurve>(std::move(places->undisturbed));
+  each.undisturbed = std::make_shared<FaultFreeRun>(FaultFreeRun{true, std::move(places->undisturbed)});
   SuiteOptions suite;
   suite.seeds = {options.seed};
   suite.jobs = options.jobs;
