@@ -2,6 +2,7 @@
 #include "real/application/spec.h"
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <cctype>
 
 #include "real/kafka/servers.h"
@@ -146,6 +147,21 @@ OutputSpec ApplicationSpec::output(const std::string& name) const {
 bool ApplicationSpec::is_topic(const OutputSpec& output) const {
   return output.database.empty() && output.file.empty() &&
          std::ranges::none_of(services, [&](const ServiceSpec& each) { return each.http && each.name == output.name; });
+}
+
+std::vector<std::string> idempotency_headers(const OutputSpec& output) {
+  if (output.idempotency_key.empty()) return {"idempotency-key", "x-idempotency-key"};
+  if (output.idempotency_key == "none") return {};
+  return {boost::algorithm::to_lower_copy(output.idempotency_key)};
+}
+
+std::vector<std::string> recorded_headers(const ApplicationSpec& spec) {
+  std::vector<std::string> names = idempotency_headers({});
+  for (const OutputSpec& output : spec.outputs) {
+    for (const std::string& name : idempotency_headers(output)) names.push_back(name);
+    for (const std::string& name : output.headers) names.push_back(boost::algorithm::to_lower_copy(name));
+  }
+  return names;
 }
 
 std::optional<Alias> parse_alias(std::string_view text) {

@@ -34,18 +34,24 @@ struct InputSpec {
   std::string unique;
   std::string key;
   std::optional<Rate> rate;
+  std::string schema = {};  ///< an Avro schema's file, which is resolved like `file`
 };
 
 struct OutputSpec {
   std::string name;  ///< a topic, an HTTP service, or any name for a table or a file
   std::string guarantee = "auto";
   std::vector<std::string> ignore = {};
-  bool updates = false;
-  bool dead_letters = false;
+  std::optional<bool> updates = {};       ///< not given: the runs without faults decide
+  std::optional<bool> dead_letters = {};  ///< not given: the name and the content decide
   std::string database = {};
   std::string query = {};
   std::string file = {};
   uint32_t partitions = 0;  ///< 0: the topic is left to the application and the brokers
+  std::vector<std::string> compare = {};
+  std::vector<std::string> identity = {};
+  std::vector<std::string> headers = {};
+  std::string idempotency_key = {};
+  std::string schema = {};  ///< an Avro schema's file; the reader resolves it against the scenario's folder
 };
 
 struct ServiceSpec {
@@ -80,6 +86,11 @@ struct ApplicationSpec {
   /// Whether an output that the scenario lists is a topic.
   bool is_topic(const OutputSpec& output) const;
 };
+
+/// The headers that may hold the idempotency key of an output, in lower case.
+std::vector<std::string> idempotency_headers(const OutputSpec& output);
+/// The headers that a run must record, in lower case. Others are not compared, and may hold credentials.
+std::vector<std::string> recorded_headers(const ApplicationSpec& spec);
 
 const SystemKind& application_kind();
 /// Null if the scenario is of another system.

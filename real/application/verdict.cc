@@ -66,9 +66,13 @@ class OutputReview {
     for (const Stream*& stream : streams)
       if (stream == nullptr) stream = &empty_.emplace_back(Stream{spec.name, kind});
     if (spec.guarantee == "auto") spec.guarantee = streams[1]->transactional ? "exactly_once" : "at_least_once";
-    spec.dead_letters |= kind == Stream::Kind::kTopic && names_dead_letters(spec.name);
+    if (spec.dead_letters == false)
+      spec.dead_letters.reset();
+    else if (kind == Stream::Kind::kTopic && names_dead_letters(spec.name))
+      spec.dead_letters = true;
+    if (spec.updates == false) spec.updates.reset();
     Reference reference = learn_reference({*streams[1], *streams[2], input_, record.header}, spec);
-    spec.updates = reference.mode == Reference::Mode::kUpdates;
+    if (reference.mode == Reference::Mode::kUpdates) spec.updates = true;
     outputs_.push_back({std::move(spec), *streams[0], *streams[1], std::move(reference), known});
   }
 

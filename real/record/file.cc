@@ -34,9 +34,12 @@ void append_stored(std::string& text, StoredRecord record) {
   const auto binary = [](const std::optional<std::string>& bytes) {
     return bytes && escape::valid_utf8(*bytes) != *bytes;
   };
-  if (!binary(record.key) && !binary(record.value)) return append_entry(text, "record", record);
+  const auto binary_header = [&](const scenarios::ClientFact& header) { return binary(header.value); };
+  if (!binary(record.key) && !binary(record.value) && std::ranges::none_of(record.headers, binary_header))
+    return append_entry(text, "record", record);
   for (std::optional<std::string>* bytes : {&record.key, &record.value})
     if (*bytes) **bytes = verify::encode_base64(**bytes);
+  for (scenarios::ClientFact& header : record.headers) header.value = verify::encode_base64(header.value);
   append_entry(text, "binary_record", record);
 }
 
@@ -110,6 +113,8 @@ class RecordParser {
     StoredRecord& stored = append(record_.streams.back().records, json);
     for (std::optional<std::string>* bytes : {&stored.key, &stored.value})
       if (binary && *bytes && !verify::decode_base64(std::string(**bytes), **bytes)) return false;
+    for (scenarios::ClientFact& header : stored.headers)
+      if (binary && !verify::decode_base64(std::string(header.value), header.value)) return false;
     return is_plausible_or_never(stored.written) && is_plausible_or_never(stored.seen);
   }
 

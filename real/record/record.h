@@ -132,7 +132,8 @@ struct StoredRecord {
   Time seen = Time::never();  ///< by a read_committed consumer; never: only when it was read back
   std::optional<std::string> key = {};
   std::optional<std::string> value = {};
-  bool current = true;  ///< false: a row that was later changed or deleted
+  bool current = true;                              ///< false: a row that was later changed or deleted
+  std::vector<scenarios::ClientFact> headers = {};  ///< those that are compared, with their names in lower case
 };
 
 /// An input or an output as it was read back at the end.
@@ -189,6 +190,12 @@ struct StrictOutputs {
   std::vector<std::string> without_duplicates;
 };
 
+/// The Avro schema of a topic's values.
+struct TopicSchema {
+  std::string topic;
+  std::string text;
+};
+
 /// What the run was. The file has it on its first line.
 struct RecordHeader {
   std::string scenario;  ///< as a scenario file, without the values of environment variables
@@ -202,6 +209,7 @@ struct RecordHeader {
   uint32_t parallel_runs = 1;
   Duration longest_stall;  ///< of the loop that forwards requests
   StrictOutputs strict = {};
+  std::vector<TopicSchema> schemas = {};
 };
 
 struct TimeSpan {
@@ -248,16 +256,17 @@ BOOST_DESCRIBE_STRUCT(Exchange, (),
 BOOST_DESCRIBE_STRUCT(ProcessEvent, (), (at, node, kind, text))
 BOOST_DESCRIBE_STRUCT(RecordedNode, (), (name, role, announces))
 BOOST_DESCRIBE_STRUCT(InputEntry, (), (topic, due, sent, acknowledged, partition, offset, event_time_ms, error))
-BOOST_DESCRIBE_STRUCT(StoredRecord, (), (partition, offset, timestamp_ms, written, seen, key, value, current))
+BOOST_DESCRIBE_STRUCT(StoredRecord, (), (partition, offset, timestamp_ms, written, seen, key, value, current, headers))
 BOOST_DESCRIBE_STRUCT(Stream, (), (name, kind, log_append_time, transactional, unreadable, reference, records))
 BOOST_DESCRIBE_STRUCT(PartitionState, (), (partition, end, stable, read, data_end, output))
 BOOST_DESCRIBE_STRUCT(GroupOffset, (), (group, partition, offset))
 BOOST_DESCRIBE_STRUCT(Survey, (), (at, input_complete, partitions, offsets, unanswered_groups, outage, absent))
 BOOST_DESCRIBE_STRUCT(Ending, (), (input_ended, healed, caught_up, ended, survey))
 BOOST_DESCRIBE_STRUCT(StrictOutputs, (), (ordered, without_duplicates))
+BOOST_DESCRIBE_STRUCT(TopicSchema, (), (topic, text))
 BOOST_DESCRIBE_STRUCT(RecordHeader, (),
                       (scenario, path, seed, kafka_version, began_unix_ms, query, nodes, inputs, parallel_runs,
-                       longest_stall, strict))
+                       longest_stall, strict, schemas))
 BOOST_DESCRIBE_STRUCT(TimeSpan, (), (from, to))
 BOOST_DESCRIBE_STRUCT(FaultOutcome, (), (ledger, disrupted, lanes))
 BOOST_DESCRIBE_STRUCT(Record, (), (header, input, streams, events, exchanges, faults, ending, logs))
