@@ -70,6 +70,14 @@ struct Remedy {
 BOOST_DESCRIBE_STRUCT(Remedy, (),
                       (purpose, change, settings, configuration, id, price, shortens, estimated_gain, trial))
 
+/// One of the longest phases of a run's longest recovery.
+struct TimeSpent {
+  std::string activity;  ///< "restoring state"
+  Duration length = {};
+  std::string decided_by = {};  ///< the settings or circumstances behind its length; "" if they are not known
+};
+BOOST_DESCRIBE_STRUCT(TimeSpent, (), (activity, length, decided_by))
+
 /// A number of the real job, and what the run made of it. Both are formatted, in real units.
 struct ReachedFigure {
   std::string name;   ///< "state", "busy"

@@ -15,15 +15,20 @@ struct FaultPhase {
   std::string cycle;      ///< a singular noun: "checkpoint", "commit", "batch"
   Duration length = {};   ///< of the cycle, as configured
   Duration elapsed = {};  ///< since the previous cycle ended; negative: not known
-  bool worst = false;     ///< it started at the worst phase, as its key `phase` asked
+  bool worst = false;     ///< it started at the phase that loses the most work, as its key `phase` asked
   bool varies = false;    ///< it has `phase: any`, so other seeds give other phases
-  bool retried = false;   ///< the run was repeated with this fault at the worst phase, to check its limits
-  /// The limits that this repetition broke, one clause each.
+  bool retried = false;   ///< the run was repeated with this fault at other phases, to check its limits
+  /// The limits that these repetitions broke, one clause each.
   std::vector<std::string> broken_at_worst = {};
   Duration extended_input = {};  ///< the length to which the input was extended for the cycle; 0s: it was not
+  uint32_t further_phases = 0;   ///< the number of repetitions that have a result
+  /// The maximum of each limited figure over all phases: "the recovery time reached 29.3 s (limit 30.0 s)".
+  std::vector<std::string> maxima = {};
+  std::string unchecked = {};  ///< why a repetition has no result; "" if all have one
 };
 BOOST_DESCRIBE_STRUCT(FaultPhase, (),
-                      (fault, cycle, length, elapsed, worst, varies, retried, broken_at_worst, extended_input))
+                      (fault, cycle, length, elapsed, worst, varies, retried, broken_at_worst, extended_input,
+                       further_phases, maxima, unchecked))
 
 /// Marks a scenario that `run --usual-failures` made from the user's.
 struct UsualFailure {
@@ -31,7 +36,8 @@ struct UsualFailure {
   std::string id;                          ///< "crash"
   std::string title;                       ///< "crashed process"
   std::vector<std::string> settings = {};  ///< as `--set` takes them; they turn the user's scenario into this one
+  std::string description = {};            ///< what happens and for how long, as a clause
 };
-BOOST_DESCRIBE_STRUCT(UsualFailure, (), (job, id, title, settings))
+BOOST_DESCRIBE_STRUCT(UsualFailure, (), (job, id, title, settings, description))
 
 }  // namespace wavetank::scenarios

@@ -200,6 +200,8 @@ struct RunResult {
   std::optional<std::vector<faults::Episode>> legacy_episodes = {};
   /// The most input records that had arrived and were not yet read. None: not measured.
   std::optional<uint64_t> peak_lag = {};
+  std::vector<TimeSpent> time_spent = {};  ///< the longest first
+  bool remedies_tried = false;             ///< `--remedies` has simulated this run's remedies, if it has any
   /// The rule by which `episodes` were measured, as kRecoveryRule. 0: a release up to 0.3 wrote the result.
   uint32_t recovery_rule = 0;
   /// How much later than without faults the results stayed after the last recovery. None: not noticeably.
@@ -470,7 +472,7 @@ BOOST_DESCRIBE_STRUCT(RunResult, (),
                        remedies, episodes, takeovers, ledger, anchors, timeline, story, progress, steps, chronicle,
                        encounters, event_kinds, reached, counts, trouble, options, reproducer, shrunk, consumer,
                        caveats, system, details, command, copies, accounting, differences, scale, real, phase,
-                       legacy_episodes, peak_lag, recovery_rule, stays_slower_by))
+                       legacy_episodes, peak_lag, time_spent, remedies_tried, recovery_rule, stays_slower_by))
 BOOST_DESCRIBE_STRUCT(InvariantTally, (),
                       (invariant, sentence, held, violated, not_exercised, required, expected_violated, waived))
 BOOST_DESCRIBE_STRUCT(FaultTally, (), (id, kind, runs_started, runs_touched, touched, must_touch, vacuous))

@@ -43,6 +43,7 @@ struct Model {
   std::vector<std::string_view> unmeasured = {};  ///< other features in use that were not measured
   std::vector<DecidingKey> deciding_keys = {};    ///< `compare` prints them
   std::string_view transactional_sink = "Kafka with exactly-once writes";  ///< what that mode of a sink stands for
+  bool deploys_whole_job = false;  ///< a new version needs one stop and one restore, and cannot be rolled out
 };
 
 /// The `--set` options with which `compare --systems` runs a scenario on one system.

@@ -52,6 +52,11 @@ struct LimitCheck {
   std::string reason;   ///< "18.2 s; undecided: have 40 recoveries, need 299"
   uint64_t have = 0;    ///< failures behind it
   uint64_t needed = 0;  ///< undecided: failures in all that would decide it if they go on like this; 0: no number would
+  std::string figure = {};  ///< the side of the limit that is measured: "recovery_time.p99"
+  Unit unit = Unit::kNumber;
+  std::optional<double> value = {};  ///< of the figure; none: not measured
+  std::optional<double> bound = {};  ///< the other side; none: it is not a constant
+  bool too_close = false;            ///< undecided, because the margin is within the spread of the runs
 };
 
 /// One setting of all parameters and what was measured of it.
@@ -188,7 +193,7 @@ const Metric* find_metric(const Candidate& candidate, const std::string& name);
 BOOST_DESCRIBE_ENUM(Unit, kShare, kSeconds, kBytes, kCount, kPerYear, kSecondsPerHour, kMinutesPerYear, kNumber)
 BOOST_DESCRIBE_STRUCT(Estimate, (), (value, low, high, bounded, samples))
 BOOST_DESCRIBE_STRUCT(Metric, (), (name, sentence, unit, estimate))
-BOOST_DESCRIBE_STRUCT(LimitCheck, (), (text, kind, reason, have, needed))
+BOOST_DESCRIBE_STRUCT(LimitCheck, (), (text, kind, reason, have, needed, figure, unit, value, bound, too_close))
 BOOST_DESCRIBE_STRUCT(Candidate, (),
                       (values, with, positions, fate, trouble, metrics, objective, behind, indistinguishable, pareto,
                        limits, runs, failures, current, fault_free_commands, failure_commands, overruled))
