@@ -34,6 +34,8 @@ struct InputSpec {
   std::string unique;
   std::string key;
   std::optional<Rate> rate;
+  std::string event_time = {};  ///< the field that advances in each repetition
+  bool keep_timestamps = false;
   std::string schema = {};  ///< an Avro schema's file, which is resolved like `file`
 };
 
