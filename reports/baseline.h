@@ -26,6 +26,26 @@ struct ChangedLine {
   std::string text;   ///< "engine.checkpoint.interval: 1min → 4min"
 };
 
+/// A setting of the real system that differs from the baseline.
+struct ChangedSetting {
+  std::string key;                         ///< of the scenario
+  std::string text;                        ///< "heartbeat.timeout 50s → 10min"
+  std::vector<std::string> failures = {};  ///< the ids of those that can show what the change costs
+  bool weaker = false;                     ///< it gives up a guarantee
+  std::string untestable = {};             ///< why no trial can show that it is harmless; "": one can
+};
+
+/// A failure that depends on a changed setting, simulated with the baseline's settings and with the current ones.
+struct FailureTrial {
+  std::string id;          ///< "silent-machine"
+  std::string title = {};  ///< "silent machine"
+  uint64_t runs = 0;       ///< on each side
+  std::vector<FigureChange> figures = {};
+  std::string regression = {};  ///< what became worse; "": nothing
+  std::string doubt = {};       ///< why the trial decides nothing; "": it does
+  std::string command = {};     ///< runs this failure with the current settings
+};
+
 /// One scenario before and now.
 struct ScenarioComparison {
   enum class Presence : uint8_t { kBoth, kOnlyNow, kOnlyBefore };
@@ -48,6 +68,10 @@ struct ScenarioComparison {
   std::vector<FigureChange> figures = {};  ///< those that both sides have measured
   std::vector<ChangedLine> changed_lines = {};
   bool legacy_recovery = false;  ///< an earlier release wrote the baseline, so `recovery` follows its definition
+  std::vector<ChangedSetting> changed_settings = {};
+  std::vector<FailureTrial> trials = {};
+  std::vector<std::string> untested = {};      ///< what makes the comparison inconclusive, a line each
+  std::vector<std::string> not_compared = {};  ///< what an older baseline leaves open; it does not affect the verdict
 };
 
 /// Two results side by side.
@@ -76,10 +100,12 @@ double chance_of_failures(uint64_t failing, uint64_t runs, uint64_t all_failing,
 
 BOOST_DESCRIBE_STRUCT(FigureChange, (), (figure, unit, before, now, change))
 BOOST_DESCRIBE_STRUCT(ChangedLine, (), (file, line, text))
+BOOST_DESCRIBE_STRUCT(ChangedSetting, (), (key, text, failures, weaker, untestable))
+BOOST_DESCRIBE_STRUCT(FailureTrial, (), (id, title, runs, figures, regression, doubt, command))
 BOOST_DESCRIBE_STRUCT(ScenarioComparison, (),
                       (name, path, presence, runs_before, runs, failing_before, failing, newly_failing_seeds,
                        mended_seeds, same_digest, recovery, regressions, improvements, changed, figures, changed_lines,
-                       legacy_recovery))
+                       changed_settings, trials, untested, not_compared, legacy_recovery))
 BOOST_DESCRIBE_STRUCT(Comparison, (),
                       (build_before, build, settings_before, noise_floor, scenarios, regressed, missing,
                        seconds_a_year_before, seconds_a_year))

@@ -13,6 +13,7 @@
 #include "scenarios/answer_parts.h"
 #include "scenarios/chronicle.h"
 #include "scenarios/fault_phase.h"
+#include "scenarios/gated_setting.h"
 #include "scenarios/linked_setting.h"
 #include "scenarios/real_run.h"
 #include "wavetank/codec.h"
@@ -312,6 +313,8 @@ struct ScenarioResult {
   std::string phases_tried = {};
   std::optional<UsualFailure> usual_failure = {};
   std::vector<LinkedSetting> linked_settings = {};
+  /// None: not recorded, as by releases up to 0.3 and by commands other than a simulated `run`.
+  std::optional<std::vector<GatedSetting>> gated_settings = {};
 };
 
 /// Which program found something.
@@ -485,7 +488,7 @@ BOOST_DESCRIBE_STRUCT(ScenarioResult, (),
                        expected_violations, invariants, faults, recovery, limits, recovery_limit, stated_failures, text,
                        late_expected, failed_over_suite, complete, consumer, caveats, system, counters, without_effect,
                        accounting, differences, limited_counts, no_delivery_expected, guarantees, searched, subject,
-                       phases_tried, usual_failure, linked_settings))
+                       phases_tried, usual_failure, linked_settings, gated_settings))
 BOOST_DESCRIBE_STRUCT(Build, (), (version, identity))
 BOOST_DESCRIBE_STRUCT(FaultMeeting, (), (kind, phase))
 BOOST_DESCRIBE_STRUCT(UnmetEvent, (), (event, setting))

@@ -120,8 +120,9 @@ struct Scenario {
   /// Features of the real job that this scenario leaves out, one phrase each. Every run reports them.
   std::vector<std::string> not_simulated;
   /// Settings of the real job that could change the verdict and that the model lacks. Each begins with its name, up to
-  /// the first space. Runs are inconclusive unless `expect.accept` has that name.
+  /// the first space. A run that may have reached one is inconclusive unless `expect.accept` has that name.
   std::vector<std::string> unresolved;
+  std::vector<std::string> ruled_out;          ///< names of differences that the real job's configuration excludes
   std::vector<std::string> guessed;            ///< dotted keys whose values are guesses
   std::vector<LinkedSetting> linked_settings;  ///< what the files of `settings_from` say
   SystemValue system;

@@ -22,6 +22,7 @@ namespace wavetank::systems {
 
 class RemedyList;
 class ScenarioSettings;
+struct SettingEffects;
 
 /// A setting that decides when output is committed, when a failure is noticed, or how soon work resumes.
 struct DecidingKey {
@@ -95,8 +96,9 @@ struct Traits {
   /// Adapts a copy of `model` to a scenario. It may read the settings, but not ScenarioSettings::model().
   void (*refine_model)(const ScenarioSettings& settings, Model& model) = nullptr;
   keys::KeyTable real_keys = {};
-  std::vector<Fidelity> fidelity = {};  ///< a row for each Model::name
-  std::string_view alias = {};          ///< another name by which users know the system
+  const SettingEffects* setting_effects = nullptr;  ///< which failures depend on which setting
+  std::vector<Fidelity> fidelity = {};              ///< a row for each Model::name
+  std::string_view alias = {};                      ///< another name by which users know the system
   /// Systems without a model for which this one can stand in, each with what `system:` tells those who write it.
   std::vector<std::pair<std::string_view, std::string_view>> stands_in_for = {};
   std::string_view load_unit = {};  ///< of `workload.rate`, in a system without a stream job: "tasks"

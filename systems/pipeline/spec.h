@@ -131,6 +131,7 @@ struct PipelineSpec {
   std::string flink_version;  ///< of the real job, such as "1.17.2"; "": unknown
   /// Flink options that the job sets itself, so that the cluster's configuration cannot change them.
   std::vector<std::string> flink_set_in_job;
+  std::string flink_high_availability = "unknown";  ///< or enabled, disabled
   engine::JobSpec job;
   WorkloadSpec workload;
   std::vector<SourceWorkload> source_workloads;  ///< YAML `workload.sources`
