@@ -66,9 +66,10 @@ struct Remedy {
   Figure shortens = Figure::kNone;              ///< kNone: it addresses wrong results or a failing job
   Duration estimated_gain = {};                 ///< in that figure, from the phases of the run
   std::optional<RemedyTrial> trial = {};        ///< only with `--remedies`
+  bool companion = false;  ///< it addresses a side effect of another remedy, so it may gain nothing alone
 };
 BOOST_DESCRIBE_STRUCT(Remedy, (),
-                      (purpose, change, settings, configuration, id, price, shortens, estimated_gain, trial))
+                      (purpose, change, settings, configuration, id, price, shortens, estimated_gain, trial, companion))
 
 /// One of the longest phases of a run's longest recovery.
 struct TimeSpent {

@@ -24,11 +24,14 @@ struct FaultPhase {
   uint32_t further_phases = 0;   ///< the number of repetitions that have a result
   /// The maximum of each limited figure over all phases: "the recovery time reached 29.3 s (limit 30.0 s)".
   std::vector<std::string> maxima = {};
-  std::string unchecked = {};  ///< why a repetition has no result; "" if all have one
+  std::string unchecked = {};      ///< why a repetition has no result; "" if all have one
+  Duration longest_recovery = {};  ///< of the repetitions, like the next two
+  Duration longest_gap = {};
+  Duration longest_latency = {};
 };
 BOOST_DESCRIBE_STRUCT(FaultPhase, (),
                       (fault, cycle, length, elapsed, worst, varies, retried, broken_at_worst, extended_input,
-                       further_phases, maxima, unchecked))
+                       further_phases, maxima, unchecked, longest_recovery, longest_gap, longest_latency))
 
 /// Marks a scenario that `run --usual-failures` made from the user's.
 struct UsualFailure {

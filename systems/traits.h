@@ -44,7 +44,8 @@ struct Model {
   std::vector<std::string_view> unmeasured = {};  ///< other features in use that were not measured
   std::vector<DecidingKey> deciding_keys = {};    ///< `compare` prints them
   std::string_view transactional_sink = "Kafka with exactly-once writes";  ///< what that mode of a sink stands for
-  bool deploys_whole_job = false;  ///< a new version needs one stop and one restore, and cannot be rolled out
+  /// Selects the nodes that stop together for a new version of the job. Empty: a deploy restarts the workers in turn.
+  std::vector<std::string> redeployed = {};
 };
 
 /// The `--set` options with which `compare --systems` runs a scenario on one system.
@@ -105,6 +106,8 @@ struct Traits {
   /// A scenario key, and a comment that `tune` adds to its line for the real system.
   std::vector<std::pair<std::string_view, std::string_view>> cautions = {};
   void (*add_remedies)(RemedyList& remedies) = nullptr;
+  /// Makes a restart of Model::redeployed act as a new submission and not as a failover. Returns the changed settings.
+  std::vector<std::string> (*prepare_redeploy)(scenarios::Scenario& scenario) = nullptr;
   /// The values that `explore` draws, where type and default do not give them.
   std::span<const SettingRow> searched_settings = {};
   std::vector<SettingRatio> searched_ratios = {};

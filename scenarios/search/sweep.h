@@ -24,7 +24,7 @@ struct SweepOptions {
   std::vector<std::string> places;  ///< which there are: see places_of
   uint32_t jobs = 1;                ///< runs at once
   uint64_t most_failing = 50;       ///< no further run starts after so many failing ones; 0: no limit
-  Duration watchdog = 120_s;        ///< wall time that one run may take
+  Duration watchdog = 120_s;        ///< CPU time that one run may take
   const volatile std::sig_atomic_t* stop = nullptr;
   std::vector<std::string> accepted_settings = {};  ///< as for accept_violations()
   /// Keeps a failing run for later; what it answers is the file's path. May be empty.

@@ -35,9 +35,10 @@ struct TrialOptions {
   Duration budget = 60_s;     ///< wall time
   uint64_t most_runs = 0;     ///< 0: no limit; else runs, in place of the time: then results repeat exactly
   uint32_t jobs = 1;          ///< children at once
-  Duration watchdog = 120_s;  ///< wall time that one run may take
+  Duration watchdog = 120_s;  ///< CPU time that one run may take
   const volatile std::sig_atomic_t* stop = nullptr;
   RunGroup run_group = {};  ///< takes the place of RunOne for runs with a common past; may be empty
+  bool wall_time = false;   ///< the watchdog counts wall time, as real runs need
 };
 
 /// A candidate that fails, as it was read back from its own text, with the seed it fails with.

@@ -16,8 +16,9 @@ namespace wavetank::scenarios {
 
 struct PoolOptions {
   uint32_t jobs = 1;          ///< children at once
-  Duration watchdog = 120_s;  ///< wall-clock time after which a child without an answer is killed
+  Duration watchdog = 120_s;  ///< a child without an answer is killed after this much time on its RunClock
   uint64_t memory_bytes = 0;  ///< if the children use more, the largest is killed; 0: most of the machine's memory
+  bool wall_time = false;     ///< the watchdog counts wall time instead
 };
 
 /// How one child ended.

@@ -8,7 +8,7 @@
 
 namespace wavetank::scenarios {
 
-/// The wall-clock time after which a run of any of these scenarios counts as hung: two minutes, or more for a run that
+/// The CPU time after which a run of any of these scenarios counts as hung: two minutes, or more for a run that
 /// is estimated to take long.
 Duration default_timeout(std::span<const Scenario> scenarios);
 

@@ -29,7 +29,7 @@ struct SuiteOptions {
   bool fork = true;                  ///< false: one after the other in this process, for the debugger
   Probability check_determinism;     ///< this share of runs, at least one of each scenario, is done twice
   uint64_t max_fail = 0;             ///< no further run starts after so many failing ones; 0: no limit
-  std::optional<Duration> watchdog;  ///< wall-clock time a run may take; none: default_timeout()
+  std::optional<Duration> watchdog;  ///< wall-clock time a run may take; none: `cpu_limit` applies
   const volatile std::sig_atomic_t* stop = nullptr;  ///< set by a signal handler: kill children, report what finished
   bool anchored = false;                             ///< the scenarios' faults come at their anchors, for the results
   std::string run_options;  ///< what else of the command line decides about runs, for the results: "--probe restore"
@@ -42,7 +42,8 @@ struct SuiteOptions {
   RunGroup run_group;
   /// What a scenario asks of its runs, in place of asked_of(). May be empty.
   std::function<ScenarioResult(const Scenario&)> asked_of;
-  Time last_start = Time::never();  ///< by wall_clock(): no run starts later
+  Time last_start = Time::never();         ///< by wall_clock(): no run starts later
+  std::optional<Duration> cpu_limit = {};  ///< of a run; none: default_timeout()
 };
 
 /// Told of a suite's course, in the suite's own process; as it is, it heeds nothing.
