@@ -17,6 +17,7 @@
 #include "scenarios/run/phased_faults.h"
 #include "scenarios/run/simulation.h"
 #include "scenarios/run/standard_checks.h"
+#include "scenarios/run/timed_output.h"
 #include "scenarios/run/trace/anchor.h"
 #include "scenarios/run/trace/engine_steps.h"
 #include "scenarios/run/trace/overview.h"
@@ -85,8 +86,9 @@ MeasuredRecoveries episodes_of(Simulation& simulation, const FaultFreeRun& fault
   const std::vector<faults::Episode> by_progress =
       extension != nullptr ? extension->episodes(simulation.history(), fault_free.progress, options)
                            : faults::find_episodes(simulation.history(), fault_free.progress, options);
-  return {by_progress,
-          extension != nullptr ? extension->recoveries(by_progress, fault_free.progress, options) : by_progress};
+  auto* const timed = dynamic_cast<TimedOutput*>(&simulation.instance());
+  if (timed == nullptr) return {by_progress, by_progress};
+  return {by_progress, timed->recoveries({by_progress, fault_free.progress, fault_free.output, options}).episodes};
 }
 
 /// The most input that had arrived and was not read; nothing for a system that does not count both.

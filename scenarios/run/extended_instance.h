@@ -86,12 +86,6 @@ class ExtendedInstance : public Instance {
                                                 const faults::RecoveryOptions& options) {
     return faults::find_episodes(history, baseline, options);
   }
-  /// The recoveries that are reported. Called after episodes(), whose result is `by_progress`.
-  virtual std::vector<faults::Episode> recoveries(const std::vector<faults::Episode>& by_progress,
-                                                  const faults::ProgressCurve& /*baseline*/,
-                                                  const faults::RecoveryOptions& /*options*/) {
-    return by_progress;
-  }
 
   /// How the timeline treats `event`; nothing: as its type says.
   virtual std::optional<Prominence> prominence(const Event& /*event*/) const { return {}; }

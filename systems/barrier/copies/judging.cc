@@ -56,7 +56,7 @@ bool violates(const std::vector<Finding>& findings, std::string_view invariant) 
   return finding != findings.end() && finding->verdict == Verdict::kViolated;
 }
 
-class JudgedCopies final : public CopiesInstance {
+class JudgedCopies final : public CopiesInstance, public scenarios::TimedOutput {
  public:
   explicit JudgedCopies(scenarios::Simulation& run)
       : CopiesInstance(run), baselines_(copies().size()), episodes_(copies().size()) {}
@@ -69,9 +69,8 @@ class JudgedCopies final : public CopiesInstance {
   void prepare(const scenarios::RunOptions& options) override;
   std::vector<faults::Episode> episodes(const faults::History& history, const faults::ProgressCurve& baseline,
                                         const faults::RecoveryOptions& options) override;
-  std::vector<faults::Episode> recoveries(const std::vector<faults::Episode>& by_progress,
-                                          const faults::ProgressCurve& baseline,
-                                          const faults::RecoveryOptions& options) override;
+  Bytes output_times() override;
+  scenarios::TimedRecoveries recoveries(const scenarios::RecoveryEvidence& evidence) override;
   std::optional<scenarios::Prominence> prominence(const Event& event) const override {
     return job_with(event).prominence(event);
   }
@@ -172,15 +171,15 @@ std::vector<faults::Episode> JudgedCopies::episodes(const faults::History& /*his
     const faults::ProgressCurve fault_free =
         baselines_[copy] ? *baselines_[copy] : baseline_of_share(baseline, whole().inputs, share, count);
     by_progress.push_back(job(copy).episodes(copies()[copy].history, fault_free, own));
-    episodes_[copy] = job(copy).recoveries(by_progress.back(), fault_free, own);
+    episodes_[copy] = job(copy).recoveries({by_progress.back(), fault_free, Bytes(), own}).episodes;
   }
   return join_recoveries(by_progress);
 }
 
-std::vector<faults::Episode> JudgedCopies::recoveries(const std::vector<faults::Episode>& /*by_progress*/,
-                                                      const faults::ProgressCurve& /*baseline*/,
-                                                      const faults::RecoveryOptions& /*options*/) {
-  return join_recoveries(episodes_);
+Bytes JudgedCopies::output_times() { return {}; }
+
+scenarios::TimedRecoveries JudgedCopies::recoveries(const scenarios::RecoveryEvidence& /*evidence*/) {
+  return {join_recoveries(episodes_)};
 }
 
 std::vector<scenarios::TimelineNote> JudgedCopies::notes() const {

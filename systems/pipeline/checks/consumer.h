@@ -1,6 +1,7 @@
 // Measuring a run as a reader of its committed output sees it.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <span>
 #include <string>
@@ -20,6 +21,13 @@ struct ResultWait {
   Duration out_of_order;  ///< the part of the wait for the watermark that is by design
 };
 
+/// When a sink passes a result to the log.
+enum class SinkWrites : uint8_t {
+  kAtOnce,
+  kInFullBatches,  ///< a transactional sink writes an incomplete batch only at the next commit
+  kAtCommit,       ///< results may wait for the next commit, as in a cache or a micro-batch
+};
+
 /// What the measurement needs to know of an engine.
 struct JobCourse {
   Time running = Time::never();  ///< when the job first processed input
@@ -29,6 +37,7 @@ struct JobCourse {
   std::function<std::string(const ResultWait&)> cause;  ///< "" for the normal wait for the next commit
   /// If a result is an update of an aggregate, the rows that it is the first to contain. Each has its own latency.
   std::function<std::span<const engine::Record>(const engine::Record& result)> rows_in_update = {};
+  SinkWrites writes = SinkWrites::kAtOnce;
 };
 
 /// The output gaps and latencies of all sinks, as observed up to `until`; docs/results.md defines them. The world need

@@ -81,11 +81,12 @@ std::vector<faults::Episode> PipelineRun::episodes(const faults::History& histor
   return found;
 }
 
-std::vector<faults::Episode> PipelineRun::recoveries(const std::vector<faults::Episode>& by_progress,
-                                                     const faults::ProgressCurve& baseline,
-                                                     const faults::RecoveryOptions& options) {
+Bytes PipelineRun::output_times() { return {}; }
+
+scenarios::TimedRecoveries PipelineRun::recoveries(const scenarios::RecoveryEvidence& evidence) {
+  const auto& [by_progress, baseline, output, options] = evidence;
   scenarios::Simulation& simulation = context_.simulation;
-  if (simulation.injector() == nullptr) return by_progress;
+  if (simulation.injector() == nullptr) return {by_progress};
   if (!output_recovery_) {
     const ReadBack run{{baseline, baseline, by_progress, {}, options.observed_until}, false, false, Time::never(), {}};
     output_recovery_ = std::make_shared<OutputRecovery>(deployment(), simulation.injector()->ledger(),
@@ -94,7 +95,7 @@ std::vector<faults::Episode> PipelineRun::recoveries(const std::vector<faults::E
   // Copies converge together, so one of them may be blameless.
   const bool converged =
       simulation.driver().convergence().converged != Time::never() || !deployment().foreign_nodes.empty();
-  return output_recovery_->recoveries({history(), by_progress, baseline, options, converged});
+  return {output_recovery_->recoveries({history(), by_progress, baseline, options, converged})};
 }
 
 std::vector<Service> PipelineRun::services() const {

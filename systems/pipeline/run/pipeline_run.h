@@ -8,6 +8,7 @@
 
 #include "faults/wire.h"
 #include "scenarios/load_ending.h"
+#include "scenarios/run/timed_output.h"
 #include "systems/kafka/connections.h"
 #include "systems/kafka/replication/lost_input.h"
 #include "systems/pipeline/run/early_end.h"
@@ -17,7 +18,10 @@ namespace wavetank::pipeline {
 
 class OutputRecovery;
 
-class PipelineRun final : public scenarios::ExtendedInstance, public scenarios::LoadEnding, public faults::WireOwner {
+class PipelineRun final : public scenarios::ExtendedInstance,
+                          public scenarios::LoadEnding,
+                          public scenarios::TimedOutput,
+                          public faults::WireOwner {
  public:
   /// Called once, when the job and the log are laid out.
   using MakeEngine = std::function<std::unique_ptr<StreamEngine>(PipelineContext&)>;
@@ -44,9 +48,8 @@ class PipelineRun final : public scenarios::ExtendedInstance, public scenarios::
   void adjust(faults::RecoveryOptions& options) const override;
   std::vector<faults::Episode> episodes(const faults::History& history, const faults::ProgressCurve& baseline,
                                         const faults::RecoveryOptions& options) override;
-  std::vector<faults::Episode> recoveries(const std::vector<faults::Episode>& by_progress,
-                                          const faults::ProgressCurve& baseline,
-                                          const faults::RecoveryOptions& options) override;
+  Bytes output_times() override;
+  scenarios::TimedRecoveries recoveries(const scenarios::RecoveryEvidence& evidence) override;
   std::vector<Service> services() const override;
   void read_back(const scenarios::Measurements& measured) override;
   std::vector<NamedInvariant> invariants() override;
@@ -71,6 +74,7 @@ class PipelineRun final : public scenarios::ExtendedInstance, public scenarios::
  private:
   std::string missing(Stage stage);
   Finding judge_guarantee() const;
+  JobCourse course_so_far() const;
 
   PipelineContext context_;
   bool replicated_;  // partitions have several replicas
