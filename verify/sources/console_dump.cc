@@ -124,8 +124,10 @@ class ConsoleDump final : public Messages {
     std::string_view key = text.substr(0, value - separator_.size());
     const size_t headers = key.find(separator_);
     if (headers != kNowhere && !key.starts_with('{') &&
-        (key.starts_with("NO_HEADERS") || key.substr(0, headers).find(':') != kNowhere))
+        (key.starts_with("NO_HEADERS") || key.substr(0, headers).find(':') != kNowhere)) {
+      record.headers = key.substr(0, headers);
       key.remove_prefix(headers + separator_.size());
+    }
     if (key != "null" && key != "NO_HEADERS") record.key = key;
   }
 

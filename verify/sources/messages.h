@@ -24,6 +24,7 @@ struct KafkaRecord {
   std::optional<std::string_view> value;  ///< none: a tombstone
   uint64_t line = 0;                      ///< of a dump
   std::string_view problem;               ///< not empty: the lines at `line` are malformed
+  std::string_view headers = {};          ///< only from the console consumer: NAME:VALUE,NAME:VALUE or NO_HEADERS
 };
 
 class Messages {
