@@ -46,6 +46,8 @@ struct Model {
   std::string_view transactional_sink = "Kafka with exactly-once writes";  ///< what that mode of a sink stands for
   /// Selects the nodes that stop together for a new version of the job. Empty: a deploy restarts the workers in turn.
   std::vector<std::string> redeployed = {};
+  /// As `--set` takes them. They make the restart of these nodes a new submission, which needs no failover.
+  std::vector<std::string> redeploy_settings = {};
 };
 
 /// The `--set` options with which `compare --systems` runs a scenario on one system.
@@ -106,8 +108,6 @@ struct Traits {
   /// A scenario key, and a comment that `tune` adds to its line for the real system.
   std::vector<std::pair<std::string_view, std::string_view>> cautions = {};
   void (*add_remedies)(RemedyList& remedies) = nullptr;
-  /// Makes a restart of Model::redeployed act as a new submission and not as a failover. Returns the changed settings.
-  std::vector<std::string> (*prepare_redeploy)(scenarios::Scenario& scenario) = nullptr;
   /// The values that `explore` draws, where type and default do not give them.
   std::span<const SettingRow> searched_settings = {};
   std::vector<SettingRatio> searched_ratios = {};
