@@ -76,6 +76,7 @@ struct RealRequest {
   std::string budget = "10min";
   std::string longest_error = "60s";
   bool isolated = true;
+  bool deterministic = false;
   bool testing = false;  ///< for `test` and `explore`: a scenario without faults is searched, and more is checked
 };
 

@@ -127,6 +127,8 @@ struct RealRun {
   std::vector<ProcessExit> exits = {};
   uint32_t repeats = 0;  ///< runs of the same plan, this one included; 0: it was not repeated
   uint32_t failed_repeats = 0;
+  bool deterministic = false;  ///< it ran in virtual time, and the run has a digest
+  bool exact = false;          ///< a replay had the same digest
 };
 
 BOOST_DESCRIBE_STRUCT(LogLine, (), (at, text))
@@ -142,6 +144,6 @@ BOOST_DESCRIBE_STRUCT(RealSearch, (),
                       (scenario, faults, limits, runs, parallel_runs, orders, standard_time, found_after))
 BOOST_DESCRIBE_STRUCT(RealRun, (),
                       (began_unix_ms, kafka_version, logs, prediction, record, clients, longest_stall, parallel_runs,
-                       cause, exits, repeats, failed_repeats))
+                       cause, exits, repeats, failed_repeats, deterministic, exact))
 
 }  // namespace wavetank::scenarios

@@ -107,6 +107,7 @@ struct Reproduction {
   uint64_t seed = 0;
   std::string digest;                 ///< 32 hexadecimal digits; "" : the run crashed, or had faults that never came
   std::vector<std::string> violated;  ///< invariants; none: the run crashed
+  std::string mode = {};              ///< "deterministic": real programs in virtual time; "": a simulation
   friend bool operator==(const Reproduction&, const Reproduction&) = default;
 };
 

@@ -210,6 +210,7 @@ struct RecordHeader {
   Duration longest_stall;  ///< of the loop that forwards requests
   StrictOutputs strict = {};
   std::vector<TopicSchema> schemas = {};
+  std::string digest = {};  ///< "": it ran in wall time
 };
 
 struct TimeSpan {
@@ -266,7 +267,7 @@ BOOST_DESCRIBE_STRUCT(StrictOutputs, (), (ordered, without_duplicates))
 BOOST_DESCRIBE_STRUCT(TopicSchema, (), (topic, text))
 BOOST_DESCRIBE_STRUCT(RecordHeader, (),
                       (scenario, path, seed, kafka_version, began_unix_ms, query, nodes, inputs, parallel_runs,
-                       longest_stall, strict, schemas))
+                       longest_stall, strict, schemas, digest))
 BOOST_DESCRIBE_STRUCT(TimeSpan, (), (from, to))
 BOOST_DESCRIBE_STRUCT(FaultOutcome, (), (ledger, disrupted, lanes))
 BOOST_DESCRIBE_STRUCT(Record, (), (header, input, streams, events, exchanges, faults, ending, logs))
