@@ -22,7 +22,7 @@ set(wavetank_shared_units
     "import(/.*)?"
     "oracle/(evaluators|reference)"
     "real/(application|cause|search)"
-    "real/(host|kafka|progress|record)"
+    "real/(host|kafka|progress|proxy|record)"
     "real(/job|/judge|/run)?"
     "reports/(formats|verification)"
     "scenarios(/run|/run/trace)?"

@@ -76,7 +76,8 @@ class ApplicationExperiment final : public Experiment {
                 .ready_within = spec_.ready_within,
                 .restart_delay = spec_.restart_delay,
                 .settle = std::max(spec_.settle, run_.commit_interval + run_.commit_interval / 4),
-                .failure_timeout = kFurtherPatience};
+                .failure_timeout = kFurtherPatience,
+                .headers = recorded_headers(spec_)};
     for (const InputSpec& input : spec_.inputs)
       setup.topics.push_back({input.name, read_sample(input).map(&Sample::partitions).value_or(1), true});
     for (const OutputSpec& output : spec_.outputs)

@@ -58,25 +58,19 @@ std::vector<std::string> sockets_with_port(uint16_t port) {
   return inodes;
 }
 
-Network::Network(const Sandbox& sandbox, const Roster& roster) : sandbox_(sandbox) {
+HostNetwork::HostNetwork(const Sandbox& sandbox, const Roster& roster) : sandbox_(sandbox) {
   hosts_["localhost"] = "127.0.0.1";
   sandbox.isolated ? create_namespaces(roster) : claim_loopback_range();
 }
 
-std::string Network::address_of(NodeId node) const { return fmt::format("{}.{}.2", prefix_, node); }
+std::string HostNetwork::address_of(NodeId node) const { return fmt::format("{}.{}.2", prefix_, node); }
 
-std::string Network::hidden_address_of(NodeId node) const {
+std::string HostNetwork::hidden_address_of(NodeId node) const {
   return sandbox_.isolated ? "127.0.0.1" : fmt::format("{}.{}.3", prefix_, node);
 }
 
-NodeId Network::node_at(const std::string& address) const {
-  for (NodeId node = 0; node < nodes_.size(); ++node)
-    if (address == address_of(node)) return node;
-  return kNoNode;
-}
-
 /// An abstract socket is a lock that ends with its process, so that parallel runs get different ranges.
-void Network::claim_loopback_range() {
+void HostNetwork::claim_loopback_range() {
   range_lock_ = io::Descriptor(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
   for (int second = 77; second < 255; ++second) {
     prefix_ = fmt::format("127.{}", second);
@@ -87,7 +81,7 @@ void Network::claim_loopback_range() {
   require(false, "find a free range of loopback addresses");
 }
 
-void Network::create_namespaces(const Roster& roster) {
+void HostNetwork::create_namespaces(const Roster& roster) {
   router_ = current_namespace();
   // A reverse path filter would turn a one-way cut into a full one.
   require(write_kernel_file("/proc/sys/net/ipv4/ip_forward", "1") &&
@@ -118,7 +112,7 @@ void Network::create_namespaces(const Roster& roster) {
 }
 
 /// In place, because the mount keeps the file that it was made with.
-void Network::write_hosts() const {
+void HostNetwork::write_hosts() const {
   std::string text;
   for (const auto& [name, address] : hosts_) text += fmt::format("{} {}\n", address, name);
   const io::Descriptor file(
@@ -126,7 +120,7 @@ void Network::write_hosts() const {
   require(file && ::write(file.number(), text.data(), text.size()) >= 0, "write the nodes' /etc/hosts");
 }
 
-std::string Network::add_alias(const std::string& host) {
+std::string HostNetwork::add_alias(const std::string& host) {
   if (hosts_.contains(host)) return hosts_.at(host);
   if (in_addr ignored{}; ::inet_pton(AF_INET, host.c_str(), &ignored) == 1) {
     for (NodeId node = 0; node < nodes_.size() && !host.starts_with("127."); ++node)
@@ -140,7 +134,7 @@ std::string Network::add_alias(const std::string& host) {
 }
 
 /// Applies `verb` to the cuts of `limits` that `except` lacks.
-std::string Network::cut_commands(std::string_view verb, const LinkLimits& limits, const LinkLimits& except) const {
+std::string HostNetwork::cut_commands(std::string_view verb, const LinkLimits& limits, const LinkLimits& except) const {
   std::string commands;
   for (const auto& [link, limit] : limits)
     if (limit.bits_per_second == 0 && (!except.contains(link) || except.at(link).bits_per_second != 0))
@@ -149,7 +143,7 @@ std::string Network::cut_commands(std::string_view verb, const LinkLimits& limit
   return commands;
 }
 
-std::string Network::shaping_commands(const LinkLimits& limits, NodeId receiver) const {
+std::string HostNetwork::shaping_commands(const LinkLimits& limits, NodeId receiver) const {
   constexpr double kLargestPacket = 70'000;  // with segmentation offload
   std::string commands;
   for (const auto& [link, limit] : limits) {
@@ -165,7 +159,7 @@ std::string Network::shaping_commands(const LinkLimits& limits, NodeId receiver)
   return commands;
 }
 
-void Network::limit(const LinkLimits& limits, std::string_view purpose) {
+void HostNetwork::limit(const LinkLimits& limits, std::string_view purpose) {
   run_iproute("ip", cut_commands("add", limits, limits_) + cut_commands("delete", limits_, limits), purpose);
   std::string shaping;
   for (NodeId node = 0; node < nodes_.size(); ++node) {
@@ -177,12 +171,7 @@ void Network::limit(const LinkLimits& limits, std::string_view purpose) {
   limits_ = limits;
 }
 
-bool Network::is_cut(NodeId from, NodeId to) const {
-  const auto limit = limits_.find({from, to});
-  return limit != limits_.end() && limit->second.bits_per_second == 0;
-}
-
-bool Network::is_connected(NodeId from, NodeId to) const {
+bool HostNetwork::is_connected(NodeId from, NodeId to) const {
   std::string sockets;
   within(from, [&] { sockets = tcp_sockets(); });
   // Each line has the peer as ADDRESS:PORT, and then the state: 01 is ESTABLISHED, and 02 is SYN_SENT.
@@ -193,14 +182,7 @@ bool Network::is_connected(NodeId from, NodeId to) const {
   return false;
 }
 
-bool Network::accepts(NodeId node, uint16_t port) const {
-  io::Descriptor socket;
-  within(node, [&] { socket = io::Descriptor(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)); });
-  const sockaddr_in server{.sin_family = AF_INET, .sin_port = htons(port), .sin_addr = {htonl(INADDR_LOOPBACK)}};
-  return ::connect(socket.number(), reinterpret_cast<const sockaddr*>(&server), sizeof server) == 0;
-}
-
-std::set<uint16_t> Network::listening_ports(NodeId node) const {
+std::set<uint16_t> HostNetwork::listening_ports(NodeId node) const {
   std::string sockets;
   within(node, [&] { sockets = tcp_sockets(); });
   const std::string own = fmt::format("{:08X}", ::inet_addr(address_of(node).c_str()));
@@ -219,7 +201,7 @@ std::set<uint16_t> Network::listening_ports(NodeId node) const {
   return ports;
 }
 
-void Network::within(NodeId node, const std::function<void()>& action) const {
+void HostNetwork::within(NodeId node, const std::function<void()>& action) const {
   if (!sandbox_.isolated) return action();
   require(::setns(namespace_of(node), CLONE_NEWNET) == 0, "enter a network namespace");
   action();

@@ -47,11 +47,7 @@ int reply_file = -1;
   sigset_t none;
   ::sigemptyset(&none);
   ::sigprocmask(SIG_SETMASK, &none, nullptr);
-  try {
-    exit_with_reply({std::string(work().text())});
-  } catch (const std::exception& exception) {
-    abandon(exception.what());
-  }
+  exit_with_reply({std::string(work().text())});
 }
 
 [[noreturn]] void be_init(const std::function<Bytes()>& work) {
@@ -148,7 +144,13 @@ Result<Bytes> in_sandbox(const std::function<Bytes(const Sandbox&)>& work, const
   reply_file = file.number();
   const pid_t parent = ::getpid();
   const pid_t guard = ::fork();
-  if (guard == 0) be_guard([&] { return work(sandbox); }, options.isolated, parent, temporary ? *folder : "");
+  if (guard == 0) {
+    // Each of the three processes ends here if it is abandoned.
+    const Result<Bytes> failed = unless_abandoned([&]() -> Bytes {
+      be_guard([&] { return work(sandbox); }, options.isolated, parent, temporary ? *folder : "");
+    });
+    exit_with_reply({"", failed.error().message, failed.error().hint});
+  }
   for (; guard > 0 && ::waitpid(guard, nullptr, WNOHANG) == 0; ::usleep(20'000))
     if (options.stop != nullptr && *options.stop != 0) ::kill(guard, SIGTERM);
   if (temporary) ::rmdir(folder->c_str());  // if the guard failed early
@@ -180,8 +182,6 @@ std::vector<ProcessEntry> descendants_of(pid_t ancestor) {
   found.erase(found.begin());
   return found;
 }
-
-void abandon(const std::string& message, const std::string& hint) { exit_with_reply({"", message, hint}); }
 
 void require(bool done, const std::string& action) {
   if (!done) abandon(fmt::format("cannot {}: {}", action, std::strerror(errno)));

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "real/world/abandon.h"
 #include "wavetank/bytes.h"
 #include "wavetank/result.h"
 
@@ -29,7 +30,7 @@ struct SandboxOptions {
 };
 
 /// Returns what `work` returns in a new sandbox. The sandbox ends with `work`, when `stop` is set, or when this process
-/// dies. Call it before starting any thread.
+/// dies. Fails if `work` is abandoned. Call it before starting any thread.
 Result<Bytes> in_sandbox(const std::function<Bytes(const Sandbox&)>& work, const SandboxOptions& options);
 
 /// The path is absolute.
@@ -47,8 +48,6 @@ struct ProcessEntry {
 /// The processes that descend from `ancestor`, parents first.
 std::vector<ProcessEntry> descendants_of(pid_t ancestor);
 
-/// Inside a sandbox, from any thread: ends it, and makes in_sandbox() fail with this error.
-[[noreturn]] void abandon(const std::string& message, const std::string& hint = {});
 /// Unless `done`, abandons with "cannot ACTION" and the text of errno.
 void require(bool done, const std::string& action);
 

@@ -27,20 +27,6 @@ namespace {
 
 constexpr int64_t kChartSamples = 300;
 
-/// Why the wait ended at `converge_within`; nothing if the application caught up.
-std::optional<Obstacle> final_obstacle(const Record& record, const Activity& activity) {
-  const Ending& ending = record.ending;
-  if (ending.caught_up != Time::never()) return std::nullopt;
-  if (std::optional<Obstacle> found = obstacle_to_end(activity, ending.survey, ending.healed)) return found;
-  Time last_result;
-  for (const Stream& stream : record.streams)
-    for (const StoredRecord& each : stream.records)
-      if (stream.reference == 0 && each.seen != Time::never()) last_result = std::max(last_result, each.seen);
-  if (last_result > activity.last_change()) return Obstacle{"the output does not end"};
-  return Obstacle{"processes keep restarting or rebalancing",
-                  activity.notes().empty() ? kNoNode : activity.notes().back().node};
-}
-
 /// The output is compared with the input topics, so only this check notices input that the brokers have lost.
 Finding check_input_count(const Record& record) {
   Finding finding{"ingest", "The input topics hold as many records as were acknowledged."};
@@ -141,7 +127,51 @@ void excuse_outage(const std::string& outage, scenarios::RunResult& run) {
   run.trouble = reason + ".\nThe application is not to blame for what is missing.\n";
 }
 
+struct CheckedData {
+  OutputJudgement output;
+  Damage damage = {};
+  bool damaged = false;  ///< a check of the output is violated
+};
+
+/// Adds every finding about the input and the output to `run`.
+Result<CheckedData> check_data(const Experiment& experiment, const Calls& calls, bool caught_up,
+                               scenarios::RunResult& run) {
+  Result<OutputJudgement> output = experiment.judge_output(calls.record(), caught_up, run);
+  if (!output) return tl::unexpected(output.error());
+  CheckedData data{std::move(*output)};
+  data.damage = judge_strictly(experiment.scenario(), calls, data.output, run);
+  data.damaged = std::ranges::count(run.findings, Verdict::kViolated, &Finding::verdict) != 0;
+  run.findings.push_back(check_input_count(calls.record()));
+  return data;
+}
+
 }  // namespace
+
+std::optional<Obstacle> final_obstacle(const Record& record, const Activity& activity) {
+  const Ending& ending = record.ending;
+  if (ending.caught_up != Time::never()) return std::nullopt;
+  if (std::optional<Obstacle> found = obstacle_to_end(activity, ending.survey, ending.healed)) return found;
+  Time last_result;
+  for (const Stream& stream : record.streams)
+    for (const StoredRecord& each : stream.records)
+      if (stream.reference == 0 && each.seen != Time::never()) last_result = std::max(last_result, each.seen);
+  if (last_result > activity.last_change()) return Obstacle{"the output does not end"};
+  return Obstacle{"processes keep restarting or rebalancing",
+                  activity.notes().empty() ? kNoNode : activity.notes().back().node};
+}
+
+DataVerdict judge_data(const Experiment& experiment, const Record& record) {
+  scenarios::RunResult run;
+  const Result<CheckedData> data = check_data(experiment, Calls(record), true, run);
+  if (!data) return {.doubt = data.error().message};
+  DataVerdict verdict{.missing = data->output.missing};
+  for (const Finding& finding : run.findings) {
+    if (finding.verdict == Verdict::kViolated && verdict.violation.empty())
+      verdict.violation = finding.invariant + ": " + finding.summary;
+    if (finding.verdict == Verdict::kWaived && !finding.waivers.empty()) verdict.doubt = finding.waivers.front();
+  }
+  return verdict;
+}
 
 scenarios::RunResult judge(const Experiment& experiment, const Record& record) {
   const scenarios::Scenario& scenario = experiment.scenario();
@@ -166,22 +196,20 @@ scenarios::RunResult judge(const Experiment& experiment, const Record& record) {
               .longest_stall = header.longest_stall,
               .parallel_runs = header.parallel_runs,
               .exits = exits_of(record)};
-  const Result<OutputJudgement> output = experiment.judge_output(record, !obstacle, run);
-  if (!output) return set_up_failure(scenario, header.seed, output.error());
   const Calls calls(record);
-  const Damage damage = judge_strictly(scenario, calls, *output, run);
-  const bool damaged = std::ranges::count(run.findings, Verdict::kViolated, &Finding::verdict) != 0;
+  const Result<CheckedData> data = check_data(experiment, calls, !obstacle, run);
+  if (!data) return set_up_failure(scenario, header.seed, data.error());
+  const auto& [output, damage, damaged] = *data;
   if (const bool stuck = obstacle && !obstacle->of_kafka; damaged || stuck) {
-    run.real->cause = explain_failure(calls, damage, output->results, stuck ? obstacle : std::nullopt);
+    run.real->cause = explain_failure(calls, damage, output.results, stuck ? obstacle : std::nullopt);
     name_library_settings(run.real->clients, *run.real->cause);
   }
   judge_exits(scenario, run.real->exits.size(), run);
-  const TimedRun timing{output->times, run.ledger, ending.input_ended,
-                        ending.ended,  !obstacle,  &output->times_without_faults};
-  measure_times(scenario, timing, output->missing == 0 && !run.counts.unread, run);
-  if (output->missing > 0 && !obstacle && run.consumer)
+  const TimedRun timing{output.times, run.ledger, ending.input_ended,
+                        ending.ended, !obstacle,  &output.times_without_faults};
+  measure_times(scenario, timing, output.missing == 0 && !run.counts.unread, run);
+  if (output.missing > 0 && !obstacle && run.consumer)
     run.caveats.emplace_back("Recovery time, output gap and latency cover only the results that came.");
-  run.findings.push_back(check_input_count(record));
   check_time_limits(scenario, run);
   run.findings.push_back(scenarios::check_convergence(
       {ending.healed, ending.caught_up, scenario.expect.converge_within, obstacle ? obstacle->text : "", true}));

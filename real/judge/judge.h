@@ -1,6 +1,7 @@
 // The judge: from the record of a real run to the result that a simulation would have. It needs no Kafka.
 #pragma once
 
+#include "real/progress/obstacles.h"
 #include "real/run/experiment.h"
 #include "scenarios/result.h"
 
@@ -8,6 +9,18 @@ namespace wavetank::real {
 
 /// A pure function of the experiment's scenario and the record. Output that cannot be interpreted is a set-up failure.
 scenarios::RunResult judge(const Experiment& experiment, const Record& record);
+
+struct DataVerdict {
+  uint64_t missing = 0;        ///< results that more output could still make right
+  std::string violation = {};  ///< the first violated check, with its summary
+  std::string doubt = {};      ///< why a check could not be made
+};
+/// The checks of judge() on the input and the output, for a run that is not over. It assumes that the application has
+/// caught up, and neither measures times nor looks for a cause.
+DataVerdict judge_data(const Experiment& experiment, const Record& record);
+
+/// Why the wait for the application ended; nothing if it caught up. `activity` is the record's.
+std::optional<Obstacle> final_obstacle(const Record& record, const Activity& activity);
 
 /// The result of a run that has nothing to judge.
 scenarios::RunResult set_up_failure(const scenarios::Scenario& scenario, uint64_t seed, const Error& error);

@@ -2,14 +2,20 @@
 #include "real/kafka/clients.h"
 
 #include <fmt/format.h>
+#include <librdkafka/rdkafka.h>
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <memory>
 #include <span>
 #include <tuple>
 
 #include "real/host/sandbox.h"
+#include "real/kafka/messages.h"
+#include "real/kafka/protocol.h"
+#include "real/world/loop.h"
+#include "verify/sources/kafka.h"
 
 namespace wavetank::real {
 namespace {
@@ -79,19 +85,57 @@ std::string outage_of(rd_kafka_t* client, uint32_t min_in_sync) {
   return {};
 }
 
-}  // namespace
+std::vector<scenarios::ClientFact> message_headers(const rd_kafka_message_t* message) {
+  std::vector<scenarios::ClientFact> all;
+  rd_kafka_headers_t* headers = nullptr;
+  if (rd_kafka_message_headers(message, &headers) != RD_KAFKA_RESP_ERR_NO_ERROR) return all;
+  const char* name = nullptr;
+  const void* value = nullptr;
+  for (size_t size = 0;
+       rd_kafka_header_get_all(headers, all.size(), &name, &value, &size) == RD_KAFKA_RESP_ERR_NO_ERROR;) {
+    all.push_back({name, value != nullptr ? std::string(static_cast<const char*>(value), size) : ""});
+    for (char& c : all.back().name) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  }
+  return all;
+}
 
-Admin::Admin(const std::string& servers)
+/// Only an entry that finds the queue empty wakes the loop, so a reader that leaves entries must wake it again.
+rd_kafka_queue_t* waking(Loop& loop, rd_kafka_queue_t* queue) {
+  rd_kafka_queue_cb_event_enable(
+      queue, [](rd_kafka_t*, void* own) { static_cast<Loop*>(own)->wake(); }, &loop);
+  return queue;
+}
+
+class KafkaAdmin final : public Admin {
+ public:
+  explicit KafkaAdmin(const std::string& servers);
+
+  size_t live_brokers() override;
+  std::string create_topic(const TopicSetup& topic) override;
+  NodeId leader(const std::vector<TopicPartition>& partitions) override;
+  Survey complete(Survey survey, const std::set<std::string>& groups, uint32_t min_in_sync) override;
+  Stream read_topic(Stream stream) override;
+
+ private:
+  void add_offsets(Survey& survey, const std::string& group);
+
+  std::string servers_;
+  rd_kafka_t* uncommitted_;
+  rd_kafka_t* committed_;
+  std::map<std::string, rd_kafka_t*> groups_;  // clients that read a group's offsets and never join it
+};
+
+KafkaAdmin::KafkaAdmin(const std::string& servers)
     : servers_(servers),
       uncommitted_(make_kafka_client(RD_KAFKA_CONSUMER, servers, {{"isolation.level", "read_uncommitted"}})),
       committed_(make_kafka_client(RD_KAFKA_CONSUMER, servers, {{"isolation.level", "read_committed"}})) {}
 
-size_t Admin::live_brokers() const {
+size_t KafkaAdmin::live_brokers() {
   const auto metadata = cluster_metadata(uncommitted_);
   return metadata ? static_cast<size_t>(metadata->broker_cnt) : 0;
 }
 
-std::string Admin::create_topic(const TopicSetup& topic) const {
+std::string KafkaAdmin::create_topic(const TopicSetup& topic) {
   const auto queue = owned(rd_kafka_queue_new(uncommitted_), rd_kafka_queue_destroy);
   rd_kafka_NewTopic_t* request =
       rd_kafka_NewTopic_new(topic.name.c_str(), static_cast<int>(topic.partitions), -1, nullptr, 0);
@@ -107,7 +151,7 @@ std::string Admin::create_topic(const TopicSetup& topic) const {
   return exists ? "" : rd_kafka_err2str(error);
 }
 
-NodeId Admin::leader(const std::vector<TopicPartition>& partitions) const {
+NodeId KafkaAdmin::leader(const std::vector<TopicPartition>& partitions) {
   if (std::ranges::count(end_offsets(uncommitted_, partitions), -1) != 0) return kNoNode;
   if (const auto metadata = cluster_metadata(uncommitted_))
     for (const rd_kafka_metadata_topic& topic : std::span(metadata->topics, metadata->topic_cnt))
@@ -116,7 +160,7 @@ NodeId Admin::leader(const std::vector<TopicPartition>& partitions) const {
   return kNoNode;
 }
 
-void Admin::add_offsets(Survey& survey, const std::string& group) {
+void KafkaAdmin::add_offsets(Survey& survey, const std::string& group) {
   rd_kafka_t*& client = groups_[group];
   if (client == nullptr)
     client = make_kafka_client(
@@ -132,7 +176,7 @@ void Admin::add_offsets(Survey& survey, const std::string& group) {
 }
 
 /// The offsets come first: a transaction that commits them in between then shows as unread output, and not the reverse.
-void Admin::complete(Survey& survey, const std::set<std::string>& groups, uint32_t min_in_sync) {
+Survey KafkaAdmin::complete(Survey survey, const std::set<std::string>& groups, uint32_t min_in_sync) {
   survey.outage = outage_of(uncommitted_, min_in_sync);
   for (const std::string& group : groups) add_offsets(survey, group);
   std::vector<TopicPartition> partitions;
@@ -145,21 +189,54 @@ void Admin::complete(Survey& survey, const std::set<std::string>& groups, uint32
     if (state.end < 0 && survey.outage.empty())
       survey.outage = fmt::format("the leader of {} does not answer", partition_name(state.partition));
   }
+  return survey;
 }
 
-int32_t partition_of_key(std::string_view key, uint32_t partitions) {
-  return rd_kafka_msg_partitioner_murmur2(nullptr, key.data(), key.size(), static_cast<int32_t>(partitions), nullptr,
-                                          nullptr);
+Stream KafkaAdmin::read_topic(Stream stream) {
+  verify::Control control;
+  const auto topic = verify::open_topic({servers_, stream.name}, {}, control);
+  Result<bool> more = topic ? Result<bool>(true) : tl::unexpected(topic.error());
+  const auto copy = [](std::optional<std::string_view> bytes) { return std::optional<std::string>(bytes); };
+  for (verify::KafkaRecord record; more && (more = (*topic)->next(record)) && *more;) {
+    stream.log_append_time = record.log_append_time;
+    stream.records.push_back({.partition = static_cast<int32_t>(record.partition),
+                              .offset = record.offset,
+                              .timestamp_ms = record.timestamp_ms,
+                              .key = copy(record.key),
+                              .value = copy(record.value),
+                              .headers = message_headers(verify::latest_message(**topic))});
+  }
+  if (!more) stream.unreadable = more.error().message;
+  std::ranges::sort(stream.records, {},
+                    [](const StoredRecord& each) { return std::pair(each.partition, each.offset); });
+  return stream;
 }
 
-Producer::Producer(const std::string& servers, ClientProperties properties, const std::vector<std::string>& topics)
+class KafkaProducer final : public Producer {
+ public:
+  KafkaProducer(Loop& loop, const std::string& servers, ClientProperties properties,
+                const std::vector<std::string>& topics);
+
+  bool send(const InputRecord& record, size_t index) override;
+  std::vector<Delivery> poll() override;
+  bool idle() const override { return pending_ == 0; }
+
+ private:
+  rd_kafka_t* client_;
+  rd_kafka_queue_t* reports_;
+  std::vector<Delivery> refused_;
+  uint64_t pending_ = 0;
+};
+
+KafkaProducer::KafkaProducer(Loop& loop, const std::string& servers, ClientProperties properties,
+                             const std::vector<std::string>& topics)
     : client_(make_kafka_client(RD_KAFKA_PRODUCER, servers, std::move(properties))),
-      reports_(rd_kafka_queue_get_main(client_)) {
+      reports_(waking(loop, rd_kafka_queue_get_main(client_))) {
   // A handle makes the client fetch the topic's metadata before the first record is due.
   for (const std::string& topic : topics) rd_kafka_topic_new(client_, topic.c_str(), nullptr);
 }
 
-bool Producer::send(const InputRecord& record, size_t index) {
+bool KafkaProducer::send(const InputRecord& record, size_t index) {
   using Text = std::optional<std::string>;
   const auto data = [](const Text& text) { return text ? text->data() : nullptr; };
   const auto size = [](const Text& text) { return text ? text->size() : size_t{0}; };
@@ -183,7 +260,7 @@ bool Producer::send(const InputRecord& record, size_t index) {
   return error != RD_KAFKA_RESP_ERR__QUEUE_FULL;
 }
 
-std::vector<Producer::Delivery> Producer::poll() {
+std::vector<Producer::Delivery> KafkaProducer::poll() {
   std::vector<Delivery> deliveries = std::exchange(refused_, {});
   while (const auto event = owned(rd_kafka_queue_poll(reports_, 0), rd_kafka_event_destroy))
     while (const rd_kafka_message_t* const report = rd_kafka_event_message_next(event.get())) {
@@ -196,23 +273,39 @@ std::vector<Producer::Delivery> Producer::poll() {
   return deliveries;
 }
 
-Follower::Follower(const std::string& servers)
-    : client_(make_kafka_client(RD_KAFKA_CONSUMER, servers,
+class KafkaFollower final : public Follower {
+ public:
+  KafkaFollower(Loop& loop, const std::string& servers);
+
+  void follow(const TopicPartition& partition) override;
+  void poll(bool with_content, const Receive& receive) override;
+  const std::map<TopicPartition, PartitionState>& positions() const override { return positions_; }
+
+ private:
+  Loop& loop_;
+  rd_kafka_t* client_;
+  rd_kafka_queue_t* records_;
+  std::map<TopicPartition, PartitionState> positions_;
+};
+
+KafkaFollower::KafkaFollower(Loop& loop, const std::string& servers)
+    : loop_(loop),
+      client_(make_kafka_client(RD_KAFKA_CONSUMER, servers,
                                 {{"isolation.level", "read_committed"},
                                  {"fetch.error.backoff.ms", "100"},
                                  {"fetch.wait.max.ms", "250"},
                                  {"enable.partition.eof", "true"},
                                  {"auto.offset.reset", "earliest"}})),
-      records_(rd_kafka_queue_new(client_)) {}
+      records_(waking(loop, rd_kafka_queue_new(client_))) {}
 
-void Follower::follow(const TopicPartition& partition) {
+void KafkaFollower::follow(const TopicPartition& partition) {
   if (!positions_.try_emplace(partition, PartitionState{partition}).second) return;
   require(rd_kafka_consume_start_queue(rd_kafka_topic_new(client_, partition.topic.c_str(), nullptr),
                                        partition.partition, 0, records_) == 0,
           "read the topic " + partition.topic);
 }
 
-void Follower::poll(bool with_content, const std::function<void(const TopicPartition&, StoredRecord)>& receive) {
+void KafkaFollower::poll(bool with_content, const Receive& receive) {
   const auto copy = [&](const void* bytes, size_t size) {
     return with_content && bytes != nullptr ? std::optional(std::string(static_cast<const char*>(bytes), size))
                                             : std::nullopt;
@@ -225,12 +318,46 @@ void Follower::poll(bool with_content, const std::function<void(const TopicParti
     if (record->err == RD_KAFKA_RESP_ERR__PARTITION_EOF) found->second.read = record->offset;
     if (record->err != RD_KAFKA_RESP_ERR_NO_ERROR) continue;
     found->second.read = found->second.data_end = record->offset + 1;
-    receive(found->first, {.partition = record->partition,
-                           .offset = record->offset,
-                           .timestamp_ms = rd_kafka_message_timestamp(record.get(), nullptr),
-                           .key = copy(record->key, record->key_len),
-                           .value = copy(record->payload, record->len)});
+    receive(found->first,
+            {.partition = record->partition,
+             .offset = record->offset,
+             .timestamp_ms = rd_kafka_message_timestamp(record.get(), nullptr),
+             .key = copy(record->key, record->key_len),
+             .value = copy(record->payload, record->len),
+             .headers = with_content ? message_headers(record.get()) : std::vector<scenarios::ClientFact>()});
   }
+  if (rd_kafka_queue_length(records_) > 0) loop_.wake();
+}
+
+class ApacheKafka final : public KafkaAccess {
+ public:
+  ApacheKafka(Loop& loop, const Definitions& definitions) : loop_(loop), describer_(definitions) {}
+
+  std::shared_ptr<Admin> admin(const std::string& servers) override { return std::make_shared<KafkaAdmin>(servers); }
+  std::unique_ptr<Producer> producer(const std::string& servers, const ClientProperties& properties,
+                                     const std::vector<std::string>& topics) override {
+    return std::make_unique<KafkaProducer>(loop_, servers, properties, topics);
+  }
+  std::unique_ptr<Follower> follower(const std::string& servers) override {
+    return std::make_unique<KafkaFollower>(loop_, servers);
+  }
+  std::unique_ptr<Protocol> protocol() override { return std::make_unique<KafkaProtocol>(describer_); }
+  std::string eviction(const Exchange& seen) override { return leave_request(describer_.definitions(), seen); }
+
+ private:
+  Loop& loop_;
+  Describer describer_;
+};
+
+}  // namespace
+
+int32_t partition_of_key(std::string_view key, uint32_t partitions) {
+  return rd_kafka_msg_partitioner_murmur2(nullptr, key.data(), key.size(), static_cast<int32_t>(partitions), nullptr,
+                                          nullptr);
+}
+
+std::unique_ptr<KafkaAccess> apache_kafka(Loop& loop, const Definitions& definitions) {
+  return std::make_unique<ApacheKafka>(loop, definitions);
 }
 
 }  // namespace wavetank::real

@@ -1,11 +1,9 @@
-// Wavetank's own Kafka clients. They exist only inside a sandbox and end with it, because closing a client can wait for
-// a dead broker.
+// KafkaAccess: Wavetank's own Kafka clients, and the protocol in which the relay sees the application's requests.
 #pragma once
-
-#include <librdkafka/rdkafka.h>
 
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -14,6 +12,10 @@
 #include "real/record/record.h"
 
 namespace wavetank::real {
+
+class Definitions;
+class Loop;
+class Protocol;
 
 using ClientProperties = std::map<std::string, std::string>;
 
@@ -24,26 +26,20 @@ struct TopicSetup {
   bool log_append_time = false;  ///< the brokers stamp each record with the time of its arrival
 };
 
-/// Its calls block for up to a few seconds.
+/// Its calls block for up to a few seconds, so they go through Loop::offload().
 class Admin {
  public:
-  explicit Admin(const std::string& servers);
+  virtual ~Admin() = default;
 
-  size_t live_brokers() const;
+  virtual size_t live_brokers() = 0;
   /// "" or why the topic does not exist afterwards.
-  std::string create_topic(const TopicSetup& topic) const;
-  /// Of the first partition; kNoNode while any of them has no leader.
-  NodeId leader(const std::vector<TopicPartition>& partitions) const;
+  virtual std::string create_topic(const TopicSetup& topic) = 0;
+  /// The leader of the first partition; kNoNode while any of the partitions has none.
+  virtual NodeId leader(const std::vector<TopicPartition>& partitions) = 0;
   /// Fills in the ends of the survey's partitions, the offsets that `groups` have in them, and Kafka's outage.
-  void complete(Survey& survey, const std::set<std::string>& groups, uint32_t min_in_sync);
-
- private:
-  void add_offsets(Survey& survey, const std::string& group);
-
-  std::string servers_;
-  rd_kafka_t* uncommitted_;
-  rd_kafka_t* committed_;
-  std::map<std::string, rd_kafka_t*> groups_;  // clients that read a group's offsets and never join it
+  virtual Survey complete(Survey survey, const std::set<std::string>& groups, uint32_t min_in_sync) = 0;
+  /// Fills in the committed records of the topic that `stream` names, by partition and offset.
+  virtual Stream read_topic(Stream stream) = 0;
 };
 
 struct InputRecord {
@@ -59,6 +55,7 @@ struct InputRecord {
 /// The partition that Kafka's Java producer chooses for a key.
 int32_t partition_of_key(std::string_view key, uint32_t partitions);
 
+/// It wakes the loop when poll() has deliveries.
 class Producer {
  public:
   struct Delivery {
@@ -69,36 +66,44 @@ class Producer {
     std::string error = {};  ///< "": it was acknowledged
   };
 
-  Producer(const std::string& servers, ClientProperties properties, const std::vector<std::string>& topics);
-
+  virtual ~Producer() = default;
   /// False if its buffer is full. Otherwise poll() will return a delivery for `index`.
-  bool send(const InputRecord& record, size_t index);
-  std::vector<Delivery> poll();
-  bool idle() const { return pending_ == 0; }
-
- private:
-  rd_kafka_t* client_;
-  rd_kafka_queue_t* reports_;
-  std::vector<Delivery> refused_;
-  uint64_t pending_ = 0;
+  virtual bool send(const InputRecord& record, size_t index) = 0;
+  virtual std::vector<Delivery> poll() = 0;
+  virtual bool idle() const = 0;
 };
 
-/// Follows partitions from their start, with read_committed.
+/// Follows partitions from their start, with read_committed. It wakes the loop when poll() has records.
 class Follower {
  public:
-  explicit Follower(const std::string& servers);
+  using Receive = std::function<void(const TopicPartition&, StoredRecord)>;
 
+  virtual ~Follower() = default;
   /// Does nothing for a partition that it follows already. The partition need not exist yet.
-  void follow(const TopicPartition& partition);
-  /// Calls `receive` with each new record, which has its key and value only `with_content`. Does not wait.
-  void poll(bool with_content, const std::function<void(const TopicPartition&, StoredRecord)>& receive);
+  virtual void follow(const TopicPartition& partition) = 0;
+  /// Calls `receive` with each new record, which has its key, value and headers only `with_content`. Does not wait.
+  virtual void poll(bool with_content, const Receive& receive) = 0;
   /// With `read` and `data_end`.
-  const std::map<TopicPartition, PartitionState>& positions() const { return positions_; }
-
- private:
-  rd_kafka_t* client_;
-  rd_kafka_queue_t* records_;
-  std::map<TopicPartition, PartitionState> positions_;
+  virtual const std::map<TopicPartition, PartitionState>& positions() const = 0;
 };
+
+class KafkaAccess {
+ public:
+  virtual ~KafkaAccess() = default;
+
+  virtual std::shared_ptr<Admin> admin(const std::string& servers) = 0;
+  virtual std::unique_ptr<Producer> producer(const std::string& servers, const ClientProperties& properties,
+                                             const std::vector<std::string>& topics) = 0;
+  virtual std::unique_ptr<Follower> follower(const std::string& servers) = 0;
+
+  /// For one connection. This object must outlive it.
+  virtual std::unique_ptr<Protocol> protocol() = 0;
+  /// The request with which the member that `seen` names leaves its group; "" if there is none.
+  virtual std::string eviction(const Exchange& seen) = 0;
+};
+
+/// Only inside a sandbox. The clients are never closed, because that can wait for a dead broker, so `loop` must last as
+/// long as the process. `definitions` must outlive the result.
+std::unique_ptr<KafkaAccess> apache_kafka(Loop& loop, const Definitions& definitions);
 
 }  // namespace wavetank::real

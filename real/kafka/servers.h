@@ -5,9 +5,10 @@
 #include <vector>
 
 #include "engine/kafka/config.h"
-#include "real/host/network.h"
-#include "real/host/process.h"
+#include "real/host/sandbox.h"
 #include "real/kafka/installation.h"
+#include "real/world/network.h"
+#include "real/world/processes.h"
 #include "wavetank/roster.h"
 
 namespace wavetank::real {

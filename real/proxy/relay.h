@@ -2,21 +2,19 @@
 #pragma once
 
 #include <functional>
+#include <list>
+#include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
-#include "real/host/network.h"
 #include "real/proxy/action.h"
 #include "real/proxy/protocol.h"
+#include "real/world/loop.h"
+#include "real/world/sockets.h"
 
 namespace wavetank::real {
-
-struct Endpoint {
-  NodeId node = kNoNode;  ///< in whose network namespace the address is
-  std::string address;
-  uint16_t port = 0;
-};
 
 struct Route {
   Endpoint entrance;
@@ -41,8 +39,8 @@ class RelayRules {
 
 class Relay {
  public:
-  /// Both must outlive the relay.
-  Relay(const Network& network, RelayRules& rules);
+  /// The references must outlive the relay.
+  Relay(Loop& loop, Sockets& sockets, RelayRules& rules);
   ~Relay();
 
   /// Its entrance refuses connections while none of its servers is available.
@@ -53,17 +51,32 @@ class Relay {
   void reset_dropped(const void* cause);
   /// Forwards the frames that are held for `cause`.
   void release(const void* cause);
+  /// Must be called when RelayRules::holds() may have become false.
+  void review_holds();
   /// Resets the connections to a server.
   void reset_server(NodeId server);
   void reset_between(NodeId one, NodeId other);
   bool is_connected(NodeId one, NodeId other) const;
 
-  /// The relay has no thread: it works only during this call.
-  void run_for(Duration time);
-
  private:
-  struct State;
-  std::unique_ptr<State> state_;
+  struct Connection;
+  struct Entrance {
+    Route route;
+    std::unique_ptr<Listener> listener = {};
+    size_t next_server = 0;
+  };
+
+  const Endpoint* choose_server(Entrance& entrance) const;
+  void open_or_close(Entrance& entrance);
+  void accept(Entrance& entrance, const SocketPointer& socket, const Endpoint& peer);
+
+  Loop& loop_;
+  Sockets& sockets_;
+  RelayRules& rules_;
+  std::list<Entrance> entrances_;
+  std::set<NodeId> available_;
+  std::map<uint32_t, std::unique_ptr<Connection>> connections_;  // by number
+  uint32_t opened_ = 0;
 };
 
 }  // namespace wavetank::real

@@ -6,7 +6,6 @@
 #include "env/check.h"
 #include "real/kafka/messages.h"
 #include "real/progress/obstacles.h"
-#include "scenarios/suite/pool.h"
 
 namespace wavetank::real {
 namespace {
@@ -35,22 +34,52 @@ bool repeats(const Exchange& request, const Exchange& earlier) {
 
 }  // namespace
 
-ProcessCluster::ProcessCluster(const Sandbox& sandbox, Network& network, std::vector<ProtocolStep> steps,
-                               ProcessWatcher& watcher)
-    : sandbox_(sandbox),
-      network_(network),
+ProcessCluster::ProcessCluster(const World& world, std::vector<ProtocolStep> steps, ProcessWatcher& watcher)
+    : world_(world),
       model_steps_(std::move(steps)),
       watcher_(watcher),
-      relay_(network, *this),
-      origin_(scenarios::wall_clock()) {}
+      relay_(world.loop, world.sockets, *this),
+      origin_(world_.loop.now()) {}
 
 void ProcessCluster::add_process(const NodePlace& node, Command command, std::vector<std::string> variables) {
   specs_.push_back({.name = node.name, .role = node.role, .index = node.index, .zone = node.zone});
-  nodes_.push_back(
-      {NodeProcess(sandbox_, node.name, network_.namespace_of(node.id), std::move(command), std::move(variables))});
+  CHECK(node.id == nodes_.size(), "nodes are added in the order of the roster");
+  Node& own = nodes_.emplace_back();
+  if (command.arguments.empty()) return;
+  const auto printed = [this, id = node.id](std::string_view bytes) {
+    for (const std::string& line : nodes_[id].log.add(bytes, world_.loop.now())) watcher_.logged(id, now(), line);
+  };
+  const auto exited = [this, id = node.id](const ProcessEnding& ending) { note_exit(id, ending); };
+  own.process = world_.processes.create(node, {std::move(command), std::move(variables), printed, exited});
 }
 
-Time ProcessCluster::now() const { return Time{} + (scenarios::wall_clock() - origin_); }
+void ProcessCluster::note_exit(NodeId node, const ProcessEnding& ending) {
+  Node& own = nodes_[node];
+  own.running = false;
+  if (own.state != NodeState::kDown && !own.stopping) watcher_.exited(node, now(), ending);
+}
+
+void ProcessCluster::annotate(NodeId node, const std::string& text) const {
+  if (nodes_.at(node).process) nodes_[node].process->annotate(text);
+}
+
+std::vector<scenarios::ProcessLog> ProcessCluster::logs() const {
+  std::vector<scenarios::ProcessLog> all;
+  for (NodeId node = 0; node < nodes_.size(); ++node)
+    if (nodes_[node].process) all.push_back(nodes_[node].log.log(specs_[node].name, origin_));
+  return all;
+}
+
+void ProcessCluster::signal(NodeId node, NodeProcess::Signal signal) {
+  if (nodes_.at(node).process) nodes_[node].process->signal(signal);
+  relay_.review_holds();
+}
+
+void ProcessCluster::replace(NodeId node) {
+  if (nodes_.at(node).process) nodes_[node].process->erase_data();
+}
+
+Time ProcessCluster::now() const { return Time{} + (world_.loop.now() - origin_); }
 
 Time ProcessCluster::reset_clock() {
   const Time before = now();
@@ -76,7 +105,7 @@ void ProcessCluster::forget(Observer* observer) {
 
 void ProcessCluster::start(NodeId node) {
   Node& own = nodes_.at(node);
-  if (own.state != NodeState::kDown || (!own.process.exists() && own.server == nullptr)) return;
+  if (own.state != NodeState::kDown || (!own.process && own.server == nullptr)) return;
   own.state = NodeState::kUp;
   own.running = own.stopping = false;
   if (std::exchange(own.silent, false)) apply_limits();
@@ -90,13 +119,13 @@ void ProcessCluster::launch(NodeId node) {
   own.running = true;
   ++own.incarnation;
   watcher_.started(node, now());
-  own.server != nullptr ? own.server->set_stopped(false) : own.process.start();
+  own.server != nullptr ? own.server->set_stopped(false) : own.process->start();
   relay_.set_available(node, true);
 }
 
 void ProcessCluster::kill(NodeId node) {
   Node& own = nodes_.at(node);
-  own.process.signal(SIGKILL);
+  signal(node, NodeProcess::Signal::kKill);
   own.state = NodeState::kDown;
   watcher_.ended(node, now());
   if (own.server != nullptr && own.stopping) return;
@@ -105,20 +134,20 @@ void ProcessCluster::kill(NodeId node) {
 }
 
 void ProcessCluster::power_off(NodeId node) {
-  nodes_.at(node).process.signal(SIGSTOP);  // cutting the links takes a few milliseconds
+  signal(node, NodeProcess::Signal::kPause);  // cutting the links takes a few milliseconds
   nodes_[node].silent = true;
   apply_limits();
   kill(node);
 }
 
 void ProcessCluster::pause(NodeId node) {
-  nodes_.at(node).process.signal(SIGSTOP);
+  signal(node, NodeProcess::Signal::kPause);
   nodes_[node].state = NodeState::kPaused;
   watcher_.signalled(node, now(), ProcessEvent::Kind::kPaused);
 }
 
 void ProcessCluster::resume(NodeId node) {
-  nodes_.at(node).process.signal(SIGCONT);
+  signal(node, NodeProcess::Signal::kResume);
   nodes_[node].state = NodeState::kUp;
   watcher_.signalled(node, now(), ProcessEvent::Kind::kResumed);
 }
@@ -126,7 +155,7 @@ void ProcessCluster::resume(NodeId node) {
 void ProcessCluster::post(Address to, Message message) {
   CHECK(message.type == kTerminate, "a real process receives only the shutdown signal");
   nodes_.at(to.node).stopping = true;
-  nodes_[to.node].process.signal(SIGTERM);
+  signal(to.node, NodeProcess::Signal::kTerminate);
   watcher_.signalled(to.node, now(), ProcessEvent::Kind::kStopping);
   if (nodes_[to.node].server != nullptr) nodes_[to.node].server->set_stopped(true);
 }
@@ -159,7 +188,7 @@ void ProcessCluster::reset_connections(NodeId a, NodeId b) {
 }
 
 void ProcessCluster::apply_limits() {
-  if (!sandbox_.isolated) return;
+  if (!world_.sandbox.isolated) return;
   LinkLimits limits;
   for (NodeId from = 0; from < nodes_.size(); ++from)
     for (NodeId to = 0; to < nodes_.size(); ++to) {
@@ -172,7 +201,14 @@ void ProcessCluster::apply_limits() {
         if (limit->bits_per_second < tightest.bits_per_second) tightest = *limit;
       }
     }
-  network_.limit(limits, "a network fault");
+  world_.network.limit(limits, "a network fault");
+  limits_ = std::move(limits);
+  relay_.review_holds();
+}
+
+bool ProcessCluster::is_cut(NodeId from, NodeId to) const {
+  const auto limit = limits_.find({from, to});
+  return limit != limits_.end() && limit->second.bits_per_second == 0;
 }
 
 void ProcessCluster::look_for_traffic() {
@@ -181,7 +217,7 @@ void ProcessCluster::look_for_traffic() {
     for (NodeId from = 0; from < nodes_.size(); ++from)
       for (NodeId to = 0; to < nodes_.size(); ++to)
         if (from != to && rule->covers(from, to) &&
-            (network_.is_connected(from, to) || relay_.is_connected(from, to))) {
+            (world_.network.is_connected(from, to) || relay_.is_connected(from, to))) {
           rule->note_traffic();
           return true;
         }
@@ -192,15 +228,17 @@ void ProcessCluster::look_for_traffic() {
 
 /// Without namespaces, all clients have the same address, and only the owner of the socket tells them apart.
 NodeId ProcessCluster::client_at(const Endpoint& peer, bool local) const {
-  if (sandbox_.isolated) return local ? peer.node : network_.node_at(peer.address);
-  for (const std::string& inode : sockets_with_port(peer.port))
-    for (NodeId node = 0; node < nodes_.size(); ++node)
-      if (nodes_[node].process.has_socket(inode)) return node;
+  const bool isolated = world_.sandbox.isolated;
+  if (isolated && local) return peer.node;
+  for (NodeId node = 0; node < nodes_.size(); ++node)
+    if (isolated ? world_.network.address_of(node) == peer.address
+                 : nodes_[node].process && nodes_[node].process->uses_port(peer.port))
+      return node;
   return kNoNode;
 }
 
 bool ProcessCluster::holds(NodeId from, NodeId to) const {
-  return network_.is_cut(from, to) || state(from) == NodeState::kPaused ||
+  return is_cut(from, to) || state(from) == NodeState::kPaused ||
          (state(to) == NodeState::kPaused && nodes_[to].server != nullptr);
 }
 
@@ -308,21 +346,21 @@ Action ProcessCluster::action_of_rules(const MessageInFlight& flight, const Exch
   return sum;
 }
 
-bool ProcessCluster::run_until(Time until) {
-  relay_.run_for(until - now());
-  while (!calls_.empty() && calls_.begin()->first <= now()) {
+Time ProcessCluster::step(Time deadline) {
+  const Time due =
+      std::max(now(), std::min({deadline, next_call(), unused_limits_.empty() ? deadline : next_traffic_check_}));
+  world_.loop.run_once(due == Time::never() ? due : origin_ + (due - Time{}));
+  const Time woke = std::min(due, now());
+  while (next_call() <= now()) {
     const auto [observer, token] = calls_.extract(calls_.begin()).mapped();
     observer->due(token);
   }
   look_for_traffic();
-  for (NodeId node = 0; node < nodes_.size(); ++node) {
-    Node& own = nodes_[node];
-    if (!own.process.exists()) continue;
-    const std::optional<ProcessEnding> ending = own.process.take_ending();
-    if (ending) own.running = false;
-    for (const std::string& line : own.process.read_log(scenarios::wall_clock())) watcher_.logged(node, now(), line);
-    if (ending && own.state != NodeState::kDown && !own.stopping) watcher_.exited(node, now(), *ending);
-  }
+  return woke;
+}
+
+bool ProcessCluster::run_until(Time until) {
+  while (now() < until) step(until);
   return true;
 }
 

@@ -6,10 +6,11 @@
 #include <map>
 #include <vector>
 
-#include "real/host/process.h"
 #include "real/kafka/steps.h"
 #include "real/proxy/action.h"
 #include "real/proxy/relay.h"
+#include "real/run/log_tail.h"
+#include "real/run/platform.h"
 #include "wavetank/check.h"
 #include "wavetank/cluster.h"
 
@@ -46,20 +47,25 @@ class BuiltInServer {
 class ProcessCluster final : public Cluster, private RelayRules {
  public:
   /// All references must outlive the cluster. `steps` are a model's names, which faults may use besides Kafka's.
-  ProcessCluster(const Sandbox& sandbox, Network& network, std::vector<ProtocolStep> steps, ProcessWatcher& watcher);
+  ProcessCluster(const World& world, std::vector<ProtocolStep> steps, ProcessWatcher& watcher);
 
   /// In the order of the roster. A node with neither a command nor a server stays down, so no fault can hit it.
   void add_process(const NodePlace& node, Command command, std::vector<std::string> variables);
   /// `server` must outlive the cluster's last step.
   void set_server(NodeId node, BuiltInServer* server) { nodes_.at(node).server = server; }
   void add_route(Route route) { relay_.add(std::move(route)); }
-  const NodeProcess& process(NodeId node) const { return nodes_.at(node).process; }
+  /// Adds a line to the node's log file, if it has one.
+  void annotate(NodeId node, const std::string& text) const;
+  /// The logs of all processes, with times since time 0.
+  std::vector<scenarios::ProcessLog> logs() const;
+  bool is_cut(NodeId from, NodeId to) const;
   /// Starts the process of a node that is up and has none.
   void launch(NodeId node);
   /// Makes this moment time 0, and returns what time it was before.
   Time reset_clock();
-  /// Time 0, by scenarios::wall_clock().
-  Time origin() const { return origin_; }
+  /// Sleeps until something happens, at most until `deadline`, and makes the calls that are due. Returns when it woke
+  /// up or, if that is earlier, when it should have.
+  Time step(Time deadline);
   /// Passes an event to the observers.
   void report(NodeId node, Event event);
   /// When the earliest call is due; Time::never() if there is none.
@@ -80,7 +86,7 @@ class ProcessCluster final : public Cluster, private RelayRules {
   void power_off(NodeId node) override;
   void pause(NodeId node) override;
   void resume(NodeId node) override;
-  void replace(NodeId node) override { nodes_.at(node).process.erase_data(); }
+  void replace(NodeId node) override;
   /// Only the shutdown signal.
   void post(Address to, Message message) override;
   void add_rule(MessageRule* rule) override;
@@ -91,7 +97,6 @@ class ProcessCluster final : public Cluster, private RelayRules {
   void watch(Observer* observer) override { observers_.push_back(observer); }
   void watch_effects(Observer* observer) override { effect_observers_.push_back(observer); }
   void call_at(Time at, Observer* observer, uint64_t token) override { calls_.insert({at, {observer, token}}); }
-  /// Calls that are due, logs and exits are handled only at the end, so keep the steps short.
   bool run_until(Time until) override;
 
   // Experiment::problems() refuses the faults that need these.
@@ -112,7 +117,8 @@ class ProcessCluster final : public Cluster, private RelayRules {
 
  private:
   struct Node {
-    NodeProcess process;
+    std::unique_ptr<NodeProcess> process;  ///< null if it has no command
+    LogTail log;
     BuiltInServer* server = nullptr;
     NodeState state = NodeState::kDown;
     uint32_t incarnation = 0;
@@ -141,17 +147,19 @@ class ProcessCluster final : public Cluster, private RelayRules {
   bool follows_held_end(const Exchange& exchange) const;
   void note_retry(const Exchange& request);
   void announce_abandoned(const std::function<bool(Hold&)>& abandons);
+  void signal(NodeId node, NodeProcess::Signal signal);
+  void note_exit(NodeId node, const ProcessEnding& ending);
   void apply_limits();
   void look_for_traffic();
 
-  const Sandbox& sandbox_;
-  Network& network_;
+  const World& world_;
   std::vector<ProtocolStep> model_steps_;
   ProcessWatcher& watcher_;
   Relay relay_;
   std::vector<NodeSpec> specs_;
   std::deque<Node> nodes_;
   std::vector<faults::LinkRule*> rules_;
+  LinkLimits limits_;
   std::vector<Hold> holds_;
   std::vector<std::pair<NodeId, NodeId>> just_reset_;  // by the faults that the current frame has triggered
   std::vector<faults::LinkRule*> unused_limits_;       // no covered link has had a connection yet
@@ -159,7 +167,7 @@ class ProcessCluster final : public Cluster, private RelayRules {
   std::vector<Observer*> observers_;
   std::vector<Observer*> effect_observers_;
   std::multimap<Time, std::pair<Observer*, uint64_t>> calls_;
-  Time origin_;
+  Time origin_;  // time 0, by the loop's clock
 };
 
 }  // namespace wavetank::real

@@ -38,11 +38,11 @@ std::unique_ptr<InputSource> open_input(const Experiment& experiment, uint64_t s
 
 }  // namespace
 
-Deployment::Deployment(const Experiment& experiment, uint64_t seed, const RealOptions& options, const Sandbox& sandbox)
+Deployment::Deployment(const Experiment& experiment, uint64_t seed, const RealOptions& options, const World& world)
     : experiment_(experiment),
       options_(options),
       setup_(setup_for(experiment, options)),
-      site_(sandbox, setup_, options.kafka, prepared_record(experiment, seed, options),
+      site_(world, setup_, options.kafka, prepared_record(experiment, seed, options),
             experiment.scenario().system.kind().vocabulary),
       services_(site_),
       input_(site_, open_input(experiment, seed), options.burst),
@@ -71,9 +71,10 @@ void Deployment::start() {
 
 void Deployment::begin_input() {
   site_.input_began = true;
-  site_.recorder.record().header.began_unix_ms = unix_now_ms();
+  site_.recorder.record().header.began_unix_ms = site_.world.loop.unix_ms();
   site_.recorder.begin_input(site_.cluster.reset_clock());
   site_.cluster.watch(&site_.recorder.history());
+  site_.wake_at(Time{});
 }
 
 void Deployment::copy_ledger(const std::vector<faults::LedgerEntry>& ledger, size_t first) {
@@ -93,7 +94,9 @@ bool Deployment::any_fault_started() {
 
 const Survey& Deployment::survey(uint32_t in_sync) {
   Survey survey{.input_complete = input_.complete(), .partitions = topics_->positions()};
-  site_.await([&, groups = site_.activity().groups_in_use()] { services_.admin().complete(survey, groups, in_sync); });
+  survey = site_.await([admin = site_.admin, survey, groups = site_.activity().groups_in_use(), in_sync] {
+    return admin->complete(survey, groups, in_sync);
+  });
   for (const PartitionState& position : topics_->positions())
     if (const auto state = std::ranges::find(survey.partitions, position.partition, &PartitionState::partition);
         state != survey.partitions.end())
@@ -111,7 +114,7 @@ const Survey& Deployment::survey(uint32_t in_sync) {
 bool Deployment::is_cut_off(NodeId node) const {
   return std::ranges::all_of(
       setup_.roster.nodes_of(setup_.roster.nodes[node].role == "broker" ? "worker" : "broker"),
-      [&](NodeId other) { return site_.network.is_cut(node, other) || site_.network.is_cut(other, node); });
+      [&](NodeId other) { return site_.cluster.is_cut(node, other) || site_.cluster.is_cut(other, node); });
 }
 
 int64_t Deployment::progress() {
@@ -143,8 +146,15 @@ Record Deployment::snapshot() {
   Record copy = site_.recorder.record();
   copy.ending.ended = site_.now();
   copy.header.longest_stall = site_.longest_stall;
-  copy.logs = site_.logs();
+  copy.logs = site_.cluster.logs();
   return copy;
+}
+
+DataVerdict Deployment::judge(bool partial) {
+  return site_.await([&experiment = experiment_, record = std::make_shared<Record>(snapshot()), partial] {
+    if (partial) experiment.fit_to_input(*record);
+    return judge_data(experiment, *record);
+  });
 }
 
 }  // namespace wavetank::real

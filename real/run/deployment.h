@@ -1,9 +1,10 @@
-// Deployment: Kafka, the application, its input and its outputs in one sandbox, and what can be asked of them.
+// Deployment: Kafka, the application, its input and its outputs in one world, and what can be asked of them.
 #pragma once
 
 #include <memory>
 #include <vector>
 
+#include "real/judge/judge.h"
 #include "real/run/driver.h"
 #include "real/run/input.h"
 #include "real/run/services.h"
@@ -11,11 +12,10 @@
 
 namespace wavetank::real {
 
-/// It must never be destroyed, because its threads and clients may wait for a dead broker. The sandbox ends them.
 class Deployment {
  public:
   /// The references must outlive it.
-  Deployment(const Experiment& experiment, uint64_t seed, const RealOptions& options, const Sandbox& sandbox);
+  Deployment(const Experiment& experiment, uint64_t seed, const RealOptions& options, const World& world);
 
   Site& site() { return site_; }
   InputFeeder& input() { return input_; }
@@ -39,6 +39,8 @@ class Deployment {
   void read_back(bool followed = false);
   /// The record as if the run ended now.
   Record snapshot();
+  /// Judges what read_back() has read. With `partial`, only the results of the input so far are expected.
+  DataVerdict judge(bool partial);
 
  private:
   bool is_cut_off(NodeId node) const;

@@ -7,6 +7,7 @@
 
 #include "real/kafka/installation.h"
 #include "real/run/experiment.h"
+#include "real/run/platform.h"
 
 namespace wavetank::real {
 
@@ -20,9 +21,11 @@ struct RealOptions {
   uint32_t parallel_runs = 1;
   bool relay_services = false;  ///< also those whose port the scenario does not name, and even if no fault needs it
   StrictOutputs strict = {};
+  Platform platform = on_host;
+  bool combinations = true;  ///< false: a search ends after the standard set
 };
 
-/// Only inside `sandbox`, which it abandons if the run cannot start or the application fails before any fault.
-Record drive(const Experiment& experiment, uint64_t seed, const RealOptions& options, const Sandbox& sandbox);
+/// Abandons the run if it cannot start, or if the application fails before any fault.
+Record drive(const Experiment& experiment, uint64_t seed, const RealOptions& options, const World& world);
 
 }  // namespace wavetank::real

@@ -34,7 +34,7 @@ class InputSource {
 class Output {
  public:
   virtual ~Output() = default;
-  /// Called every few milliseconds from time 0 on. Must not block.
+  /// A task of the loop from time 0 on. Must not block.
   virtual void poll() {}
   /// All that it holds now. May keep the run going while it waits.
   virtual std::vector<Stream> read_back() = 0;

@@ -7,6 +7,8 @@ namespace wavetank::real {
 namespace {
 
 constexpr size_t kRecordsPerStep = 5000;
+/// At a high rate, records are sent in groups, so that the loop does not wake up for each.
+constexpr Duration kShortestInputSleep = 2_ms;
 
 bool is_idempotent(const ClientProperties& producer) {
   const auto found = producer.find("enable.idempotence");
@@ -25,9 +27,11 @@ int64_t offset_after_predecessor(const std::vector<InputEntry>& input, size_t in
 }
 
 void InputFeeder::connect() {
-  site_.network.within(site_.setup.roster.nodes_of("client").at(0), [&] {
-    producer_.emplace(site_.direct_servers(), site_.setup.kafka.producer, site_.recorder.record().header.inputs);
+  site_.world.network.within(site_.setup.roster.nodes_of("client").at(0), [&] {
+    producer_ = site_.world.kafka.producer(site_.direct_servers(), site_.setup.kafka.producer,
+                                           site_.recorder.record().header.inputs);
   });
+  site_.wake_at(site_.now());
 }
 
 Time InputFeeder::schedule_time() const {
@@ -39,17 +43,29 @@ void InputFeeder::set_speed(double speed) {
   position_ = schedule_time();
   speed_since_ = site_.now();
   speed_ = speed;
+  site_.wake_at(site_.now());
 }
 
-size_t InputFeeder::poll() {
-  if (!producer_ || (!site_.input_began && !site_.setup.backlog)) return 0;
+void InputFeeder::poll() {
+  if (!producer_ || (!site_.input_began && !site_.setup.backlog)) return;
+  send_due_records();
+  take_deliveries();
+  if (is_exhausted()) return;
+  const Duration ahead = std::min(source_->next_due(), last_due()) - schedule_time();
+  if (ahead > 0_s && speed_ == 0) return;
+  const Duration sleep{ahead > 0_s ? static_cast<int64_t>(static_cast<double>(ahead.ns) / speed_) : 0};
+  site_.wake_at(site_.now() + std::max(sleep, kShortestInputSleep));
+}
+
+void InputFeeder::send_due_records() {
   Record& record = site_.recorder.record();
   const Time now = site_.now();
-  const int64_t began_ms = site_.input_began ? record.header.began_unix_ms : unix_now_ms() - (now - Time{}) / 1_ms;
+  const int64_t began_ms =
+      site_.input_began ? record.header.began_unix_ms : site_.world.loop.unix_ms() - (now - Time{}) / 1_ms;
   const Time reached = schedule_time();
   const bool on_schedule = speed_since_ == Time{} && speed_ == 1;
-  size_t sent = 0;
-  for (; sent < kRecordsPerStep && std::min(source_->next_due(), last_due()) <= reached; ++sent, source_->advance()) {
+  for (size_t sent = 0; sent < kRecordsPerStep && std::min(source_->next_due(), last_due()) <= reached;
+       ++sent, source_->advance()) {
     if (source_->next_due() == Time::never()) break;
     const InputRecord next = source_->peek(began_ms, now);
     if (!producer_->send(next, record.input.size())) break;
@@ -60,11 +76,15 @@ size_t InputFeeder::poll() {
                             .sent = now,
                             .event_time_ms = next.event_time_ms});
   }
+}
+
+void InputFeeder::take_deliveries() {
+  Record& record = site_.recorder.record();
   for (Producer::Delivery& delivery : producer_->poll()) {
     InputEntry& entry = record.input.at(delivery.index);
     entry.error = std::move(delivery.error);
     if (!entry.error.empty()) continue;
-    entry.acknowledged = now;
+    entry.acknowledged = site_.now();
     entry.partition = delivery.partition;
     // A write whose reply was lost is acknowledged without an offset once a later one has succeeded.
     entry.offset = delivery.offset < 0 && is_idempotent(site_.setup.kafka.producer)
@@ -72,7 +92,6 @@ size_t InputFeeder::poll() {
                        : delivery.offset;
     if (entry.partition == 0 && entry.topic == record.header.inputs.front()) site_.recorder.set_leader(delivery.broker);
   }
-  return sent;
 }
 
 }  // namespace wavetank::real

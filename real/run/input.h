@@ -2,7 +2,6 @@
 #pragma once
 
 #include <memory>
-#include <optional>
 #include <vector>
 
 #include "real/run/experiment.h"
@@ -21,13 +20,11 @@ class InputFeeder {
 
   /// When the topics exist.
   void connect();
-  /// A task of the loop. Returns how many records it has sent.
-  size_t poll();
+  /// A task of the loop.
+  void poll();
 
   /// From now on, the input's schedule runs this many times as fast as the clock; 0 stops it.
   void set_speed(double speed);
-  /// Sends all that is left at once.
-  void flush() { position_ = Time{} + source_->duration(); }
   /// The share of the input's schedule that has passed.
   double progress() const {
     return static_cast<double>(schedule_time().ns) / static_cast<double>(source_->duration().ns);
@@ -44,6 +41,8 @@ class InputFeeder {
 
  private:
   Time schedule_time() const;
+  void send_due_records();
+  void take_deliveries();
 
   Site& site_;
   std::unique_ptr<InputSource> source_;
@@ -51,7 +50,7 @@ class InputFeeder {
   double speed_ = 1;
   Time position_;  // in the schedule, at `speed_since_`
   Time speed_since_;
-  std::optional<Producer> producer_;
+  std::unique_ptr<Producer> producer_;
 };
 
 }  // namespace wavetank::real

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "real/host/network.h"
 #include "real/run/setup.h"
+#include "real/world/network.h"
 #include "scenarios/scenario.h"
 #include "scenarios/text/document.h"
 

@@ -16,10 +16,10 @@ RealOutcome run_real(const Experiment& experiment, uint64_t seed, const RealOpti
   const Result<std::string> folder = options.keep.empty() ? std::string() : create_new_folder(options.keep, name);
   if (!folder) return {set_up_failure(scenario, seed, folder.error())};
   if (!folder->empty()) options.progress("keeping logs and data in " + *folder);
-  const auto work = [&](const Sandbox& sandbox) { return encode(drive(experiment, seed, options, sandbox)); };
-  Result<Record> record = in_sandbox(work, {*folder, options.isolated, options.stop}).and_then([](const Bytes& bytes) {
-    return decode<Record>(bytes);
-  });
+  const auto work = [&](const World& world) { return encode(drive(experiment, seed, options, world)); };
+  const WorldOrder order{{*folder, options.isolated, options.stop}, experiment.setup().roster, options.kafka, seed};
+  Result<Record> record =
+      options.platform(order, work).and_then([](const Bytes& bytes) { return decode<Record>(bytes); });
   if (!record) return {set_up_failure(scenario, seed, record.error())};
   RealOutcome outcome{judge(experiment, *record), std::move(*record)};
   outcome.result.wall_time = scenarios::wall_clock() - began;

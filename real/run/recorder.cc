@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <sstream>
 
+#include "env/check.h"
+
 namespace wavetank::real {
 namespace {
 
@@ -45,6 +47,7 @@ Recorder::Recorder(Record record, const Setup& setup, const Vocabulary& vocabula
 }
 
 void Recorder::add(ProcessEvent event) {
+  CHECK(record_.events.empty() || record_.events.back().at <= event.at, "events ascend in time");
   activity_.apply(event);
   on_event(record_.events.emplace_back(std::move(event)));
 }
@@ -77,6 +80,8 @@ void Recorder::exited(NodeId node, Time at, const ProcessEnding& ending) {
 
 /// An assignment names an owner too, so that `owner-of(orders/3)` needs no help from a member of a consumer group.
 size_t Recorder::exchanged(Exchange exchange) {
+  CHECK(record_.exchanges.empty() || record_.exchanges.back().at <= exchange.at, "exchanges ascend in time");
+  CHECK(std::max(exchange.client, exchange.server) < record_.header.nodes.size(), "an exchange is between two nodes");
   activity_.apply(exchange);
   if (exchange.assignment && exchange.treatment != Treatment::kDropped)
     for (const TopicPartition& partition : activity_.partitions_in(*exchange.assignment))

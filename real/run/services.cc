@@ -6,9 +6,6 @@
 
 #include <algorithm>
 
-#include "real/kafka/protocol.h"
-#include "scenarios/suite/pool.h"
-
 namespace wavetank::real {
 namespace {
 
@@ -31,8 +28,7 @@ bool is_kafka_server(const NodePlace& node) { return node.role == "broker" || no
 
 }  // namespace
 
-Services::Services(Site& site)
-    : site_(site), admin_(site.direct_servers()), describer_(site.kafka.installation.definitions) {
+Services::Services(Site& site) : site_(site) {
   check_access();
   add_processes();
   add_routes();
@@ -55,7 +51,7 @@ void Services::add_processes() {
   for (const NodePlace& node : site_.setup.roster.nodes) {
     const RoleSetup* const role = site_.setup.role_of(node.id);
     if (is_kafka_server(node))
-      site_.cluster.add_process(node, site_.kafka.command(node, site_.sandbox), {});
+      site_.cluster.add_process(node, site_.kafka.command(node, site_.world.sandbox), {});
     else
       site_.cluster.add_process(node, role != nullptr ? role->command : Command(), site_.variables());
   }
@@ -63,10 +59,10 @@ void Services::add_processes() {
 
 void Services::add_routes() {
   const Roster& roster = site_.setup.roster;
-  Route kafka{.protocol = [this] { return std::make_unique<KafkaProtocol>(describer_); }};
+  Route kafka{.protocol = [this] { return site_.world.kafka.protocol(); }};
   for (const NodeId broker : roster.nodes_of("broker")) {
-    const Endpoint server{broker, site_.network.hidden_address_of(broker), kProxiedPort};
-    site_.cluster.add_route({{broker, site_.network.address_of(broker), kProxyPort}, {server}, kafka.protocol});
+    const Endpoint server{broker, site_.world.network.hidden_address_of(broker), kProxiedPort};
+    site_.cluster.add_route({{broker, site_.world.network.address_of(broker), kProxyPort}, {server}, kafka.protocol});
     kafka.servers.push_back(server);
   }
   add_aliases(site_.setup.kafka.aliases, kafka);
@@ -74,26 +70,27 @@ void Services::add_routes() {
     if (role.port == 0) continue;
     const NodeId node = roster.nodes_of(role.role).front();
     // The application must not reach a server that the user has running for another purpose.
-    if (!site_.sandbox.isolated && !role.http && site_.network.accepts(node, role.port))
+    if (!site_.world.sandbox.isolated && !role.http && is_in_use(node, role.port))
       abandon(fmt::format("the port {} of {} is in use on this machine", role.port, role.role),
               "stop that server, or give the service another port");
-    if (site_.sandbox.isolated || role.http)
-      add_aliases(role.aliases,
-                  {.servers = {{node, role.http ? site_.network.hidden_address_of(node) : "127.0.0.1", role.port}},
-                   .protocol = [] { return std::make_unique<TurnProtocol>(); }});
+    if (site_.world.sandbox.isolated || role.http)
+      add_aliases(
+          role.aliases,
+          {.servers = {{node, role.http ? site_.world.network.hidden_address_of(node) : "127.0.0.1", role.port}},
+           .protocol = [] { return std::make_unique<TurnProtocol>(); }});
   }
 }
 
 /// Without namespaces, all nodes share one entrance, and only loopback addresses are ours.
 void Services::add_aliases(const std::vector<Alias>& aliases, const Route& route) {
   for (const Alias& alias : aliases) {
-    if (!site_.sandbox.isolated && alias.host != "localhost" && !alias.host.starts_with("127.")) continue;
-    const std::string address = site_.network.add_alias(alias.host);
+    if (!site_.world.sandbox.isolated && alias.host != "localhost" && !alias.host.starts_with("127.")) continue;
+    const std::string address = site_.world.network.add_alias(alias.host);
     for (const NodePlace& node : site_.setup.roster.nodes) {
       const RoleSetup* const role = site_.setup.role_of(node.id);
       if (role != nullptr ? role->port == alias.port || role->http : node.role != "console") continue;
       site_.cluster.add_route({{node.id, address, alias.port}, route.servers, route.protocol, true});
-      if (!site_.sandbox.isolated) break;
+      if (!site_.world.sandbox.isolated) break;
     }
   }
 }
@@ -101,9 +98,9 @@ void Services::add_aliases(const std::vector<Alias>& aliases, const Route& route
 /// Every other node gets the server's address as one of its own, so the application reaches the relay there.
 void Services::relay_ports_of(const RoleSetup& role) {
   for (const NodeId server : site_.setup.roster.nodes_of(role.role)) {
-    const std::set<uint16_t> ports = site_.network.listening_ports(server);
+    const std::set<uint16_t> ports = site_.world.network.listening_ports(server);
     if (ports.empty()) continue;
-    const std::string address = site_.network.add_alias(site_.network.address_of(server));
+    const std::string address = site_.world.network.add_alias(site_.world.network.address_of(server));
     for (const NodePlace& node : site_.setup.roster.nodes)
       for (const uint16_t port : ports)
         if (node.id != server)
@@ -131,14 +128,15 @@ void Services::start_kafka() {
     return done ? std::nullopt : std::optional(Obstacle{text, brokers.front()});
   };
   wait_for("Kafka", kKafkaStartsWithin, [&] {
-    return unless(site_.await([&] { return admin_.live_brokers(); }) == brokers.size(),
+    return unless(site_.await([admin = site_.admin] { return admin->live_brokers(); }) == brokers.size(),
                   "not all brokers have registered");
   });
   for (const TopicSetup& topic : site_.setup.topics)
-    if (const std::string error = site_.await([&] { return admin_.create_topic(topic); }); !error.empty())
+    if (const std::string error = site_.await([admin = site_.admin, topic] { return admin->create_topic(topic); });
+        !error.empty())
       abandon(fmt::format("cannot create the topic '{}': {}", topic.name, error));
   wait_for("Kafka", kKafkaStartsWithin, [&] {
-    const NodeId leader = site_.await([&] { return admin_.leader(partitions(false)); });
+    const NodeId leader = site_.await([admin = site_.admin, all = partitions(false)] { return admin->leader(all); });
     site_.recorder.set_leader(leader);
     return unless(leader != kNoNode, "a partition has no leader");
   });
@@ -160,7 +158,7 @@ void Services::start_application() {
   for (const RoleSetup& role : setup.roles) {
     for (const NodeId node : setup.roster.nodes_of(role.role)) site_.cluster.start(node);
     if (role.role != "worker" || !setup.backlog) wait_for(subject, setup.ready_within, [&] { return unready(role); });
-    if (role.relayed && site_.sandbox.isolated) relay_ports_of(role);
+    if (role.relayed && site_.world.sandbox.isolated) relay_ports_of(role);
   }
   const std::vector<TopicPartition> inputs = partitions(true);
   // With a backlog, the work begins with the first fetch, and nothing can wait for the group to settle.
@@ -180,12 +178,13 @@ void Services::wait_for(const std::string& subject, Duration limit,
   for (std::optional<Obstacle> found = obstacle(); found; found = obstacle()) {
     if (site_.now() > deadline)
       site_.fail(fmt::format("{} is not ready after {}: {}", subject, format_option(limit), found->text), found->node);
-    site_.setup.backlog ? site_.step() : site_.pause(kReadinessPoll);
+    site_.setup.backlog ? site_.step(site_.now() + kReadinessPoll) : site_.pause(kReadinessPoll);
   }
 }
 
 void Services::supervise(bool after_fault) {
   for (const NodePlace& node : site_.setup.roster.nodes) {
+    if (awaits_port(node.id)) probe_port(node.id);
     const std::string& exit = site_.activity().process(node.id).exit;
     if (exit.empty()) {
       restarts_.erase(node.id);
@@ -193,35 +192,56 @@ void Services::supervise(bool after_fault) {
     }
     if (!after_fault)
       site_.fail(fmt::format("{} {} before any fault{}", node.name, exit, missing_topic_remark(site_)), node.id);
-    if (site_.now() >= restarts_.try_emplace(node.id, site_.now() + site_.setup.restart_delay).first->second) {
+    const Time restart = restarts_.try_emplace(node.id, site_.now() + site_.setup.restart_delay).first->second;
+    if (site_.cluster.state(node.id) != NodeState::kUp || site_.cluster.has_shut_down(node.id)) continue;
+    site_.wake_at(restart);
+    if (site_.now() >= restart) {
       restarts_.erase(node.id);
       site_.cluster.launch(node.id);
     }
   }
-  if (scenarios::wall_clock() < next_probe_) return;
-  next_probe_ = scenarios::wall_clock() + kReadinessPoll;
-  probe_ports();
   create_requested_topics();
 }
 
-void Services::probe_ports() {
-  for (const NodePlace& node : site_.setup.roster.nodes) {
-    const RoleSetup* const role = site_.setup.role_of(node.id);
-    const Activity::Process& process = site_.activity().process(node.id);
-    if (role != nullptr && role->announces() && role->ready.empty() && process.running && !process.ready &&
-        site_.cluster.state(node.id) == NodeState::kUp && site_.network.accepts(node.id, role->port))
-      site_.recorder.add({site_.now(), node.id, ProcessEvent::Kind::kReady});
+bool Services::is_in_use(NodeId node, uint16_t port) {
+  std::optional<bool> accepted;
+  site_.world.sockets.connect({node, "127.0.0.1", port},
+                              [&](const SocketPointer& socket) { accepted = socket != nullptr; });
+  while (!accepted) site_.step();
+  return *accepted;
+}
+
+bool Services::awaits_port(NodeId node) const {
+  const Activity::Process& process = site_.activity().process(node);
+  return site_.activity().nodes()[node].announces && process.running && !process.ready &&
+         site_.cluster.state(node) == NodeState::kUp && site_.setup.role_of(node)->ready.empty();
+}
+
+void Services::probe_port(NodeId node) {
+  const Time now = site_.world.loop.now();
+  Time& next = next_probes_[node];
+  if (now >= next) {
+    next = now + kReadinessPoll;
+    site_.world.sockets.connect({node, "127.0.0.1", site_.setup.role_of(node)->port},
+                                [this, node](const SocketPointer& socket) {
+                                  if (socket && awaits_port(node))
+                                    site_.recorder.add({site_.now(), node, ProcessEvent::Kind::kReady});
+                                });
   }
+  site_.wake_at(site_.now() + (next - now));
 }
 
 /// The brokers create a topic for most clients, but not for one that only asks whether it exists.
 void Services::create_requested_topics() {
   if (site_.setup.default_partitions == 0) return;
-  for (const auto& [topic, since] : site_.activity().unknown_topics())
-    if (site_.now() >= since + kTopicCreationDelay && !creations_.contains(topic))
-      creations_[topic] = std::async(std::launch::async, [this, name = topic] {
-        return admin_.create_topic({name, site_.setup.default_partitions});
-      });
+  for (const auto& [name, since] : site_.activity().unknown_topics()) {
+    const TopicSetup topic{name, site_.setup.default_partitions};
+    if (site_.now() < since + kTopicCreationDelay)
+      site_.wake_at(since + kTopicCreationDelay);
+    else if (requested_topics_.insert(name).second)
+      site_.world.loop.offload([admin = site_.admin, topic] { return admin->create_topic(topic); },
+                               [](const std::string& /*error*/) {});
+  }
 }
 
 }  // namespace wavetank::real

@@ -2,11 +2,10 @@
 #pragma once
 
 #include <functional>
-#include <future>
 #include <map>
 #include <optional>
+#include <set>
 
-#include "real/kafka/description.h"
 #include "real/progress/obstacles.h"
 #include "real/run/site.h"
 
@@ -25,27 +24,24 @@ class Services {
   /// A task of the loop. An exit is a usual reaction to a fault, such as being fenced, once `after_fault`.
   void supervise(bool after_fault);
 
-  /// After start_kafka().
-  Admin& admin() { return admin_; }
-
  private:
   void check_access() const;
   void add_processes();
   void add_routes();
   void add_aliases(const std::vector<Alias>& aliases, const Route& route);
   void relay_ports_of(const RoleSetup& role);
-  void probe_ports();
+  bool is_in_use(NodeId node, uint16_t port);
+  bool awaits_port(NodeId node) const;
+  void probe_port(NodeId node);
   void create_requested_topics();
   std::vector<TopicPartition> partitions(bool only_inputs) const;
   std::optional<Obstacle> unready(const RoleSetup& role) const;
   void wait_for(const std::string& subject, Duration limit, const std::function<std::optional<Obstacle>()>& obstacle);
 
   Site& site_;
-  Admin admin_;
-  Describer describer_;
   std::map<NodeId, Time> restarts_;  // when each is due
-  std::map<std::string, std::future<std::string>> creations_;
-  Time next_probe_;  // by scenarios::wall_clock()
+  std::set<std::string> requested_topics_;
+  std::map<NodeId, Time> next_probes_;  // by the loop's clock
 };
 
 }  // namespace wavetank::real

@@ -6,9 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "real/host/process.h"
+#include "real/host/sandbox.h"
 #include "real/kafka/clients.h"
 #include "real/kafka/steps.h"
+#include "real/world/processes.h"
 #include "wavetank/roster.h"
 
 namespace wavetank::real {
@@ -60,9 +61,13 @@ struct Setup {
   Duration ready_within;
   Duration restart_delay;
   Duration settle;
-  Duration failure_timeout;  ///< after which the application notices a dead process
-  std::string keys;          ///< what precedes `settle` and `ready_within` in a scenario: "real."
+  Duration failure_timeout;               ///< after which the application notices a dead process
+  std::string keys;                       ///< what precedes `settle` and `ready_within` in a scenario: "real."
+  std::vector<std::string> headers = {};  ///< of results, that the record keeps; others may hold credentials
 
+  void drop_other_headers(StoredRecord& result) const {
+    std::erase_if(result.headers, [&](const auto& each) { return std::ranges::count(headers, each.name) == 0; });
+  }
   /// Null for a role that is not the application's.
   const RoleSetup* role_of(NodeId node) const {
     const auto found = std::ranges::find(roles, roster.nodes[node].role, &RoleSetup::role);

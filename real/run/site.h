@@ -1,63 +1,65 @@
-// Site: the machines of one real run, and the loop that keeps them going. One thread serves the relay, the faults and
-// the clients; a call that blocks gets another.
+// Site: the machines of one real run, and the ways to wait while they keep going.
 #pragma once
 
 #include <functional>
-#include <future>
 #include <string>
 #include <vector>
 
 #include "real/kafka/servers.h"
+#include "real/progress/silence.h"
 #include "real/run/recorder.h"
 
 namespace wavetank::real {
 
-/// Only inside a sandbox. The references must outlive it.
+/// The references must outlive it.
 struct Site {
-  Site(const Sandbox& sandbox, const Setup& setup, const KafkaInstallation& installation, Record record,
+  Site(const World& world, const Setup& setup, const KafkaInstallation& installation, Record record,
        const Vocabulary& vocabulary);
 
   Time now() const { return cluster.now(); }
   const Activity& activity() const { return recorder.activity(); }
   /// WAVETANK_SHARED.
-  std::filesystem::path shared_folder() const { return sandbox.folder / "shared"; }
+  std::filesystem::path shared_folder() const { return world.sandbox.folder / "shared"; }
   /// What all processes get, as NAME=VALUE.
   std::vector<std::string> variables() const;
   /// The brokers, for Wavetank's own clients.
   std::string direct_servers() const { return kafka.bootstrap_servers(kDirectPort); }
   /// Writes a line with the time of day and the time of the run into the log of `node`; kNoNode: of every node.
   void annotate(NodeId node, const std::string& text) const;
-  /// Those of all processes, with times since time 0.
-  std::vector<scenarios::ProcessLog> logs() const;
   /// Ends the run with a set-up error, and the end of the node's log as its hint.
   [[noreturn]] void fail(const std::string& message, NodeId node);
 
-  /// Serves the relay for a few milliseconds, and then calls each of `tasks`.
-  void step();
+  /// An output has a new result.
+  void note_result(const std::string& output) { silence.note_result(output, now(), recorder.record().first_fault()); }
+
+  /// Sleeps until something happens, at most until `deadline`, and then calls each of `tasks`.
+  void step(Time deadline = Time::never());
+  /// Limits the sleep of the next step. A task asks for that each time it is called, until its time has come.
+  void wake_at(Time at) { next_wake_ = std::min(next_wake_, at); }
   void pause(Duration time);
-  template <class Call>
-  std::invoke_result_t<Call> await(Call call) {
-    auto future = std::async(std::launch::async, std::function<std::invoke_result_t<Call>()>(call));
-    while (future.wait_for(std::chrono::seconds(0)) != std::future_status::ready) step();
-    return future.get();
+  /// Takes steps until `work` has returned, which is as for Loop::offload(). Not from a task.
+  template <class Work, class Value = std::invoke_result_t<Work>>
+  Value await(Work work) {
+    std::optional<Value> result;
+    world.loop.offload(std::move(work), [&result](Value value) { result = std::move(value); });
+    while (!result) step();
+    return std::move(*result);
   }
 
-  const Sandbox& sandbox;
+  const World& world;
   const Setup& setup;
-  Network network;
   KafkaServers kafka;
+  std::shared_ptr<Admin> admin;
   Recorder recorder;
   ProcessCluster cluster;
   std::vector<std::function<void()>> tasks;  ///< none may block
-  /// An output calls it for each new result, with its name.
-  std::function<void(const std::string&)> note_result = [](const std::string&) {};
+  Silence silence;
   bool input_began = false;
-  Duration longest_stall;  ///< of step(), since the input began
+  Duration longest_stall;  ///< the longest time for which the loop was late or busy, since the input began
 
  private:
-  Time last_step_;
+  Time next_wake_;
+  Time last_step_;  // by the loop's clock
 };
-
-int64_t unix_now_ms();
 
 }  // namespace wavetank::real

@@ -46,21 +46,20 @@ PolledRows::PolledRows(Site& site, std::string name, const std::string& location
 
 void PolledRows::start_reading() {
   began_reading_ = site_.now();
-  // The thread inherits the network namespace.
-  site_.network.within(site_.setup.roster.nodes_of("console").at(0), [&] {
-    reading_ = std::async(std::launch::async, [this]() -> Rows {
-      return (query_.empty() ? contents_of(location_) : query_text(location_, query_)).map(lines_in);
-    });
-  });
+  reading_ = true;
+  const auto read = [location = location_, query = query_]() -> Rows {
+    return (query.empty() ? contents_of(location) : query_text(location, query)).map(lines_in);
+  };
+  site_.world.network.within(site_.setup.roster.nodes_of("console").at(0),
+                             [&] { site_.world.loop.offload(read, [this](const Rows& rows) { end_reading(rows); }); });
 }
 
 void PolledRows::poll() {
-  if (!reading_.valid()) {
-    if (site_.now() >= next_reading_) start_reading();
-    return;
-  }
-  if (reading_.wait_for(std::chrono::seconds(0)) != std::future_status::ready) return;
-  const Rows rows = reading_.get();
+  if (!reading_) site_.now() >= next_reading_ ? start_reading() : site_.wake_at(next_reading_);
+}
+
+void PolledRows::end_reading(const Rows& rows) {
+  reading_ = false;
   stream_.unreadable = rows ? "" : rows.error().message;
   if (rows) take(*rows);
   // A large table is read less often, so that reading it does not take over its server.
@@ -83,9 +82,9 @@ void PolledRows::take(const std::vector<std::string>& rows) {
 }
 
 std::vector<Stream> PolledRows::read_back() {
-  const Time asked = site_.now();
-  next_reading_ = asked;
-  while (began_reading_ < asked || reading_.valid()) site_.step();
+  while (reading_) site_.step();
+  start_reading();
+  while (reading_) site_.step();
   return {stream_};
 }
 

@@ -1,7 +1,6 @@
 // Outputs that are not topics: the rows of a table, and files.
 #pragma once
 
-#include <future>
 #include <map>
 #include <string>
 #include <vector>
@@ -24,6 +23,7 @@ class PolledRows final : public Output {
  private:
   using Rows = Result<std::vector<std::string>>;
   void start_reading();
+  void end_reading(const Rows& rows);
   void take(const std::vector<std::string>& rows);
 
   Site& site_;
@@ -31,7 +31,7 @@ class PolledRows final : public Output {
   std::string location_;
   std::string query_;
   std::multimap<std::string, size_t> current_;  // indices into the stream's records
-  std::future<Rows> reading_;
+  bool reading_ = false;
   Time began_reading_;
   Time next_reading_;
 };

@@ -3,31 +3,10 @@
 
 #include <algorithm>
 
-#include "verify/sources/kafka.h"
-
 namespace wavetank::real {
 namespace {
 
 constexpr Duration kDiscoveryPeriod = 200_ms;
-
-Stream read_topic(const std::string& servers, Stream stream) {
-  verify::Control control;
-  const auto topic = verify::open_topic({servers, stream.name}, {}, control);
-  Result<bool> more = topic ? Result<bool>(true) : tl::unexpected(topic.error());
-  const auto copy = [](std::optional<std::string_view> bytes) { return std::optional<std::string>(bytes); };
-  for (verify::KafkaRecord record; more && (more = (*topic)->next(record)) && *more;) {
-    stream.log_append_time = record.log_append_time;
-    stream.records.push_back({.partition = static_cast<int32_t>(record.partition),
-                              .offset = record.offset,
-                              .timestamp_ms = record.timestamp_ms,
-                              .key = copy(record.key),
-                              .value = copy(record.value)});
-  }
-  if (!more) stream.unreadable = more.error().message;
-  std::ranges::sort(stream.records, {},
-                    [](const StoredRecord& each) { return std::pair(each.partition, each.offset); });
-  return stream;
-}
 
 /// When the brokers acknowledged the batches of a topic, by partition and first offset.
 std::map<std::pair<int32_t, int64_t>, Time> batch_times(const Record& record, const std::string& topic) {
@@ -42,7 +21,8 @@ std::map<std::pair<int32_t, int64_t>, Time> batch_times(const Record& record, co
 }  // namespace
 
 Topics::Topics(Site& site, const Experiment& experiment) : site_(site), experiment_(experiment) {
-  site.network.within(site.setup.roster.nodes_of("console").at(0), [&] { follower_.emplace(site.direct_servers()); });
+  site.world.network.within(site.setup.roster.nodes_of("console").at(0),
+                            [&] { follower_ = site.world.kafka.follower(site.direct_servers()); });
   for (const TopicSetup& topic : site.setup.topics)
     for (uint32_t partition = 0; partition < topic.partitions; ++partition)
       follower_->follow({topic.name, static_cast<int32_t>(partition)});
@@ -64,6 +44,7 @@ void Topics::poll() {
   if (now >= next_discovery_ || site_.activity().written().size() != known_written_) discover();
   follower_->poll(keeps_records_, [&](const TopicPartition& partition, StoredRecord record) {
     const int64_t offset = record.offset;
+    site_.setup.drop_other_headers(record);
     if (keeps_records_) kept_[partition].push_back(std::move(record));
     if (!outputs_.contains(partition.topic)) return;
     seen_[partition].emplace(offset, now);
@@ -120,7 +101,8 @@ std::vector<Stream> Topics::read_back() {
     // A topic that nobody has created or written has nothing to read.
     const auto first = follower_->positions().lower_bound({stream.name, INT32_MIN});
     if (first == follower_->positions().end() || first->first.topic != stream.name) continue;
-    stream = site_.await([&, servers = site_.direct_servers()] { return read_topic(servers, stream); });
+    stream = site_.await([admin = site_.admin, stream] { return admin->read_topic(stream); });
+    for (StoredRecord& each : stream.records) site_.setup.drop_other_headers(each);
     if (stream.kind == Stream::Kind::kTopic) add_times(stream);
   }
   return streams;

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <map>
-#include <optional>
+#include <memory>
 #include <set>
 #include <string>
 
@@ -35,7 +35,7 @@ class Topics final : public Output {
 
   Site& site_;
   const Experiment& experiment_;
-  std::optional<Follower> follower_;
+  std::unique_ptr<Follower> follower_;
   std::set<std::string> outputs_;
   std::map<TopicPartition, std::map<int64_t, Time>> seen_;  // by offset
   std::map<TopicPartition, std::vector<StoredRecord>> kept_;

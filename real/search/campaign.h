@@ -20,9 +20,9 @@ struct CampaignOrder {
   std::function<void(size_t trial, const Record&)> keep;
 };
 
-/// Only inside `sandbox`, which it abandons if the application does not work before any fault. Returns after a trial
+/// Abandons the run if the application does not work before any fault. Returns after a trial
 /// that did not pass, or when it has no further one.
-void run_campaign(const Experiment& experiment, const RealOptions& options, const Sandbox& sandbox,
+void run_campaign(const Experiment& experiment, const RealOptions& options, const World& world,
                   const CampaignOrder& order);
 
 }  // namespace wavetank::real

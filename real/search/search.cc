@@ -123,7 +123,7 @@ class Search {
          ++index) {
       if (board_.is_claimed(index)) continue;
       const auto could_take = [&](const auto& run) { return run.second.shape == trials[index].shape; };
-      if (trials[index].fresh || std::ranges::none_of(runs_, could_take)) return index;
+      if (trials[index].fresh || trials[index].alone || std::ranges::none_of(runs_, could_take)) return index;
       if (!first) first = index;
     }
     return first;
@@ -132,7 +132,8 @@ class Search {
   void start_run() {
     if (!has_room()) return;
     const size_t wanted = kCombinationsPerRun * options_.parallel_runs;
-    if (!next_trial() && agenda_.trials().size() + wanted <= TrialBoard::kMostTrials) agenda_.add_combinations(wanted);
+    if (options_.combinations && !next_trial() && agenda_.trials().size() + wanted <= TrialBoard::kMostTrials)
+      agenda_.add_combinations(wanted);
     const std::optional<size_t> index = next_trial();
     exhausted_ = !index && runs_.empty() && candidates_.empty();
     if (!index || !board_.claim(*index)) return;
@@ -141,7 +142,8 @@ class Search {
     ++result_.summary.runs;
     result_.summary.parallel_runs = std::max(result_.summary.parallel_runs, static_cast<uint32_t>(runs_.size()));
     searching_.start(token, [&] {
-      return Bytes::copy_of(subject_.divisible ? campaign(token, *index) : single_run(token, *index));
+      return Bytes::copy_of(subject_.divisible && !agenda_.trials()[*index].alone ? campaign(token, *index)
+                                                                                  : single_run(token, *index));
     });
   }
 
@@ -155,12 +157,16 @@ class Search {
         }};
     const Result<std::string> folder =
         options_.keep.empty() ? std::string() : create_new_folder(options_.keep, made.scenario.name + "-search");
-    const auto work = [&](const Sandbox& sandbox) {
-      run_campaign(*experiment, options_, sandbox, order);
+    const auto work = [&](const World& world) {
+      run_campaign(*experiment, options_, world, order);
       return Bytes();
     };
     const Result<Bytes> done = folder.and_then([&](const std::string& path) {
-      return in_sandbox(work, {path, options_.isolated, options_.stop});
+      return options_.platform({{path, options_.isolated, options_.stop},
+                                experiment->setup().roster,
+                                options_.kafka,
+                                settings_.seed + token},
+                               work);
     });
     return done ? "" : done.error().message;
   }
@@ -194,6 +200,7 @@ class Search {
       std::tie(run->second.trial, run->second.began) = std::pair(index, true);
       failed_starts_.erase(run->second.shape);
     }
+    if (outcome.ran_dry && outcome.previous < 0) agenda_.trial(index).alone = true;
     if (state == State::kNotTried) return;
     // A candidate counts as untried until its confirmation has ended.
     if (state == State::kFailed) {

@@ -2,14 +2,8 @@
 // same at once.
 #include "real/search/shortcuts.h"
 
-#include <arpa/inet.h>
-#include <sys/socket.h>
-
 #include <algorithm>
 #include <tuple>
-
-#include "io/descriptor.h"
-#include "real/kafka/messages.h"
 
 namespace wavetank::real {
 namespace {
@@ -19,17 +13,11 @@ constexpr Duration kLastRequests = 200_ms;
 /// Of a wait that is cut short, so that the others notice that the process has gone.
 constexpr Duration kShortestWait = 1_s;
 
-void send_and_wait(const std::string& address, const std::string& request) {
-  const io::Descriptor socket(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
-  const timeval limit{.tv_sec = 5};
-  for (const int option : {SO_RCVTIMEO, SO_SNDTIMEO})
-    ::setsockopt(socket.number(), SOL_SOCKET, option, &limit, sizeof limit);
-  const sockaddr_in server{
-      .sin_family = AF_INET, .sin_port = htons(kDirectPort), .sin_addr = {::inet_addr(address.c_str())}};
-  char first = 0;
-  if (::connect(socket.number(), reinterpret_cast<const sockaddr*>(&server), sizeof server) == 0 &&
-      ::send(socket.number(), request.data(), request.size(), MSG_NOSIGNAL) > 0)
-    std::ignore = ::recv(socket.number(), &first, 1, 0);  // without a reply, the session ends in its own time
+/// Keeps the connection until the reply comes. If the request fails, the session ends in its own time.
+void send_eviction(Sockets& sockets, const std::string& address, const std::string& request) {
+  sockets.connect({kNoNode, address, kDirectPort}, [request](const SocketPointer& socket) {
+    if (socket) socket->write(request, [socket] { socket->read([](std::string_view /*reply*/) {}); });
+  });
 }
 
 }  // namespace
@@ -47,7 +35,7 @@ void Shortcuts::note(const Exchange& exchange) {
 }
 
 /// The order of the timeouts stays: whatever would come before the end of the session still does.
-bool Shortcuts::may_evict(const Member& member) const {
+Time Shortcuts::eviction_time(const Member& member) const {
   const NodeId node = member.seen.client;
   const Duration transaction = profile_.transaction_timeout;
   const Duration wait = transaction > 0_s && transaction < profile_.session ? transaction + 1500_ms : kLastRequests;
@@ -55,18 +43,15 @@ bool Shortcuts::may_evict(const Member& member) const {
                                 joined_.at(node) == site_.cluster.incarnation(node);
   const bool kept_away =
       site_.cluster.state(node) != NodeState::kUp && site_.cluster.next_call() >= member.heard + profile_.session;
-  return site_.now() >= member.silent_since + wait && (successor_joined || kept_away);
+  return successor_joined || kept_away ? member.silent_since + wait : Time::never();
 }
 
 void Shortcuts::evict(const Member& member) {
   const Duration left = member.heard + profile_.session - site_.now();
   if (left <= 0_s) return;
   site_.annotate(member.seen.client, "its session is ended early");
-  std::erase_if(evictions_, [](const std::future<void>& each) {
-    return each.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
-  });
-  evictions_.push_back(std::async(std::launch::async, send_and_wait, site_.network.address_of(member.seen.server),
-                                  leave_request(site_.kafka.installation.definitions, member.seen)));
+  const World& world = site_.world;
+  send_eviction(world.sockets, world.network.address_of(member.seen.server), world.kafka.eviction(member.seen));
   // The timers of a running process and of an open transaction cannot be put forward, so faults then keep their length.
   const Time aborted = member.silent_since + profile_.transaction_timeout;
   if (site_.cluster.state(member.seen.client) == NodeState::kUp)
@@ -90,8 +75,9 @@ void Shortcuts::poll(bool enabled) {
     const bool silent = cluster.incarnation(node) != member.incarnation || cluster.state(node) != NodeState::kUp ||
                         !site_.activity().process(node).running;
     member.silent_since = silent ? std::min(member.silent_since, site_.now()) : Time::never();
-    const bool evicts = enabled && silent && may_evict(member);
-    if (evicts) evict(member);
+    const Time eviction = enabled && silent ? eviction_time(member) : Time::never();
+    const bool evicts = site_.now() >= eviction;
+    evicts ? evict(member) : site_.wake_at(eviction);
     each = evicts || site_.now() > member.heard + profile_.session ? members_.erase(each) : std::next(each);
   }
   for (NodeId node = 0; enabled && node < cluster.nodes().size(); ++node)

@@ -1,10 +1,8 @@
 // Shortcuts: skips the waiting of a trial in which nothing can happen. They only serve to find candidates.
 #pragma once
 
-#include <future>
 #include <map>
 #include <string>
-#include <vector>
 
 #include "real/run/site.h"
 #include "real/search/profile.h"
@@ -30,7 +28,7 @@ class Shortcuts {
   };
 
   void note(const Exchange& exchange);
-  bool may_evict(const Member& member) const;
+  Time eviction_time(const Member& member) const;
   void evict(const Member& member);
   void skip(Duration time);
 
@@ -39,7 +37,6 @@ class Shortcuts {
   size_t noted_ = 0;                       // exchanges
   std::map<std::string, Member> members_;  // by id
   std::map<NodeId, uint32_t> joined_;      // the latest incarnation that has asked to join
-  std::vector<std::future<void>> evictions_;
   Duration saved_;
 };
 

@@ -28,7 +28,8 @@ struct Trial {
   bool fresh = false;         ///< it must be the first of its run
   bool real_waiting = false;  ///< it tests the client's own timers, so no session is ended early
   bool standard = true;
-  int rank = 0;  ///< lower ones find more, and come first
+  int rank = 0;        ///< lower ones find more, and come first
+  bool alone = false;  ///< it needs a run of its own, whose input is spread over its length
 };
 
 struct TrialOutcome {
@@ -41,8 +42,9 @@ struct TrialOutcome {
   int64_t previous = -1;  ///< the trial before it in its run; -1: none
   std::vector<scenarios::ProcessExit> exits = {};
   std::vector<uint64_t> orders = {};  ///< as orders_in()
+  bool ran_dry = false;  ///< the input ended before the application had recovered, so the trial is kNotTried
 };
-BOOST_DESCRIBE_STRUCT(TrialOutcome, (), (trial, state, reason, stuck, length, previous, exits, orders))
+BOOST_DESCRIBE_STRUCT(TrialOutcome, (), (trial, state, reason, stuck, length, previous, exits, orders, ran_dry))
 
 /// `faults` as they are if their trial begins at `start`, with `prefix` before their ids.
 std::vector<faults::Fault> shifted(std::vector<faults::Fault> faults, Duration start, const std::string& prefix = {});

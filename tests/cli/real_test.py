@@ -167,7 +167,7 @@ class RealTest(unittest.TestCase):
         self.assertFalse((self.folder / "wavetank-failures").exists())
 
     def test_a_log_has_a_size_limit(self):
-        self.java("for i in 1 2 3 4 5 6; do yes 'the same error again' | head -c 12000000; sleep 0.3; done; exit 7")
+        self.java("yes \"$(printf %04000d 0)\" | head -c 45000000; exit 7")
         self.run_job(2, "--real", "--no-isolation", "--keep", "kept")
         log = self.folder / "kept/orders-1/broker-1.log"
         self.assertLess(log.stat().st_size, 40_000_000)

@@ -247,6 +247,7 @@ class TopicReader final : public Messages {
     return false;
   }
 
+  const rd_kafka_message_t* message() const { return message_.get(); }
   bool keeps_bytes() const override { return true; }
 
   void describe(SourceSummary& summary) const override {
@@ -374,6 +375,10 @@ Result<std::unique_ptr<Messages>> open_topic(const KafkaAddress& address, const 
   auto reader = std::make_unique<TopicReader>(address, options, control);
   if (const Result<void> opened = reader->open(); !opened) return tl::unexpected(opened.error());
   return reader;
+}
+
+const rd_kafka_message_s* latest_message(const Messages& topic) {
+  return dynamic_cast<const TopicReader&>(topic).message();
 }
 
 Result<GroupOffsets> fetch_group_offsets(const KafkaAddress& address, const KafkaOptions& options, Control& control) {

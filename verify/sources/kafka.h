@@ -14,6 +14,8 @@
 #include "verify/options.h"
 #include "verify/sources/messages.h"
 
+struct rd_kafka_message_s;
+
 namespace wavetank::verify {
 
 struct KafkaAddress {
@@ -28,6 +30,8 @@ Result<KafkaAddress> parse_kafka_address(std::string_view location);
 /// The committed records that the topic has now, from its earliest offsets. `control` must outlive the reader.
 Result<std::unique_ptr<Messages>> open_topic(const KafkaAddress& address, const KafkaOptions& options,
                                              Control& control);
+/// librdkafka's form of the record that a reader from open_topic() has just returned. It has the headers.
+const rd_kafka_message_s* latest_message(const Messages& topic);
 
 /// The next offset to consume, by topic and partition. The topic "" stands for any.
 using GroupOffsets = std::map<std::pair<std::string, int64_t>, int64_t>;

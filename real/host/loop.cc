@@ -1,0 +1,166 @@
+// Boost.Asio waits for sockets, pipes and other threads in one call.
+#include "real/host/loop.h"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+
+#include <array>
+#include <boost/asio/executor_work_guard.hpp>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/posix/stream_descriptor.hpp>
+#include <boost/asio/post.hpp>
+#include <boost/asio/write.hpp>
+#include <chrono>
+#include <list>
+#include <thread>
+
+namespace wavetank::real {
+namespace {
+
+namespace asio = boost::asio;
+using Tcp = asio::ip::tcp;
+using SocketError = boost::system::error_code;
+
+/// A connection or a log that always has more must not keep a fault from starting on time.
+constexpr int kHandlersPerWait = 16;
+
+Tcp::endpoint socket_address(const Endpoint& endpoint) {
+  return {asio::ip::make_address_v4(endpoint.address), endpoint.port};
+}
+
+class HostSocket final : public Socket, public std::enable_shared_from_this<HostSocket> {
+ public:
+  explicit HostSocket(Tcp::socket socket) : socket_(std::move(socket)) {
+    socket_.set_option(Tcp::no_delay(true), ignored_);
+  }
+
+  void read(std::function<void(std::string_view)> received) override {
+    socket_.async_read_some(asio::buffer(incoming_), [self = shared_from_this(), received = std::move(received)](
+                                                         SocketError error, size_t size) {
+      // The receiver may start the next read, which can fill the buffer at once.
+      received(std::string(self->incoming_.data(), error ? 0 : size));
+    });
+  }
+
+  void write(std::string bytes, std::function<void()> written) override {
+    outgoing_ = std::move(bytes);
+    asio::async_write(socket_, asio::buffer(outgoing_),
+                      [self = shared_from_this(), written = std::move(written)](SocketError, size_t) { written(); });
+  }
+
+  void end_writing() override { socket_.shutdown(Tcp::socket::shutdown_send, ignored_); }
+
+  void reset() override {
+    socket_.set_option(asio::socket_base::linger(true, 0), ignored_);
+    socket_.close(ignored_);
+  }
+
+ private:
+  Tcp::socket socket_;
+  std::array<char, 1 << 16> incoming_{};
+  std::string outgoing_;
+  SocketError ignored_;  // reading a broken socket reports it
+};
+
+class HostListener final : public Listener {
+ public:
+  HostListener(Tcp::acceptor acceptor, NodeId node, Sockets::Accepted accepted)
+      : acceptor_(std::make_shared<Tcp::acceptor>(std::move(acceptor))), node_(node), accepted_(std::move(accepted)) {
+    accept();
+  }
+
+ private:
+  void accept() {
+    acceptor_->async_accept([this, open = std::weak_ptr<Tcp::acceptor>(acceptor_)](SocketError error,
+                                                                                   Tcp::socket socket) {
+      if (open.expired()) return;
+      accept();
+      const Tcp::endpoint peer = socket.remote_endpoint(error);
+      if (!error)
+        accepted_(std::make_shared<HostSocket>(std::move(socket)), {node_, peer.address().to_string(), peer.port()});
+    });
+  }
+
+  std::shared_ptr<Tcp::acceptor> acceptor_;
+  NodeId node_;
+  Sockets::Accepted accepted_;
+};
+
+void watch_pipe(asio::posix::stream_descriptor& pipe, std::function<void()> readable) {
+  pipe.async_wait(asio::posix::descriptor_base::wait_read, [&pipe, readable = std::move(readable)](SocketError error) {
+    if (error) return;
+    readable();
+    watch_pipe(pipe, readable);
+  });
+}
+
+}  // namespace
+
+struct HostLoop::State {
+  asio::io_context context;
+  asio::executor_work_guard<asio::io_context::executor_type> work{context.get_executor()};
+  std::list<asio::posix::stream_descriptor> pipes;
+};
+
+HostLoop::HostLoop(const Network& network) : network_(network), state_(std::make_unique<State>()) {}
+
+HostLoop::~HostLoop() = default;
+
+Time HostLoop::now() const {
+  return {std::chrono::steady_clock::now().time_since_epoch() / std::chrono::nanoseconds(1)};
+}
+
+int64_t HostLoop::unix_ms() const {
+  return std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1);
+}
+
+void HostLoop::wake() {
+  asio::post(state_->context, [] {});
+}
+
+void HostLoop::wait(Time deadline) {
+  asio::io_context& context = state_->context;
+  const std::chrono::steady_clock::time_point end{std::chrono::nanoseconds(deadline.ns)};
+  if (deadline > now() && context.run_one_until(end) == 0) return;
+  for (int handlers = 0; handlers < kHandlersPerWait && context.poll_one() != 0;) ++handlers;
+}
+
+void HostLoop::run_beside(std::function<void()> work, std::function<void()> done) {
+  std::thread([this, work = std::move(work), done = std::move(done)]() mutable {
+    try {
+      work();
+    } catch (...) {
+      done = [thrown = std::current_exception()] { std::rethrow_exception(thrown); };
+    }
+    asio::post(state_->context, std::move(done));
+  }).detach();
+}
+
+void HostLoop::watch(const io::Descriptor& pipe, std::function<void()> readable) {
+  watch_pipe(state_->pipes.emplace_back(state_->context, ::fcntl(pipe.number(), F_DUPFD_CLOEXEC, 0)),
+             std::move(readable));
+}
+
+Result<std::unique_ptr<Listener>> HostLoop::listen(const Endpoint& own, Accepted accepted) {
+  Tcp::acceptor acceptor(state_->context);
+  SocketError error;
+  network_.within(own.node, [&] { acceptor.open(Tcp::v4(), error); });
+  if (!error) acceptor.set_option(Tcp::acceptor::reuse_address(true), error);
+  if (!error) acceptor.bind(socket_address(own), error);
+  if (!error) acceptor.listen(asio::socket_base::max_listen_connections, error);
+  if (error)
+    return make_error(ErrorCode::kInvalid,
+                      fmt::format("cannot listen on {}:{}: {}", own.address, own.port, error.message()));
+  return std::make_unique<HostListener>(std::move(acceptor), own.node, std::move(accepted));
+}
+
+void HostLoop::connect(const Endpoint& server, std::function<void(const SocketPointer&)> connected) {
+  const auto socket = std::make_shared<Tcp::socket>(state_->context);
+  if (server.node != kNoNode) network_.within(server.node, [&] { socket->open(Tcp::v4()); });
+  socket->async_connect(socket_address(server), [socket, connected = std::move(connected)](SocketError error) {
+    connected(error ? nullptr : std::make_shared<HostSocket>(std::move(*socket)));
+  });
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,75 @@
+// Brokers do not announce offsets, so they are surveyed.
+#include "real/run/finish.h"
+
+#include <algorithm>
+
+namespace wavetank::real {
+namespace {
+
+constexpr Duration kShortestSurveyPeriod = 200_ms;
+constexpr Duration kLongestSurveyPeriod = 2_s;
+
+bool has_committed_since(const Record& record, Time since, NodeId node) {
+  const std::vector<Exchange>& all = record.exchanges;
+  return std::any_of(std::ranges::lower_bound(all, since, {}, &Exchange::at), all.end(), [&](const Exchange& each) {
+    return each.client == node && each.reply && each.api.ends_with("OffsetCommit") && each.any_error() == 0;
+  });
+}
+
+/// Without a consumer group, no request shows whether the application has noticed a dead process yet.
+Time failures_noticed(Site& site) {
+  const auto assigns = [](const auto& entry) { return !entry.second.ever_assigned.empty(); };
+  Time latest;
+  for (const faults::LedgerEntry& fault : site.recorder.record().faults.ledger)
+    if (fault.touched > 0 && std::ranges::none_of(site.activity().groups(), assigns))
+      latest = std::max(latest, fault.first_effect + site.setup.failure_timeout);
+  return latest;
+}
+
+FinishEvidence gather_evidence(Deployment& deployment, const FinishTerms& terms) {
+  Site& site = deployment.site();
+  const Survey& survey = deployment.survey(site.setup.kafka.min_in_sync);
+  const std::optional<Obstacle> obstacle = obstacle_to_end(site.activity(), survey, terms.healed);
+  return {.at = survey.at,
+          .progress = deployment.progress(),
+          .obstacle = obstacle,
+          .still_commits = obstacle && has_committed_since(site.recorder.record(), terms.healed, obstacle->node),
+          .has_offsets = !survey.offsets.empty(),
+          .last_activity = std::max(site.silence.last_result(), site.activity().last_change()),
+          .failures_noticed = failures_noticed(site),
+          // An input that pauses makes the intervals of the run itself meaningless.
+          .silence = terms.interim ? site.setup.settle + terms.commit_period
+                                   : site.silence.needed(site.setup.settle, site.activity().commit_interval())};
+}
+
+}  // namespace
+
+DataVerdict await_finish(Deployment& deployment, const FinishTerms& terms,
+                         const std::function<void(bool)>& each_round) {
+  using Step = FinishLine::Step;
+  Site& site = deployment.site();
+  Ending& ending = site.recorder.record().ending;
+  ending.healed = terms.healed;
+  FinishLine line(terms);
+  // A survey costs the brokers several requests, so a long wait has fewer.
+  const auto period = [&] {
+    return std::clamp((site.now() - terms.input_stopped) / (terms.interim ? 3 : 20), kShortestSurveyPeriod,
+                      kLongestSurveyPeriod);
+  };
+  for (DataVerdict verdict;; site.pause(period())) {
+    if (each_round) each_round(verdict.missing > 0);
+    const Step step = line.next(gather_evidence(deployment, terms));
+    ending.caught_up = line.caught_up();
+    if (step == Step::kWait) continue;
+    const Time last_result = site.silence.last_result();
+    // After a change of leaders, the brokers may have lost records that were read before.
+    deployment.read_back(step == Step::kEndIfRight && site.setup.roster.nodes_of("broker").size() == 1);
+    verdict = deployment.judge(terms.interim);
+    if (ending.caught_up == Time::never()) return verdict;
+    if (site.silence.last_result() != last_result) continue;
+    if (step == Step::kEnd || (verdict.missing == 0 && (step == Step::kEndIfComplete || verdict.violation.empty())))
+      return verdict;
+  }
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,26 @@
+// LogTail: splits what a process prints into lines, and keeps the latest ones for the record.
+#pragma once
+
+#include <deque>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/real_run.h"
+
+namespace wavetank::real {
+
+class LogTail {
+ public:
+  /// Returns the lines that `bytes` complete.
+  std::vector<std::string> add(std::string_view bytes, Time now);
+  /// With times since `origin`.
+  scenarios::ProcessLog log(const std::string& node, Time origin) const;
+
+ private:
+  std::string unfinished_line_;
+  std::deque<scenarios::LogLine> lines_;
+  uint64_t omitted_ = 0;
+};
+
+}  // namespace wavetank::real

@@ -1,0 +1,24 @@
+// The only place where a run is tied to this machine.
+#include "real/run/platform.h"
+
+#include "real/host/loop.h"
+#include "real/host/network.h"
+#include "real/host/process.h"
+
+namespace wavetank::real {
+
+Result<Bytes> on_host(const WorldOrder& order, const WorldWork& work) {
+  const auto inside = [&](const Sandbox& sandbox) {
+    HostNetwork network(sandbox, order.roster);
+    return run_in_host_world(sandbox, network, order, work);
+  };
+  return in_sandbox(inside, order.sandbox);
+}
+
+Bytes run_in_host_world(const Sandbox& sandbox, Network& network, const WorldOrder& order, const WorldWork& work) {
+  static HostLoop loop(network);  // threads that wait for a process or a dead broker may wake it after the run
+  HostProcesses processes(sandbox, network, loop);
+  return work({sandbox, loop, network, loop, processes, *apache_kafka(loop, order.kafka.definitions)});
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,45 @@
+// World: everything outside itself that a real run uses. A platform creates a new one for each run.
+#pragma once
+
+#include <functional>
+
+#include "real/host/sandbox.h"
+#include "real/kafka/clients.h"
+#include "real/kafka/installation.h"
+#include "real/world/loop.h"
+#include "real/world/network.h"
+#include "real/world/processes.h"
+#include "real/world/sockets.h"
+
+namespace wavetank::real {
+
+/// It serves one run, and its loop must not run after that.
+struct World {
+  const Sandbox& sandbox;
+  Loop& loop;
+  Network& network;
+  Sockets& sockets;
+  Processes& processes;
+  KafkaAccess& kafka;
+};
+
+struct WorldOrder {
+  SandboxOptions sandbox;
+  Roster roster;
+  const KafkaInstallation& kafka;
+  uint64_t seed = 1;  ///< for a world that has randomness of its own
+};
+
+using WorldWork = std::function<Bytes(const World&)>;
+/// Returns what the work returns in a new world, or the error with which it was abandoned. The work may run in another
+/// process. Nothing that it starts outlives the call.
+using Platform = std::function<Result<Bytes>(const WorldOrder&, const WorldWork&)>;
+
+/// The platform of runs in wall time: a sandbox on this machine. Call it before starting any thread.
+Result<Bytes> on_host(const WorldOrder& order, const WorldWork& work);
+
+/// Calls `work` with this machine's clock, sockets and processes on `network`, and with librdkafka. At most once in a
+/// process, which must end afterwards without running destructors, as a sandbox does.
+Bytes run_in_host_world(const Sandbox& sandbox, Network& network, const WorldOrder& order, const WorldWork& work);
+
+}  // namespace wavetank::real

@@ -1,0 +1,43 @@
+// Network: the addresses of a real run's nodes, and the links between them.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+
+#include "faults/link_rule.h"
+#include "wavetank/roster.h"
+
+namespace wavetank::real {
+
+inline constexpr size_t kMostNodes = 250;
+
+/// By sender and receiver. A limit of 0 bits per second is a cut.
+using LinkLimits = std::map<std::pair<NodeId, NodeId>, faults::LinkLimit>;
+
+/// An operation that the system refuses abandons the run.
+class Network {
+ public:
+  virtual ~Network() = default;
+
+  virtual std::string address_of(NodeId node) const = 0;
+  /// A loopback address of the node, for a server that is reached only through the relay.
+  virtual std::string hidden_address_of(NodeId node) const = 0;
+  /// Makes a host name or an IPv4 address local to every node, and returns the address at which to listen for it.
+  virtual std::string add_alias(const std::string& host) = 0;
+
+  /// Replaces all limits. An error says that `purpose` is impossible.
+  virtual void limit(const LinkLimits& limits, std::string_view purpose) = 0;
+  /// Whether `from` has a TCP connection with `to`, or tries to open one.
+  virtual bool is_connected(NodeId from, NodeId to) const = 0;
+  /// The ports on which other nodes can reach a server of this one.
+  virtual std::set<uint16_t> listening_ports(NodeId node) const = 0;
+
+  /// Sockets, threads and processes that `action` creates belong to `node`.
+  virtual void within(NodeId node, const std::function<void()>& action) const = 0;
+  /// A descriptor of the node's network namespace, by which its processes are recognised; -1 if it has none.
+  virtual int namespace_of(NodeId /*node*/) const { return -1; }
+};
+
+}  // namespace wavetank::real

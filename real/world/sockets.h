@@ -1,0 +1,53 @@
+// Sockets: the TCP connections of Wavetank itself. Callbacks come from the loop, never from the call that takes them.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include "wavetank/result.h"
+#include "wavetank/roster.h"
+
+namespace wavetank::real {
+
+struct Endpoint {
+  NodeId node = kNoNode;  ///< the node in which the address is used; kNoNode: outside all nodes
+  std::string address;
+  uint16_t port = 0;
+};
+
+/// One end of a connection, with at most one read and one write pending. It closes when it has neither an owner nor a
+/// pending operation.
+class Socket {
+ public:
+  virtual ~Socket() = default;
+  /// `received` gets the next bytes, or none if the stream has ended or broken.
+  virtual void read(std::function<void(std::string_view)> received) = 0;
+  /// `written` is also called if the connection has broken; read() reports that.
+  virtual void write(std::string bytes, std::function<void()> written) = 0;
+  /// The peer reads the end of the stream.
+  virtual void end_writing() = 0;
+  /// Breaks the connection, and completes the pending operations.
+  virtual void reset() = 0;
+};
+using SocketPointer = std::shared_ptr<Socket>;
+
+/// Its port accepts connections until it is destroyed.
+class Listener {
+ public:
+  virtual ~Listener() = default;
+};
+
+class Sockets {
+ public:
+  /// The `node` of `peer` is that of the listener.
+  using Accepted = std::function<void(const SocketPointer&, const Endpoint& peer)>;
+
+  virtual ~Sockets() = default;
+  virtual Result<std::unique_ptr<Listener>> listen(const Endpoint& own, Accepted accepted) = 0;
+  /// Connects from within `server.node`. `connected` gets null if that fails.
+  virtual void connect(const Endpoint& server, std::function<void(const SocketPointer&)> connected) = 0;
+};
+
+}  // namespace wavetank::real
