@@ -68,6 +68,17 @@ foreach(script ${scripts})
   set_tests_properties(cli.${stem} PROPERTIES TIMEOUT 300 LABELS cli)
 endforeach()
 
+# The whole program, with stand-ins for Kafka and an application on a virtual clock.
+file(GLOB sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/stand_in/*.cc)
+wavetank_join(sources stand_in 8)
+add_executable(stand_in ${sources})
+target_link_libraries(stand_in program)
+wavetank_compile(stand_in REUSE_FROM env)
+target_compile_options(stand_in PRIVATE ${wavetank_cold_options})
+add_test(NAME real.whole_search COMMAND python3 tests/stand_in/whole_search_test.py $<TARGET_FILE:stand_in>
+         WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+set_tests_properties(real.whole_search PROPERTIES TIMEOUT 600 COST 50 LABELS real)
+
 # The quick part of `./dev fidelity`.
 add_test(NAME systems.fidelity_claims COMMAND python3 tests/fidelity/claims.py $<TARGET_FILE:wavetank>
          WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})

@@ -5,14 +5,9 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <iterator>
 
 #include "env/escape.h"
 #include "program/real_search.h"
-#include "real/application/verdict.h"
-#include "real/judge/client_facts.h"
-#include "real/judge/judge.h"
-#include "real/judge/strict.h"
 #include "scenarios/suite/retrial.h"
 #include "scenarios/suite/verdict.h"
 #include "scenarios/text/name.h"
@@ -35,26 +30,18 @@ class ApplicationTest {
 
   /// Fails if a record cannot be read again, or `keep` fails.
   Result<scenarios::SuiteResult> run(const KeepScenario& keep, std::string& remark) {
-    runs_.application = {};
     runs_.begin_test();
-    const scenarios::Scenario calm = without_faults();
-    scenarios::SuiteResult suite = runs_.run(fault_free_batch(calm));
-    if (spec() != nullptr) set_burst_aside(calm, suite);
-    if (suite.interrupted) return suite;
-    if (refuse_unfinished(suite)) {
-      if (scenarios::exit_code(suite) != kUsageError)
-        remark += "No fault was injected, because the runs without faults did not pass.\n";
-      return suite;
-    }
-    if (Result<void> learnt = learn(calm, suite); !learnt) return tl::unexpected(learnt.error());
-    if (spec() != nullptr && refuse_silent(suite)) return suite;
+    scenarios::SuiteResult suite;
+    const Result<bool> learnt = run_and_learn(suite, remark);
+    if (!learnt) return tl::unexpected(learnt.error());
+    if (!*learnt) return suite;
     tell_findings(suite.runs.front());
     if (keep) {
-      Result<scenarios::Scenario> kept = keep(learnt_scenario(suite.runs.front()));
+      Result<scenarios::Scenario> kept = keep(real::with_learning(scenario_, runs_.learning()));
       if (!kept) return tl::unexpected(kept.error());
       scenario_ = std::move(*kept);
     }
-    if (spec() != nullptr && std::ranges::none_of(outputs_, can_show_loss)) {
+    if (spec() != nullptr && std::ranges::none_of(runs_.learning().outputs, can_show_loss)) {
       remark += "No fault was injected, because no output can be judged.\n";
       return suite;
     }
@@ -69,7 +56,7 @@ class ApplicationTest {
 
  private:
   static bool can_show_loss(const real::LearntOutput& output) {
-    return output.doubt.empty() && !output.spec.dead_letters;
+    return output.doubt.empty() && output.spec.dead_letters != true;
   }
   /// Null for the scenario of a job.
   const real::ApplicationSpec* spec() const { return real::application_of(scenario_); }
@@ -87,20 +74,46 @@ class ApplicationTest {
   }
 
   RealBatch fault_free_batch(const scenarios::Scenario& calm) const {
-    RealBatch batch{.scenarios = {calm}, .seeds = {1}, .origin = origin(), .preparatory = true, .varies_input = true};
-    if (spec() != nullptr) batch.seeds.push_back(kReorderedSeed);
-    if (spec() == nullptr || !spec()->backlog) batch.seeds.push_back(kBurstSeed);
+    RealBatch batch{.scenarios = {calm}, .origin = origin(), .preparatory = true};
+    batch.inputs[1] = InputVariant::kAsGiven;
+    if (spec() != nullptr) batch.inputs[2] = InputVariant::kReordered;
+    if (spec() == nullptr || !spec()->backlog) batch.inputs[3] = InputVariant::kBurst;
+    for (const auto& [seed, variant] : batch.inputs) batch.seeds.push_back(seed);
     return batch;
   }
 
-  /// An application's output may depend on its rate, so that run is no reference, and it need not succeed.
-  void set_burst_aside(const scenarios::Scenario& calm, scenarios::SuiteResult& suite) {
-    const auto burst = std::ranges::find(suite.runs, kBurstSeed, &scenarios::RunResult::seed);
-    if (burst == suite.runs.end()) return;
-    if (Result<real::Record> record = runs_.record_of(*burst)) burst_ = std::move(*record);
-    suite.runs.erase(burst);
-    --suite.planned;
-    judge_again(calm, suite);
+  /// Makes the runs without faults, which become `suite`. False if they end the test.
+  Result<bool> run_and_learn(scenarios::SuiteResult& suite, std::string& remark) {
+    runs_.use_learning({});
+    records_ = {};
+    const scenarios::Scenario calm = without_faults();
+    const RealBatch batch = fault_free_batch(calm);
+    const auto is_burst = [&](const scenarios::RunResult& run) {
+      return batch.input_of(run.seed) == InputVariant::kBurst;
+    };
+    suite = runs_.run(batch);
+    std::string unreadable;
+    for (const scenarios::RunResult& run : suite.runs) {
+      if (Result<real::Record> record = runs_.record_of(run))
+        (is_burst(run) ? records_.burst.emplace() : records_.steady.emplace_back()) = std::move(*record);
+      else if (spec() == nullptr || !is_burst(run))
+        unreadable = record.error().message;
+    }
+    // An application's output may depend on its rate, so the burst is no reference, and need not succeed.
+    if (spec() != nullptr && std::erase_if(suite.runs, is_burst) > 0) {
+      --suite.planned;
+      judge_again(calm, suite);
+    }
+    if (suite.interrupted) return false;
+    if (refuse_unfinished(suite)) {
+      if (scenarios::exit_code(suite) != kUsageError)
+        remark += "No fault was injected, because the runs without faults did not pass.\n";
+      return false;
+    }
+    if (!unreadable.empty()) return make_error(ErrorCode::kInputOutput, unreadable);
+    if (spec() != nullptr) return learn_reference(calm, suite);
+    runs_.use_learning({real::strict_in_all(*runs_.experiment(calm), records_)});
+    return true;
   }
 
   static void judge_again(const scenarios::Scenario& calm, scenarios::SuiteResult& suite) {
@@ -121,94 +134,35 @@ class ApplicationTest {
     return suite.runs.size() != 2 || scenarios::exit_code(suite) != kHeld;
   }
 
-  bool refuse_silent(scenarios::SuiteResult& suite) const {
-    if (std::ranges::any_of(
-            runs_.application.references,
-            [](const real::Stream& each) { return !each.records.empty() || !each.unreadable.empty(); }) &&
-        std::ranges::any_of(outputs_, [](const real::LearntOutput& each) { return !each.spec.dead_letters; }))
-      return false;
-    const real::Record& first = records_.front();
-    const auto worker = std::ranges::find(first.header.nodes, "worker", &real::RecordedNode::role);
-    const std::set<std::string> internal = real::internal_topics(first);
-    const std::string trouble = fmt::format(
-        "the application read its input, but wrote no result{}\nIf it writes to a table, a file{}, name that under "
-        "`outputs`.\n{}",
-        outputs_.empty() ? "" : " outside its dead letters",
-        internal.empty() ? " or an HTTP service"
-                         : fmt::format(" or to {}, which it seems to keep for itself", fmt::join(internal, ", ")),
-        first.log_tail(static_cast<NodeId>(worker - first.header.nodes.begin())));
-    for (scenarios::RunResult& run : suite.runs)
-      std::tie(run.outcome, run.trouble) = std::pair(scenarios::Outcome::kSetUpFailed, trouble);
-    return true;
-  }
-
-  Result<void> learn(const scenarios::Scenario& calm, scenarios::SuiteResult& suite) {
-    for (const scenarios::RunResult& run : suite.runs) {
-      Result<real::Record> record = runs_.record_of(run);
-      if (!record) return make_error(ErrorCode::kInputOutput, record.error().message);
-      records_.push_back(std::move(*record));
-    }
-    if (spec() != nullptr)
-      learn_reference(calm, suite);
-    else
-      burst_ = records_.back();
-    learn_strict_checks(calm);
-    return {};
-  }
-
-  void learn_reference(const scenarios::Scenario& calm, scenarios::SuiteResult& suite) {
-    real::ApplicationRun& learnt = runs_.application;
-    for (size_t i = 0; i < records_.size(); ++i) {
-      learnt.commit_interval = std::max(learnt.commit_interval, real::Activity::replay(records_[i]).commit_interval());
-      std::ranges::move(real::references_in(records_[i], static_cast<uint32_t>(i) + 1),
-                        std::back_inserter(learnt.references));
-    }
-    const auto judge = [&](real::Record& record) {
-      record.streams.insert(record.streams.end(), learnt.references.begin(), learnt.references.end());
-      return real::judge(*experiment_of(calm, learnt), record);
-    };
-    for (size_t i = 0; i < records_.size(); ++i) {
-      scenarios::RunResult again = judge(records_[i]);
-      std::tie(again.wall_time, again.options, again.command) =
-          std::tuple(suite.runs[i].wall_time, suite.runs[i].options, origin());
-      suite.runs[i] = std::move(again);
+  /// False if the application has no result.
+  bool learn_reference(const scenarios::Scenario& calm, scenarios::SuiteResult& suite) {
+    runs_.use_learning(real::learn_application(calm, records_));
+    for (size_t i = 0; i < suite.runs.size(); ++i) {
+      const scenarios::RunResult observed = std::exchange(suite.runs[i], runs_.learning().results.at(i));
+      suite.runs[i].wall_time = observed.wall_time;
+      suite.runs[i].options = observed.options;
+      suite.runs[i].command = origin();
     }
     judge_again(calm, suite);
-    outputs_ = real::learnt_outputs(*spec(), records_.front());
-    learnt.origins = real::reference_origins(*spec(), records_.front()).value_or(real::ReferenceOrigins());
-    if (!burst_) return;
-    const scenarios::RunResult burst = judge(*burst_);
-    records_.push_back(*burst_);
-    if (real::judge_real(calm, {&burst}, true).conclusion != scenarios::ScenarioResult::Conclusion::kPassed)
-      burst_.reset();
-  }
-
-  /// What each of the runs without faults has met, the burst included.
-  void learn_strict_checks(const scenarios::Scenario& calm) {
-    std::optional<real::StrictOutputs> all;
-    for (const real::Record& record : records_) {
-      scenarios::RunResult ignored;
-      const real::StrictOutputs own = real::strict_outputs(record, experiment_of(calm, runs_.application)
-                                                                       ->judge_output(record, true, ignored)
-                                                                       .value_or(real::OutputJudgement()));
-      if (!all) all = own;
-      for (const auto member : {&real::StrictOutputs::ordered, &real::StrictOutputs::without_duplicates})
-        std::erase_if((*all).*member,
-                      [&](const std::string& name) { return std::ranges::count(own.*member, name) == 0; });
+    const std::string trouble = real::lack_of_results(runs_.learning(), records_.steady.front());
+    if (trouble.empty()) return true;
+    for (scenarios::RunResult& run : suite.runs) {
+      run.outcome = scenarios::Outcome::kSetUpFailed;
+      run.trouble = trouble;
     }
-    // Without that run, nothing shows that the application keeps the order of a backlog.
-    if (all && spec() != nullptr && !spec()->backlog && records_.size() < 3) all->ordered.clear();
-    runs_.set_strict(all.value_or(real::StrictOutputs()));
+    return false;
   }
 
   real::SearchSubject subject() const {
-    const real::Record& first = records_.front();
-    const real::Setup setup = experiment_of(scenario_, runs_.application)->setup();
+    const real::Learning& learning = runs_.learning();
+    const real::Setup setup = runs_.experiment(scenario_)->setup();
     real::SearchSubject subject{
         .scenario = real::without_faults_and_limits(scenario_),
-        .profile = real::profile_of(first, burst_ ? *burst_ : real::Record(), setup.failure_timeout),
-        .divisible = burst_ && (spec() == nullptr || !runs_.application.origins.empty()),
-        .keeps_rate = !burst_};
+        .profile = real::profile_of(records_.steady.front(),
+                                    records_.burst && learning.any_rate ? *records_.burst : real::Record(),
+                                    setup.failure_timeout),
+        .divisible = learning.divisible,
+        .keeps_rate = !learning.any_rate};
     for (const real::RoleSetup& role : setup.roles)
       if (role.role != "worker" && role.role != "coordinator") subject.services.push_back(role.role);
     return subject;
@@ -216,33 +170,19 @@ class ApplicationTest {
 
   void tell_findings(const scenarios::RunResult& run) const {
     tell("Without faults:");
-    for (const real::LearntOutput& output : outputs_)
+    for (const real::LearntOutput& output : runs_.learning().outputs)
       tell(fmt::format("  {}: {}", output.spec.name,
                        output.doubt.empty() ? output.summary : "cannot be judged: " + output.doubt));
-    if (const std::set<std::string> internal = real::internal_topics(records_.front()); !internal.empty())
+    if (const std::set<std::string> internal = real::internal_topics(records_.steady.front()); !internal.empty())
       tell(fmt::format("  not judged: {}", fmt::join(internal, ", ")));
     for (const scenarios::ClientFact& fact : run.real.value_or(scenarios::RealRun()).clients)
       tell(fmt::format("  {}: {}", fact.name, fact.value));
   }
 
-  scenarios::Scenario learnt_scenario(const scenarios::RunResult& run) const {
-    scenarios::Scenario learnt = scenario_;
-    real::ApplicationSpec& own = *real::application_of(learnt);
-    for (const real::LearntOutput& output : outputs_) {
-      const auto known = std::ranges::find(own.outputs, output.spec.name, &real::OutputSpec::name);
-      (known == own.outputs.end() ? own.outputs.emplace_back() : *known) = output.spec;
-    }
-    for (const scenarios::ClientFact& fact : real::lasting_facts(run.real.value_or(scenarios::RealRun()).clients))
-      own.clients.push_back(fact.name + "=" + fact.value);
-    return learnt;
-  }
-
   const Request& request_;
   scenarios::Scenario scenario_;
   RealRuns& runs_;
-  std::vector<real::Record> records_;  // without faults; an application's have both references
-  std::optional<real::Record> burst_;  // none: the output depends on the rate
-  std::vector<real::LearntOutput> outputs_;
+  real::FaultFreeRecords records_;
 };
 
 }  // namespace
@@ -255,7 +195,7 @@ int test_scenarios(const Request& request, const std::vector<scenarios::Scenario
   for (const scenarios::Scenario& scenario : scenarios) {
     const bool application = real::application_of(scenario) != nullptr;
     by_reference |= application;
-    runs.set_strict({});
+    runs.use_learning({});
     Result<scenarios::SuiteResult> part =
         application || request.real.testing
             ? ApplicationTest(request, scenario, runs).run(keep, remark)

@@ -41,6 +41,8 @@ namespace {
 
 constexpr Duration kRealShrinkBudget = 600_s;
 
+std::optional<real::RealOptions> given_real_options;
+
 bool failed_to_start(const scenarios::RunResult& run) { return scenarios::has_no_result(run.outcome); }
 
 uint64_t spool_key(const scenarios::RunResult& run) {
@@ -63,7 +65,10 @@ int real_failure(const Error& error) {
   return error.code == ErrorCode::kInputOutput ? kOwnFailure : kUsageError;
 }
 
+void use_real_options(real::RealOptions options) { given_real_options = std::move(options); }
+
 std::optional<real::KafkaInstallation> check_machine(const RealRequest& request) {
+  if (given_real_options) return given_real_options->kafka;
   std::vector<Error> missing;
   const Result<std::string> java = real::find_java();
   if (!java) missing.push_back(java.error());
@@ -130,10 +135,10 @@ tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& reque
   Result<real::Spool> spool = real::Spool::create();
   if (!spool) return refuse(spool.error().message);
   runs->spool_ = std::move(*spool);
-  runs->options_ = {.kafka = std::move(*kafka),
-                    .stop = watch_for_interruption(),
-                    .keep = request.real.keep,
-                    .isolated = request.real.isolated};
+  real::RealOptions& options = runs->options_ = given_real_options.value_or(real::RealOptions{std::move(*kafka)});
+  options.stop = watch_for_interruption();
+  options.keep = request.real.keep;
+  options.isolated = request.real.isolated;
   if (!request.real.isolated)
     fmt::print(
         stderr,
@@ -141,12 +146,21 @@ tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& reque
   return runs;
 }
 
+void RealRuns::use_learning(real::Learning learning) {
+  learning_ = std::move(learning);
+  options_.strict = learning_.strict;
+}
+
+std::unique_ptr<real::Experiment> RealRuns::experiment(const scenarios::Scenario& scenario) const {
+  return experiment_of(scenario, learning_.run);
+}
+
 Result<real::Record> RealRuns::record_of(const scenarios::RunResult& run) const { return spool_.find(spool_key(run)); }
 
 scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint64_t seed,
                                        const RealBatch& batch) const {
-  real::ApplicationRun own = application;
-  own.reordered = batch.varies_input && seed == kReorderedSeed;
+  real::ApplicationRun own = learning_.run;
+  own.reordered = batch.input_of(seed) == InputVariant::kReordered;
   const std::unique_ptr<real::Experiment> experiment = experiment_of(scenario, own);
   // Shrinking makes up plans that real processes may not be able to carry out.
   if (const std::vector<scenarios::Problem> problems = experiment->problems(options_.isolated); !problems.empty())
@@ -154,7 +168,7 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
   real::RealOptions options = options_;
   options.parallel_runs =
       static_cast<uint32_t>(std::clamp<size_t>(batch.scenarios.size() * batch.seeds.size(), 1, jobs_for(batch)));
-  options.burst = batch.varies_input && seed == kBurstSeed;
+  options.burst = batch.input_of(seed) == InputVariant::kBurst;
   const std::string title = escape::terminal(fmt::format("{}, seed {}", scenario.name, seed));
   ::dprintf(terminal_.number(), "real run: %s%s\n", title.c_str(),
             options.burst                    ? ", without faults, with a burst of input"
@@ -178,12 +192,12 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
 
 uint32_t RealRuns::jobs_for(const RealBatch& batch) const {
   if (request_.jobs != 0) return request_.jobs;
-  return batch.varies_input && options_.isolated ? static_cast<uint32_t>(batch.seeds.size()) : 1;
+  return !batch.inputs.empty() && options_.isolated ? static_cast<uint32_t>(batch.seeds.size()) : 1;
 }
 
 void RealRuns::begin_test() {
   test_began_ = scenarios::wall_clock();
-  options_.kafka.prepared = real::prepared_folder(options_.kafka);
+  if (!options_.kafka.java.empty()) options_.kafka.prepared = real::prepared_folder(options_.kafka);
   options_.relay_services = true;
 }
 

@@ -1,13 +1,14 @@
 // RealRuns: real runs in the suite that simulations use, with their records, reproducers and report.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "cli/command_line.h"
 #include "cli/failure_folder.h"
-#include "real/application/experiment.h"
+#include "real/application/learning.h"
 #include "real/record/spool.h"
 #include "real/run/real_run.h"
 #include "scenarios/suite/suite.h"
@@ -15,10 +16,11 @@
 
 namespace wavetank::cli {
 
-/// With RealBatch::varies_input, the run with this seed interleaves the partitions differently,
-inline constexpr uint64_t kReorderedSeed = 2;
-/// and the one with this seed gets the second half of its input at once.
-inline constexpr uint64_t kBurstSeed = 3;
+enum class InputVariant : uint8_t {
+  kAsGiven,
+  kReordered,  ///< the partitions are interleaved differently
+  kBurst,      ///< the second half is sent at once
+};
 
 struct RealBatch {
   std::vector<scenarios::Scenario> scenarios;
@@ -26,11 +28,16 @@ struct RealBatch {
   std::vector<std::vector<uint64_t>> chosen_seeds = {};
   /// The command that has made these scenarios up; "": they are the user's own. Made-up ones get no prediction.
   std::string origin = {};
-  bool preparatory = false;   ///< every shard needs these runs and their records, so none is left out
-  bool varies_input = false;  ///< its runs go at once, unless `-j` limits them
+  bool preparatory = false;  ///< every shard needs these runs and their records, so none is left out
+  /// By seed. The runs of a batch that has any go at once, unless `-j` limits them.
+  std::map<uint64_t, InputVariant> inputs = {};
   uint64_t max_fail = 0;
   /// With it, no run starts that would end after `--budget` if it took this long.
   std::optional<Duration> usual_run = {};
+
+  InputVariant input_of(uint64_t seed) const {
+    return inputs.contains(seed) ? inputs.at(seed) : InputVariant::kAsGiven;
+  }
 };
 
 class RealRuns {
@@ -55,10 +62,13 @@ class RealRuns {
   Time test_began() const { return test_began_; }
   Duration budget() const { return budget_; }
   Duration longest_error() const { return longest_error_; }
-  void set_strict(real::StrictOutputs outputs) { options_.strict = std::move(outputs); }
   const real::RealOptions& options() const { return options_; }
 
-  real::ApplicationRun application;  ///< what the runs without faults have shown
+  /// Later runs are judged by what the runs without faults have shown.
+  void use_learning(real::Learning learning);
+  const real::Learning& learning() const { return learning_; }
+  /// `scenario` must outlive the experiment, which is valid until the next use_learning().
+  std::unique_ptr<real::Experiment> experiment(const scenarios::Scenario& scenario) const;
 
  private:
   RealRuns(const Request& request, std::vector<std::string> settings);
@@ -71,6 +81,7 @@ class RealRuns {
   const Request& request_;
   std::vector<std::string> settings_;
   real::RealOptions options_;
+  real::Learning learning_;
   FailureFolder failures_;
   std::optional<scenarios::SuiteResult> baseline_;
   real::Spool spool_;
@@ -88,6 +99,10 @@ class RealRuns {
 std::unique_ptr<real::Experiment> experiment_of(const scenarios::Scenario& scenario, const real::ApplicationRun& run);
 /// As scenarios::asked_of(), for real runs, and without an application's secrets.
 scenarios::ScenarioResult asked_of_real(const scenarios::Scenario& scenario);
+
+/// For a program whose runs have another platform than this machine, and so need neither Kafka nor namespaces. The
+/// command line still sets `stop`, `keep` and `isolated`.
+void use_real_options(real::RealOptions options);
 
 /// Java, Kafka and what isolation needs. Prints each missing piece with the command that supplies it.
 std::optional<real::KafkaInstallation> check_machine(const RealRequest& request);

@@ -20,8 +20,7 @@ namespace {
 void tell_progress(const std::string& line) { fmt::print(stderr, "{}\n", escape::terminal(line)); }
 
 real::SearchSettings search_settings(const Request& request, const RealRuns& runs) {
-  return {.experiment_of =
-              [&runs](const scenarios::Scenario& scenario) { return experiment_of(scenario, runs.application); },
+  return {.experiment_of = [&runs](const scenarios::Scenario& scenario) { return runs.experiment(scenario); },
           .tell = tell_progress,
           .options = runs.options(),
           .began = runs.test_began(),

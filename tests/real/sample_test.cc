@@ -7,6 +7,7 @@
 #include <fstream>
 
 #include "real/application/field_text.h"
+#include "real/host/process.h"
 #include "real/host/sandbox.h"
 #include "real/run/input.h"
 

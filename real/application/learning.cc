@@ -1,0 +1,91 @@
+// The steady runs are the references. The burst is judged by them, as a run with a fault would be.
+#include "real/application/learning.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <iterator>
+
+#include "env/check.h"
+#include "real/judge/client_facts.h"
+#include "real/judge/judge.h"
+#include "real/judge/strict.h"
+
+namespace wavetank::real {
+
+StrictOutputs strict_in_all(const Experiment& experiment, const FaultFreeRecords& records) {
+  const auto met_in = [&](const Record& record) {
+    scenarios::RunResult ignored;
+    return strict_outputs(record, experiment.judge_output(record, true, ignored).value_or(OutputJudgement()));
+  };
+  StrictOutputs all = met_in(records.steady.at(0));
+  const auto narrow = [&](const Record& record) {
+    const StrictOutputs own = met_in(record);
+    for (const auto member : {&StrictOutputs::ordered, &StrictOutputs::without_duplicates})
+      std::erase_if(all.*member, [&](const std::string& name) { return std::ranges::count(own.*member, name) == 0; });
+  };
+  std::for_each(records.steady.begin() + 1, records.steady.end(), narrow);
+  if (records.burst) narrow(*records.burst);
+  return all;
+}
+
+Learning learn_application(const scenarios::Scenario& scenario, FaultFreeRecords records) {
+  CHECK(records.steady.size() == 2, "an application has two references");
+  const ApplicationSpec& spec = *application_of(scenario);
+  Learning learning{.any_rate = false};
+  ApplicationRun& run = learning.run;
+  uint32_t number = 0;
+  for (const Record& record : records.steady) {
+    run.commit_interval = std::max(run.commit_interval, Activity::replay(record).commit_interval());
+    std::ranges::move(references_in(record, ++number), std::back_inserter(run.references));
+  }
+  const std::unique_ptr<Experiment> experiment = application_experiment(scenario, run);
+  const auto judge_by_references = [&](Record& record) {
+    record.streams.insert(record.streams.end(), run.references.begin(), run.references.end());
+    return judge(*experiment, record);
+  };
+  for (Record& record : records.steady) learning.results.push_back(judge_by_references(record));
+  learning.outputs = learnt_outputs(spec, records.steady.front());
+  run.origins = reference_origins(spec, records.steady.front()).value_or(ReferenceOrigins());
+  if (records.burst) {
+    const scenarios::RunResult burst = judge_by_references(*records.burst);
+    learning.any_rate =
+        judge_real(scenario, {&burst}, true).conclusion == scenarios::ScenarioResult::Conclusion::kPassed;
+  }
+  learning.divisible = learning.any_rate && !run.origins.empty();
+  learning.strict = strict_in_all(*experiment, records);
+  // Without the burst, nothing shows that the application keeps the order of a backlog.
+  if (!records.burst && !spec.backlog) learning.strict.ordered.clear();
+  return learning;
+}
+
+std::string lack_of_results(const Learning& learning, const Record& first) {
+  const auto was_written = [](const Stream& each) { return !each.records.empty() || !each.unreadable.empty(); };
+  const auto holds_results = [](const LearntOutput& each) { return each.spec.dead_letters != true; };
+  if (std::ranges::any_of(learning.run.references, was_written) && std::ranges::any_of(learning.outputs, holds_results))
+    return {};
+  const auto worker = std::ranges::find(first.header.nodes, "worker", &RecordedNode::role);
+  const std::set<std::string> internal = internal_topics(first);
+  return fmt::format(
+      "the application read its input, but wrote no result{}\nIf it writes to a table, a file{}, name that under "
+      "`outputs`.\n{}",
+      learning.outputs.empty() ? "" : " outside its dead letters",
+      internal.empty() ? " or an HTTP service"
+                       : fmt::format(" or to {}, which it seems to keep for itself", fmt::join(internal, ", ")),
+      first.log_tail(static_cast<NodeId>(worker - first.header.nodes.begin())));
+}
+
+scenarios::Scenario with_learning(scenarios::Scenario scenario, const Learning& learning) {
+  ApplicationSpec& own = *application_of(scenario);
+  for (const LearntOutput& output : learning.outputs) {
+    const auto known = std::ranges::find(own.outputs, output.spec.name, &OutputSpec::name);
+    (known == own.outputs.end() ? own.outputs.emplace_back() : *known) = output.spec;
+  }
+  for (const scenarios::ClientFact& fact :
+       lasting_facts(learning.results.at(0).real.value_or(scenarios::RealRun()).clients))
+    own.clients.push_back(fact.name + "=" + fact.value);
+  return scenario;
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,42 @@
+// Learning: what the runs without faults show of an application. It is a pure function of their records.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "real/application/experiment.h"
+#include "real/application/verdict.h"
+
+namespace wavetank::real {
+
+struct FaultFreeRecords {
+  /// An application has two, which interleave the partitions differently. A job has one.
+  std::vector<Record> steady;
+  /// The second half of its input came at once. An application's run may have failed, and a backlog has none.
+  std::optional<Record> burst = {};
+};
+
+struct Learning {
+  StrictOutputs strict = {};
+  bool any_rate = true;   ///< the burst has shown that the output does not depend on the rate of the input
+  bool divisible = true;  ///< the output can be judged after any part of the input
+
+  // A job has a reference evaluator in place of these.
+  ApplicationRun run = {};
+  std::vector<LearntOutput> outputs = {};
+  std::vector<scenarios::RunResult> results = {};  ///< of the steady runs, judged by both references
+};
+
+/// The strict checks that every one of the runs has met.
+StrictOutputs strict_in_all(const Experiment& experiment, const FaultFreeRecords& records);
+
+/// `scenario` is the application's, as the records were made with it.
+Learning learn_application(const scenarios::Scenario& scenario, FaultFreeRecords records);
+
+/// Why the application has no result that a fault could change, and what to do; "" if it has one.
+std::string lack_of_results(const Learning& learning, const Record& first);
+
+/// An application's scenario with the outputs and the clients' settings that were learnt.
+scenarios::Scenario with_learning(scenarios::Scenario scenario, const Learning& learning);
+
+}  // namespace wavetank::real

@@ -1,0 +1,76 @@
+// A stand-in for a Kafka cluster: logs and one consumer group, which all its brokers share and never lose. It has no
+// transactions, and serves only to test the harness.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "faults/kafka_errors.h"
+#include "real/kafka/clients.h"
+#include "tests/stand_in/machines.h"
+
+namespace wavetank::real::stand_in {
+
+inline constexpr Duration kSession = 3_s;
+inline constexpr const char* kGroup = "copier";
+
+struct Packet {
+  Exchange exchange;
+  std::vector<StoredRecord> records = {};
+  const faults::KafkaError* injected = nullptr;
+};
+
+/// On the wire, a packet is its number in this table and a newline. The network never splits a write.
+class Packets {
+ public:
+  std::string write(Packet packet);
+  /// Each packet with its bytes.
+  std::vector<std::pair<std::string, Packet*>> read(std::string_view bytes);
+
+ private:
+  std::deque<Packet> all_;
+};
+
+class Kafka {
+ public:
+  using Answer = std::function<void(Packet)>;
+
+  explicit Kafka(VirtualLoop& loop) : loop(loop) {}
+
+  /// Answers at once, except for a JoinGroup, which waits for the other members.
+  void handle(const Packet& request, const Answer& answer);
+  /// Returns the offset.
+  int64_t append(const std::string& topic, StoredRecord record);
+
+  VirtualLoop& loop;
+  Packets packets;
+  std::map<TopicPartition, std::vector<StoredRecord>> logs;
+  std::map<TopicPartition, int64_t> committed;
+  std::vector<TopicPartition> inputs;  ///< to which the group subscribes
+  std::set<NodeId> live_brokers;
+  uint64_t appended = 0;
+
+ private:
+  struct Member {
+    Time heard;
+    std::function<void()> admit = {};  ///< it waits for the end of the rebalance
+  };
+
+  void act(const Packet& request, Packet& reply);
+  int16_t check_member(const Exchange& request);
+  void join(Packet reply, const Answer& answer);
+  void hear(Member& member);
+  void review_group();
+
+  std::map<std::string, Member> members_;
+  int32_t generation_ = 0;
+  int next_member_ = 0;
+  bool rebalancing_ = false;
+};
+
+/// `kafka` must outlive the result.
+std::unique_ptr<KafkaAccess> access_to(Kafka& kafka);
+
+}  // namespace wavetank::real::stand_in

@@ -1,0 +1,214 @@
+// A program is a set of callbacks, which a pause defers and a kill discards.
+#include "tests/stand_in/programs.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "real/kafka/servers.h"
+
+namespace wavetank::real::stand_in {
+namespace {
+
+constexpr Duration kPollPeriod = 500_ms;
+constexpr Duration kRequestTimeout = kSession + 1_s;
+
+class Program : public NodeProcess {
+ public:
+  Program(MemoryNetwork& network, Kafka& kafka, NodeId node, ProcessOrder order)
+      : network_(network), kafka_(kafka), node_(node), order_(std::move(order)) {}
+
+  void start() override {
+    halt();
+    running_ = true;
+    later(100_ms, [this] { begin(); });
+  }
+  void signal(Signal signal) override {
+    if (signal == Signal::kTerminate) return later(0_s, [this] { exit("was ended by signal 15"); });
+    if (signal == Signal::kKill) return exit("was ended by signal 9");
+    paused_ = signal == Signal::kPause;
+    for (const std::function<void()>& call : std::exchange(deferred_, {})) kafka_.loop.after(0_s, call);
+  }
+  void erase_data() override { halt(); }
+  bool uses_port(uint16_t /*port*/) const override { return false; }
+  void annotate(const std::string& /*text*/) override {}
+
+ protected:
+  virtual void begin() {}
+  /// Gets null at the end of the stream.
+  virtual void receive(const SocketPointer& /*socket*/, const Packet* /*packet*/) {}
+
+  void later(Duration delay, const std::function<void()>& call) {
+    kafka_.loop.after(delay, [this, epoch = epoch_, call] { run(epoch, call); });
+  }
+  void run(uint64_t epoch, const std::function<void()>& call) {
+    if (epoch != epoch_) return;
+    paused_ ? void(deferred_.emplace_back([this, epoch, call] { run(epoch, call); })) : call();
+  }
+  void read_from(const SocketPointer& socket) {
+    socket->read([this, epoch = epoch_, socket](std::string_view bytes) {
+      if (bytes.empty()) return run(epoch, [this, socket] { receive(socket, nullptr); });
+      if (epoch == epoch_) read_from(socket);
+      for (const auto& each : kafka_.packets.read(bytes))
+        run(epoch, [this, socket, packet = each.second] { receive(socket, packet); });
+    });
+  }
+  /// Closes everything, and discards all callbacks.
+  void halt() {
+    ++epoch_;
+    paused_ = false;
+    for (const SocketPointer& socket : std::exchange(sockets_, {})) socket->reset();
+    listeners_.clear();
+    kafka_.live_brokers.erase(node_);
+  }
+  void exit(const std::string& how) {
+    if (!std::exchange(running_, false)) return;
+    halt();
+    later(0_s, [this, how] { order_.exited({how}); });
+  }
+
+  MemoryNetwork& network_;
+  Kafka& kafka_;
+  NodeId node_;
+  ProcessOrder order_;
+  std::vector<SocketPointer> sockets_;
+  std::vector<std::unique_ptr<Listener>> listeners_;
+  uint64_t epoch_ = 0;
+
+ private:
+  std::vector<std::function<void()>> deferred_;
+  bool running_ = false;
+  bool paused_ = false;
+};
+
+class Broker final : public Program {
+ public:
+  using Program::Program;
+
+ private:
+  void begin() override {
+    const auto accepted = [this](const SocketPointer& socket, const Endpoint&) {
+      read_from(sockets_.emplace_back(socket));
+    };
+    listeners_.push_back(network_.listen({node_, network_.hidden_address_of(node_), kProxiedPort}, accepted).value());
+    listeners_.push_back(network_.listen({node_, network_.address_of(node_), kDirectPort}, accepted).value());
+    kafka_.live_brokers.insert(node_);
+  }
+  void receive(const SocketPointer& socket, const Packet* packet) override {
+    if (packet == nullptr) return socket->end_writing();
+    kafka_.handle(*packet,
+                  [this, socket](Packet reply) { socket->write(kafka_.packets.write(std::move(reply)), [] {}); });
+  }
+};
+
+/// It has one request in flight. After any failure, it joins again and goes on from the committed offsets.
+class Copier final : public Program {
+ public:
+  using Program::Program;
+
+ private:
+  using Next = std::function<void(const Packet&)>;
+
+  bool has(std::string_view option) const { return std::ranges::count(order_.command.arguments, option) != 0; }
+
+  void begin() override {
+    member_.clear();
+    connect();
+  }
+
+  void connect() {
+    if (kafka_.live_brokers.empty()) return fail("no broker is available");
+    const Endpoint broker{node_, network_.address_of(*kafka_.live_brokers.begin()), kProxyPort};
+    network_.connect(broker, [this, epoch = epoch_](const SocketPointer& socket) {
+      run(epoch, [this, socket] {
+        if (!socket) return fail("the connection was refused");
+        read_from(sockets_.emplace_back(socket));
+        join();
+      });
+    });
+  }
+
+  void fail(const std::string& reason) {
+    order_.printed("retrying, because " + reason + "\n");
+    halt();
+    if (awaited_ != "Produce" || !has("--give-up")) later(kPollPeriod, [this] { connect(); });
+  }
+
+  void ask(Packet request, Next next) {
+    request.exchange.correlation = ++correlation_;
+    awaited_ = request.exchange.api;
+    next_ = std::move(next);
+    sockets_.back()->write(kafka_.packets.write(std::move(request)), [] {});
+    later(kRequestTimeout, [this, own = correlation_] {
+      if (own == correlation_ && !awaited_.empty()) fail(awaited_ + " timed out");
+    });
+  }
+
+  void receive(const SocketPointer& /*socket*/, const Packet* reply) override {
+    if (reply == nullptr) return fail("the connection was closed");
+    if (reply->exchange.error != 0) return fail(awaited_ + " was refused");
+    awaited_.clear();
+    std::exchange(next_, nullptr)(*reply);
+  }
+
+  Packet as_member(const char* api, const std::vector<PartitionEntry>& partitions = {}) const {
+    return {{.api = api, .group = kGroup, .member = member_, .epoch = generation_, .partitions = partitions}};
+  }
+
+  void join() {
+    Packet request = as_member("JoinGroup");
+    request.exchange.fields = {{"SessionTimeoutMs", std::to_string(kSession / 1_ms)}};
+    ask(std::move(request), [this](const Packet& joined) {
+      member_ = joined.exchange.member;
+      generation_ = joined.exchange.epoch;
+      ask(as_member("SyncGroup"),
+          [this](const Packet& synced) { resume(synced.exchange.assignment.value_or(positions_)); });
+    });
+  }
+
+  void resume(const std::vector<PartitionEntry>& assignment) {
+    ask({{.api = "OffsetFetch", .group = kGroup, .partitions = assignment}}, [this](const Packet& offsets) {
+      positions_ = offsets.exchange.partitions;
+      for (PartitionEntry& each : positions_) each.offset = std::max<int64_t>(each.offset, 0);
+      poll();
+    });
+  }
+
+  void poll() {
+    ask(as_member("Heartbeat"), [this](const Packet&) {
+      ask({{.api = "Fetch", .partitions = positions_}}, [this](const Packet& fetched) { copy(fetched); });
+    });
+  }
+
+  void copy(const Packet& fetched) {
+    const Next rest = [this](const Packet&) { later(kPollPeriod, [this] { poll(); }); };
+    if (fetched.records.empty()) return rest(fetched);
+    if (has("--crash")) {
+      order_.printed("cannot parse a record\n");
+      return exit("exited with code 3");
+    }
+    for (size_t i = 0; i < positions_.size(); ++i) positions_[i].offset += fetched.exchange.partitions[i].records;
+    Packet first{{.api = "Produce", .fields = {{"Acks", "-1"}}}, fetched.records};
+    first.exchange.partitions = {{.topic = "copies", .partition = 0, .records = std::ssize(first.records)}};
+    for (StoredRecord& record : first.records) record.partition = 0;
+    Packet second = as_member("OffsetCommit", positions_);
+    if (has("--commit-first")) std::swap(first, second);
+    ask(std::move(first), [this, second, rest](const Packet&) { ask(second, rest); });
+  }
+
+  std::string member_;
+  int32_t generation_ = -1;
+  std::vector<PartitionEntry> positions_;
+  int32_t correlation_ = 0;
+  std::string awaited_;  // the request that is in flight
+  Next next_;
+};
+
+}  // namespace
+
+std::unique_ptr<NodeProcess> Programs::create(const NodePlace& node, ProcessOrder order) {
+  if (node.role == "broker") return std::make_unique<Broker>(network_, kafka_, node.id, std::move(order));
+  if (node.role == "worker") return std::make_unique<Copier>(network_, kafka_, node.id, std::move(order));
+  return std::make_unique<Program>(network_, kafka_, node.id, std::move(order));
+}
+
+}  // namespace wavetank::real::stand_in

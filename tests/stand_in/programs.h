@@ -1,0 +1,23 @@
+// What the nodes run in place of processes: a broker, or an application that copies its input to the topic `copies`.
+#pragma once
+
+#include "real/world/processes.h"
+#include "tests/stand_in/kafka.h"
+
+namespace wavetank::real::stand_in {
+
+/// The application is correct, and at least once. An argument of its command gives it a defect:
+///   --commit-first   commits a batch before it writes the copies
+///   --give-up        idles for ever after a failed Produce
+///   --crash          exits at its first record
+class Programs final : public Processes {
+ public:
+  Programs(MemoryNetwork& network, Kafka& kafka) : network_(network), kafka_(kafka) {}
+  std::unique_ptr<NodeProcess> create(const NodePlace& node, ProcessOrder order) override;
+
+ private:
+  MemoryNetwork& network_;
+  Kafka& kafka_;
+};
+
+}  // namespace wavetank::real::stand_in
