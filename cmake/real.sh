@@ -141,9 +141,19 @@ real_clients() {
   test_clients build/release/wavetank "$@"
 }
 
+# One run on a real Kafka. It covers what the stand-in of `./dev test` replaces: the sandbox, the sockets and the clients.
+real_short() {
+  # shellcheck disable=SC2154 # ./dev sets packages
+  need "${packages[@]}" && with_kafka && with_python_clients || return
+  compile release "wavetank" wavetank || return 1
+  step "a kill, on a real Kafka" python3 -B tests/real/kafka_test.py build/release/wavetank \
+    KafkaTest.test_a_kill_within_a_transaction_loses_and_duplicates_nothing
+}
+
 real() {
   case ${1-} in
     '' | --sweeps | --search) ;;
+    --short) real_short; return ;;
     --plans) fidelity --measure; return ;;
     --clients) real_clients "${@:2}"; return ;;
     --applications) need postgresql || return ;;

@@ -73,6 +73,7 @@ file(GLOB sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS ${PROJECT_SOU
 wavetank_join(sources stand_in 8)
 add_executable(stand_in ${sources})
 target_link_libraries(stand_in program)
+add_dependencies(real_test stand_in)  # for `./dev test real`
 wavetank_compile(stand_in REUSE_FROM env)
 target_compile_options(stand_in PRIVATE ${wavetank_cold_options})
 add_test(NAME real.whole_search COMMAND python3 tests/stand_in/whole_search_test.py $<TARGET_FILE:stand_in>

@@ -27,6 +27,19 @@ class KafkaTest(unittest.TestCase):
     def result(self):
         return json.loads((self.folder / "run.json").read_text())["runs"][0]
 
+    def test_a_kill_within_a_transaction_loses_and_duplicates_nothing(self):
+        """`./dev ci` runs this one, so it must pass on a busy machine and on one without user namespaces."""
+        isolates = subprocess.run("PATH=$PATH:/usr/sbin unshare -Urnpf --mount-proc ip link add name one type veth",
+                                  shell=True, capture_output=True, check=False).returncode == 0
+        self.wavetank(0, ["workload.duration=3s", "cluster.workers.count=1", "real.verify.by=id", "real.predict=false",
+                          "expect.converge_within=3min",
+                          "faults=[{on: {message: transaction.end, by: workers}, kill: here, restart_after: 1s}]"],
+                      *([] if isolates else ["--no-isolation"]))
+        run = self.result()
+        self.assertEqual(run["ledger"][0]["what"], "worker-1")
+        self.assertGreater(run["accounting"]["input"], 30)
+        self.assertEqual(run["accounting"]["delivered"], run["accounting"]["input"])
+
     def test_a_partition_stalls_the_output_and_breaks_a_limit(self):
         self.wavetank(1, ["faults=[{at: 2s, partition: [workers], for: 4s}]", "expect.output_gap=3s"])
         verdicts = {one["invariant"]: one["verdict"] for one in self.result()["findings"]}

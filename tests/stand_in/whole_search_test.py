@@ -1,0 +1,78 @@
+#!/usr/bin/env python3
+"""`wavetank test` from the sample to the reproducer, without Kafka. Usage: whole_search_test.py STAND_IN [TEST…]."""
+
+import gzip
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+PROGRAM = os.path.abspath(sys.argv[1])
+SCENARIO = """version: 1
+name: copier
+system: application
+workers: {command: [copier], count: 2}
+inputs: {orders: {file: orders.jsonl, records: 40, unique: id, partitions: 2, rate: 4/s}}
+"""
+
+
+class WholeSearchTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (self.folder / "orders.jsonl").write_text('{"id":1000,"item":"tea"}\n')
+        (self.folder / "copier.yaml").write_text(SCENARIO)
+        self.text = ""
+
+    def wavetank(self, code, command, *words):
+        done = subprocess.run([PROGRAM, command, "--json", "run.json", *words], cwd=self.folder, text=True,
+                              capture_output=True, check=False)
+        self.text = done.stdout + done.stderr
+        self.assertEqual(done.returncode, code, self.text)
+        return json.loads((self.folder / "run.json").read_text())
+
+    def search(self, code, *defects):
+        return self.wavetank(code, "test", "--input", "orders=orders.jsonl", "--records", "150", "--unique", "id",
+                             "--partitions", "2", "--rate", "2/s", "--longest-error", "6s", "-j", "2",
+                             "--", "copier", *defects)
+
+    def plan(self, code, fault, *words):
+        return self.wavetank(code, "test", "copier.yaml", "--set", f"faults=[{fault}]", *words)["runs"][-1]
+
+    def test_a_correct_application_passes_the_whole_standard_set(self):
+        (search,) = self.search(0)["real_searches"]
+        self.assertGreater(len(search["faults"]), 80)
+        self.assertEqual([fault for fault in search["faults"] if fault["state"] != "passed"], [])
+        self.assertIn("at_least_once", (self.folder / "wavetank-test.yaml").read_text())
+
+    def test_an_early_commit_is_found_and_its_reproducer_fails_until_the_application_is_fixed(self):
+        run = self.search(1, "--commit-first")["runs"][-1]
+        self.assertGreater(sum(finding["lost"] for finding in run["findings"]), 0)
+        self.assertEqual(run["real"]["cause"]["pattern"], "early-commit")
+        self.assertEqual(self.wavetank(1, "report", run["real"]["record"])["runs"][0]["findings"], run["findings"])
+        self.wavetank(1, "test", run["reproducer"])
+        self.wavetank(0, "test", run["reproducer"], "--set", "workers.command=[copier]")
+
+    def test_an_application_that_gives_up_is_found_stuck(self):
+        self.assertEqual(self.search(1, "--give-up")["runs"][-1]["outcome"], "not_converged")
+        self.assertIn("has not rejoined", self.text)
+
+    def test_an_exit_before_any_fault_is_a_set_up_error_with_the_log(self):
+        self.search(2, "--crash")
+        self.assertRegex(self.text, r"(?s)exited with code 3 before any fault.*cannot parse a record")
+
+    def test_the_application_is_not_blamed_when_kafka_stays_down(self):
+        self.plan(6, "{at: 3s, kill: brokers, permanent: true}")
+        self.assertIn("Kafka was unavailable", self.text)
+
+    def test_a_run_depends_on_nothing_but_its_world(self):
+        fault = "{on: {message: ProduceResponse, to: workers, nth: 3}, pause: here, for: 5s}"
+        paths = [self.plan(0, fault, "--keep", "kept")["real"]["record"] for _ in range(2)]
+        self.assertNotEqual(*paths)
+        self.assertEqual(*(gzip.decompress((self.folder / path).read_bytes()) for path in paths))
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1] + sys.argv[2:])
