@@ -1,9 +1,8 @@
-// Finding the stretches of time in which the output is late, and joining them into recoveries.
+// Joining the stretches of time in which the job is behind into recoveries, and finding their faults.
 #include "faults/output_recovery.h"
 
 #include <algorithm>
 #include <iterator>
-#include <optional>
 #include <string>
 #include <utility>
 
@@ -15,90 +14,22 @@ namespace {
 /// Output that stayed on time for longer than this, and than it was late afterwards, was not recovering all that time.
 constexpr Duration kLongestIncubation = 10_s;
 
-struct LateStretch {
-  Time began;
-  Time ended;
-  Duration normal_wait = {};  ///< for a batch or commit, which precedes `began`
-  Duration pause = {};        ///< the usual one between writes
-  std::vector<const Episode*> outages = {};
-
-  Duration length() const { return ended - began; }
-  Duration cycle() const { return std::max(normal_wait, pause); }
-  /// The part of the time `before` this stretch that does not count.
-  Duration uncounted(Duration before) const {
-    const Duration wait = std::min(before, normal_wait);
-    return wait <= kRecoveryHold ? 0_s : std::max(wait - length() - kWriteSlack, 0_s);
-  }
-};
-
-/// Ascending, and more than kRecoveryHold apart.
-std::vector<LateStretch> joined_stretches(std::vector<LateStretch> all) {
-  std::ranges::stable_sort(all, {}, &LateStretch::began);
-  std::vector<LateStretch> joined;
-  for (LateStretch& each : all) {
-    if (joined.empty() || each.began - joined.back().ended > kRecoveryHold) {
-      joined.push_back(std::move(each));
-      continue;
-    }
-    joined.back().ended = std::max(joined.back().ended, each.ended);
-    std::ranges::copy(each.outages, std::back_inserter(joined.back().outages));
-  }
-  return joined;
-}
-
-/// Adds those of `late` that follow `fault` and are longer than all in the sample before it.
-void add_unusual(std::vector<LateStretch> late, const UsualPeak& usual, Time fault, std::vector<LateStretch>& all) {
-  const auto after =
-      std::stable_partition(late.begin(), late.end(), [&](const LateStretch& one) { return one.ended <= fault; });
-  Duration noise;
-  for (const LateStretch& before : joined_stretches({late.begin(), after}))
-    if (usual.before_fault && before.began >= usual.sample_from) noise = std::max(noise, before.length() + kWriteSlack);
-  for (LateStretch& stretch : joined_stretches({after, late.end()})) {
-    stretch.began = std::max(stretch.began, fault);
-    if (stretch.length() > noise) all.push_back(std::move(stretch));
-  }
-}
-
-void add_late_stretches(const SinkOutput& sink, Time fault, std::vector<LateStretch>& all) {
-  const UsualOutput& usual = sink.usual;
-  const Duration to_write = usual.delay.peak + kWriteSlack;
-  const Duration to_commit = usual.commit_wait.peak + kRecoveryHold;
-  std::vector<LateStretch> writes;
-  std::vector<LateStretch> commits;
-  for (const WrittenResults& bucket : sink.buckets) {
-    if (bucket.delay > to_write)
-      writes.push_back({bucket.first - bucket.delay + to_write, bucket.last, usual.batching, usual.pause});
-    if (bucket.commit_wait > to_commit)
-      commits.push_back({bucket.first + to_commit, bucket.first + bucket.commit_wait, to_commit, usual.pause});
-  }
-  add_unusual(std::move(writes), usual.delay, fault, all);
-  add_unusual(std::move(commits), usual.commit_wait, fault, all);
-}
-
 /// Takes the stretches in order of time.
 class RecoveryBuilder {
  public:
   explicit RecoveryBuilder(std::span<const LedgerEntry> faults) : faults_(faults) {}
 
   void add(const LateStretch& stretch) {
-    if (continues(stretch)) {
-      uncounted_ += stretch.uncounted(stretch.began - late_until_);
-    } else {
-      std::optional<Episode> episode = begin(stretch);
-      if (!episode) return;
-      episodes_.push_back(std::move(*episode));
-      uncounted_ = 0_s;
-    }
-    late_until_ = stretch.ended;
+    if (!continues(stretch) && !begin(stretch)) return;
     Episode& episode = episodes_.back();
-    episode.ended = std::max(episode.ended, stretch.ended - uncounted_);
+    episode.ended = stretch.ended;
     for (const Episode* outage : stretch.outages) {
-      episode.ended = std::max(episode.ended, outage->ended);
       episode.censored |= outage->censored;
       for (const std::string& fault : outage->faults) blame(episode, fault);
     }
-    for (const LedgerEntry& fault : faults_)
-      if (fault.first_effect >= episode.began && fault.first_effect <= stretch.ended) blame(episode, fault.id);
+    if (stretch.lasting && !episode.censored) episode.censored = episode.outlasted_input = true;
+    for (const LedgerEntry& fault : faults_until(stretch.ended))
+      if (fault.first_effect >= episode.began) blame(episode, fault.id);
     episode.phases.catch_up = episode.total();
   }
 
@@ -109,55 +40,76 @@ class RecoveryBuilder {
     if (std::ranges::count(episode.faults, fault) == 0) episode.faults.push_back(fault);
   }
 
-  /// Whether this is the batch or commit that follows the last late one, with no new fault since.
+  std::span<const LedgerEntry> faults_until(Time at) const {
+    return {faults_.begin(), std::ranges::upper_bound(faults_, at, {}, &LedgerEntry::first_effect)};
+  }
+
+  bool is_new(const LedgerEntry& fault) const {
+    return episodes_.empty() || fault.first_effect > episodes_.back().ended;
+  }
+
+  static bool follows_directly(const LateStretch& stretch, const LedgerEntry& fault) {
+    return stretch.since - fault.first_effect <= std::max(kLongestIncubation, stretch.length());
+  }
+
   bool continues(const LateStretch& stretch) const {
-    if (episodes_.empty() || stretch.began - late_until_ > stretch.cycle() + kRecoveryHold) return false;
-    return std::ranges::none_of(faults_, [&](const LedgerEntry& fault) {
-      return fault.first_effect > late_until_ && fault.first_effect <= stretch.ended;
-    });
+    const std::span<const LedgerEntry> earlier = faults_until(stretch.ended);
+    if (earlier.empty() || is_new(earlier.back())) return false;
+    return stretch.since <= episodes_.back().ended + kRecoveryHold || follows_directly(stretch, earlier.back());
   }
 
-  /// Nothing if no fault explains the stretch.
-  std::optional<Episode> begin(const LateStretch& stretch) const {
+  /// False if no fault explains the stretch.
+  bool begin(const LateStretch& stretch) {
     Episode episode{.began = stretch.began, .ended = stretch.began, .disturbance = true};
-    if (!stretch.outages.empty() && stretch.outages.front()->began == stretch.began) return episode;
-    const std::vector<const LedgerEntry*> causes = causes_of(stretch);
-    for (const LedgerEntry* cause : causes) blame(episode, cause->id);
-    if (const auto direct = std::ranges::find_if(causes, [&](const LedgerEntry* one) { return led_to(*one, stretch); });
-        direct != causes.end())
-      episode.began = (*direct)->first_effect + stretch.uncounted(stretch.began - (*direct)->first_effect);
-    if (!causes.empty() || !stretch.outages.empty()) return episode;
-    const auto within = std::ranges::upper_bound(faults_, stretch.began, {}, &LedgerEntry::first_effect);
-    if (within == faults_.end() || within->first_effect >= stretch.ended) return std::nullopt;
-    episode.began = within->first_effect;
-    return episode;
+    const std::span<const LedgerEntry> earlier = faults_until(stretch.began);
+    if (!earlier.empty() && is_new(earlier.back()) && follows_directly(stretch, earlier.back())) {
+      episode.began = first_cause(stretch, earlier).first_effect;
+    } else if (stretch.outages.empty()) {
+      for (const LedgerEntry& fault : earlier)
+        if (fault.end >= stretch.since - kFaultReach || (stretch.certain && &fault == &earlier.back()))
+          blame(episode, fault.id);
+      if (episode.faults.empty() && faults_until(stretch.ended).size() == earlier.size()) return false;
+      if (episode.faults.empty()) episode.began = faults_[earlier.size()].first_effect;
+    }
+    episodes_.push_back(std::move(episode));
+    return true;
   }
 
-  /// The latest fault that can have caused the stretch, and those that were active when that one began. Ascending.
-  std::vector<const LedgerEntry*> causes_of(const LateStretch& stretch) const {
-    std::vector<const LedgerEntry*> causes;
-    for (const LedgerEntry& fault : faults_)
-      if (fault.first_effect <= stretch.began && fault.end >= stretch.began - stretch.cycle() - kFaultReach)
-        causes.push_back(&fault);
-    if (causes.empty()) return causes;
-    const LedgerEntry* const latest = causes.back();
-    std::erase_if(causes, [&](const LedgerEntry* one) {
-      return one != latest && one->end <= latest->first_effect - kRecoveryHold;
+  /// The last of `earlier`, unless a fault that was still active then may already have held up the late results.
+  const LedgerEntry& first_cause(const LateStretch& stretch, std::span<const LedgerEntry> earlier) const {
+    const LedgerEntry& last = earlier.back();
+    if (!stretch.outages.empty() && stretch.outages.front()->began == last.first_effect) return last;
+    return *std::ranges::find_if(earlier, [&](const LedgerEntry& fault) {
+      return &fault == &last ||
+             (is_new(fault) && fault.first_effect >= stretch.since - kRecoveryHold && fault.end > last.first_effect);
     });
-    return causes;
-  }
-
-  /// Whether the recovery begins at this fault. One that has had a recovery does not begin another.
-  bool led_to(const LedgerEntry& fault, const LateStretch& stretch) const {
-    if (!episodes_.empty() && fault.first_effect < late_until_) return false;
-    return stretch.began - fault.first_effect <= std::max(kLongestIncubation + stretch.cycle(), stretch.length());
   }
 
   std::span<const LedgerEntry> faults_;
   std::vector<Episode> episodes_;
-  Time late_until_;     // the end of the last episode's last stretch
-  Duration uncounted_;  // of the waits between its stretches
 };
+
+Time noise_sample_from(const UsualPeak& usual) { return usual.before_fault ? usual.sample_from : Time::never(); }
+
+void add_estimated_steps(const SinkOutput& sink, std::vector<TimedStep>& steps) {
+  const UsualOutput& usual = sink.usual;
+  const Duration batching = std::min(usual.batching, usual.pause);
+  const Duration silence = usual.pause - batching;
+  steps.push_back({.buckets = sink.buckets,
+                   .allowance = Allowance(UsualDelay{usual.delay.peak, batching, silence}),
+                   .uncommitted_for = usual.commit_wait.peak,
+                   .noise_from = noise_sample_from(usual.delay)});
+  OutputSeries commits;
+  for (const WrittenResults& bucket : sink.buckets) {
+    const Duration wait = bucket.commit_wait;
+    if (wait > 0_s)
+      commits.add({bucket.first + wait, bucket.first + wait, bucket.least_delay + wait, bucket.delay + wait});
+  }
+  steps.push_back(TimedStep::of_commits(commits.buckets(),
+                                        Allowance(UsualDelay{usual.delay.peak + usual.commit_wait.peak, 0_s, silence}),
+                                        std::max(usual.commit_cycle, batching)));
+  steps.back().noise_from = noise_sample_from(usual.commit_wait);
+}
 
 }  // namespace
 
@@ -179,15 +131,24 @@ Episode unfinished_recovery(std::span<const LedgerEntry> faults, Time observed_u
           .disturbance = true};
 }
 
-std::vector<Episode> output_recoveries(std::span<const SinkOutput> sinks, std::span<const LedgerEntry> faults,
+std::vector<Episode> output_recoveries(std::span<const TimedStep> steps, std::span<const LedgerEntry> faults,
                                        std::span<const Episode> outages) {
   CHECK(!faults.empty(), "a recovery needs a fault");
   std::vector<LateStretch> late;
-  for (const Episode& outage : outages) late.push_back({outage.began, outage.ended, {}, {}, {&outage}});
-  for (const SinkOutput& sink : sinks) add_late_stretches(sink, faults.front().first_effect, late);
+  for (const Episode& outage : outages)
+    late.push_back({.since = outage.began, .began = outage.began, .ended = outage.ended, .outages = {&outage}});
+  for (const TimedStep& step : steps)
+    std::ranges::move(late_stretches(step, faults, outages), std::back_inserter(late));
   RecoveryBuilder builder(faults);
   for (const LateStretch& stretch : joined_stretches(std::move(late))) builder.add(stretch);
   return builder.take();
+}
+
+std::vector<Episode> output_recoveries(std::span<const SinkOutput> sinks, std::span<const LedgerEntry> faults,
+                                       std::span<const Episode> outages) {
+  std::vector<TimedStep> steps;
+  for (const SinkOutput& sink : sinks) add_estimated_steps(sink, steps);
+  return output_recoveries(steps, faults, outages);
 }
 
 }  // namespace wavetank::faults

@@ -1,6 +1,7 @@
 // The times of one sink's results, summarised as they come. Simulations, real runs and `verify` all measure with it.
 #pragma once
 
+#include <boost/describe.hpp>
 #include <cstdint>
 #include <map>
 #include <string>
@@ -23,7 +24,11 @@ struct WrittenResults {
   static WrittenResults one(Time due, Time written, Time readable) {
     return {written, written, written - due, written - due, readable - written};
   }
+  /// Bounds on when these results were due.
+  Time oldest_due() const { return first - delay; }
+  Time newest_due() const { return last - least_delay; }
 };
+BOOST_DESCRIBE_STRUCT(WrittenResults, (), (first, last, least_delay, delay, commit_wait))
 
 /// Buckets by time of writing, whose width doubles from 1 ms whenever more than kMostBuckets are in use. The memory is
 /// therefore bounded, and results may be added in any order.

@@ -122,40 +122,72 @@ Duration time_to_read(const ProgressCurve& progress, Time from, Time until, int6
   return Duration{static_cast<int64_t>(std::min<__int128>(ns, INT64_MAX))};
 }
 
-}  // namespace
+/// An episode in which the input ended, and what continuing input would have added to it.
+struct ShortenedEpisode {
+  Episode& episode;
+  Duration missing;  ///< the time without input in which the sources still read
+  Duration input;    ///< its length
+  int64_t records;
+  Duration work;  ///< that the job needs for the whole input
 
-bool censor_after_input(const ProgressCurve& progress, const RecoveryOptions& options, std::optional<Duration> limit,
-                        std::vector<Episode>& episodes) {
-  constexpr int64_t kMostSlowdown = 9;  // the job needs 90 % of its capacity for the input alone
+  /// The input of the `missing` time would have been a further backlog, which only spare capacity works off.
+  bool adds_more_than(Duration time) const {
+    return __int128{missing.ns} * work.ns > __int128{time.ns} * (input - work).ns;
+  }
+};
+
+std::optional<ShortenedEpisode> shortened_episode(const ProgressCurve& progress, const RecoveryOptions& options,
+                                                  std::vector<Episode>& episodes) {
   const auto episode = std::ranges::find_if(
       episodes, [&](const Episode& one) { return one.began < options.input_ended && one.ended > options.input_ended; });
-  if (episode == episodes.end() || episode->censored) return false;
+  if (episode == episodes.end() || episode->censored) return std::nullopt;
   // An outage may go on after the sources have read everything.
   const auto read = std::ranges::upper_bound(progress.points(), episode->ended, {}, &ProgressCurve::Point::at);
   const Duration missing = read == progress.points().begin() ? 0_s : std::prev(read)->at - options.input_ended;
-  if (missing <= options.slack) return false;
-  const Duration input = options.input_ended - Time{};
+  if (missing <= options.slack) return std::nullopt;
   // What was read by time 0 is the history of a warm start.
-  const Duration work =
-      time_to_read(progress, options.input_ended, episode->ended, progress.total() - progress.at(Time{}));
-  // The input of the `missing` time would have been a further backlog, which only spare capacity works off.
-  const auto adds_more_than = [&](Duration time) {
-    return __int128{missing.ns} * work.ns > __int128{time.ns} * (input - work).ns;
-  };
-  const Duration total = episode->total();
-  episode->outlasted_input = adds_more_than(std::max(options.hold, missing * kMostSlowdown)) ||
-                             (limit && total <= *limit && adds_more_than(std::max(options.hold, *limit - total)));
-  episode->censored = episode->outlasted_input;
-  return !episode->censored && adds_more_than(std::max(options.hold, total / 2));
+  const int64_t records = progress.total() - progress.at(Time{});
+  return ShortenedEpisode{*episode, missing, options.input_ended - Time{}, records,
+                          time_to_read(progress, options.input_ended, episode->ended, records)};
 }
 
-std::vector<Episode> downtimes(const History& faulty, std::span<const Episode> episodes) {
+}  // namespace
+
+void censor_after_input(const ProgressCurve& progress, const RecoveryOptions& options, std::optional<Duration> limit,
+                        std::vector<Episode>& episodes) {
+  constexpr int64_t kMostSlowdown = 9;  // the job needs 90 % of its capacity for the input alone
+  const std::optional<ShortenedEpisode> cut = shortened_episode(progress, options, episodes);
+  if (!cut) return;
+  const Duration total = cut->episode.total();
+  cut->episode.censored = cut->episode.outlasted_input =
+      cut->adds_more_than(std::max(options.hold, cut->missing * kMostSlowdown)) ||
+      (limit && total <= *limit && cut->adds_more_than(std::max(options.hold, *limit - total)));
+}
+
+void censor_if_shortened(const ProgressCurve& progress, const RecoveryOptions& options, std::optional<Duration> limit,
+                         std::vector<Episode>& episodes) {
+  censor_after_input(progress, options, limit, episodes);
+  std::optional<ShortenedEpisode> cut = shortened_episode(progress, options, episodes);
+  if (!cut) return;
+  Episode& episode = cut->episode;
+  if (cut->work == 0_s && !episode.disturbance) {
+    // A few large batches show no pace, but their total time does.
+    const Time read = options.input_ended + cut->missing;
+    const Time resumed = std::min(episode.ended - episode.phases.catch_up - episode.phases.replay, read);
+    if (const int64_t backlog = progress.at(read) - progress.at(resumed); backlog > 0)
+      cut->work = (read - resumed) / backlog * cut->records;
+  }
+  episode.censored = episode.outlasted_input = cut->adds_more_than(std::max(1_s, episode.total() / 10));
+}
+
+std::vector<Episode> downtimes(const History& faulty, std::span<const Episode> episodes, bool until_commit) {
   std::vector<Episode> down;
   const CommitLog commits(faulty);
   for (const Episode& episode : episodes) {
-    if (episode.disturbance && !episode.censored) continue;
+    const bool whole = episode.censored || (until_commit && episode.without_commit > 0_s);
+    if (episode.disturbance && !whole) continue;
     down.push_back(episode);
-    if (!episode.censored) down.back().ended = commits.resumed(episode);
+    if (!whole) down.back().ended = commits.resumed(episode);
   }
   return down;
 }

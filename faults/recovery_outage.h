@@ -11,20 +11,20 @@ namespace wavetank::faults {
 
 /// Projects, from the rate at which the job worked off its backlog, how long the episode in which the input ended would
 /// have taken with continuing input. Censors it if the job has next to no spare capacity, or if only the end of the
-/// input kept it within `limit`. Returns true if it stays uncensored although it would have taken much longer.
-bool censor_after_input(const ProgressCurve& progress, const RecoveryOptions& options, std::optional<Duration> limit,
+/// input kept it within `limit`. This is the rule of RunResult::legacy_episodes.
+void censor_after_input(const ProgressCurve& progress, const RecoveryOptions& options, std::optional<Duration> limit,
                         std::vector<Episode>& episodes);
+/// The same, and also if continuing input would have added more than a tenth and a second.
+void censor_if_shortened(const ProgressCurve& progress, const RecoveryOptions& options, std::optional<Duration> limit,
+                         std::vector<Episode>& episodes);
 
 /// Joins consecutive episodes into one outage unless output was committed in between. A checkpoint that has nothing to
 /// commit counts as a commit. If the first checkpoint after such an outage is late, the outage lasts until the commit.
 std::vector<Episode> join_outages(const History& faulty, const RecoveryOptions& options, std::vector<Episode> episodes);
 
 /// The parts of `episodes` in which the job had failed and did not run again yet. Censored episodes are kept whole.
-std::vector<Episode> downtimes(const History& faulty, std::span<const Episode> episodes);
-
-inline bool overlap(const Episode& one, const Episode& other) {
-  return one.began <= other.ended && other.began <= one.ended;
-}
+/// With `until_commit`, so are those in which commits stalled.
+std::vector<Episode> downtimes(const History& faulty, std::span<const Episode> episodes, bool until_commit);
 
 /// Gives `episode`, which holds the downtimes of those of `by_progress` that it overlaps, their phases and restarts.
 void add_phases(std::span<const Episode> by_progress, Episode& episode);

@@ -113,21 +113,7 @@ UsualOutput usual_output(std::span<const WrittenResults> buckets, Time fault) {
   const CalmSample writes = calm_sample(delays, fault, kShortestSlice);
   // A batch is committed as a whole, so its waits have the cycle of its writes.
   const CalmSample commits = calm_sample(waits, fault, std::max(kShortestSlice, writes.spread * 3 / 2));
-  return {writes.usual, commits.usual, writes.spread, writes.pause};
-}
-
-bool results_are_rare(std::span<const WrittenResults> buckets, Duration resolution) {
-  std::vector<Interval> due;
-  for (const WrittenResults& bucket : buckets)
-    due.push_back({bucket.first - bucket.delay, bucket.last - bucket.least_delay});
-  std::ranges::sort(due, {}, &Interval::began);
-  Duration without;
-  Time reached = due.front().began;
-  for (const Interval& each : due) {
-    if (each.began - reached > resolution) without += each.began - reached;
-    reached = std::max(reached, each.ended);
-  }
-  return without * 2 >= reached - due.front().began;
+  return {writes.usual, commits.usual, writes.spread, writes.pause, commits.spread};
 }
 
 }  // namespace wavetank::faults

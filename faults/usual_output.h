@@ -1,4 +1,4 @@
-// How a sink's results are delayed without faults, against which a recovery is measured.
+// An estimate of how a sink's results are delayed without faults, for output that has no fault-free run.
 #pragma once
 
 #include <span>
@@ -18,14 +18,12 @@ struct UsualPeak {
 struct UsualOutput {
   UsualPeak delay;
   UsualPeak commit_wait;
-  Duration batching;  ///< the part of the delay for which the oldest result waits for its batch; else about 0s
-  Duration pause;     ///< between two writes
+  Duration batching;      ///< the part of the delay for which the oldest result waits for its batch; else about 0s
+  Duration pause;         ///< between two writes
+  Duration commit_cycle;  ///< by how much the wait for a commit varies
 };
 
 /// From the later half of the time before `fault`, because a job starts slowly. `buckets` are ascending and not empty.
 UsualOutput usual_output(std::span<const WrittenResults> buckets, Time fault);
-
-/// Whether, for most of the time, the next result is due more than `resolution` after the last, as with long windows.
-bool results_are_rare(std::span<const WrittenResults> buckets, Duration resolution);
 
 }  // namespace wavetank::faults

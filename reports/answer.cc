@@ -213,6 +213,9 @@ Opening opening_of(const SuiteResult& suite) {
     opening.footnotes.push_back("* " + basis);
   }
   opening.sentences.push_back(std::move(cost));
+  if (run->stays_slower_by)
+    opening.sentences.push_back(fmt::format("The job keeps up afterwards, but stays {} slower than without faults.",
+                                            for_people(*run->stays_slower_by)));
   if (!scenario.phases_tried.empty()) opening.footnotes.insert(opening.footnotes.begin(), scenario.phases_tried);
   if (const scenarios::Remedy* const remedy = best_remedy(*run)) opening.sentences.push_back(remedy_answer(*remedy));
   return opening;

@@ -47,8 +47,10 @@ class Pool {
     std::ranges::sort(lengths);
     return lengths;
   }
-  bool has_legacy_figures() const {
-    return std::ranges::any_of(runs_, [](const auto& run) { return run.second.legacy.has_value(); });
+  int64_t definition() const {
+    int64_t newest = 0;
+    for (const auto& [seed, run] : runs_) newest = std::max(newest, run.definition);
+    return newest;
   }
   /// With the recoveries that a release up to 0.2 would have found.
   Pool by_legacy_definition() const {
@@ -126,7 +128,7 @@ Trend trend_of(std::string scenario, const std::vector<HistoricBuild>& builds, c
     Pool now;
     now.add(build);
     TrendPoint point = figures_of(build, now);
-    const bool redefined = before.has_legacy_figures() != now.has_legacy_figures();
+    const bool redefined = before.definition() != now.definition();
     if (!trend.points.empty()) {
       judge_recovery(point, redefined ? before.by_legacy_definition() : before,
                      redefined ? now.by_legacy_definition() : now, significance, floor);

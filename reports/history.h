@@ -23,6 +23,7 @@ struct HistoricRun {
   bool failing = false;
   std::vector<HistoricRecovery> recoveries;
   std::optional<std::vector<HistoricRecovery>> legacy = {};  ///< as RunResult::legacy_episodes
+  int64_t definition = 0;  ///< of `recoveries`: 0 without `legacy`, else 1 + RunResult::recovery_rule
 };
 
 /// What a build did of a scenario.

@@ -47,6 +47,7 @@ constexpr const char* kMigrations[] = {
        ALTER TABLE runs DROP COLUMN recovery_ns;
        ALTER TABLE runs DROP COLUMN censored;)",
     // Schema 5 adds the recoveries that are measured by the output. The table `recoveries` keeps its definition.
+    // `by_output` holds HistoricRun::definition.
     R"(CREATE TABLE output_recoveries (
          build INTEGER NOT NULL REFERENCES builds (id),
          scenario INTEGER NOT NULL REFERENCES scenarios (id),

@@ -95,8 +95,8 @@ Result<HistoryStore::Added> HistoryStore::add(const scenarios::SuiteResult& suit
   Statement insert_recovery(connection, insertion_into("recoveries").c_str());
   Statement insert_output_recovery(connection, insertion_into("output_recoveries").c_str());
   Statement mark_by_output(connection,
-                           "UPDATE runs SET by_output = 1 "
-                           "WHERE build = ?1 AND scenario = ?2 AND seed = ?3 AND options = ?4");
+                           "UPDATE runs SET by_output = 1 + ?5 "
+                           "WHERE build = ?1 AND scenario = ?2 AND seed = ?3 AND options = ?4 AND by_output = 0");
   Statement delete_sample(connection,
                           "DELETE FROM recoveries "
                           "WHERE build = ?1 AND scenario = ?2 AND seed = ?3 AND options = ?4 AND number = ?5");
@@ -149,6 +149,7 @@ Result<HistoryStore::Added> HistoryStore::add(const scenarios::SuiteResult& suit
       begin(insert_output_recovery);
       insert_recoveries(connection, insert_output_recovery, run.seed, run.episodes);
       begin(mark_by_output);
+      mark_by_output.bind(5, int64_t{run.recovery_rule});
       mark_by_output.step();
     }
     if (!insert_recovery.good() || !insert_output_recovery.good() || !mark_by_output.good())
@@ -187,6 +188,7 @@ Result<std::vector<HistoricBuild>> HistoryStore::builds_of(const std::string& sc
     const auto seed = static_cast<uint64_t>(query.number(1));
     if (runs.empty() || runs.back().seed != seed || options != query.text(6)) {
       runs.push_back({seed, query.number(2) != 0, {}});
+      runs.back().definition = query.number(8);
       if (query.number(8) != 0) runs.back().legacy.emplace();
       options = query.text(6);
     }

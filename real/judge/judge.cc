@@ -64,11 +64,10 @@ void measure_times(const scenarios::Scenario& scenario, const TimedRun& timing, 
       consumer_view({timing.sinks, timing.ledger, timing.input_ended, timing.ended, timing.converged || complete});
   run.episodes = recoveries(timing);
   // A backlog has no rate at which it would have gone on.
-  if (timing.input_ended > Time{} &&
-      faults::censor_after_input(result_progress(timing.sinks, &ResultTimes::written),
-                                 {.observed_until = timing.ended, .input_ended = timing.input_ended},
-                                 scenario.expect.recovery_time.max, run.episodes))
-    run.caveats.emplace_back("The input ended during a recovery, which shortened it. Let the input last longer.");
+  if (timing.input_ended > Time{})
+    faults::censor_if_shortened(result_progress(timing.sinks, &ResultTimes::written),
+                                {.observed_until = timing.ended, .input_ended = timing.input_ended},
+                                scenario.expect.recovery_time.max, run.episodes);
   add_charts(timing, run);
 }
 
@@ -182,6 +181,7 @@ scenarios::RunResult judge(const Experiment& experiment, const Record& record) {
   scenarios::RunResult run{
       .scenario = scenario.name, .path = header.path, .seed = header.seed, .virtual_time = ending.ended - Time{}};
   run.system = scenario.system.kind().name;
+  run.recovery_rule = scenarios::kRecoveryRule;
   run.ledger = record.faults.ledger;
   run.timeline = timeline_of(record, activity);
   run.caveats = caveats_of(scenario, record, activity);

@@ -60,6 +60,16 @@ std::optional<LagCurve> kept_lag_curve(const scenarios::SuiteResult& suite, cons
   return std::nullopt;
 }
 
+/// When the results that were due during `episode` had become readable, if the curve shows a wait for that commit.
+std::optional<Time> commit_after(const LagCurve& curve, const faults::Episode& episode) {
+  if (!curve.timed || episode.censored) return std::nullopt;
+  const auto end = std::ranges::upper_bound(curve.points, episode.ended, {}, &Details::Point::at);
+  const auto peak = std::adjacent_find(end, curve.points.end(),
+                                       [](const auto& one, const auto& next) { return next.value < one.value; });
+  if (peak == end || peak == curve.points.end() || peak->at - 1_ms * peak->value >= episode.ended) return std::nullopt;
+  return peak->at;
+}
+
 class RunLagChart {
  public:
   RunLagChart(const LagCurve& curve, const scenarios::ScenarioResult& scenario)
@@ -133,6 +143,8 @@ class RunLagChart {
     const faults::Episode* const episode = slowest_episode(*curve_.run);
     if (episode == nullptr) return;
     plot::write_line(html, "recovery-span", share_of(episode->began), 1, share_of(episode->ended), 1);
+    if (const std::optional<Time> commit = commit_after(curve_, *episode))
+      plot::write_line(html, "commit-span", share_of(episode->ended), 1, share_of(*commit), 1);
     if (!scenario_.recovery_limit || episode->began + *scenario_.recovery_limit > curve_.points.back().at) return;
     const double at = share_of(episode->began + *scenario_.recovery_limit);
     plot::write_line(html, "limit", at, 0, at, 1);
@@ -146,7 +158,8 @@ class RunLagChart {
   plot::Scale y_;
 };
 
-void write_lag_legend(Html& html, const RunResult& run) {
+void write_lag_legend(Html& html, const LagCurve& curve) {
+  const RunResult& run = *curve.run;
   const auto entry = [&](const char* style, const char* name) {
     html.in("span", {{"class", "key"}}, [&] {
       html.element("span", {{"class", style}, {"aria-hidden", "true"}}, "");
@@ -154,7 +167,9 @@ void write_lag_legend(Html& html, const RunResult& run) {
     });
   };
   if (std::ranges::any_of(run.ledger, [](const auto& fault) { return fault.touched > 0; })) entry("key-fault", "fault");
-  if (!run.episodes.empty()) entry("key-recovery", run.episodes.size() > 1 ? "longest recovery" : "recovery");
+  if (run.episodes.empty()) return;
+  entry("key-recovery", run.episodes.size() > 1 ? "longest recovery" : "recovery");
+  if (commit_after(curve, *slowest_episode(run))) entry("key-commit", "normal wait for the next commit");
 }
 
 void write_slowest_phases(Html& html, const RunResult& run) {
@@ -180,7 +195,7 @@ void write_run_lag(Html& html, const scenarios::SuiteResult& suite, const Scenar
     html.in("p", {{"class", "axis-name"}}, [&] {
       html.element("span",
                    curve->meaning + (scenario.runs.size() > 1 ? fmt::format(", seed {}", curve->run->seed) : ""));
-      write_lag_legend(html, *curve->run);
+      write_lag_legend(html, *curve);
     });
     chart.write(html);
     write_slowest_phases(html, *curve->run);

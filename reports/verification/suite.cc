@@ -37,6 +37,7 @@ void add_output_timing(const verify::Verification& verification, const verify::O
     recovery.max = std::max(recovery.max, episode.total());
     run.episodes.push_back(std::move(episode));
   }
+  run.recovery_rule = scenarios::kRecoveryRule;
   run.legacy_episodes.emplace();
   for (faults::Episode episode : timing.legacy_recoveries) {
     episode.began = since_origin(episode.began);

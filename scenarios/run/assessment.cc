@@ -10,6 +10,7 @@
 #include "faults/commit_gaps.h"
 #include "faults/judge.h"
 #include "faults/recovery_outage.h"
+#include "faults/simulated_recovery.h"
 #include "scenarios/run/accounting_check.h"
 #include "scenarios/run/caveats.h"
 #include "scenarios/run/explanation.h"
@@ -77,18 +78,25 @@ faults::RecoveryOptions recovery_options(Simulation& simulation) {
 
 struct MeasuredRecoveries {
   std::vector<faults::Episode> by_progress;
-  std::vector<faults::Episode> reported;
+  TimedRecoveries reported;
 };
+
+std::vector<faults::Episode> episodes_by_progress(Simulation& simulation, const FaultFreeRun& fault_free,
+                                                  const faults::RecoveryOptions& options) {
+  const faults::History& history = simulation.history();
+  if (ExtendedInstance* const extension = extension_of(simulation))
+    return extension->episodes(history, fault_free.progress, options);
+  return catches_up(simulation, fault_free)
+             ? faults::find_episodes(history, fault_free.progress, options)
+             : faults::find_commit_gaps(history, fault_free.progress, options.observed_until);
+}
 
 MeasuredRecoveries episodes_of(Simulation& simulation, const FaultFreeRun& fault_free,
                                const faults::RecoveryOptions& options) {
-  ExtendedInstance* const extension = extension_of(simulation);
-  const std::vector<faults::Episode> by_progress =
-      extension != nullptr ? extension->episodes(simulation.history(), fault_free.progress, options)
-                           : faults::find_episodes(simulation.history(), fault_free.progress, options);
+  const std::vector<faults::Episode> by_progress = episodes_by_progress(simulation, fault_free, options);
   auto* const timed = dynamic_cast<TimedOutput*>(&simulation.instance());
-  if (timed == nullptr) return {by_progress, by_progress};
-  return {by_progress, timed->recoveries({by_progress, fault_free.progress, fault_free.output, options}).episodes};
+  if (timed == nullptr) return {by_progress, {by_progress}};
+  return {by_progress, timed->recoveries({by_progress, fault_free.progress, fault_free.output, options})};
 }
 
 /// The most input that had arrived and was not read; nothing for a system that does not count both.
@@ -104,7 +112,7 @@ std::optional<uint64_t> peak_lag_of(const RunResult& result) {
 FaultFreeRun cut_at(const FaultFreeRun& whole, Time end) {
   const std::vector<faults::ProgressCurve::Point>& points = whole.progress.points();
   const auto later = std::ranges::upper_bound(points, end, {}, &faults::ProgressCurve::Point::at);
-  return {whole.exists, faults::ProgressCurve(std::vector(points.begin(), later)), whole.reads_input};
+  return {whole.exists, faults::ProgressCurve(std::vector(points.begin(), later)), whole.reads_input, {}, whole.output};
 }
 
 /// Turns a finished simulation into its result.
@@ -133,6 +141,7 @@ class Assessment {
                       .reread_records = rolled_back(progress_),
                       .machines = machines_in(simulation_.roster())};
     result_.ledger = effective_ledger(simulation_);
+    result_.recovery_rule = kRecoveryRule;
     result_.legacy_episodes.emplace();
     if (fault_free_.exists) measure_recovery();
     result_.progress = sample_milestones(history_, progress_,
@@ -193,19 +202,26 @@ class Assessment {
 
  private:
   void measure_recovery() {
-    if (!catches_up(simulation_, fault_free_)) {
-      result_.legacy_episodes = result_.episodes = faults::find_commit_gaps(history_, fault_free_.progress, end_);
-      return;
-    }
     const faults::RecoveryOptions options = recovery_options(simulation_);
+    const std::optional<Duration> limit = scenario_.expect.recovery_time.max;
     MeasuredRecoveries measured = episodes_of(simulation_, fault_free_, options);
-    faults::censor_after_input(progress_, options, scenario_.expect.recovery_time.max, measured.by_progress);
+    const bool reads = catches_up(simulation_, fault_free_);
+    if (reads) faults::censor_after_input(progress_, options, limit, measured.by_progress);
+    if (reads || !fault_free_.output.empty())
+      faults::censor_if_shortened(progress_, options, limit, measured.reported.episodes);
     result_.legacy_episodes = std::move(measured.by_progress);
-    result_.episodes = std::move(measured.reported);
-    if (faults::censor_after_input(progress_, options, scenario_.expect.recovery_time.max, result_.episodes))
-      result_.caveats.emplace_back(
-          "The input ended during a recovery, which made it much shorter than it would be with continuing input. Use a "
-          "longer input to measure it.");
+    result_.episodes = std::move(measured.reported.episodes);
+    result_.stays_slower_by = measured.reported.stays_slower_by;
+  }
+
+  /// Whether a fault took effect on a node or link in use, while the fault-free run still had work to do.
+  bool job_was_hit() const {
+    const std::vector<faults::ProgressCurve::Point>& work = fault_free_.progress.points();
+    if (fault_free_.output.empty() || work.empty()) return false;
+    const Time until = std::min(work.back().at, Time{} + simulation_.duration());
+    return std::ranges::any_of(faults::disrupting_faults(result_.ledger), [&](const faults::LedgerEntry& fault) {
+      return !fault.idle && fault.first_effect < until;
+    });
   }
 
   void check_invariants(const Availability& availability) {
@@ -237,7 +253,8 @@ class Assessment {
                              .remedies = context.remedies,
                              .measured = !faulted || extension_ != nullptr || !fault_free_.progress.points().empty(),
                              .spare_lost = lost_spare_node(history_, simulation_.roster(), availability.services(),
-                                                           Time{} + simulation_.duration())}));
+                                                           Time{} + simulation_.duration()),
+                             .job_was_hit = job_was_hit()}));
   }
 
   /// False if the system has an invariant of that name, which the library allows.
@@ -313,18 +330,18 @@ AssessedRun assess(Simulation& simulation, const FaultFreeRun& fault_free, const
 }
 
 Time fault_free_needed_until(Simulation& simulation, const FaultFreeRun& so_far) {
-  if (simulation.load_ended_early()) return Time{} + simulation.duration();
   if (!catches_up(simulation, so_far)) return Time::never();
   const faults::RecoveryOptions options = recovery_options(simulation);
   Time last;
   for (const faults::FaultMark& mark : simulation.history().marks()) last = std::max(last, mark.at);
   const MeasuredRecoveries measured = episodes_of(simulation, so_far, options);
-  for (const std::vector<faults::Episode>* episodes : {&measured.by_progress, &measured.reported})
+  if (simulation.load_ended_early()) return options.input_ended + measured.reported.look_ahead;
+  for (const std::vector<faults::Episode>* episodes : {&measured.by_progress, &measured.reported.episodes})
     for (const faults::Episode& episode : *episodes) {
       if (episode.censored) return Time::never();
       last = std::max(last, episode.ended);
     }
-  last = last + options.hold + options.slack;
+  last = last + std::max(options.hold + options.slack, measured.reported.look_ahead);
   // Near the end of the input, an episode depends on the final progress.
   return last < options.input_ended ? last : Time::never();
 }

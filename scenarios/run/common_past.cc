@@ -11,6 +11,7 @@
 
 #include "faults/load_faults.h"
 #include "faults/rolling_deploy.h"
+#include "scenarios/run/enough_input.h"
 #include "scenarios/run/extended_instance.h"
 #include "scenarios/run/fault_free_run.h"
 #include "scenarios/run/phased_faults.h"
@@ -220,6 +221,31 @@ class Trunk {
   bool common_released_ = false;
 };
 
+AssessedRun run_alone(const Scenario& scenario, uint64_t seed, const RunOptions& options) {
+  const WallClock::time_point began = WallClock::now();
+  AssessedRun run = run_from_start(scenario, seed, options, fault_free_run_of(scenario, seed, options));
+  run.result.wall_time = Duration{(WallClock::now() - began).count()};
+  return run;
+}
+
+AssessedRun run_member_of(const std::vector<const Scenario*>& scenarios, uint64_t seed, const RunOptions& options) {
+  const Scenario& first = *scenarios.front();
+  const auto end = std::ranges::find_if(scenarios, [&](const Scenario* scenario) {
+    return is_sampled_for_probe(*scenario, seed, options) != is_sampled_for_probe(first, seed, options);
+  });
+  const bool shares = end - scenarios.begin() > 1 || needs_fault_free_run(first, options);
+  // A trace must have the steps of one run.
+  if (!shares || options.from_start || !options.trace_file.empty() || !is_pool_child())
+    return run_alone(first, seed, options);
+  // Freeing a simulation after a fork would copy every page of it, and the process usually exits next.
+  static std::unique_ptr<Trunk> latest;
+  latest.reset();
+  latest = std::make_unique<Trunk>(std::vector(scenarios.begin(), end), seed, options);
+  AssessedRun run = latest->run();
+  if (!latest->may_be_abandoned()) latest.reset();
+  return run;
+}
+
 }  // namespace
 
 std::string time_triggers_of(const faults::FaultPlan& plan) {
@@ -246,24 +272,17 @@ std::optional<Digest> common_past_key(const Scenario& scenario) {
 }
 
 AssessedRun run_group(const std::vector<const Scenario*>& scenarios, uint64_t seed, const RunOptions& options) {
-  const Scenario& first = *scenarios.front();
-  const auto end = std::ranges::find_if(scenarios, [&](const Scenario* scenario) {
-    return is_sampled_for_probe(*scenario, seed, options) != is_sampled_for_probe(first, seed, options);
-  });
-  const bool shares = end - scenarios.begin() > 1 || needs_fault_free_run(first, options);
-  // A trace must have the steps of one run.
-  if (!shares || options.from_start || !options.trace_file.empty() || !is_pool_child()) {
-    const WallClock::time_point began = WallClock::now();
-    AssessedRun run = run_from_start(first, seed, options, fault_free_run_of(first, seed, options));
-    run.result.wall_time = Duration{(WallClock::now() - began).count()};
-    return run;
+  AssessedRun run = run_member_of(scenarios, seed, options);
+  if (!lacks_input(run.result)) return run;
+  Scenario scenario = **std::ranges::find(scenarios, run.result.scenario, &Scenario::name);
+  RunOptions again = options;
+  again.undisturbed = nullptr;
+  for (InputLength length(scenario); lacks_input(run.result) && length.extend(run.result);) {
+    const Duration spent = run.result.wall_time;
+    run = run_alone(scenario, seed, again);
+    run.result.wall_time += spent;
+    length.report(run.result);
   }
-  // Freeing a simulation after a fork would copy every page of it, and the process usually exits next.
-  static std::unique_ptr<Trunk> latest;
-  latest.reset();
-  latest = std::make_unique<Trunk>(std::vector(scenarios.begin(), end), seed, options);
-  AssessedRun run = latest->run();
-  if (!latest->may_be_abandoned()) latest.reset();
   return run;
 }
 

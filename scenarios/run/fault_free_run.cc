@@ -7,6 +7,7 @@
 #include "env/check.h"
 #include "scenarios/run/extended_instance.h"
 #include "scenarios/run/simulation.h"
+#include "scenarios/run/timed_output.h"
 
 namespace wavetank::scenarios {
 namespace {
@@ -18,8 +19,9 @@ struct SentFaultFreeRun {
   std::vector<std::pair<Time, int64_t>> progress;
   bool reads_input = false;
   Bytes summary;
+  Bytes output;
 };
-BOOST_DESCRIBE_STRUCT(SentFaultFreeRun, (), (progress, reads_input, summary))
+BOOST_DESCRIBE_STRUCT(SentFaultFreeRun, (), (progress, reads_input, summary, output))
 
 }  // namespace
 
@@ -37,6 +39,11 @@ FaultFreeRun fault_free_run_of(const Scenario& scenario, uint64_t seed, const Ru
   return continue_fault_free(simulation, Time::never());
 }
 
+Bytes output_times_of(Simulation& simulation) {
+  auto* const timed = dynamic_cast<TimedOutput*>(&simulation.instance());
+  return timed != nullptr ? timed->output_times() : Bytes();
+}
+
 FaultFreeRun continue_fault_free(Simulation& simulation, Time until) {
   Cluster& cluster = simulation.cluster();
   while (!simulation.driver().over() && cluster.now() < until && cluster.run_until(until)) continue;
@@ -44,7 +51,8 @@ FaultFreeRun continue_fault_free(Simulation& simulation, Time until) {
   return {.exists = true,
           .progress = simulation.progress(),
           .reads_input = faults::reads_input(simulation.history()),
-          .summary = extension != nullptr && until == Time::never() ? extension->summarize() : Bytes()};
+          .summary = extension != nullptr && until == Time::never() ? extension->summarize() : Bytes(),
+          .output = output_times_of(simulation)};
 }
 
 void serve_fault_free_run(const ForkedServer& server, Simulation& simulation) {
@@ -52,7 +60,7 @@ void serve_fault_free_run(const ForkedServer& server, Simulation& simulation) {
     const Result<Time> until = decode<Time>(server.next_request());
     CHECK(until.has_value(), "the request for a fault-free run cannot be decoded");
     const FaultFreeRun run = continue_fault_free(simulation, *until);
-    SentFaultFreeRun sent{{}, run.reads_input, run.summary};
+    SentFaultFreeRun sent{{}, run.reads_input, run.summary, run.output};
     sent.progress.reserve(run.progress.points().size());
     for (const auto& [at, total] : run.progress.points()) sent.progress.emplace_back(at, total);
     server.reply(encode(sent));
@@ -65,7 +73,7 @@ FaultFreeRun ask_for_fault_free_run(const ForkedServer& server, Time until) {
   std::vector<faults::ProgressCurve::Point> points;
   points.reserve(sent->progress.size());
   for (const auto& [at, total] : sent->progress) points.push_back({at, total});
-  return {true, faults::ProgressCurve(std::move(points)), sent->reads_input, sent->summary};
+  return {true, faults::ProgressCurve(std::move(points)), sent->reads_input, sent->summary, sent->output};
 }
 
 FaultFreeRun ask_until_recovered(const ForkedServer& server, Simulation& finished) {

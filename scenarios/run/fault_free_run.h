@@ -13,6 +13,9 @@ bool needs_fault_free_run(const Scenario& scenario, const RunOptions& options);
 /// What `options` provide if none is needed; otherwise it is simulated from the start, in this process.
 FaultFreeRun fault_free_run_of(const Scenario& scenario, uint64_t seed, const RunOptions& options);
 
+/// FaultFreeRun::output of `simulation`, which has no faults.
+Bytes output_times_of(Simulation& simulation);
+
 /// Continues `simulation`, which has begun and has no faults, to its end or at least until `until`.
 FaultFreeRun continue_fault_free(Simulation& simulation, Time until);
 

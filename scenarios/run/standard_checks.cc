@@ -103,13 +103,12 @@ const InvariantDescription& recovery_time_description() {
       .name = "recovery-time",
       .sentence = "After a fault, the system recovers within the limit.",
       .checks =
-          "The time from a fault's first effect until results are written on time again and commits have resumed. "
-          "Where results are too rare to show that, it lasts until the sources have caught up with the fault-free "
-          "run; for a system without `read` milestones, until its next commit. Recoveries without a commit "
-          "between them count as one. A job that catches up only because its input ended meets no limit. One run is "
-          "checked against the limits `max` and `calm`; quantiles need a suite. Only `calm` is counted in healthy "
-          "time. Without a recovery the check is not exercised, unless a spare node of a quorum or a replicated "
-          "service was lost and the system never fell behind.",
+          "The time from a fault's first effect until the job runs and its results are as timely as in the fault-free "
+          "run. For a system that does not time its results, it lasts until the `read` milestones have caught up, or "
+          "without those until the next commit. Restarts without a commit between them count as one recovery. A job "
+          "that catches up only because its input ended meets no limit. One run is checked against the limits `max` "
+          "and `calm`; quantiles need a suite. Only `calm` is counted in healthy time. A fault that hit a working job "
+          "or a spare node and made nothing late meets every limit.",
       .witness = "Names the faults, the start and length of the recovery, and the length of each phase.",
       .causes =
           "A long heartbeat timeout, a restart delay that has grown, too few slots while a machine is down, large "
@@ -145,9 +144,14 @@ Finding check_recovery_time(const RecoveryFacts& facts) {
   };
   const std::optional<Duration> max = facts.limits.max;
   if (!facts.measured) return finding("not measured: the fault-free run reached no `committed` or `read` milestone");
-  if (facts.episodes.empty() && !(max && facts.spare_lost)) return finding("there was nothing to recover from");
+  if (facts.episodes.empty()) {
+    if (facts.limits == faults::RecoveryLimits{} || !(facts.spare_lost || facts.job_was_hit))
+      return finding("there was nothing to recover from");
+    checker.pass();
+    return finding(facts.spare_lost ? "a machine was down or cut off, and the job never fell behind"
+                                    : "a fault hit the job, and no result was late");
+  }
   if (max || facts.limits.calm) checker.pass();
-  if (facts.episodes.empty()) return finding("a machine was down or cut off, and the job never fell behind");
 
   const auto exceeds_max = [&](const faults::Episode& episode) {
     return max && (episode.censored || episode.total() > *max);

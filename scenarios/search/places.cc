@@ -11,6 +11,7 @@
 
 #include "env/program_name.h"
 #include "faults/disk_match.h"
+#include "scenarios/run/fault_free_run.h"
 #include "scenarios/run/simulation.h"
 #include "scenarios/search/search_extension.h"
 #include "scenarios/suite/pool.h"
@@ -30,8 +31,9 @@ struct CalmRun {
   std::vector<Place> places;
   uint64_t after_healing = 0;
   std::vector<ProgressPoint> progress;
+  Bytes output;
 };
-BOOST_DESCRIBE_STRUCT(CalmRun, (), (places, after_healing, progress))
+BOOST_DESCRIBE_STRUCT(CalmRun, (), (places, after_healing, progress, output))
 
 constexpr std::string_view kMessage = "message:";
 constexpr std::string_view kDisk = "disk:";
@@ -148,6 +150,7 @@ CalmRun run_calm(const Scenario& scenario, uint64_t seed, const Wanted& wanted) 
   for (auto& [at, place] : effects.found) add(at, std::move(place));
   const faults::ProgressCurve progress = simulation.progress();
   for (const faults::ProgressCurve::Point& point : progress.points()) run.progress.push_back({point.at, point.total});
+  run.output = output_times_of(simulation);
   return run;
 }
 
@@ -187,7 +190,7 @@ Result<PlacesOfRun> places_of(const Scenario& scenario, uint64_t seed, const std
   if (!run) return tl::unexpected(run.error());
   std::vector<faults::ProgressCurve::Point> points;
   for (const ProgressPoint& point : run->progress) points.push_back({point.at, point.total});
-  return PlacesOfRun{std::move(run->places), run->after_healing, faults::ProgressCurve(std::move(points))};
+  return PlacesOfRun{std::move(run->places), run->after_healing, faults::ProgressCurve(std::move(points)), run->output};
 }
 
 }  // namespace wavetank::scenarios::search

@@ -215,7 +215,8 @@ Swept sweep(const Scenario& base, const SweepOptions& options, const RunOptions&
     return swept;
   }
   RunOptions each = run_options;
-  each.undisturbed = std::make_shared<FaultFreeRun>(FaultFreeRun{true, std::move(places->undisturbed)});
+  each.undisturbed = std::make_shared<FaultFreeRun>(
+      FaultFreeRun{.exists = true, .progress = std::move(places->undisturbed), .output = places->output});
   SuiteOptions suite;
   suite.seeds = {options.seed};
   suite.jobs = options.jobs;

@@ -88,13 +88,21 @@ std::vector<FaultTally> tally_faults(const ScenarioResult& asked, const Runs& ru
   return tallies;
 }
 
+/// Such a run counts as a recovery that took no time.
+bool was_hit_without_delay(const RunResult* run) {
+  const auto finding = std::ranges::find(run->findings, "recovery-time", &faults::Finding::invariant);
+  return run->episodes.empty() && finding != run->findings.end() && finding->verdict == faults::Verdict::kHolds;
+}
+
 std::vector<LimitVerdict> judge_limits(const std::vector<LimitVerdict>& asked, const RecoverySample& sample,
-                                       size_t runs) {
+                                       const Runs& runs) {
+  const uint64_t have =
+      sample.independent() + static_cast<uint64_t>(std::ranges::count_if(runs, was_hit_without_delay));
   std::vector<LimitVerdict> verdicts;
   for (const LimitVerdict& one : asked) {
-    LimitVerdict& verdict = verdicts.emplace_back(
-        judge_limit(one.percent, one.limit, sample.independent(), sample.independent_over(one.limit)));
-    if (runs != 1) continue;
+    LimitVerdict& verdict =
+        verdicts.emplace_back(judge_limit(one.percent, one.limit, have, sample.independent_over(one.limit)));
+    if (runs.size() != 1) continue;
     verdict.verdict = LimitVerdict::Kind::kNotJudged;
     verdict.summary =
         fmt::format("not checked in a single run; it needs at least {} seeds", sample_needed(one.percent, 0));
@@ -330,7 +338,7 @@ ScenarioResult judge(const ScenarioResult& asked, const Runs& runs, bool complet
   RecoverySample sample;
   for (const RunResult* run : runs) sample.add(*run);
   result.recovery = sample.statistics();
-  result.limits = judge_limits(asked.limits, sample, runs.size());
+  result.limits = judge_limits(asked.limits, sample, runs);
   result.failed_over_suite = give_reasons(result, runs, complete);
   if (result.failing == 0 && !result.searched)
     std::ranges::move(doubts_about(result, runs), std::back_inserter(result.reasons));

@@ -14,6 +14,7 @@
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/celery/differences.h"
 #include "systems/celery/sockets.h"
+#include "systems/celery/task_times.h"
 #include "systems/celery/verdict.h"
 
 namespace wavetank::celery {
@@ -68,7 +69,7 @@ std::vector<Details::Point> thin_out(const std::vector<Details::Point>& points) 
   return kept;
 }
 
-class CeleryInstance final : public Instance {
+class CeleryInstance final : public Instance, public scenarios::TimedOutput {
  public:
   CeleryInstance(const Config& config, Run& run)
       : config_(config),
@@ -76,6 +77,7 @@ class CeleryInstance final : public Instance {
         faults_(run, config.cluster.brokers),
         sockets_(config, run.cluster(), faults_),
         audit_(config, faults_),
+        times_(config, run),
         differences_(config, run.cluster(), faults_),
         standstill_(longest_standstill(config)),
         failures_(run, config.celery.heartbeat * 3 + config.celery.broker.visibility() +
@@ -94,6 +96,7 @@ class CeleryInstance final : public Instance {
   void observe(const Event& event) override {
     sockets_.observe(event);
     audit_.observe(event);
+    times_.observe(event);
     differences_.observe(event);
     note_failure(event);
     if (event.kind == kWorkerExited) note_exit(event);
@@ -143,6 +146,11 @@ class CeleryInstance final : public Instance {
     if (stage != Stage::kConverge || (length_ != 0 && ++polls_ % kPollsBetweenProbes != 0)) return;
     ++token_;
     for (const NodeId node : clients()) run_.cluster().post({node}, make_message(Probe{token_}));
+  }
+
+  Bytes output_times() override { return times_.output_times(); }
+  scenarios::TimedRecoveries recoveries(const scenarios::RecoveryEvidence& evidence) override {
+    return times_.recoveries(evidence);
   }
 
   std::vector<NamedInvariant> invariants() override {
@@ -296,6 +304,7 @@ class CeleryInstance final : public Instance {
   FaultLog faults_;
   Sockets sockets_;
   Audit audit_;
+  TaskTimes times_;
   Differences differences_;
   Availability availability_;
   std::optional<Outcomes> outcomes_;

@@ -304,6 +304,7 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
 
   pipeline::JobCourse course(const pipeline::ReadBack& run) const override {
     pipeline::JobCourse job = StreamEngine::course(run);
+    if (!application_.config.caches()) job.writes = pipeline::SinkWrites::kAtOnce;
     if (!expected_.updates.empty())
       job.rows_in_update = [this](const Record& result) {
         const auto rows = expected_.updates.find(row_id(result));

@@ -98,6 +98,12 @@ class SparkEngine final : public pipeline::StreamEngine {
     options.slack = std::max(options.slack, application_.config.batch_overhead * 2 + 100_ms);
   }
 
+  pipeline::JobCourse course(const pipeline::ReadBack& run) const override {
+    pipeline::JobCourse job = StreamEngine::course(run);
+    job.writes = pipeline::SinkWrites::kAtCommit;
+    return job;
+  }
+
   void describe(Details& details) const override {
     const auto& scale = pipeline::pipeline_of(scenario()).derived;
     history_.describe(details, scale ? scale->weight : 1);

@@ -98,6 +98,7 @@ class JudgedCopies final : public CopiesInstance, public scenarios::TimedOutput 
     return simulation().driver().gave_up() &&
            (copies()[copy].lagging || std::ranges::none_of(copies(), &PipelineCopy::lagging));
   }
+  faults::ProgressCurve baseline_of(uint32_t copy, const faults::ProgressCurve& of_all);
   scenarios::RunResult judge_copy(uint32_t copy, const scenarios::Measurements& measured);
   scenarios::CopyResult row_of(uint32_t copy, const scenarios::RunResult& own, Time end, scenarios::RunReport& result);
   void take_encounters(std::span<const scenarios::RunResult> results, scenarios::RunReport& result) const;
@@ -105,6 +106,7 @@ class JudgedCopies final : public CopiesInstance, public scenarios::TimedOutput 
 
   std::vector<std::optional<faults::ProgressCurve>> baselines_;  // by copy
   std::vector<std::vector<faults::Episode>> episodes_;           // by copy
+  std::vector<std::vector<faults::Episode>> by_progress_;        // by copy; from episodes()
   std::string rows_file_;
 
   // Set by read_back().
@@ -161,25 +163,43 @@ void JudgedCopies::prepare(const scenarios::RunOptions& options) {
 std::vector<faults::Episode> JudgedCopies::episodes(const faults::History& /*history*/,
                                                     const faults::ProgressCurve& baseline,
                                                     const faults::RecoveryOptions& options) {
-  const auto count = static_cast<uint32_t>(copies().size());
-  std::vector<std::vector<faults::Episode>> by_progress;
-  for (uint32_t copy = 0; copy < count; ++copy) {
+  by_progress_.clear();
+  for (uint32_t copy = 0; copy < copies().size(); ++copy) {
     copy_marks(copy);
     faults::RecoveryOptions own = options;
     job(copy).adjust(own);
-    const pipeline::Inputs& share = job(copy).deployment().inputs;
-    const faults::ProgressCurve fault_free =
-        baselines_[copy] ? *baselines_[copy] : baseline_of_share(baseline, whole().inputs, share, count);
-    by_progress.push_back(job(copy).episodes(copies()[copy].history, fault_free, own));
-    episodes_[copy] = job(copy).recoveries({by_progress.back(), fault_free, Bytes(), own}).episodes;
+    by_progress_.push_back(job(copy).episodes(copies()[copy].history, baseline_of(copy, baseline), own));
   }
-  return join_recoveries(by_progress);
+  return join_recoveries(by_progress_);
 }
 
-Bytes JudgedCopies::output_times() { return {}; }
+faults::ProgressCurve JudgedCopies::baseline_of(uint32_t copy, const faults::ProgressCurve& of_all) {
+  if (baselines_[copy]) return *baselines_[copy];
+  return baseline_of_share(of_all, whole().inputs, job(copy).deployment().inputs,
+                           static_cast<uint32_t>(copies().size()));
+}
 
-scenarios::TimedRecoveries JudgedCopies::recoveries(const scenarios::RecoveryEvidence& /*evidence*/) {
-  return {join_recoveries(episodes_)};
+Bytes JudgedCopies::output_times() {
+  std::vector<Bytes> all;
+  for (const PipelineCopy& copy : copies()) all.push_back(copy.job->output_times());
+  return encode(all);
+}
+
+scenarios::TimedRecoveries JudgedCopies::recoveries(const scenarios::RecoveryEvidence& evidence) {
+  const auto outputs =
+      decode<std::vector<Bytes>>(evidence.fault_free_output).value_or(std::vector<Bytes>(copies().size()));
+  scenarios::TimedRecoveries all;
+  for (uint32_t copy = 0; copy < copies().size(); ++copy) {
+    faults::RecoveryOptions options = evidence.options;
+    job(copy).adjust(options);
+    scenarios::TimedRecoveries own = job(copy).recoveries(
+        {by_progress_.at(copy), baseline_of(copy, evidence.fault_free_progress), outputs.at(copy), options});
+    episodes_[copy] = std::move(own.episodes);
+    all.stays_slower_by = std::max(all.stays_slower_by, own.stays_slower_by);
+    all.look_ahead = std::max(all.look_ahead, own.look_ahead);
+  }
+  all.episodes = join_recoveries(episodes_);
+  return all;
 }
 
 std::vector<scenarios::TimelineNote> JudgedCopies::notes() const {

@@ -33,6 +33,7 @@ void join_recovery(faults::Episode& joined, const faults::Episode& next, Duratio
   }
   joined.ended = ended;
   joined.censored |= next.censored;
+  joined.outlasted_input |= next.outlasted_input;
   joined.disturbance &= next.disturbance;
   joined.attempts += next.attempts;
 }

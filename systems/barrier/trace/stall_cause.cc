@@ -283,7 +283,8 @@ std::string stall_cause(const pipeline::Deployment& deployment, const faults::Hi
 pipeline::JobCourse course_of(const pipeline::Deployment& deployment, const faults::History& history) {
   pipeline::JobCourse job{
       .commit_wait = normal_commit_wait(*deployment.scenario),
-      .cause = [&](const pipeline::ResultWait& wait) { return stall_cause(deployment, history, wait); }};
+      .cause = [&](const pipeline::ResultWait& wait) { return stall_cause(deployment, history, wait); },
+      .writes = pipeline::SinkWrites::kInFullBatches};
   const faults::History& outline = history.outline();
   for (size_t i = 0; i < outline.size(); ++i) {
     job.finished |= engine::kind_of(outline[i]) == engine::EventKind::kJobFinished;

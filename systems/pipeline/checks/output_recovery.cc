@@ -1,167 +1,119 @@
-// Feeding the committed results to the shared measurement, and choosing between its answer and the sources' progress.
+// Choosing the steps that show a backlog, by how the fault-free run writes its results.
 #include "systems/pipeline/checks/output_recovery.h"
 
 #include <algorithm>
-#include <optional>
 #include <utility>
 
-#include "engine/log/append_log.h"
-#include "engine/operators/log_sink.h"
-#include "faults/load_faults.h"
 #include "faults/recovery_outage.h"
-#include "systems/pipeline/checks/committed_results.h"
-#include "systems/pipeline/checks/result_clock.h"
+#include "faults/simulated_recovery.h"
+#include "systems/pipeline/checks/output_stalls.h"
 
 namespace wavetank::pipeline {
 namespace {
 
-/// When the results of one batch were due. Those that only the end of the input releases are left out.
-std::optional<Interval> due_times(const CommittedResults& results, const CommittedRun& run, const ResultClock& clock) {
-  std::optional<Interval> due;
-  size_t number = run.first;
-  uint64_t previous = UINT64_MAX;
-  for (const engine::Record& result : run.read->span()) {
-    if (results.is_duplicate(number++)) continue;
-    const uint64_t id = engine::id_of(result.fingerprint);
-    const bool inner = follows_in_partition(previous, id) && number < run.first + run.read->run.count;
-    previous = id;
-    if (inner && clock.longest_window() == 0_s) continue;
-    if (const ResultClock::Due own = clock.due(result); own.release == ResultClock::Release::kInput)
-      due = due ? Interval{std::min(due->began, own.at), std::max(due->ended, own.at)} : Interval{own.at, own.at};
-  }
-  return due;
+/// Whether most of the time passes in pauses that are longer than a result may be late.
+bool comes_in_bursts(std::span<const faults::WrittenResults> buckets) {
+  Duration paused;
+  for (size_t i = 1; i < buckets.size(); ++i)
+    if (const Duration pause = buckets[i].first - buckets[i - 1].last; pause > faults::kWriteSlack) paused += pause;
+  return buckets.empty() || paused * 2 + faults::kWriteSlack >= buckets.back().last - buckets.front().first;
 }
 
-/// Nothing if no result has a due time. None is due before `observed` begins.
-std::optional<faults::OutputSeries> series_of_sink(const Deployment& deployment, const engine::TopicPlan& topic,
-                                                   const JobCourse& job, Interval observed) {
-  const ResultClock clock(deployment, topic.vertex, observed.ended);
-  const CommittedResults results(deployment, topic, job.rewrites);
-  std::optional<faults::OutputSeries> series;
-  for (const CommittedRun& run : results.runs()) {
-    const Time readable = run.read->readable;
-    const Time written =
-        deployment.appends->written_at({topic.topic, run.partition}, run.read->run.offset, readable).value_or(readable);
-    if (deployment.scenario->in_warm_up(written)) continue;
-    const std::optional<Interval> due = due_times(results, run, clock);
-    if (!due) continue;
-    const auto delay = [&](Time at) { return std::max(written - std::max(at, observed.began), 0_s); };
-    if (!series) series.emplace();
-    series->add({written, written, delay(due->ended), delay(due->began), readable - written});
-  }
-  return series;
-}
-
-bool is_batched(const faults::SinkOutput& sink) { return sink.usual.batching > faults::kRecoveryHold; }
-
-/// Whether the sources advance in steps that are further apart than a recovery's hold, as with micro-batches.
-bool advances_in_batches(const faults::ProgressCurve& progress) {
-  Duration in_long_steps;
-  Time previous;
-  for (const faults::ProgressCurve::Point& point : progress.points())
-    if (const Duration step = point.at - std::exchange(previous, point.at); step > faults::kRecoveryHold)
-      in_long_steps += step;
-  return in_long_steps * 2 > previous - Time{};
-}
-
-/// Whether the sink keeps its results until the next commit: a cache does, and a transactional sink whose batches do
-/// not fill. Their delay then depends on the phase of the commits, which a restart shifts.
-bool writes_at_commits(const faults::SinkOutput& sink, bool transactional, bool rare) {
-  return (transactional && (rare || sink.usual.batching > faults::kWriteSlack)) ||
-         (is_batched(sink) && sink.usual.pause > faults::kRecoveryHold);
-}
-
-/// Allows for the normal waits of `sink`. Returns whether its results can show the end of a recovery.
-bool allow_for_commits(faults::SinkOutput& sink, bool transactional, Duration commit_wait,
-                       const ProgressEvidence& progress) {
-  faults::UsualOutput& usual = sink.usual;
-  const bool rare = faults::results_are_rare(sink.buckets, faults::kWriteSlack);
-  if (!rare && is_batched(sink) && advances_in_batches(progress.fault_free)) {
-    // Such progress is no finer than the results, whose usual delay also shows after the recovery.
-    const Time recovered = progress.episodes.empty() ? Time{} : progress.episodes.back().ended;
-    return usual.delay.before_fault || recovered + usual.batching * 2 <= progress.options.input_ended;
-  }
-  if (transactional) usual.commit_wait.peak = std::max(usual.commit_wait.peak, commit_wait);
-  // The calmest part of a run errs towards a low peak, and here the progress is the better evidence.
-  if (!usual.delay.before_fault) usual.delay.peak += faults::kRecoveryHold;
-  if (!writes_at_commits(sink, transactional, rare)) return !rare && usual.delay.before_fault;
-  // A result may have been ready for a whole interval when it was written.
-  usual.commit_wait.peak += commit_wait;
-  for (faults::WrittenResults& bucket : sink.buckets)
-    bucket = {bucket.first - commit_wait, bucket.last - commit_wait, bucket.least_delay - commit_wait,
-              bucket.delay - commit_wait, bucket.commit_wait + commit_wait};
-  return false;
+/// Whether most batches take longer to fill than a result may be late.
+bool fills_slowly(std::span<const faults::WrittenResults> buckets) {
+  const auto slow = [](const faults::WrittenResults& one) { return one.delay - one.least_delay > faults::kWriteSlack; };
+  return std::ranges::count_if(buckets, slow) * 2 > std::ssize(buckets);
 }
 
 }  // namespace
 
-OutputRecovery::OutputRecovery(const Deployment& deployment, std::span<const faults::LedgerEntry> ledger,
-                               const JobCourse& job, Time until)
-    : deployment_(deployment), commit_wait_(job.commit_wait), faults_(faults::effective_faults(ledger)) {
-  // A surge is part of the fault-free run, so the delay before it is not the delay without faults.
-  const auto changes_load = [](const faults::LedgerEntry& fault) { return faults::is_load_fault(fault.kind); };
-  if (faults_.empty() || std::ranges::any_of(ledger, changes_load)) return;
-  const Time first_fault = faults_.front().first_effect;
-  // The job's first start is no delay, unless a fault came before it.
-  const Time started = deployment.scenario->warm_up != 0_s ? Time{} - deployment.scenario->warm_up
-                       : job.running < first_fault         ? job.running
-                                                           : Time{};
-  for (const engine::TopicPlan& topic : deployment.plan.topics) {
-    if (topic.input) continue;
-    const std::optional<faults::OutputSeries> series = series_of_sink(deployment, topic, job, {started, until});
-    if (!series) continue;
-    sinks_.emplace_back(*series, first_fault);
-    transactional_.push_back(
-        engine::is_transactional(*std::ranges::find(deployment.job.vertices, topic.vertex, &engine::VertexSpec::name)));
-  }
+OutputRecovery::OutputRecovery(const Deployment& deployment, const faults::History& history, const JobCourse& job,
+                               Time drained)
+    : deployment_(deployment),
+      history_(history),
+      writes_(job.writes),
+      times_(output_times_of(deployment, history, job, drained)) {}
+
+bool OutputRecovery::writes_steadily(const SinkStepTimes& fault_free) {
+  return !comes_in_bursts(fault_free.written) && !fills_slowly(fault_free.written);
 }
 
-std::vector<faults::Episode> OutputRecovery::recoveries(const ProgressEvidence& progress) const {
-  if (sinks_.empty()) return progress.episodes;
-  std::vector<faults::SinkOutput> sinks = sinks_;
-  bool shown = true;
-  for (size_t i = 0; i < sinks.size(); ++i)
-    shown &= allow_for_commits(sinks[i], transactional_[i], commit_wait_, progress);
-  std::vector<faults::Episode> outages =
-      shown ? faults::downtimes(progress.history, progress.episodes) : progress.episodes;
-  if (!progress.converged && std::ranges::none_of(outages, &faults::Episode::censored))
-    outages.push_back(faults::unfinished_recovery(faults_, progress.options.observed_until));
-  std::vector<faults::Episode> found = faults::output_recoveries(sinks, faults_, outages);
-  if (!found.empty() && late_without_faults(sinks, progress.fault_free, found.back().ended)) return progress.episodes;
-  for (faults::Episode& episode : found) {
-    const auto same = std::ranges::find_if(progress.episodes, [&](const faults::Episode& own) {
-      return own.began == episode.began && own.ended + faults::kRecoveryHold >= episode.ended;
-    });
-    if (!shown && same != progress.episodes.end() && same->censored == episode.censored &&
-        std::ranges::count_if(progress.episodes, [&](const auto& own) { return faults::overlap(own, episode); }) == 1)
-      episode = *same;
-    else
-      faults::add_phases(progress.episodes, episode);
-    // After a single failure, late results are a backlog.
-    if (shown && episode.attempts < 2) episode.without_commit = {};
+/// Writing is then part of the commit, whose phase a restart shifts.
+bool OutputRecovery::holds_results(const SinkStepTimes& fault_free) const {
+  return writes_ == SinkWrites::kAtCommit ? !writes_steadily(fault_free)
+                                          : writes_ == SinkWrites::kInFullBatches && fault_free.transactional &&
+                                                (fault_free.windowed || !writes_steadily(fault_free));
+}
+
+std::vector<faults::TimedStep> OutputRecovery::output_steps(const OutputTimes& fault_free) const {
+  const Duration cycle = fault_free.cycle;
+  std::vector<faults::TimedStep> steps;
+  for (size_t i = 0; i < times_.sinks.size(); ++i) {
+    const SinkStepTimes& own = times_.sinks[i];
+    const SinkStepTimes& usual = fault_free.sinks.at(i);
+    if (usual.readable.empty()) continue;
+    const bool holds = holds_results(usual);
+    steps.push_back(
+        faults::TimedStep::of_commits(own.readable, {usual.readable, cycle}, holds || own.transactional ? cycle : 0_s));
+    if (holds || usual.written.empty()) continue;
+    // A restart also shifts the phase of the watermarks.
+    const Duration watermarks = own.windowed ? engine_of(*deployment_.scenario).watermark_interval : 0_s;
+    steps.push_back({.buckets = own.written,
+                     .allowance = {usual.written, cycle},
+                     .slack = faults::kWriteSlack + watermarks,
+                     .uncommitted_for = own.transactional ? cycle : 0_s});
   }
+  return steps;
+}
+
+/// As RecoveryEvidence::by_progress, but with the usual waits of the fault-free run. The last of `steps` is the read.
+std::vector<faults::Episode> OutputRecovery::progress_episodes(const scenarios::RecoveryEvidence& evidence,
+                                                               std::span<const faults::TimedStep> steps,
+                                                               std::span<const faults::LedgerEntry> faults,
+                                                               Duration cycle) const {
+  const Time fault = faults.front().first_effect;
+  const auto usual = [&](const faults::TimedStep& step) {
+    return step.allowance.for_results(faults::WrittenResults::one(fault, fault, fault)).peak;
+  };
+  faults::RecoveryOptions options = evidence.options;
+  options.slack = std::max(options.slack, std::min(usual(steps.back()), cycle));
+  std::vector<faults::Episode> episodes = faults::find_episodes(history_, evidence.fault_free_progress, options);
+  Duration commit_wait = cycle;
+  for (const faults::TimedStep& step : steps) commit_wait = std::max(commit_wait, usual(step));
+  extend_until_output(deployment_, faults, commit_wait, episodes);
+  return episodes;
+}
+
+scenarios::TimedRecoveries OutputRecovery::recoveries(const scenarios::RecoveryEvidence& evidence,
+                                                      std::span<const faults::LedgerEntry> ledger,
+                                                      bool converged) const {
+  const std::vector<faults::LedgerEntry> faults = faults::disrupting_faults(ledger);
+  if (faults.empty() || evidence.fault_free_output.empty()) return {evidence.by_progress};
+  const OutputTimes fault_free = decode<OutputTimes>(evidence.fault_free_output).value();
+  std::vector<faults::TimedStep> steps = output_steps(fault_free);
+  std::vector<faults::WrittenResults> usual_reads;
+  if (std::ranges::any_of(fault_free.sinks, [](const auto& sink) { return sink.windowed || !writes_steadily(sink); })) {
+    const ArrivalCurve arrivals(deployment_.inputs);
+    usual_reads = arrivals.read_times(evidence.fault_free_progress);
+    if (usual_reads.empty()) return {evidence.by_progress, {}, fault_free.cycle * 3};
+    steps.push_back({.buckets = arrivals.read_times(faults::progress_of(history_)),
+                     .allowance = {usual_reads, fault_free.cycle},
+                     .uncommitted_for = fault_free.cycle});
+  }
+  const bool by_reads = !usual_reads.empty();
+  const std::vector<faults::Episode> by_progress =
+      by_reads ? progress_episodes(evidence, steps, faults, fault_free.cycle) : evidence.by_progress;
+  faults::KnownOutages known{by_progress, faults::downtimes(history_, by_progress, by_reads)};
+  if (!converged) known.gave_up_at = evidence.options.observed_until;
+
+  scenarios::TimedRecoveries found{faults::simulated_recoveries(steps, faults, std::move(known))};
+  // Steady results that are late after a single failure are a backlog.
+  for (faults::Episode& episode : found.episodes)
+    if (!by_reads && episode.attempts < 2) episode.without_commit = {};
+  found.look_ahead = steps.back().allowance.horizon() + fault_free.cycle;
+  found.stays_slower_by = faults::lasting_slowdown(
+      steps.back().buckets, by_reads ? usual_reads : fault_free.sinks.back().written, faults, found.episodes);
   return found;
-}
-
-/// Whether the fault-free run reads its input later than any sink may write it.
-bool OutputRecovery::late_without_faults(std::span<const faults::SinkOutput> sinks,
-                                         const faults::ProgressCurve& fault_free, Time until) const {
-  constexpr int64_t kMostSamples = 500;
-  if (fault_free.points().empty()) return false;
-  Duration allowed;
-  for (const faults::SinkOutput& sink : sinks)
-    allowed = std::max(allowed, sink.usual.delay.peak + faults::kWriteSlack +
-                                    (is_batched(sink) ? sink.usual.commit_wait.peak + faults::kRecoveryHold : 0_s));
-  const Time from = faults_.front().first_effect;
-  const Duration step = std::max(faults::kWriteSlack, (until - from) / kMostSamples);
-  for (Time at = from; at <= std::min(until, fault_free.points().back().at); at += step) {
-    uint64_t arrived = 0;
-    for (const SourceInput& source : deployment_.inputs.sources)
-      for (uint32_t p = 0; p < source.workload.partitions(); ++p)
-        arrived += source.workload.arrived_by(p, at - allowed);
-    if (fault_free.at(at) < static_cast<int64_t>(arrived)) return true;
-  }
-  return false;
 }
 
 }  // namespace wavetank::pipeline

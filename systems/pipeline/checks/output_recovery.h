@@ -1,45 +1,38 @@
-// OutputRecovery: the recoveries of a simulated pipeline, from the times of its results and with its phases.
+// OutputRecovery: the recoveries of a simulated pipeline, measured against its fault-free run.
 #pragma once
 
 #include <span>
 #include <vector>
 
 #include "faults/history.h"
-#include "faults/output_recovery.h"
-#include "faults/recovery.h"
-#include "systems/pipeline/checks/consumer.h"
+#include "faults/lateness.h"
+#include "scenarios/run/timed_output.h"
+#include "systems/pipeline/checks/step_times.h"
 
 namespace wavetank::pipeline {
 
-/// What a simulation knows of its recoveries beside the results.
-struct ProgressEvidence {
-  const faults::History& history;
-  const std::vector<faults::Episode>& episodes;  ///< by the sources' progress
-  const faults::ProgressCurve& fault_free;
-  const faults::RecoveryOptions& options;
-  bool converged = true;
-};
-
 class OutputRecovery {
  public:
-  /// Takes O(n) for n results. The run must be over, and `deployment` must outlive this.
-  OutputRecovery(const Deployment& deployment, std::span<const faults::LedgerEntry> ledger, const JobCourse& job,
-                 Time until);
+  /// The run must be over. `deployment` and `history` must outlive this.
+  OutputRecovery(const Deployment& deployment, const faults::History& history, const JobCourse& job, Time drained);
 
-  /// As faults::output_recoveries(), where a failed job is also late until it runs again. Where the results are too
-  /// rare or too early to show a recovery, they only add to those by progress. Where the job is late even without
-  /// faults, only the progress counts.
-  std::vector<faults::Episode> recoveries(const ProgressEvidence& progress) const;
+  /// As faults::simulated_recoveries(). Where results are written too seldom to show a backlog, as with windows, the
+  /// input must be read on time as well.
+  scenarios::TimedRecoveries recoveries(const scenarios::RecoveryEvidence& evidence,
+                                        std::span<const faults::LedgerEntry> ledger, bool converged) const;
 
  private:
-  bool late_without_faults(std::span<const faults::SinkOutput> sinks, const faults::ProgressCurve& fault_free,
-                           Time until) const;
+  static bool writes_steadily(const SinkStepTimes& fault_free);
+  bool holds_results(const SinkStepTimes& fault_free) const;
+  std::vector<faults::TimedStep> output_steps(const OutputTimes& fault_free) const;
+  std::vector<faults::Episode> progress_episodes(const scenarios::RecoveryEvidence& evidence,
+                                                 std::span<const faults::TimedStep> steps,
+                                                 std::span<const faults::LedgerEntry> faults, Duration cycle) const;
 
   const Deployment& deployment_;
-  Duration commit_wait_;
-  std::vector<faults::LedgerEntry> faults_;
-  std::vector<faults::SinkOutput> sinks_;  // empty: the load changes, or there is no fault or no result
-  std::vector<bool> transactional_;        // of each sink
+  const faults::History& history_;
+  SinkWrites writes_;
+  OutputTimes times_;
 };
 
 }  // namespace wavetank::pipeline

@@ -74,28 +74,29 @@ std::vector<faults::Episode> PipelineRun::episodes(const faults::History& histor
                                                    const faults::ProgressCurve& baseline,
                                                    const faults::RecoveryOptions& options) {
   std::vector<faults::Episode> found = faults::find_episodes(history, baseline, options);
-  if (faults::Injector* const injector = context_.simulation.injector()) {
-    const ReadBack run{{baseline, baseline, found, {}, options.observed_until}, false, false, Time::never(), {}};
-    extend_until_output(deployment(), injector->ledger(), engine_->course(run).commit_wait, found);
-  }
+  if (faults::Injector* const injector = context_.simulation.injector())
+    extend_until_output(deployment(), injector->ledger(), course_so_far().commit_wait, found);
   return found;
 }
 
-Bytes PipelineRun::output_times() { return {}; }
+JobCourse PipelineRun::course_so_far() const {
+  const faults::ProgressCurve none;
+  return engine_->course({{none, none, {}, {}, context_.simulation.cluster().now()}, false, false, Time::never(), {}});
+}
+
+Bytes PipelineRun::output_times() {
+  const Time drained = context_.simulation.driver().convergence().converged;
+  return encode(output_times_of(deployment(), history(), course_so_far(), drained));
+}
 
 scenarios::TimedRecoveries PipelineRun::recoveries(const scenarios::RecoveryEvidence& evidence) {
-  const auto& [by_progress, baseline, output, options] = evidence;
   scenarios::Simulation& simulation = context_.simulation;
-  if (simulation.injector() == nullptr) return {by_progress};
-  if (!output_recovery_) {
-    const ReadBack run{{baseline, baseline, by_progress, {}, options.observed_until}, false, false, Time::never(), {}};
-    output_recovery_ = std::make_shared<OutputRecovery>(deployment(), simulation.injector()->ledger(),
-                                                        engine_->course(run), options.observed_until);
-  }
+  const Time drained = simulation.driver().convergence().converged;
+  if (!output_recovery_)
+    output_recovery_ = std::make_shared<OutputRecovery>(deployment(), history(), course_so_far(), drained);
   // Copies converge together, so one of them may be blameless.
-  const bool converged =
-      simulation.driver().convergence().converged != Time::never() || !deployment().foreign_nodes.empty();
-  return {output_recovery_->recoveries({history(), by_progress, baseline, options, converged})};
+  const bool converged = drained != Time::never() || !deployment().foreign_nodes.empty();
+  return output_recovery_->recoveries(evidence, simulation.injector()->ledger(), converged);
 }
 
 std::vector<Service> PipelineRun::services() const {

@@ -3,6 +3,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
+#include "engine/operators/registry.h"
 #include "systems/pipeline/stream_system.h"
 
 namespace wavetank::pipeline {
@@ -34,11 +37,15 @@ std::unique_ptr<OutputModel> StreamEngine::output_model(const ReadBack& run) {
 
 JobCourse StreamEngine::course(const ReadBack& run) const {
   const StreamSystem& system = stream_system_of(scenario());
+  // Caches, rounds and watermark timers hold back only the results of keyed operators.
+  const bool stateful = std::ranges::any_of(
+      deployment().job.vertices, [](const engine::VertexSpec& vertex) { return engine::type_of_vertex(vertex).keyed; });
   return {.running = context_.first_served,
           .finished = run.finished,
           .rewrites = system.guarantee() != oracle::Guarantee::kExactlyOnce,
           .commit_wait = system.commit_interval() + kCommitAllowance,
-          .cause = [episodes = run.episodes](const ResultWait& wait) { return cause_of_wait(wait, episodes); }};
+          .cause = [episodes = run.episodes](const ResultWait& wait) { return cause_of_wait(wait, episodes); },
+          .writes = stateful ? SinkWrites::kAtCommit : SinkWrites::kAtOnce};
 }
 
 std::optional<Cause> StreamEngine::explain_wait(const Finding& violation, const ConsumerEvidence& consumer) const {

@@ -1,0 +1,55 @@
+// Adding a simulation's own knowledge to the shared measurement.
+#include "faults/simulated_recovery.h"
+
+#include <algorithm>
+
+#include "faults/load_faults.h"
+#include "faults/recovery_outage.h"
+
+namespace wavetank::faults {
+namespace {
+
+constexpr Duration kLeastSlowdown = 200_ms;
+
+std::optional<Duration> median_delay(std::span<const WrittenResults> buckets, Interval due) {
+  std::vector<Duration> delays;
+  for (const WrittenResults& bucket : buckets)
+    if (bucket.oldest_due() >= due.began && bucket.oldest_due() <= due.ended) delays.push_back(bucket.delay);
+  if (delays.size() < 2) return std::nullopt;
+  std::ranges::sort(delays);
+  return delays[delays.size() / 2];
+}
+
+}  // namespace
+
+std::vector<LedgerEntry> disrupting_faults(std::span<const LedgerEntry> ledger) {
+  std::vector<LedgerEntry> faults = effective_faults(ledger);
+  std::erase_if(faults, [](const LedgerEntry& fault) { return is_load_fault(fault.kind); });
+  return faults;
+}
+
+std::vector<Episode> simulated_recoveries(std::span<const TimedStep> steps, std::span<const LedgerEntry> faults,
+                                          KnownOutages known) {
+  if (known.gave_up_at && std::ranges::none_of(known.downtime, &Episode::censored))
+    known.downtime.push_back(unfinished_recovery(faults, *known.gave_up_at));
+  std::vector<Episode> episodes = output_recoveries(steps, faults, known.downtime);
+  for (Episode& episode : episodes) add_phases(known.by_progress, episode);
+  return episodes;
+}
+
+std::optional<Duration> lasting_slowdown(std::span<const WrittenResults> buckets,
+                                         std::span<const WrittenResults> fault_free,
+                                         std::span<const LedgerEntry> faults, std::span<const Episode> recoveries) {
+  if (buckets.empty() || fault_free.empty()) return std::nullopt;
+  const Time until = std::min(buckets.back().newest_due(), fault_free.back().newest_due());
+  Time from = recoveries.empty() ? Time{} : recoveries.back().ended;
+  for (const LedgerEntry& fault : faults) from = std::max(from, fault.end < until ? fault.end : fault.first_effect);
+  if (until - from < kRecoveryHold * 2) return std::nullopt;
+  const Interval sample{from + (until - from) / 2, until};
+  const std::optional<Duration> own = median_delay(buckets, sample);
+  const std::optional<Duration> usual = median_delay(fault_free, sample);
+  if (!own || !usual || *own - *usual < std::max(kLeastSlowdown, *usual / 20)) return std::nullopt;
+  return *own - *usual;
+}
+
+}  // namespace wavetank::faults
