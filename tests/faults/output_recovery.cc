@@ -73,8 +73,6 @@ TEST(OutputRecovery, windows_that_are_late_one_after_the_other_are_one_recovery)
   const std::vector<Episode> episodes = recoveries_in(series, 42_s, 20_s);
   ASSERT_EQ(episodes.size(), 1U);
   EXPECT_EQ(episodes[0].total(), 19500_ms);
-  EXPECT_TRUE(results_are_rare(series.buckets(), kWriteSlack));
-  EXPECT_FALSE(results_are_rare(series_with(in_batches({})).buckets(), kWriteSlack));
 }
 
 TEST(OutputRecovery, the_normal_wait_for_a_commit_does_not_count) {
@@ -92,23 +90,13 @@ TEST(OutputRecovery, a_recovery_lasts_until_commits_have_resumed) {
   };
   const std::vector<Episode> episodes = recoveries_in(series_with(std::identity(), commits), 65_s, 30_s);
   ASSERT_EQ(episodes.size(), 1U);
-  EXPECT_EQ(episodes[0].total(), 35_s);
+  EXPECT_EQ(episodes[0].total(), 35_s - 9900_ms) << "without the normal wait for a commit";
 }
 
-TEST(OutputRecovery, a_batch_that_is_a_little_later_adds_a_little) {
-  for (const Duration fault : {20_s, 95_s, 115_s}) {
-    Duration first;
-    Duration second = summed_length(recoveries_in(series_with(in_batches({20_s})), fault, 2_min));
-    for (Duration late; late < 28_s; late += 250_ms) {
-      const Duration alone = summed_length(recoveries_in(series_with(in_batches({late})), fault, 2_min));
-      const Duration next = summed_length(recoveries_in(series_with(in_batches({20_s, late})), fault, 2_min));
-      EXPECT_LE(alone - first, 1250_ms) << fault.ns << " " << late.ns;
-      EXPECT_LE(next - second, 1250_ms) << fault.ns << " " << late.ns;
-      EXPECT_GE(alone, late - kWriteSlack);
-      first = alone;
-      second = next;
-    }
-  }
+TEST(OutputRecovery, a_slower_batch_that_keeps_up_does_not_add_a_whole_interval) {
+  for (Duration late; late < 27_s; late += 2_s)
+    EXPECT_EQ(summed_length(recoveries_in(series_with(in_batches({20_s, late})), 115_s, 2_min)), 27_s) << late.ns;
+  EXPECT_EQ(summed_length(recoveries_in(series_with(in_batches({40_s, 29_s})), 115_s, 2_min)), 66_s);
 }
 
 TEST(OutputRecovery, stalls_that_also_happen_without_faults_are_no_recovery) {

@@ -11,6 +11,7 @@
 #include "faults/latency_histogram.h"
 #include "faults/output_recovery.h"
 #include "faults/output_series.h"
+#include "faults/recovery_outage.h"
 #include "verify/result/legacy_recovery.h"
 #include "verify/result/timeline.h"
 
@@ -87,6 +88,26 @@ std::vector<faults::Episode> outages_with_loss(const OutputResult& output, const
   return {{.began = std::max(gap.began, first_fault), .ended = resumed}};
 }
 
+/// As faults::censor_if_shortened(), whose times count from the start of the input.
+void censor_at_input_end(const Timeline& timeline, std::vector<faults::Episode>& recoveries) {
+  const Duration origin = timeline.buckets.front().start - Time{};
+  const auto shift = [&](Duration by) {
+    for (faults::Episode& episode : recoveries) {
+      episode.began += by;
+      episode.ended += by;
+    }
+  };
+  std::vector<faults::ProgressCurve::Point> written;
+  int64_t total = 0;
+  for (const Bucket& bucket : timeline.buckets)
+    if (bucket.output > 0)
+      written.push_back({bucket.last_output - origin, total += static_cast<int64_t>(bucket.output)});
+  shift(0_s - origin);
+  faults::censor_if_shortened(faults::ProgressCurve(std::move(written)),
+                              {.input_ended = last_input_of(timeline) + timeline.width - origin}, {}, recoveries);
+  shift(origin);
+}
+
 std::vector<faults::Episode> recoveries_of(const OutputResult& output, const faults::OutputGap& gap,
                                            std::span<const Time> times) {
   faults::OutputSeries series;
@@ -103,6 +124,7 @@ std::vector<faults::Episode> recoveries_of(const OutputResult& output, const fau
                            episode.began - recoveries.back().ended > faults::kFaultReach;
     if (!unrelated && !episode.faults.empty()) recoveries.push_back(std::move(episode));
   }
+  censor_at_input_end(output.timeline, recoveries);
   // `disturbance` would claim that the job did not restart.
   for (faults::Episode& episode : recoveries) episode.disturbance = false, episode.phases = {};
   for (const faults::LedgerEntry& fault : ledger)
