@@ -23,23 +23,23 @@ def system_settings(system: str, cycle: int, transactional: bool) -> Scenario:
     """Timeouts are short, so that a recovery needs little input."""
     interval = f"{cycle}s"
     if system in ("flink", "barrier"):
-        restart = {"strategy": "fixed", "initial": "1s"}
+        restart = {"strategy": "fixed", "initial": "1s", "attempts": 100}
         heartbeat = {"interval": "1s", "timeout": "4s"}
         return {"engine": {"checkpoint": {"interval": interval}, "heartbeat": heartbeat, "restart": restart}}
     if system == "kafka-streams":
         guarantee = "exactly_once_v2" if transactional else "at_least_once"
-        return {"streams": {"commit_interval": interval, "session_timeout": "6s", "guarantee": guarantee}}
+        return {"streams": {"commit_interval": interval, "session_timeout": "6s", "processing_guarantee": guarantee}}
     if system == "spark":
         return {"spark": {"trigger": interval, "shuffle": {"partitions": 2}}}
     if system == "kafka-consumer":
-        return {"consumer": {"session_timeout": "6s"}}
+        return {"consumer": {"session_timeout": "6s", "commit": "transaction" if transactional else "auto"}}
     if system == "storm":
         return {"storm": {"message_timeout": "12s"}}
     return {}
 
 
 def stream_job(system: str, cycle: int, draw: random.Random) -> Scenario:
-    transactional = system not in ("storm", "kafka-consumer") and draw.random() < 0.5
+    transactional = system != "storm" and draw.random() < 0.5
     operators: list[Scenario] = [{"filter": "value >= 0"}]
     if system != "kafka-consumer":
         operators += [{"window": f"{draw.choice((2, 4))}s"}, {"running_aggregate": {}}]
