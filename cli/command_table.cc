@@ -47,7 +47,7 @@ void describe_run(CLI::App& run, Request& request, OptionTexts& texts) {
   run.add_flag(
       "--usual-failures", request.usual_failures,
       "In place of the scenario's faults, run the usual failures of its system, such as a crash, a silent machine and "
-      "a rolling deploy, and compare each with the limits (default seeds: 2)");
+      "a deploy, and compare each with the limits (default seeds: 2)");
   run.add_option("--only", request.only_failures, "With --usual-failures: run only these, such as crash,deploy")
       ->type_name("ID,...")
       ->delimiter(',')
@@ -81,7 +81,8 @@ void describe_run(CLI::App& run, Request& request, OptionTexts& texts) {
   add_output(run, "--rows", request.rows, "Write the committed output as CSV (one scenario and one seed only)");
   run.add_option("--max-fail", request.max_fail, "Stop starting new runs after N failures")->type_name("N");
   run.add_option("--timeout", request.timeout,
-                 "Abort a run after this much wall-clock time (default: 10 times its estimate, at least 2m)")
+                 "Abort a run after this much wall-clock time (default: 10 times its estimated CPU time, at least 2m "
+                 "of CPU time)")
       ->type_name("TIME");
   add_verbose(run, request);
   run.add_flag("--timeline", request.timeline, "Show the full timeline of the run, step by step");

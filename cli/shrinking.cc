@@ -94,6 +94,7 @@ void FailureShrinker::use_real_runs(scenarios::RunOne run_one, Duration budget, 
   options_.trials.jobs = std::max(request_.jobs, 1U);
   options_.trials.budget = budget;
   options_.trials.watchdog = watchdog;
+  options_.trials.wall_time = true;
   options_.seeds = 1;
   options_.only_faults = true;
 }

@@ -126,7 +126,7 @@ constexpr Word kWords[] = {
     {"storing|storing snapshots", "All tasks have taken their snapshots, and at least one has not acknowledged yet."},
     {"sync", "The synchronous part of a checkpoint: the task stops processing to serialise its state."},
     {"take over", "The last failover phase: the new leader is elected, but does not serve yet."},
-    {"too slow", "The run was stopped because it exceeded `--timeout` in wall time."},
+    {"too slow", "The run was stopped because it exceeded its limit on CPU time, or `--timeout` in wall time."},
     {"undecided", "In tuning: too few failures were simulated to decide whether the limit is met."},
     {"unfinished|censored",
      "The recovery had not ended when the run ended. It exceeds every limit, and its duration is shown with \">\"."},

@@ -12,7 +12,7 @@ namespace wavetank::tuning {
 namespace {
 
 constexpr Duration kTick = 200_ms;
-/// Wall time that one world may take, unless its estimate asks for more.
+/// CPU time that one simulation may take, unless its estimate asks for more.
 constexpr Duration kWatchdog = 300_s;
 /// For worlds that were begun within the budget.
 constexpr Duration kGrace = 10_s;

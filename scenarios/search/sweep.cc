@@ -221,7 +221,7 @@ Swept sweep(const Scenario& base, const SweepOptions& options, const RunOptions&
   suite.seeds = {options.seed};
   suite.jobs = options.jobs;
   suite.max_fail = options.most_failing;
-  suite.watchdog = options.watchdog;
+  suite.cpu_limit = options.watchdog;
   suite.stop = options.stop;
   suite.keep_failure = options.keep_failure;
   if (!each.from_start) suite.run_group = std::bind_front(run_strikes, each, options.accepted_settings);

@@ -98,7 +98,8 @@ std::optional<Hit> Trials::first_of(std::vector<Attempt> attempts) {
   std::optional<Hit> hit;
   size_t best = attempts.size();  // nothing after it is of interest
   size_t settled = 0;             // all before it have ended
-  ProcessPool pool({std::max(options_.jobs, 1u), options_.watchdog});
+  ProcessPool pool(
+      {.jobs = std::max(options_.jobs, 1u), .watchdog = options_.watchdog, .wall_time = options_.wall_time});
   const auto past_of = [&](uint64_t i) {
     return RunPast{options_.run_group ? common_past_key(*attempts[i].scenario) : std::nullopt, attempts[i].seed};
   };

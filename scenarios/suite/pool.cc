@@ -22,6 +22,7 @@
 #include "env/check.h"
 #include "scenarios/run/world/progress.h"
 #include "scenarios/suite/memory_limit.h"
+#include "scenarios/suite/run_clock.h"
 #include "wavetank/hash.h"
 
 namespace wavetank::scenarios {
@@ -145,6 +146,20 @@ struct ProcessPool::Child {
   RunProgress* progress = nullptr;  ///< shared with the child; null if there was no memory for it
   int64_t reached_ns = 0;           ///< when it was looked at last
   Time moved;                       ///< when that had changed
+  RunClock run_clock;
+  Time clock_updated;
+
+  bool exceeds_limit(const PoolOptions& options) {
+    const Time now = wall_clock();
+    if (options.wall_time) return now - began >= options.watchdog;
+    if (now - clock_updated < std::min(options.watchdog / 8, kMemoryPeriod)) return false;
+    std::vector<pid_t> processes{process};
+    if (progress != nullptr)
+      for (const pid_t forked : progress->forked)
+        if (forked != 0) processes.push_back(forked);
+    run_clock.update(processes, now - std::exchange(clock_updated, now));
+    return run_clock.taken() >= options.watchdog;
+  }
 
   /// One that spins at an instant of virtual time is told from one that is slow.
   void look() {
@@ -157,12 +172,14 @@ struct ProcessPool::Child {
     for (Bytes answer; current + 1 < tokens.size() && unframe(received, true, answer);) {
       const Time now = wall_clock();
       const Duration taken = now - std::exchange(began, now);
+      run_clock.restart();
       endings.push_back(
           {.token = tokens[current++], .answered = true, .answer = std::move(answer), .wall_time = taken});
     }
   }
   std::string how_it_hung(Duration watchdog) const {
-    std::string text = fmt::format("no result after {}", for_people(watchdog));
+    std::string text =
+        fmt::format("no result after {}{}", for_people(watchdog), run_clock.mostly_computed() ? " of CPU time" : "");
     if (reached_ns == 0) return text;
     text += fmt::format(": the run had simulated {}", for_people(Duration{reached_ns}));
     const Duration planned{progress->planned_ns};
@@ -228,7 +245,7 @@ void ProcessPool::start_group(std::vector<uint64_t> tokens, const std::function<
   ::fcntl(child->complaints, F_SETFL, O_NONBLOCK);
   child->tokens = std::move(tokens);
   child->process = process;
-  child->began = child->moved = began;
+  child->began = child->moved = child->clock_updated = began;
   children_.push_back(std::move(child));
 }
 
@@ -318,7 +335,7 @@ std::vector<ChildEnding> ProcessPool::wait(Duration limit) {
     files.push_back({child->answers, POLLIN, 0});
     files.push_back({child->complaints, POLLIN, 0});
     // A process closes its pipes a moment before it can be reaped, and nothing more wakes us then.
-    const Duration left = options_.watchdog - (wall_clock() - child->began);
+    const Duration left = options_.watchdog - (options_.wall_time ? wall_clock() - child->began : 0_s);
     // Now and then it is looked at how far they have come.
     until = std::clamp(child->answers < 0 ? 1_ms : std::min({left, options_.watchdog / 8, kMemoryPeriod}), Duration{},
                        until);
@@ -331,7 +348,7 @@ std::vector<ChildEnding> ProcessPool::wait(Duration limit) {
     read_from(*child);
     child->take_answers(endings);
     child->look();
-    child->hung = !over && wall_clock() - child->began >= options_.watchdog;
+    child->hung = !over && child->exceeds_limit(options_);
     if (!over && !child->hung && child->out_of_memory.empty()) continue;
     endings.push_back(end_of(*child));
     for (size_t i = child->current + 1; i < child->tokens.size(); ++i)

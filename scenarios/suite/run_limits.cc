@@ -16,7 +16,7 @@
 namespace wavetank::scenarios {
 
 Duration default_timeout(std::span<const Scenario> scenarios) {
-  // The estimate can be half the real time, and the machine can be slow or busy.
+  // The estimate can be half the real time, and the machine can be slow.
   constexpr double kMargin = 10;
   constexpr double kLongestMinutes = 30 * 24 * 60;
   double minutes = 2;

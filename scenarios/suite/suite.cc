@@ -195,7 +195,10 @@ class Suite {
   }
 
   void run_forked() {
-    ProcessPool pool({options_.jobs, options_.watchdog ? *options_.watchdog : default_timeout(scenarios_)});
+    const std::optional<Duration> limit = options_.watchdog ? options_.watchdog : options_.cpu_limit;
+    ProcessPool pool({.jobs = options_.jobs,
+                      .watchdog = limit ? *limit : default_timeout(scenarios_),
+                      .wall_time = options_.watchdog.has_value()});
     while (!stopping()) {
       while (!pool.full() && has_task()) {
         const std::vector<uint64_t> tokens = tasks_.take();

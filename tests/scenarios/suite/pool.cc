@@ -8,6 +8,7 @@
 #include <cstdlib>
 
 #include "env/check.h"
+#include "scenarios/run/process_fork.h"
 #include "scenarios/run/world/progress.h"
 
 namespace wavetank::scenarios {
@@ -94,6 +95,29 @@ TEST(ProcessPool, a_hung_child_is_killed_by_the_watchdog) {
       {.jobs = 1, .watchdog = 50_ms});
   EXPECT_FALSE(ending.answered);
   EXPECT_EQ(ending.trouble, "no result after 50.0 ms");
+}
+
+TEST(ProcessPool, the_watchdog_counts_the_cpu_time_of_a_child_and_of_its_fork) {
+  for (const bool forks : {false, true}) {
+    const ChildEnding ending = ending_of(
+        [forks]() -> Bytes {
+          if (forks) fork_branch();
+          for (;;) ::getppid();
+        },
+        {.jobs = 1, .watchdog = 100_ms});
+    EXPECT_EQ(ending.trouble, "no result after 100 ms of CPU time");
+  }
+}
+
+TEST(ProcessPool, a_child_that_gets_no_core_exceeds_only_a_limit_on_wall_time) {
+  for (const bool wall_time : {false, true}) {
+    ProcessPool pool({.jobs = 1, .watchdog = 100_ms, .wall_time = wall_time});
+    pool.start(0, []() -> Bytes {
+      for (;;) ::raise(SIGSTOP);
+    });
+    for (int look = 0; look < 30 && !pool.idle(); ++look) pool.wait(10_ms);
+    EXPECT_EQ(pool.idle(), wall_time);
+  }
 }
 
 TEST(ProcessPool, of_a_run_that_takes_too_long_it_is_told_how_far_it_has_come) {
