@@ -16,6 +16,7 @@
 #include "cli/documents.h"
 #include "cli/explore_supplies.h"
 #include "cli/failure_folder.h"
+#include "cli/files.h"
 #include "cli/interruption.h"
 #include "cli/omitted_runs.h"
 #include "cli/output.h"
@@ -26,6 +27,7 @@
 #include "cli/shrinking.h"
 #include "env/escape.h"
 #include "env/program_name.h"
+#include "io/checksum.h"
 #include "reports/terminal.h"
 #include "scenarios/run/common_past.h"
 #include "scenarios/search/explore.h"
@@ -37,6 +39,8 @@ namespace {
 
 using scenarios::RunResult;
 using scenarios::search::ExploreOptions;
+
+constexpr std::string_view kWorstPlanComment = "# The passing plan with the longest recovery of a search";
 
 /// The command that comes to the same plan again.
 std::string origin_of(const Request& request, const scenarios::Scenario& scenario) {
@@ -119,6 +123,11 @@ std::string worst_plan_remark(const Request& request, const scenarios::search::W
                                                 escape::terminal(escape::shell(path)), worst.run.seed));
 }
 
+/// An existing scenario or program is replaced only if it is the unedited plan of an earlier search.
+bool may_save_worst_plan(const std::string& path) {
+  return !replaces_source_file(path) || spares_other_scenario(path, kWorstPlanComment);
+}
+
 bool save_worst_plan(const std::string& path, const std::optional<scenarios::search::WorstPlan>& worst) {
   if (path.empty()) return true;
   if (!worst) {
@@ -127,8 +136,8 @@ bool save_worst_plan(const std::string& path, const std::optional<scenarios::sea
   }
   const std::string folder = std::filesystem::absolute(path).parent_path().string();
   return write_or_complain(
-      path, fmt::format("# With --seed {}, the longest recovery of a search: {}.\n{}", worst->run.seed,
-                        for_people(worst->recovery), scenarios::write_scenario(worst->scenario, folder)));
+      path, io::with_checksum(fmt::format("{}: {} with --seed {}.\n{}", kWorstPlanComment, for_people(worst->recovery),
+                                          worst->run.seed, scenarios::write_scenario(worst->scenario, folder))));
 }
 
 /// Programs read these documents, and rely on an entry for each run. The JSON gets its runs from a temporary file.
@@ -173,6 +182,7 @@ int explore_faults(const Request& asked) {
   request.seeds_given = true;
   const Plan plan = plan_of_exploration(request);
   if (plan.exit_code != kHeld) return plan.exit_code;
+  if (!may_save_worst_plan(request.explore.worst)) return kUsageError;
   const Result<Supplies> supplies = make_supplies(request, plan);
   if (!supplies) {
     print_error("--corpus: {}", escape::terminal(supplies.error().message));

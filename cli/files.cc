@@ -131,7 +131,7 @@ std::vector<std::string> overwritten_inputs() {
   std::vector<std::string> messages;
   for (const NamedOutput& output : accepted_outputs)
     if (io::is_input(output.path == "-" ? "/dev/stdout" : output.path) ||
-        (!output.is_scenario && is_source_file(io::replaced_file(output.path).value_or(""))))
+        (!output.is_scenario && replaces_source_file(output.path)))
       messages.push_back(output_text(output) + " would overwrite an input file; choose another name");
   return messages;
 }
@@ -149,6 +149,8 @@ void protect_scenario_files(const scenarios::Scenario& scenario) {
     for (const std::string& file : review->input_files()) io::protect_input(file);
   for (const std::string& file : scenarios::files_of_real_section(scenario)) io::protect_input(file);
 }
+
+bool replaces_source_file(const std::string& path) { return is_source_file(io::replaced_file(path).value_or("")); }
 
 bool may_replace(const std::string& path, std::string_view own_comment) {
   const std::string file = io::replaced_file(path).value_or("");

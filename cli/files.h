@@ -36,6 +36,8 @@ std::vector<std::string> overwritten_inputs();
 /// Prints overwritten_inputs(), and returns whether there are none.
 bool spares_inputs();
 
+/// Whether writing to `path` would replace a file with the extension of a scenario, a program or a configuration.
+bool replaces_source_file(const std::string& path);
 /// Whether `path` is absent, empty, or an earlier output that was not edited: a file with a line that starts with
 /// `own_comment`.
 bool may_replace(const std::string& path, std::string_view own_comment);

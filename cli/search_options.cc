@@ -45,8 +45,8 @@ void add_generation(CLI::App& explore, Request& request) {
   explore
       .add_option("--corpus", request.explore.corpus, "Keep plans that reach new coverage here, and continue from them")
       ->type_name("DIR");
-  add_output(explore, "--worst", request.explore.worst,
-             "Save the passing plan with the longest recovery as a scenario; failing plans are always saved");
+  add_scenario_output(explore, "--worst", request.explore.worst,
+                      "Save the passing plan with the longest recovery as a scenario; failing plans are always saved");
 }
 
 }  // namespace

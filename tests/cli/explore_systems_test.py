@@ -155,6 +155,16 @@ class ExploreSystems(unittest.TestCase):
         self.assertEqual(json.loads((self.folder / "again.json").read_text())["runs"][0]["digest"], worst["digest"])
         self.assertEqual(len({run["reproduce"] for run in runs}), len(runs))
 
+    def test_the_worst_plan_replaces_only_its_own_unedited_file(self):
+        search = "explore tasks.yaml --accept-setting * --runs 2 --worst nightly.yaml"
+        self.wavetank(search)
+        self.wavetank(search)
+        plan = self.folder / "nightly.yaml"
+        for text in (plan.read_text() + "tags: [mine]\n", "name: mine\n"):
+            plan.write_text(text)
+            self.assertIn("already exists", self.wavetank(search, code=2))
+            self.assertEqual(plan.read_text(), text)
+
     def test_mistakes_are_usage_errors(self):
         self.assertIn("celery", self.wavetank("explore --system celeri", code=2))
         self.assertIn("--vary-settings", self.wavetank("explore tasks.yaml --system celery", code=2))
