@@ -68,6 +68,7 @@ std::string with_interval(const Metric& metric) {
 std::string_view candidate_mark(const Tuning& tuning, size_t place) {
   const Candidate& candidate = tuning.candidates[place];
   if (tuning.recommendation.given && tuning.recommendation.candidate == place) return "→";
+  if (is_too_close(candidate)) return "?";
   if (candidate.fate == Candidate::Fate::kBroken || candidate.fate == Candidate::Fate::kUnfit) return "✗";
   const bool undecided = std::any_of(candidate.limits.begin(), candidate.limits.end(), [](const LimitCheck& limit) {
     return limit.kind == LimitCheck::Kind::kUndecided;

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cmath>
 #include <functional>
+#include <utility>
 
 #include "scenarios/suite/order_statistics.h"
 #include "tuning/measure/job.h"
@@ -62,7 +63,36 @@ Estimate estimate_metric(const MetricKind& kind, const MetricInputs& inputs) {
   return {kind.of(inputs), sorted[seeds - from_top], sorted[upper.value_or(seeds) - 1], upper.has_value(), seeds};
 }
 
+/// The margin of `limit` in each run by itself.
+std::vector<double> margins_of_runs(const Limit& limit, const MetricInputs& inputs) {
+  const bool failures = (limit.needs() & kNeedsFailures) != 0;
+  MetricInputs single = inputs;
+  std::vector<RunFigures>& own = failures ? single.failures : single.fault_free;
+  std::vector<RunFigures> runs = std::exchange(failures ? single.other_failures : single.other_fault_free, {});
+  runs.insert(runs.end(), own.begin(), own.end());
+  std::vector<double> margins;
+  for (const RunFigures& run : runs) {
+    own = {run};
+    if (const double margin = limit.margin(metric_values(single)); std::isfinite(margin)) margins.push_back(margin);
+  }
+  return margins;
+}
+
+/// By how much further runs may move the margin: the standard deviation of the runs if the worst run decides it, and
+/// the standard error if their mean does.
+double spread_of_margin(const Limit& limit, const MetricInputs& inputs, double margin) {
+  const std::vector<double> margins = margins_of_runs(limit, inputs);
+  if (margins.size() < 2) return 0;
+  const auto count = static_cast<double>(margins.size());
+  const double mean = mean_of(margins);
+  double squares = 0;
+  for (const double one : margins) squares += (one - mean) * (one - mean);
+  return std::sqrt(squares / count / (margin <= std::ranges::min(margins) ? 1 : count - 1));
+}
+
 }  // namespace
+
+bool rules_out(const LimitCheck& check) { return check.kind == LimitCheck::Kind::kBroken || check.too_close; }
 
 size_t fault_free_runs_needed(const Limit& limit, const Sample& sample) {
   const bool on_latency = (limit.needs() & (kNeedsOutput | kNeedsFailures)) == kNeedsOutput;
@@ -77,9 +107,22 @@ LimitCheck check_limit(const Limit& limit, const Sample& sample) {
     return {limit.text(), LimitCheck::Kind::kBroken, "results that do not arrive", check.have};
   if (std::isnan(margin) || !sample.subject) return check;
   const Expression& measured = limit.smaller().constant() ? limit.larger() : limit.smaller();
-  check.reason = in_words(measured.unit(), measured.evaluate(values));
+  check.figure = measured.text();
+  check.unit = measured.unit();
+  check.value = measured.evaluate(values);
+  check.bound = limit.smaller().constant() ? limit.smaller().constant() : limit.larger().constant();
+  check.reason = in_words(check.unit, *check.value);
   check.kind = margin > 0 ? LimitCheck::Kind::kMet : LimitCheck::Kind::kBroken;
   if (margin <= 0) return check;
+  // A quantile is decided by its order statistics.
+  if (const double spread = limit.quantile_bound() ? 0 : spread_of_margin(limit, sample.figures, margin);
+      margin <= spread) {
+    check.kind = LimitCheck::Kind::kUndecided;
+    check.too_close = true;
+    check.reason += fmt::format("; its margin of {} is within the runs' spread of {}", in_words(check.unit, margin),
+                                in_words(check.unit, spread));
+    return check;
+  }
   if (const size_t runs = fault_free_runs_needed(limit, sample); sample.fault_free.size() < runs) {
     check.kind = LimitCheck::Kind::kUndecided;
     check.reason += fmt::format("; have {} fault-free runs, need {}", sample.fault_free.size(), runs);
@@ -104,9 +147,7 @@ std::string obstacle_under(const TunePlan& plan, const Sample& sample) {
 }
 
 bool is_eligible(const TunePlan& plan, const Sample& sample) {
-  const auto violated = [&](const Limit& limit) {
-    return check_limit(limit, sample).kind == LimitCheck::Kind::kBroken;
-  };
+  const auto violated = [&](const Limit& limit) { return rules_out(check_limit(limit, sample)); };
   return !sample.failures.empty() && obstacle_under(plan, sample).empty() &&
          std::ranges::none_of(plan.limits, violated);
 }
@@ -125,7 +166,7 @@ Candidate assess(const TunePlan& plan, Candidate candidate, const Sample& sample
   }
   candidate.fate = Candidate::Fate::kBroken;
   if (!candidate.trouble.empty()) return candidate;
-  const bool unfit = std::ranges::count(candidate.limits, LimitCheck::Kind::kBroken, &LimitCheck::kind) != 0;
+  const bool unfit = std::ranges::any_of(candidate.limits, rules_out);
   candidate.fate = unfit ? Candidate::Fate::kUnfit : Candidate::Fate::kMeasured;
   if (sample.failures.empty()) {
     if (!unfit) candidate.fate = Candidate::Fate::kUnmeasured;
@@ -142,6 +183,8 @@ Candidate assess(const TunePlan& plan, Candidate candidate, const Sample& sample
 Estimate objective_behind(const TunePlan& plan, const Sample& sample, const Sample& best) {
   MetricInputs pair[] = {sample.figures, best.figures};
   for (MetricInputs& inputs : pair) {
+    inputs.other_fault_free.clear();
+    inputs.other_failures.clear();
     inputs.fault_free.resize(std::min(sample.fault_free.size(), best.fault_free.size()));
     inputs.failures.resize(std::min(sample.failures.size(), best.failures.size()));
   }

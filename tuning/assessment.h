@@ -8,12 +8,15 @@ namespace wavetank::tuning {
 
 /// Latency depends on the offset between window ends and commits, of which a run shows only one.
 size_t fault_free_runs_needed(const Limit& limit, const Sample& sample);
-/// A limit that the measured value meets is undecided until the sample has enough runs.
+/// A limit that the measured value meets is undecided until the sample has enough runs, and while its margin is within
+/// their spread.
 LimitCheck check_limit(const Limit& limit, const Sample& sample);
+/// Whether the limit is violated, or too close to tell.
+bool rules_out(const LimitCheck& check);
 
 /// Why the sample must not be recommended whatever the limits are, as a phrase; "" if it may.
 std::string obstacle_under(const TunePlan& plan, const Sample& sample);
-/// Whether it has runs with a failure, no obstacle and no violated limit.
+/// Whether it has runs with a failure, no obstacle and no limit that rules it out.
 bool is_eligible(const TunePlan& plan, const Sample& sample);
 
 /// `candidate` with the sample's figures, fate and commands.

@@ -253,6 +253,10 @@ bool Race::confirm() {
   current_ = *pair.back();
   const bool confirmed = is_eligible(plan_, chosen);
   if (confirmed && winner_ != challenger) overruled_ = challenger;
+  if (confirmed) {
+    samples_[*challenger].include_in_maxima(fresh);
+    if (incumbent && incumbent != challenger) samples_[*incumbent].include_in_maxima(current);
+  }
   (confirmed ? confirmation_.emplace() : samples_[*winner_]) = std::move(chosen);
   return confirmed;
 }

@@ -56,6 +56,10 @@ std::string cost_clause(const Tuning& tuning, const Candidate& candidate) {
 /// Why a candidate is not eligible; "" if it is, or if it was not simulated.
 std::string rejection_of(const Candidate& candidate) {
   if (candidate.fate == Candidate::Fate::kBroken) return candidate.trouble;
+  if (is_too_close(candidate)) {
+    const auto close = std::ranges::find_if(candidate.limits, rules_out);
+    return fmt::format("leaves {} undecided with {}", close->text, close->reason);
+  }
   const auto limit = std::ranges::find(candidate.limits, LimitCheck::Kind::kBroken, &LimitCheck::kind);
   return limit == candidate.limits.end() ? "" : fmt::format("misses {} with {}", limit->text, limit->reason);
 }
@@ -86,13 +90,15 @@ std::string advice_sentence(const TunePlan& plan, const Tuning& tuning) {
     };
     if (has(Candidate::Fate::kUnmeasured) && (!plan.longest || tuning.budget_spent || tuning.interrupted))
       return "The search ended before it found a candidate to recommend.";
+    if (std::ranges::any_of(tuning.candidates, is_too_close))
+      return "No candidate meets the limits by more than the spread of its runs.";
     return has(Candidate::Fate::kUnfit) ? "No candidate meets the limits." : "No candidate passes its runs.";
   }
-  if (plan.longest && chosen.current) return "Keep it: no longer value that was tried meets the limits.";
+  if (plan.longest && chosen.current) return "Keep it: no longer value that was tried meets the limits with a margin.";
   if (chosen.current) return "Keep it: no other candidate is clearly better within the limits.";
   if (plan.longest)
-    return fmt::format("{}, the longest value tried that meets the limits: then {}.", change_of(plan, chosen),
-                       cost_clause(tuning, chosen));
+    return fmt::format("{}, the longest value tried that meets the limits with a margin: then {}.",
+                       change_of(plan, chosen), cost_clause(tuning, chosen));
   if (current_is_better(plan, tuning))
     return fmt::format("Keep it if you can: the best of the values to try is {}, with which {}.",
                        label_of(plan, chosen), cost_clause(tuning, chosen));

@@ -100,8 +100,8 @@ void note_runs(const Sample& sample, std::vector<std::string>& notes) {
   if (sample.failures.size() == 1) {
     const std::optional<scenarios::FaultPhase>& phase = sample.failures.front()->result.phase;
     notes.emplace_back(phase && phase->worst
-                           ? "The figures rest on one failure, at the worst phase of the checkpoint or commit cycle. "
-                             "Raise --budget or --runs to see typical failures too."
+                           ? "The figures rest on one failure, at the phase of the cycle that loses the most work. "
+                             "Raise --budget or --runs to see other phases too."
                            : "The figures rest on one failure. Raise --budget or --runs to see the worst case.");
   }
   if (late > 0)

@@ -4,6 +4,7 @@
 
 #include "reports/page/plot.h"
 #include "reports/page/sections.h"
+#include "reports/page/tuning_limits.h"
 #include "reports/tune_text.h"
 
 namespace wavetank::reports {
@@ -203,15 +204,19 @@ void write_tuning_curve(Html& html, const Tuning& tuning) {
   if (tuning.candidates.empty() || tuning.parameters.empty()) return;
   html.in("section", {{"id", "curve"}, {"aria-labelledby", "curve-title"}}, [&] {
     write_heading(html, "curve", "Trade-off", "");
-    if (tuning.parameters.size() == 1 && !tuning.parameters[0].named) write_curve(html, tuning);
+    write_limit_charts(html, tuning);
+    const bool objective = !tuning.longest || !has_limit_charts(tuning);
+    if (objective && tuning.parameters.size() == 1 && !tuning.parameters[0].named) write_curve(html, tuning);
     html.in("ul", {{"class", "legend marks"}, {"aria-label", "Marks"}}, [&] {
       html.element("li", "large point: recommended");
-      html.element("li", "ring: about as good");
+      if (objective) html.element("li", "ring: about as good");
       html.element("li", "cross: rejected");
-      html.element("li", "arrow: outside the chart");
-      if (tuning.closed_forms.applicable) html.element("li", "dashed line: analytical formula");
+      if (std::ranges::any_of(tuning.candidates, tuning::is_too_close))
+        html.element("li", "question mark: too close to the limit");
+      if (objective) html.element("li", "arrow: outside the chart");
+      if (objective && tuning.closed_forms.applicable) html.element("li", "dashed line: analytical formula");
     });
-    write_front(html, tuning);
+    if (objective) write_front(html, tuning);
   });
 }
 

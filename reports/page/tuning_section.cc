@@ -152,7 +152,7 @@ void write_answer(Html& html, const Tuning& tuning, const std::string& build) {
       fact("Run on", tuning.date);
       fact("Build", build);
       fact("Scenario", tuning.scenario);
-      fact("Objective", tuning.objective);
+      fact("Objective", tuning.longest ? "the longest value within the limits" : tuning.objective);
       fact("Subject to", limits);
       fact("Failures", tuning.failure_model);
       fact("GC pauses", tuning.pause_model);
@@ -197,7 +197,8 @@ void write_candidates(Html& html, const Tuning& tuning) {
         html, "candidates", "Candidates",
         was_measured_again(tuning)
             ? "All candidates were simulated with the same failures and input. The recommendation above quotes a "
-              "second measurement with new seeds, because the best of several noisy results tends to look too good."
+              "second measurement with new seeds, because the best of several noisy results tends to look too good. "
+              "Maxima cover both."
             : "All candidates were simulated with the same failures and input.");
     html.in("div", {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Table of candidates"}},
             [&] {
@@ -210,7 +211,9 @@ void write_candidates(Html& html, const Tuning& tuning) {
                 names.insert(names.end(), columns.begin(), columns.end());
                 write_head(html, names, tuning.parameters.size() + 1);
                 html.in("tbody", {}, [&] {
-                  for (size_t i = 0; i < tuning.candidates.size(); ++i) write_candidate(html, tuning, i);
+                  for (size_t i = 0; i < tuning.candidates.size(); ++i)
+                    if (!tuning.longest || tuning.candidates[i].fate != Candidate::Fate::kUnmeasured)
+                      write_candidate(html, tuning, i);
                 });
               });
             });

@@ -87,9 +87,11 @@ class Agreement(unittest.TestCase):
                          for kind in ("failure_commands", "fault_free_commands"))
         self.assertTrue(all(run["scale"]["warm"] for run in failing + calm))
         recoveries = [max((one["ended_ns"] - one["began_ns"] for one in run["episodes"]), default=0) for run in failing]
+        # Means are those of the confirmation, which has the highest seeds. Maxima include the search.
+        by_seed = sorted(zip((int(run["seed"]) for run in failing), recoveries, strict=True))
         reported = {metric["name"]: metric["estimate"]["value"] for metric in candidate["metrics"]}
         for name, nanoseconds in {
-            "recovery_time.mean": statistics.mean(recoveries),
+            "recovery_time.mean": statistics.mean(time for _, time in by_seed[-candidate["failures"]:]),
             "recovery_time.max": max(recoveries),
             "output_gap": failing[0]["consumer"]["longest_gap"]["length_ns"],
             "latency_with_failures.p99": max(run["consumer"]["latency"]["p99_ns"] for run in failing),

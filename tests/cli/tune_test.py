@@ -232,9 +232,25 @@ class Tune(unittest.TestCase):
         place = tuning["recommendation"]["candidate"]
         self.assertGreater(self.chosen(tuning)["positions"][0], 10)
         self.assertLess(metric(tuning["recommendation"]["fresh"], "output_gap"), 100)
-        self.assertGreater(metric(tuning["candidates"][place + 1], "output_gap"), 100)
+        (longer,) = tuning["candidates"][place + 1]["limits"]
+        self.assertTrue(longer["value"] > 100 or longer["too_close"], longer)
         self.assertIn("the longest value tried that meets the limits", " ".join(done.stdout.split()))
         self.assertIn("--longest needs a limit", self.wavetank("tune", "job.yaml", "--longest").stderr)
+
+    def test_a_maximum_covers_all_runs_and_a_thin_margin_is_not_recommended(self):
+        def longest_within(limit, intervals):
+            options = ["--longest", "--subject-to", f"output_gap < {limit}s", "--html", "t.html"]
+            return self.tune(FLINK_JOB, f"{INTERVAL}={intervals}", runs=24, options=options, settings=[f"{INTERVAL}=40s"])
+
+        _, tuning = longest_within(1000, "40s")
+        gap = metric(tuning["recommendation"]["fresh"], "output_gap")
+        self.assertEqual(gap, metric(self.chosen(tuning), "output_gap"))
+        done, tuning = longest_within(gap + 0.5, "40s")
+        self.assertEqual((done.returncode, tuning["recommendation"]["given"]), (6, False))
+        _, tuning = longest_within(gap + 0.5, "5s,40s")
+        self.assertEqual(self.chosen(tuning)["values"], ["5s"])
+        self.assertEqual(tuning["candidates"][1]["limits"][0]["kind"], "undecided")
+        self.assertRegex((self.folder / "t.html").read_text(), rf'(?s)output_gap by {INTERVAL}.*<line class="limit"')
 
     def test_the_sensitivity_predicts_what_a_changed_cost_does(self):
         intervals, options = f"{INTERVAL}=10s,40s", ["--subject-to", "recovery_time.max < 60s"]

@@ -14,13 +14,19 @@ namespace {
 
 constexpr double kMinutesInYear = kSecondsPerYear / 60;
 
+double worst_figure(const std::vector<RunFigures>& runs, const std::vector<RunFigures>& others,
+                    double RunFigures::*figure) {
+  const double own = quantile(figure_of(runs, figure), 1);
+  return std::isnan(own) ? own : std::fmax(own, quantile(figure_of(others, figure), 1));
+}
+
 template <double RunFigures::*kFigure>
 double fault_free_mean(const MetricInputs& in) {
   return mean_of(figure_of(in.fault_free, kFigure));
 }
 template <double RunFigures::*kFigure>
 double fault_free_worst(const MetricInputs& in) {
-  return quantile(figure_of(in.fault_free, kFigure), 1);
+  return worst_figure(in.fault_free, in.other_fault_free, kFigure);
 }
 template <double RunFigures::*kFigure>
 double failure_mean(const MetricInputs& in) {
@@ -28,7 +34,8 @@ double failure_mean(const MetricInputs& in) {
 }
 template <double RunFigures::*kFigure, int kPercent = 100>
 double failure_quantile(const MetricInputs& in) {
-  return quantile(figure_of(in.failures, kFigure), kPercent / 100.0);
+  return kPercent == 100 ? worst_figure(in.failures, in.other_failures, kFigure)
+                         : quantile(figure_of(in.failures, kFigure), kPercent / 100.0);
 }
 /// A recovery's figure, summed over the recoveries of an average second.
 template <double RunFigures::*kFigure>

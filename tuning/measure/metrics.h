@@ -21,6 +21,9 @@ struct MetricInputs {
   double load = kUnmeasured;        ///< the utilisation that `validate` reports
   double input_rate = 0;            ///< records per second
   double mean_phase = 0.5;          ///< the share of the checkpoint cycle that is over at an average failure
+  /// Runs of the same setting with other seeds. They count only for the metrics of the worst run.
+  std::vector<RunFigures> other_fault_free = {};
+  std::vector<RunFigures> other_failures = {};
 
   /// Per second: failures that do not hit an idle worker, and pause failovers. NaN without a failure rate.
   double recovery_rate() const;

@@ -27,8 +27,9 @@ std::string command_of(const RunSubject& subject, const PlainRun& run) {
   return command;
 }
 
-std::vector<std::string> commands_of(const Sample& sample, Sample::Runs runs,
+std::vector<std::string> commands_of(const Sample& sample, Sample::Runs runs, const Sample::Runs& others,
                                      Duration (*severity)(const scenarios::ConsumerView&)) {
+  runs.insert(runs.end(), others.begin(), others.end());
   std::ranges::stable_sort(runs, std::greater{}, [&](const auto& run) {
     return std::pair(!run->trouble.empty(), run->result.consumer ? severity(*run->result.consumer) : 0_s);
   });
@@ -66,15 +67,29 @@ Sample Sample::with_seeds_from(uint64_t seed) const {
   Sample fresh{subject, subject ? "" : trouble, seed, from_seconds(value("recovery_time.p90")), {}, {}, figures};
   fresh.figures.fault_free.clear();
   fresh.figures.failures.clear();
+  fresh.other_fault_free = other_fault_free;
+  fresh.other_failures = other_failures;
+  fresh.include_in_maxima(*this);
   return fresh;
 }
 
+void Sample::include_in_maxima(const Sample& other) {
+  if (other.first_seed == first_seed) return;
+  const auto append = [](auto& to, const auto& from) { to.insert(to.end(), from.begin(), from.end()); };
+  append(other_fault_free, other.fault_free);
+  append(other_failures, other.failures);
+  append(figures.other_fault_free, other.figures.fault_free);
+  append(figures.other_failures, other.figures.failures);
+}
+
 std::vector<std::string> Sample::fault_free_commands() const {
-  return commands_of(*this, fault_free, [](const scenarios::ConsumerView& view) { return view.latency.p99; });
+  return commands_of(*this, fault_free, other_fault_free,
+                     [](const scenarios::ConsumerView& view) { return view.latency.p99; });
 }
 
 std::vector<std::string> Sample::failure_commands() const {
-  return commands_of(*this, failures, [](const scenarios::ConsumerView& view) { return view.longest_gap.length; });
+  return commands_of(*this, failures, other_failures,
+                     [](const scenarios::ConsumerView& view) { return view.longest_gap.length; });
 }
 
 }  // namespace wavetank::tuning

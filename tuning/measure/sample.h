@@ -21,6 +21,8 @@ struct Sample {
   Runs failures;
   MetricInputs figures;        ///< of these runs, in the same order
   bool backlog_grows = false;  ///< in a long run, although the short ones kept up
+  Runs other_fault_free = {};  ///< as in `figures`
+  Runs other_failures = {};
 
   const scenarios::Scenario& scenario() const { return subject->scenario; }
   Values values() const { return metric_values(figures); }
@@ -37,8 +39,10 @@ struct Sample {
   bool fails_without_faults() const;
   /// Whether results stop before the input does even without a failure.
   bool output_stalls() const;
-  /// The same setting without runs, for other seeds.
+  /// The same setting without runs, for other seeds. Its maxima include the runs of this sample.
   Sample with_seeds_from(uint64_t seed) const;
+  /// Lets the maxima include the runs of `other`, a sample of the same setting, if it has other seeds.
+  void include_in_maxima(const Sample& other);
 
   /// The `run` commands that repeat the runs, the worst first: by p99 latency, and by output gap.
   std::vector<std::string> fault_free_commands() const;

@@ -82,6 +82,11 @@ std::string rate_in_words(double records_a_second) {
   return digits + " records/s";
 }
 
+bool is_too_close(const Candidate& candidate) {
+  return candidate.fate == Candidate::Fate::kUnfit && std::ranges::any_of(candidate.limits, &LimitCheck::too_close) &&
+         std::ranges::count(candidate.limits, LimitCheck::Kind::kBroken, &LimitCheck::kind) == 0;
+}
+
 const Metric* find_metric(const Candidate& candidate, const std::string& name) {
   const auto found = std::find_if(candidate.metrics.begin(), candidate.metrics.end(),
                                   [&](const Metric& metric) { return metric.name == name; });

@@ -64,7 +64,7 @@ struct Candidate {
   enum class Fate : uint8_t {
     kMeasured,    ///< to the end of the search
     kDropped,     ///< it was clearly worse early, and was not measured further
-    kUnfit,       ///< it breaks a limit
+    kUnfit,       ///< it breaks a limit, or comes too close to one
     kBroken,      ///< it cannot be measured: no checkpoint completes, the job does not come back; `trouble` says what
     kUnmeasured,  ///< the budget ended before enough was simulated of it; `trouble` says what is missing
   };
@@ -186,6 +186,9 @@ std::string in_words(Unit unit, const Estimate& estimate, std::string_view to);
 
 /// "80,000 records/s".
 std::string rate_in_words(double records_a_second);
+
+/// Whether nothing speaks against the candidate but a margin within the spread of its runs.
+bool is_too_close(const Candidate& candidate);
 
 /// The metric called `name`; nullptr if it was not measured for the candidate.
 const Metric* find_metric(const Candidate& candidate, const std::string& name);
