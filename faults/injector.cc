@@ -237,7 +237,10 @@ void Injector::State::follow_cycle(const Event& event) {
   for (auto& [fault, wait] : waits)
     if (const std::optional<Duration> delay = wait && !healed ? wait->observe(event) : std::nullopt) {
       wait.reset();
-      appoint(fault, Appointment::kStart, *delay);
+      // An event is dated after the CPU time that its handler has spent. A fault that started now would take effect
+      // that much earlier, so it waits until just before the handler's messages leave.
+      const bool ahead = *delay == 0_s && event.at > scene.cluster.now();
+      appoint(fault, Appointment::kStart, ahead ? Duration{-1} : *delay);
     }
   --depth;
   scene.event_at = outer;

@@ -1,6 +1,8 @@
 // What the runs of a scenario say together about the phase of its faults.
 #pragma once
 
+#include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -8,10 +10,21 @@
 
 namespace wavetank::scenarios {
 
+/// So many consecutive seeds of `phase: any` cover the cycle.
+inline constexpr uint64_t kPhasesOfCycle = 10;
+
+/// Whether the fault has `phase: any` or `phase: worst`, so that the scenario's limits apply to every phase.
+inline bool asks_for_all_phases(const FaultPhase& phase) { return phase.worst || phase.varies; }
+
+/// The phases that `runs` aimed at, each as the first seed that takes it under `phase: any`.
+std::set<uint64_t> phase_seeds_of(const std::vector<const RunResult*>& runs);
+
 /// As ScenarioResult::phases_tried.
 std::string phases_tried(const std::vector<const RunResult*>& runs);
 
-/// One line for each limit that the runs met, and that a repetition at the worst phase broke.
+/// One line for each limit that the runs met and another phase broke, if the scenario asks for all phases.
+std::vector<std::string> phase_failures(const std::vector<const RunResult*>& runs);
+/// The same if it names no phase, and a line if another phase has no result.
 std::vector<std::string> phase_doubts(const std::vector<const RunResult*>& runs);
 
 }  // namespace wavetank::scenarios

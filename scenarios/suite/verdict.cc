@@ -340,6 +340,10 @@ ScenarioResult judge(const ScenarioResult& asked, const Runs& runs, bool complet
   result.recovery = sample.statistics();
   result.limits = judge_limits(asked.limits, sample, runs);
   result.failed_over_suite = give_reasons(result, runs, complete);
+  for (std::string& failure : phase_failures(runs)) {
+    result.reasons.push_back(std::move(failure));
+    result.failed_over_suite = true;
+  }
   if (result.failing == 0 && !result.searched)
     std::ranges::move(doubts_about(result, runs), std::back_inserter(result.reasons));
   using Conclusion = ScenarioResult::Conclusion;

@@ -1,15 +1,19 @@
-// A generous estimate decides whether the further run is needed. Only that run decides the verdict.
+// A generous estimate decides whether further runs are needed. Only these runs decide the verdict.
 #include "scenarios/suite/worst_phase.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
 #include "faults/selector.h"
 #include "scenarios/accounting.h"
+#include "scenarios/remedies.h"
 #include "scenarios/run/phased_faults.h"
 #include "scenarios/run/run.h"
 #include "scenarios/suite/phases_tried.h"
@@ -32,11 +36,9 @@ std::vector<LimitedTime> limited_times(const ScenarioResult& scenario, const Run
         !std::ranges::count(scenario.expected_violations, key.starts_with("latency") ? "latency" : "output-gap"))
       times.push_back({key, figure, *limit, time});
   };
-  if (scenario.recovery_limit) {
-    times.push_back({"recovery_time.max", "recovery time", *scenario.recovery_limit, {}});
-    for (const faults::Episode& episode : run.episodes)
-      times[0].measured = std::max(times[0].measured, episode.total());
-  }
+  if (scenario.recovery_limit)
+    times.push_back({"recovery_time.max", "recovery time", *scenario.recovery_limit,
+                     figure_of(run, Remedy::Figure::kRecoveryTime)});
   if (!run.consumer) return times;
   const Subject& limits = scenario.subject;
   add("output_gap", "output gap", limits.output_gap_limit, run.consumer->longest_gap.length);
@@ -57,39 +59,29 @@ std::vector<std::pair<const AccountedCount*, uint64_t>> limited_counts_of(const 
   return counts;
 }
 
-/// What a later phase can add to any time. It loses up to one more cycle, and the job works that off as slowly as it
-/// did its backlog in this run. A result may then also miss a commit.
-Duration reach_of_phase(const RunResult& run) {
+/// What the loss of more work can add to any time. That is up to one more cycle, and the job works it off as slowly as
+/// it did its backlog in this run. A result may then also miss a commit.
+Duration reach_of_later_phase(const RunResult& run, Duration cycle) {
   int64_t cycles = 2;
   for (const faults::Episode& episode : run.episodes) {
     const Duration working = episode.phases.replay + episode.phases.catch_up;
     const Duration outage = std::max(episode.total() - working, 1_ms);
     cycles = std::max(cycles, 2 + std::min<int64_t>(working / outage, 1000));
   }
-  return std::max(run.phase->length, run.phase->elapsed) * cycles;
+  return cycle * cycles;
 }
 
-/// By how much the estimate for the worst phase stays below the nearest limit; negative if it does not.
-Duration phase_margin(const ScenarioResult& scenario, const RunResult& run) {
+/// By how much the estimate for other phases stays below the nearest limit; negative if it does not. Even a phase that
+/// loses less work can be detected later, or miss a commit.
+Duration phase_margin(const ScenarioResult& scenario, const RunResult& run, Duration detection) {
+  if (!run.phase) return 0_s;
+  const Duration cycle = std::max(run.phase->length, run.phase->elapsed);
+  Duration reach = std::clamp(detection, cycle, cycle * 3);
+  if (!run.phase->worst) reach = std::max(reach, reach_of_later_phase(run, cycle));
   Duration margin = limited_counts_of(scenario).empty() ? 0_s : Duration{-1};
   for (const LimitedTime& time : limited_times(scenario, run))
-    margin = std::min(margin, time.limit - time.measured - reach_of_phase(run));
+    margin = std::min(margin, time.limit - time.measured - reach);
   return margin;
-}
-
-std::vector<std::string> broken_limits(const ScenarioResult& scenario, const RunResult& run) {
-  if (has_no_result(run.outcome))
-    return {"the limits could not be checked: " + run.trouble.substr(0, run.trouble.find('\n'))};
-  std::vector<std::string> clauses;
-  for (const LimitedTime& time : limited_times(scenario, run))
-    if (time.measured > time.limit)
-      clauses.push_back(fmt::format("the {} is {}, which breaks expect.{} ({})", time.figure, for_people(time.measured),
-                                    time.key, format_option(time.limit)));
-  for (const auto& [count, most] : limited_counts_of(scenario))
-    if (run.accounting && *run.accounting.*count->count > most)
-      clauses.push_back(fmt::format("{}, which breaks expect.{} (at most {})", share_text(*count, *run.accounting),
-                                    count->key, most));
-  return clauses;
 }
 
 /// A fault at a message, at a disk operation or on the node of its event is aimed at a step of the protocol.
@@ -99,93 +91,182 @@ bool may_move(const faults::Fault& fault) {
   const auto selects_here = [](const Setting& setting) {
     return std::ranges::count(setting.values, faults::kHere) != 0;
   };
-  return trigger.cycle_phase.kind == Kind::kAny ||
+  return trigger.cycle_phase.kind == Kind::kAny || trigger.cycle_phase.kind == Kind::kWorst ||
          (trigger.cycle_phase.kind == Kind::kUnset && trigger.message.empty() && trigger.disk.empty() &&
           std::ranges::none_of(fault.arguments, selects_here));
 }
 
 /// Nothing if the scenario has chosen the moment of the run's fault.
-std::optional<Scenario> at_worst_phase(Scenario scenario, const FaultPhase& phase) {
+std::optional<Scenario> at_any_phase(Scenario scenario, const FaultPhase& phase) {
   const auto fault = std::ranges::find_if(scenario.faults.faults, [&](const faults::Fault& each) {
     return phase.fault == each.id || phase.fault.starts_with(each.id + "#");
   });
   if (fault == scenario.faults.faults.end() || !may_move(*fault)) return {};
   // The wait must not take the input that the recovery had.
   if (!fault->trigger.cycle_phase.waits()) extend_input(scenario, scenario.system->duration() + phase.length * 2);
-  fault->trigger.cycle_phase = {faults::CyclePhase::Kind::kWorst};
+  fault->trigger.cycle_phase = {faults::CyclePhase::Kind::kAny};
   return scenario;
 }
 
-/// The run that is closest to a limit; null if no limit is within reach, or the worst phase has been tried.
-RunResult* run_to_repeat(const ScenarioResult& scenario, const std::vector<RunResult*>& runs) {
-  RunResult* closest = nullptr;
-  Duration least;
-  for (RunResult* run : runs) {
-    if (!run->phase) continue;
-    if (run->phase->worst) return nullptr;
-    if (const Duration margin = phase_margin(scenario, *run); margin < least) {
-      least = margin;
-      closest = run;
+/// The further runs of one scenario. They are those of `phase: any`, so that a user can repeat each by its seed.
+class PhaseSearch {
+ public:
+  PhaseSearch(const Scenario& scenario, ScenarioResult& result, SuiteResult& suite)
+      : result_(&result), detection_(scenario.system->hints().timeout) {
+    Duration least;
+    for (RunResult& run : suite.runs) {
+      if (run.scenario != result.name || run.path != result.path) continue;
+      runs_.push_back(&run);
+      if (const Duration margin = phase_margin(result, run, detection_); margin < least) {
+        least = margin;
+        phase_ = &*run.phase;
+      }
+    }
+    tried_ = phase_seeds_of(runs_);
+    if (phase_ != nullptr) moved_ = at_any_phase(scenario, *phase_);
+  }
+
+  /// Only while there are next_seeds().
+  const Scenario& moved() const { return moved_.value(); }
+
+  /// First the phase that loses the most work, and then all others if a limit is still within reach.
+  std::vector<uint64_t> next_seeds() const {
+    if (!moved_) return {};
+    if (!tried_.contains(1)) return {1};
+    const auto is_near = [&](const RunResult* run) {
+      return run->phase && run->phase->worst && phase_margin(*result_, *run, detection_) < 0_s;
+    };
+    std::vector<uint64_t> seeds;
+    if (std::ranges::none_of(all_runs(), is_near)) return seeds;
+    for (uint64_t seed = 2; seed <= kPhasesOfCycle; ++seed)
+      if (!tried_.contains(seed)) seeds.push_back(seed);
+    return seeds;
+  }
+
+  void add(RunResult trial) {
+    tried_.insert(trial.seed);
+    // The fault may have waited in vain, as after the end of an event file.
+    const auto came = [&](const faults::LedgerEntry& entry) { return entry.id == phase_->fault && entry.started; };
+    if (has_no_result(trial.outcome))
+      phase_->unchecked = trial.trouble.substr(0, trial.trouble.find('\n'));
+    else if (std::ranges::any_of(trial.ledger, came))
+      trials_.push_back(std::move(trial));
+  }
+
+  /// Records the further runs in the run that came closest to a limit, and judges the scenario again.
+  void conclude() {
+    if (!moved_ || (trials_.empty() && phase_->unchecked.empty())) return;
+    phase_->retried = true;
+    phase_->further_phases = static_cast<uint32_t>(trials_.size());
+    record_times();
+    record_counts();
+    record_other_failure();
+    result_->phases_tried = phases_tried(runs_);
+    const std::vector<std::string> failures = phase_failures(runs_);
+    for (const std::vector<std::string>& reasons : {failures, phase_doubts(runs_)})
+      result_->reasons.insert(result_->reasons.end(), reasons.begin(), reasons.end());
+    result_->failed_over_suite = !failures.empty();
+    if (!result_->reasons.empty())
+      result_->conclusion =
+          failures.empty() ? ScenarioResult::Conclusion::kInconclusive : ScenarioResult::Conclusion::kFailed;
+  }
+
+ private:
+  std::vector<const RunResult*> all_runs() const {
+    std::vector<const RunResult*> all = runs_;
+    for (const RunResult& trial : trials_) all.push_back(&trial);
+    return all;
+  }
+
+  void record_times() {
+    std::map<std::string_view, std::pair<LimitedTime, uint64_t>> longest;
+    for (const RunResult* run : all_runs())
+      for (const LimitedTime& time : limited_times(*result_, *run))
+        if (auto& known = longest[time.key]; time.measured >= known.first.measured) known = {time, run->seed};
+    for (const auto& [key, entry] : longest) {
+      const auto& [time, seed] = entry;
+      phase_->maxima.push_back(
+          fmt::format("the {} reached {} (limit {})", time.figure, for_people(time.measured), for_people(time.limit)));
+      if (time.measured > time.limit)
+        phase_->broken_at_worst.push_back(fmt::format("the {} is {} (seed {}), which breaks expect.{} ({})",
+                                                      time.figure, for_people(time.measured), seed, key,
+                                                      format_option(time.limit)));
+    }
+    for (const RunResult& trial : trials_) {
+      phase_->longest_recovery = std::max(phase_->longest_recovery, figure_of(trial, Remedy::Figure::kRecoveryTime));
+      phase_->longest_gap = std::max(phase_->longest_gap, figure_of(trial, Remedy::Figure::kOutputGap));
+      if (trial.consumer) phase_->longest_latency = std::max(phase_->longest_latency, trial.consumer->latency.max);
     }
   }
-  return closest;
-}
 
-std::vector<RunResult*> runs_of_scenario(SuiteResult& suite, const ScenarioResult& scenario) {
-  std::vector<RunResult*> runs;
-  for (RunResult& run : suite.runs)
-    if (run.scenario == scenario.name && run.path == scenario.path) runs.push_back(&run);
-  return runs;
-}
-
-void judge_phases_again(SuiteResult& suite, ScenarioResult& scenario) {
-  const std::vector<RunResult*> own = runs_of_scenario(suite, scenario);
-  const std::vector<const RunResult*> runs(own.begin(), own.end());
-  scenario.phases_tried = phases_tried(runs);
-  for (std::string& doubt : phase_doubts(runs)) {
-    scenario.reasons.push_back(std::move(doubt));
-    scenario.conclusion = ScenarioResult::Conclusion::kInconclusive;
+  void record_counts() {
+    for (const auto& [count, most] : limited_counts_of(*result_)) {
+      const auto value = [member = count->count](const RunResult& run) {
+        return run.accounting ? *run.accounting.*member : 0;
+      };
+      if (const auto run = std::ranges::max_element(trials_, {}, value); run != trials_.end() && value(*run) > most)
+        phase_->broken_at_worst.push_back(fmt::format("{} (seed {}), which breaks expect.{} (at most {})",
+                                                      share_text(*count, *run->accounting), run->seed, count->key,
+                                                      most));
+    }
   }
+
+  /// The other expectations of a scenario that names no phase may rely on the moment of its fault.
+  void record_other_failure() {
+    if (!asks_for_all_phases(*phase_)) return;
+    for (const RunResult& trial : trials_)
+      if (const auto violated = violated_by(trial, result_->expected_violations);
+          !violated.empty() && phase_->broken_at_worst.empty())
+        phase_->broken_at_worst.push_back(
+            fmt::format("the run fails `{}` (seed {})", fmt::join(violated, "`, `"), trial.seed));
+  }
+
+  ScenarioResult* result_;
+  Duration detection_;
+  std::vector<const RunResult*> runs_;
+  FaultPhase* phase_ = nullptr;
+  std::optional<Scenario> moved_;
+  std::set<uint64_t> tried_;
+  std::vector<RunResult> trials_;
+};
+
+/// False if there was nothing to run.
+bool run_next_phases(std::vector<PhaseSearch>& searches, const SuiteOptions& options, SuiteResult& suite) {
+  SuiteOptions further{.jobs = options.jobs, .fork = options.fork, .watchdog = options.watchdog, .stop = options.stop};
+  std::vector<Scenario> moved;
+  std::vector<PhaseSearch*> owners;  // of each run
+  for (PhaseSearch& search : searches) {
+    std::vector<uint64_t> seeds = search.next_seeds();
+    if (seeds.empty()) continue;
+    moved.push_back(search.moved());
+    owners.insert(owners.end(), seeds.size(), &search);
+    further.chosen_seeds.push_back(std::move(seeds));
+  }
+  if (moved.empty()) return false;
+  const RunOne run_one = [](const Scenario& scenario, uint64_t seed) {
+    return run(scenario, seed, {.fault_free = FaultFreeExtent::kUntilRecovered});
+  };
+  SuiteObserver silent;
+  SuiteResult trials = run_suite(moved, further, run_one, silent);
+  suite.wall_time += trials.wall_time;
+  suite.interrupted = trials.interrupted;
+  if (trials.runs.size() != owners.size()) return false;
+  for (size_t i = 0; i < owners.size(); ++i) owners[i]->add(std::move(trials.runs[i]));
+  return true;
 }
 
 }  // namespace
 
 void check_worst_phases(const std::vector<Scenario>& scenarios, const SuiteOptions& options, SuiteResult& suite) {
-  if (suite.interrupted) return;
-  SuiteOptions further{.jobs = options.jobs, .fork = options.fork, .watchdog = options.watchdog, .stop = options.stop};
-  std::vector<Scenario> moved;
-  std::vector<std::pair<ScenarioResult*, RunResult*>> repeated;
+  std::vector<PhaseSearch> searches;
   for (ScenarioResult& result : suite.scenarios) {
     const auto scenario = std::ranges::find_if(
         scenarios, [&](const Scenario& each) { return each.name == result.name && each.path == result.path; });
-    if (scenario == scenarios.end() || result.conclusion == ScenarioResult::Conclusion::kFailed) continue;
-    RunResult* const run = run_to_repeat(result, runs_of_scenario(suite, result));
-    std::optional<Scenario> worst = run != nullptr ? at_worst_phase(*scenario, *run->phase) : std::nullopt;
-    if (!worst) continue;
-    moved.push_back(std::move(*worst));
-    further.chosen_seeds.push_back({run->seed});
-    repeated.emplace_back(&result, run);
+    if (scenario != scenarios.end() && result.conclusion != ScenarioResult::Conclusion::kFailed)
+      searches.emplace_back(*scenario, result, suite);
   }
-  if (moved.empty()) return;
-  const RunOne run_one = [](const Scenario& scenario, uint64_t seed) {
-    return run(scenario, seed, {.fault_free = FaultFreeExtent::kUntilRecovered});
-  };
-  SuiteObserver silent;
-  const SuiteResult trials = run_suite(moved, further, run_one, silent);
-  suite.wall_time += trials.wall_time;
-  suite.interrupted = trials.interrupted;
-  for (size_t i = 0; i < repeated.size() && !trials.interrupted; ++i) {
-    const auto [scenario, run] = repeated[i];
-    const RunResult& trial = trials.runs[i];
-    // The fault may have waited in vain, as after the end of an event file.
-    if (!has_no_result(trial.outcome) &&
-        std::ranges::none_of(trial.ledger,
-                             [id = run->phase->fault](const auto& entry) { return entry.id == id && entry.started; }))
-      continue;
-    run->phase->retried = true;
-    run->phase->broken_at_worst = broken_limits(*scenario, trial);
-    judge_phases_again(suite, *scenario);
-  }
+  while (!suite.interrupted && run_next_phases(searches, options, suite)) continue;
+  for (PhaseSearch& search : searches) search.conclude();
 }
 
 }  // namespace wavetank::scenarios

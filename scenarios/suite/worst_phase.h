@@ -1,4 +1,4 @@
-// Checking the limits of a passed scenario at the worst phase of its cycle, if no run has tried that phase.
+// Checking the limits of a passed scenario at the phases of its cycle that no run has tried.
 #pragma once
 
 #include <vector>
@@ -7,9 +7,9 @@
 
 namespace wavetank::scenarios {
 
-/// `suite` is what run_suite() returned for `scenarios`. A scenario in which a later phase could reach a limit is run
-/// once more, with its fault at the worst phase. If that breaks the limit, the scenario becomes inconclusive. The
-/// further run is not among the suite's runs; RunResult::phase of the run that it repeats has its outcome.
+/// `suite` is what run_suite() returned for `scenarios`. Where another phase could carry a figure across its
+/// limit, ten phases are tried and their maximum is judged. The further runs are not among the suite's runs;
+/// RunResult::phase of the run that came closest to a limit has their outcome.
 void check_worst_phases(const std::vector<Scenario>& scenarios, const SuiteOptions& options, SuiteResult& suite);
 
 }  // namespace wavetank::scenarios

@@ -45,8 +45,8 @@ Option cycle_phase_option() {
   option.summary =
       "After its trigger, the fault waits for this phase of the next cycle of checkpoints, commits or batches: "
       "`worst`, "
-      "a share such as 40%, or `any` (seed 1 takes the worst, and ten seeds cover the cycle). `fixed` does not wait, "
-      "and keeps the limits from being checked at the worst phase.";
+      "a share such as 40%, or `any` (seed 1 takes `worst`, and ten seeds cover the cycle). `fixed` does not wait, "
+      "and keeps the limits from being checked at other phases.";
   option.fresh = []() -> std::shared_ptr<void> { return std::make_shared<faults::Trigger>(); };
   option.set = [](void* object, std::string_view text) {
     return parse_cycle_phase(text).map(
