@@ -40,19 +40,11 @@ RemedyFigures remedy_figures(const RunResult& run) {
   return figures;
 }
 
-Duration saved_time(Remedy::Figure figure, const RemedyFigures& before, const RemedyFigures& after) {
-  if (figure == Remedy::Figure::kNone) return 0_s;
-  const auto member = figure == Remedy::Figure::kOutputGap ? &RemedyFigures::output_gap : &RemedyFigures::recovery_time;
-  const Duration saved = (before.*member).value_or(0_s) - (after.*member).value_or(0_s);
-  // The figures of a run that never recovered are only lower bounds.
-  return after.recovered ? saved : std::min(saved, 0_s);
-}
-
 size_t idle_faults(const RunResult& run) {
   return static_cast<size_t>(std::ranges::count(run.ledger, true, &faults::LedgerEntry::idle));
 }
 
-scenarios::RemedyTrial trial_of(const Remedy& remedy, const RunResult& before, const RunResult& after) {
+void record_trial(const RunResult& before, const RunResult& after, Remedy& remedy) {
   scenarios::RemedyTrial trial{.before = remedy_figures(before)};
   if (scenarios::has_no_result(after.outcome)) {
     trial.error = "the run ended without a result: " + reports::first_line(after.trouble);
@@ -60,9 +52,14 @@ scenarios::RemedyTrial trial_of(const Remedy& remedy, const RunResult& before, c
     trial.error = "the fault then hits a worker without tasks; select its victim with owner-of(*)";
   } else {
     trial.after = remedy_figures(after);
-    trial.gain = saved_time(remedy.shortens, trial.before, trial.after);
+    // The simulation, and not the estimate, says which figure the remedy shortens.
+    const Remedy::Figure deciding = scenarios::deciding_figure(before);
+    for (const Remedy::Figure figure : {scenarios::other_figure(deciding), deciding})
+      if (remedy.shortens != Remedy::Figure::kNone && scenarios::shortens_notably(trial, figure))
+        remedy.shortens = figure;
+    trial.gain = scenarios::saved_time(trial, remedy.shortens);
   }
-  return trial;
+  remedy.trial = std::move(trial);
 }
 
 /// The text and the overrides from which a scenario can be read again.
@@ -99,6 +96,7 @@ bool try_each(const Scenario& scenario, const scenarios::SuiteOptions& options, 
                       .error = "the scenario is then invalid: " + read.problems[0].message};
       continue;
     }
+    read.scenario->load_after_recovery = scenario.load_after_recovery;
     variants.push_back(std::move(*read.scenario));
     tried.push_back(&remedy);
   }
@@ -114,7 +112,7 @@ bool try_each(const Scenario& scenario, const scenarios::SuiteOptions& options, 
                                                               .stop = options.stop},
                                                              run_one, silent);
   if (trials.runs.size() != variants.size() || trials.interrupted) return false;
-  for (size_t i = 0; i < tried.size(); ++i) tried[i]->trial = trial_of(*tried[i], run, trials.runs[i]);
+  for (size_t i = 0; i < tried.size(); ++i) record_trial(run, trials.runs[i], *tried[i]);
   return true;
 }
 
@@ -133,7 +131,7 @@ void try_remedies(const std::vector<Scenario>& scenarios, const scenarios::Suite
   std::vector<const RunResult*> improved;
   for (const Scenario& scenario : scenarios) {
     RunResult* const run = suite.interrupted ? nullptr : run_to_improve(scenario, suite);
-    if (run == nullptr || run->remedies.empty()) continue;
+    if (run == nullptr) continue;
     suite.interrupted = !try_each(scenario, options, run_one, *run);
     if (suite.interrupted) break;
     scenarios::advise_after_trials(scenario, *run);

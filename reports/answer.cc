@@ -72,6 +72,8 @@ std::string verdict_clause(const RunResult& run, const ScenarioResult& scenario)
   if (run.outcome == scenarios::Outcome::kNondeterministic) return "the run is not deterministic";
   std::vector<std::string> violated = scenarios::violated_by(run, scenario.expected_violations);
   const bool expected = violated.empty();
+  if (expected && run.phase && !run.phase->broken_at_worst.empty())
+    return fmt::format("the same fault fails a check at another phase of the {} cycle", run.phase->cycle);
   if (expected && scenario.conclusion != ScenarioResult::Conclusion::kPassed && !scenario.reasons.empty())
     return scenario.failed_over_suite ? "a check over all runs fails" : "the result is inconclusive";
   if (expected) violated = scenarios::violated_by(run);
@@ -105,6 +107,11 @@ std::string which_run(const SuiteResult& suite, const RunResult& run, const Scen
   if (suite.runs.size() == 1) return {};
   if (scenario.failing == 0) return fmt::format("In the worst of {}, ", counted(scenario.runs, "run"));
   return fmt::format("With seed {} ({} of {} fail), ", run.seed, scenario.failing, counted(scenario.runs, "run"));
+}
+
+void add_advice(const RunResult& run, Opening& opening) {
+  for (const std::string& sentence : {time_spent_sentence(run), remedy_answer(run)})
+    if (!sentence.empty()) opening.sentences.push_back(sentence);
 }
 
 Opening opening_of_usual_failures(const SuiteResult& suite, const ScenarioResult& quoted) {
@@ -178,6 +185,10 @@ const RunResult* worst_run(const SuiteResult& suite, const ScenarioFigures& scen
     // Of failing runs the first counts, because a suite keeps the details of the first ones.
     if (failing(suite, *one)) return std::tuple(true, size_t{0}, false, 0_s);
     const faults::Episode* const episode = slowest_episode(*one);
+    // Without faults, the answer quotes the latency.
+    if (one->ledger.empty() && episode == nullptr && one->consumer)
+      return std::tuple(false, harm_clauses(*one).size(), one->consumer->latency.p99_censored,
+                        one->consumer->latency.p99);
     return std::tuple(
         false, harm_clauses(*one).size(), episode != nullptr && episode->censored,
         std::max(episode != nullptr ? episode->total() : 0_s, one->consumer ? one->consumer->longest_gap.length : 0_s));
@@ -217,7 +228,7 @@ Opening opening_of(const SuiteResult& suite) {
     opening.sentences.push_back(fmt::format("The job keeps up afterwards, but stays {} slower than without faults.",
                                             for_people(*run->stays_slower_by)));
   if (!scenario.phases_tried.empty()) opening.footnotes.insert(opening.footnotes.begin(), scenario.phases_tried);
-  if (const scenarios::Remedy* const remedy = best_remedy(*run)) opening.sentences.push_back(remedy_answer(*remedy));
+  add_advice(*run, opening);
   return opening;
 }
 

@@ -1,4 +1,4 @@
-// An estimate is rounded and marked as one; a trial shows the figures of both runs.
+// Only a simulated gain is printed, with the figures of both runs.
 #include "reports/remedy_text.h"
 
 #include <fmt/format.h>
@@ -22,12 +22,6 @@ bool was_tried(const Remedy& remedy) { return remedy.trial && remedy.trial->erro
 
 std::string_view shortened_figure(const Remedy& remedy) {
   return remedy.shortens == Remedy::Figure::kOutputGap ? "output gap" : "recovery";
-}
-
-std::string rough_time(Duration time) {
-  const Duration step = time < 30_s ? 1_s : time < 2_min ? 5_s : 10_s;
-  const Duration rounded = step * ((time + step / 2) / step);
-  return rounded < 2_min ? fmt::format("{} s", rounded / 1_s) : for_people(rounded);
 }
 
 std::string recovery_of(const RemedyFigures& figures) {
@@ -61,7 +55,7 @@ std::string trial_text(const Remedy& remedy) {
   std::string text = changes.empty() ? "no figure changes" : fmt::to_string(fmt::join(changes, ", "));
   if (const std::string passed = only_violated_by(before, after); !passed.empty()) text += "; now passes " + passed;
   if (const std::string failed = only_violated_by(after, before); !failed.empty()) text += "; now fails " + failed;
-  return scenarios::is_worth_advising(remedy) ? text : fmt::format("little or none ({})", text);
+  return text;
 }
 
 }  // namespace
@@ -72,25 +66,42 @@ const Remedy* best_remedy(const scenarios::RunResult& run) {
 
 std::string remedy_sentence(const Remedy& remedy) { return fmt::format("To {}, {}.", remedy.purpose, remedy.change); }
 
-std::string remedy_answer(const Remedy& remedy) {
-  const Duration gain = was_tried(remedy) ? remedy.trial->gain : remedy.estimated_gain;
-  if (remedy.shortens == Remedy::Figure::kNone || gain < 1_s) return remedy_sentence(remedy);
-  return fmt::format("{} That {} the {} by {}.", remedy_sentence(remedy),
-                     was_tried(remedy) ? "shortened" : "should shorten", shortened_figure(remedy),
-                     was_tried(remedy) ? for_people(gain) : "about " + rough_time(gain));
+std::string time_spent_sentence(const scenarios::RunResult& run) {
+  constexpr size_t kMostPhases = 2;
+  std::vector<std::string> parts;
+  for (const scenarios::TimeSpent& phase : run.time_spent)
+    if (parts.size() < kMostPhases)
+      parts.push_back(fmt::format("{} {}{}", for_people(phase.length), phase.activity,
+                                  phase.decided_by.empty() ? "" : " (due to " + phase.decided_by + ")"));
+  return parts.empty() ? "" : fmt::format("The recovery spent {}.", fmt::join(parts, " and "));
 }
 
-std::string remedy_gain_text(const Remedy& remedy) {
-  if (was_tried(remedy)) return trial_text(remedy);
-  std::string error = remedy.trial ? "not simulated, because " + remedy.trial->error : "";
-  if (remedy.shortens == Remedy::Figure::kNone) return error;
-  return fmt::format("about {} of the {} ({})", rough_time(remedy.estimated_gain), shortened_figure(remedy),
-                     error.empty() ? "estimated" : "estimated; " + error);
+std::string remedy_answer(const scenarios::RunResult& run) {
+  const Remedy* const remedy = best_remedy(run);
+  if (remedy == nullptr) {
+    if (std::ranges::any_of(run.remedies, was_tried)) return "None of the simulated remedies helps.";
+    return run.remedies_tried ? "Wavetank has no remedy to simulate for this run." : "";
+  }
+  if (remedy->shortens == Remedy::Figure::kNone) return remedy_sentence(*remedy);
+  if (!was_tried(*remedy)) return remedy_sentence(*remedy) + " `--remedies` measures whether that helps.";
+  return fmt::format("{} That shortened the {} by {}.", remedy_sentence(*remedy), shortened_figure(*remedy),
+                     for_people(remedy->trial->gain));
+}
+
+std::vector<std::string> rejected_remedies(const std::vector<Remedy>& remedies) {
+  std::vector<std::string> lines;
+  for (const Remedy& remedy : remedies)
+    if (!scenarios::is_worth_advising(remedy))
+      lines.push_back(was_tried(remedy)
+                          ? fmt::format("It did not help to {} ({}).", remedy.change.substr(0, remedy.change.find(';')),
+                                        trial_text(remedy))
+                          : fmt::format("Not simulated: {}, because {}.", remedy.change, remedy.trial->error));
+  return lines;
 }
 
 std::string gain_and_price(const Remedy& remedy) {
   std::vector<std::string> sentences;
-  if (const std::string gain = remedy_gain_text(remedy); !gain.empty()) sentences.push_back("Gain: " + gain + ".");
+  if (was_tried(remedy)) sentences.push_back("Gain: " + trial_text(remedy) + ".");
   if (!remedy.price.empty()) sentences.push_back("Price: " + remedy.price + ".");
   return fmt::to_string(fmt::join(sentences, " "));
 }
@@ -107,13 +118,15 @@ std::string remedies_text(const std::vector<Remedy>& remedies, size_t columns) {
   std::string text = tried ? "Remedies (each simulated with the same seed)\n"
                            : "Remedies (not simulated yet; `run --remedies` simulates each)\n";
   for (const Remedy& remedy : remedies) {
+    if (!scenarios::is_worth_advising(remedy)) continue;
     text += wrapped(fmt::format("  {}\n", escape::terminal(remedy_sentence(remedy))), columns);
     if (const std::string worth = gain_and_price(remedy); !worth.empty())
       text += wrapped(fmt::format("    {}\n", escape::terminal(worth)), columns);
-    if (!scenarios::is_worth_advising(remedy)) continue;
     for (const std::string& line : remedy.configuration) text += fmt::format("    {}\n", escape::terminal(line));
     if (!remedy.settings.empty()) text += fmt::format("    Try: {}\n", escape::terminal(set_options(remedy)));
   }
+  for (const std::string& line : rejected_remedies(remedies))
+    text += wrapped(fmt::format("  {}\n", escape::terminal(line)), columns);
   return text;
 }
 

@@ -13,11 +13,13 @@ const scenarios::Remedy* best_remedy(const scenarios::RunResult& run);
 
 /// "To shorten the restore, keep a standby replica of each store."
 std::string remedy_sentence(const scenarios::Remedy& remedy);
-/// The same, followed by the time that it saves.
-std::string remedy_answer(const scenarios::Remedy& remedy);
+/// The best remedy with its simulated gain, or that none helps; "" if there is nothing to say.
+std::string remedy_answer(const scenarios::RunResult& run);
+/// The longest phases of the longest recovery, and what decided them; "" for a short recovery.
+std::string time_spent_sentence(const scenarios::RunResult& run);
+/// A sentence for each remedy that its trial did not support.
+std::vector<std::string> rejected_remedies(const std::vector<scenarios::Remedy>& remedies);
 
-/// "about 70 s less recovery time (estimated)", or after a trial the figures that changed; "" if nothing is known.
-std::string remedy_gain_text(const scenarios::Remedy& remedy);
 /// "Gain: …. Price: …."; "" if neither is known.
 std::string gain_and_price(const scenarios::Remedy& remedy);
 

@@ -10,6 +10,7 @@
 #include "reports/answer.h"
 #include "reports/ink.h"
 #include "reports/key_figures.h"
+#include "reports/remedy_text.h"
 #include "reports/words.h"
 
 namespace wavetank::reports {
@@ -58,7 +59,21 @@ std::vector<std::string> failure_notes(const scenarios::ScenarioResult& scenario
     if (scenario.failing > 0 && !difference.accepted)
       notes.push_back("the real system may get another verdict: " + difference.text);
   notes.insert(notes.end(), scenario.reasons.begin(), scenario.reasons.end());
+  for (const scenarios::RunResult* run : runs)
+    if (run->remedies_tried && !run->remedies.empty()) notes.push_back(remedy_answer(*run));
   return notes;
+}
+
+void include_further_phases(const scenarios::FaultPhase& phase, FailureRow& row) {
+  const auto include = [](std::optional<FailureFigure>& figure, Duration time) {
+    if (figure) figure->worst = std::max(figure->worst, time);
+  };
+  include(row.recovery_time, phase.longest_recovery);
+  include(row.output_gap, phase.longest_gap);
+  include(row.max_latency, phase.longest_latency);
+  if (phase.further_phases > 0)
+    row.notes.push_back(fmt::format("a limit was within reach, so the worst includes {}",
+                                    counted(phase.further_phases, "further phase")));
 }
 
 FailureRow failure_row(const scenarios::SuiteResult& suite, const scenarios::ScenarioResult& scenario,
@@ -78,15 +93,19 @@ FailureRow failure_row(const scenarios::SuiteResult& suite, const scenarios::Sce
     gaps.emplace_back(run->consumer->longest_gap.length, run->consumer->longest_gap.censored);
     latencies.emplace_back(run->consumer->latency.max, run->consumer->latency.censored > 0);
   }
-  return {.id = failure.id,
-          .title = failure.title,
-          .scenario = scenario.name,
-          .conclusion = scenario.conclusion,
-          .runs = runs.size(),
-          .recovery_time = figure_over(std::move(recoveries), scenario.recovery_limit),
-          .output_gap = figure_over(std::move(gaps), scenario.subject.output_gap_limit),
-          .max_latency = figure_over(std::move(latencies), scenario.subject.latency_max_limit),
-          .notes = failure_notes(scenario, runs)};
+  FailureRow row{.id = failure.id,
+                 .title = failure.title,
+                 .scenario = scenario.name,
+                 .conclusion = scenario.conclusion,
+                 .runs = runs.size(),
+                 .recovery_time = figure_over(std::move(recoveries), scenario.recovery_limit),
+                 .output_gap = figure_over(std::move(gaps), scenario.subject.output_gap_limit),
+                 .max_latency = figure_over(std::move(latencies), scenario.subject.latency_max_limit),
+                 .notes = failure_notes(scenario, runs),
+                 .description = failure.description};
+  for (const scenarios::RunResult* run : runs)
+    if (run->phase) include_further_phases(*run->phase, row);
+  return row;
 }
 
 std::tuple<bool, bool, Duration> failure_severity(const FailureRow& row) {
@@ -173,7 +192,7 @@ std::string failure_legend(const scenarios::SuiteResult& suite, const FailureTab
                               : runs == 2 ? "Typical is the shorter and worst the longer of 2 runs"
                                           : fmt::format("Typical is the median and worst the longest of {} runs", runs);
   if (cycle.empty()) return figures + ".";
-  return fmt::format("{}, {} the worst phase of the {} cycle.", figures,
+  return fmt::format("{}, {} the phase of the {} cycle that loses the most work.", figures,
                      !worst      ? "without"
                      : runs == 1 ? "at"
                                  : "which include",

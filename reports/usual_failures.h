@@ -34,6 +34,7 @@ struct FailureRow {
   std::optional<FailureFigure> max_latency = {};
   /// What else went wrong, one clause each: "1,200 results were duplicated".
   std::vector<std::string> notes = {};
+  std::string description = {};  ///< what happened and for how long
 };
 
 struct FailureTable {
@@ -43,7 +44,8 @@ struct FailureTable {
 
 BOOST_DESCRIBE_STRUCT(FailureFigure, (), (typical, worst, typical_censored, worst_censored, limit))
 BOOST_DESCRIBE_STRUCT(FailureRow, (),
-                      (id, title, scenario, conclusion, runs, recovery_time, output_gap, max_latency, notes))
+                      (id, title, scenario, conclusion, runs, recovery_time, output_gap, max_latency, notes,
+                       description))
 BOOST_DESCRIBE_STRUCT(FailureTable, (), (job, failures))
 
 /// One table for each job; none for any other suite.

@@ -55,6 +55,8 @@ std::string failure_table_text(const FailureTable& table, const Ink& ink, size_t
   std::string text = ink.faint(without_trailing_blanks(titles) + without_trailing_blanks(kinds));
   for (const FailureRow& row : table.failures) {
     text += failure_line(row, columns, width, ink);
+    if (!row.description.empty())
+      text += ink.faint(wrapped("    " + escape::terminal(row.description) + "\n", terminal_width));
     for (const std::string& note : row.notes) text += wrapped("    " + escape::terminal(note) + "\n", terminal_width);
   }
   return text + without_trailing_blanks(limits);

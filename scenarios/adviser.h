@@ -9,14 +9,24 @@
 
 namespace wavetank::scenarios {
 
+/// How the real system is operated.
+struct OperatingFacts {
+  /// Selects the nodes that stop together for a new version of the job. Empty: a deploy restarts the workers in turn.
+  std::vector<std::string> redeployed = {};
+  uint32_t topic_replicas = 0;  ///< 0: the system has no topics
+};
+
 class Adviser {
  public:
   virtual ~Adviser() = default;
 
   /// Sets the system's name, the load and the unmeasured behaviour.
   virtual void describe(const Scenario& scenario, Subject& subject) const = 0;
-  /// The most important first, including those that are estimated to save little.
-  virtual std::vector<Remedy> remedies(const Scenario& scenario, const RunResult& run) const = 0;
+  /// Sets RunResult::time_spent and the remedies, including those that are estimated to save little.
+  virtual void advise(const Scenario& scenario, RunResult& run) const = 0;
+  virtual OperatingFacts operation(const Scenario& scenario) const = 0;
+  /// Makes a restart of OperatingFacts::redeployed a new submission of the job. Returns the settings that it changed.
+  virtual std::vector<std::string> prepare_redeploy(Scenario& scenario) const = 0;
   /// What to write in place of `system: name`, if `kind` can stand in for the system of that name; else "".
   virtual std::string hint_for_name(const SystemKind& kind, std::string_view name) const = 0;
   /// A sentence with the real system's names of the scenario keys in `advice`; "" if it has none.

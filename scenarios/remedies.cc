@@ -21,6 +21,16 @@ bool violates(const RunResult& run, std::string_view invariant) {
   });
 }
 
+Duration time_in(const RemedyFigures& figures, Remedy::Figure figure) {
+  return (figure == Remedy::Figure::kOutputGap ? figures.output_gap : figures.recovery_time).value_or(0_s);
+}
+
+/// Whether `one` violates a check that `other` does not.
+bool violates_more(const RemedyFigures& one, const RemedyFigures& other) {
+  return std::ranges::any_of(one.violated,
+                             [&](const std::string& name) { return std::ranges::count(other.violated, name) == 0; });
+}
+
 Duration gain_of(const Remedy& remedy) {
   return remedy.trial && remedy.trial->error.empty() ? remedy.trial->gain : remedy.estimated_gain;
 }
@@ -59,12 +69,31 @@ void drop_small_remedies(RunResult& run) {
   run.remedies = std::move(kept);
 }
 
+Duration saved_time(const RemedyTrial& trial, Remedy::Figure figure) {
+  if (figure == Remedy::Figure::kNone) return 0_s;
+  const Duration saved = time_in(trial.before, figure) - time_in(trial.after, figure);
+  // The figures of a run that never recovered are only lower bounds.
+  return trial.after.recovered ? saved : std::min(saved, 0_s);
+}
+
+bool shortens_notably(const RemedyTrial& trial, Remedy::Figure figure) {
+  const Duration saved = saved_time(trial, figure);
+  return saved >= std::max(1_s, time_in(trial.before, figure) / 20) &&
+         saved + saved_time(trial, other_figure(figure)) > 0_s;
+}
+
 bool is_worth_advising(const Remedy& remedy) {
-  if (remedy.shortens == Remedy::Figure::kNone || !remedy.trial) return true;
-  if (!remedy.trial->error.empty()) return remedy.estimated_gain >= kNotableGain;
-  const RemedyFigures& before = remedy.trial->before;
-  const auto& whole = remedy.shortens == Remedy::Figure::kOutputGap ? before.output_gap : before.recovery_time;
-  return remedy.trial->gain >= 1_s && remedy.trial->gain * 50 >= whole.value_or(0_s);
+  if (!remedy.trial || remedy.companion) return true;
+  const RemedyTrial& trial = *remedy.trial;
+  if (!trial.error.empty()) return false;
+  const RemedyFigures& before = trial.before;
+  const RemedyFigures& after = trial.after;
+  if (remedy.shortens != Remedy::Figure::kNone)
+    return !violates_more(after, before) &&
+           (shortens_notably(trial, remedy.shortens) || (trial.gain > 0_s && violates_more(before, after)));
+  return violates_more(before, after) || after.lost < before.lost || after.duplicated < before.duplicated ||
+         after.late < before.late || (after.recovered && !before.recovered) ||
+         shortens_notably(trial, Remedy::Figure::kRecoveryTime) || shortens_notably(trial, Remedy::Figure::kOutputGap);
 }
 
 std::string_view key_of_setting(std::string_view setting) { return setting.substr(0, setting.find('=')); }
@@ -87,6 +116,7 @@ Remedy::Figure deciding_figure(const RunResult& run) {
 void sort_remedies(const RunResult& run, std::vector<Remedy>& remedies) {
   const Remedy::Figure figure = deciding_figure(run);
   std::ranges::stable_sort(remedies, {}, [&](const Remedy& remedy) {
+    if (!is_worth_advising(remedy)) return std::pair(5, 0_s);
     if (is_named_by_a_check(remedy, run)) return std::pair(0, 0_s);
     if (remedy.shortens == Remedy::Figure::kNone) return std::pair(1, 0_s);
     const int group = !helps(remedy, run) ? 4 : remedy.shortens == figure ? 2 : 3;
@@ -98,7 +128,8 @@ std::vector<Finding*> advise_best_remedy(RunResult& run) {
   const auto best = std::ranges::find_if(run.remedies, [&](const Remedy& remedy) {
     return remedy.shortens != Remedy::Figure::kNone && helps(remedy, run);
   });
-  if (best == run.remedies.end()) return {};
+  const bool none_helps = best == run.remedies.end();
+  if (none_helps && (!run.remedies_tried || std::ranges::all_of(run.remedies, is_worth_advising))) return {};
   const bool diagnosed = std::ranges::count(run.remedies, kDiagnosedRemedy, &Remedy::id) != 0;
   std::vector<Finding*> changed;
   for (Finding& finding : run.findings)
@@ -106,7 +137,8 @@ std::vector<Finding*> advise_best_remedy(RunResult& run) {
       if (finding.verdict != Verdict::kViolated || finding.invariant != invariant || !finding.setting.empty()) continue;
       // The output can be late without any recovery, which the check then explains.
       if (diagnosed && invariant != kRecoveryCheck && !finding.advice.empty()) continue;
-      finding.advice = advice_for_limit(*best, key);
+      finding.advice = none_helps ? fmt::format("No simulated remedy saves time. Change the job, or raise {}.", key)
+                                  : advice_for_limit(*best, key);
       changed.push_back(&finding);
     }
   return changed;

@@ -23,7 +23,15 @@ bool is_small_gain(Duration gain, const RunResult& run, Remedy::Figure figure);
 /// Of the sorted remedies that save time, keeps at most three, and none with a small estimate unless a check names it.
 void drop_small_remedies(RunResult& run);
 
-/// False if a trial has shown that the remedy saves no time to speak of: less than a second, or less than 2 %.
+constexpr Remedy::Figure other_figure(Remedy::Figure figure) {
+  return figure == Remedy::Figure::kOutputGap ? Remedy::Figure::kRecoveryTime : Remedy::Figure::kOutputGap;
+}
+/// Negative if the trial made the figure longer.
+Duration saved_time(const RemedyTrial& trial, Remedy::Figure figure);
+/// Whether the trial saved a second and 5 % of the figure, and more than it added to the other one.
+bool shortens_notably(const RemedyTrial& trial, Remedy::Figure figure);
+
+/// False if the remedy has a trial that did not show it to help. One that saves time must also break no further check.
 bool is_worth_advising(const Remedy& remedy);
 
 /// "a.b" of "a.b=1".

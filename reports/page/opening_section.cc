@@ -40,11 +40,11 @@ void write_opening(Html& html, const Opening& opening) {
 
 void write_remedies(Html& html, const std::vector<scenarios::Remedy>& remedies) {
   for (const scenarios::Remedy& remedy : remedies) {
+    if (!scenarios::is_worth_advising(remedy)) continue;
     html.in("div", {{"class", "remedy"}}, [&] {
       html.in("p", {}, [&] { html.prose(remedy_sentence(remedy)); });
       if (const std::string worth = gain_and_price(remedy); !worth.empty())
         html.in("p", {{"class", "quiet"}}, [&] { html.prose(worth); });
-      if (!scenarios::is_worth_advising(remedy)) return;
       if (!remedy.configuration.empty())
         html.in("div", {{"class", "lines"}},
                 [&] { write_copyable(html, fmt::to_string(fmt::join(remedy.configuration, "\n"))); });
@@ -55,6 +55,8 @@ void write_remedies(Html& html, const std::vector<scenarios::Remedy>& remedies) 
         });
     });
   }
+  for (const std::string& line : rejected_remedies(remedies))
+    html.in("p", {{"class", "quiet"}}, [&] { html.prose(line); });
 }
 
 void write_scale(Html& html, const scenarios::SuiteResult& suite) {

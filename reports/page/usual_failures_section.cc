@@ -24,6 +24,7 @@ void write_usual_row(Html& html, const FailureRow& row, const std::vector<Failur
                      const std::vector<ScenarioFigures>& all) {
   html.in("th", {{"scope", "row"}}, [&] {
     html.text(row.title);
+    if (!row.description.empty()) html.in("span", {{"class", "summary"}}, [&] { html.prose(row.description); });
     for (const std::string& note : row.notes) html.in("span", {{"class", "summary"}}, [&] { html.prose(note); });
   });
   html.in("td", {}, [&] {

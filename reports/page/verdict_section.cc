@@ -130,9 +130,12 @@ void write_search_lead(Html& html, const SuiteResult& suite) {
 }
 
 void write_best_remedy(Html& html, const RunResult& run, bool name_scenario) {
+  const scenarios::Remedy* const remedy = best_remedy(run);
+  if (remedy == nullptr && !run.remedies_tried) return;
   html.in("div", {{"class", "panel best-remedy"}}, [&] {
-    html.element("h2", name_scenario ? "Best remedy for " + run.scenario : "Best remedy");
-    write_remedies(html, {run.remedies.front()});
+    const std::string title = remedy == nullptr ? "No remedy" : remedy->trial ? "Best remedy" : "Remedy to try";
+    html.element("h2", name_scenario ? title + " for " + run.scenario : title);
+    remedy != nullptr ? write_remedies(html, {*remedy}) : html.element("p", remedy_answer(run));
   });
 }
 
@@ -183,8 +186,11 @@ void write_verdict(Html& html, const Contents& page) {
     if (run != nullptr)
       html.in("div", {{"class", "panels"}}, [&] {
         write_run_lag(html, suite, all.front(), several);
-        if (best_remedy(*run) != nullptr) write_best_remedy(html, *run, several);
+        write_best_remedy(html, *run, several);
       });
+    if (run != nullptr && !run->time_spent.empty())
+      html.in("p", {{"class", "explanation"}},
+              [&] { html.prose((several ? fmt::format("`{}`: ", run->scenario) : "") + time_spent_sentence(*run)); });
     write_footnotes(html, suite, all);
   });
   if (run == nullptr || run->remedies.empty()) return;

@@ -41,13 +41,14 @@ void explain_violations(const Instance& instance, std::span<Finding> findings) {
 void advise(const Scenario& scenario, bool all_remedies, RunResult& result) {
   const Adviser* const adviser = scenario.system.kind().adviser;
   if (adviser == nullptr) return;
-  result.remedies = adviser->remedies(scenario, result);
+  adviser->advise(scenario, result);
   if (!all_remedies) drop_small_remedies(result);
   advise_best_remedy(result);
   for (Finding& finding : result.findings) add_real_keys(scenario, finding);
 }
 
 void advise_after_trials(const Scenario& scenario, RunResult& result) {
+  result.remedies_tried = true;
   sort_remedies(result, result.remedies);
   for (Finding* const finding : advise_best_remedy(result)) add_real_keys(scenario, *finding);
 }

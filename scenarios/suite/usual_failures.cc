@@ -1,4 +1,4 @@
-// The failures follow from the roster alone, so they also suit a system that was written with the library.
+// The failures follow from the roster, so they also suit a system that was written with the library.
 #include "scenarios/suite/usual_failures.h"
 
 #include <fmt/format.h>
@@ -9,6 +9,7 @@
 #include <string>
 #include <utility>
 
+#include "scenarios/adviser.h"
 #include "scenarios/cycle_extension.h"
 #include "scenarios/run/phased_faults.h"
 #include "scenarios/text/fault_text.h"
@@ -47,6 +48,8 @@ class UsualFailurePlans {
     std::string id;
     std::string title;
     std::vector<faults::Fault> faults;
+    std::string description = {};
+    bool redeploys = false;
   };
 
   explicit UsualFailurePlans(const Scenario& job)
@@ -54,6 +57,7 @@ class UsualFailurePlans {
         start_(usual_start(job)),
         downtime_(usual_downtime(job)),
         detection_(job.system->hints().timeout) {
+    if (const Adviser* const adviser = job.system.kind().adviser) operation_ = adviser->operation(job);
     for (const Role& role : roster_.roles)
       if (!role.client && role.count > 0) servers_.push_back(&role);
     const Role* workers = take_named({"worker"});
@@ -65,9 +69,7 @@ class UsualFailurePlans {
     add_coordinator_loss(*workers);
     std::vector<const Role*> stores;
     while (const Role* const store = take_named({"store", "database"})) stores.push_back(store);
-    for (const Role* role : servers_)
-      add(role->name, role->count == 1 ? "restart of the only " + role->name : role->name + " restart", "stop",
-          fmt::format("any 1 of {}s", role->name), downtime_);
+    for (const Role* role : servers_) add_restart(*role);
     for (const Role* store : stores) add_outage(*store);
   }
 
@@ -98,6 +100,11 @@ class UsualFailurePlans {
     return plans.back().faults.back();
   }
 
+  /// Says what happens in the latest plan. The sentence ends with `time`.
+  void describe(std::string_view what, Duration time) {
+    plans.back().description = fmt::format("{} {}", what, for_people(time));
+  }
+
   /// Appends a copy of the latest fault that starts `delay` after that one has started or ended.
   faults::Fault& follow(faults::Trigger::Kind moment, Duration delay) {
     std::vector<faults::Fault>& faults = plans.back().faults;
@@ -111,22 +118,39 @@ class UsualFailurePlans {
   void add_worker_failures(const Role& workers) {
     const std::string one = roster_.tasks.empty() ? fmt::format("any 1 of {}s", workers.name) : "any 1 of owner-of(*)";
     add("crash", "crashed process", "kill", one, downtime_);
+    describe(fmt::format("one {} is killed, and restarts with its disk after", workers.name), downtime_);
     // Nobody replaces a silent machine before it has been missed.
     add("silent-machine", "silent machine", "power_off", one, detection_ + downtime_);
+    describe(fmt::format("one {} loses power without closing its connections, and is back after", workers.name),
+             detection_ + downtime_);
     add("spot-reclaim", "spot reclaim", "stop", one, kReclaimNotice + downtime_).as = "reclaimed";
     faults::Fault& loss = follow(faults::Trigger::Kind::kFaultStart, kReclaimNotice);
     loss.kind = "replace";
     loss.arguments = {{"nodes", {"reclaimed"}}};
     loss.lasting = downtime_;
-    add_deploy(workers);
+    describe(fmt::format("one {} shuts down, and is replaced with an empty disk after", workers.name),
+             kReclaimNotice + downtime_);
+    if (operation_.redeployed.empty()) return add_roll("deploy", "rolling deploy", workers);
+    add_redeploy();
+    add_roll("node-upgrade", "node upgrade", workers);
   }
 
-  void add_deploy(const Role& workers) {
+  void add_redeploy() {
+    add("deploy", "deploy", "stop", "", downtime_).arguments = {{"nodes", operation_.redeployed}};
+    describe("the whole job stops once, and starts from its last checkpoint after", downtime_);
+    plans.back().redeploys = true;
+  }
+
+  void add_roll(const std::string& id, std::string title, const Role& workers) {
     const std::vector<NodeId> nodes = roster_.nodes_of(workers.name);
     const size_t batch = std::max<size_t>(nodes.size() / kDeployBatches, 1);
     // The steps of a deploy must fit into the load of a small scenario too.
     const Duration between = std::min(kBetweenBatches, downtime_);
-    add("deploy", "rolling deploy", "stop", "", downtime_);
+    add(id, std::move(title), "stop", "", downtime_);
+    describe(nodes.size() == 1 ? fmt::format("the only {} shuts down, and restarts with its disk after", workers.name)
+                               : fmt::format("{} {}s restart with their disks, {} every {}; each is away for",
+                                             nodes.size(), workers.name, batch, for_people(downtime_ + between)),
+             downtime_);
     for (size_t first = 0; first < nodes.size(); first += batch) {
       faults::Fault& step = first == 0 ? plans.back().faults.back() : follow(faults::Trigger::Kind::kFaultEnd, between);
       std::vector<std::string>& names = step.arguments.front().values;
@@ -146,6 +170,17 @@ class UsualFailurePlans {
     if (role == nullptr) return;
     add("coordinator", role->name == "coordinator" ? "coordinator loss" : role->name + " leader loss", "kill",
         role->count == 1 ? role->name + "-1" : fmt::format("leader-of({}s)", role->name), downtime_);
+    describe(fmt::format("the {} {} is killed, and restarts after", role->count == 1 ? "only" : "leading", role->name),
+             downtime_);
+  }
+
+  void add_restart(const Role& role) {
+    add(role.name, role.count == 1 ? "restart of the only " + role.name : role.name + " restart", "stop",
+        fmt::format("any 1 of {}s", role.name), downtime_);
+    describe(fmt::format("one {} shuts down, and restarts after", role.name), downtime_);
+    if (const uint32_t replicas = operation_.topic_replicas; role.name == "broker" && replicas != 0)
+      plans.back().description += fmt::format("; topics have {} (`cluster.replicas`)",
+                                              replicas == 1 ? "one replica" : fmt::format("{} replicas", replicas));
   }
 
   /// A job may have no need of its store for so long.
@@ -153,9 +188,11 @@ class UsualFailurePlans {
     faults::Fault& fault = add(store.name, store.name + " outage", "partition", "", downtime_);
     fault.arguments = {{"groups", {store.name + "s", "rest"}}};
     fault.must_touch = false;
+    describe(fmt::format("the {} is unreachable for", store.name), downtime_);
   }
 
   Roster roster_;
+  OperatingFacts operation_;
   Duration start_;
   Duration downtime_;
   Duration detection_;
@@ -189,7 +226,10 @@ std::vector<Scenario> usual_failures_of(const Scenario& job) {
     scenario.name = fmt::format("{}-{}", job.name, plan.id);
     scenario.summary = fmt::format("A usual failure of {}: {}.", job.name, plan.title);
     scenario.faults.faults = std::move(plan.faults);
-    scenario.usual_failure = {job.name, plan.id, plan.title, {fmt::format("faults=[{}]", fmt::join(texts, ", "))}};
+    std::vector<std::string> settings;
+    if (plan.redeploys) settings = job.system.kind().adviser->prepare_redeploy(scenario);
+    settings.insert(settings.begin(), fmt::format("faults=[{}]", fmt::join(texts, ", ")));
+    scenario.usual_failure = {job.name, plan.id, plan.title, std::move(settings), plan.description};
   }
   return scenarios;
 }

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "systems/advice/remedy_list.h"
+#include "systems/advice/stream_remedies.h"
 #include "systems/pipeline/system.h"
 #include "systems/traits.h"
 
@@ -83,12 +84,24 @@ class BuiltInAdviser final : public scenarios::Adviser {
     subject.load = fmt::format("{} on {} worker{}", input_words(settings), workers, workers == 1 ? "" : "s");
   }
 
-  std::vector<scenarios::Remedy> remedies(const scenarios::Scenario& scenario,
-                                          const scenarios::RunResult& run) const override {
+  void advise(const scenarios::Scenario& scenario, scenarios::RunResult& run) const override {
     const ScenarioSettings settings(scenario);
     RemedyList list(settings, run);
     if (const auto add = traits_of(scenario).add_remedies) add(list);
-    return list.ranked();
+    if (runs_stream_job(scenario)) propose_more_capacity(list);
+    run.time_spent = list.time_spent();
+    run.remedies = list.ranked();
+  }
+
+  scenarios::OperatingFacts operation(const scenarios::Scenario& scenario) const override {
+    const ScenarioSettings settings(scenario);
+    return {settings.model().redeployed, runs_stream_job(scenario) ? settings.get<uint32_t>("cluster.replicas") : 0};
+  }
+
+  std::vector<std::string> prepare_redeploy(scenarios::Scenario& scenario) const override {
+    std::vector<std::string> changed = ScenarioSettings(scenario).model().redeploy_settings;
+    std::erase_if(changed, [&](const std::string& setting) { return !change_setting(scenario, setting); });
+    return changed;
   }
 
   std::string hint_for_name(const SystemKind& kind, std::string_view name) const override {

@@ -28,6 +28,49 @@ RemedyList::RemedyList(const ScenarioSettings& settings, const scenarios::RunRes
   for (const faults::LedgerEntry& entry : run.ledger)
     if (std::ranges::count(episode_.faults, entry.id) != 0 && std::ranges::count(entry.roles, "worker") != 0)
       worker_loss_ = &entry;
+  phases_ = phase_times(run, episode_);
+}
+
+bool RemedyList::hit(std::string_view role) const {
+  return std::ranges::any_of(run_.ledger, [&](const faults::LedgerEntry& entry) {
+    return std::ranges::count(episode_.faults, entry.id) != 0 && std::ranges::count(entry.roles, role) != 0;
+  });
+}
+
+bool RemedyList::follows(const faults::Fault& fault) const {
+  return std::ranges::any_of(episode_.faults,
+                             [&](const std::string& id) { return id == fault.id || id.starts_with(fault.id + "#"); });
+}
+
+bool RemedyList::is_long(Phase phase) const {
+  return phases_are_known() && episode_.total() >= scenarios::kNotableGain && length_of(phase) * 7 >= episode_.total();
+}
+
+void RemedyList::attribute(Phase phase, const std::string& cause) {
+  std::string& causes = phases_[static_cast<size_t>(phase)].decided_by;
+  causes += (causes.empty() ? "" : " and ") + cause;
+}
+
+void RemedyList::attribute_to_timer(Phase phase, std::string_view key, std::string price) {
+  const auto time = settings_.get<Duration>(key);
+  if (time == 0_s) return;
+  attribute(phase, settings_.quoted(key));
+  if (!is_long(phase) ||
+      std::ranges::any_of(entries_, [&](const Entry& entry) { return scenarios::changes_key(entry.remedy, key); }))
+    return;
+  halve(add({}, {.purpose = "spend less time " + phases_[static_cast<size_t>(phase)].activity,
+                 .change = fmt::format("lower `{}` to {}", key, format_option(time / 2)),
+                 .id = fmt::format("halve-{}", key),
+                 .price = std::move(price)}),
+        key);
+}
+
+std::vector<scenarios::TimeSpent> RemedyList::time_spent() const {
+  std::vector<scenarios::TimeSpent> longest;
+  for (size_t phase = 0; phase < phases_.size(); ++phase)
+    if (is_long(static_cast<Phase>(phase))) longest.push_back(phases_[phase]);
+  std::ranges::stable_sort(longest, std::greater(), &scenarios::TimeSpent::length);
+  return longest;
 }
 
 Saving RemedyList::resuming_earlier(Duration time) const {

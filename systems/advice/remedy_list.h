@@ -6,6 +6,7 @@
 
 #include "scenarios/remedies.h"
 #include "scenarios/result.h"
+#include "systems/advice/recovery_phases.h"
 #include "systems/advice/settings.h"
 
 namespace wavetank::systems {
@@ -30,10 +31,25 @@ class RemedyList {
   /// False for a recovery that never ended, because its phases do not show its cause.
   bool phases_are_known() const { return !episode_.censored || episode_.outlasted_input; }
 
+  /// Whether one of its faults selected a node of this role.
+  bool hit(std::string_view role) const;
+  /// Whether it is blamed on the scenario's `fault`, or on one of that fault's steps or repetitions.
+  bool follows(const faults::Fault& fault) const;
+  Duration length_of(Phase phase) const { return phases_[static_cast<size_t>(phase)].length; }
+  /// Whether `phase` takes a notable share of a recovery that is worth shortening.
+  bool is_long(Phase phase) const;
+
+  /// Names what decides the length of `phase`, as a noun phrase. Several causes add up.
+  void attribute(Phase phase, const std::string& cause);
+  /// Attributes `phase` to the duration `key`. If the phase is long and no remedy changes that key yet, half of the
+  /// duration becomes a candidate.
+  void attribute_to_timer(Phase phase, std::string_view key, std::string price);
+
   /// The saving if the job resumes `time` earlier. The backlog is then smaller, so catching up is shorter too.
   Saving resuming_earlier(Duration time) const;
 
-  /// Adds a remedy that saves time. The reference is valid until the next one is added.
+  /// Adds a remedy that saves time. Without a saving, it is a candidate that only a simulation can recommend. The
+  /// reference is valid until the next one is added.
   scenarios::Remedy& add(Saving saving, scenarios::Remedy remedy);
   /// Adds a remedy for wrong results or a failing job. These come first, in the order in which they are added.
   /// `diagnosed` is a setting that a check may blame for the same problem.
@@ -45,6 +61,8 @@ class RemedyList {
 
   /// The proposed remedies and those that the violated checks name, the most important first.
   std::vector<scenarios::Remedy> ranked() const;
+  /// As RunResult::time_spent.
+  std::vector<scenarios::TimeSpent> time_spent() const;
 
  private:
   struct Entry {
@@ -57,6 +75,7 @@ class RemedyList {
   const scenarios::RunResult& run_;
   faults::Episode episode_;
   const faults::LedgerEntry* worker_loss_ = nullptr;
+  PhaseTimes phases_;
   std::vector<Entry> entries_;
 };
 

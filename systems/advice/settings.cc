@@ -9,6 +9,25 @@
 #include "scenarios/text/roster.h"
 
 namespace wavetank::systems {
+namespace {
+
+/// The option of a dotted key and the struct that holds its value; null if there is none.
+std::pair<const Option*, void*> option_at(const scenarios::ScenarioTable& keys, scenarios::Scenario& scenario,
+                                          std::string_view key) {
+  void* object = &scenario;
+  for (const OptionTable* table = &keys.top(); table != nullptr;) {
+    const size_t dot = key.find('.');
+    const Option* const option = table->find(key.substr(0, dot));
+    if (dot == std::string_view::npos) return {option, object};
+    if (option == nullptr || !option->enter) break;
+    object = option->enter(object);
+    table = option->section;
+    key.remove_prefix(dot + 1);
+  }
+  return {};
+}
+
+}  // namespace
 
 ScenarioSettings::ScenarioSettings(const scenarios::Scenario& scenario)
     : scenario_(scenario), table_(scenario.system.kind()), model_(traits_of(scenario).model) {
@@ -19,18 +38,14 @@ ScenarioSettings::ScenarioSettings(const scenarios::Scenario& scenario)
 
 std::string ScenarioSettings::text(std::string_view key) const {
   // Entering a section only takes an address.
-  void* object = const_cast<scenarios::Scenario*>(&scenario_);
-  for (const OptionTable* table = &table_.top(); table != nullptr;) {
-    const size_t dot = key.find('.');
-    const Option* const option = table->find(key.substr(0, dot));
-    if (option == nullptr) break;
-    if (dot == std::string_view::npos) return option->get ? option->get(object) : "";
-    if (!option->enter) break;
-    object = option->enter(object);
-    table = option->section;
-    key.remove_prefix(dot + 1);
-  }
-  return {};
+  const auto [option, object] = option_at(table_, const_cast<scenarios::Scenario&>(scenario_), key);
+  return option != nullptr && option->get ? option->get(object) : "";
+}
+
+std::string ScenarioSettings::quoted(std::string_view key) const {
+  const std::string real = real_name(key);
+  return fmt::format("`{}` = {}", real.empty() || real.find_first_of(" (") != std::string::npos ? key : real,
+                     text(key));
 }
 
 keys::RealContext ScenarioSettings::context() const {
@@ -48,6 +63,14 @@ void ScenarioSettings::set(scenarios::Remedy& remedy, std::string_view key, cons
   const bool in_job = model_.set_in_job.find(real->key) != std::string::npos;
   const std::string line = (in_job ? "# In the job's code, which overrides the cluster: " : "") + real->line;
   if (std::ranges::count(remedy.configuration, line) == 0) remedy.configuration.push_back(line);
+}
+
+bool change_setting(scenarios::Scenario& scenario, std::string_view setting) {
+  const scenarios::ScenarioTable table(scenario.system.kind());
+  const size_t equals = setting.find('=');
+  const std::string_view value = setting.substr(equals + 1);
+  const auto [option, object] = option_at(table, scenario, setting.substr(0, equals));
+  return option != nullptr && option->get(object) != value && option->set(object, value).has_value();
 }
 
 std::string given_value(const std::vector<Setting>& settings, std::string_view key) {

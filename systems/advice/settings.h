@@ -33,6 +33,8 @@ class ScenarioSettings {
 
   /// "" if the real system has no such key, or if it has no effect with these settings.
   std::string real_name(std::string_view key) const;
+  /// "`heartbeat.timeout` = 50s", with the real system's key where it has one.
+  std::string quoted(std::string_view key) const;
   /// Adds the setting to `remedy`, and its line for the real system.
   void set(scenarios::Remedy& remedy, std::string_view key, const std::string& value) const;
 
@@ -43,6 +45,9 @@ class ScenarioSettings {
   scenarios::ScenarioTable table_;
   Model model_;
 };
+
+/// Applies "a.b=1" without validating the scenario again. False if that changes nothing.
+bool change_setting(scenarios::Scenario& scenario, std::string_view setting);
 
 /// The value of `key` among the settings of a fault or a vertex; "" if it is not given.
 std::string given_value(const std::vector<Setting>& settings, std::string_view key);

@@ -42,18 +42,58 @@ void propose_later_watermark(RemedyList& remedies) {
   }
 }
 
+void propose_more_capacity(RemedyList& remedies) {
+  if (!remedies.is_long(Phase::kCatchUp)) return;
+  const Probability busy = pipeline::job_of(remedies.settings().scenario()).busy;
+  if (busy.ppb == 0) return;
+  remedies.attribute(Phase::kCatchUp, fmt::format("the capacity that `job.busy` = {} leaves", format_option(busy)));
+  remedies.set(remedies.add({}, {.purpose = "catch up faster",
+                                 .change = "give the job twice the processing capacity",
+                                 .id = "more-capacity",
+                                 .price = "twice the CPU, or code that needs half as much"}),
+               "job.busy", format_option(Probability{busy.ppb / 2}));
+}
+
+void propose_faster_download(RemedyList& remedies) {
+  constexpr std::string_view kKey = "cluster.object_store.per_client";
+  const auto& bandwidth = pipeline::machines_of(remedies.settings().scenario()).object_store.per_client;
+  if (!remedies.is_long(Phase::kRestore)) return;
+  remedies.attribute(Phase::kRestore, "the size of the state");
+  if (!bandwidth) return remedies.attribute(Phase::kRestore, "`cluster.store_disk`");
+  remedies.attribute(Phase::kRestore, remedies.settings().quoted(kKey));
+  remedies.set(remedies.add({}, {.purpose = "shorten the restore",
+                                 .change = "double each worker's throughput from checkpoint storage",
+                                 .id = "faster-download",
+                                 .price = "more transfer threads, or faster disks and network"}),
+               kKey, format_option(Bandwidth{bandwidth->bits_per_second * 2}));
+}
+
+std::optional<Duration> time_away(const RemedyList& remedies) {
+  const ScenarioSettings& settings = remedies.settings();
+  const faults::LedgerEntry* const loss = remedies.worker_loss();
+  if (loss == nullptr || loss->kind == "pause" || loss->end == Time::never()) return {};
+  // The replacement of a machine can follow the shutdown of its process.
+  Time left = loss->start;
+  for (const faults::LedgerEntry& entry : remedies.run().ledger)
+    if (entry.what == loss->what && entry.end > loss->start) left = std::min(left, entry.start);
+  return loss->end - left + settings.get<Duration>(traits_of(settings.scenario()).stream.startup_key);
+}
+
 void propose_for_group_member(RemedyList& remedies, const std::string& section) {
   const ScenarioSettings& settings = remedies.settings();
   const faults::LedgerEntry* const loss = remedies.worker_loss();
   const Duration detect = remedies.episode().phases.detect;
   const auto session = settings.get<Duration>(section + ".session_timeout");
-  if (loss == nullptr || detect * 2 < session) return;
-  const bool returns = loss->kind != "pause" && loss->end != Time::never();
-  const Duration away =
-      returns ? loss->end - loss->start + settings.get<Duration>(traits_of(settings.scenario()).stream.startup_key)
-              : session;
+  if (loss == nullptr) return;
+  const Duration away = time_away(remedies).value_or(session);
   const bool classic = settings.text(section + ".group_protocol") != "consumer";
   const bool is_static = settings.text(section + ".static_membership") == "true";
+  if (is_static && away < session)
+    remedies.attribute(Phase::kDetect, "the time until the static member was back");
+  else if (detect * 2 >= session)
+    remedies.attribute(Phase::kDetect,
+                       classic ? settings.quoted(section + ".session_timeout") : "the group's session timeout");
+  if (detect * 2 < session) return;
   if (away < detect && classic && !is_static)
     remedies.set(remedies.add(remedies.resuming_earlier(detect - away),
                               {.purpose = "resume as soon as an instance is back",

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -16,6 +17,15 @@ scenarios::Remedy& propose_earlier_detection(RemedyList& remedies, Duration save
 
 /// For late records, in a system whose windows close by the sources' `out_of_order`.
 void propose_later_watermark(RemedyList& remedies);
+
+/// For a long time spent catching up.
+void propose_more_capacity(RemedyList& remedies);
+
+/// For a long restore from checkpoint storage.
+void propose_faster_download(RemedyList& remedies);
+
+/// From the loss of a worker until its new process is ready; none if it does not restart.
+std::optional<Duration> time_away(const RemedyList& remedies);
 
 /// For the lost member of a Kafka consumer group whose settings are below the top-level key `section`.
 void propose_for_group_member(RemedyList& remedies, const std::string& section);

@@ -12,6 +12,7 @@ namespace {
 
 using scenarios::CheckpointRow;
 using scenarios::Remedy;
+using systems::Phase;
 using systems::RemedyList;
 
 class BarrierRemedies {
@@ -31,9 +32,46 @@ class BarrierRemedies {
     earlier_detection();
     restart_delay();
     local_recovery();
+    attribute_outage();
+    attribute_restore();
   }
 
  private:
+  void attribute_outage() {
+    const systems::ScenarioSettings& settings = list_.settings();
+    const faults::LedgerEntry* const loss = list_.worker_loss();
+    // A machine that still runs refuses the heartbeats for its dead process.
+    const bool refused = loss != nullptr && (loss->kind == "kill" || loss->kind == "stop");
+    const std::string heartbeat = settings.quoted(
+        refused && config_.heartbeat.rpc_failures != 0 ? "engine.heartbeat.interval" : "engine.heartbeat.timeout");
+    list_.attribute_to_timer(Phase::kElect, "engine.consensus.election_timeout", "elections after shorter pauses");
+    if (list_.hit("coordinator")) {
+      if (machines_.coordinators == 1) list_.attribute(Phase::kDetect, "the time until the coordinator was back");
+      list_.attribute_to_timer(Phase::kRestart, "engine.failover.lease",
+                               "a failover after a shorter pause of the leader");
+      return;
+    }
+    if (loss != nullptr) list_.attribute(Phase::kDetect, heartbeat);
+    list_.attribute(Phase::kRestart, settings.quoted("engine.restart.initial"));
+    if (loss != nullptr && restarts_on_lost_worker(config_, episode_)) list_.attribute(Phase::kRestart, heartbeat);
+  }
+
+  void attribute_restore() {
+    list_.attribute_to_timer(Phase::kReplay, "engine.checkpoint.interval", "twice as many checkpoints");
+    if (episode_.phases.restore > list_.settings().get<Duration>("engine.startup.first_tasks") * 2)
+      systems::propose_faster_download(list_);
+    else
+      list_.attribute(Phase::kRestore, list_.settings().quoted("engine.startup.first_tasks"));
+  }
+
+  /// Whether workers were lost one after the other, before the job had recovered from the first.
+  bool loses_workers_in_turn(const faults::LedgerEntry& last) const {
+    return std::ranges::any_of(run_.ledger, [&](const faults::LedgerEntry& entry) {
+      return entry.end <= last.start && std::ranges::count(entry.roles, "worker") != 0 &&
+             std::ranges::count(episode_.faults, entry.id) != 0;
+    });
+  }
+
   /// Whether tasks were blocked by backpressure for most of the checkpoint.
   bool under_backpressure(const CheckpointRow& row) const {
     int balance = 0;
@@ -114,10 +152,12 @@ class BarrierRemedies {
     const uint32_t needed = needed_workers();
     if (loss == nullptr || episode_.phases.wait_for_slots == 0_s || machines_.workers.count < needed) return;
     const auto spares = static_cast<uint32_t>(std::min<uint64_t>(loss->touched, needed));
-    if (needed + spares <= machines_.workers.count || (spares > 1 && loss->kind == "rolling_deploy")) return;
+    if (needed + spares <= machines_.workers.count || list_.hit("coordinator")) return;
     const uint32_t more = needed + spares - machines_.workers.count;
+    // With a spare, the job would only begin a restore that the next loss interrupts.
+    const Duration saved = loses_workers_in_turn(*loss) ? 0_s : episode_.phases.wait_for_slots;
     Remedy& remedy =
-        list_.add(list_.resuming_earlier(episode_.phases.wait_for_slots),
+        list_.add(list_.resuming_earlier(saved),
                   {.purpose = "avoid the wait for a replacement",
                    .change = spares == 1 ? "keep a spare worker" : fmt::format("keep {} spare workers", spares),
                    .id = "spare-workers",
@@ -131,7 +171,7 @@ class BarrierRemedies {
   }
 
   void earlier_detection() {
-    if (list_.worker_loss() == nullptr || config_.heartbeat.timeout < 10_s) return;
+    if (list_.worker_loss() == nullptr || list_.hit("coordinator") || config_.heartbeat.timeout < 10_s) return;
     const faults::RecoveryPhases& phases = episode_.phases;
     const Duration unnoticed = phases.detect + (restarts_on_lost_worker(config_, episode_) ? phases.restart : 0_s);
     // Without free slots, noticing the loss sooner only lengthens the wait for them.

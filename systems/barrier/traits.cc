@@ -51,6 +51,9 @@ void refine_model(const systems::ScenarioSettings& settings, systems::Model& mod
   if (model.version.empty() && config.profile == "flink-1.12") model.version = "1.12";
   model.set_in_job = settings.text("flink_set_in_job");
   model.role_names = {{"coordinator", "JobManager"}};
+  model.redeployed = {"coordinators", "workers"};
+  model.redeploy_settings = {"flink_high_availability=enabled", "engine.failover.lease=0s",
+                             "engine.slots.provider=on_demand"};
   model.deciding_keys.front().assumed = "Flink has no default";
   if (config.protocol == "unaligned") model.unmeasured.emplace_back("unaligned checkpoints");
   if (config.local_recovery) model.unmeasured.emplace_back("local recovery");

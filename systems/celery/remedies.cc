@@ -86,14 +86,15 @@ void add_remedies(systems::RemedyList& remedies) {
   if (!loses && (!run.accounting || run.accounting->started_twice == 0)) return;
   const Duration task = settings.get<Distribution>("celery.task.duration").quantile(UINT64_MAX / 10'000 * 9'999);
   for (const scenarios::Remedy& remedy : {grace_period(settings, task), redelivery_timeout(settings, task)})
-    if (!remedy.settings.empty()) remedies.add_urgent(remedy);
+    if (!remedy.settings.empty()) remedies.add_urgent(remedy).companion = loses;
   if (!settings.get<bool>("celery.task.idempotency_key"))
     remedies.add_urgent(
         {.purpose = "make a repeated start harmless",
          .change = "make the task idempotent; otherwise check for repeats with `expect: {started_twice: 0}`",
          .settings = {"celery.task.idempotency_key=true"},
          .id = "idempotent-task",
-         .price = "a change to the task's code"});
+         .price = "a change to the task's code",
+         .companion = true});
 }
 
 }  // namespace wavetank::celery

@@ -36,6 +36,8 @@ constexpr const char* kOneMemberPerWorker = "each worker runs one consumer; use 
 
 void add_remedies(systems::RemedyList& remedies) {
   if (remedies.phases_are_known()) systems::propose_for_group_member(remedies, "consumer");
+  if (remedies.settings().text("consumer.commit") == "auto")
+    remedies.attribute_to_timer(systems::Phase::kReplay, "consumer.auto_commit_interval", "twice as many commits");
 }
 
 }  // namespace

@@ -32,6 +32,7 @@ GroupHistory::GroupHistory(const Application& application, uint32_t (*unit_of)(e
 
 void GroupHistory::follow(const Event& event, std::vector<Milestone>& out) {
   zombie_writes_.observe(event);
+  if (unclean_stores_.discards(event) && application_.config.exactly_once()) ++counters_["wiped stores"];
   last_event_ = std::max(last_event_, event.at);
   const auto [first, second, third, fourth, fifth] = event.values;
   if (kTaskRead.matches(event)) {

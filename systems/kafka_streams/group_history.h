@@ -11,6 +11,7 @@
 #include "engine/kafka_streams/application.h"
 #include "engine/kafka_streams/events.h"
 #include "systems/kafka/coordinators/open_transactions.h"
+#include "systems/kafka_streams/unclean_stores.h"
 #include "systems/kafka_streams/zombie_writes.h"
 #include "wavetank/cluster.h"
 #include "wavetank/details.h"
@@ -79,6 +80,7 @@ class GroupHistory {
   bool preloaded_;
   uint64_t restarts_ = 0;
   ZombieWrites zombie_writes_;
+  UncleanStores unclean_stores_;
   std::set<NodeId> failed_directories_;
   std::set<TaskId> started_;
   std::map<std::pair<NodeId, uint32_t>, FatalError> fatal_errors_;  ///< by node and incarnation

@@ -8,6 +8,7 @@
 #include "engine/kafka/config.h"
 #include "engine/kafka/protocol/events.h"
 #include "engine/kafka_streams/events.h"
+#include "systems/kafka_streams/remedies.h"
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/machines.h"
 #include "systems/pipeline/scale/job_shape.h"
@@ -126,13 +127,20 @@ std::string StateCosts::standby_note() const {
            (config.exactly_once() ? ", which serve a changelog only up to the previous owner's open transaction, until "
                                     "streams.transaction_timeout aborts it."
                                   : ".");
+  const bool disk_lost = std::ranges::any_of(scenario_.faults.faults, loses_disk);
+  const char* const keep_stores = disk_lost ? "Keep the disk"
+                                  : config.exactly_once()
+                                      ? "Under exactly-once, an unclean exit discards the stores. Shut down cleanly"
+                                      : "Shut down cleanly";
   if (config.static_membership)
     return restore +
            "A static member that returns within streams.session_timeout gets its tasks back even without their stores, "
-           "and no standby takes over. Keep the disk, or turn streams.static_membership off.";
+           "and no standby takes over. " +
+           keep_stores + ", or turn streams.static_membership off.";
   return restore +
          "Its new owner had no current copy. A standby needs time to catch up after it is assigned: leave more time "
-         "between restarts, keep the disks, or raise streams.standbys.";
+         "between restarts, " +
+         (disk_lost ? "keep the disks, " : "") + "or raise streams.standbys.";
 }
 
 std::optional<Cause> StateCosts::slow_start() const {

@@ -1,9 +1,8 @@
-// The traits and the remedies of Kafka Streams.
+// The traits of Kafka Streams.
 #include "systems/kafka_streams/traits.h"
 
-#include <algorithm>
-
-#include "systems/advice/stream_remedies.h"
+#include "systems/advice/settings.h"
+#include "systems/kafka_streams/remedies.h"
 #include "systems/pipeline/guarantee.h"
 
 namespace wavetank::kafka_streams {
@@ -50,45 +49,6 @@ systems::ComparedSettings compared_settings(const scenarios::Scenario& scenario,
   // Otherwise the job starts with a backlog, of which its windows drop a part as late.
   if (!is_given("kafka.initial_rebalance_delay")) settings.chosen.emplace_back("kafka.initial_rebalance_delay=0s");
   return settings;
-}
-
-/// By default, a stopped instance stays in its group until its session expires.
-void propose_leaving_on_close(systems::RemedyList& remedies) {
-  const systems::ScenarioSettings& settings = remedies.settings();
-  if (std::ranges::count(settings.scenario().faults.faults, "rolling_deploy", &faults::Fault::kind) == 0 ||
-      settings.get<bool>("streams.leave_on_close") || settings.get<bool>("streams.static_membership"))
-    return;
-  const faults::Episode& episode = remedies.episode();
-  const bool has_standby = settings.get<uint32_t>("streams.standbys") != 0;
-  scenarios::Remedy& remedy = remedies.add(
-      remedies.resuming_earlier(episode.phases.detect + episode.phases.restore),
-      {.purpose = "move tasks at once in a deploy",
-       .change = "let a stopping instance leave its group, and keep a standby",
-       .id = "leave-on-close",
-       .price = has_standby ? "one more rebalance for each restarted instance"
-                            : "one more rebalance for each restarted instance, and a second copy of each store"});
-  remedies.set(remedy, "streams.leave_on_close", "true");
-  if (!has_standby) remedies.set(remedy, "streams.standbys", "1");
-}
-
-void propose_standby(systems::RemedyList& remedies) {
-  const systems::ScenarioSettings& settings = remedies.settings();
-  const Duration restore = remedies.episode().phases.restore - settings.get<Duration>("streams.startup.first_tasks");
-  if (settings.get<uint32_t>("streams.standbys") != 0 || restore <= 0_s) return;
-  remedies.set(remedies.add(remedies.resuming_earlier(restore),
-                            {.purpose = "shorten the restore",
-                             .change = "keep a standby replica of each store",
-                             .id = "standby-replica",
-                             .price = "a second copy of each store, and twice the reads of its changelog"}),
-               "streams.standbys", "1");
-}
-
-void add_remedies(systems::RemedyList& remedies) {
-  if (!remedies.phases_are_known() || remedies.worker_loss() == nullptr) return;
-  systems::propose_for_group_member(remedies, "streams");
-  if (systems::worker_count(remedies) < 2) return;
-  propose_leaving_on_close(remedies);
-  propose_standby(remedies);
 }
 
 }  // namespace

@@ -24,8 +24,7 @@ constexpr systems::SettingRow kSearchedSettings[] = {
     {"spark.max_executor_failures", "20"},
 };
 
-void add_remedies(systems::RemedyList& remedies) {
-  systems::propose_later_watermark(remedies);
+void propose_shorter_network_timeout(systems::RemedyList& remedies) {
   const Duration detect = remedies.episode().phases.detect;
   const auto timeout = remedies.settings().get<Duration>("spark.network_timeout");
   if (!remedies.phases_are_known() || remedies.worker_loss() == nullptr || detect * 2 <= timeout ||
@@ -34,6 +33,21 @@ void add_remedies(systems::RemedyList& remedies) {
   scenarios::Remedy& remedy = systems::propose_earlier_detection(remedies, detect / 2, "network timeout");
   remedies.halve(remedy, "spark.network_timeout");
   remedies.halve(remedy, "spark.timeout_check_interval");
+  remedies.attribute(systems::Phase::kDetect, remedies.settings().quoted("spark.network_timeout"));
+}
+
+void add_remedies(systems::RemedyList& remedies) {
+  using systems::Phase;
+  systems::propose_later_watermark(remedies);
+  if (remedies.hit("coordinator")) {
+    remedies.attribute(Phase::kDetect, "the time until a new driver started");
+    remedies.attribute(Phase::kRestart, remedies.settings().quoted("spark.startup.driver"));
+  } else {
+    propose_shorter_network_timeout(remedies);
+  }
+  systems::propose_faster_download(remedies);
+  for (const Phase phase : {Phase::kReplay, Phase::kCatchUp})
+    remedies.attribute_to_timer(phase, "spark.trigger", "twice as many batches and state files");
 }
 
 }  // namespace
@@ -46,7 +60,9 @@ const systems::Traits& system_traits() {
                                   {"spark.network_timeout"},
                                   {"spark.batch_overhead", "an estimate"},
                                   {"spark.startup.executor", "an estimate"}},
-                .transactional_sink = "a table such as Delta Lake (Spark cannot write to Kafka exactly once)"},
+                .transactional_sink = "a table such as Delta Lake (Spark cannot write to Kafka exactly once)",
+                .redeployed = {"coordinators", "workers"},
+                .redeploy_settings = {"spark.supervise=true"}},
       .real_keys = real_key_table(),
       .fidelity = {{.model = "spark",
                     .version = "Spark 4.0.0",

@@ -60,6 +60,12 @@ void propose_fewer_pending_tuples(systems::RemedyList& remedies) {
 void add_remedies(systems::RemedyList& remedies) {
   systems::propose_later_watermark(remedies);
   propose_fewer_pending_tuples(remedies);
+  if (remedies.worker_loss() == nullptr) return;
+  using systems::Phase;
+  if (remedies.length_of(Phase::kDetect) >= remedies.settings().get<Duration>("storm.nimbus.task_timeout"))
+    remedies.attribute_to_timer(Phase::kDetect, "storm.nimbus.task_timeout", "a reassignment after a shorter pause");
+  for (const Phase phase : {Phase::kReplay, Phase::kCatchUp})
+    remedies.attribute_to_timer(phase, "storm.message_timeout", "slow tuples are replayed sooner");
 }
 
 }  // namespace
@@ -72,7 +78,8 @@ const systems::Traits& system_traits() {
                                   {"storm.max_spout_pending", "", "unlimited"},
                                   {"storm.nimbus.task_timeout"},
                                   {"storm.worker.startup", "a real process takes longer"}},
-                .transactional_sink = "Kafka without transactions"},
+                .transactional_sink = "Kafka without transactions",
+                .redeployed = {"workers"}},
       .real_keys = real_key_table(),
       .fidelity = {{.model = "storm",
                     .version = "Storm 2.8.0",

@@ -71,6 +71,14 @@ class Answers(unittest.TestCase):
         self.assertTrue(self.wavetank("report", "r.json", "--html", "r.html").startswith(self.answer))
         self.assertIn("This is a simulation of <code>job</code>", (self.folder / "r.html").read_text())
 
+    def test_without_faults_the_worst_run_is_that_with_the_highest_latency(self):
+        self.simulate(JOB, "faults=[]", "workload.duration=10s", seeds="2")
+        for run, p99, gap in zip(self.results["runs"], (4, 5), (9, 8), strict=True):
+            run["consumer"]["latency"]["p99_ns"] = p99 * 10**9
+            run["consumer"]["longest_gap"]["length_ns"] = gap * 10**9
+        (self.folder / "r.json").write_text(json.dumps(self.results))
+        self.assertIn("In the worst of 2 runs, the p99 latency was 5.00 s", self.wavetank("report", "r.json"))
+
     def test_guesses_and_unmeasured_faults_are_marked(self):
         self.simulate(FLINK.replace("kill: owner-of(sums/1)", "kill: coordinator-1") + "guessed: [workload.rate]\n")
         self.assertTrue(self.results["answer"][1].endswith("*"))

@@ -64,7 +64,7 @@ class Phases(Case):
                 self.assertEqual([run["phase"]["worst"] for run in runs], [True] + [False] * 9)
                 self.assertEqual(sorted(round(run["phase"]["elapsed_ns"] / SECOND) for run in runs), [*range(1, 11)])
                 self.assertGreaterEqual(cost(runs[0]), 0.9 * max(map(cost, runs)))
-                self.assertIn("among them the worst", self.printed)
+                self.assertIn("among them the one that loses the most work", self.printed)
 
     def test_the_worst_phase_loses_a_slow_checkpoint_just_before_it_completes(self):
         slow = BARRIER.replace("count: 2}}", "count: 2}, object_store: {per_client: 10MB/s}}").replace(
@@ -83,7 +83,7 @@ class Phases(Case):
         text = BARRIER + f"faults: [{{at: 5s, phase: any, {CRASH}}}]\n"
         runs = self.run_job(text, "--seeds", "3", "--check-determinism", "100%")["runs"]
         self.assertEqual(self.run_job(text, "--seed", "3")["runs"][0]["digest"], runs[2]["digest"])
-        self.assertIn("seed 1 tries the worst", self.printed)
+        self.assertIn("`--seeds 10` tries ten", self.printed)
 
     def test_the_input_is_extended_for_a_long_cycle(self):
         text = BARRIER + f"faults: [{{at: 5s, phase: any, {CRASH}}}]\nexpect: {{converge_within: 10min}}\n"
@@ -106,12 +106,31 @@ class Phases(Case):
         self.assertEqual(run["digest"], plain["digest"])
         self.assertIn("which breaks expect.output_gap", self.printed)
         self.run_job(between, "--set", "faults.crash.phase=any", status=FAILED)
-        self.run_job(between, "--set", "faults.crash.phase=any", "--seed", "5", status=INCONCLUSIVE)
+        self.run_job(between, "--set", "faults.crash.phase=any", "--seed", "5", status=FAILED)
         self.assertEqual(self.run_job(between, "--set", "faults.crash.phase=fixed")["runs"][0]["digest"], run["digest"])
         self.wavetank("compare", "job.yaml", "--vary", "workload.rate=20/s,30/s", "--seeds", "1", status=INCONCLUSIVE)
-        self.assertIn("Only one phase", self.printed)
+        self.assertIn("10 phases", self.printed)
         self.run_job(limited(gap(worst) + SECOND))
-        self.assertIn("met the limits at the worst phase too", self.printed)
+        self.assertIn("10 phases of the checkpoint cycle were tried", self.printed)
+
+    def test_a_limit_is_judged_by_the_maximum_of_ten_phases(self):
+        text = CONSUMER + f"faults: [{{id: crash, at: 5s, phase: any, {CRASH}}}]\n"
+        times = [run["episodes"][0]["total_ns"] for run in self.run_job(text, "--seeds", "10")["runs"]]
+        self.assertLess(times[0], max(times))
+        for limit, status in (((times[0] + max(times)) // 2, FAILED), (max(times) + 1000, PASSED)):
+            limited = text.replace("phase: any", "phase: worst") + f"expect: {{recovery_time: {{max: {limit}ns}}}}\n"
+            (run,) = self.run_job(limited, status=status)["runs"]
+            self.assertEqual((run["phase"]["further_phases"], run["phase"]["longest_recovery_ns"]), (9, max(times)))
+            self.assertIn("10 phases of the commit cycle were tried", self.printed)
+        (run,) = self.run_job(text + "expect: {recovery_time: {max: 10min}}\n")["runs"]
+        self.assertFalse(run["phase"]["retried"])
+        self.assertIn("Another can take longer", self.printed)
+
+    def test_a_fault_at_the_end_of_a_long_task_is_dated_before_its_effects(self):
+        busy = SPARK.replace("job:\n", "scale: auto\njob:\n  busy: 20%\n").replace("count: 2", "count: 5, cores: 2")
+        text = busy + "faults: [{at: 10s, phase: worst, kill: worker-1, restart_after: 30s}]\n"
+        for run in self.run_job(text, "--seeds", "3", "--set", "spark.shuffle.partitions=4")["runs"]:
+            self.assertEqual(run["episodes"][0]["began_ns"], run["ledger"][0]["start_ns"])
 
     def test_merged_shards_keep_the_doubt(self):
         text = BARRIER + EARLY_CRASH + "expect: {output_gap: 20s}\n"
@@ -153,6 +172,8 @@ class UsualFailures(Case):
             self.assertEqual([row["output_gap"]["typical_ns"], row["output_gap"]["worst_ns"]], sorted(gaps))
             self.assertIn(row["title"], self.printed)
             self.assertIn(row["title"], page)
+            self.assertRegex(row["description"], r"(after|for) [\d.]+ s")
+            self.assertIn(row["description"], self.printed)
         self.assertIn("limits no time", self.printed)
 
         worst = sorted(row["output_gap"]["worst_ns"] for row in table["failures"])
@@ -178,6 +199,13 @@ class UsualFailures(Case):
                 for run in results["runs"]:
                     self.assertIn(run["outcome"], ("held", "violated"), self.printed)
                     self.assertTrue(all(fault["started"] for fault in run["ledger"]), run["scenario"])
+
+    def test_a_flink_deploy_restores_once_and_needs_no_restart_strategy(self):
+        flink = BARRIER.replace("engine: {", "engine: {profile: flink-2, restart: {strategy: none}, ")
+        results = self.run_job(flink, "--usual-failures", "--only", "deploy,node-upgrade", "--seed", "1", status=FAILED)
+        verdicts = {row["id"]: row["conclusion"] for row in results["usual_failures"][0]["failures"]}
+        self.assertEqual(verdicts, {"deploy": "passed", "node-upgrade": "failed"})
+        self.assertEqual([episode["attempts"] for episode in results["runs"][0]["episodes"]], [1])
 
     def test_an_unknown_failure_is_refused_with_the_known_ones(self):
         self.run_job(CONSUMER, "--usual-failures", "--only", "store", status=INVALID)

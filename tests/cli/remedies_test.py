@@ -25,6 +25,20 @@ engine: {profile: flink-2, checkpoint: {interval: 20s, incremental: true}}
 faults: [{at: 15s, kill: owner-of(sums/1), restart_after: 60s}]
 expect: {recovery_time: {max: 150s}}
 """
+STREAMS = """version: 1
+name: streams
+system: kafka-streams
+scale: auto
+cluster: {workers: {count: 2}}
+job:
+  state: 500MB
+  sources: {events: {partitions: 2}}
+  operators: {sums: {from: events, running_aggregate: {aggregate: sum}}}
+  sinks: {out: {from: sums}}
+workload: {rate: 5/s, keys: {count: 2M}, duration: 100s}
+streams: {processing_guarantee: exactly_once_v2, commit_interval: 1s, static_membership: true, session_timeout: 30s}
+faults: [{at: 10s, kill: worker-1, restart_after: 10s}]
+"""
 THROWS = """version: 1
 name: throws
 engine: {profile: flink-2, restart: {strategy: none}}
@@ -80,13 +94,45 @@ class Remedies(unittest.TestCase):
         self.assert_same_advice(run, "recovery-time")
         self.assertIn("now passes `recovery-time`", self.printed)
         self.assertIn("now passes `recovery-time`", self.wavetank("report", "r.json"))
-        best = run["remedies"][0]
+        self.assertIn("It did not help to enable local recovery", self.printed)
+        self.assertNotIn("engine.local_recovery=true", self.printed)
+        (best,) = (remedy for remedy in run["remedies"] if remedy["id"] == "spare-workers")
         (local,) = (remedy["trial"] for remedy in run["remedies"] if remedy["id"] == "local-recovery")
         self.assertLess(local["gain_ns"], best["trial"]["gain_ns"] / 5)
         self.assertEqual(best["trial"]["after"]["machines"], best["trial"]["before"]["machines"] + 1)
         self.assertAlmostEqual(best["estimated_gain_ns"] / best["trial"]["gain_ns"], 1, delta=0.3)
         (episode,) = self.simulate(LARGE_STATE, *best["settings"])["episodes"]
         self.assertEqual(best["trial"]["after"]["recovery_time_ns"], episode["total_ns"])
+
+    def test_without_a_simulation_the_answer_names_causes_and_promises_no_gain(self):
+        run = self.simulate(LARGE_STATE)
+        self.assertEqual(run["time_spent"][0]["length_ns"], run["episodes"][0]["phases"]["restore_ns"])
+        self.assertRegex(self.answer, r"restoring state \(due to .*per_client")
+        self.assertNotRegex(self.printed, "Gain|should shorten|shortened")
+        self.assertGreater(run["remedies"][0]["estimated_gain_ns"], 0)
+
+    def test_no_spare_is_advised_for_a_roll_that_is_faster_than_the_restore(self):
+        roll = "faults=[{at: 15s, rolling_deploy: {nodes: workers, downtime: 60s, between: 30s}}]"
+        self.assertNotIn("spare-workers", [remedy["id"] for remedy in self.simulate(LARGE_STATE, roll)["remedies"]])
+
+    def test_the_answer_says_that_nothing_helps(self):
+        # The network is the bottleneck of the restore.
+        quick = "engine.profile=wavetank", "engine.local_recovery=true", "faults.F1.restart_after=1s"
+        run = self.simulate(LARGE_STATE, *quick, "cluster.network.bandwidth=10MB/s", options=["--remedies"])
+        self.assertIn("None of the simulated remedies helps", self.answer)
+        self.assertIn("No simulated remedy", self.advice(run, "recovery-time"))
+        self.assertNotIn("Try:", self.printed)
+
+    def test_a_lost_store_gets_the_remedy_for_its_cause(self):
+        lose = "faults=[{at: 10s, rolling_deploy: {nodes: worker-1, grace: 3s, downtime: 10s, disk: lose}}]"
+        for settings, remedy, wiped in (([], "clean-shutdown", 1), ([lose], "persistent-volume", 0)):
+            with self.subTest(remedy):
+                run = self.simulate(STREAMS, *settings)
+                self.assertEqual([one["id"] for one in run["remedies"]], [remedy])
+                self.assertIn(f"wiped stores: {wiped}", self.printed)
+                after = self.simulate(STREAMS, *run["remedies"][0]["settings"])
+                self.assertLess(after["episodes"][0]["total_ns"], 0.7 * run["episodes"][0]["total_ns"])
+                self.assertIn("wiped stores: 0", self.printed)
 
     def test_a_suite_tries_the_remedies_of_its_quoted_run_only(self):
         self.simulate(DEAD_SLOTS, options=["--remedies", "--seeds", "2"])

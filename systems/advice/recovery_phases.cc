@@ -1,0 +1,34 @@
+// The lengths are those of the recovery's bar in a report.
+#include "systems/advice/recovery_phases.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace wavetank::systems {
+
+PhaseTimes phase_times(const scenarios::RunResult& run, const faults::Episode& episode) {
+  const faults::LedgerEntry* last = nullptr;
+  for (const faults::LedgerEntry& entry : run.ledger)
+    if (entry.touched > 0 && std::ranges::count(episode.faults, entry.id) != 0 &&
+        (last == nullptr || entry.end > last->end))
+      last = &entry;
+  const faults::RecoveryPhases& phases = episode.phases;
+  const Duration behind = std::max(phases.catch_up - episode.without_commit, 0_s);
+  const Duration active = episode.disturbance && last != nullptr
+                              ? std::clamp(std::min(last->end, episode.ended) - episode.began, 0_s, behind)
+                              : 0_s;
+  const bool outlasted = last != nullptr && last->end <= episode.ended;
+  const std::string length = outlasted ? fmt::format("the length of fault {}", last->id) : "";
+  return {{{"detecting the failure", phases.detect},
+           {"electing a leader", phases.elect},
+           {"restarting", phases.restart},
+           {"waiting for a worker", phases.wait_for_slots, length},
+           {"restoring state", phases.restore},
+           {"replaying input", phases.replay},
+           {outlasted ? "waiting for the fault to end" : "failing over", active},
+           {"catching up", behind - active},
+           {"waiting for a commit", episode.without_commit}}};
+}
+
+}  // namespace wavetank::systems
