@@ -27,6 +27,7 @@ set(wavetank_shared_units
     "reports/(formats|verification)"
     "scenarios(/run|/run/trace)?"
     "scenarios/search(/generation)?"
+    "supervisor(/.*)?"
     "systems(/advice|/search|/active_replicas|/pulsar|/zookeeper)?"
     "systems/(celery|spark|storm)"
     "systems/barrier(/text|/evidence|/trace|/world)?"

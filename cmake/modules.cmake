@@ -101,6 +101,12 @@ wavetank_module(verify/job BUSY verify/job/job_input.cc USES verify systems_advi
 wavetank_module(import APART import/flink/job_manager.cc USES systems LINK nlohmann_json::nlohmann_json ${CMAKE_DL_LIBS}
                 HEADERS_OF systems_pipeline)
 target_include_directories(${wavetank_prefix}import SYSTEM PRIVATE ${CURL_INCLUDE_DIRS})  # loaded at run time
+set(wavetank_without_tracer "")
+if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  set(wavetank_without_tracer WITHOUT supervisor/calls supervisor/tracer)
+endif()
+wavetank_module(supervisor ${wavetank_without_tracer} BUSY supervisor/*.cc WARM "^supervisor/" USES env io sim
+                LINK ${CMAKE_DL_LIBS})  # libseccomp is loaded at run time
 wavetank_module(real APART real/host/loop.cc real/application/http_session.cc USES verify_job systems reports
                 LINK rdkafka minizip ZLIB::ZLIB nlohmann_json::nlohmann_json Threads::Threads HEADERS_OF systems_pipeline)
 wavetank_module(program WITHOUT program/main.cc USES verify_job cli tuning import real

@@ -1,0 +1,136 @@
+// Signals, and the end of threads and children.
+#include <sys/resource.h>
+#include <sys/signalfd.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+
+#include <climits>
+
+#include "supervisor/calls/handlers.h"
+
+namespace wavetank::supervisor {
+namespace {
+
+/// `id` is as for kill(2).
+std::vector<Process*> signal_targets(const Call& call, pid_t id) {
+  const pid_t group = id == 0 ? ::getpgid(call.process().pid) : -id;
+  std::vector<Process*> targets;
+  for (const auto& [pid, process] : call.kernel.processes)
+    if (id > 0 ? std::ranges::count(process->threads, id, &Thread::tid) != 0 : ::getpgid(pid) == group)
+      targets.push_back(process);
+  return targets;
+}
+
+/// Makes a signalfd readable exactly if one of its signals is pending.
+void update_signal_wire(const Call& call, const OpenFile& file, const SignalWire& signals) {
+  drain_wire(file.number());
+  if ((call.pending_signals() & signals.mask) != 0) ::send(signals.wire.number(), "", 1, MSG_NOSIGNAL);
+}
+
+}  // namespace
+
+/// SIGSTOP only keeps the process from being scheduled, so its parent is not notified.
+Next on_kill(const Call& call) {
+  const bool in_group = call.number == SYS_tgkill || call.number == SYS_rt_tgsigqueueinfo;
+  const pid_t id = call.integer(in_group ? 1 : 0);
+  const int signal = call.integer(in_group ? 2 : 1);
+  if (signal <= 0 || signal >= NSIG) return Next::kResume;
+  if (id == -1) call.refuse("a signal to all processes");
+  const std::vector<Process*> targets = signal_targets(call, id);
+  for (Process* process : targets) {
+    if (signal == SIGSTOP || signal == SIGCONT) process->frozen = signal == SIGSTOP;
+    if (signal == SIGSTOP || process->threads.empty()) continue;
+    if (signal != SIGKILL) {
+      call.kernel.note_signal(*process, signal, in_group || call.number == SYS_tkill ? id : 0);
+      continue;
+    }
+    ::kill(process->pid, SIGKILL);
+    call.kernel.reap(*process);
+  }
+  return !targets.empty() && (signal == SIGKILL || signal == SIGSTOP) ? call.answer(0) : Next::kResume;
+}
+
+Next on_suspend(const Call& call) {
+  return call.is_interrupted(call.number == SYS_pause ? 0 : call.args[0]) ? Next::kResume : Next::kWait;
+}
+
+Next on_signal_wait(const Call& call) {
+  call.set_timeout(call.read_time(call.args[2]));
+  if ((call.pending_signals() & call.thread.get<uint64_t>(call.args[0])) != 0 || call.is_interrupted())
+    return Next::kResume;
+  return call.has_expired() ? call.answer(-EAGAIN) : Next::kWait;
+}
+
+/// The supervisor cannot poll a real signalfd, because that reports the signals of the process that polls it.
+Next on_signalfd(const Call& call) {
+  Kernel& kernel = call.kernel;
+  const bool creates = call.integer(0) == -1;
+  const long descriptor =
+      creates ? call.thread.perform(SYS_socket, {AF_UNIX, SOCK_STREAM | call.args[3]}) : call.integer(0);
+  const OpenFile file = call.open(descriptor);
+  if (creates && file.copy) {
+    for (SignalWire& each : kernel.signal_wires)
+      if (each.process->threads.empty()) each.wire = io::Descriptor();
+    kernel.signal_wire_indices[file.status.st_ino] = kernel.signal_wires.size();
+    kernel.signal_wires.push_back({kernel.wires.attach(file.number()), &call.process()});
+  }
+  if (!kernel.signal_wire_indices.contains(file.status.st_ino)) return Next::kResume;
+  SignalWire& signals = kernel.signal_wires[kernel.signal_wire_indices.at(file.status.st_ino)];
+  signals.mask = call.thread.get<uint64_t>(call.args[1]);
+  update_signal_wire(call, file, signals);
+  return call.answer(descriptor);
+}
+
+Next read_signal(const Call& call, const OpenFile& file) {
+  static_assert(sizeof(siginfo_t) == sizeof(signalfd_siginfo));
+  const SignalWire& signals = call.kernel.signal_wires[call.kernel.signal_wire_indices.at(file.status.st_ino)];
+  if (signals.process != &call.process()) call.refuse("a signalfd of another process");
+  if (call.number != SYS_read || call.args[2] < sizeof(signalfd_siginfo)) return call.answer(-EINVAL);
+  update_signal_wire(call, file, signals);
+  if (const Readiness state = readiness(call, file, POLLIN); state != Readiness::kReady) return proceed(call, state);
+  const uint64_t mask = call.kernel.clock.stage({reinterpret_cast<const char*>(&signals.mask), sizeof signals.mask});
+  call.thread.perform(SYS_rt_sigtimedwait, {mask, call.args[1], 0, sizeof signals.mask});
+  const auto taken = call.thread.get<siginfo_t>(call.args[1]);
+  signalfd_siginfo details{};
+  details.ssi_signo = taken.si_signo;
+  details.ssi_code = taken.si_code;
+  details.ssi_pid = taken.si_pid;
+  details.ssi_uid = taken.si_uid;
+  details.ssi_status = details.ssi_int = taken.si_status;
+  call.thread.put(call.args[1], details);
+  update_signal_wire(call, file, signals);
+  return call.answer(sizeof details);
+}
+
+Next on_wait_for_child(const Call& call) {
+  const size_t flags = call.number == SYS_wait4 ? 2 : 3;
+  const long result = call.perform_with(flags, call.args[flags] | WNOHANG);
+  call.thread.put(call.args[flags + 1], rusage{});
+  if (result != 0 || (call.args[flags] & WNOHANG) != 0 ||
+      (call.number == SYS_waitid && call.thread.get<siginfo_t>(call.args[2]).si_pid != 0))
+    return Next::kResume;
+  call.thread.rewind();
+  return call.is_interrupted() ? Next::kResume : Next::kWait;
+}
+
+Next on_set_tid_address(const Call& call) {
+  call.thread.clear_tid = call.args[0];
+  return Next::kResume;
+}
+
+/// Linux does not report the exit of a leader while other threads live, so the leader waits for them.
+Next on_exit_thread(const Call& call) {
+  Thread& leader = *call.process().threads.front();
+  if (&leader != &call.thread) {
+    if (leader.in_call && leader.call_number() == SYS_exit) call.kernel.scheduler.wake(leader);
+    return Next::kResume;
+  }
+  if (call.process().threads.size() == 1) return Next::kResume;
+  if (call.is_first_attempt() && leader.clear_tid != 0) {
+    leader.put(leader.clear_tid, 0);
+    call.kernel.wake_futex(call.process(), leader.clear_tid, INT_MAX);
+  }
+  return Next::kWait;
+}
+
+}  // namespace wavetank::supervisor

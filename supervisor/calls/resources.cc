@@ -1,0 +1,46 @@
+// Calls that describe the machine or provide randomness.
+#include <sys/resource.h>
+#include <sys/syscall.h>
+#include <sys/sysinfo.h>
+
+#include "supervisor/calls/handlers.h"
+#include "supervisor/tracer/machine.h"
+
+namespace wavetank::supervisor {
+
+Next on_getrandom(const Call& call) {
+  const size_t size = std::min<size_t>(call.args[1], 1 << 25);
+  call.thread.write_random(call.args[0], size);
+  return call.answer(static_cast<long>(size));
+}
+
+Next on_getrusage(const Call& call) {
+  call.thread.put(call.args[1], rusage{});
+  return call.answer(0);
+}
+
+Next on_getcpu(const Call& call) {
+  call.thread.put(call.args[0], 0);
+  call.thread.put(call.args[1], 0);
+  return call.answer(0);
+}
+
+Next on_affinity(const Call& call) {
+  constexpr uint64_t kCores = (1 << kVirtualCores) - 1;
+  if (call.number == SYS_sched_setaffinity) return call.answer(0);
+  if (call.args[1] < sizeof kCores) return call.answer(-EINVAL);
+  call.thread.put(call.args[2], kCores);
+  return call.answer(sizeof kCores);
+}
+
+Next on_sysinfo(const Call& call) {
+  struct sysinfo machine {};
+  machine.uptime = (call.now() - Time{} + kUptime) / 1_s;
+  machine.totalram = kVirtualMemory;
+  machine.freeram = kVirtualFreeMemory;
+  machine.mem_unit = 1;
+  call.thread.put(call.args[0], machine);
+  return call.answer(0);
+}
+
+}  // namespace wavetank::supervisor

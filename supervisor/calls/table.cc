@@ -1,0 +1,161 @@
+// A call is emulated, safe or absent. Any call that the table does not list is unsupported, and ends the run.
+#include "supervisor/calls/table.h"
+
+#include <fcntl.h>
+#include <sys/syscall.h>
+
+#include <memory>
+#include <sstream>
+
+#include "supervisor/calls/handlers.h"
+#include "supervisor/calls/libseccomp.h"
+
+namespace wavetank::supervisor {
+namespace {
+
+/// The call neither waits for another thread nor reveals the host's time or load. The filter does not trap it.
+Next safe(const Call& /*call*/) { return Next::kResume; }
+
+/// The call fails as on an older kernel, for which runtimes have a fallback.
+Next absent(const Call& call) {
+  // The harness's C library has already found rseq, and aborts if a new thread cannot register.
+  return call.answer(call.number == SYS_rseq && !call.process().has_executed ? 0 : -ENOSYS);
+}
+
+/// The kernel executes the call, and the tracer or the scheduler follows its effects.
+Next followed(const Call& call) {
+  call.kernel.scheduler.note_io();
+  return Next::kResume;
+}
+
+struct CallFamily {
+  Handler* handler;
+  const char* names;
+};
+
+constexpr CallFamily kCallTable[] = {
+    {on_futex, "futex"},
+    {on_sleep, "nanosleep clock_nanosleep"},
+    {on_yield, "sched_yield"},
+    {on_epoll_wait, "epoll_wait epoll_pwait epoll_pwait2"},
+    {on_poll, "poll ppoll"},
+    {on_select, "select pselect6"},
+    {on_read, "read readv recvfrom recvmsg"},
+    {on_write, "write writev pwrite64 sendto sendmsg sendmmsg sendfile"},
+    {on_socket, "socket"},
+    {on_bind, "bind"},
+    {on_listen, "listen"},
+    {on_connect, "connect"},
+    {on_accept, "accept accept4"},
+    {on_socket_name, "getsockname getpeername"},
+    {on_set_option, "setsockopt"},
+    {on_get_option, "getsockopt"},
+    {on_clock, "clock_gettime gettimeofday time times"},
+    {on_alarm, "alarm"},
+    {on_interval_timer, "setitimer getitimer"},
+    {on_timer_create, "timer_create"},
+    {on_timer, "timer_settime timer_gettime timer_delete"},
+    {on_timerfd_create, "timerfd_create"},
+    {on_timerfd, "timerfd_settime timerfd_gettime"},
+    {on_kill, "kill tkill tgkill rt_sigqueueinfo rt_tgsigqueueinfo"},
+    {on_suspend, "pause rt_sigsuspend"},
+    {on_signal_wait, "rt_sigtimedwait"},
+    {on_signalfd, "signalfd4"},
+    {on_wait_for_child, "wait4 waitid"},
+    {on_set_tid_address, "set_tid_address"},
+    {on_exit_thread, "exit"},
+    {on_open, "open openat"},
+    {on_stat, "stat lstat fstat newfstatat"},
+    {on_statfs, "statfs fstatfs"},
+    {on_sync, "fsync fdatasync"},
+    {on_lock, "flock fcntl"},
+    {on_getrandom, "getrandom"},
+    {on_getrusage, "getrusage"},
+    {on_getcpu, "getcpu"},
+    {on_affinity, "sched_getaffinity sched_setaffinity"},
+    {on_sysinfo, "sysinfo"},
+    {followed, "clone fork vfork execve execveat exit_group close shutdown"},
+    {absent,
+     "rseq clone3 statx openat2 io_uring_setup io_setup pidfd_open pidfd_send_signal splice copy_file_range preadv2 "
+     "pwritev2 recvmmsg futex_waitv perf_event_open userfaultfd get_mempolicy set_mempolicy mbind"},
+    // Memory.
+    {safe,
+     "brk mmap munmap mremap mprotect madvise mincore msync mlock mlock2 munlock mlockall munlockall membarrier "
+     "memfd_create pkey_alloc pkey_free pkey_mprotect shmget shmat shmdt shmctl"},
+    // Descriptors.
+    {safe,
+     "dup dup2 dup3 close_range pipe pipe2 socketpair eventfd eventfd2 epoll_create epoll_create1 epoll_ctl ioctl "
+     "inotify_init inotify_init1 inotify_add_watch inotify_rm_watch"},
+    // Files.
+    {safe,
+     "creat lseek pread64 preadv pwritev truncate ftruncate fallocate fadvise64 readahead sync syncfs sync_file_range "
+     "access faccessat faccessat2 getdents getdents64 getcwd chdir fchdir mkdir mkdirat rmdir mknod mknodat rename "
+     "renameat renameat2 link linkat unlink unlinkat symlink symlinkat readlink readlinkat chmod fchmod fchmodat chown "
+     "fchown lchown fchownat umask utime utimes utimensat futimesat getxattr lgetxattr fgetxattr setxattr lsetxattr "
+     "fsetxattr listxattr llistxattr flistxattr removexattr lremovexattr fremovexattr"},
+    // The process's own attributes.
+    {safe,
+     "getpid getppid gettid getpgrp getpgid setpgid getsid setsid getuid geteuid getgid getegid getresuid getresgid "
+     "getgroups setuid setgid setreuid setregid setresuid setresgid setfsuid setfsgid setgroups capget capset prctl "
+     "arch_prctl getrlimit setrlimit prlimit64 getpriority setpriority ioprio_get ioprio_set sched_getparam "
+     "sched_setparam sched_getscheduler sched_setscheduler sched_getattr sched_get_priority_min sched_get_priority_max "
+     "set_robust_list get_robust_list rt_sigaction rt_sigprocmask rt_sigpending rt_sigreturn sigaltstack "
+     "timer_getoverrun clock_getres uname sethostname unshare setns mount umount2"},
+};
+
+/// By number. Calls that are newer than libseccomp are missing.
+const std::map<long, Handler*>& call_handlers() {
+  static const std::map<long, Handler*> handlers = [] {
+    std::map<long, Handler*> all;
+    for (const CallFamily& family : kCallTable) {
+      std::istringstream names(family.names);
+      for (std::string name; names >> name;)
+        if (const int number = libseccomp().syscall_resolve_name(name.c_str()); number >= 0)
+          CHECK(all.emplace(number, family.handler).second, "{} is listed twice", name);
+    }
+    return all;
+  }();
+  return handlers;
+}
+
+std::string call_name(long number) {
+  const std::unique_ptr<char, void (*)(void*)> name(
+      libseccomp().syscall_resolve_num_arch(SCMP_ARCH_NATIVE, static_cast<int>(number)), std::free);
+  return name ? name.get() : std::to_string(number);
+}
+
+}  // namespace
+
+int install_filter() {
+  const std::unique_ptr<void, void (*)(void*)> filter(libseccomp().init(SCMP_ACT_TRACE(0)), libseccomp().release);
+  libseccomp().attr_set(filter.get(), SCMP_FLTATR_CTL_OPTIMIZE, 2);  // a binary search
+  for (const auto& [number, handler] : call_handlers())
+    if (handler == safe)
+      libseccomp().rule_add_array(filter.get(), SCMP_ACT_ALLOW, static_cast<int>(number), 0, nullptr);
+  const scmp_arg_cmp cannot_wait{1, SCMP_CMP_LT, F_SETLKW, 0};
+  libseccomp().rule_add_array(filter.get(), SCMP_ACT_ALLOW, SYS_fcntl, 1, &cannot_wait);
+  return -libseccomp().load(filter.get());
+}
+
+Next handle_call(Kernel& kernel, Thread& thread) {
+  constexpr long kLastCallOfLinux5 = 450;
+  const Call call{kernel, thread};
+  if (call.is_first_attempt() && !call.process().is_harness) {
+    const auto [name, added] = kernel.call_names.try_emplace(call.number);
+    if (added) name->second = kernel.steps.add_name("calls " + call_name(call.number));
+    kernel.steps.add({call.now().ns, thread.step_name, name->second});
+  }
+  if (const auto found = call_handlers().find(call.number); found != call_handlers().end()) return found->second(call);
+  if (call.number == kControlCall) return on_control(call);
+  if (call.number > kLastCallOfLinux5) return absent(call);
+  call.refuse("the system call " + call_name(call.number));
+}
+
+std::vector<std::string> emulated_calls() {
+  std::vector<std::string> names;
+  for (const auto& [number, handler] : call_handlers())
+    if (handler != safe && handler != absent && handler != followed) names.push_back(call_name(number));
+  return names;
+}
+
+}  // namespace wavetank::supervisor

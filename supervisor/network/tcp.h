@@ -1,0 +1,68 @@
+// Tcp: carries data between virtual sockets, with seeded latency and Linux's default timers (see tcp(7)).
+#pragma once
+
+#include <functional>
+#include <map>
+#include <utility>
+
+#include "supervisor/control.h"
+#include "supervisor/network/nodes.h"
+#include "supervisor/step_log.h"
+#include "supervisor/timeline.h"
+
+namespace wavetank::supervisor {
+
+/// A link either carries every packet or none, so there are no sequence numbers, and no congestion control.
+class Tcp {
+ public:
+  Tcp(Timeline& timeline, StepLog& steps, const Wires& wires, Random random);
+
+  Nodes& nodes() { return nodes_; }
+  /// As limit_link() in control.h.
+  void limit(uint32_t from, uint32_t to, uint64_t bits_per_second);
+
+  /// Starts the handshake; the program's socket becomes writable when that ends. Returns 0 or a value of errno.
+  int connect(Socket& socket, int descriptor, Endpoint remote);
+  /// Applies the socket's keepalive options.
+  void restart_keepalive(Socket& socket);
+
+  /// Sends what the programs have written, and notices the sockets that they have closed.
+  void collect();
+  /// Whether a program's socket may have become ready since the last call.
+  bool take_activity() { return std::exchange(active_, false); }
+
+ private:
+  struct Link {
+    uint64_t bits_per_second = kUnlimited;
+    Time free_at;
+  };
+
+  bool passes(Endpoint from, Endpoint to);
+  bool has_round_trip(const Socket& socket);
+  void send_packet(Socket& from, size_t size, std::function<void()> arrive);
+  void open(Socket& socket, io::Descriptor wire);
+  void send_syn(Socket& client, int retries);
+  void retry_syn(Socket& client, int retries);
+  void receive_syn(Socket& client, int retries);
+  void establish(Socket& socket);
+  void read_wire(Socket& socket);
+  void write_wire(Socket& socket);
+  void transmit(Socket& socket);
+  void retransmit(Socket& socket, Time since, Duration backoff);
+  void receive(Socket& socket, const std::string& data, bool fin);
+  void probe(Socket& socket, uint32_t generation, int unanswered);
+  void reset(Socket& socket);
+  void close(Socket& socket, int error);
+
+  Timeline& timeline_;
+  StepLog& steps_;
+  const Wires& wires_;
+  Random random_;
+  Nodes nodes_;
+  io::Descriptor epoll_;
+  uint32_t send_action_;
+  std::map<std::pair<uint32_t, uint32_t>, Link> links_;
+  bool active_ = false;
+};
+
+}  // namespace wavetank::supervisor

@@ -1,0 +1,40 @@
+// StepLog: digests the steps of a run, and keeps them on request.
+#pragma once
+
+#include <string>
+#include <utility>
+
+#include "sim/trace_digest.h"
+#include "supervisor/steps.h"
+
+namespace wavetank::supervisor {
+
+class StepLog {
+ public:
+  explicit StepLog(bool keep) : keep_(keep) {}
+
+  /// Returns the index by which steps refer to the name.
+  uint32_t add_name(std::string name) {
+    trace_.names.push_back(std::move(name));
+    return trace_.names.size() - 1;
+  }
+
+  void add(const Step& step) {
+    digest_.payload(Time{step.at_ns}, {step.subject}, {step.action}, step.data);
+    ++trace_.count;
+    if (keep_) trace_.steps.push_back(step);
+  }
+
+  Trace finish() {
+    trace_.digest = to_string(digest_.digest());
+    if (!keep_) trace_.names.clear();
+    return std::move(trace_);
+  }
+
+ private:
+  bool keep_;
+  sim::TraceDigest digest_{false, std::nullopt};
+  Trace trace_;
+};
+
+}  // namespace wavetank::supervisor

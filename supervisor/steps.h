@@ -1,0 +1,33 @@
+// Trace: the steps of a supervised run, by which two runs are compared.
+#pragma once
+
+#include <boost/describe.hpp>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "wavetank/time.h"
+
+namespace wavetank::supervisor {
+
+/// A system call of a program, or data that a node sends.
+struct Step {
+  int64_t at_ns = 0;
+  uint32_t subject = 0;  ///< an index into Trace::names: a thread or a connection
+  uint32_t action = 0;   ///< an index into Trace::names
+  uint64_t data = 0;     ///< the hash of what was sent
+};
+BOOST_DESCRIBE_STRUCT(Step, (), (at_ns, subject, action, data))
+
+struct Trace {
+  std::string digest;
+  uint64_t count = 0;
+  std::vector<Step> steps;  ///< only with Options::keep_steps
+  std::vector<std::string> names;
+};
+BOOST_DESCRIBE_STRUCT(Trace, (), (digest, count, steps, names))
+
+/// Describes the first step that differs between two runs that kept their steps; "" if none does.
+std::string first_difference(const Trace& first, const Trace& second);
+
+}  // namespace wavetank::supervisor

@@ -1,0 +1,56 @@
+// The entry to the supervisor. Only x86-64 has a tracer.
+#include "supervisor/supervisor.h"
+
+#include <fmt/format.h>
+#include <sched.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+
+#ifdef __x86_64__
+#include "supervisor/calls/libseccomp.h"
+#include "supervisor/calls/table.h"
+#include "supervisor/tracer/tracer.h"
+#endif
+
+namespace wavetank::supervisor {
+
+Result<Outcome> supervise([[maybe_unused]] const std::function<int()>& harness,
+                          [[maybe_unused]] const Options& options) {
+#ifdef __x86_64__
+  try {
+    libseccomp();  // the harness could not report that it is missing
+    Kernel kernel(options);
+    const int status = run_traced(kernel, harness, {install_filter, handle_call});
+    return Outcome{status, kernel.timeline.now() - Time{}, kernel.steps.finish()};
+  } catch (const Uncontrollable& error) {
+    return make_error(ErrorCode::kInvalid, error.what());
+  }
+#else
+  return make_error(ErrorCode::kInvalid, "virtual time needs an x86-64 processor");
+#endif
+}
+
+/// An abstract socket is a lock that ends with its process.
+CoreLease::CoreLease() : lock_(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
+  constexpr int kMostRunsPerCore = 64;
+  cpu_set_t allowed{};
+  ::sched_getaffinity(0, sizeof allowed, &allowed);
+  for (int round = 0; round < kMostRunsPerCore; ++round)
+    for (int core = 0; core < CPU_SETSIZE; ++core) {
+      if (!CPU_ISSET(core, &allowed)) continue;
+      sockaddr_un name{.sun_family = AF_UNIX};
+      fmt::format_to(name.sun_path + 1, "wavetank core {} run {}", core, round);
+      if (::bind(lock_.number(), reinterpret_cast<const sockaddr*>(&name), sizeof name) != 0) continue;
+      core_ = core;
+      return;
+    }
+}
+
+void CoreLease::bind_process() const {
+  if (core_ < 0) return;
+  cpu_set_t one{};
+  CPU_SET(core_, &one);
+  ::sched_setaffinity(0, sizeof one, &one);
+}
+
+}  // namespace wavetank::supervisor

@@ -1,0 +1,53 @@
+// The supervisor: runs unchanged Linux programs in virtual time, one thread at a time, in an order that a seed chooses.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "io/descriptor.h"
+#include "supervisor/steps.h"
+#include "wavetank/result.h"
+
+namespace wavetank::supervisor {
+
+/// An empty folder in memory, whose path, directory order and inode numbers are the same in every run.
+inline constexpr const char* kRunFolder = "/dev/shm/run";
+
+struct Options {
+  uint64_t seed = 1;
+  bool keep_steps = false;
+  Duration spin_limit = 30_s;  ///< CPU time that a thread may use between two system calls
+};
+
+struct Outcome {
+  int status = 0;  ///< of the harness, as waitpid() reports it
+  Duration elapsed;
+  Trace trace;
+};
+
+/// Calls `harness` in a child process, and supervises it and its descendants until it exits. Each network namespace
+/// is a node of the virtual network (see control.h).
+///
+/// The harness's own calls take no virtual time and are not digested, so that its progress messages do not change the
+/// run. An error names a program that did something that cannot be controlled.
+///
+/// The caller has one thread, and private user, PID, mount and network namespaces. It must end the PID namespace
+/// afterwards, because the remaining processes stay stopped.
+Result<Outcome> supervise(const std::function<int()>& harness, const Options& options);
+
+/// Binds this process to the core that the fewest other runs use, because a switch between threads is cheapest within
+/// one core. Create it outside the run's network namespace.
+class CoreLease {
+ public:
+  CoreLease();
+  /// Also applies to later children.
+  void bind_process() const;
+
+ private:
+  io::Descriptor lock_;
+  int core_ = -1;
+};
+
+}  // namespace wavetank::supervisor

@@ -1,0 +1,87 @@
+// Kernel: the state that the supervisor keeps in place of Linux, and the life cycle of threads and processes.
+#pragma once
+
+#include <csignal>
+#include <deque>
+#include <map>
+#include <string>
+#include <utility>
+
+#include "supervisor/failure.h"
+#include "supervisor/supervisor.h"
+#include "supervisor/tracer/clock_page.h"
+#include "supervisor/tracer/scheduler.h"
+
+namespace wavetank::supervisor {
+
+/// A timerfd, which has a wire, or a timer that sends a signal.
+struct Timer {
+  int clock = 0;
+  io::Descriptor wire;
+  Process* process = nullptr;
+  sigevent event{};
+  Time due = Time::never();
+  Time queued_at = Time::never();
+  Duration period;
+  uint64_t expirations = 0;
+};
+
+/// A signalfd.
+struct SignalWire {
+  io::Descriptor wire;
+  Process* process = nullptr;
+  uint64_t mask = 0;
+};
+
+struct Kernel {
+  explicit Kernel(const Options& options);
+
+  /// Without `process`, the thread is the leader of a new one.
+  Thread& add_thread(pid_t tid, Process* process, const std::string& program);
+  void name_thread(Thread& thread);
+  /// After the thread has exited, while its process lives on.
+  void end_thread(Thread& thread);
+  /// Waits until a dying process has gone entirely, so that nothing happens beside the running thread.
+  void reap(Process& process);
+  /// After the leader's exit has been reported.
+  void end_process(Process& process, int status);
+  static void resume_vfork_parent(Process& process);
+
+  /// A signal is pending, or about to be: for one thread, or for any if `tid` is 0.
+  void note_signal(Process& process, int signal, pid_t tid = 0);
+  /// Wakes at most `count` waiters of the process, which the seed chooses. Returns their number.
+  int wake_futex(Process& process, uint64_t address, int count, uint32_t mask = ~0U);
+  /// The node in whose network namespace the thread is.
+  uint32_t node_of(const Thread& thread);
+
+  Options options;
+  std::string folder;
+  ClockPage clock;
+  Timeline timeline;
+  StepLog steps;
+  Wires wires;
+  Tcp tcp;
+  Scheduler scheduler;
+
+  std::map<pid_t, Process*> processes;  ///< the living ones
+  std::optional<int> harness_status;
+  std::map<long, uint32_t> call_names;  ///< in `steps`
+
+  // By the inode of the program's descriptor. Inodes differ between runs, so their order must decide nothing.
+  std::map<ino_t, Socket*> sockets;
+  std::map<ino_t, Timer> timer_wires;
+  std::map<ino_t, size_t> signal_wire_indices;
+  std::vector<SignalWire> signal_wires;
+  std::map<std::pair<pid_t, int>, Timer> signal_timers;    ///< by process and id
+  std::map<std::pair<dev_t, ino_t>, Time> modified;        ///< the files that have changed during the run
+  std::map<std::pair<dev_t, ino_t>, ino_t> stream_inodes;  ///< the numbers that programs see
+  std::map<dev_t, dev_t> devices;                          ///< likewise
+  timespec real_start{};
+
+ private:
+  // Ended ones stay, because the timeline may refer to them.
+  std::deque<Thread> threads_;
+  std::deque<Process> all_processes_;
+};
+
+}  // namespace wavetank::supervisor

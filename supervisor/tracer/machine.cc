@@ -1,0 +1,64 @@
+// The mounts are private to the run's mount namespace.
+#include "supervisor/tracer/machine.h"
+
+#include <fcntl.h>
+#include <sys/mount.h>
+#include <sys/resource.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "supervisor/failure.h"
+#include "supervisor/supervisor.h"
+#include "supervisor/tracer/clock_page.h"
+
+namespace wavetank::supervisor {
+
+Duration epoch_of(uint64_t seed) {
+  constexpr Duration kFirstEpoch = 1'800'000'000_s;
+  constexpr Duration kBetweenSeeds = 90'431'137_ms;
+  return kFirstEpoch + kBetweenSeeds * static_cast<int64_t>(seed % 300);
+}
+
+void replace_file(const std::string& path, std::string_view text) {
+  ::unlink(path.c_str());
+  const io::Descriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0644));
+  require(::write(file.number(), text.data(), text.size()) == std::ssize(text), "write " + path);
+}
+
+std::string furnish_machine(Duration epoch) {
+  std::string folder = "/dev/shm/.supervisor";
+  // Two file systems, so that the supervisor's files do not change the programs' inode numbers.
+  require(::mount("tmpfs", "/dev/shm", "tmpfs", 0, nullptr) == 0 && ::mkdir(kRunFolder, 0755) == 0 &&
+              ::mkdir(folder.c_str(), 0755) == 0 && ::mount("tmpfs", folder.c_str(), "tmpfs", 0, nullptr) == 0,
+          "mount a folder in memory");
+  const auto cover = [&](const std::string& path, std::string_view text) {
+    const std::string file = folder + path.substr(path.rfind('/')) + ".cover";
+    replace_file(file, text);
+    require(::mount(file.c_str(), path.c_str(), nullptr, MS_BIND, nullptr) == 0 || errno == ENOENT, "replace " + path);
+  };
+  std::string processors;
+  std::string times = "cpu  1 0 1 1 0 0 0 0 0 0\n";
+  for (int core = 0; core < kVirtualCores; ++core) {
+    processors += fmt::format("processor\t: {}\nmodel name\t: virtual\ncpu MHz\t\t: 2000.000\n\n", core);
+    times += fmt::format("cpu{} 1 0 1 1 0 0 0 0 0 0\n", core);
+  }
+  cover("/proc/cpuinfo", processors);
+  cover("/proc/stat", fmt::format("{}btime {}\n", times, (epoch - kUptime) / 1_s));
+  cover("/proc/meminfo", fmt::format("MemTotal: {0} kB\nMemFree: {1} kB\nMemAvailable: {1} kB\n", kVirtualMemory / 1024,
+                                     kVirtualFreeMemory / 1024));
+  cover("/proc/loadavg", "0.00 0.00 0.00 1/1 1\n");
+  cover("/proc/sys/kernel/random/boot_id", "00000000-0000-4000-8000-000000000000\n");
+  for (const std::string name : {"online", "possible", "present"})
+    cover("/sys/devices/system/cpu/" + name, fmt::format("0-{}\n", kVirtualCores - 1));
+  require(::mount("tmpfs", "/sys/fs/cgroup", "tmpfs", MS_RDONLY, nullptr) == 0 || errno == ENOENT,
+          "hide the control groups");
+
+  // The supervisor has a descriptor for every connection of every node.
+  rlimit files{};
+  ::getrlimit(RLIMIT_NOFILE, &files);
+  files.rlim_cur = files.rlim_max = std::min<rlim_t>(files.rlim_max, 16384);
+  ::setrlimit(RLIMIT_NOFILE, &files);
+  return folder;
+}
+
+}  // namespace wavetank::supervisor

@@ -1,0 +1,218 @@
+// A waiting thread stays in its ptrace stop, so no thread ever sleeps in the kernel.
+#include "supervisor/tracer/tracer.h"
+
+#include <sched.h>
+#include <sys/personality.h>
+#include <sys/prctl.h>
+#include <sys/ptrace.h>
+#include <sys/syscall.h>
+#include <sys/time.h>
+#include <sys/wait.h>
+
+#include "supervisor/tracer/instructions.h"
+
+namespace wavetank::supervisor {
+namespace {
+
+constexpr Duration kClockReadCost = 250_ns;
+constexpr int64_t kClockReadsPerYield = 2000;
+constexpr Duration kWatchdogPeriod = 200_ms;
+
+/// Interrupts waitpid() regularly, to notice a thread that does not reach its next call.
+class Watchdog {
+ public:
+  explicit Watchdog(Duration limit) : limit_(limit) {
+    struct sigaction tick {};
+    tick.sa_handler = [](int) {};
+    ::sigaction(SIGALRM, &tick, nullptr);
+    set_period(kWatchdogPeriod);
+  }
+  Watchdog(const Watchdog&) = delete;
+  ~Watchdog() { set_period(0_s); }
+
+  void restart() {
+    first_cpu_time_.reset();
+    asleep_ = 0_s;
+  }
+
+  /// A busy machine does not alarm it, because a thread that waits for a core neither computes nor sleeps.
+  void inspect(const Thread& thread) {
+    const std::string stat = process_file(thread.tid, "stat");
+    char state = 0;
+    int64_t user_ticks = 0;
+    int64_t system_ticks = 0;
+    std::sscanf(stat.c_str() + (stat.rfind(')') + 1), " %c %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %ld %ld", &state,
+                &user_ticks, &system_ticks);
+    const Duration cpu_time = (user_ticks + system_ticks) * 10_ms;
+    if (!first_cpu_time_) first_cpu_time_ = cpu_time;
+    if (state != 'R' && state != 'D') asleep_ += kWatchdogPeriod;
+    if (thread.process->is_harness) return;
+    if (cpu_time - *first_cpu_time_ > limit_)
+      throw Uncontrollable(fmt::format(
+          "{} computed for {} without a system call. In virtual time, threads switch only at system calls, so a loop "
+          "that waits for another thread must sleep or yield",
+          thread.process->program, to_string(limit_)));
+    if (asleep_ > limit_)
+      throw Uncontrollable(fmt::format("{} waits in system call {} in a way that virtual time does not support",
+                                       thread.process->program,
+                                       std::atoi(process_file(thread.tid, "syscall").c_str())));
+  }
+
+ private:
+  static void set_period(Duration period) {
+    const itimerval timer{{0, period / 1_us}, {0, period / 1_us}};
+    ::setitimer(ITIMER_REAL, &timer, nullptr);
+  }
+
+  Duration limit_;
+  std::optional<Duration> first_cpu_time_;
+  Duration asleep_;
+};
+
+[[noreturn]] void be_harness(const std::function<int()>& harness, const CallHandling& calls) noexcept {
+  if (::ptrace(PTRACE_TRACEME, 0, 0, 0) != 0 || ::personality(ADDR_NO_RANDOMIZE) < 0) ::_exit(errno);
+  // Only safe calls may follow until the stop, because the tracer has not yet asked for seccomp events.
+  if (const int error = calls.install_filter(); error != 0) ::_exit(error);
+  asm volatile("int3");
+  ::_exit(harness());
+}
+
+void start_harness(Kernel& kernel, const std::function<int()>& harness, const CallHandling& calls) {
+  const pid_t pid = ::fork();
+  require(pid >= 0, "start a process");
+  if (pid == 0) be_harness(harness, calls);
+  int status = 0;
+  ::waitpid(pid, &status, __WALL);
+  errno = WEXITSTATUS(status);
+  require(WIFSTOPPED(status) &&
+              ::ptrace(PTRACE_SETOPTIONS, pid, 0,
+                       PTRACE_O_TRACESECCOMP | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK |
+                           PTRACE_O_TRACEEXEC | PTRACE_O_TRACESYSGOOD | PTRACE_O_EXITKILL) == 0,
+          "trace a process with ptrace and seccomp");
+  Thread& thread = kernel.add_thread(pid, nullptr, "the harness");
+  thread.process->is_harness = true;
+  ClockPage::install_in_child(thread);
+}
+
+class Tracer {
+ public:
+  Tracer(Kernel& kernel, Instructions& instructions, const CallHandling& calls)
+      : kernel_(kernel), instructions_(instructions), calls_(calls), watchdog_(kernel.options.spin_limit) {}
+
+  /// Runs the thread until it waits, ends or is preempted.
+  void take_turn(Thread& thread) {
+    do {
+      thread.unwatch();
+      const long call = thread.in_call ? thread.call_number() : -1;
+      if (thread.in_call && calls_.handle(kernel_, thread) == Next::kWait) {
+        thread.call.retried = true;
+        return kernel_.scheduler.block(thread, thread.call.deadline);
+      }
+      if (thread.ended) return;
+      thread.unwatch();
+      thread.call = {};
+      thread.in_call = false;
+      ClockPage::Data& clock = kernel_.clock.data();
+      clock.now = kernel_.timeline.now().ns;
+      clock.read_cost = thread.process->is_harness ? 0 : kClockReadCost.ns;
+      clock.reads_left = kClockReadsPerYield;
+      resume(thread, call);
+      kernel_.timeline.advance_to(Time{clock.now});
+    } while (thread.in_call && kernel_.scheduler.charge(thread));
+  }
+
+ private:
+  void resume(Thread& thread, long call) {
+    watchdog_.restart();
+    for (int signal = 0;;) {
+      ::ptrace(PTRACE_CONT, thread.tid, 0, signal);
+      if (call == SYS_exit_group) return kernel_.reap(*thread.process);
+      const int status = await(thread, signal != 0 || call == SYS_execve || call == SYS_execveat);
+      signal = 0;
+      if (!WIFSTOPPED(status)) {
+        if (thread.tid == thread.process->pid) return kernel_.end_process(*thread.process, status);
+        return call == SYS_exit ? kernel_.end_thread(thread) : kernel_.reap(*thread.process);
+      }
+      switch (status >> 16) {
+        case PTRACE_EVENT_SECCOMP:
+          thread.load_registers();
+          thread.in_call = true;
+          return;
+        case PTRACE_EVENT_CLONE:
+        case PTRACE_EVENT_FORK:
+        case PTRACE_EVENT_VFORK:
+          return adopt_child(thread, call == SYS_clone ? thread.arguments()[0] : call == SYS_vfork ? CLONE_VFORK : 0);
+        case PTRACE_EVENT_EXEC:
+          prepare_program(thread);
+          break;
+        default:
+          if (WSTOPSIG(status) != SIGSEGV || !instructions_.emulate(thread, kernel_.clock.data()))
+            signal = WSTOPSIG(status);
+      }
+    }
+  }
+
+  /// A signal or execve() may end the thread's siblings, which Linux reports first.
+  int await(Thread& thread, bool may_end_siblings) {
+    for (int status = 0;;) {
+      const pid_t tid = ::waitpid(may_end_siblings ? -1 : thread.tid, &status, __WALL);
+      if (tid == thread.process->pid && status >> 16 == PTRACE_EVENT_EXEC) thread.tid = tid;
+      if (tid == thread.tid) return status;
+      if (tid > 0) continue;
+      require(errno == EINTR, "wait for a thread");
+      watchdog_.inspect(thread);
+    }
+  }
+
+  void adopt_child(Thread& parent, uint64_t flags) {
+    uint64_t tid = 0;
+    ::ptrace(PTRACE_GETEVENTMSG, parent.tid, 0, &tid);
+    Thread& child = kernel_.add_thread(static_cast<pid_t>(tid), (flags & CLONE_THREAD) != 0 ? parent.process : nullptr,
+                                       parent.process->program);
+    child.await_stop();
+    child.process->has_executed = parent.process->has_executed;
+    if ((flags & CLONE_CHILD_CLEARTID) != 0) child.clear_tid = parent.arguments()[3];
+    if ((flags & CLONE_VFORK) == 0) return;
+    child.process->vfork_parent = &parent;
+    parent.suspended = true;
+  }
+
+  void prepare_program(Thread& thread) {
+    constexpr uint64_t kCodeSegment64 = 0x33;
+    Process& process = *thread.process;
+    for (Thread* sibling : std::exchange(process.threads, {&thread}))
+      if (sibling != &thread) kernel_.scheduler.remove(*sibling);
+    const std::string name = process_file(thread.tid, "comm");
+    process.program = name.substr(0, name.find('\n'));
+    process.has_executed = true;
+    kernel_.name_thread(thread);
+    ::ptrace(PTRACE_SYSCALL, thread.tid, 0, 0);
+    thread.await_stop();
+    thread.load_registers();
+    if (thread.registers.cs != kCodeSegment64)
+      throw Uncontrollable(process.program + " is a 32-bit program, which virtual time does not support");
+    kernel_.clock.install_in_program(thread);
+    Instructions::trap_in_program(thread);
+    Kernel::resume_vfork_parent(process);
+    kernel_.scheduler.note_io();
+  }
+
+  Kernel& kernel_;
+  Instructions& instructions_;
+  const CallHandling& calls_;
+  Watchdog watchdog_;
+};
+
+}  // namespace
+
+int run_traced(Kernel& kernel, const std::function<int()>& harness, const CallHandling& calls) {
+  ::prctl(PR_SET_CHILD_SUBREAPER, 1);  // the namespace's init would reap orphans at moments of its own
+  Instructions instructions;
+  start_harness(kernel, harness, calls);
+  ::signal(SIGPIPE, SIG_IGN);
+  Tracer tracer(kernel, instructions, calls);
+  while (!kernel.harness_status) tracer.take_turn(kernel.scheduler.next());
+  return *kernel.harness_status;
+}
+
+}  // namespace wavetank::supervisor
