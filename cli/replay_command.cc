@@ -9,6 +9,7 @@
 
 #include "cli/commands.h"
 #include "cli/output.h"
+#include "cli/program.h"
 #include "env/escape.h"
 #include "scenarios/run/replay.h"
 #include "scenarios/text/without_effect.h"
@@ -81,12 +82,15 @@ void step(scenarios::Replay& replay) {
 }  // namespace
 
 int replay_run(const Request& request) {
-  const LoadedScenarios loaded = load_scenarios(request.paths, request.settings);
+  const LoadedScenarios loaded = load_scenarios(request.paths, request.settings, true);
   if (complain(loaded)) return kUsageError;
   if (loaded.scenarios.size() != 1) {
     print_error("replay takes one scenario, not {}", loaded.scenarios.size());
     return kUsageError;
   }
+  if (const scenarios::Scenario& only = loaded.scenarios.front();
+      program().run_real && (&only.system.kind() == program().application || !only.reproduces.mode.empty()))
+    return program().run_real(request);
   scenarios::StopPoint place;
   if (!request.replay.until.empty()) {
     const Result<scenarios::StopPoint> parsed =

@@ -62,19 +62,20 @@ class ApplicationTest {
   const real::ApplicationSpec* spec() const { return real::application_of(scenario_); }
   bool searches() const { return scenario_.faults.faults.empty(); }
   std::string origin() const {
-    return fmt::format("wavetank {} {}", request_.command == Command::kExplore ? "explore --real" : "test",
-                       escape::shell(scenario_.path));
+    return fmt::format("wavetank {} {}{}", request_.command == Command::kExplore ? "explore --real" : "test",
+                       escape::shell(scenario_.path), request_.real.deterministic ? " --deterministic" : "");
   }
 
   scenarios::Scenario without_faults() const {
     scenarios::Scenario calm = real::without_faults_and_limits(scenario_);
     if (!searches()) calm.name = scenarios::as_scenario_name(calm.name + " without faults");
+    calm.reproduces = {};
     calm.summary = "The runs without faults.";
     return calm;
   }
 
   RealBatch fault_free_batch(const scenarios::Scenario& calm) const {
-    RealBatch batch{.scenarios = {calm}, .origin = origin(), .preparatory = true};
+    RealBatch batch{.scenarios = {calm}, .origin = origin(), .preparatory = true, .checked = searches()};
     batch.inputs[1] = InputVariant::kAsGiven;
     if (spec() != nullptr) batch.inputs[2] = InputVariant::kReordered;
     if (spec() == nullptr || !spec()->backlog) batch.inputs[3] = InputVariant::kBurst;

@@ -148,6 +148,21 @@ Result<scenarios::SuiteResult> judge_stored(const std::string& path, const real:
   return suite;
 }
 
+/// The recorded seed comes first. After a change of the program, that seed is another run, and its pass proves little.
+void follow_exact_reproducer(const Request& asked, const Plan& plan, Request& request) {
+  constexpr uint64_t kSeedsOfReproducer = 5;
+  if (std::ranges::any_of(plan.scenarios, [](const scenarios::Scenario& each) { return each.reproduces.mode.empty(); }))
+    return;
+  request.real.deterministic = true;
+  if (asked.seeds_given) return;
+  request.seeds.clear();
+  for (uint64_t offset = 0; offset < kSeedsOfReproducer; ++offset)
+    for (const scenarios::Scenario& each : plan.scenarios)
+      if (std::ranges::count(request.seeds, each.reproduces.seed + offset) == 0)
+        request.seeds.push_back(each.reproduces.seed + offset);
+  request.max_fail = std::max<uint64_t>(request.max_fail, 1);
+}
+
 }  // namespace
 
 void add_real_options(CLI::App& command, Request& request, std::vector<CLI::Option*>& options) {
@@ -162,7 +177,9 @@ void add_real_options(CLI::App& command, Request& request, std::vector<CLI::Opti
            ->type_name("DIR"),
        command.add_flag_callback(
            "--no-isolation", [&own] { own.isolated = false; },
-           "Run on this machine's own network, without namespaces and without network faults")});
+           "Run on this machine's own network, without namespaces and without network faults"),
+       command.add_flag("--deterministic", own.deterministic,
+                        "Run in virtual time, so that the same seed gives the same run")});
   if (command.get_name() == "sweep" || command.get_name() == "test")
     options.push_back(command.add_option("--budget", own.budget, "Start no new fault after this time (default: 10min)")
                           ->type_name("TIME"));
@@ -195,9 +212,9 @@ void describe_real(CLI::App& command, Request& request) {
   command.parse_complete_callback([&command, wanted, options] {
     for (const CLI::Option* option : options)
       if (option->count() > 0 && wanted->count() == 0) throw CLI::ValidationError(option->get_name() + " needs --real");
-    for (const char* name : {"--anchored", "--check-determinism", "--digest-payloads", "--probe", "--trace", "--rows",
-                             "--no-fork", "--from-start", "--usual-failures", "--remedies", "--system",
-                             "--vary-settings", "--corpus", "--worst", "--runs", "--no-faults", "--accept-setting"})
+    for (const char* name : {"--anchored", "--digest-payloads", "--probe", "--trace", "--rows", "--no-fork",
+                             "--from-start", "--usual-failures", "--remedies", "--system", "--vary-settings",
+                             "--corpus", "--worst", "--runs", "--no-faults", "--accept-setting"})
       if (const CLI::Option* const option = command.get_option_no_throw(name);
           option != nullptr && option->count() > 0 && wanted->count() > 0)
         throw CLI::ValidationError(fmt::format("{} applies only to a simulation, not to --real", name));
@@ -215,6 +232,16 @@ int run_on_real_processes(const Request& asked) {
   }
   const Plan plan = make_plan(request);
   if (plan.exit_code != kHeld) return plan.exit_code;
+  follow_exact_reproducer(asked, plan, request);
+  if (request.command == Command::kReplay) {
+    if (request.replay.step || plan.scenarios.front().faults.faults.empty())
+      return real_failure({ErrorCode::kInvalid,
+                           "a replay of real programs needs a scenario with faults, and has no --step",
+                           "run it with `wavetank test`"});
+    request.real.deterministic = true;
+    request.seeds.resize(1);
+    request.failures.clear();
+  }
   const bool sweep = request.command == Command::kSweep;
   const std::string& copy = request.real.calibrate;
   const bool application = std::ranges::any_of(

@@ -18,14 +18,17 @@
 #include "cli/interruption.h"
 #include "cli/output.h"
 #include "cli/results_file.h"
+#include "cli/run_one.h"
 #include "cli/shrinking.h"
 #include "env/escape.h"
 #include "io/output_file.h"
 #include "real/host/prerequisites.h"
 #include "real/job/experiment.h"
+#include "real/judge/full_timeline.h"
 #include "real/judge/judge.h"
 #include "real/prediction.h"
 #include "real/record/file.h"
+#include "real/run/virtual_time.h"
 #include "reports/baseline.h"
 #include "reports/ink.h"
 #include "reports/terminal.h"
@@ -50,8 +53,8 @@ uint64_t spool_key(const scenarios::RunResult& run) {
 }
 
 std::string real_options_text(const RealRequest& request) {
-  return fmt::format("{}{}", request.kafka_home.empty() ? "" : " --kafka-home " + escape::shell(request.kafka_home),
-                     request.isolated ? "" : " --no-isolation");
+  return fmt::format("{}{}{}", request.kafka_home.empty() ? "" : " --kafka-home " + escape::shell(request.kafka_home),
+                     request.isolated ? "" : " --no-isolation", request.deterministic ? " --deterministic" : "");
 }
 
 }  // namespace
@@ -82,6 +85,10 @@ std::optional<real::KafkaInstallation> check_machine(const RealRequest& request)
     missing.push_back({ErrorCode::kInvalid, "a real run needs the file /etc/hosts", "sudo apt-get install netbase"});
   if (const Result<void> possible = request.isolated ? real::check_namespaces() : Result<void>(); !possible)
     missing.push_back(possible.error());
+  if (request.deterministic && missing.empty())
+    if (const Result<void> possible = real::check_virtual_time(); !possible)
+      missing.push_back(
+          {ErrorCode::kInvalid, possible.error().message, "This machine can test only without --deterministic."});
   for (const Error& error : missing) real_failure(error);
   if (!missing.empty()) return std::nullopt;
   kafka->java = *java;
@@ -123,8 +130,16 @@ tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& reque
           request.timeout.empty() ? Result<void>() : parse_option(request.timeout, runs->timeout_);
       !read)
     return refuse("--timeout: " + read.error().message);
+  if (!request.replay.until.empty() && !parse_option(request.replay.until, runs->replay_until_))
+    return refuse("--until: a replay of real programs takes a time, such as 12.5s");
   if (const std::string wrong = FailureShrinker(request, {}, nullptr).understand(); !wrong.empty())
     return refuse("--shrink: " + wrong);
+  if (request.real.deterministic && !request.real.isolated)
+    return refuse("--deterministic cannot be combined with --no-isolation, because its randomness is predictable");
+  if (request.real.deterministic && !request.real.calibrate.empty())
+    return refuse("--calibrate measures wall time, so it cannot be combined with --deterministic");
+  if (!request.real.deterministic && request.check_determinism > Probability::never())
+    return refuse("--check-determinism applies only to a simulation, or with --deterministic");
   if (!request.real.isolated && request.jobs > 1)
     return refuse("--no-isolation cannot be combined with -j, because the runs would share their ports");
   Result<std::optional<scenarios::SuiteResult>> baseline = read_baseline(request);
@@ -139,6 +154,8 @@ tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& reque
   options.stop = watch_for_interruption();
   options.keep = request.real.keep;
   options.isolated = request.real.isolated;
+  options.deterministic = request.real.deterministic;
+  if (options.deterministic) options.platform = real::in_virtual_time;
   if (!request.real.isolated)
     fmt::print(
         stderr,
@@ -178,26 +195,42 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
     options.progress = [&, label = options.parallel_runs > 1 ? title + ": " : ""](const std::string& stage) {
       ::dprintf(terminal_.number(), "  %s%s\n", label.c_str(), escape::terminal(stage).c_str());
     };
+  options.keep_steps =
+      request_.check_determinism > Probability::never() && batch.checked &&
+      (batch.seeds.empty() || seed == batch.seeds.front() || Random(seed).chance(request_.check_determinism));
   real::RealOutcome outcome = real::run_real(*experiment, seed, options);
   scenarios::RunResult& result = outcome.result;
-  if (outcome.record && (batch.preparatory || !request_.real.calibrate.empty() ||
+  const bool replays = request_.command == Command::kReplay;
+  if (options.keep_steps ||
+      (batch.origin.empty() && !replays && scenarios::is_failure(result, scenario.expect.violated)))
+    real::check_exactness(*experiment, options, outcome.trace, result);
+  if (const scenarios::Reproduction& kept = scenario.reproduces;
+      outcome.record && !kept.mode.empty() && kept.seed == seed)
+    result.caveats.emplace_back(kept.digest == outcome.trace.digest
+                                    ? "This is exactly the run that the reproducer recorded."
+                                    : "This is not the run that the reproducer recorded: a program, a file, the "
+                                      "environment or the machine differs.");
+  if (outcome.record && (batch.preparatory || replays || !request_.real.calibrate.empty() ||
                          scenarios::is_failure(result, scenario.expect.violated)))
     if (const Result<void> written = spool_.add(spool_key(result), *outcome.record); !written)
       result.caveats.push_back("The record was not kept: " + written.error().message);
   if (result.real && !failed_to_start(result) && batch.origin.empty() && real::application_of(scenario) == nullptr &&
-      pipeline::pipeline_of(scenario).real.predict)
+      pipeline::pipeline_of(scenario).real.predict && !options.deterministic)
     result.real->prediction = real::predict(scenario, result, options);
   return std::move(result);
 }
 
 uint32_t RealRuns::jobs_for(const RealBatch& batch) const {
   if (request_.jobs != 0) return request_.jobs;
+  if (options_.deterministic && batch.inputs.empty()) return batch.max_fail == 1 ? 1 : processors();
   return !batch.inputs.empty() && options_.isolated ? static_cast<uint32_t>(batch.seeds.size()) : 1;
 }
 
 void RealRuns::begin_test() {
   test_began_ = scenarios::wall_clock();
-  if (!options_.kafka.java.empty()) options_.kafka.prepared = real::prepared_folder(options_.kafka);
+  // A cache that the first run writes would change the later ones.
+  if (!options_.kafka.java.empty() && !options_.deterministic)
+    options_.kafka.prepared = real::prepared_folder(options_.kafka);
   options_.relay_services = true;
 }
 
@@ -220,6 +253,9 @@ scenarios::SuiteResult RealRuns::run(const RealBatch& batch) {
   scenarios::SuiteObserver silent;
   const auto run = [&](const scenarios::Scenario& scenario, uint64_t seed) { return run_one(scenario, seed, batch); };
   scenarios::SuiteResult suite = scenarios::run_suite(batch.scenarios, suite_options(batch), run, silent);
+  if (request_.command == Command::kReplay && !batch.preparatory && !suite.runs.empty())
+    if (const Result<real::Record> record = record_of(suite.runs.front()))
+      fmt::print("{}\n", real::full_timeline(*record, Time{} + replay_until_));
   uint64_t failing = 0;
   for (scenarios::RunResult& result : suite.runs)
     for (const scenarios::Scenario& scenario : batch.scenarios)

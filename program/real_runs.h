@@ -34,6 +34,7 @@ struct RealBatch {
   uint64_t max_fail = 0;
   /// With it, no run starts that would end after `--budget` if it took this long.
   std::optional<Duration> usual_run = {};
+  bool checked = true;  ///< --check-determinism applies to it
 
   InputVariant input_of(uint64_t seed) const {
     return inputs.contains(seed) ? inputs.at(seed) : InputVariant::kAsGiven;
@@ -89,6 +90,7 @@ class RealRuns {
   Duration budget_;
   Duration timeout_ = 86'400_s;
   Duration longest_error_ = 60_s;
+  Duration replay_until_ = Time::never() - Time{};
   Time began_;
   Time test_began_;
   std::string remark_;

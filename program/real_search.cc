@@ -61,6 +61,7 @@ Result<scenarios::SuiteResult> run_search(const Request& request, real::SearchSu
     number += request.shard.count;
     failure.scenario.text =
         scenarios::write_scenario(failure.scenario, std::filesystem::absolute(failure.scenario.path).parent_path());
+    real::check_exactness(*runs.experiment(failure.scenario), runs.options(), {}, failure.run);
     runs.keep_failure(failure.scenario, failure.run, origin, failure.record ? &*failure.record : nullptr);
     suite.scenarios.push_back(scenarios::judge(asked_of_real(failure.scenario), {&failure.run}, true));
     suite.runs.push_back(std::move(failure.run));

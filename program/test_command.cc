@@ -12,6 +12,7 @@
 #include "io/output_file.h"
 #include "program/application_test.h"
 #include "program/commands.h"
+#include "real/run/virtual_time.h"
 #include "scenarios/text/name.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/text/review.h"
@@ -83,6 +84,11 @@ void describe_test(CLI::App& command, TestRequest& own, Request& request, Option
   command.add_flag("--check", own.check, "Only check that this machine has all that a test needs");
   command.add_flag("--install-kafka", own.install, "Download Kafka with Maven into the user's cache");
   add_settings(command, request);
+  command.add_option("--seed", texts.seed, "The seed of the run or the search (default: 1)")->type_name("N");
+  command
+      .add_option("--check-determinism", texts.check_determinism,
+                  "With --deterministic: replay this share of the runs, and name the first call that differs")
+      ->type_name("SHARE");
   command.add_option("--seeds", texts.seeds, "Run the scenario's own faults N times")->type_name("N|A..B");
   command
       .add_option("-j,--jobs", request.jobs,
@@ -221,11 +227,13 @@ int run_test(Request request, const TestRequest& own) {
   }
   if (!own.check) return own.inputs.empty() ? run_on_real_processes(request) : test_command_line(request, own);
   const std::optional<real::KafkaInstallation> kafka = check_machine(request.real);
-  if (kafka)
-    say(escape::terminal(
-            fmt::format("This machine can run tests, with Kafka {} and {}.", kafka->version, kafka->java)) +
-        "\n");
-  return kafka ? kHeld : kUsageError;
+  if (!kafka) return kUsageError;
+  say(escape::terminal(fmt::format("This machine can run tests, with Kafka {} and {}.", kafka->version, kafka->java)) +
+      "\n");
+  const Result<void> exact = real::check_virtual_time();
+  say(exact ? "It also supports --deterministic.\n"
+            : escape::terminal("It does not support --deterministic: " + exact.error().message) + ".\n");
+  return kHeld;
 }
 
 }  // namespace

@@ -39,6 +39,7 @@ std::vector<std::pair<std::string, std::string>> real_run_facts(const scenarios:
                      ? to_iso8601(run.began_unix_ms * 1'000'000)
                      : ""},
       {"Clients", fmt::to_string(fmt::join(clients, "; "))},
+      {"Replay", run.exact ? "exact: a second run with this seed had the same digest" : ""},
       {"Record", run.record}};
   std::erase_if(facts, [](const auto& fact) { return fact.second.empty(); });
   return facts;

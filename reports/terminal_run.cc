@@ -134,6 +134,7 @@ class RunReport {
   std::string identity() const {
     if (!run_.real) return labelled("Digest", to_string(run_.digest));
     std::string text;
+    if (run_.real->deterministic) text += labelled("Digest", to_string(run_.digest));
     for (const auto& [label, fact] : real_run_facts(*run_.real)) text += labelled(label, escape::terminal(fact));
     return text + labelled("Note", std::string(kRealRunNote));
   }

@@ -58,9 +58,10 @@ std::vector<std::string> sockets_with_port(uint16_t port) {
   return inodes;
 }
 
-HostNetwork::HostNetwork(const Sandbox& sandbox, const Roster& roster) : sandbox_(sandbox) {
+HostNetwork::HostNetwork(const Sandbox& sandbox, const Roster& roster, Routing routing) : sandbox_(sandbox) {
   hosts_["localhost"] = "127.0.0.1";
   sandbox.isolated ? create_namespaces(roster) : claim_loopback_range();
+  if (sandbox.isolated && routing == Routing::kByKernel) route_namespaces();
 }
 
 std::string HostNetwork::address_of(NodeId node) const { return fmt::format("{}.{}.2", prefix_, node); }
@@ -83,32 +84,39 @@ void HostNetwork::claim_loopback_range() {
 
 void HostNetwork::create_namespaces(const Roster& roster) {
   router_ = current_namespace();
+  for (const NodePlace& node : roster.nodes) {
+    require(::unshare(CLONE_NEWNET) == 0, "create a network namespace");
+    nodes_.push_back(current_namespace());
+    hosts_[node.name] = address_of(node.id);
+  }
+  require(::setns(router_.number(), CLONE_NEWNET) == 0, "leave a network namespace");
+  write_hosts();
+  require(::mount((sandbox_.folder / "hosts").c_str(), "/etc/hosts", nullptr, MS_BIND, nullptr) == 0,
+          "give the nodes their own /etc/hosts");
+}
+
+void HostNetwork::route_namespaces() const {
   // A reverse path filter would turn a one-way cut into a full one.
   require(write_kernel_file("/proc/sys/net/ipv4/ip_forward", "1") &&
               write_kernel_file("/proc/sys/net/ipv4/conf/all/rp_filter", "0") &&
               write_kernel_file("/proc/sys/net/ipv4/conf/default/rp_filter", "0"),
           "enable routing in the private network");
   std::string routing = "link set lo up\n";
-  for (const NodePlace& node : roster.nodes) {
-    require(::unshare(CLONE_NEWNET) == 0, "create a network namespace");
-    nodes_.push_back(current_namespace());
+  for (NodeId node = 0; node < nodes_.size(); ++node) {
     // Process 1, the sandbox's init, is in the router's namespace.
-    run_iproute("ip",
-                fmt::format("link add name eth0 type veth peer name node{0} netns 1\n"
-                            "address add {1}/24 dev eth0\n"
-                            "link set lo up\n"
-                            "link set eth0 up\n"
-                            "route add default via 10.77.{0}.1\n",
-                            node.id, address_of(node.id)),
-                kPurpose);
-    routing += fmt::format("address add 10.77.{0}.1/24 dev node{0}\nlink set node{0} up\n", node.id);
-    hosts_[node.name] = address_of(node.id);
+    configure(node, fmt::format("link add name eth0 type veth peer name node{0} netns 1\n"
+                                "address add {1}/24 dev eth0\n"
+                                "link set lo up\n"
+                                "link set eth0 up\n"
+                                "route add default via 10.77.{0}.1\n",
+                                node, address_of(node)));
+    routing += fmt::format("address add 10.77.{0}.1/24 dev node{0}\nlink set node{0} up\n", node);
   }
-  require(::setns(router_.number(), CLONE_NEWNET) == 0, "leave a network namespace");
   run_iproute("ip", routing, kPurpose);
-  write_hosts();
-  require(::mount((sandbox_.folder / "hosts").c_str(), "/etc/hosts", nullptr, MS_BIND, nullptr) == 0,
-          "give the nodes their own /etc/hosts");
+}
+
+void HostNetwork::configure(NodeId node, const std::string& commands) const {
+  within(node, [&] { run_iproute("ip", commands, kPurpose); });
 }
 
 /// In place, because the mount keeps the file that it was made with.
@@ -124,7 +132,7 @@ std::string HostNetwork::add_alias(const std::string& host) {
   if (hosts_.contains(host)) return hosts_.at(host);
   if (in_addr ignored{}; ::inet_pton(AF_INET, host.c_str(), &ignored) == 1) {
     for (NodeId node = 0; node < nodes_.size() && !host.starts_with("127."); ++node)
-      within(node, [&] { run_iproute("ip", fmt::format("address replace {}/32 dev lo\n", host), kPurpose); });
+      configure(node, fmt::format("address replace {}/32 dev lo\n", host));
     return host;
   }
   std::string address = fmt::format("127.76.{}.{}", hosts_.size() / 250, hosts_.size() % 250 + 1);

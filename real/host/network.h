@@ -21,8 +21,10 @@ std::vector<std::string> sockets_with_port(uint16_t port);
 /// Only inside a sandbox.
 class HostNetwork : public Network {
  public:
+  enum class Routing { kByKernel, kNone };
+
   /// The nodes' names become host names if `sandbox`, which must outlive the network, is isolated.
-  HostNetwork(const Sandbox& sandbox, const Roster& roster);
+  HostNetwork(const Sandbox& sandbox, const Roster& roster, Routing routing = Routing::kByKernel);
 
   std::string address_of(NodeId node) const final;
   std::string hidden_address_of(NodeId node) const override;
@@ -30,11 +32,16 @@ class HostNetwork : public Network {
   void limit(const LinkLimits& limits, std::string_view purpose) override;
   bool is_connected(NodeId from, NodeId to) const override;
   std::set<uint16_t> listening_ports(NodeId node) const override;
-  void within(NodeId node, const std::function<void()>& action) const override;
+  void within(NodeId node, const std::function<void()>& action) const final;
   int namespace_of(NodeId node) const override { return sandbox_.isolated ? nodes_.at(node).number() : -1; }
+
+ protected:
+  /// Runs commands of ip(8) in the node.
+  void configure(NodeId node, const std::string& commands) const;
 
  private:
   void create_namespaces(const Roster& roster);
+  void route_namespaces() const;
   void claim_loopback_range();
   std::string cut_commands(std::string_view verb, const LinkLimits& limits, const LinkLimits& except) const;
   std::string shaping_commands(const LinkLimits& limits, NodeId receiver) const;

@@ -43,13 +43,6 @@ int reply_file = -1;
   abandon(fmt::format("a real run needs unprivileged user namespaces, but {} failed: {}", step, std::strerror(errno)));
 }
 
-[[noreturn]] void be_worker(const std::function<Bytes()>& work) {
-  sigset_t none;
-  ::sigemptyset(&none);
-  ::sigprocmask(SIG_SETMASK, &none, nullptr);
-  exit_with_reply({std::string(work().text())});
-}
-
 [[noreturn]] void be_init(const std::function<Bytes()>& work) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (::unshare(CLONE_NEWNS | CLONE_NEWNET | CLONE_NEWIPC) != 0) refuse_namespaces("creating a network namespace");
@@ -58,7 +51,7 @@ int reply_file = -1;
     refuse_namespaces("mounting /proc");
   const pid_t worker = ::fork();
   require(worker >= 0, "start a process");
-  if (worker == 0) be_worker(work);
+  if (worker == 0) exit_with_result_of(work);
   while (::wait(nullptr) != worker) continue;
   ::_exit(0);
 }
@@ -98,7 +91,7 @@ void kill_descendants() {
   isolated ? enter_user_namespace() : void(::prctl(PR_SET_CHILD_SUBREAPER, 1));
   const pid_t child = ::fork();
   require(child >= 0, "start a process");
-  if (child == 0) isolated ? be_init(work) : be_worker(work);
+  if (child == 0) isolated ? be_init(work) : exit_with_result_of(work);
   if (!wait_for_child(child, endings)) {
     ::kill(child, SIGKILL);
     ::waitpid(child, nullptr, 0);
@@ -154,8 +147,20 @@ Result<Bytes> in_sandbox(const std::function<Bytes(const Sandbox&)>& work, const
   for (; guard > 0 && ::waitpid(guard, nullptr, WNOHANG) == 0; ::usleep(20'000))
     if (options.stop != nullptr && *options.stop != 0) ::kill(guard, SIGTERM);
   if (temporary) ::rmdir(folder->c_str());  // if the guard failed early
+  return take_sandbox_result();
+}
+
+void exit_with_result_of(const std::function<Bytes()>& work) {
+  sigset_t none;
+  ::sigemptyset(&none);
+  ::sigprocmask(SIG_SETMASK, &none, nullptr);
+  exit_with_reply({std::string(work().text())});
+}
+
+Result<Bytes> take_sandbox_result() {
   const auto reply = decode<SandboxReply>(Bytes::copy_of(contents_of(fmt::format("/proc/self/fd/{}", reply_file))));
-  if (!reply) return make_error(ErrorCode::kInputOutput, "the real run ended without a result");
+  if (!reply || ::ftruncate(reply_file, 0) != 0)
+    return make_error(ErrorCode::kInputOutput, "the real run ended without a result");
   if (!reply->error.empty()) return tl::unexpected(Error{ErrorCode::kInvalid, reply->error, reply->hint});
   return Bytes::copy_of(reply->value);
 }

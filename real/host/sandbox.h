@@ -33,6 +33,11 @@ struct SandboxOptions {
 /// dies. Fails if `work` is abandoned. Call it before starting any thread.
 Result<Bytes> in_sandbox(const std::function<Bytes(const Sandbox&)>& work, const SandboxOptions& options);
 
+/// For work that a child does on behalf of the sandbox's process. The child ends with the first function, and the
+/// second one returns its result, or the error with which it abandoned the work.
+[[noreturn]] void exit_with_result_of(const std::function<Bytes()>& work);
+Result<Bytes> take_sandbox_result();
+
 /// The path is absolute.
 Result<std::string> create_temporary_folder();
 /// Creates a folder below `parent`, called `name` or, if that is taken, `name` with a number. Parallel runs get

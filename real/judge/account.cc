@@ -28,7 +28,7 @@ void add_timing_caveats(const Record& record, std::vector<std::string>& all) {
   if (record.header.longest_stall > kNoticeableStall)
     all.push_back(fmt::format("Wavetank's proxy stood still for up to {}, which delayed the application's requests.",
                               for_people(record.header.longest_stall)));
-  if (record.header.parallel_runs > 1)
+  if (record.header.parallel_runs > 1 && record.header.digest.empty())
     all.emplace_back("Several runs shared this machine, so the times include waiting for a core.");
 }
 

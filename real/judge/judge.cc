@@ -4,6 +4,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cinttypes>
+#include <cstdio>
 #include <iterator>
 
 #include "env/check.h"
@@ -106,6 +108,22 @@ void doubt_recovery_time(Finding& finding, scenarios::RunResult& run) {
   if (finding.verdict != Verdict::kHolds) return;
   finding.verdict = Verdict::kWaived;
   finding.waivers = {"the run does not show the usual delay of its results"};
+}
+
+/// Computing takes almost no virtual time, so a run in it can break a limit on a time, but meets none.
+void note_virtual_time(const scenarios::Scenario& scenario, const std::string& digest, scenarios::RunResult& run) {
+  run.real->deterministic = true;
+  std::sscanf(digest.c_str(), "%16" SCNx64 "%16" SCNx64, &run.digest.high, &run.digest.low);
+  run.caveats.emplace_back(
+      "This run was in virtual time. Timeouts and back-offs are true, but start-up, restore and catch-up are too "
+      "short.");
+  for (Finding& finding : run.findings) {
+    const bool limited = finding.invariant == "output-gap" || finding.invariant == "latency" ||
+                         (finding.invariant == "recovery-time" && scenario.expect.recovery_time.max);
+    if (!limited || finding.verdict != Verdict::kHolds) continue;
+    finding.verdict = Verdict::kWaived;
+    finding.waivers = {"virtual time cannot show that a limit on a time is met; check it without --deterministic"};
+  }
 }
 
 /// Nothing that Kafka's outage explains counts against the application. What it wrote wrongly before still does.
@@ -222,6 +240,7 @@ scenarios::RunResult judge(const Experiment& experiment, const Record& record) {
   else if (obstacle)
     run.trouble =
         fmt::format("The application did not catch up: {}.\n{}", obstacle->text, record.log_tail(obstacle->node));
+  if (!header.digest.empty()) note_virtual_time(scenario, header.digest, run);
   run.outcome = scenarios::outcome_of(run.findings);
   return run;
 }

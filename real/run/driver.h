@@ -22,7 +22,9 @@ struct RealOptions {
   bool relay_services = false;  ///< also those whose port the scenario does not name, and even if no fault needs it
   StrictOutputs strict = {};
   Platform platform = on_host;
-  bool combinations = true;  ///< false: a search ends after the standard set
+  bool combinations = true;    ///< false: a search ends after the standard set
+  bool deterministic = false;  ///< the platform runs in virtual time
+  bool keep_steps = false;     ///< so that a replay can name the first step that differs
 };
 
 /// Abandons the run if it cannot start, or if the application fails before any fault.

@@ -10,6 +10,7 @@
 #include "real/world/network.h"
 #include "real/world/processes.h"
 #include "real/world/sockets.h"
+#include "supervisor/steps.h"
 
 namespace wavetank::real {
 
@@ -27,7 +28,9 @@ struct WorldOrder {
   SandboxOptions sandbox;
   Roster roster;
   const KafkaInstallation& kafka;
-  uint64_t seed = 1;  ///< for a world that has randomness of its own
+  uint64_t seed = 1;                   ///< for a world that has randomness of its own
+  supervisor::Trace* trace = nullptr;  ///< a deterministic world writes its digest there
+  bool keep_steps = false;             ///< and also its steps
 };
 
 using WorldWork = std::function<Bytes(const World&)>;

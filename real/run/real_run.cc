@@ -17,11 +17,18 @@ RealOutcome run_real(const Experiment& experiment, uint64_t seed, const RealOpti
   if (!folder) return {set_up_failure(scenario, seed, folder.error())};
   if (!folder->empty()) options.progress("keeping logs and data in " + *folder);
   const auto work = [&](const World& world) { return encode(drive(experiment, seed, options, world)); };
-  const WorldOrder order{{*folder, options.isolated, options.stop}, experiment.setup().roster, options.kafka, seed};
+  supervisor::Trace trace;
+  const WorldOrder order{{*folder, options.isolated, options.stop},
+                         experiment.setup().roster,
+                         options.kafka,
+                         seed,
+                         &trace,
+                         options.keep_steps};
   Result<Record> record =
       options.platform(order, work).and_then([](const Bytes& bytes) { return decode<Record>(bytes); });
   if (!record) return {set_up_failure(scenario, seed, record.error())};
-  RealOutcome outcome{judge(experiment, *record), std::move(*record)};
+  record->header.digest = trace.digest;
+  RealOutcome outcome{judge(experiment, *record), std::move(*record), std::move(trace)};
   outcome.result.wall_time = scenarios::wall_clock() - began;
   if (folder->empty()) return outcome;
   const std::string path = fmt::format("{}/{}{}", *folder, name, kRecordEnding);
@@ -30,6 +37,27 @@ RealOutcome run_real(const Experiment& experiment, uint64_t seed, const RealOpti
   else if (outcome.result.real)
     outcome.result.real->record = path;
   return outcome;
+}
+
+void check_exactness(const Experiment& experiment, RealOptions options, const supervisor::Trace& trace,
+                     scenarios::RunResult& run) {
+  if (!run.real || !run.real->deterministic) return;
+  options.progress("replaying the run, to check that it repeats exactly");
+  options.progress = RealOptions().progress;
+  options.keep.clear();
+  const RealOutcome again = run_real(experiment, run.seed, options);
+  run.real->exact = again.result.digest == run.digest && again.result.outcome == run.outcome;
+  if (run.real->exact) return;
+  const std::string difference = trace.steps.empty() ? "" : supervisor::first_difference(trace, again.trace);
+  const std::string text = fmt::format(
+      "This run is not exact: {}. A program may read something that the seed does not decide, such as a file that an "
+      "earlier run wrote.",
+      !again.record        ? "its replay ended without a result"
+      : difference.empty() ? "its replay differed, and --check-determinism 100% shows where"
+                           : "its replay differed at " + difference);
+  if (run.outcome != scenarios::Outcome::kHeld) return run.caveats.push_back(text);
+  run.outcome = scenarios::Outcome::kNondeterministic;
+  run.trouble = text + "\n";
 }
 
 }  // namespace wavetank::real

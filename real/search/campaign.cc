@@ -31,7 +31,10 @@ constexpr double kLastShareOfInput = 0.8;
 class Campaign {
  public:
   Campaign(const Experiment& experiment, const RealOptions& options, const World& world, const CampaignOrder& order)
-      : experiment_(experiment), order_(order), deployment_(experiment, 1, options, world) {
+      : experiment_(experiment),
+        order_(order),
+        deterministic_(options.deterministic),
+        deployment_(experiment, 1, options, world) {
     site_.tasks.emplace_back([this] {
       if (injector_ != nullptr) deployment_.copy_ledger(injector_->ledger(), first_entry_);
       if (site_.input_began) shortcuts_.poll(!real_waiting_);
@@ -89,6 +92,7 @@ class Campaign {
   }
 
   std::optional<size_t> claim_next() {
+    if (deterministic_ && order_.board.is_paused()) return std::nullopt;  // waiting would keep a core busy
     while (order_.board.is_paused() && site_.now() <= Time{} + kLongestCampaign) site_.pause(kBoardPoll);
     if (site_.now() > Time{} + kLongestCampaign || input_.progress() > kLastShareOfInput) return std::nullopt;
     for (size_t index = 0; index < order_.trials.size(); ++index)
@@ -237,6 +241,7 @@ class Campaign {
 
   const Experiment& experiment_;
   const CampaignOrder& order_;
+  bool deterministic_;
   Deployment deployment_;
   Site& site_ = deployment_.site();
   InputFeeder& input_ = deployment_.input();

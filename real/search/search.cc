@@ -35,7 +35,9 @@ constexpr size_t kCombinationsPerRun = 12;
 
 uint32_t most_runs(const SearchSettings& settings) {
   if (!settings.options.isolated) return 1;
-  return settings.jobs != 0 ? settings.jobs : std::min(settings.cores * kRunsPerCore, kMostRuns);
+  if (settings.jobs != 0) return settings.jobs;
+  // A run in virtual time never waits.
+  return std::min(settings.cores * (settings.options.deterministic ? 1 : kRunsPerCore), kMostRuns);
 }
 
 std::vector<Trial> trials_of_shard(const SearchSubject& subject, const SearchSettings& settings) {

@@ -65,7 +65,9 @@ void write_runs(Html& html, const Contents& page) {
                              run.consumer ? gap_length(run.consumer->longest_gap) : "–");
               html.element("td", {{"class", "number"}, {"data-value", std::to_string(run.virtual_time.ns)}},
                            for_people(run.virtual_time));
-              html.in("td", {}, [&] { html.element("code", run.real ? "–" : to_string(run.digest)); });
+              html.in("td", {}, [&] {
+                html.element("code", run.real && !run.real->deterministic ? "–" : to_string(run.digest));
+              });
             });
           }
         });

@@ -190,9 +190,11 @@ void write_depth(Html& html, const Contents& page, const RunResult& run, const s
     for (const std::string& part :
          {counts_text(run.counts, "record"), counters_text(run.details.counters), measures_text(run.details.measures)})
       if (!part.empty()) figures += part + "; ";
-    html.element(
-        "p", {{"class", "quiet"}},
-        fmt::format("{}{} of {} time.", figures, for_people(run.virtual_time), run.real ? "real" : "simulated"));
+    html.element("p", {{"class", "quiet"}},
+                 fmt::format("{}{} of {} time.", figures, for_people(run.virtual_time),
+                             !run.real                 ? "simulated"
+                             : run.real->deterministic ? "virtual"
+                                                       : "real"));
     if (!run.copies.empty()) write_own_table(html, copies_table(run), run);
     write_lanes(html, run);
     write_process_logs(html, run);

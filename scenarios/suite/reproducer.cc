@@ -27,6 +27,8 @@ Scenario concrete_scenario(const Scenario& scenario, uint64_t seed) {
 
 Scenario reproducer_of(const Scenario& scenario, const RunResult& failed, const std::string& build) {
   Scenario reproducer = concrete_scenario(scenario, failed.seed);
+  if (failed.real && failed.real->deterministic)
+    reproducer.reproduces = {build, failed.seed, to_string(failed.digest), violated_by(failed), "deterministic"};
   // None of these says anything of what another run of it must be like.
   if (failed.real || failed.outcome == Outcome::kNondeterministic || failed.outcome == Outcome::kTooSlow)
     return reproducer;

@@ -130,6 +130,7 @@ const OptionTable& reproduces_options() {
           option("seed", &Reproduction::seed, "The seed of the failing run."),
           option("digest", &Reproduction::digest, "The digest of the failing run. Absent if the run crashed."),
           option("violated", &Reproduction::violated, "The invariants that the run violated."),
+          option("mode", &Reproduction::mode, "`deterministic` if real programs ran in virtual time."),
       });
   return table;
 }

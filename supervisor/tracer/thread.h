@@ -25,7 +25,7 @@ struct Process {
   Random entropy{0};
   std::string program;
   bool is_harness = false;
-  bool has_executed = false;  ///< it or an ancestor has called execve()
+  bool has_executed = false;     ///< it or an ancestor has called execve()
   std::vector<Thread*> threads;  ///< the leader first; none once it has ended
   bool frozen = false;           ///< by SIGSTOP
   bool stalled = false;          ///< by the scheduler

@@ -1,0 +1,36 @@
+// Addresses and limits go to the supervisor. It also supplies the tables of sockets that HostNetwork reads.
+#include "real/host/virtual_network.h"
+
+#include "supervisor/control.h"
+
+namespace wavetank::real {
+
+VirtualNetwork::VirtualNetwork(const Sandbox& sandbox, const Roster& roster)
+    : HostNetwork(sandbox, roster, Routing::kNone), node_count_(roster.nodes.size()) {
+  for (NodeId node = 0; node < node_count_; ++node) {
+    configure(node, "link set lo up\naddress add " + address_of(node) + "/32 dev lo\n");
+    add_address(node, address_of(node));
+  }
+}
+
+void VirtualNetwork::add_address(NodeId node, const std::string& address) const {
+  within(node, [&] { require(supervisor::add_address(address), "give a virtual node its address"); });
+}
+
+std::string VirtualNetwork::add_alias(const std::string& host) {
+  std::string address = HostNetwork::add_alias(host);
+  for (NodeId node = 0; node < node_count_ && address == host; ++node) add_address(node, address);
+  return address;
+}
+
+void VirtualNetwork::limit(const LinkLimits& limits, std::string_view /*purpose*/) {
+  const auto set = [&](std::pair<NodeId, NodeId> link, uint64_t rate) {
+    require(supervisor::limit_link(address_of(link.first), address_of(link.second), rate), "limit a virtual link");
+  };
+  for (const auto& [link, limit] : applied_)
+    if (!limits.contains(link)) set(link, supervisor::kUnlimited);
+  for (const auto& [link, limit] : limits) set(link, limit.bits_per_second);
+  applied_ = limits;
+}
+
+}  // namespace wavetank::real

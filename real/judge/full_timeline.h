@@ -1,0 +1,13 @@
+// The faults, logs and requests of a real run in one timeline, for `wavetank replay`.
+#pragma once
+
+#include <string>
+
+#include "real/record/record.h"
+
+namespace wavetank::real {
+
+/// One line for each entry up to `until`, escaped for a terminal.
+std::string full_timeline(const Record& record, Time until);
+
+}  // namespace wavetank::real

@@ -1,0 +1,93 @@
+// The sandbox's process becomes the supervisor, and its child the driver.
+#include "real/run/virtual_time.h"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <cstdlib>
+
+#include "env/check.h"
+#include "real/host/virtual_network.h"
+#include "supervisor/supervisor.h"
+#include "wavetank/codec.h"
+#include "wavetank/random.h"
+
+/// Replaces the C library's. librdkafka seeds it with the address of a thread, which differs between runs, and draws
+/// its back-offs and its choice of brokers from it.
+extern "C" int rand_r(unsigned* /*state*/) noexcept {
+  thread_local wavetank::Random random(static_cast<uint64_t>(::gettid()));
+  return static_cast<int>(random.below(RAND_MAX));
+}
+
+namespace wavetank::real {
+namespace {
+
+struct SupervisedReply {
+  std::string value;
+  supervisor::Trace trace;
+};
+BOOST_DESCRIBE_STRUCT(SupervisedReply, (), (value, trace))
+
+/// Removes the variables that differ between two commands of one shell, and the caches that a first run would write.
+void steady_environment() {
+  for (const char* name : {"_", "OLDPWD", "PWD", "SHLVL"}) ::unsetenv(name);
+  const char* const java = std::getenv("JAVA_TOOL_OPTIONS");
+  ::setenv("JAVA_TOOL_OPTIONS", fmt::format("-XX:-UsePerfData {}", java != nullptr ? java : "").c_str(), 1);
+  ::setenv("PYTHONDONTWRITEBYTECODE", "1", 1);
+}
+
+/// Sockets and pipes are left out.
+void keep_run_folder(const std::filesystem::path& to) {
+  std::error_code ignored;
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(supervisor::kRunFolder, ignored)) {
+    const std::filesystem::path copy = to / entry.path().lexically_relative(supervisor::kRunFolder);
+    if (entry.is_directory(ignored)) std::filesystem::create_directory(copy);
+    if (entry.is_regular_file(ignored)) std::filesystem::copy_file(entry, copy);
+  }
+}
+
+Bytes supervise_world(const Sandbox& outer, const WorldOrder& order, const WorldWork& work) {
+  Sandbox sandbox = outer;
+  sandbox.folder = supervisor::kRunFolder;
+  const auto drive = [&] {
+    steady_environment();
+    VirtualNetwork network(sandbox, order.roster);
+    return run_in_host_world(sandbox, network, order, work);
+  };
+  Result<supervisor::Outcome> outcome =
+      supervisor::supervise([&]() -> int { exit_with_result_of(drive); }, {order.seed, order.keep_steps});
+  if (!order.sandbox.folder.empty()) keep_run_folder(outer.folder);
+  if (!outcome)
+    abandon(outcome.error().message, "This is no verdict on the application. Test it without --deterministic.");
+  const Result<Bytes> value = take_sandbox_result();
+  if (!value) abandon(value.error().message, value.error().hint);
+  return encode(SupervisedReply{std::string(value->text()), std::move(outcome->trace)});
+}
+
+}  // namespace
+
+Result<Bytes> in_virtual_time(const WorldOrder& order, const WorldWork& work) {
+  CHECK(order.sandbox.isolated);
+  const supervisor::CoreLease core;
+  const auto inside = [&](const Sandbox& sandbox) {
+    core.bind_process();
+    return supervise_world(sandbox, order, work);
+  };
+  Result<SupervisedReply> reply =
+      in_sandbox(inside, order.sandbox).and_then([](const Bytes& bytes) { return decode<SupervisedReply>(bytes); });
+  if (!reply) return tl::unexpected(reply.error());
+  if (order.trace != nullptr) *order.trace = std::move(reply->trace);
+  return Bytes::copy_of(reply->value);
+}
+
+Result<void> check_virtual_time() {
+  const auto inside = [](const Sandbox& /*sandbox*/) {
+    const auto outcome = supervisor::supervise([] { return std::system("echo >/dev/null") == 0 ? 0 : 1; }, {});
+    if (!outcome || outcome->status != 0)
+      abandon(outcome ? "a shell does not run under the supervisor" : outcome.error().message);
+    return Bytes();
+  };
+  return in_sandbox(inside, {}).map([](const Bytes& /*nothing*/) {});
+}
+
+}  // namespace wavetank::real
