@@ -65,6 +65,9 @@ constexpr std::pair<int16_t, std::string_view> kKafkaErrorNames[] = {{1, "OFFSET
                                                                      {51, "CONCURRENT_TRANSACTIONS"},
                                                                      {56, "KAFKA_STORAGE_ERROR"},
                                                                      {59, "UNKNOWN_PRODUCER_ID"},
+                                                                     {74, "FENCED_LEADER_EPOCH"},
+                                                                     {75, "UNKNOWN_LEADER_EPOCH"},
+                                                                     {78, "OFFSET_NOT_AVAILABLE"},
                                                                      {79, "MEMBER_ID_REQUIRED"},
                                                                      {88, "UNSTABLE_OFFSET_COMMIT"},
                                                                      {90, "PRODUCER_FENCED"},
@@ -82,13 +85,17 @@ std::vector<KafkaError> make_kafka_errors() {
   add({"Produce", "NOT_LEADER_OR_FOLLOWER", 0, false, true, kAcks});
   for (const char* name : {"NOT_ENOUGH_REPLICAS_AFTER_APPEND", "NOT_LEADER_OR_FOLLOWER", "REQUEST_TIMED_OUT"})
     add({"Produce", name, 0, true, true, kAllAcks});
+  add({"Produce", "UNKNOWN_TOPIC_OR_PARTITION", 0, false, true, kAcks});
+  add({"Produce", "CONCURRENT_TRANSACTIONS", 0, false, true, kTransaction, 12});
   // A coordinator that has written to its log may fail to replicate the entry in time, or lose its leadership.
   for (const std::string_view request :
        {"OffsetCommit", "TxnOffsetCommit", "EndTxn", "AddPartitionsToTxn", "AddOffsetsToTxn", "InitProducerId"}) {
     const bool of_offsets = request.ends_with("OffsetCommit");
     const bool partitions = of_offsets || request == "AddPartitionsToTxn";
     const KafkaError::Needs needs = request == "InitProducerId" ? kTransaction : kNothing;
-    add({request, "COORDINATOR_LOAD_IN_PROGRESS", 0, false, partitions});
+    // Older versions of TxnOffsetCommit never get this error, because their clients may crash on it (KAFKA-7296).
+    const int16_t loading_since = request == "TxnOffsetCommit" ? 2 : 0;
+    add({request, "COORDINATOR_LOAD_IN_PROGRESS", 0, false, partitions, kNothing, loading_since});
     add({request, "NOT_COORDINATOR", 0, false, partitions, needs});
     if (!of_offsets) add({request, "CONCURRENT_TRANSACTIONS", 0, false, partitions, needs});
     for (const char* name : {"COORDINATOR_NOT_AVAILABLE", "NOT_COORDINATOR"})
@@ -103,6 +110,7 @@ std::vector<KafkaError> make_kafka_errors() {
     add({request, "NOT_LEADER_OR_FOLLOWER", 0, false, true});
   add({"Fetch", "KAFKA_STORAGE_ERROR", 0, false, true, kNothing, 6});
   add({"ListOffsets", "KAFKA_STORAGE_ERROR", 0, false, true});
+  add({"ListOffsets", "OFFSET_NOT_AVAILABLE", 0, false, true, kNothing, 5});
   add({"Metadata", "LEADER_NOT_AVAILABLE", 0, false, true});
   add({"FindCoordinator", "COORDINATOR_NOT_AVAILABLE"});
   return errors;

@@ -34,9 +34,8 @@ bool names_internal_topic(const std::string& topic) {
 KafkaSetup application_kafka(const scenarios::Scenario& scenario, const ApplicationSpec& spec, const Setup& setup) {
   BrokerSettings brokers{spec.kafka.brokers, std::min(spec.kafka.brokers, kMostReplicas)};
   brokers.min_in_sync = brokers.replicas / 2 + (brokers.replicas % 2);
-  // These two only shorten waits for the brokers' own timers.
+  // This only shortens the wait of an empty group. A member can miss the first rebalance with any delay.
   brokers.timers.initial_rebalance_delay = 500_ms;
-  brokers.timers.transaction_sweep_interval = 1_s;
   brokers.further = {fmt::format("num.partitions={}", setup.default_partitions)};
   brokers.further.insert(brokers.further.end(), spec.kafka.properties.begin(), spec.kafka.properties.end());
   return {.properties = cluster_properties(brokers),

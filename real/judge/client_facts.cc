@@ -12,6 +12,8 @@ namespace {
 
 constexpr const char* kCommitIntervalFact = "time between commits";
 
+constexpr std::string_view kRebalanceTimeoutFact = "rebalance timeout (ms)";
+
 struct FactReader {
   std::string_view name;
   std::string_view api;
@@ -28,13 +30,20 @@ std::string rebalance_timeout_of(const Exchange& request) {
   return timeout.starts_with('-') ? "" : timeout;
 }
 
+/// Other libraries have a setting of their own for the rebalance timeout, or send the session timeout.
+bool sends_poll_interval(const std::string& library) {
+  constexpr std::string_view kLibraries[] = {"apache-kafka-java", "librdkafka", "rust-rdkafka", "confluent-kafka",
+                                             "kafka-python"};
+  return std::ranges::any_of(kLibraries, [&](std::string_view name) { return library.starts_with(name); });
+}
+
 constexpr FactReader kFactReaders[] = {
     {"library", "ApiVersions", library_of},
     {"group.protocol", "JoinGroup", [](const Exchange&) { return std::string("classic"); }},
     {"group.protocol", "ConsumerGroupHeartbeat", [](const Exchange&) { return std::string("consumer"); }},
     {"session.timeout.ms", "JoinGroup", [](const Exchange& request) { return request.field("SessionTimeoutMs"); }},
-    {"max.poll.interval.ms", "JoinGroup", rebalance_timeout_of},
-    {"max.poll.interval.ms", "ConsumerGroupHeartbeat", rebalance_timeout_of},
+    {kRebalanceTimeoutFact, "JoinGroup", rebalance_timeout_of},
+    {kRebalanceTimeoutFact, "ConsumerGroupHeartbeat", rebalance_timeout_of},
     {"isolation.level", "Fetch",
      [](const Exchange& request) {
        return std::string(request.field("IsolationLevel") == "1" ? "read_committed" : "read_uncommitted");
@@ -59,10 +68,13 @@ std::vector<scenarios::ClientFact> client_facts(const Record& record, const Acti
       if (exchange.api == reader.api)
         if (std::string value = reader.read(exchange); !value.empty()) values[reader.name].insert(std::move(value));
   }
+  const bool polls = values.contains("library") && std::ranges::all_of(values.at("library"), sends_poll_interval);
   std::vector<scenarios::ClientFact> facts;
   for (const FactReader& reader : kFactReaders)
     if (const auto found = values.extract(reader.name))
-      facts.push_back({std::string(reader.name), fmt::to_string(fmt::join(found.mapped(), ", "))});
+      facts.push_back(
+          {std::string(polls && reader.name == kRebalanceTimeoutFact ? "max.poll.interval.ms" : reader.name),
+           fmt::to_string(fmt::join(found.mapped(), ", "))});
   if (std::ranges::count(facts, "offset commits", &scenarios::ClientFact::name) == 0)
     facts.push_back({"offset commits", "none"});
   else if (activity.commit_interval() > 0_s)

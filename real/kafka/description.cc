@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
+#include "real/kafka/batches.h"
 #include "real/kafka/wire.h"
-#include "wavetank/hash.h"
 
 namespace wavetank::real {
 namespace {
@@ -27,27 +27,6 @@ bool names_place(const WireValue& value) {
   return names_partition(value) || (is_scalar(value) && (value.field->names_topic || value.field->name == "TopicId"));
 }
 
-/// The header of a record batch has no JSON definition; the offsets are those of "Message Format" in Kafka's manual.
-void read_batches(std::string_view bytes, PartitionEntry& entry, Exchange& exchange) {
-  constexpr size_t kHeader = 61;
-  constexpr int64_t kControlBatch = 0x20;
-  while (bytes.size() >= kHeader && bytes[16] == 2) {
-    const int64_t size = 12 + big_endian(bytes.substr(8, 4));
-    if (size < static_cast<int64_t>(kHeader) || size > static_cast<int64_t>(bytes.size())) return;
-    if ((big_endian(bytes.substr(21, 2)) & kControlBatch) == 0) {
-      if (entry.records == 0) entry.sequence = static_cast<int32_t>(big_endian(bytes.substr(53, 4)));
-      if (entry.records == 0 && exchange.reply) entry.offset = big_endian(bytes.substr(0, 8));
-      entry.records += big_endian(bytes.substr(57, 4));
-    }
-    if (!exchange.reply) {
-      entry.digest ^= static_cast<uint32_t>(hash_name(bytes.substr(kHeader, static_cast<size_t>(size) - kHeader)));
-      exchange.producer_id = big_endian(bytes.substr(43, 8));
-      exchange.producer_epoch = static_cast<int32_t>(big_endian(bytes.substr(51, 2)));
-    }
-    bytes.remove_prefix(static_cast<size_t>(size));
-  }
-}
-
 void read_place_field(const WireValue& value, PartitionEntry& entry, Exchange& exchange) {
   const std::string& name = value.field->name;
   if (value.field->names_topic) entry.topic = value.bytes;
@@ -56,6 +35,7 @@ void read_place_field(const WireValue& value, PartitionEntry& entry, Exchange& e
   if (names_partition(value)) entry.partition = static_cast<int32_t>(value.number);
   if (is_one_of(name, {"FetchOffset", "CommittedOffset", "BaseOffset", "Offset"})) entry.offset = value.number;
   if (name.ends_with("ErrorCode") && value.number != 0) entry.error = static_cast<int16_t>(value.number);
+  if (name == "Timestamp" && !exchange.reply) exchange.fields.push_back({name, std::to_string(value.number)});
   if (name == "Records") read_batches(value.bytes, entry, exchange);
 }
 

@@ -7,6 +7,7 @@
 #include <deque>
 #include <initializer_list>
 
+#include "real/kafka/batches.h"
 #include "real/kafka/wire.h"
 
 namespace wavetank::real {
@@ -107,6 +108,23 @@ std::string request_header(int key, int version, int32_t correlation) {
          big_endian_bytes(-1, 2);
 }
 
+void invalidate_batches(std::string& frame, const WireValue& value) {
+  if (value.field->name == "Records") invalidate_checksum(frame, value.bytes);
+  for (const WireValue& child : value.children) invalidate_batches(frame, child);
+}
+
+/// From version 12 of Produce on, each transaction has its own epoch, and its sequence numbers begin at 0.
+bool begins_later_transaction(const Exchange& produce) {
+  return produce.producer_epoch > 0 &&
+         std::ranges::all_of(produce.partitions, [](const PartitionEntry& each) { return each.sequence == 0; });
+}
+
+bool lists_only_latest_offsets(const Exchange& request) {
+  return std::ranges::all_of(request.fields, [](const scenarios::ClientFact& field) {
+    return field.name != "Timestamp" || field.value == "-1";
+  });
+}
+
 }  // namespace
 
 bool can_answer(const faults::KafkaError& error, const Exchange& request) {
@@ -114,7 +132,9 @@ bool can_answer(const faults::KafkaError& error, const Exchange& request) {
   if (!request.decoded || request.reply || request.version < error.since_version) return false;
   if (error.needs == kAcks) return request.field("Acks") != "0";
   if (error.needs == kAllAcks) return request.field("Acks") == "-1";
-  if (error.needs == kTransaction) return !request.transaction.empty();
+  if (error.needs == kTransaction)
+    return !request.transaction.empty() && (request.api != "Produce" || begins_later_transaction(request));
+  if (error.name == "OFFSET_NOT_AVAILABLE") return lists_only_latest_offsets(request);
   return error.needs != kStableOffsets || request.field("RequireStable") == "1";
 }
 
@@ -148,6 +168,23 @@ std::optional<std::string> error_reply(const Definitions& definitions, const Exc
 }
 
 std::string harmless_request(int32_t correlation) { return framed(request_header(kApiVersionsKey, 0, correlation)); }
+
+/// Source: ReplicaManager.handleProduceAppend verifies the transaction, and only then appends.
+std::string substitute_request(const Definitions& definitions, const Exchange& request, const faults::KafkaError& error,
+                               std::string frame) {
+  const MessageDefinition* const header = definitions.named("RequestHeader");
+  const MessageDefinition* const message = definitions.named("ProduceRequest");
+  const bool after_verification = request.api == "Produce" && !request.transaction.empty() &&
+                                  is_among(error.name, {"NOT_ENOUGH_REPLICAS", "CONCURRENT_TRANSACTIONS"});
+  std::string_view rest = std::string_view(frame).substr(4);
+  if (after_verification && header != nullptr && message != nullptr &&
+      decode_message(*header, message->flexible.contains(request.version) ? 2 : 1, rest))
+    if (const std::optional<WireValue> body = decode_message(*message, request.version, rest)) {
+      invalidate_batches(frame, *body);
+      return frame;
+    }
+  return harmless_request(request.correlation);
+}
 
 std::string leave_request(const Definitions& definitions, const Exchange& seen) {
   const bool classic = seen.api != "ConsumerGroupHeartbeat";

@@ -25,6 +25,11 @@ std::optional<std::string> error_reply(const Definitions& definitions, const Exc
 
 /// The frame of a request that changes nothing and is always answered.
 std::string harmless_request(int32_t correlation);
+/// What the broker gets in place of `frame` if it must not act on it; usually harmless_request(). But a broker notes
+/// the sequence of a transactional batch before it gives some errors, and then refuses later batches until the retry.
+/// It does the same for a wrong checksum, so such a batch is sent with one.
+std::string substitute_request(const Definitions& definitions, const Exchange& request, const faults::KafkaError& error,
+                               std::string frame);
 
 /// The frame with which the member that `seen` names leaves its group, under the protocol that `seen` belongs to. ""
 /// if the definitions lack the request.

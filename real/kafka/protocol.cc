@@ -43,7 +43,8 @@ void KafkaProtocol::reject(Frame& request, const faults::KafkaError& error) {
   });
   if (asked == unanswered_.rend()) return;
   asked->error = &error;
-  if (!reaches_broker(error)) request.bytes = harmless_request(request.exchange.correlation);
+  if (!reaches_broker(error))
+    request.bytes = substitute_request(describer_.definitions(), asked->request, error, std::move(request.bytes));
 }
 
 Frame KafkaProtocol::match_reply(std::string_view bytes) {

@@ -19,7 +19,7 @@ class KafkaProtocol final : public Protocol {
 
   /// A frame's bytes include the size prefix. A reply without a request has no `api`.
   std::optional<std::vector<Frame>> read(bool from_server, std::string_view bytes) override;
-  /// A request on which the broker must not act becomes a harmless one, which keeps the order of the replies.
+  /// A request on which the broker must not act gets a substitute, which keeps the order of the replies.
   void reject(Frame& request, const faults::KafkaError& error) override;
 
  private:

@@ -77,6 +77,10 @@ scenarios::RealSearch Agenda::summary() const {
     if (const TrialOutcome& outcome = outcomes_[i]; i < standard_ || outcome.state != State::kNotTried)
       search.faults.push_back(
           {trials_[i].group, trials_[i].description, outcome.state, i < standard_, outcome.reason, outcome.exits});
+  if (const std::string& group = profile_.unsupported_group; !group.empty())
+    search.faults.push_back({group, "faults at the requests of a " + group, State::kNotTried, false,
+                             "Wavetank cannot inject them, so the search cannot pass; it supports the group protocols "
+                             "`classic` and `consumer`"});
   return search;
 }
 

@@ -28,7 +28,7 @@ class Agenda {
   size_t standard_count() const { return standard_; }
   size_t standard_tried() const;
   size_t combinations_tried() const;
-  /// With each standard trial, and each combination that was tried.
+  /// With each standard trial, each combination that was tried, and the faults that cannot be injected.
   scenarios::RealSearch summary() const;
 
  private:

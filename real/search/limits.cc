@@ -15,7 +15,7 @@ std::vector<std::string> limits_of(const SearchSubject& subject, const RealOptio
   else if (!subject.divisible)
     limits.emplace_back(
         "Each fault needed a run of its own. If each result has the id of its input, one run takes many faults.");
-  if (!profile.in_group)
+  if (!profile.in_group && profile.unsupported_group.empty())
     limits.emplace_back("The workers form no consumer group, so no partition was moved between them.");
   for (const std::string& service : subject.services)
     if (std::ranges::count(profile.steps, service, &Profile::Step::peer) == 0)
@@ -27,8 +27,8 @@ std::vector<std::string> limits_of(const SearchSubject& subject, const RealOptio
         "The order of results was not checked. That needs a topic whose results have a key, name their input, and keep "
         "its order without faults.");
   limits.push_back(
-      fmt::format("Not tried: errors and timeouts beyond {}, the loss of several brokers, failing disks, wrong clocks "
-                  "and limits on time.",
+      fmt::format("Not tried: errors and timeouts beyond {}, rare error codes, the loss of several brokers, power loss "
+                  "(so a missing fsync goes unnoticed), failing disks, wrong clocks and limits on time.",
                   format_option(longest_error)));
   return limits;
 }

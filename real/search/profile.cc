@@ -15,6 +15,8 @@ namespace wavetank::real {
 namespace {
 
 constexpr uint32_t kMostStepsPerRecord = 8;
+/// By default, a coordinator looks for overdue transactions this often. Until then, they can still commit.
+constexpr Duration kOverdueTransactionCheck = 10_s;
 
 double seconds_of(Duration time) { return static_cast<double>(time.ns) / 1e9; }
 
@@ -109,8 +111,10 @@ Profile profile_of(const Record& fault_free, const Record& burst, Duration failu
   for (const TopicPartition& written : activity.written()) profile.restores |= names_changelog(written.topic);
   for (const Exchange& each : fault_free.exchanges) {
     if (each.api == "InitProducerId" && !each.transaction.empty())
-      profile.transaction_timeout =
-          std::max(profile.transaction_timeout, milliseconds_of(each, "TransactionTimeoutMs"));
+      profile.transaction_timeout = std::max(profile.transaction_timeout,
+                                             milliseconds_of(each, "TransactionTimeoutMs") + kOverdueTransactionCheck);
+    if (each.api == "StreamsGroupHeartbeat") profile.unsupported_group = "Streams group";
+    if (each.api == "ShareGroupHeartbeat") profile.unsupported_group = "share group";
     if (each.api.ends_with("OffsetCommit") && each.at > Time{} && profile.first_commit == 0_s)
       profile.first_commit = each.at - Time{};
   }

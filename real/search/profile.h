@@ -33,9 +33,11 @@ struct Profile {
   double rate = 0;               ///< records a second that the scenario sends
   double capacity = 0;           ///< records a second that the application works off; 0: not measured
   Duration session;              ///< after which a silent worker loses its partitions
-  Duration transaction_timeout;  ///< 0s: it has no transactions
+  Duration transaction_timeout;  ///< including the brokers' delay in noticing it; 0s: it has no transactions
   Duration first_commit;         ///< after the input began; 0s: it commits nothing
   Duration startup;              ///< of a worker
+  /// A kind of group for whose requests and assignments the search has no faults: "share group"; "": none.
+  std::string unsupported_group = {};
 
   /// Null if the workers never took it.
   const Step* step(std::string_view api) const;

@@ -355,9 +355,11 @@ class StandardSet {
 
   void add_errors(const Step& step) {
     const Moment moment{step};
+    Exchange example = step.example;
+    example.partitions.clear();  // other requests of the step have other sequence numbers
     bool first = true;
     for (const faults::KafkaError& error : faults::kafka_errors()) {
-      if (error.request != step.api || !can_answer(error, step.example)) continue;
+      if (error.request != step.api || !can_answer(error, example)) continue;
       const auto add_error = [&](const std::string& how, Duration lasting, uint32_t count, Rank rank) -> Trial& {
         std::vector<Setting> settings{{"error", {std::string(error.name)}}};
         if (error.acted) settings.push_back({"acted", {"true"}});

@@ -17,7 +17,8 @@ size_t faults_in(const RealSearch& search, SearchedFault::State state) {
 std::vector<std::string> search_doubts(const RealSearch& search) {
   using enum SearchedFault::State;
   std::vector<std::string> doubts;
-  if (const size_t left = faults_in(search, kNotTried); left > 0)
+  const auto is_left = [](const SearchedFault& fault) { return fault.standard && fault.state == kNotTried; };
+  if (const auto left = std::ranges::count_if(search.faults, is_left); left > 0)
     doubts.push_back(
         fmt::format("{} of the {} standard faults were not tried; raise --budget, or use --shard or more cores", left,
                     std::ranges::count(search.faults, true, &SearchedFault::standard)));
@@ -25,7 +26,7 @@ std::vector<std::string> search_doubts(const RealSearch& search) {
     doubts.emplace_back("no fault was injected and judged");
   size_t listed = 0;
   for (const SearchedFault& fault : search.faults)
-    if (fault.state == kDoubtful && listed++ < kListedSearchDoubts)
+    if ((fault.state == kNotTried && !fault.standard) || (fault.state == kDoubtful && listed++ < kListedSearchDoubts))
       doubts.push_back(fault.description + ": " + fault.reason);
   if (listed > kListedSearchDoubts) doubts.push_back(fmt::format("and {} more in doubt", listed - kListedSearchDoubts));
   return doubts;

@@ -15,7 +15,7 @@ constexpr RuleAction kDiscard{RuleAction::Kind::kDrop, {}};
 /// Clients retry after every error that a fault can inject. After these, they first refresh their metadata.
 ReplyHead::Outcome outcome_of_error(std::string_view error) {
   constexpr std::string_view kRedirections[] = {"NOT_LEADER_OR_FOLLOWER", "KAFKA_STORAGE_ERROR", "NOT_COORDINATOR",
-                                                "COORDINATOR_NOT_AVAILABLE"};
+                                                "COORDINATOR_NOT_AVAILABLE", "UNKNOWN_TOPIC_OR_PARTITION"};
   return std::ranges::count(kRedirections, error) != 0 ? ReplyHead::Outcome::kNotLeader
                                                        : ReplyHead::Outcome::kRetriable;
 }

@@ -183,6 +183,23 @@ TEST(SearchVerdict, only_a_whole_standard_set_without_doubts_passes) {
   EXPECT_EQ(conclusion({SearchState::kNoEffect}), Conclusion::kInconclusive);
 }
 
+TEST(SearchVerdict, a_streams_group_or_a_share_group_cannot_pass) {
+  using Conclusion = scenarios::ScenarioResult::Conclusion;
+  const auto conclusion = [](const char* heartbeat) {
+    Record record{{.nodes = {{"worker-1", "worker"}, {"broker-1", "broker"}}}};
+    record.exchanges.push_back({.client = 0, .server = 1, .api = heartbeat});
+    Agenda agenda({Trial()}, profile_of(record, record, 10_s), 1);
+    agenda.conclude(0, SearchState::kPassed, "");
+    scenarios::SuiteResult suite{.scenarios = {{.conclusion = Conclusion::kPassed}},
+                                 .real_searches = {agenda.summary()}};
+    scenarios::add_search_doubts(suite);
+    return suite.scenarios.front().conclusion;
+  };
+  EXPECT_EQ(conclusion("ConsumerGroupHeartbeat"), Conclusion::kPassed);
+  EXPECT_EQ(conclusion("StreamsGroupHeartbeat"), Conclusion::kInconclusive);
+  EXPECT_EQ(conclusion("ShareGroupHeartbeat"), Conclusion::kInconclusive);
+}
+
 TEST(RejectFault, an_error_that_no_broker_could_give_is_refused) {
   const auto complaint = [](const std::string& settings) {
     const scenarios::ReadResult read = read_job(kSearchedJob + ("faults: [{at: 1s, reject: {" + settings + "}}]"));
