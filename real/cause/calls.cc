@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <map>
 
+#include "real/kafka/batches.h"
+
 namespace wavetank::real {
 
 bool Call::arrived() const {
@@ -13,6 +15,11 @@ bool Call::arrived() const {
 
 bool Call::accepted() const {
   return arrived() && (reply == nullptr || reply->any_error() == 0 || reply->treatment == Treatment::kRejected);
+}
+
+bool Call::accepted(const TopicPartition& partition) const {
+  const PartitionEntry* const answer = entry_for(reply, partition);
+  return accepted() || (arrived() && answer != nullptr && answer->error == 0 && reply->error == 0);
 }
 
 bool Call::acknowledged() const {
@@ -27,6 +34,20 @@ const PartitionEntry* entry_for(const Exchange* exchange, const TopicPartition& 
   return found == exchange->partitions.end() ? nullptr : &*found;
 }
 
+bool Batch::holds(const StoredRecord& record) const {
+  const uint32_t key = digest_of(record.key.value_or(""));
+  const uint32_t value = digest_of(record.value.value_or(""));
+  for (size_t i = 0; is_unpacked() && i < sent->values.size(); ++i)
+    if (sent->keys[i] == key && sent->values[i] == value) return true;
+  return false;
+}
+
+bool same_producer(const Call& one, const Call& other) {
+  return one.by == other.by && one.request->transaction == other.request->transaction &&
+         one.request->producer_id == other.request->producer_id &&
+         one.request->producer_epoch == other.request->producer_epoch;
+}
+
 Calls::Calls(const Record& record) : record_(record) {
   std::vector<std::vector<Time>> starts(record.header.nodes.size());
   for (const ProcessEvent& event : record.events) {
@@ -38,6 +59,7 @@ Calls::Calls(const Record& record) : record_(record) {
   std::map<std::pair<uint32_t, int32_t>, size_t> waiting;
   for (const Exchange& exchange : record.exchanges) {
     const std::pair key(exchange.connection, exchange.correlation);
+    if (exchange.server >= starts.size()) continue;
     if (exchange.reply) {
       if (const auto asked = waiting.extract(key)) calls_[asked.mapped()].reply = &exchange;
       continue;
@@ -47,6 +69,24 @@ Calls::Calls(const Record& record) : record_(record) {
     waiting[key] = calls_.size();
     calls_.push_back({&exchange, nullptr,
                       owners.try_emplace(exchange.connection, Incarnation{exchange.client, number}).first->second});
+  }
+  index_records();
+}
+
+/// A batch can begin before the offset that was asked for, and the client skips those records.
+void Calls::index_records() {
+  std::map<std::pair<Incarnation, TopicPartition>, int64_t> positions;
+  for (const Call& call : calls_) {
+    for (const PartitionEntry& asked : call.request->partitions) {
+      const TopicPartition partition{asked.topic, asked.partition};
+      if (call.api() == "Produce") batches_.push_back({&call, partition, &asked, entry_for(call.reply, partition)});
+      if (call.api() == "Fetch") positions[{call.by, partition}] = asked.offset;
+    }
+    if (call.api() != "Fetch" || call.reply == nullptr || call.reply->treatment == Treatment::kDropped) continue;
+    for (const PartitionEntry& got : call.reply->partitions)
+      if (const TopicPartition partition{got.topic, got.partition}; got.records > 0)
+        deliveries_[partition].push_back(
+            {&call, std::max(got.offset, positions[{call.by, partition}]), got.offset + got.records});
   }
 }
 
@@ -61,37 +101,40 @@ const Call* Calls::last(std::string_view api, const Test& test) const {
   return found == calls_.rend() ? nullptr : &*found;
 }
 
-/// A batch can begin before the offset that was asked for, and the client skips those records.
 std::vector<const Call*> Calls::deliveries(const InputEntry& input) const {
   std::vector<const Call*> found;
-  std::map<Incarnation, int64_t> positions;
-  const TopicPartition partition = partition_of(input);
-  for (const Call& call : calls_) {
-    if (call.api() != "Fetch") continue;
-    if (const PartitionEntry* const asked = entry_for(call.request, partition)) positions[call.by] = asked->offset;
-    const PartitionEntry* const got = entry_for(call.reply, partition);
-    if (got != nullptr && call.reply->treatment != Treatment::kDropped &&
-        input.offset >= std::max(got->offset, positions[call.by]) && input.offset < got->offset + got->records)
-      found.push_back(&call);
-  }
+  if (const auto known = deliveries_.find(partition_of(input)); known != deliveries_.end())
+    for (const Delivery& each : known->second)
+      if (input.offset >= each.from && input.offset < each.to) found.push_back(each.fetch);
   return found;
+}
+
+const Call* Calls::delivery_to(Incarnation process, const InputEntry& input, Time until) const {
+  const Call* latest = nullptr;
+  for (const Call* each : deliveries(input))
+    if (each->by == process && each->done() <= until) latest = each;
+  return latest;
 }
 
 const Call* Calls::commit_beyond(const InputEntry& input, const Test& test) const {
   const auto found = std::ranges::find_if(calls_, [&](const Call& call) {
     const PartitionEntry* const entry =
         call.api().ends_with("OffsetCommit") ? entry_for(call.request, partition_of(input)) : nullptr;
-    return entry != nullptr && entry->offset > input.offset && call.accepted() && (!test || test(call));
+    return entry != nullptr && entry->offset > input.offset && call.accepted(partition_of(input)) &&
+           (!test || test(call));
   });
   return found == calls_.end() ? nullptr : &*found;
 }
 
 const Call* Calls::writer_of(const TopicPartition& partition, int64_t offset) const {
-  return first("Produce", [&](const Call& call) {
-    const PartitionEntry* const sent = entry_for(call.request, partition);
-    const PartitionEntry* const placed = entry_for(call.reply, partition);
-    return sent != nullptr && placed != nullptr && placed->offset >= 0 && offset >= placed->offset &&
-           offset < placed->offset + sent->records;
+  const auto found = std::ranges::find_if(
+      batches_, [&](const Batch& batch) { return batch.covers(offset) && batch.partition == partition; });
+  return found == batches_.end() ? nullptr : found->call;
+}
+
+const Call* Calls::transaction_end(const Call& call) const {
+  return first("EndTxn", [&](const Call& end) {
+    return end.sent() >= call.sent() && same_producer(end, call) && end.accepted();
   });
 }
 

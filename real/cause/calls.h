@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <vector>
 
 #include "real/record/record.h"
@@ -28,6 +29,8 @@ struct Call {
   bool arrived() const;
   /// It arrived, and the server itself has reported no error.
   bool accepted() const;
+  /// Likewise, whatever the server has reported for other partitions.
+  bool accepted(const TopicPartition& partition) const;
   /// The client got a reply without an error.
   bool acknowledged() const;
 };
@@ -35,37 +38,80 @@ struct Call {
 /// Null if the exchange is null or says nothing of the partition.
 const PartitionEntry* entry_for(const Exchange* exchange, const TopicPartition& partition);
 
+/// The part of a Produce that goes to one partition. The parts of a request succeed or fail separately.
+struct Batch {
+  const Call* call = nullptr;
+  TopicPartition partition;
+  const PartitionEntry* sent = nullptr;
+  const PartitionEntry* answer = nullptr;  ///< null: none came
+
+  /// Of its first record; -1 if no reply shows it.
+  int64_t offset() const { return answer != nullptr ? answer->offset : -1; }
+  bool covers(int64_t record) const { return offset() >= 0 && record >= offset() && record - offset() < sent->records; }
+  bool accepted() const { return call->accepted(partition); }
+  /// Whether the two were acknowledged with a common offset, although they have different records.
+  bool collides_with(const Batch& other) const {
+    return (covers(other.offset()) || other.covers(offset())) && partition == other.partition &&
+           sent->digest != other.sent->digest;
+  }
+  /// Whether the digests of its records are known. They are not if it was compressed.
+  bool is_unpacked() const { return !sent->values.empty() && sent->keys.size() == sent->values.size(); }
+  /// Whether it is unpacked and has a record with this key and value.
+  bool holds(const StoredRecord& record) const;
+};
+
 class Calls {
  public:
   using Test = std::function<bool(const Call&)>;
 
   /// `record` must outlive it.
   explicit Calls(const Record& record);
+  Calls(const Calls&) = delete;
+  Calls& operator=(const Calls&) = delete;
 
   const Record& record() const { return record_; }
   const std::string& name(NodeId node) const { return record_.header.nodes[node].name; }
   /// In the order of their requests.
   const std::vector<Call>& all() const { return calls_; }
+  const std::vector<Batch>& batches() const { return batches_; }
   /// Of the calls of `api` that pass `test`; null if there is none.
   const Call* first(std::string_view api, const Test& test) const;
   const Call* last(std::string_view api, const Test& test) const;
 
   /// The fetches whose reply has brought this input record to a process.
   std::vector<const Call*> deliveries(const InputEntry& input) const;
+  /// The last of these that reached `process` until `until`; null if there is none.
+  const Call* delivery_to(Incarnation process, const InputEntry& input, Time until) const;
   /// The first accepted commit of an offset beyond the input record, within a transaction or not; null if none.
   const Call* commit_beyond(const InputEntry& input, const Test& test = {}) const;
   /// The write that has put a record into a topic; null if no reply shows that.
   const Call* writer_of(const TopicPartition& partition, int64_t offset) const;
+  /// The accepted EndTxn that ended the transaction of `call`; null if there is none.
+  const Call* transaction_end(const Call& call) const;
   /// The first event of this kind of a process; null if there is none.
   const ProcessEvent* event_of(Incarnation process, ProcessEvent::Kind kind, Time from) const;
   /// The event with which a process has stopped working; null if it has not.
   const ProcessEvent* end_of(Incarnation process) const;
 
  private:
+  struct Delivery {
+    const Call* fetch;
+    int64_t from;
+    int64_t to;  ///< exclusive
+  };
+
+  void index_records();
+
   const Record& record_;
   std::vector<Call> calls_;
+  std::vector<Batch> batches_;
+  std::map<TopicPartition, std::vector<Delivery>> deliveries_;
   std::vector<Incarnation> event_owners_;  // as Record::events
 };
+
+/// A process may have several producers, each with its own transactional id and epochs.
+bool same_producer(const Call& one, const Call& other);
+inline bool commits_transaction(const Call* end) { return end != nullptr && end->request->field("Committed") == "1"; }
 
 inline TopicPartition partition_of(const InputEntry& input) { return {input.topic, input.partition}; }
 

@@ -4,7 +4,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 
+#include "real/cause/history.h"
 #include "real/cause/patterns.h"
 #include "real/measurement.h"
 
@@ -15,10 +17,24 @@ constexpr Pattern kUnknownCause{"unknown", "The cause is unknown", ""};
 constexpr size_t kMostExamined = 3;
 constexpr size_t kMostShown = 4;
 
-template <class T, class Explain>
-Explanation first_explanation(const std::vector<T>& damaged, Explain explain) {
-  for (size_t i = 0; i < std::min(damaged.size(), kMostExamined); ++i)
-    if (Explanation found = explain(damaged[i])) return found;
+/// A loss or a copy makes the later values of a count wrong, so the kinds come in that order.
+std::vector<const DamagedResult*> examined_among(const std::vector<DamagedResult>& damaged) {
+  std::vector<const DamagedResult*> sorted;
+  sorted.reserve(damaged.size());
+  for (const DamagedResult& each : damaged) sorted.push_back(&each);
+  std::ranges::stable_sort(sorted, {}, [](const DamagedResult* each) {
+    return std::pair(each->kind, each->inputs.empty() ? SIZE_MAX : each->inputs.front());
+  });
+  std::map<DamagedResult::Kind, size_t> counts;
+  std::erase_if(sorted, [&](const DamagedResult* each) { return counts[each->kind]++ >= kMostExamined; });
+  return sorted;
+}
+
+Explanation proven_cause(const Trail& trail) {
+  if (trail.result().inputs.empty()) return std::nullopt;
+  for (const auto explain : {explain_late_transaction_end, explain_reused_offset, explain_skipped_input, explain_loss,
+                             explain_duplicate, explain_repeated_effect, explain_stale_state, explain_lost_state})
+    if (Explanation found = explain(trail)) return found;
   return std::nullopt;
 }
 
@@ -39,31 +55,9 @@ void show_faults(const Calls& calls, Story& story) {
     if ((is_hit(call.request) || is_hit(call.reply)) && shown++ < kMostShown / 2) story.show(&call);
 }
 
-scenarios::FailureCause unknown_cause(const Calls& calls, const Damage& damage,
-                                      const std::optional<Obstacle>& obstacle) {
-  const auto [index, fate] =
-      !damage.lost.empty()         ? std::pair(damage.lost.front(), "is missing")
-      : !damage.duplicated.empty() ? std::pair(damage.duplicated.front().second.input, "is there twice")
-      : !damage.wrong.empty()      ? std::pair(damage.wrong.front(), "is wrong")
-      : !damage.reordered.empty()  ? std::pair(damage.reordered.front().second.input, "came out of order")
-                                   : std::pair(SIZE_MAX, "");
-  const InputEntry* const input = index != SIZE_MAX ? &calls.record().input[index] : nullptr;
-  Story story(calls, input != nullptr ? partition_of(*input) : TopicPartition());
-  if (input != nullptr) {
-    const std::vector<const Call*> deliveries = calls.deliveries(*input);
-    for (size_t i = 0; i < std::min(deliveries.size(), kMostShown); ++i) story.show(deliveries[i]);
-    story.show(calls.commit_beyond(*input));
-    story.say(fmt::format("The result of {} {}. The record was fetched {}.", place_text(*input), fate,
-                          deliveries.empty()       ? "by nobody"
-                          : deliveries.size() == 1 ? "once"
-                                                   : fmt::format("{} times", deliveries.size())));
-  } else {
-    story.say(obstacle ? fmt::format("At the end, {}.", obstacle->text)
-                       : "No damaged result names its input record, so its requests cannot be traced.");
-  }
+scenarios::FailureCause unknown_cause(const Calls& calls, Story story) {
   show_faults(calls, story);
-  if (input != nullptr || obstacle) story.say("The requests fit none of the patterns that Wavetank knows.");
-  return story.as(kUnknownCause);
+  return story.say("The requests prove none of the patterns that Wavetank knows.").as(kUnknownCause);
 }
 
 }  // namespace
@@ -71,20 +65,28 @@ scenarios::FailureCause unknown_cause(const Calls& calls, const Damage& damage,
 scenarios::FailureCause explain_failure(const Calls& calls, const Damage& damage,
                                         const std::vector<TracedResult>& results,
                                         const std::optional<Obstacle>& obstacle) {
-  const std::vector<InputEntry>& input = calls.record().input;
-  Explanation found =
-      first_explanation(damage.lost, [&](size_t index) { return explain_loss(calls, input[index], results); });
-  if (!found)
-    found =
-        first_explanation(damage.duplicated, [&](const ResultPair& each) { return explain_duplicate(calls, each); });
-  // A loss or a copy makes the later values of a count wrong.
-  if (!found && !damage.wrong.empty() && damage.lost.empty() && damage.duplicated.empty())
-    found = explain_wrong_result(calls, input[damage.wrong.front()]);
-  if (!found)
-    found =
-        first_explanation(damage.reordered, [&](const ResultPair& each) { return explain_reordering(calls, each); });
-  if (!found && obstacle) found = explain_stall(calls, *obstacle);
-  return found ? *found : unknown_cause(calls, damage, obstacle);
+  const std::vector<DamagedResult> damaged = damaged_results(damage, results, calls.record());
+  const std::vector<const DamagedResult*> examined = examined_among(damaged);
+  const Evidence evidence{calls, results, damaged};
+  for (const DamagedResult* each : examined)
+    if (Explanation found = proven_cause(Trail(evidence, *each))) return *found;
+  for (size_t i = 0; i < std::min(damage.reordered.size(), kMostExamined); ++i)
+    if (Explanation found = explain_reordering(calls, damage.reordered[i])) return *found;
+  if (Explanation found = obstacle ? explain_stall(calls, *obstacle) : std::nullopt) return *found;
+  if (!examined.empty()) {
+    const Trail trail(evidence, *examined.front());
+    return unknown_cause(calls, history_of(trail, trail.consequence()));
+  }
+  if (!damage.reordered.empty()) {
+    const DamagedResult late =
+        as_damaged(DamagedResult::Kind::kWrong, {damage.reordered.front().second}, calls.record());
+    const Trail trail(evidence, late);
+    return unknown_cause(calls, history_of(trail, fmt::format("The {} came out of order.", trail.name())));
+  }
+  return unknown_cause(
+      calls,
+      Story(calls, {}).say(obstacle ? fmt::format("At the end, {}.", obstacle->text)
+                                    : "No damaged result names its input record, so its requests cannot be traced."));
 }
 
 void name_library_settings(std::span<const scenarios::ClientFact> clients, scenarios::FailureCause& cause) {

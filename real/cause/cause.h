@@ -11,7 +11,7 @@
 namespace wavetank::real {
 
 /// `damage` has only what violates a check, and `obstacle` is why the application did not catch up. If the requests
-/// prove no known pattern, the cause is "unknown" and shows what happened to the first damaged record.
+/// prove no known pattern, the cause is "unknown" and tells what happened to the first damaged result.
 scenarios::FailureCause explain_failure(const Calls& calls, const Damage& damage,
                                         const std::vector<TracedResult>& results,
                                         const std::optional<Obstacle>& obstacle);

@@ -51,4 +51,41 @@ std::vector<ResultPair> reorderings_among(const std::vector<TracedResult>& resul
   return by_input(std::move(pairs));
 }
 
+const StoredRecord* stored_record(const TracedResult& result, const Record& record) {
+  const Stream* const stream = record.stream(result.output.topic, false);
+  if (stream == nullptr) return nullptr;
+  const auto found = std::ranges::find_if(stream->records, [&](const StoredRecord& each) {
+    return each.offset == result.offset && (result.output.partition < 0 || each.partition == result.output.partition);
+  });
+  return found == stream->records.end() ? nullptr : &*found;
+}
+
+DamagedResult as_damaged(DamagedResult::Kind kind, const std::vector<TracedResult>& copies, const Record& record) {
+  DamagedResult damaged{kind, copies.front().output.topic, "", {copies.front().input}};
+  for (const TracedResult& copy : copies)
+    if (const StoredRecord* const stored = stored_record(copy, record)) damaged.found.push_back(*stored);
+  return damaged;
+}
+
+std::vector<DamagedResult> damaged_results(const Damage& damage, const std::vector<TracedResult>& results,
+                                           const Record& record) {
+  using enum DamagedResult::Kind;
+  if (!damage.results.empty()) return damage.results;
+  std::vector<DamagedResult> damaged;
+  std::map<std::string, std::map<size_t, const TracedResult*>> outputs;
+  for (const TracedResult& result : results) outputs[result.output.topic].emplace(result.input, &result);
+  for (const size_t input : damage.lost) {
+    const auto output = std::ranges::find_if(outputs, [&](const auto& each) { return !each.second.contains(input); });
+    damaged.push_back({kLost, output != outputs.end() ? output->first : "", "", {input}});
+  }
+  for (const ResultPair& pair : damage.duplicated)
+    damaged.push_back(as_damaged(kDuplicated, {pair.first, pair.second}, record));
+  for (const size_t input : damage.wrong) {
+    const bool known = outputs.size() == 1 && outputs.begin()->second.contains(input);
+    damaged.push_back(known ? as_damaged(kWrong, {*outputs.begin()->second.at(input)}, record)
+                            : DamagedResult{kWrong, "", "", {input}});
+  }
+  return damaged;
+}
+
 }  // namespace wavetank::real

@@ -52,4 +52,12 @@ std::vector<ResultPair> duplicates_among(const std::vector<TracedResult>& result
 /// only in a topic of one partition.
 std::vector<ResultPair> reorderings_among(const std::vector<TracedResult>& results, const Record& record);
 
+/// `copies` are one or more results of the same input and output.
+DamagedResult as_damaged(DamagedResult::Kind kind, const std::vector<TracedResult>& copies, const Record& record);
+/// Damage::results, or, if the verdict has described none, the same as far as the other lists show it.
+std::vector<DamagedResult> damaged_results(const Damage& damage, const std::vector<TracedResult>& results,
+                                           const Record& record);
+/// Null if the record lacks it.
+const StoredRecord* stored_record(const TracedResult& result, const Record& record);
+
 }  // namespace wavetank::real

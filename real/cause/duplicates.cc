@@ -1,4 +1,4 @@
-// Why the result of an input record was written twice, or has a wrong value.
+// Why the result of an input record was written to a topic twice.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "real/cause/patterns.h"
-#include "real/proxy/protocol.h"
 
 namespace wavetank::real {
 namespace {
@@ -24,39 +23,29 @@ constexpr Pattern kForgetfulZombie{
 constexpr Pattern kUnstableOffsets{
     "unstable-offsets", "A new owner read the committed offset while a transaction was about to change it",
     "Let the consumer ask for stable offsets (KIP-447), which may need a newer client or an option, or make the "
-    "transaction timeout shorter than the session timeout."};
+    "transaction timeout more than 10 s shorter than the session timeout, because brokers look for overdue "
+    "transactions only that often."};
 constexpr Pattern kOffsetOutsideTransaction{
     "offset-outside-transaction", "A result became visible without its input offset",
     "Write results in a transaction, and commit the offsets of all their input in that same transaction. Otherwise "
     "expect at-least-once, and let readers drop duplicates."};
-constexpr Pattern kRepeatedEffect{
-    "repeated-effect", "A replay repeated a write to a service",
-    "Make the write idempotent, as with a unique key, or store the offset in the same transaction as the effect."};
-constexpr Pattern kStaleState{
-    "stale-state", "A partition returned to a process that may still have held its old state",
-    "Discard what the process has cached for a partition when it is revoked or lost, and load it again when it is "
-    "assigned."};
 
 class DuplicateReview {
  public:
-  DuplicateReview(const Calls& calls, const ResultPair& copies)
-      : calls_(calls),
-        copies_(copies),
-        input_(calls.record().input[copies.first.input]),
+  /// The trail must have the batches of two copies.
+  explicit DuplicateReview(const Trail& trail)
+      : calls_(trail.calls()),
+        input_(trail.input()),
         partition_(partition_of(input_)),
-        deliveries_(calls.deliveries(input_)),
-        writers_{calls.writer_of(copies.first.output, copies.first.offset),
-                 calls.writer_of(copies.second.output, copies.second.offset)},
-        story_(calls, partition_) {}
+        batches_{trail.batches()[0], trail.batches()[1]},
+        writers_{batches_[0]->call, batches_[1]->call},
+        story_(calls_, partition_) {}
 
   Explanation explain() {
-    if (deliveries_.size() < 2) return deliveries_.empty() ? std::nullopt : plain_retry();
-    if (copies_.first.output.partition < 0) return repeated_effect();
-    if (writers_[0] == nullptr || writers_[1] == nullptr) return std::nullopt;
     // A zombie's copy may be the later one, so the order is that of the fetches.
     std::array<const Call*, 2> fetches{delivery_for(*writers_[0]), delivery_for(*writers_[1])};
     if (fetches[0] == nullptr || fetches[1] == nullptr) return std::nullopt;
-    if (fetches[0] == fetches[1]) return plain_retry();
+    if (fetches[0] == fetches[1]) return plain_retry(fetches[0]);
     if (fetches[1]->done() < fetches[0]->done()) {
       std::swap(fetches[0], fetches[1]);
       std::swap(writers_[0], writers_[1]);
@@ -69,65 +58,30 @@ class DuplicateReview {
  private:
   const std::string& name_of_writer(size_t which) const { return calls_.name(writers_[which]->by.node); }
 
-  const Call* delivery_for(const Call& writer) const {
-    const auto found = std::find_if(deliveries_.rbegin(), deliveries_.rend(), [&](const Call* each) {
-      return each->by == writer.by && each->done() <= writer.sent();
-    });
-    return found == deliveries_.rend() ? nullptr : *found;
-  }
+  const Call* delivery_for(const Call& writer) const { return calls_.delivery_to(writer.by, input_, writer.sent()); }
 
-  Explanation plain_retry() {
-    const Call* const second = writers_[1];
-    const Call* const first = calls_.last("Produce", [&](const Call& call) {
-      return second != nullptr && &call != second && call.by == second->by &&
-             call.sent() >= deliveries_.front()->done() && call.sent() <= second->done() && call.accepted() &&
-             may_have_failed(call) && (writers_[0] == nullptr || &call == writers_[0]);
-    });
-    if (first == nullptr) return std::nullopt;
-    return story_.show(deliveries_.front())
-        .show(first)
-        .show(second, true)
-        .say(fmt::format(
-            "{0} fetched {1} once. The Produce with its result {2}, although the broker had written it. {0} "
-            "sent it again {3}, and the broker wrote it again.",
-            name_of_writer(1), place_text(input_), failure_text(*first),
-            second->request->producer_id < 0 ? "without a producer id" : "as a new write"))
+  Explanation plain_retry(const Call* fetch) {
+    const Batch& first = *batches_[0];
+    if (writers_[0] == writers_[1] || !may_have_failed(*first.call)) return std::nullopt;
+    if (first.answer != nullptr && first.answer->error == 0 && first.call->reply->any_error() != 0) return std::nullopt;
+    return story_.show(fetch)
+        .show(&first)
+        .show(batches_[1], true)
+        .say(fmt::format("{0} fetched {1}. The Produce with its result {2}, although the broker wrote it. {0} "
+                         "sent it again {3}, and the broker wrote it again.",
+                         name_of_writer(1), place_text(input_), failure_text(first),
+                         writers_[1]->request->producer_id < 0 ? "without a producer id" : "as a new write"))
         .as(kPlainRetry);
-  }
-
-  Explanation repeated_effect() {
-    const auto served = [&](const Call* fetch) {
-      return calls_.first(kServiceApi,
-                          [&](const Call& call) { return call.by == fetch->by && call.sent() >= fetch->done(); });
-    };
-    const Call* const first = deliveries_.front();
-    const Call* const again = deliveries_.back();
-    if (served(first) == nullptr || served(again) == nullptr) return std::nullopt;
-    return story_.show(first)
-        .show(served(first))
-        .show(calls_.end_of(first->by))
-        .show(again)
-        .show(served(again), true)
-        .say(
-            fmt::format("{} fetched {} and wrote to {}, but its offset was not committed. {} fetched it again, and the "
-                        "result was written a second time.",
-                        calls_.name(first->by.node), place_text(input_), calls_.name(served(first)->request->server),
-                        calls_.name(again->by.node)))
-        .as(kRepeatedEffect);
   }
 
   /// The EndTxn that has committed a write, and the request that has added the input's offset to it; each may be null.
   std::pair<const Call*, const Call*> commit_of(const Call& write) const {
-    const auto of_transaction = [&](const Call& call) {
-      return call.by == write.by && call.request->transaction == write.request->transaction && call.accepted();
-    };
-    const Call* const end = calls_.first("EndTxn", [&](const Call& call) {
-      return of_transaction(call) && call.sent() >= write.sent() && call.request->field("Committed") == "1";
-    });
-    const Call* const offsets = calls_.commit_beyond(input_, [&](const Call& call) {
-      return of_transaction(call) && call.api() == "TxnOffsetCommit" && end != nullptr && call.sent() <= end->sent();
-    });
-    return {end, offsets};
+    const Call* const end = calls_.transaction_end(write);
+    if (!commits_transaction(end)) return {};
+    return {end, calls_.commit_beyond(input_, [&](const Call& call) {
+              return call.api() == "TxnOffsetCommit" && same_producer(call, write) &&
+                     calls_.transaction_end(call) == end;
+            })};
   }
 
   void show_pause(Incarnation process, Time from) {
@@ -142,7 +96,7 @@ class DuplicateReview {
       return call.by == fetches_[1]->by && call.done() <= fetches_[1]->done() && call.sent() > fetches_[0]->done() &&
              entry_for(call.reply, partition_) != nullptr;
     });
-    story_.show(fetches_[0]).show(&write).show(fetches_[1]).show(writers_[1]);
+    story_.show(fetches_[0]).show(batches_[0]).show(fetches_[1]).show(batches_[1]);
     show_pause(write.by, fetches_[0]->done());
     if (write.request->transaction.empty() || (end != nullptr && offsets == nullptr)) return without_offset(end, asked);
     if (end == nullptr || asked == nullptr || asked->done() > end->done()) return std::nullopt;
@@ -207,10 +161,9 @@ class DuplicateReview {
   }
 
   const Calls& calls_;
-  const ResultPair& copies_;
   const InputEntry& input_;
   TopicPartition partition_;
-  std::vector<const Call*> deliveries_;
+  std::array<const Batch*, 2> batches_;
   std::array<const Call*, 2> writers_;
   std::array<const Call*, 2> fetches_{};  // that led to the writes
   Story story_;
@@ -218,42 +171,10 @@ class DuplicateReview {
 
 }  // namespace
 
-Explanation explain_duplicate(const Calls& calls, const ResultPair& copies) {
-  const InputEntry& input = calls.record().input[copies.first.input];
-  const std::string consequence = fmt::format("The result of {} is there twice.", place_text(input));
-  if (Explanation found = explain_late_transaction_end(calls, input, consequence)) return found;
-  if (Explanation found = explain_reused_offset(calls, input, consequence)) return found;
-  return DuplicateReview(calls, copies).explain();
-}
-
-Explanation explain_wrong_result(const Calls& calls, const InputEntry& input) {
-  const TopicPartition partition = partition_of(input);
-  const auto brings_records = [&](const Call& call) {
-    const PartitionEntry* const entry = entry_for(call.reply, partition);
-    return entry != nullptr && entry->records > 0 && call.acknowledged();
-  };
-  const std::vector<const Call*> deliveries = calls.deliveries(input);
-  if (deliveries.empty()) return std::nullopt;
-  const Call* const own = deliveries.back();
-  const Call* const other = calls.last("Fetch", [&](const Call& call) {
-    return call.by != own->by && call.done() < own->done() && brings_records(call);
-  });
-  const Call* const before = other == nullptr ? nullptr : calls.last("Fetch", [&](const Call& call) {
-    return call.by == own->by && call.done() < other->done() && brings_records(call);
-  });
-  if (before == nullptr) return std::nullopt;
-  const std::string& worker = calls.name(own->by.node);
-  const ProcessEvent* const pause = calls.event_of(own->by, ProcessEvent::Kind::kPaused, before->sent());
-  return Story(calls, partition)
-      .show(before)
-      .show(pause)
-      .show(pause != nullptr ? calls.event_of(own->by, ProcessEvent::Kind::kResumed, pause->at) : nullptr)
-      .show(other)
-      .show(own, true)
-      .say(fmt::format("{0} processed {1}, then {2} did, and then the partition returned to {0}, which had not been "
-                       "restarted. The results were right until then, and the first wrong one is that of offset {3}.",
-                       worker, partition_name(partition), calls.name(other->by.node), input.offset))
-      .as(kStaleState);
+Explanation explain_duplicate(const Trail& trail) {
+  if (!trail.is(DamagedResult::Kind::kDuplicated) || !trail.owns_inputs() || trail.batches().size() < 2)
+    return std::nullopt;
+  return DuplicateReview(trail).explain();
 }
 
 }  // namespace wavetank::real

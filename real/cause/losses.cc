@@ -1,17 +1,14 @@
-// Why the result of an input record is missing.
+// Why a result is missing although its input record was fetched and committed.
 #include <fmt/format.h>
 
 #include <algorithm>
 
+#include "real/cause/history.h"
 #include "real/cause/patterns.h"
-#include "real/proxy/protocol.h"
 
 namespace wavetank::real {
 namespace {
 
-constexpr Pattern kOffsetReset{
-    "offset-reset", "A partition without a committed offset was started at its end",
-    "Set `auto.offset.reset` to `earliest`, or commit the starting offsets before the first record is processed."};
 constexpr Pattern kNoAcks{"no-acks", "A write without acknowledgements was lost",
                           "Set `acks` to `all`, so that the producer learns of a lost write and sends it again."};
 constexpr Pattern kEarlyCommit{
@@ -28,249 +25,253 @@ constexpr Pattern kIncompleteTransaction{
 constexpr Pattern kSkippedOnReplay{
     "skipped-on-replay", "A record was interrupted between two calls to a service, and skipped when it came again",
     "Write the mark that a record is done and the record's effect in one transaction."};
+constexpr Pattern kUnfinishedWork{
+    kEarlyCommit.name, "An offset was committed past a record that was still being processed",
+    "A commit covers all earlier records of its partition. When records are processed concurrently, commit only up to "
+    "the oldest one that is not finished."};
+constexpr Pattern kBlockedOutput{"blocked-output", "An offset was committed although its result could not be written",
+                                 "Check the outcome of each send or call, including a timeout within the client, and "
+                                 "retry or exit before the commit."};
+
+/// A client may hold a record back this long before it sends it.
+constexpr Duration kLongestLinger = 1_s;
+/// A process that ends sooner after a failure may still have meant to retry.
+constexpr Duration kLongestBackoff = 10_s;
+/// A row or a call is noticed up to this long after it was written.
+constexpr Duration kPollingDelay = 300_ms;
 
 class LossReview {
  public:
-  LossReview(const Calls& calls, const InputEntry& input, const std::vector<TracedResult>& results)
-      : calls_(calls),
-        input_(input),
-        results_(results),
-        partition_(partition_of(input)),
-        deliveries_(calls.deliveries(input)),
-        story_(calls, partition_) {}
+  /// `commit` is the first one beyond the input record after `fetch`.
+  LossReview(const Trail& trail, const Call& fetch, const Call& commit)
+      : trail_(trail),
+        calls_(trail.calls()),
+        input_(trail.input()),
+        fetch_(fetch),
+        commit_(commit),
+        end_(calls_.end_of(commit.by)),
+        story_(calls_, partition_of(input_)) {
+    story_.show(&fetch);
+  }
 
   Explanation explain() {
-    if (Explanation found = offset_reset()) return found;
-    commit_ = calls_.commit_beyond(input_, [&](const Call& call) { return delivery_before(call) != nullptr; });
-    if (commit_ == nullptr) return std::nullopt;
-    delivery_ = delivery_before(*commit_);
-    if (Explanation found = no_acks()) return found;
+    const Batch* attempt = nullptr;
+    for (const Batch* each : trail_.batches())
+      if (each->call->by == commit_.by && each->call->sent() >= fetch_.done()) attempt = each;
+    if (attempt != nullptr) return attempt->accepted() ? std::nullopt : failed_write(*attempt);
+    if (!trail_.names_input()) return std::nullopt;
+    if (Explanation found = unfinished_at_end()) return found;
     if (Explanation found = skipped_on_replay()) return found;
-    if (Explanation found = incomplete_transaction()) return found;
-    if (Explanation found = ignored_failure()) return found;
-    return early_commit();
+    return trail_.is_in_topic() ? blocked_topic() : blocked_service();
   }
 
  private:
-  const Call* delivery_before(const Call& call) const {
-    const auto found = std::find_if(deliveries_.rbegin(), deliveries_.rend(), [&](const Call* each) {
-      return each->by == call.by && each->done() <= call.sent();
-    });
-    return found == deliveries_.rend() ? nullptr : *found;
-  }
+  int64_t offset_in(const Call& call) const { return entry_for(call.request, partition_of(input_))->offset; }
+  const std::string& worker() const { return calls_.name(commit_.by.node); }
 
-  const Call* first_fetch(Time from, const Calls::Test& test) const {
-    return calls_.first("Fetch", [&](const Call& call) {
-      return call.sent() >= from && entry_for(call.request, partition_) != nullptr && test(call);
-    });
-  }
-
-  int64_t offset_in(const Call& call) const { return entry_for(call.request, partition_)->offset; }
-  const std::string& worker() const { return calls_.name(commit_->by.node); }
-  bool is_later_write(const Call& call) const { return call.by == commit_->by && call.sent() >= delivery_->done(); }
-
-  Explanation offset_reset() {
-    const Call* resumed = nullptr;
-    const Call* const asked = calls_.last("OffsetFetch", [&](const Call& call) {
-      const PartitionEntry* const entry = entry_for(call.reply, partition_);
-      if (entry == nullptr || entry->offset >= 0 || !call.acknowledged()) return false;
-      resumed = first_fetch(call.done(), [&](const Call& fetch) { return fetch.by == call.by; });
-      return resumed != nullptr && offset_in(*resumed) > input_.offset;
-    });
-    // An application that keeps its offsets elsewhere seeks to them, and lists none.
-    const Call* const listed = asked == nullptr ? nullptr : calls_.last("ListOffsets", [&](const Call& call) {
-      const PartitionEntry* const entry = entry_for(call.reply, partition_);
-      return call.by == asked->by && call.sent() >= asked->sent() && entry != nullptr &&
-             entry->offset == offset_in(*resumed);
-    });
-    if (listed == nullptr) return std::nullopt;
-    if (!deliveries_.empty()) {
-      const ProcessEvent* const end = calls_.end_of(deliveries_.front()->by);
-      story_.show(deliveries_.front()).show(end);
-      story_.say(fmt::format("{} fetched {}, and {} before any offset of that partition was committed.",
-                             calls_.name(deliveries_.front()->by.node), place_text(input_),
-                             end != nullptr ? ending_text(*end) : "lost it"));
-    }
-    return story_.show(asked)
-        .show(listed, true)
-        .show(resumed)
-        .say(fmt::format("{} found no committed offset for {}, and started at {}. Nobody processed offset {}.",
-                         calls_.name(asked->by.node), partition_name(partition_), offset_in(*resumed), input_.offset))
-        .as(kOffsetReset);
-  }
-
-  Explanation no_acks() {
-    const Call* const lost = calls_.first("Produce", [&](const Call& call) {
-      return is_later_write(call) && call.sent() <= commit_->done() + 1_s && !call.arrived() &&
-             call.request->field("Acks") == "0";
-    });
-    if (lost == nullptr) return std::nullopt;
-    return story_.show(delivery_)
-        .show(lost, true)
-        .show(commit_)
-        .say(fmt::format(
-            "{} fetched {}, and sent a Produce with acks=0, which was lost. Such a request has no reply, so "
-            "{} noticed nothing and committed offset {}.",
-            worker(), place_text(input_), worker(), offset_in(*commit_)))
-        .as(kNoAcks);
-  }
-
-  const Call* service_call(Incarnation by, Time from, bool last) const {
-    const Calls::Test test = [&](const Call& call) { return call.by == by && call.sent() >= from; };
-    return last ? calls_.last(kServiceApi, test) : calls_.first(kServiceApi, test);
-  }
-
-  /// Otherwise the process that has committed may have ignored a failure of the service.
-  bool is_undisturbed(NodeId service) const {
-    const auto disturbs = [&](const ProcessEvent& event) {
-      return event.node == service && event.at > deliveries_.front()->done() && event.at < commit_->sent();
+  /// The result that a process wrote for the nearest later or earlier record of the partition; null if there is none.
+  const Neighbour* adjacent(Incarnation process, bool later) const {
+    const auto distance = [&](const Neighbour& each) {
+      return (each.input->offset - input_.offset) * (later ? 1 : -1);
     };
-    return std::ranges::none_of(calls_.record().events, disturbs) && calls_.first(kServiceApi, [&](const Call& call) {
-      return call.by == commit_->by && call.sent() >= delivery_->done() && call.sent() < commit_->sent() &&
-             may_have_failed(call);
-    }) == nullptr;
+    const Neighbour* nearest = nullptr;
+    for (const Neighbour& each : trail_.neighbours())
+      if (each.fetch != nullptr && each.fetch->by == process && partition_of(*each.input) == partition_of(input_) &&
+          distance(each) > 0 && (nearest == nullptr || distance(each) < distance(*nearest)))
+        nearest = &each;
+    return nearest;
   }
 
-  Explanation skipped_on_replay() {
-    const Call* const earlier = deliveries_.front();
-    const ProcessEvent* const end = earlier->by != commit_->by ? calls_.end_of(earlier->by) : nullptr;
-    const Call* const interrupted = end != nullptr ? service_call(earlier->by, earlier->done(), true) : nullptr;
-    const Call* const repeated = service_call(commit_->by, delivery_->done(), false);
-    if (interrupted == nullptr || repeated == nullptr || repeated->sent() > commit_->sent()) return std::nullopt;
-    if (!is_undisturbed(interrupted->request->server)) return std::nullopt;
-    const std::string& service = calls_.name(interrupted->request->server);
-    return story_.show(earlier)
-        .show(service_call(earlier->by, earlier->done(), false))
-        .show(interrupted)
-        .show(end, true)
-        .show(delivery_)
-        .show(repeated)
-        .show(commit_)
-        .say(fmt::format("{} fetched {}, began to exchange requests with {}, and {} before it had committed.",
-                         calls_.name(earlier->by.node), place_text(input_), service, ending_text(*end)))
-        .say(fmt::format("{} fetched the record again, asked {}, and committed offset {}, but the result was never "
-                         "written.",
-                         worker(), service, offset_in(*commit_)))
-        .as(kSkippedOnReplay);
-  }
-
-  /// A failed write of the committing process whose records it has never written successfully.
-  const Call* abandoned_write(Time before) const {
-    return calls_.last("Produce", [&](const Call& call) {
-      return is_later_write(call) && call.sent() <= before && !call.accepted() &&
-             calls_.first("Produce", [&](const Call& retry) {
-               return retry.by == call.by && retry.sent() > call.sent() && has_same_records(retry, call) &&
-                      (retry.accepted() || retry.sent() > before);
-             }) == nullptr;
-    });
-  }
-
-  static bool has_same_records(const Call& one, const Call& other) {
-    return std::ranges::any_of(one.request->partitions, [&](const PartitionEntry& entry) {
-      const PartitionEntry* const same = entry_for(other.request, {entry.topic, entry.partition});
-      return same != nullptr && same->digest == entry.digest;
-    });
-  }
-
-  /// Offsets in a transaction count only from its end, so the failure may follow the TxnOffsetCommit.
-  Explanation incomplete_transaction() {
-    const auto of_transaction = [&](const Call& call) {
-      return call.by == commit_->by && call.request->transaction == commit_->request->transaction;
-    };
-    const Call* const end = calls_.first("EndTxn", [&](const Call& call) {
-      return of_transaction(call) && call.sent() >= commit_->sent() && call.accepted();
-    });
-    if (end == nullptr || end->request->field("Committed") != "1") return std::nullopt;
-    const Call* const failed = abandoned_write(end->sent());
-    if (failed == nullptr || !of_transaction(*failed) || failed->done() > end->sent()) return std::nullopt;
-    const Call* const own_end = calls_.first("EndTxn", [&](const Call& call) {
-      return of_transaction(call) && call.sent() >= failed->sent() && call.accepted();
-    });
-    if (own_end != end) return std::nullopt;  // the write belongs to an earlier transaction
-    return story_.show(delivery_)
-        .show(failed)
-        .show(commit_)
-        .show(end, true)
-        .say(fmt::format("{0} fetched {1}. A Produce that followed {2}. {0} did not send those records again, and "
-                         "committed the transaction with offset {3}.",
-                         worker(), place_text(input_), failure_text(*failed), offset_in(*commit_)))
-        .as(kIncompleteTransaction);
-  }
-
-  /// The process must have known of the failure, and have gone on working after its commit.
-  Explanation ignored_failure() {
-    const Call* const failed = abandoned_write(commit_->sent());
-    const Call* const later = calls_.first("Produce", [&](const Call& call) {
-      return call.by == commit_->by && call.sent() > commit_->sent() && call.acknowledged();
-    });
-    const bool known = failed != nullptr && (failed->reply != nullptr ? failed->done() <= commit_->sent()
-                                                                      : failed->sent() + 1_s <= commit_->sent());
-    if (!known || (later == nullptr && calls_.end_of(commit_->by) != nullptr)) return std::nullopt;
-    return story_.show(delivery_)
-        .show(failed)
-        .show(commit_, true)
-        .say(
-            fmt::format("{} fetched {}. A Produce that followed {}. {} did not send those records again, and committed "
-                        "offset {}.",
-                        worker(), place_text(input_), failure_text(*failed), worker(), offset_in(*commit_)))
+  Explanation failed_write(const Batch& batch) {
+    const Call& write = *batch.call;
+    const bool unacknowledged = write.request->field("Acks") == "0";
+    story_.show(&batch, unacknowledged)
+        .say(fmt::format("{} fetched {}, and sent its result in a Produce that {}.", worker(), place_text(input_),
+                         failure_text(batch)));
+    if (unacknowledged)
+      return story_.show(&commit_)
+          .say(fmt::format("With acks=0 there is no reply, so {} noticed nothing and committed offset {}.", worker(),
+                           offset_in(commit_)))
+          .as(kNoAcks);
+    // Offsets in a transaction count only from its end, so the failure may follow the TxnOffsetCommit.
+    if (const Call* const end = calls_.transaction_end(commit_); end != nullptr && end == calls_.transaction_end(write))
+      return story_.show(&commit_)
+          .show(end, true)
+          .say(fmt::format("{} committed the transaction with offset {}, and without that result.", worker(),
+                           offset_in(commit_)))
+          .as(kIncompleteTransaction);
+    const Time failed = write.reply != nullptr ? write.done() + write.reply->delay : write.sent() + kLongestLinger;
+    const bool gave_up = end_ == nullptr || (write.reply != nullptr && end_->at > failed + kLongestBackoff);
+    if (!gave_up || failed > commit_.sent()) return early_commit(kEarlyCommit, !gave_up);
+    return story_.show(&commit_, true)
+        .say(fmt::format("{} then committed offset {} and kept running, but never wrote the result.", worker(),
+                         offset_in(commit_)))
+        .say(quote_log(trail_, commit_.by.node, {write.sent(), commit_.sent()}))
         .as(kIgnoredSendFailure);
   }
 
-  /// The write with which the committing process stored the result of the next record.
-  const Call* next_write() const {
-    for (const TracedResult& result : results_) {
-      const InputEntry& other = calls_.record().input[result.input];
-      if (partition_of(other) != partition_ || other.offset != input_.offset + 1) continue;
-      const Call* const writer = calls_.writer_of(result.output, result.offset);
-      if (writer != nullptr && writer->by == commit_->by) return writer;
+  Explanation early_commit(const Pattern& pattern, bool interrupted) {
+    story_.show(&commit_, true)
+        .say(fmt::format("{} committed offset {} of {} before the result of offset {} was written.", worker(),
+                         offset_in(commit_), partition_name(partition_of(input_)), input_.offset));
+    if (!interrupted) return story_.as(pattern);
+    const Call* const resumed = calls_.first("Fetch", [&](const Call& call) {
+      return call.sent() >= end_->at && call.by != commit_.by &&
+             entry_for(call.request, partition_of(input_)) != nullptr;
+    });
+    const std::string sequel =
+        resumed == nullptr ? ""
+                           : fmt::format(", and {} resumed at {}", calls_.name(resumed->by.node), offset_in(*resumed));
+    return story_.show(end_).show(resumed).say(fmt::format("It {}{}.", ending_text(*end_), sequel)).as(pattern);
+  }
+
+  /// A process that has written later results has skipped the record, unless others took as long and were overtaken
+  /// too.
+  Explanation unfinished_at_end() {
+    if (end_ == nullptr || (trail_.neighbours().empty() && !trail_.output().empty())) return std::nullopt;
+    const Neighbour* const next = adjacent(commit_.by, true);
+    if (next == nullptr) return early_commit(kEarlyCommit, true);
+    const std::optional<Duration> slowest = trail_.longest_overtaken();
+    if (!slowest) return is_still_buffered(*next) ? early_commit(kEarlyCommit, true) : std::nullopt;
+    if (end_->at - fetch_.done() > *slowest * 2) return std::nullopt;
+    story_.show(next->writer)
+        .say(fmt::format(
+            "{} fetched {}, and finished offset {} first. Other records were also overtaken, and took up to {}.",
+            worker(), place_text(input_), next->input->offset, for_people(*slowest)));
+    return early_commit(kUnfinishedWork, true);
+  }
+
+  /// A producer keeps the order only within each partition of the output.
+  bool is_still_buffered(const Neighbour& next) const {
+    const std::optional<StoredRecord>& expected = trail_.result().expected;
+    return trail_.is_in_topic() && expected && end_->at - kLongestLinger < next.written() &&
+           std::ranges::none_of(trail_.neighbours(), [&](const Neighbour& each) {
+             return each.fetch != nullptr && each.fetch->by == commit_.by &&
+                    partition_of(*each.input) == partition_of(input_) && each.input->offset > input_.offset &&
+                    each.stored->partition == expected->partition;
+           });
+  }
+
+  /// The last event that took a server down before the end of `period`, unless it was back before its beginning.
+  const ProcessEvent* outage_of(NodeId server, TimeSpan period) const {
+    using enum ProcessEvent::Kind;
+    const ProcessEvent::Kind back = calls_.record().header.nodes[server].announces ? kReady : kStarted;
+    const ProcessEvent* outage = nullptr;
+    for (const ProcessEvent& event : calls_.record().events) {
+      if (event.node != server || event.at > period.to) continue;
+      if (event.kind == kEnded || event.kind == kExited || event.kind == kStopping) outage = &event;
+      if (event.kind == back && event.at < period.from) outage = nullptr;
     }
-    return nullptr;
+    return outage;
   }
 
-  bool has_failed_write_until(Time until) const {
-    return calls_.first("Produce", [&](const Call& call) {
-      return is_later_write(call) && call.sent() <= until && !call.accepted();
-    }) != nullptr;
-  }
-
-  Explanation early_commit() {
-    const Call* const failed = abandoned_write(Time::never());
-    const ProcessEvent* const end = calls_.end_of(commit_->by);
-    if (failed == nullptr && end == nullptr) return std::nullopt;
-    // A process that stored the next result, and had no failed write until shortly after, has skipped this record.
-    if (const Call* const next = next_write();
-        next != nullptr && (failed == nullptr || !has_failed_write_until(next->sent() + 1_s)))
+  /// The first process must have ended within this record: it had finished the one before, and no later one.
+  Explanation skipped_on_replay() {
+    const Call& earlier = *calls_.deliveries(input_).front();
+    const ProcessEvent* const end = earlier.by != commit_.by ? calls_.end_of(earlier.by) : nullptr;
+    const Neighbour* const redone = adjacent(commit_.by, false);
+    const Neighbour* const finished = adjacent(earlier.by, false);
+    if (end == nullptr || adjacent(earlier.by, true) != nullptr ||
+        (redone != nullptr && (finished == nullptr || finished->input->offset < redone->input->offset)))
       return std::nullopt;
-    story_.show(delivery_).show(failed).show(commit_, true);
-    story_.say(fmt::format("{} committed offset {} of {} before the result of offset {} was acknowledged.", worker(),
-                           offset_in(*commit_), partition_name(partition_), input_.offset));
-    if (failed != nullptr) story_.say(fmt::format("A Produce that it had sent {}.", failure_text(*failed)));
-    const Call* const resumed =
-        end == nullptr ? nullptr : first_fetch(end->at, [&](const Call& call) { return call.by != commit_->by; });
-    if (resumed != nullptr)
-      story_.show(end).show(resumed).say(fmt::format("{} {}, and {} resumed at {}.",
-                                                     failed != nullptr ? worker() : "It", ending_text(*end),
-                                                     calls_.name(resumed->by.node), offset_in(*resumed)));
-    return story_.as(kEarlyCommit);
+    const std::vector<const Call*> before = service_calls(calls_, earlier.by, {earlier.done()});
+    const std::vector<const Call*> after = service_calls(calls_, commit_.by, {fetch_.done(), commit_.sent()});
+    if (before.empty() || after.empty() ||
+        std::ranges::any_of(after, [](const Call* each) { return may_have_failed(*each); }))
+      return std::nullopt;
+    const NodeId service = before.back()->request->server;
+    if (outage_of(service, {earlier.done(), commit_.sent()}) != nullptr) return std::nullopt;
+    return story_.show(&earlier)
+        .show(before.front())
+        .show(before.back())
+        .show(end, true)
+        .show(after.front())
+        .show(&commit_)
+        .say(fmt::format("{} fetched {}, began to exchange requests with {}, and {} before it had committed.",
+                         calls_.name(earlier.by.node), place_text(input_), calls_.name(service), ending_text(*end)))
+        .say(fmt::format(
+            "{} fetched the record again, asked {}, and committed offset {}, but the result was never written.",
+            worker(), calls_.name(service), offset_in(commit_)))
+        .as(kSkippedOnReplay);
   }
 
+  /// When the process can have worked on the record: between the results of its neighbours.
+  TimeSpan turn() const {
+    const Neighbour* const previous = adjacent(commit_.by, false);
+    const Neighbour* const next = adjacent(commit_.by, true);
+    return {previous != nullptr ? std::max(fetch_.done(), previous->written() - kPollingDelay) : fetch_.done(),
+            next != nullptr ? next->written() : commit_.sent()};
+  }
+
+  Explanation blocked(const std::string& reason, TimeSpan period) {
+    return story_.show(&commit_, true)
+        .say(fmt::format("{0} fetched {1}. When that record had its turn, {2}. {0} committed offset {3} and kept "
+                         "running, but never wrote the result.",
+                         worker(), place_text(input_), reason, offset_in(commit_)))
+        .say(quote_log(trail_, commit_.by.node, period))
+        .as(kBlockedOutput);
+  }
+
+  /// A record that waits behind a failed or unanswered batch can expire within the client, without any request.
+  Explanation blocked_topic() {
+    const TimeSpan period = turn();
+    const Batch* ahead = nullptr;
+    for (const Batch& batch : calls_.batches()) {
+      const Call& write = *batch.call;
+      if (write.by != commit_.by || batch.partition.topic != trail_.result().output || write.sent() >= period.to)
+        continue;
+      if (!may_have_failed(write) || (write.acknowledged() && write.done() + write.reply->delay < period.from))
+        ahead = nullptr;
+      else if (ahead == nullptr)
+        ahead = &batch;
+    }
+    if (ahead == nullptr || trail_.longest_overtaken() || ahead->call->sent() - kLongestLinger > period.from ||
+        period.to - kLongestLinger < period.from)
+      return std::nullopt;
+    story_.show(ahead);
+    return blocked(fmt::format("a Produce to {} {}, and no other got through", partition_name(ahead->partition),
+                               failure_text(*ahead)),
+                   period);
+  }
+
+  Explanation blocked_service() {
+    const TimeSpan period = turn();
+    const std::vector<const Call*> all = service_calls(calls_, commit_.by, {Time{}});
+    const auto goes_elsewhere = [&](const Call* each) { return each->request->server != all.front()->request->server; };
+    if (all.empty() || std::ranges::any_of(all, goes_elsewhere) || trail_.longest_overtaken()) return std::nullopt;
+    const std::string& service = calls_.name(all.front()->request->server);
+    if (const ProcessEvent* const outage = outage_of(all.front()->request->server, period)) {
+      story_.show(outage);
+      return blocked(service + " was unavailable", period);
+    }
+    for (const Call* call : service_calls(calls_, commit_.by, period))
+      if (!call->acknowledged()) {
+        story_.show(call);
+        return blocked(fmt::format("a request to {} {}", service, failure_text(*call)), period);
+      }
+    return std::nullopt;
+  }
+
+  const Trail& trail_;
   const Calls& calls_;
   const InputEntry& input_;
-  const std::vector<TracedResult>& results_;
-  TopicPartition partition_;
-  std::vector<const Call*> deliveries_;
+  const Call& fetch_;
+  const Call& commit_;
+  const ProcessEvent* end_;  // of the committing process; null: it kept running
   Story story_;
-  const Call* commit_ = nullptr;    // the first beyond the input, by a process that had fetched it
-  const Call* delivery_ = nullptr;  // to that process
 };
 
 }  // namespace
 
-Explanation explain_loss(const Calls& calls, const InputEntry& input, const std::vector<TracedResult>& results) {
-  const std::string consequence = fmt::format("The result of {} is missing.", place_text(input));
-  if (Explanation found = explain_late_transaction_end(calls, input, consequence)) return found;
-  if (Explanation found = explain_reused_offset(calls, input, consequence)) return found;
-  return LossReview(calls, input, results).explain();
+Explanation explain_loss(const Trail& trail) {
+  if (!trail.is(DamagedResult::Kind::kLost) || !trail.owns_inputs() || !trail.result().idempotency_key.empty())
+    return std::nullopt;
+  // An earlier commit has lost nothing if the record was delivered and committed again.
+  const std::vector<const Call*> fetches = trail.calls().deliveries(trail.input());
+  for (auto fetch = fetches.rbegin(); fetch != fetches.rend(); ++fetch)
+    if (const Call* const commit = commit_after(trail.calls(), **fetch, trail.input()))
+      return LossReview(trail, **fetch, *commit).explain();
+  return std::nullopt;
 }
 
 }  // namespace wavetank::real

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "faults/kafka_errors.h"
 #include "real/proxy/protocol.h"
@@ -28,7 +29,8 @@ std::string request_details(const Exchange& request, const PartitionEntry* entry
 }
 
 std::string reply_details(const Exchange& reply, const PartitionEntry* entry) {
-  if (reply.any_error() != 0) return error_text(reply.any_error());
+  if (const int16_t error = entry != nullptr && reply.error == 0 ? entry->error : reply.any_error(); error != 0)
+    return error_text(error);
   if (entry == nullptr) return "ok";
   const std::string name = partition_name({entry->topic, entry->partition});
   if (reply.api == "Fetch" && entry->records > 0)
@@ -59,7 +61,6 @@ std::string Story::details(const Exchange& exchange) const {
 
 void Story::add(const Exchange& exchange, bool decisive) {
   using Kind = scenarios::DiagramStep::Kind;
-  if (exchange.server >= calls_.record().header.nodes.size()) return;
   const std::string& client = calls_.name(exchange.client);
   const std::string& server = calls_.name(exchange.server);
   const bool late = exchange.delay > 0_s;
@@ -89,6 +90,14 @@ Story& Story::show(const Call* call, bool decisive) {
   reply.partitions.front().offset += skipped;
   reply.partitions.front().records -= skipped;
   add(reply, decisive);
+  return *this;
+}
+
+Story& Story::show(const Batch* batch, bool decisive) {
+  if (batch == nullptr) return *this;
+  TopicPartition usual = std::exchange(subject_, batch->partition);
+  show(batch->call, decisive);
+  subject_ = std::move(usual);
   return *this;
 }
 
@@ -130,7 +139,13 @@ std::string failure_text(const Call& call) {
   if (call.reply == nullptr) return "got no reply";
   if (call.reply->treatment == Treatment::kDropped) return "went unanswered, because its reply was lost";
   if (call.reply->any_error() != 0) return "was answered with " + error_text(call.reply->any_error());
-  return fmt::format("was answered {} late", for_people(call.request->delay + call.reply->delay));
+  return fmt::format("was answered {} late", for_people(call.done() + call.reply->delay - call.sent()));
+}
+
+std::string failure_text(const Batch& batch) {
+  const bool refused =
+      batch.answer != nullptr && batch.answer->error != 0 && batch.call->reply->treatment != Treatment::kDropped;
+  return refused ? "was answered with " + error_text(batch.answer->error) : failure_text(*batch.call);
 }
 
 std::string error_text(int16_t code) {

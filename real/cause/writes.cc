@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <map>
 
 #include "real/cause/patterns.h"
 
@@ -24,118 +23,122 @@ constexpr Pattern kOvertakenRetry{
     "Turn on the idempotent producer, which keeps the order across retries, or wait for each write to a partition "
     "before the next one is sent."};
 
+/// Whether `call` was sent after `late`, by the same producer, and accepted before `late` arrived.
+bool overtakes(const Call& call, const Call& late) {
+  return same_producer(call, late) && call.sent() > late.sent() &&
+         call.sent() + call.request->delay < late.sent() + late.request->delay && call.accepted();
+}
+
+/// The late EndTxn must have separated the result from its offset, and in the direction that explains the damage.
+Explanation split_transaction(const Trail& trail, const Call& late) {
+  const Calls& calls = trail.calls();
+  const Call* const previous_end = calls.last("EndTxn", [&](const Call& call) { return overtakes(call, late); });
+  if (previous_end == nullptr) return std::nullopt;
+  const auto is_hit = [&](const Call& call) { return overtakes(call, late) && call.sent() > previous_end->sent(); };
+  const auto write = std::ranges::find_if(trail.batches(), [&](const Batch* each) { return is_hit(*each->call); });
+  const bool hit_result = write != trail.batches().end();
+  const Call* const offsets = calls.commit_beyond(trail.input(), is_hit);
+  const bool duplicates = hit_result == commits_transaction(&late);
+  if (hit_result == (offsets != nullptr) || duplicates != trail.is(DamagedResult::Kind::kDuplicated))
+    return std::nullopt;
+  if (offsets != nullptr && offsets != calls.commit_beyond(trail.input())) return std::nullopt;
+  const Call* const next = calls.first(
+      "EndTxn", [&](const Call& call) { return same_producer(call, late) && call.sent() > previous_end->sent(); });
+  return Story(calls, partition_of(trail.input()))
+      .note(late.sent(), late.by.node, "sends an EndTxn that is delayed")
+      .show(previous_end)
+      .show(hit_result ? *write : nullptr)
+      .show(offsets)
+      .show(&late, true)
+      .show(next)
+      .say(fmt::format("An EndTxn of {0} was delayed by {1}. {0} repeated it, began the next transaction with the same "
+                       "epoch, and {3} in it. Then the first EndTxn arrived, and the broker {2} that part of "
+                       "the next transaction.",
+                       calls.name(late.by.node), for_people(late.request->delay),
+                       commits_transaction(&late) ? "committed" : "aborted",
+                       hit_result ? "wrote records" : "sent offsets"))
+      .say(trail.consequence())
+      .as(kLateTransactionEnd);
+}
+
+/// `first` and `second` have different records, and were acknowledged with the same offset.
+Explanation reused_offset(const Trail& trail, const Batch& first, const Batch& second, const Batch& own) {
+  const Calls& calls = trail.calls();
+  const Exchange& one = *first.call->request;
+  const Exchange& other = *second.call->request;
+  const bool lost = trail.is(DamagedResult::Kind::kLost);
+  Story story(calls, first.partition);
+  story.show(&first).show(&second, true);
+  if (one.producer_id >= 0 && same_producer(*first.call, *second.call) &&
+      first.sent->sequence == second.sent->sequence && &own == (lost ? &second : &first))
+    return story
+        .say(fmt::format(
+            "A Produce of {0} with sequence {1} was written to {2}{3}. {0} then sent other records with "
+            "the same sequence. The broker took them for a retry, and acknowledged them without writing them.",
+            calls.name(one.client), first.sent->sequence, partition_name(first.partition),
+            may_have_failed(*first.call) ? ", but " + failure_text(first) : ""))
+        .say(trail.consequence())
+        .as(kReusedSequence);
+  if (!lost || &own != &first || one.field("Acks") != "1" || one.server == other.server) return std::nullopt;
+  return story
+      .say(fmt::format("{} acknowledged a write of {} at offset {} of {} with acks=1. The next leader, {}, did not "
+                       "have it, and gave that offset to other records.",
+                       calls.name(one.server), calls.name(one.client), first.offset(), partition_name(first.partition),
+                       calls.name(other.server)))
+      .say(trail.consequence())
+      .as(kUnreplicatedWrite);
+}
+
+bool is_lost_or_duplicated(const Trail& trail) {
+  return trail.is(DamagedResult::Kind::kLost) || trail.is(DamagedResult::Kind::kDuplicated);
+}
+
 }  // namespace
 
 bool may_have_failed(const Call& call) {
   return !call.acknowledged() || call.done() + call.reply->delay > call.sent() + 1_s;
 }
 
-Explanation explain_late_transaction_end(const Calls& calls, const InputEntry& input, const std::string& consequence) {
-  const std::vector<const Call*> deliveries = calls.deliveries(input);
-  const Call* retry = nullptr;
-  const Call* write = nullptr;
-  const Call* const late = calls.first("EndTxn", [&](const Call& call) {
-    if (call.request->delay == 0_s || !call.accepted() || deliveries.empty()) return false;
-    const auto overtakes = [&](const Call& other) {
-      return other.by == call.by && other.sent() > call.sent() && other.sent() < call.sent() + call.request->delay &&
-             other.accepted() && other.request->producer_epoch == call.request->producer_epoch;
-    };
-    retry = calls.first("EndTxn", overtakes);
-    const auto begins = [&](const Call& other) { return overtakes(other) && other.sent() > retry->sent(); };
-    write = retry != nullptr ? calls.last("Produce", begins) : nullptr;
-    // The record must belong to the transaction that it hit.
-    return write != nullptr && std::ranges::any_of(deliveries, [&](const Call* each) {
-             return each->by == call.by && calls.first("EndTxn", [&](const Call& end) {
-               return end.by == call.by && end.sent() > write->sent() && end.sent() < each->done();
-             }) == nullptr;
-           });
-  });
-  if (late == nullptr) return std::nullopt;
-  const std::string& worker = calls.name(late->by.node);
-  const Call* const next =
-      calls.first("EndTxn", [&](const Call& call) { return call.by == late->by && call.sent() > write->sent(); });
-  return Story(calls, partition_of(input))
-      .note(late->sent(), late->by.node, "sends an EndTxn that is delayed")
-      .show(retry)
-      .show(write)
-      .show(late, true)
-      .show(next)
-      .say(fmt::format("An EndTxn of {0} was delayed by {1}. {0} repeated it, began the next transaction with the same "
-                       "epoch, and wrote records in it. Then the first EndTxn arrived, and the broker {2} that part of "
-                       "the next transaction.",
-                       worker, for_people(late->request->delay),
-                       late->request->field("Committed") == "1" ? "committed" : "aborted"))
-      .say(consequence)
-      .as(kLateTransactionEnd);
+Explanation explain_late_transaction_end(const Trail& trail) {
+  if (!is_lost_or_duplicated(trail) || !trail.owns_inputs()) return std::nullopt;
+  for (const Call& call : trail.calls().all())
+    if (call.api() == "EndTxn" && call.request->delay > 0_s && call.accepted())
+      if (Explanation found = split_transaction(trail, call)) return found;
+  return std::nullopt;
 }
 
-Explanation explain_reused_offset(const Calls& calls, const InputEntry& input, const std::string& consequence) {
-  const std::vector<const Call*> deliveries = calls.deliveries(input);
-  const Call* const commit = calls.commit_beyond(input);
-  const auto may_carry = [&](const Call& write) {
-    return (commit == nullptr || write.sent() <= commit->sent()) &&
-           std::ranges::any_of(deliveries,
-                               [&](const Call* each) { return each->by == write.by && each->done() <= write.sent(); });
-  };
-  std::map<std::pair<TopicPartition, int64_t>, const Call*> writers;
-  for (const Call& call : calls.all()) {
-    if (call.api() != "Produce" || call.reply == nullptr || deliveries.empty()) continue;
-    for (const PartitionEntry& placed : call.reply->partitions) {
-      const TopicPartition output{placed.topic, placed.partition};
-      if (placed.error != 0 || placed.offset < 0) continue;
-      const Call* const first = writers.try_emplace({output, placed.offset}, &call).first->second;
-      const PartitionEntry* const one = entry_for(first->request, output);
-      const PartitionEntry* const other = entry_for(call.request, output);
-      if (one == nullptr || other == nullptr || one->digest == other->digest || !(may_carry(*first) || may_carry(call)))
-        continue;
-      Story story(calls, output);
-      story.show(first).show(&call, true);
-      const std::string& worker = calls.name(first->by.node);
-      if (call.request->producer_id >= 0 && call.request->producer_id == first->request->producer_id &&
-          one->sequence == other->sequence)
-        return story
-            .say(fmt::format(
-                "A Produce of {0} with sequence {1} was written to {2}{3}. {0} then sent other records with "
-                "the same sequence. The broker took them for a retry, and acknowledged them without "
-                "writing them.",
-                worker, one->sequence, partition_name(output),
-                may_have_failed(*first) ? ", but " + failure_text(*first) : ""))
-            .say(consequence)
-            .as(kReusedSequence);
-      if (first->request->field("Acks") == "1" && first->request->server != call.request->server)
-        return story
-            .say(fmt::format(
-                "{} acknowledged a write of {} at offset {} of {} with acks=1. The next leader, {}, did not "
-                "have it, and gave that offset to other records.",
-                calls.name(first->request->server), worker, placed.offset, partition_name(output),
-                calls.name(call.request->server)))
-            .say(consequence)
-            .as(kUnreplicatedWrite);
-    }
-  }
+Explanation explain_reused_offset(const Trail& trail) {
+  if (!is_lost_or_duplicated(trail)) return std::nullopt;
+  for (const Batch* own : trail.batches())
+    for (const Batch& other : trail.calls().batches())
+      if (own->collides_with(other))
+        if (Explanation found = reused_offset(trail, *std::min(own, &other), *std::max(own, &other), *own))
+          return found;
   return std::nullopt;
 }
 
 Explanation explain_reordering(const Calls& calls, const ResultPair& pair) {
   const InputEntry& late = calls.record().input[pair.second.input];
-  const std::vector<const Call*> deliveries = calls.deliveries(late);
-  const Call* const overtaking = calls.writer_of(pair.first.output, pair.first.offset);
-  if (overtaking == nullptr || deliveries.empty()) return std::nullopt;
-  const Call* const failed = calls.last("Produce", [&](const Call& call) {
-    return call.by == overtaking->by && call.sent() >= deliveries.front()->done() && call.sent() < overtaking->sent() &&
-           entry_for(call.request, pair.second.output) != nullptr &&
-           (!call.accepted() || call.done() > overtaking->done());
+  const TopicPartition& output = pair.second.output;
+  const Call* const overtaking = calls.writer_of(output, pair.first.offset);
+  const Call* const retry = calls.writer_of(output, pair.second.offset);
+  const StoredRecord* const result = stored_record(pair.second, calls.record());
+  if (overtaking == nullptr || retry == nullptr || result == nullptr) return std::nullopt;
+  const auto failed = std::ranges::find_if(calls.batches(), [&](const Batch& batch) {
+    return batch.call->by == overtaking->by && batch.partition == output && batch.call->sent() < overtaking->sent() &&
+           (!batch.accepted() || batch.call->done() > overtaking->done()) &&
+           (batch.holds(*result) || batch.sent->digest == entry_for(retry->request, output)->digest);
   });
-  if (failed == nullptr) return std::nullopt;
-  return Story(calls, pair.second.output)
-      .show(failed)
+  if (failed == calls.batches().end()) return std::nullopt;
+  return Story(calls, output)
+      .show(&*failed)
       .show(overtaking, true)
-      .show(calls.writer_of(pair.second.output, pair.second.offset))
-      .say(
-          fmt::format("A Produce of {} to {} {}. A later one succeeded before it was repeated, so the result of offset "
-                      "{} of {} stands before that of offset {}.",
-                      calls.name(failed->by.node), partition_name(pair.second.output), failure_text(*failed),
-                      calls.record().input[pair.first.input].offset, partition_name(partition_of(late)), late.offset))
+      .show(retry)
+      .say(fmt::format(
+          "{} sent the result of {} in a Produce that {}. A later Produce succeeded first, so the result of "
+          "offset {} stands before it in {}.",
+          calls.name(overtaking->by.node), place_text(late), failure_text(*failed),
+          calls.record().input[pair.first.input].offset, partition_name(output)))
       .as(kOvertakenRetry);
 }
 

@@ -81,7 +81,7 @@ Damage judge_strictly(const scenarios::Scenario& scenario, const Calls& calls, c
   const auto strict = [&](std::string_view check, const std::vector<std::string>& outputs) {
     return std::ranges::count(scenario.expect.accept, check) != 0 ? std::vector<std::string>() : outputs;
   };
-  Damage damage;
+  Damage damage{.results = output.damaged};
   const std::vector<ResultPair> copies = duplicates_among(output.results);
   for (const Finding& finding : run.findings) {
     if (finding.verdict != Verdict::kViolated) continue;

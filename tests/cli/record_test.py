@@ -120,6 +120,18 @@ class RecordTest(unittest.TestCase):
         entries.remove(own_results(entries, "payments.v1")[0])
         self.assertEqual(self.judged(1, entries)["real"]["cause"]["pattern"], "unknown")
 
+    def test_a_late_end_of_another_producers_transaction_explains_nothing(self):
+        entries = entries_of("causes/late-end-txn")
+        for exchange in (each["exchange"] for each in entries if "exchange" in each):
+            if exchange["api"] == "EndTxn" and exchange["delay_ns"] > 0:
+                exchange.update(transaction="another", producer_id=99)
+        self.assertEqual(self.judged(1, entries)["real"]["cause"]["pattern"], "unknown")
+
+    def test_the_rebalance_timeout_is_the_poll_interval_only_in_libraries_that_send_that(self):
+        for name, sends in ("causes/early-commit.pool", False), ("causes/late-end-txn", True):
+            facts = [each["name"] for each in self.judged(1, name)["real"]["clients"]]
+            self.assertEqual(("max.poll.interval.ms" in facts, "rebalance timeout (ms)" in facts), (sends, not sends))
+
     def test_a_truncated_or_newer_record_is_refused(self):
         entries = entries_of("lost")
         self.assertIn("truncated", self.report(2, self.written(entries[:-1])))

@@ -1,0 +1,98 @@
+// Why a call to a service, or a row, took effect twice. Such requests are not parsed, so times link them to results.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "real/cause/patterns.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr Pattern kRepeatedEffect{
+    "repeated-effect", "A replay repeated a write to a service",
+    "Make the write idempotent, as with a unique key, or store the offset in the same transaction as the effect."};
+constexpr Pattern kRetriedEffect{
+    kRepeatedEffect.name, "A retry repeated a write to a service",
+    "A request without a reply may have taken effect. Make the write idempotent, as with a unique key."};
+constexpr Pattern kFreshIdempotencyKey{"fresh-idempotency-key", "A repeated call had a new idempotency key",
+                                       "Derive the key from the input record, such as from its id, so that every retry "
+                                       "and every replay has the same key."};
+
+/// The last request that can have led from a fetch to a result; null if there is none.
+const Call* request_behind(const Calls& calls, const Call& fetch, Time written) {
+  std::vector<const Call*> requests = service_calls(calls, fetch.by, {fetch.done(), written});
+  std::erase_if(requests, [](const Call* each) { return !each->arrived(); });
+  return requests.empty() ? nullptr : requests.back();
+}
+
+scenarios::FailureCause conclude_repetition(const Trail& trail, Story& story, const Pattern& without_key) {
+  const std::string& key = trail.result().idempotency_key;
+  if (key.empty()) return story.as(without_key);
+  return story.say(fmt::format("The two calls had different values of `{}`, so both take effect.", key))
+      .as(kFreshIdempotencyKey);
+}
+
+/// The failed request must have been the last before the first copy, or been still on its way then.
+Explanation retried_effect(const Trail& trail, const Call& fetch, TimeSpan copies) {
+  const Calls& calls = trail.calls();
+  const Call* const first = request_behind(calls, fetch, copies.from);
+  const Call* const second = request_behind(calls, fetch, copies.to);
+  for (const Call* failed : service_calls(calls, fetch.by, {fetch.done(), copies.from})) {
+    const bool wrote_copy = failed == first || (failed->done() > copies.from && failed->done() <= copies.to);
+    if (!wrote_copy || failed == second || !may_have_failed(*failed)) continue;
+    Story story(calls, partition_of(trail.input()));
+    story.show(&fetch)
+        .show(failed)
+        .show(second, true)
+        .say(fmt::format("{0} fetched {1}. Its request to {2} took effect, but {3}. {0} sent it again.",
+                         calls.name(fetch.by.node), place_text(trail.input()), calls.name(failed->request->server),
+                         failure_text(*failed)));
+    return conclude_repetition(trail, story, kRetriedEffect);
+  }
+  return std::nullopt;
+}
+
+/// Two processes, or two deliveries to one, must have written one copy each.
+Explanation replayed_effect(const Trail& trail, const Call& fetch, const Call& again, TimeSpan copies) {
+  const Calls& calls = trail.calls();
+  const ProcessEvent* const resumed = calls.event_of(fetch.by, ProcessEvent::Kind::kResumed, again.done());
+  const bool zombie = copies.from > again.done();
+  if (zombie && (resumed == nullptr || resumed->at < copies.from || resumed->at > copies.to)) return std::nullopt;
+  const Call* const first = request_behind(calls, fetch, zombie ? copies.to : copies.from);
+  const Call* const second = request_behind(calls, again, zombie ? copies.from : copies.to);
+  const Call* const commit = commit_after(calls, fetch, trail.input());
+  if (first == nullptr || second == nullptr || (commit != nullptr && commit->done() < again.sent()))
+    return std::nullopt;
+  const ProcessEvent* end = calls.end_of(fetch.by);
+  if (end != nullptr && end->at > again.done()) end = nullptr;
+  Story story(calls, partition_of(trail.input()));
+  story.show(&fetch)
+      .show(first)
+      .show(end)
+      .show(zombie ? resumed : nullptr)
+      .show(&again)
+      .show(second, true)
+      .say(fmt::format(
+          "{} fetched {} and wrote its result to {}, but {}. {} fetched the record again, and also wrote the result.",
+          calls.name(fetch.by.node), place_text(trail.input()), trail.result().output,
+          end != nullptr ? ending_text(*end) + " before the offset was committed" : "the offset was not committed",
+          calls.name(again.by.node)));
+  return conclude_repetition(trail, story, kRepeatedEffect);
+}
+
+}  // namespace
+
+Explanation explain_repeated_effect(const Trail& trail) {
+  const std::vector<StoredRecord>& found = trail.result().found;
+  if (!trail.is(DamagedResult::Kind::kDuplicated) || trail.is_in_topic() || !trail.names_input() || found.size() < 2)
+    return std::nullopt;
+  const TimeSpan copies{std::min(found[0].written, found[1].written), std::max(found[0].written, found[1].written)};
+  std::vector<const Call*> fetches = trail.calls().deliveries(trail.input());
+  std::erase_if(fetches, [&](const Call* each) { return each->done() > copies.to; });
+  if (fetches.empty()) return std::nullopt;
+  for (auto earlier = fetches.rbegin() + 1; earlier != fetches.rend(); ++earlier)
+    if (Explanation replay = replayed_effect(trail, **earlier, *fetches.back(), copies)) return replay;
+  return retried_effect(trail, *fetches.back(), copies);
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,91 @@
+// Why an input record was never processed: a consumer started behind it, at the end of its partition.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "real/cause/patterns.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr Pattern kOffsetReset{
+    "offset-reset", "A partition without a committed offset was started at its end",
+    "Set `auto.offset.reset` to `earliest`, or commit the starting offsets before the first record is processed."};
+constexpr Pattern kStartAtEnd{"start-at-end",
+                              "A consumer started at the end of its partition, and not where the work had stopped",
+                              "Resume from a stored position: commit offsets to a consumer group, or keep them with "
+                              "the results and seek to them."};
+
+/// Whether each process that got the record was interrupted before it came to a later one or to a commit.
+bool was_left_unfinished(const Trail& trail, const InputEntry& input) {
+  return std::ranges::none_of(trail.calls().deliveries(input), [&](const Call* fetch) {
+    return commit_after(trail.calls(), *fetch, input) != nullptr ||
+           std::ranges::any_of(trail.neighbours(), [&](const Neighbour& each) {
+             return each.fetch != nullptr && each.fetch->by == fetch->by &&
+                    partition_of(*each.input) == partition_of(input) && each.input->offset > input.offset;
+           });
+  });
+}
+
+/// `listed` is a ListOffsets that returned `end`, which is beyond the input record.
+Explanation start_behind(const Trail& trail, const InputEntry& input, const Call& listed, int64_t end) {
+  const Calls& calls = trail.calls();
+  const TopicPartition partition = partition_of(input);
+  const Call* const resumed = calls.first("Fetch", [&](const Call& call) {
+    return call.by == listed.by && call.sent() >= listed.done() && entry_for(call.request, partition) != nullptr;
+  });
+  if (resumed == nullptr || entry_for(resumed->request, partition)->offset != end ||
+      calls.delivery_to(listed.by, input, Time::never()) != nullptr)
+    return std::nullopt;
+  const Call* const asked = calls.last("OffsetFetch", [&](const Call& call) {
+    return call.by == listed.by && call.done() <= resumed->sent() && call.acknowledged() &&
+           entry_for(call.reply, partition) != nullptr;
+  });
+  const int64_t committed = asked != nullptr ? entry_for(asked->reply, partition)->offset : -1;
+  const bool reset = asked != nullptr && committed < 0;
+  // A position that the application keeps elsewhere can equal the end, but only if the record before it was fetched.
+  const bool gap = calls.deliveries({.topic = input.topic, .partition = input.partition, .offset = end - 1}).empty();
+  if (committed > input.offset || (!reset && !gap)) return std::nullopt;
+  Story story(calls, partition);
+  if (const std::vector<const Call*> fetches = calls.deliveries(input); !fetches.empty()) {
+    const ProcessEvent* const ended = calls.end_of(fetches.back()->by);
+    story.show(fetches.back())
+        .show(ended)
+        .say(fmt::format("{} fetched {}, and {} before it had written the result.", calls.name(fetches.back()->by.node),
+                         place_text(input), ended != nullptr ? ending_text(*ended) : "lost the partition"));
+  }
+  return story.show(asked)
+      .show(&listed, true)
+      .show(resumed)
+      .say(fmt::format("{} {} for {}, and started at its end, offset {}. Nobody processed offset {}.",
+                       calls.name(listed.by.node),
+                       reset              ? "found no committed offset"
+                       : asked == nullptr ? "requested no committed offset"
+                                          : "did not use the committed offset",
+                       partition_name(partition), end, input.offset))
+      .say(trail.names_input() ? "" : trail.consequence())
+      .as(reset ? kOffsetReset : kStartAtEnd);
+}
+
+}  // namespace
+
+Explanation explain_skipped_input(const Trail& trail) {
+  const Calls& calls = trail.calls();
+  const bool lacks_input =
+      trail.is(DamagedResult::Kind::kLost) || (trail.is(DamagedResult::Kind::kTooLow) && !trail.names_input());
+  if (!lacks_input || !trail.owns_inputs()) return std::nullopt;
+  const auto skipped = std::ranges::find_if(trail.result().inputs, [&](size_t index) {
+    return trail.names_input() ? was_left_unfinished(trail, trail.input())
+                               : calls.deliveries(calls.record().input[index]).empty();
+  });
+  if (skipped == trail.result().inputs.end()) return std::nullopt;
+  const InputEntry& input = calls.record().input[*skipped];
+  for (const Call& call : calls.all())
+    if (const PartitionEntry* const end =
+            call.api() == "ListOffsets" ? entry_for(call.reply, partition_of(input)) : nullptr;
+        end != nullptr && end->offset > input.offset)
+      if (Explanation found = start_behind(trail, input, call, end->offset)) return found;
+  return std::nullopt;
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,203 @@
+// Why an aggregate is wrong: the records of its key were processed on both sides of a restart or a rebalance.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "real/cause/patterns.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr Pattern kStaleState{
+    "stale-state", "A partition returned to a process that may still have held its old state",
+    "Discard what the process has cached for a partition when it is revoked or lost, and load it again when it is "
+    "assigned."};
+constexpr Pattern kUnsavedState{
+    "unsaved-state", "Offsets were committed for records that existed only in a worker's local state",
+    "Commit no further than the first record of the oldest open window, or save the state with the offsets, as in a "
+    "changelog, and restore it when a partition is assigned."};
+
+/// The input records of the result's key. For a result that names one, these are that record and its predecessors.
+std::vector<const InputEntry*> inputs_of_key(const Trail& trail) {
+  const Record& record = trail.calls().record();
+  const InputEntry& last = trail.input();
+  std::set<int64_t> predecessors;
+  if (const Stream* const stream = record.stream(last.topic, true); stream != nullptr && trail.names_input()) {
+    const auto own = std::ranges::find_if(stream->records, [&](const StoredRecord& each) {
+      return each.partition == last.partition && each.offset == last.offset;
+    });
+    for (auto each = stream->records.begin(); own != stream->records.end() && each != own; ++each)
+      if (each->partition == own->partition && each->key && each->key == own->key) predecessors.insert(each->offset);
+  }
+  std::vector<const InputEntry*> inputs;
+  for (size_t i = 0; i < record.input.size(); ++i)
+    if (const InputEntry& each = record.input[i];
+        std::ranges::binary_search(trail.result().inputs, i) ||
+        (predecessors.contains(each.offset) && partition_of(each) == partition_of(last)))
+      inputs.push_back(&each);
+  return inputs;
+}
+
+/// A loss or a copy makes the later values of its key wrong as well.
+bool follows_other_damage(const Trail& trail, const std::vector<const InputEntry*>& inputs) {
+  return trail.names_input() && std::ranges::any_of(trail.evidence().damaged, [&](const DamagedResult& each) {
+           return &each != &trail.result() && each.inputs.size() == 1 &&
+                  std::ranges::count(inputs, &trail.calls().record().input[each.inputs.front()]) != 0;
+         });
+}
+
+/// Whether the process can have loaded state from a service, or from a topic that is not an input.
+bool may_have_restored(const Calls& calls, Incarnation process) {
+  const auto is_input = [&](const PartitionEntry& each) {
+    return std::ranges::count(calls.record().header.inputs, each.topic) != 0;
+  };
+  return !service_calls(calls, process, {Time{INT64_MIN}}).empty() || calls.first("Fetch", [&](const Call& call) {
+    return call.by == process && !std::ranges::all_of(call.request->partitions, is_input);
+  }) != nullptr;
+}
+
+/// A process takes a partition over behind a record that was fetched and committed, and is never fetched again.
+struct Takeover {
+  const InputEntry* input = nullptr;
+  const Call* fetch = nullptr;
+  const Call* commit = nullptr;
+  const Call* resume = nullptr;  ///< the OffsetFetch; null: there was no takeover
+};
+
+Takeover takeover_behind(const Calls& calls, const InputEntry& input) {
+  const std::vector<const Call*> fetches = calls.deliveries(input);
+  const Call* const commit = fetches.empty() ? nullptr : commit_after(calls, *fetches.back(), input);
+  if (commit == nullptr) return {};
+  const auto assigned = std::ranges::find_if(calls.all(), [&](const Call& call) {
+    return call.by == commit->by && call.done() > commit->sent() && call.acknowledged() && call.reply->assignment;
+  });
+  return {&input, fetches.back(), commit, calls.first("OffsetFetch", [&](const Call& call) {
+            const PartitionEntry* const entry = entry_for(call.reply, partition_of(input));
+            return entry != nullptr && entry->offset > input.offset && call.request->group == commit->request->group &&
+                   (call.by != commit->by || (assigned != calls.all().end() && assigned->done() <= call.sent()));
+          })};
+}
+
+/// Whether the results of the key went wrong with the first one after the takeover, and not at some later time.
+bool goes_wrong_at(const Trail& trail, const Takeover& takeover) {
+  if (trail.batches().empty() || trail.batches().back()->call->sent() < takeover.resume->done()) return false;
+  const StoredRecord& wrong = trail.result().found.back();
+  std::set<std::optional<std::string>> earlier;
+  for (const StoredRecord& each : trail.output()) {
+    const Call* const writer =
+        each.key == wrong.key ? trail.calls().writer_of({trail.result().output, each.partition}, each.offset) : nullptr;
+    if (writer == nullptr) continue;
+    const bool repeated = !earlier.insert(each.value).second;
+    if (writer->sent() < takeover.resume->done()) continue;
+    const bool expected = std::ranges::any_of(
+        trail.output(1), [&](const StoredRecord& right) { return right.key == each.key && right.value == each.value; });
+    // A running total that has lost its state begins again with its first value.
+    const StoredRecord& first = *std::ranges::find(trail.output(), wrong.key, &StoredRecord::key);
+    return (repeated && each.value == first.value) || (!expected && each.value == wrong.value);
+  }
+  return false;
+}
+
+/// Whether a missing result was still open at the takeover: it was never sent, nor was any that follows it without
+/// faults.
+bool was_open_at(const Trail& trail, const Takeover& takeover) {
+  const std::optional<StoredRecord>& expected = trail.result().expected;
+  if (!expected || trail.names_input() || !trail.owns_inputs() || !trail.batches().empty()) return false;
+  std::set<std::optional<std::string>> later;
+  for (const StoredRecord& each : trail.output(1))
+    if (each.partition == expected->partition && each.offset > expected->offset) later.insert(each.key);
+  const auto is_earlier_write = [&](const Call* write) {
+    return write != nullptr && write->by == takeover.fetch->by && write->sent() >= takeover.fetch->done() &&
+           write->sent() < takeover.resume->done();
+  };
+  return std::ranges::none_of(trail.calls().batches(),
+                              [&](const Batch& each) {
+                                return is_earlier_write(each.call) && !each.accepted() && !each.is_unpacked();
+                              }) &&
+         std::ranges::none_of(trail.output(), [&](const StoredRecord& each) {
+           return later.contains(each.key) &&
+                  is_earlier_write(trail.calls().writer_of({trail.result().output, each.partition}, each.offset));
+         });
+}
+
+scenarios::FailureCause unsaved_state(const Trail& trail, const Takeover& takeover) {
+  const Calls& calls = trail.calls();
+  const TopicPartition partition = partition_of(*takeover.input);
+  const ProcessEvent* end = calls.end_of(takeover.fetch->by);
+  if (end != nullptr && end->at > takeover.resume->done()) end = nullptr;
+  return Story(calls, partition)
+      .show(takeover.fetch)
+      .show(takeover.commit, true)
+      .show(end)
+      .show(takeover.resume)
+      .show(trail.batches().empty() ? nullptr : trail.batches().back())
+      .say(trail.consequence())
+      .say(fmt::format(
+          "{} fetched {}, which has its key, and committed offset {} before that result was written. Then {}.",
+          calls.name(takeover.fetch->by.node), place_text(*takeover.input),
+          entry_for(takeover.commit->request, partition)->offset,
+          end != nullptr ? "it " + ending_text(*end) : "the group rebalanced"))
+      .say(fmt::format("{} resumed at offset {}. It did not fetch the earlier records of the key again, and loaded no "
+                       "state from Kafka or a service.",
+                       calls.name(takeover.resume->by.node), entry_for(takeover.resume->reply, partition)->offset))
+      .as(kUnsavedState);
+}
+
+}  // namespace
+
+Explanation explain_lost_state(const Trail& trail) {
+  if (trail.is(DamagedResult::Kind::kDuplicated) || !trail.is_in_topic()) return std::nullopt;
+  const Calls& calls = trail.calls();
+  const std::vector<const InputEntry*> inputs = inputs_of_key(trail);
+  const auto fetched = [&](const InputEntry* each) { return calls.deliveries(*each).size(); };
+  // A replay could also explain a value that is not known to be too low.
+  if (follows_other_damage(trail, inputs) || std::ranges::count(inputs, size_t{0}, fetched) != 0 ||
+      (trail.is(DamagedResult::Kind::kWrong) && std::ranges::count(inputs, size_t{1}, fetched) != std::ssize(inputs)))
+    return std::nullopt;
+  const Call* examined = nullptr;
+  for (auto input = inputs.rbegin(); input != inputs.rend(); ++input) {
+    const Takeover takeover = takeover_behind(calls, **input);
+    if (takeover.resume == nullptr || std::exchange(examined, takeover.resume) == takeover.resume ||
+        may_have_restored(calls, takeover.resume->by))
+      continue;
+    if (trail.is(DamagedResult::Kind::kLost) ? was_open_at(trail, takeover) : goes_wrong_at(trail, takeover))
+      return unsaved_state(trail, takeover);
+  }
+  return std::nullopt;
+}
+
+/// The process must have seen the key, and another process its latest record before this one.
+Explanation explain_stale_state(const Trail& trail) {
+  if (!trail.names_input() || trail.is(DamagedResult::Kind::kLost) || trail.is(DamagedResult::Kind::kDuplicated))
+    return std::nullopt;
+  const Calls& calls = trail.calls();
+  const std::vector<const InputEntry*> inputs = inputs_of_key(trail);
+  const std::vector<const Call*> fetches = calls.deliveries(trail.input());
+  if (inputs.size() < 2 || fetches.empty() || follows_other_damage(trail, inputs)) return std::nullopt;
+  const Call* const own = fetches.back();
+  const Call* other = nullptr;
+  for (const Call* each : calls.deliveries(*inputs.end()[-2]))
+    if (each->by != own->by && each->done() < own->done()) other = each;
+  if (other == nullptr) return std::nullopt;
+  const Call* before = nullptr;
+  for (const InputEntry* each : inputs)
+    if (const Call* const fetch = calls.delivery_to(own->by, *each, other->done())) before = fetch;
+  if (before == nullptr) return std::nullopt;
+  const ProcessEvent* const pause = calls.event_of(own->by, ProcessEvent::Kind::kPaused, before->sent());
+  return Story(calls, partition_of(trail.input()))
+      .show(before)
+      .show(pause)
+      .show(pause != nullptr ? calls.event_of(own->by, ProcessEvent::Kind::kResumed, pause->at) : nullptr)
+      .show(other)
+      .show(own, true)
+      .say(trail.consequence())
+      .say(fmt::format(
+          "{0} had processed its key, then {1} did, and then the partition returned to {0}, which had not been "
+          "restarted. The results of that key were right until then.",
+          calls.name(own->by.node), calls.name(other->by.node)))
+      .as(kStaleState);
+}
+
+}  // namespace wavetank::real
