@@ -13,6 +13,7 @@
 #include "env/escape.h"
 #include "reports/baseline.h"
 #include "reports/formats/json.h"
+#include "reports/gate.h"
 #include "reports/history_store.h"
 #include "reports/json_schema.h"
 #include "reports/page/page.h"
@@ -97,8 +98,9 @@ int exit_code_of(const Request& request, const reports::Contents& contents) {
   }
   if (request.report.fail_on_verdict) return verdict;
   if (verdict == kNotDeterministic && request.paths.size() > 1) return verdict;
-  const bool worse = contents.comparison && contents.comparison->regressed > 0;
-  return worse && request.report.fail_on_regression ? kDifferent : kHeld;
+  if (!contents.comparison || !request.report.fail_on_regression) return kHeld;
+  if (reports::is_inconclusive(*contents.comparison)) return scenarios::exit_codes::kInconclusive;
+  return contents.comparison->regressed > 0 ? kDifferent : kHeld;
 }
 
 int report_suite(const Request& request, const StoredResults& results, std::optional<reports::Comparison> comparison) {

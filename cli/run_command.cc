@@ -12,6 +12,7 @@
 #include "cli/date.h"
 #include "cli/documents.h"
 #include "cli/failure_folder.h"
+#include "cli/gate_trials.h"
 #include "cli/interruption.h"
 #include "cli/output.h"
 #include "cli/plan.h"
@@ -166,8 +167,9 @@ int run_scenarios(const Request& request) {
 
   watcher.end();
   terminal_options.remark = alone ? "" : failures.told();
+  if (*baseline || wants_document(request, "json")) record_gated_settings(plan.scenarios, suite);
   std::optional<reports::Comparison> comparison;
-  if (*baseline) comparison = reports::compare(**baseline, suite, request.report.noise_floor);
+  if (*baseline) comparison = compare_and_try(**baseline, suite, options, request.report.noise_floor);
   const reports::Contents contents{suite, comparison ? &*comparison : nullptr};
   const bool one_result = alone && suite.runs.size() == 1;
   say(one_result ? reports::render_run(contents, terminal_options) : reports::render_suite(contents, terminal_options),

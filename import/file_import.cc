@@ -83,7 +83,7 @@ Result<scenarios::RealFiles> read_linked_files(std::string_view system, const sc
                       "only configuration files and manifests can be named here; import plans, topologies, progress "
                       "reports and topics");
   std::vector<std::string> given(overrides.begin(), overrides.end());
-  for (const char* key : {"flink_version", "celery.task.duration"})
+  for (const char* key : {"flink_version", "engine.scheduler.mode", "celery.task.duration"})
     if (!scenario(key).empty()) given.insert(given.begin(), fmt::format("{}={}", key, scenario(key)));
   Choices choices(given);
   choose_from_files(*importer, *inputs, choices);

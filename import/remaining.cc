@@ -18,6 +18,10 @@ constexpr std::string_view kFaultToleranceStems =
     "timeout retry retries restart recover failover failure heartbeat checkpoint commit transaction idempot isolation "
     "guarantee standby replica rebalanc backoff attempts shutdown availability speculat decommission exception insync "
     "unclean maxpoll";
+/// The last words of the names of counts and durations.
+constexpr std::string_view kQuantityWords =
+    "timeout ms seconds deadline duration period interval delay wait backoff retries attempts failures limit maximum "
+    "acks replicas";
 /// The parts of a name that are followed by the keys of a map.
 constexpr std::string_view kMapWords =
     "keys apikeys tokens secrets passwords credentials users accounts clients tenants customers headers mapping "
@@ -84,6 +88,14 @@ std::string printable_name(const std::string& key) {
   return fmt::to_string(fmt::join(parts, "."));
 }
 
+bool has_printable_value(const Property& property) {
+  const std::string value = lower_case(trimmed(property.value));
+  const std::vector<std::string> words = words_in_name(property.key);
+  if (!property.unknown.empty() || words.empty() || printable_name(property.key).ends_with('*')) return false;
+  return is_among(value, "true false -1") ||
+         (is_among(words.back(), kQuantityWords) && value.size() <= 16 && keys::parse_real_duration(value).has_value());
+}
+
 void account_for_remaining(const RemainingRules& rules, const Properties& properties, Choices& choices) {
   std::set<std::string> names;
   std::set<std::string> families;
@@ -92,8 +104,10 @@ void account_for_remaining(const RemainingRules& rules, const Properties& proper
     const bool printable = looks_like_a_setting(property) || !mentions(property.place, ":");
     const std::string line = property.place.substr(property.place.rfind(':') + 1);
     if (could_change_verdict(rules, name, property.value))
-      choices.unresolved(printable ? printable_name(property.key) : "line." + line,
-                         property.place + ": the model lacks it");
+      choices.unresolved(
+          printable ? printable_name(property.key) : "line." + line,
+          property.place + ": the model lacks it" +
+              (printable && has_printable_value(property) ? "; it is " + lower_case(trimmed(property.value)) : ""));
     else if (const std::string family = matching_pattern(rules.families, name); !family.empty())
       families.insert(replaced(family.substr(family.starts_with('*') ? 1 : 0), "?", "."));
     else

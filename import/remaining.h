@@ -19,6 +19,9 @@ struct RemainingRules {
 
 bool could_change_verdict(const RemainingRules& rules, const std::string& name, const std::string& value);
 
+/// Whether the value is a switch, a count or a duration, and so no secret.
+bool has_printable_value(const Property& property);
+
 /// Records each property that nobody has taken as unresolved or as not simulated.
 void account_for_remaining(const RemainingRules& rules, const Properties& properties, Choices& choices);
 

@@ -7,9 +7,11 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 
 #include "reports/changed_lines.h"
 #include "reports/figure_change.h"
+#include "reports/gate.h"
 #include "reports/ink.h"
 #include "reports/over_limit.h"
 #include "reports/words.h"
@@ -33,8 +35,16 @@ Runs runs_of(const SuiteResult& suite, const ScenarioResult& scenario) {
   return runs;
 }
 
+/// Release 0.3 described no usual failure, and its "deploy" of some systems was another failure than today's.
+bool is_redefined_failure(const ScenarioResult& one, const ScenarioResult& other) {
+  return one.usual_failure && other.usual_failure && one.usual_failure->title != other.usual_failure->title &&
+         one.usual_failure->description.empty() != other.usual_failure->description.empty();
+}
+
 const ScenarioResult* counterpart(const SuiteResult& suite, const SuiteResult& other, const ScenarioResult& scenario) {
-  const auto named = [&](const ScenarioResult& one) { return one.name == scenario.name; };
+  const auto named = [&](const ScenarioResult& one) {
+    return one.name == scenario.name && !is_redefined_failure(one, scenario);
+  };
   for (const ScenarioResult& one : other.scenarios)
     if (named(one) && one.path == scenario.path) return &one;
   const bool alone = std::ranges::count_if(suite.scenarios, named) == 1;
@@ -73,6 +83,9 @@ std::string told_change(const RecoveryChange& change) {
                      signed_for_people(change.high));
 }
 
+/// What the two sides measured differently.
+enum class Redefined : uint8_t { kNothing, kRecovery, kAllFigures };
+
 class Comparing {
  public:
   Comparing(const SuiteResult& before, const ScenarioResult& scenario_before, const SuiteResult& now,
@@ -80,7 +93,8 @@ class Comparing {
       : scenario_before_(scenario_before),
         scenario_(scenario_now),
         runs_before_(runs_of(before, scenario_before)),
-        runs_(runs_of(now, scenario_now)) {
+        runs_(runs_of(now, scenario_now)),
+        floor_(floor) {
     compared_.name = scenario_.name;
     compared_.path = scenario_.path;
     compared_.runs_before = scenario_before_.runs;
@@ -94,15 +108,14 @@ class Comparing {
     compared_.figures = figure_changes(runs_before_, runs_, floor);
   }
 
-  /// An earlier release did not gate the further figures, and counted some of them differently.
-  ScenarioComparison compared(bool earlier_release) {
-    compared_.legacy_recovery = earlier_release;
-    if (earlier_release) compared_.figures.clear();
+  ScenarioComparison compared(Redefined redefined) {
+    compared_.legacy_recovery = redefined != Redefined::kNothing;
+    if (redefined == Redefined::kAllFigures) compared_.figures.clear();
     compared_.changed_lines = changed_linked_lines(scenario_before_, scenario_);
     compared_.changed = scenarios::changed_line(scenario_before_.text, scenario_.text);
     compare_seeds();
-    compare_failures();
-    compare_limits();
+    compare_failures(redefined != Redefined::kRecovery);
+    compare_limits(redefined != Redefined::kRecovery);
     for (const FigureChange& change : compared_.figures) {
       if (change.change == RecoveryChange::Kind::kRegressed)
         compared_.regressions.push_back(figure_change_text(change));
@@ -113,10 +126,40 @@ class Comparing {
       if (change.change == RecoveryChange::Kind::kRegressed) compared_.regressions.push_back(told_change(change));
       if (change.change == RecoveryChange::Kind::kImproved) compared_.improvements.push_back(told_change(change));
     }
+    name_open_questions();
     return std::move(compared_);
   }
 
  private:
+  /// The first figure that is much worse although no test could confirm it; "" if there is none.
+  std::string unconfirmed_rise() const {
+    const uint64_t seeds = std::min(compared_.runs, compared_.runs_before);
+    const bool paired = same_seeds(runs_before_, runs_);
+    std::vector<FigureChange> open;
+    for (const RecoveryChange& change : compared_.recovery) {
+      if (change.figure == "p99" || change.have >= kEnoughSeeds || (seeds >= kEnoughSeeds && !paired)) continue;
+      // Without a recovery on one side, a missing time is no time; otherwise it is an unfinished one.
+      const auto length = [&](const std::optional<Duration>& time) -> std::optional<int64_t> {
+        if (time || change.have == 0) return time.value_or(0_s).ns;
+        return std::nullopt;
+      };
+      open.push_back({"recovery " + change.figure, "ns", length(change.before), length(change.now)});
+    }
+    if (seeds < kEnoughSeeds) open.insert(open.end(), compared_.figures.begin(), compared_.figures.end());
+    const auto worse = std::ranges::find_if(open, [&](const FigureChange& one) { return is_much_worse(one, floor_); });
+    return worse == open.end() ? "" : too_few_seeds_text(*worse, seeds);
+  }
+
+  /// Results without settings keep the exit code that their release gave them.
+  void name_open_questions() {
+    const bool recorded = scenario_before_.gated_settings && scenario_.gated_settings;
+    if (!scenario_before_.gated_settings && scenario_.gated_settings)
+      compared_.not_compared.emplace_back(
+          "the settings and guarantees, because the baseline does not record them; write it again with this version");
+    if (std::string rise = unconfirmed_rise(); !rise.empty() && compared_.regressions.empty())
+      (recorded ? compared_.untested : compared_.not_compared).push_back(std::move(rise));
+  }
+
   void compare_seeds() {
     for (const auto& [seed, run] : runs_) {
       const auto before = runs_before_.find(seed);
@@ -134,12 +177,15 @@ class Comparing {
     }
   }
 
-  void compare_failures() {
+  void compare_failures(bool same_recovery) {
     const auto before = ways_of_failing(scenario_before_, runs_before_);
-    for (const auto& [way, seeds] : ways_of_failing(scenario_, runs_))
+    auto now = ways_of_failing(scenario_, runs_);
+    const bool counts_compare = same_recovery || now.erase("recovery-time violated") == 0;
+    for (const auto& [way, seeds] : now)
       if (!before.contains(way))
         compared_.regressions.push_back(fmt::format("new failure: {} ({}), not seen in {} of the baseline", way,
                                                     told_seeds(seeds), counted(compared_.runs_before, "run")));
+    if (!counts_compare) return;
     const uint64_t all_failing = compared_.failing_before + compared_.failing;
     const uint64_t all_runs = compared_.runs_before + compared_.runs;
     const std::string change =
@@ -152,7 +198,9 @@ class Comparing {
       compared_.improvements.push_back(change);
   }
 
-  void compare_limits() {
+  void compare_limits(bool same_recovery) {
+    using Limit = scenarios::LimitVerdict;
+    if (!same_recovery && std::ranges::count(scenario_.limits, Limit::Kind::kViolated, &Limit::verdict) != 0) return;
     if (scenario_.failed_over_suite && !scenario_before_.failed_over_suite)
       compared_.regressions.push_back(scenario_.reasons.empty() ? "a check over all runs now fails"
                                                                 : scenario_.reasons.front());
@@ -162,6 +210,7 @@ class Comparing {
   const ScenarioResult& scenario_;
   Runs runs_before_;
   Runs runs_;
+  NoiseFloor floor_;
   ScenarioComparison compared_;
 };
 
@@ -180,15 +229,51 @@ bool has_legacy_episodes(const SuiteResult& suite) {
   return std::ranges::any_of(suite.runs, [](const RunResult& run) { return run.legacy_episodes.has_value(); });
 }
 
-/// With the recoveries that a release up to 0.2 would have found.
+uint32_t recovery_rule_in(const SuiteResult& suite) {
+  uint32_t rule = 0;
+  for (const RunResult& run : suite.runs) rule = std::max(rule, run.recovery_rule);
+  return rule;
+}
+
+/// With the recoveries that a release up to 0.2 would have found. A real run has no such measure.
 SuiteResult with_legacy_episodes(SuiteResult suite) {
   for (RunResult& run : suite.runs)
-    if (run.legacy_episodes) run.episodes = std::move(*run.legacy_episodes);
+    if (run.legacy_episodes)
+      run.episodes = std::move(*run.legacy_episodes);
+    else if (run.real)
+      run.episodes.clear();
   return suite;
 }
 
+/// Whether that failure of the same job is a scenario of `suite`, as with `--usual-failures`.
+bool has_failure_row(const SuiteResult& suite, const ScenarioResult& scenario, const std::string& id) {
+  return std::ranges::any_of(suite.scenarios, [&](const ScenarioResult& one) {
+    return one.path == scenario.path && one.usual_failure && one.usual_failure->id == id;
+  });
+}
+
+/// The usual failures of one file share their settings, so only the first of them gets the verdict on these.
+void compare_settings(const SuiteResult& before, const SuiteResult& now, const TryFailure& try_failure,
+                      Comparison& comparison) {
+  std::set<std::string> files;
+  for (size_t i = 0; i < now.scenarios.size(); ++i) {
+    const ScenarioResult& scenario = now.scenarios[i];
+    const ScenarioResult* const earlier = counterpart(now, before, scenario);
+    if (earlier == nullptr || (scenario.usual_failure && !files.insert(scenario.path).second)) continue;
+    ScenarioComparison& compared = comparison.scenarios[i];
+    compared.changed_settings = changed_settings(*earlier, scenario);
+    for (ChangedSetting& change : compared.changed_settings)
+      std::erase_if(change.failures, [&](const std::string& id) {
+        return has_failure_row(before, *earlier, id) && has_failure_row(now, scenario, id);
+      });
+    std::function<FailureTrial(const std::string&)> try_one;
+    if (try_failure) try_one = [&](const std::string& id) { return try_failure(*earlier, scenario, id); };
+    judge_settings(try_one, compared);
+  }
+}
+
 Comparison compare_suites(const SuiteResult& before, const SuiteResult& now, const NoiseFloor& floor,
-                          bool earlier_release) {
+                          Redefined redefined) {
   Comparison comparison;
   comparison.build_before = before.build;
   comparison.settings_before = before.settings;
@@ -196,9 +281,8 @@ Comparison compare_suites(const SuiteResult& before, const SuiteResult& now, con
   comparison.noise_floor = floor;
   for (const ScenarioResult& scenario : now.scenarios) {
     const ScenarioResult* earlier = counterpart(now, before, scenario);
-    comparison.scenarios.push_back(earlier ? Comparing(before, *earlier, now, scenario, floor).compared(earlier_release)
+    comparison.scenarios.push_back(earlier ? Comparing(before, *earlier, now, scenario, floor).compared(redefined)
                                            : alone(scenario, ScenarioComparison::Presence::kOnlyNow));
-    comparison.regressed += !comparison.scenarios.back().regressions.empty();
   }
   for (const ScenarioResult& scenario : before.scenarios)
     if (!counterpart(before, now, scenario)) {
@@ -220,8 +304,21 @@ Comparison compare_suites(const SuiteResult& before, const SuiteResult& now, con
 }  // namespace
 
 Comparison compare(const SuiteResult& before, const SuiteResult& now, const NoiseFloor& floor) {
-  if (has_legacy_episodes(before) == has_legacy_episodes(now)) return compare_suites(before, now, floor, false);
-  return compare_suites(with_legacy_episodes(before), with_legacy_episodes(now), floor, true);
+  return compare_with_trials(before, now, floor, {});
+}
+
+Comparison compare_with_trials(const SuiteResult& before, const SuiteResult& now, const NoiseFloor& floor,
+                               const TryFailure& try_failure) {
+  const Redefined redefined = has_legacy_episodes(before) != has_legacy_episodes(now) ? Redefined::kAllFigures
+                              : recovery_rule_in(before) != recovery_rule_in(now)     ? Redefined::kRecovery
+                                                                                      : Redefined::kNothing;
+  Comparison comparison =
+      redefined == Redefined::kNothing
+          ? compare_suites(before, now, floor, redefined)
+          : compare_suites(with_legacy_episodes(before), with_legacy_episodes(now), floor, redefined);
+  compare_settings(before, now, try_failure, comparison);
+  for (const ScenarioComparison& scenario : comparison.scenarios) comparison.regressed += !scenario.regressions.empty();
+  return comparison;
 }
 
 double chance_of_failures(uint64_t failing, uint64_t runs, uint64_t all_failing, uint64_t all_runs) {

@@ -2,6 +2,7 @@
 #include "reports/changed_lines.h"
 
 #include <fmt/format.h>
+#include <fnmatch.h>
 
 #include <algorithm>
 
@@ -46,6 +47,11 @@ std::vector<std::string> scenario_changes(const ScenarioComparison& scenario) {
   for (const ChangedLine& line : scenario.changed_lines)
     changes.push_back(line.line == 0 ? fmt::format("{}: {}", line.file, line.text)
                                      : fmt::format("{}:{}: {}", line.file, line.line, line.text));
+  for (const ChangedSetting& setting : scenario.changed_settings)
+    if (std::ranges::none_of(scenario.changed_lines, [&](const ChangedLine& line) {
+          return ::fnmatch(line.text.substr(0, line.text.find(' ')).c_str(), setting.key.c_str(), 0) == 0;
+        }))
+      changes.push_back(setting.text);
   if (changes.empty() && !scenario.changed.empty()) changes.push_back(scenario.changed);
   return changes;
 }

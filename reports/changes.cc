@@ -8,13 +8,14 @@
 #include <span>
 
 #include "reports/changed_lines.h"
+#include "reports/figure_change.h"
+#include "reports/gate.h"
 #include "reports/ink.h"
 
 namespace wavetank::reports {
 namespace {
 
 constexpr size_t kMostNamed = 3;
-constexpr uint64_t kFewestComparedSeeds = 4;
 
 /// "a", "a and b", "a, b and c", "4 scenarios".
 std::string listed(const std::vector<std::string>& scenarios) {
@@ -26,16 +27,32 @@ std::string listed(const std::vector<std::string>& scenarios) {
 }
 
 /// "`orders`: output gap 153 s → 329 s (and 3 more). Changed: orders/config.yaml:13: …"
-std::string regression_sentence(const ScenarioComparison& scenario) {
+std::string regression_sentence(const ScenarioComparison& scenario, std::vector<std::string>& named) {
   constexpr size_t kMostChanges = 2;
   const size_t more = scenario.regressions.size() - 1;
   std::string sentence = fmt::format("`{}`: {}{}.", scenario.name, scenario.regressions.front(),
                                      more == 0 ? "" : fmt::format(", and {}", counted(more, "further regression")));
-  const std::vector<std::string> changes = scenario_changes(scenario);
+  std::vector<std::string> changes = scenario_changes(scenario);
+  std::erase_if(changes, [&](const std::string& change) {
+    return std::ranges::count(named, change) != 0 || sentence.find(change) != std::string::npos;
+  });
+  named.insert(named.end(), changes.begin(), changes.end());
   if (changes.empty()) return sentence;
   return fmt::format("{} Changed: {}{}.", sentence,
                      fmt::join(std::span(changes).first(std::min(changes.size(), kMostChanges)), "; "),
                      changes.size() > kMostChanges ? "; …" : "");
+}
+
+/// The first lines of that kind, each once.
+void tell_open(const Comparison& comparison, std::vector<std::string> ScenarioComparison::*lines, std::string_view lead,
+               std::vector<std::string>& sentences) {
+  std::vector<std::string> distinct;
+  for (const ScenarioComparison& scenario : comparison.scenarios)
+    for (const std::string& line : scenario.*lines)
+      if (std::ranges::count(distinct, line) == 0) distinct.push_back(line);
+  for (size_t i = 0; i < std::min(distinct.size(), kMostNamed); ++i)
+    sentences.push_back(fmt::format("{}: {}.", lead, distinct[i]));
+  if (distinct.size() > kMostNamed) sentences.back() += fmt::format(" And {} more.", distinct.size() - kMostNamed);
 }
 
 void tell_comparison(const Comparison& comparison, std::vector<std::string>& sentences) {
@@ -47,19 +64,28 @@ void tell_comparison(const Comparison& comparison, std::vector<std::string>& sen
     else if (!scenario.improvements.empty())
       better.push_back(scenario.name);
   }
-  sentences.push_back(worse.empty() ? "No regressions against the baseline."
-                                    : fmt::format("Regressed against the baseline: {}.", listed(worse)));
+  sentences.push_back(is_inconclusive(comparison) ? "The comparison with the baseline is inconclusive."
+                      : worse.empty()             ? "No regressions against the baseline."
+                                                  : fmt::format("Regressed against the baseline: {}.", listed(worse)));
+  std::vector<std::string> named;
+  size_t left = worse.size() <= kMostNamed ? kMostNamed : 1;
   for (const ScenarioComparison& scenario : comparison.scenarios)
-    if (!scenario.regressions.empty() && worse.size() <= kMostNamed) sentences.push_back(regression_sentence(scenario));
+    if (!scenario.regressions.empty() && left > 0) {
+      sentences.push_back(regression_sentence(scenario, named));
+      --left;
+    }
+  if (worse.empty()) tell_open(comparison, &ScenarioComparison::untested, "Untested", sentences);
+  tell_open(comparison, &ScenarioComparison::not_compared, "Not compared", sentences);
   std::vector<std::string> untested;
   for (const ScenarioComparison& scenario : comparison.scenarios)
     if (const uint64_t seeds = std::min(scenario.runs, scenario.runs_before);
-        scenario.regressions.empty() && seeds < kFewestComparedSeeds && scenario.same_digest < seeds &&
+        scenario.regressions.empty() && scenario.untested.empty() && seeds < kFewestRuns &&
+        scenario.same_digest < seeds &&
         std::ranges::count(scenario.figures, RecoveryChange::Kind::kTooFew, &FigureChange::change) != 0)
       untested.push_back(scenario.name);
   if (!untested.empty())
     sentences.push_back(fmt::format("The times of {} were not tested: that needs at least {} seeds on each side.",
-                                    listed(untested), kFewestComparedSeeds));
+                                    listed(untested), kFewestRuns));
   if (!better.empty()) sentences.push_back(fmt::format("Improved against the baseline: {}.", listed(better)));
   if (comparison.missing > 0)
     sentences.push_back(

@@ -7,7 +7,7 @@
 #include <algorithm>
 
 #include "env/escape.h"
-#include "reports/changed_lines.h"
+#include "reports/comparison_notes.h"
 #include "reports/ink.h"
 #include "reports/words.h"
 
@@ -57,7 +57,26 @@ std::string builds_and_settings(const Comparison& comparison, const std::vector<
 
 std::string mark(const ScenarioComparison& scenario, const Ink& ink) {
   if (!scenario.regressions.empty()) return ink.bad("✗");
+  if (!scenario.untested.empty()) return ink.doubt("?");
   return scenario.presence == Presence::kBoth && scenario.failing == 0 ? ink.good("✓") : ink.doubt("–");
+}
+
+std::string note_line(const ComparisonNote& note, const Ink& ink) {
+  const std::string text = fmt::format("{}: {}", note.label(), escape::terminal(note.text));
+  return fmt::format("    {}\n", note.tone().empty() ? text : ink.toned(note.tone(), text));
+}
+
+std::string shared_note_lines(const std::vector<ComparisonNote>& notes, const Ink& ink) {
+  std::string text;
+  const ComparisonNote* previous = nullptr;
+  for (const ComparisonNote& note : notes) {
+    if (note.scenarios.size() == 1) continue;
+    if (previous == nullptr || previous->scenarios != note.scenarios)
+      text += fmt::format("  In {}:\n", escape::terminal(note.where()));
+    text += note_line(note, ink);
+    previous = &note;
+  }
+  return text;
 }
 
 }  // namespace
@@ -94,16 +113,14 @@ std::string comparison_table(const Comparison& comparison, const std::vector<std
 
   std::string text = ink.strong("Compared with the baseline") + "\n" + builds_and_settings(comparison, settings) + "\n";
   text += ink.faint("  " + line(rows.front())) + "\n";
+  const std::vector<ComparisonNote> notes = comparison_notes(comparison);
   for (size_t i = 0; i < comparison.scenarios.size(); ++i) {
     const ScenarioComparison& scenario = comparison.scenarios[i];
     text += fmt::format("{} {}\n", mark(scenario, ink), line(rows[i + 1]));
-    for (const std::string& change : scenario_changes(scenario))
-      text += fmt::format("    {}\n", ink.doubt("scenario changed: " + escape::terminal(change)));
-    for (const std::string& worse : scenario.regressions)
-      text += fmt::format("    {}\n", ink.bad("regression: " + escape::terminal(worse)));
-    for (const std::string& better : scenario.improvements)
-      text += fmt::format("    {}\n", ink.good("improvement: " + escape::terminal(better)));
+    for (const ComparisonNote& note : notes)
+      if (note.is_only_of(scenario)) text += note_line(note, ink);
   }
+  text += shared_note_lines(notes, ink);
   text += "\n" +
           ink.faint(fmt::format("▲ slower, ▼ faster: the change is significant at 95 % and exceeds {} % and {}.",
                                 comparison.noise_floor.percent, for_people(comparison.noise_floor.absolute))) +

@@ -10,7 +10,7 @@
 namespace wavetank::reports {
 
 inline constexpr std::string_view kLegacyComparison =
-    "One side is from release 0.2 or earlier: only failures and recovery by that release's definition are compared.";
+    "One side is from an earlier release, so recovery is compared by the sources' progress, as release 0.2 defined it.";
 
 /// A line per scenario with its figures before and now, below it what became worse or better, and what that means.
 /// `settings`: what --set said now.

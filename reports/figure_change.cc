@@ -19,8 +19,7 @@ namespace {
 using scenarios::RunResult;
 
 constexpr int64_t kUnendedTime = std::numeric_limits<int64_t>::max() / 4;
-constexpr size_t kFewestPairs = 6;
-constexpr size_t kFewestRuns = 4;
+constexpr int64_t kNegligibleLag = 10;
 
 struct GatedFigure {
   enum class Kind : uint8_t { kTime, kLag, kDefects };
@@ -97,10 +96,14 @@ std::vector<int64_t> ascending_values(const ValuesBySeed& values) {
   return sorted;
 }
 
-int64_t typical_value(const GatedFigure& figure, const std::vector<int64_t>& sorted) {
-  if (figure.kind == GatedFigure::Kind::kTime) return sorted[(sorted.size() - 1) / 2];
+int64_t mean_value(const std::vector<int64_t>& sorted) {
+  if (sorted.back() == kUnendedTime) return kUnendedTime;
   const auto count = static_cast<int64_t>(sorted.size());
   return (std::accumulate(sorted.begin(), sorted.end(), int64_t{0}) + count - 1) / count;
+}
+
+int64_t typical_value(const GatedFigure& figure, const std::vector<int64_t>& sorted) {
+  return figure.kind == GatedFigure::Kind::kTime ? sorted[(sorted.size() - 1) / 2] : mean_value(sorted);
 }
 
 bool pairs_show_rise(const ValuesBySeed& low, const ValuesBySeed& high) {
@@ -127,15 +130,19 @@ bool is_significant_rise(const ValuesBySeed& low, const ValuesBySeed& high) {
   return highs.front() > lows.back() || rank_sum_chance(lows, highs) / 2 <= kGateSignificance;
 }
 
+FigureChange change_between(const GatedFigure& figure, int64_t from, int64_t to) {
+  const auto ended = [](int64_t value) { return value == kUnendedTime ? std::nullopt : std::optional(value); };
+  return {std::string(figure.key), figure.kind == GatedFigure::Kind::kTime ? "ns" : "records", ended(from), ended(to),
+          RecoveryChange::Kind::kWithinNoise};
+}
+
 FigureChange change_of_figure(const GatedFigure& figure, const ValuesBySeed& before, const ValuesBySeed& now,
                               const NoiseFloor& floor) {
-  constexpr int64_t kNegligibleLag = 10;
   using Kind = RecoveryChange::Kind;
   const int64_t from = typical_value(figure, ascending_values(before));
   const int64_t to = typical_value(figure, ascending_values(now));
-  const auto ended = [](int64_t value) { return value == kUnendedTime ? std::nullopt : std::optional(value); };
   const bool timed = figure.kind == GatedFigure::Kind::kTime;
-  FigureChange change{std::string(figure.key), timed ? "ns" : "records", ended(from), ended(to), Kind::kWithinNoise};
+  FigureChange change = change_between(figure, from, to);
   const int64_t absolute = timed ? floor.absolute.ns : figure.kind == GatedFigure::Kind::kLag ? kNegligibleLag : 0;
   const int64_t noise = std::max(absolute, std::min(from, to) / 100 * floor.percent);
   const bool paired =
@@ -147,6 +154,52 @@ FigureChange change_of_figure(const GatedFigure& figure, const ValuesBySeed& bef
     change.change = Kind::kImproved;
   else if (std::min(before.size(), now.size()) < kFewestRuns)
     change.change = Kind::kTooFew;
+  return change;
+}
+
+std::optional<int64_t> gated_recovery(const RunResult& run) {
+  int64_t longest = 0;
+  for (const faults::Episode& episode : run.episodes)
+    longest = std::max(longest, episode.censored ? kUnendedTime : episode.total().ns);
+  return longest;
+}
+
+/// By more than `percent`, and by more than an amount that nobody would notice after a failure.
+bool rose_by(const FigureChange& change, uint32_t percent) {
+  if (!change.before || !change.now) return change.before.has_value();
+  const int64_t negligible = change.unit == "ns"             ? (250_ms).ns
+                             : change.figure == "peak_lag"   ? kNegligibleLag
+                             : change.figure == "duplicates" ? 2
+                                                             : 0;
+  const auto before = static_cast<double>(*change.before);
+  return static_cast<double>(*change.now) - before > std::max(static_cast<double>(negligible), before * percent / 100);
+}
+
+FigureChange paired_change(const GatedFigure& figure, const ValuesBySeed& before, const ValuesBySeed& now,
+                           const NoiseFloor& floor) {
+  constexpr double kTrialSignificance = 0.02;
+  const std::vector<int64_t> lows = ascending_values(before);
+  const std::vector<int64_t> highs = ascending_values(now);
+  FigureChange change = change_between(figure, mean_value(lows), mean_value(highs));
+  size_t rose = 0;
+  size_t fell = 0;
+  size_t leapt = 0;
+  for (const auto& [seed, value] : now)
+    if (const auto old = before.find(seed); old != before.end()) {
+      rose += rose_by(change_between(figure, old->second, value), floor.percent) ? 1 : 0;
+      fell += rose_by(change_between(figure, value, old->second), floor.percent) ? 1 : 0;
+      leapt += is_much_worse(change_between(figure, old->second, value), floor) ? 1 : 0;
+    }
+  if (rose == 0 || (change.before && !rose_by(change, floor.percent))) return change;
+  const bool new_loss = figure.key == "losses" && lows.back() == 0;
+  // Counts vary too much from run to run for a verdict from four seeds, unless the two sides do not overlap.
+  const bool evident = now.size() >= kFewestRuns && leapt == now.size() &&
+                       (figure.kind == GatedFigure::Kind::kTime || highs.front() > lows.back());
+  const boost::math::binomial by_chance(static_cast<double>(rose + fell), 0.5);
+  if (new_loss || evident || boost::math::cdf(by_chance, static_cast<double>(fell)) <= kTrialSignificance)
+    change.change = RecoveryChange::Kind::kRegressed;
+  else if (now.size() < kFewestPairs || (is_much_worse(change, floor) && (now.size() < kEnoughSeeds || fell == 0)))
+    change.change = RecoveryChange::Kind::kTooFew;
   return change;
 }
 
@@ -168,6 +221,29 @@ std::vector<FigureChange> figure_changes(const RunsBySeed& before, const RunsByS
     if (!earlier.empty() && !later.empty()) changes.push_back(change_of_figure(figure, earlier, later, floor));
   }
   return changes;
+}
+
+std::vector<FigureChange> paired_changes(const RunsBySeed& before, const RunsBySeed& now, const NoiseFloor& floor) {
+  const auto named = [](std::string_view key) { return *std::ranges::find(kGatedFigures, key, &GatedFigure::key); };
+  const GatedFigure recovery{"recovery", "recovery", GatedFigure::Kind::kTime, gated_recovery};
+  std::vector<FigureChange> changes;
+  for (const GatedFigure& figure :
+       {named("losses"), recovery, named("duplicates"), named("output_gap"), named("latency_max")}) {
+    const ValuesBySeed earlier = gated_values(figure, before);
+    const ValuesBySeed later = gated_values(figure, now);
+    if (!earlier.empty() && !later.empty()) changes.push_back(paired_change(figure, earlier, later, floor));
+  }
+  return changes;
+}
+
+bool is_much_worse(const FigureChange& change, const NoiseFloor& floor) {
+  return rose_by(change, std::max(floor.percent, 25U));
+}
+
+std::string too_few_seeds_text(const FigureChange& change, uint64_t seeds) {
+  if (seeds >= kEnoughSeeds) return figure_change_text(change) + ", but in too few of the runs for a test";
+  return fmt::format("{}, which {} cannot confirm or rule out; use --seeds {}", figure_change_text(change),
+                     counted(seeds, "seed"), kEnoughSeeds);
 }
 
 std::string figure_change_cell(const FigureChange& change) {

@@ -53,10 +53,17 @@ Annotation failure(const scenarios::SuiteResult& suite, const ScenarioResult& sc
 }
 
 /// On the first changed line of a linked file, where a review shows it; else on the scenario.
-Annotation regression_annotation(const ScenarioComparison& scenario) {
+Annotation comparison_annotation(const ScenarioComparison& scenario) {
+  const bool worse = !scenario.regressions.empty();
   std::vector<std::string> lines = scenario.regressions;
+  for (const std::string& line : scenario.untested) lines.push_back("Untested: " + line);
   for (const std::string& change : scenario_changes(scenario)) lines.push_back("Changed: " + change);
-  Annotation annotation{"error", scenario.path, 1, 0, scenario.name + " regressed against the baseline", joined(lines)};
+  Annotation annotation{worse ? "error" : "warning",
+                        scenario.path,
+                        1,
+                        0,
+                        scenario.name + (worse ? " regressed against the baseline" : " has an untested change"),
+                        joined(lines)};
   if (scenario.changed_lines.empty()) return annotation;
   annotation.file = scenario.changed_lines.front().file;
   annotation.line = std::max(static_cast<int>(scenario.changed_lines.front().line), 1);
@@ -104,7 +111,8 @@ std::string to_annotations(const Contents& contents, const std::string& root) {
   }
   if (contents.comparison)
     for (const ScenarioComparison& scenario : contents.comparison->scenarios)
-      if (!scenario.regressions.empty()) errors.push_back(regression_annotation(scenario));
+      if (!scenario.regressions.empty() || !scenario.untested.empty())
+        (scenario.regressions.empty() ? warnings : errors).push_back(comparison_annotation(scenario));
   for (std::vector<Annotation>* annotations : {&errors, &warnings, &notices})
     for (Annotation& annotation : *annotations) annotation.file = below(root, annotation.file);
   return commands(std::move(errors), "errors") + commands(std::move(warnings), "warnings") +

@@ -6,12 +6,13 @@
 
 #include "env/escape.h"
 #include "reports/answer.h"
-#include "reports/changed_lines.h"
 #include "reports/changes.h"
+#include "reports/comparison_notes.h"
 #include "reports/comparison_table.h"
 #include "reports/consumer_text.h"
 #include "reports/figure_change.h"
 #include "reports/format_remarks.h"
+#include "reports/gate.h"
 #include "reports/github.h"
 #include "reports/ink.h"
 #include "reports/key_figures.h"
@@ -108,7 +109,7 @@ void add_baseline_table(Pieces& pieces, const scenarios::SuiteResult& suite, con
       "\n## Compared with the baseline: {}\n\n"
       "| | scenario | failed in the baseline | failed now | recovery p50 | p99 | max | output gap | latency p99 |\n"
       "|---|---|--:|--:|--:|--:|--:|--:|--:|\n",
-      comparison.regressed == 0 ? "no regressions" : counted(comparison.regressed, "scenario") + " regressed"));
+      comparison_outcome(comparison)));
   Pieces details = {"\n"};
   for (const ScenarioComparison& scenario : comparison.scenarios) {
     const std::string name = name_cell(suite, scenario.name, scenario.path);
@@ -116,13 +117,20 @@ void add_baseline_table(Pieces& pieces, const scenarios::SuiteResult& suite, con
     for (const RecoveryChange& change : scenario.recovery) cells.push_back(markdown(recovery_cell(change)));
     cells.resize(3, "–");
     for (const char* figure : {"output_gap", "latency_p99"}) cells.push_back(gated_figure_cell(scenario, figure));
-    pieces.push_back(fmt::format("| {} | {} | {} of {} | {} of {} | {} |\n", scenario.regressions.empty() ? "" : "❌",
+    pieces.push_back(fmt::format("| {} | {} | {} of {} | {} of {} | {} |\n",
+                                 !scenario.regressions.empty() ? "❌"
+                                 : scenario.untested.empty()   ? ""
+                                                               : mark(Conclusion::kInconclusive),
                                  name, scenario.failing_before, scenario.runs_before, scenario.failing, scenario.runs,
                                  fmt::join(cells, " | ")));
-    for (const std::string& change : scenario_changes(scenario))
-      details.push_back(fmt::format("- {} differs from the baseline's scenario: {}\n", name, markdown(change)));
-    for (const std::string& worse : scenario.regressions)
-      details.push_back(fmt::format("- **{}**: {}\n", name, markdown(worse)));
+  }
+  for (const ComparisonNote& note : comparison_notes(comparison)) {
+    const ScenarioComparison& first = *note.scenarios.front();
+    const std::string name = note.is_only_of(first) ? name_cell(suite, first.name, first.path) : markdown(note.where());
+    if (note.kind == ComparisonNote::Kind::kRegression)
+      details.push_back(fmt::format("- **{}**: {}\n", name, markdown(note.text)));
+    else if (note.kind != ComparisonNote::Kind::kImprovement)
+      details.push_back(fmt::format("- {}, {}: {}\n", name, note.label(), markdown(note.text)));
   }
   if (std::ranges::any_of(comparison.scenarios, &ScenarioComparison::legacy_recovery))
     details.push_back(fmt::format("- {}\n", markdown(kLegacyComparison)));

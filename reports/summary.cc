@@ -10,6 +10,7 @@
 #include "reports/consumer_text.h"
 #include "reports/drops.h"
 #include "reports/exploration_text.h"
+#include "reports/gate.h"
 #include "reports/ink.h"
 #include "reports/objective.h"
 #include "reports/over_limit.h"
@@ -301,7 +302,8 @@ std::vector<std::string> summary_of(const Contents& contents) {
   // What explains the verdict comes first.
   const bool failing = std::ranges::any_of(
       suite.scenarios, [](const ScenarioResult& one) { return one.conclusion == ScenarioResult::Conclusion::kFailed; });
-  const bool worse = !failing && contents.comparison && contents.comparison->regressed > 0;
+  const bool worse =
+      !failing && contents.comparison && (contents.comparison->regressed > 0 || is_inconclusive(*contents.comparison));
   if (!worse) add(failures_sentence(suite));
   add(first_failure_sentence(suite));
   for (std::string& change : changes_of(contents)) add(std::move(change));

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "reports/drops.h"
+#include "reports/gate.h"
 #include "reports/objective.h"
 #include "reports/words.h"
 
@@ -59,6 +60,7 @@ SuiteVerdict verdict_of(const Contents& contents) {
   if (worse && (verdict.exit_code == codes::kHeld || verdict.exit_code == codes::kInconclusive))
     return {"Worse than before", "bad", codes::kDifferent};
   if (verdict.exit_code != codes::kHeld) return verdict;
+  if (contents.comparison != nullptr && is_inconclusive(*contents.comparison)) return verdict_for(codes::kInconclusive);
   if (const scenarios::RunResult* dropped = most_dropped(contents.suite)) {
     verdict.tone = "doubt";
     verdict.but = "but " + drops_text(contents.suite, *dropped);

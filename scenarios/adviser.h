@@ -33,6 +33,13 @@ class Adviser {
   virtual std::string real_keys(const Scenario& scenario, const std::string& advice) const = 0;
   /// The scenario keys that most users need, as Field::path writes them. `explain` and the reference list them first.
   virtual std::span<const std::string_view> common_keys() const = 0;
+  /// The settings that a comparison with a baseline watches.
+  virtual std::vector<GatedSetting> gated_settings(const Scenario& scenario) const = 0;
+  /// The overrides with which a record costs `now` what it costs `baseline`. Without them, a job that states how busy
+  /// it is would be no busier on half of its workers.
+  virtual std::vector<std::string> same_work(const Scenario& baseline, const Scenario& now) const = 0;
+  /// False only if `run` is known not to depend on that item of Scenario::unresolved.
+  virtual bool may_depend_on(const Scenario& scenario, const RunResult& run, const std::string& unresolved) const = 0;
 };
 
 }  // namespace wavetank::scenarios

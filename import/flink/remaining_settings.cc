@@ -22,8 +22,8 @@ struct ModeOption {
 };
 
 constexpr ModeOption kModeOptions[] = {
-    {"jobmanager.scheduler", "default", "the scheduler", "; engine.scheduler.mode can simulate it"},
-    {"scheduler-mode", "", "reactive rescaling", "; engine.scheduler.mode can simulate it"},
+    {"jobmanager.scheduler", "default", "the scheduler", "; import with --set engine.scheduler.mode=adaptive"},
+    {"scheduler-mode", "", "reactive rescaling", "; import with --set engine.scheduler.mode=reactive"},
     {"taskmanager.network.memory.buffer-debloat.enabled", "false", "buffer debloating"},
 };
 
@@ -74,6 +74,10 @@ void name_modes(FlinkChoices& choices) {
     const std::string value = escape::excerpt(lower_case(set->value));
     // "ng" is the earlier name of the default scheduler.
     if (value == mode.simulated || value == "ng") continue;
+    // The user chooses the scheduler, because the model refuses it for some jobs. Reactive mode implies the adaptive
+    // one.
+    const auto scheduler = choices.value_of<std::string>("engine.scheduler.mode", "default");
+    if (value == scheduler || (value == "adaptive" && scheduler == "reactive")) continue;
     const std::string feature = mode.simulated == "default" ? fmt::format("the {} scheduler", value) : mode.feature;
     choices.unresolved(set->key, fmt::format("{}{}", feature, mode.remedy));
   }

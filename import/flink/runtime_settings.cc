@@ -72,6 +72,13 @@ void choose_failover(const FlinkJob& job, FlinkChoices& choices) {
   const auto type = choices.options().take("high-availability.type");
   const std::string service = type ? lower_case(type->value) : "none";
   const std::string key = "engine.failover.lease";
+  if (type)
+    choices.choose("flink_high_availability", service == "none" ? "disabled" : "enabled", type->basis(), type->from());
+  else if (job.configuration.known() &&
+           std::ranges::none_of(choices.unresolved_settings(), [](const std::string& each) {
+             return each.starts_with("high-availability.type ") || each.starts_with("high-availability ");
+           }))
+    choices.choose("flink_high_availability", "disabled", Basis::kDerived, "high-availability.type is not set");
   if (service.find("zookeeper") != std::string::npos) {
     if (!choices.import_option("high-availability.zookeeper.client.session-timeout"))
       choices.choose_default(key, "1min");

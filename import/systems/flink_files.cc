@@ -2,11 +2,13 @@
 #include "import/systems/flink_files.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
 #include "import/flink/choice.h"
 #include "import/flink/secrets.h"
+#include "import/remaining.h"
 #include "import/systems/sql_plan.h"
 #include "import/systems/sql_script.h"
 #include "import/text.h"
@@ -106,6 +108,25 @@ void choose_task_managers(const RealInputs& inputs, FlinkChoices& choices) {
                    Basis::kDerived, "parallelism / slots");
 }
 
+/// Two differences from Flink depend on how the TaskManagers are run.
+void rule_out_flink_differences(const RealInputs& inputs, Choices& choices) {
+  std::vector<std::string_view> names;
+  std::vector<std::string_view> reasons;
+  if (const std::optional<Property> id = inputs.settings.find({"taskmanager.resource-id"});
+      id && (id->unknown.empty() || inputs.pods.kind == "StatefulSet")) {
+    names.emplace_back("flink-worker-replacement");
+    reasons.emplace_back("taskmanager.resource-id is fixed");
+  }
+  if (!inputs.pods.kind.empty() && inputs.pods.supervised &&
+      choices.value_of<std::string>("engine.slots.provider", "") == "standalone") {
+    names.emplace_back("flink-registration-timeout");
+    reasons.emplace_back("a TaskManager that exits is restarted");
+  }
+  if (!names.empty())
+    choices.choose("ruled_out", fmt::format("[{}]", fmt::join(names, ", ")), Basis::kDerived,
+                   fmt::to_string(fmt::join(reasons, "; ")));
+}
+
 void choose_flink_settings(RealInputs& inputs, Choices& result) {
   FlinkJob job{.version = result.value_of<std::string>("flink_version", "")};
   add_flink_files(inputs, job, result);
@@ -117,6 +138,7 @@ void choose_flink_settings(RealInputs& inputs, Choices& result) {
                 "execution.checkpointing.interval is not set; see the job's code");
   choose_task_managers(inputs, choices);
   choose_runtime(job, choices);
+  rule_out_flink_differences(inputs, choices);
   choose_restart(job, choices);
   for (const char* option :
        {"execution.buffer-timeout.interval", "pipeline.auto-watermark-interval", "pipeline.max-parallelism",
@@ -185,8 +207,9 @@ void add_flink_files(const RealInputs& inputs, FlinkJob& job, Choices& choices) 
     } else if (read && !option.unknown.empty()) {
       choices.unresolved(option.key, option.place + ": it " + option.unknown);
     } else {
-      option.value = read || option.value.empty() || is_among(option.value, "true false") ? redact(option.value)
-                                                                                          : std::string(kRedacted);
+      option.value = read || option.value.empty() || is_among(option.value, "true false") || has_printable_value(option)
+                         ? redact(option.value)
+                         : std::string(kRedacted);
       job.configuration.add(option);
     }
   }

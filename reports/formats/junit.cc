@@ -155,10 +155,12 @@ class ScenarioCases {
           compared.presence != ScenarioComparison::Presence::kBoth)
         continue;
       const pugi::xml_node test = add_case("against the baseline");
-      if (compared.regressions.empty()) continue;
-      ++tally_.failures;
-      add_problem(test, "failure", "worse", compared.regressions.front(),
-                  fmt::format("{}\n", fmt::join(compared.regressions, "\n")));
+      const bool worse = !compared.regressions.empty();
+      const std::vector<std::string>& lines = worse ? compared.regressions : compared.untested;
+      if (lines.empty()) continue;
+      ++(worse ? tally_.failures : tally_.errors);
+      add_problem(test, worse ? "failure" : "error", worse ? "worse" : "inconclusive", lines.front(),
+                  fmt::format("{}\n", fmt::join(lines, "\n")));
     }
   }
 

@@ -2,9 +2,12 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <tuple>
 
-#include "reports/changed_lines.h"
+#include "reports/comparison_notes.h"
 #include "reports/comparison_table.h"
+#include "reports/figure_change.h"
+#include "reports/gate.h"
 #include "reports/ink.h"
 #include "reports/page/sections.h"
 
@@ -35,25 +38,84 @@ std::string verdict_of(const ScenarioComparison& scenario) {
   if (scenario.presence == ScenarioComparison::Presence::kOnlyNow) return "new";
   if (scenario.presence == ScenarioComparison::Presence::kOnlyBefore) return "removed";
   if (!scenario.regressions.empty()) return "✗ regressed";
+  if (!scenario.untested.empty()) return "? untested";
   return scenario.improvements.empty() ? "no change" : "✓ improved";
 }
 
-/// Without the last, which are of recovery: that stands in cells of its own.
-void write_lines(Html& html, const ScenarioComparison& scenario, const std::vector<std::string>& lines,
-                 RecoveryChange::Kind change, const std::string& style) {
-  const auto own = static_cast<size_t>(std::ranges::count(scenario.recovery, change, &RecoveryChange::change));
-  for (size_t i = 0; i + own < lines.size(); ++i) html.element("span", {{"class", style}}, lines[i]);
+/// Recovery times and trials have cells of their own.
+bool needs_a_line(const ComparisonNote& note) {
+  using Note = ComparisonNote::Kind;
+  if (note.kind == Note::kChanged || note.kind == Note::kUntested) return true;
+  if (note.kind == Note::kTried || note.kind == Note::kCommand) return false;
+  return note.text.find("confidence interval of the change") == std::string::npos;
+}
+
+/// One item for each group of scenarios and kind of note, at the full width of the page.
+void write_comparison_notes(Html& html, const Comparison& comparison) {
+  std::vector<ComparisonNote> items;
+  for (ComparisonNote& note : comparison_notes(comparison)) {
+    if (!needs_a_line(note)) continue;
+    if (!items.empty() && items.back().kind == note.kind && items.back().scenarios == note.scenarios)
+      items.back().text += "; " + note.text;
+    else
+      items.push_back(std::move(note));
+  }
+  if (items.empty()) return;
+  std::ranges::stable_sort(items, {}, &ComparisonNote::kind);
+  html.in("ul", {{"class", "comparison-notes"}}, [&] {
+    for (size_t i = 0; i < std::min(items.size(), kMostRows); ++i)
+      html.in("li", i < kRowsOnPaper ? Html::Attributes{} : Html::Attributes{{"class", "not-on-paper"}}, [&] {
+        html.element("strong", {{"class", std::string(items[i].tone())}}, std::string(items[i].label()));
+        html.text(
+            fmt::format("{}: {}", comparison.scenarios.size() > 1 ? " (" + items[i].where() + ")" : "", items[i].text));
+      });
+  });
+}
+
+void write_trial_row(Html& html, const FailureTrial& trial) {
+  html.in("tr", {}, [&] {
+    html.in("th", {{"scope", "row"}}, [&] {
+      html.text(trial.title);
+      html.element("span", {{"class", "summary"}}, trial.command);
+    });
+    html.element("td", !trial.regression.empty() ? "✗ regressed"
+                       : trial.doubt.empty()     ? "no regression"
+                                                 : "? undecided");
+    html.element("td", {{"class", "number"}}, std::to_string(trial.runs));
+    for (const char* figure : {"recovery", "output_gap", "losses", "duplicates"})
+      if (const auto change = std::ranges::find(trial.figures, figure, &FigureChange::figure);
+          change != trial.figures.end())
+        html.element("td", {{"class", tone_of(change->change)}}, figure_change_cell(*change));
+      else
+        html.element("td", {{"class", "number"}}, "–");
+  });
+}
+
+void write_trials(Html& html, const Comparison& comparison) {
+  std::vector<const FailureTrial*> trials;
+  for (const ScenarioComparison& scenario : comparison.scenarios)
+    for (const FailureTrial& trial : scenario.trials)
+      if (trial.runs > 0 && std::ranges::count(trials, trial.command, &FailureTrial::command) == 0)
+        trials.push_back(&trial);
+  if (trials.empty()) return;
+  html.element("h3", "Failures that depend on the changed settings");
+  html.element("p", {{"class", "quiet"}},
+               "Each was simulated with the old settings and with the new. The figures are means.");
+  write_table(
+      html, "Table of the failures that were tried", "Each failure with the old and the new settings",
+      [&] {
+        for (const char* name : {"Failure", "Verdict"}) html.element("th", {{"scope", "col"}}, name);
+        for (const char* name : {"Seeds", "Recovery", "Output gap", "Lost", "Duplicated"})
+          html.element("th", {{"scope", "col"}, {"class", "number"}}, name);
+      },
+      [&] {
+        for (const FailureTrial* trial : trials) write_trial_row(html, *trial);
+      });
 }
 
 void write_row(Html& html, const ScenarioComparison& scenario, bool on_paper) {
   html.in("tr", on_paper ? Html::Attributes{} : Html::Attributes{{"class", "not-on-paper"}}, [&] {
-    html.in("th", {{"scope", "row"}}, [&] {
-      html.text(scenario.name);
-      for (const std::string& change : scenario_changes(scenario))
-        html.element("span", {{"class", "summary doubt"}}, "The scenario has changed: " + change);
-      write_lines(html, scenario, scenario.regressions, RecoveryChange::Kind::kRegressed, "summary bad");
-      write_lines(html, scenario, scenario.improvements, RecoveryChange::Kind::kImproved, "summary");
-    });
+    html.element("th", {{"scope", "row"}}, scenario.name);
     html.element("td", verdict_of(scenario));
     const auto share = [&](uint64_t failing, uint64_t runs) {
       html.element("td", {{"class", "number"}}, runs == 0 ? "–" : fmt::format("{} of {}", failing, runs));
@@ -95,14 +157,17 @@ void write_comparison(Html& html, const Contents& page) {
   // What became worse first; what did not change at all last.
   std::ranges::stable_sort(rows, [](const ScenarioComparison* a, const ScenarioComparison* b) {
     const auto rank = [](const ScenarioComparison* s) {
-      return std::pair(s->regressions.empty(), s->improvements.empty());
+      return std::tuple(s->regressions.empty(), s->untested.empty(), s->improvements.empty());
     };
     return rank(a) < rank(b);
   });
   html.in("section", {{"id", "baseline"}, {"aria-labelledby", "baseline-title"}}, [&] {
     write_heading(html, "baseline", "Comparison with the baseline",
-                  comparison.regressed == 0 ? "No regressions."
-                                            : fmt::format("{} regressed.", counted(comparison.regressed, "scenario")));
+                  is_inconclusive(comparison) ? "Inconclusive."
+                  : comparison.regressed == 0
+                      ? "No regressions."
+                      : fmt::format("{} regressed.", counted(comparison.regressed, "scenario")));
+    write_comparison_notes(html, comparison);
     html.element("p", {{"class", "quiet"}},
                  fmt::format("Baseline: {}. Changes below {} % or {} are ignored.", before(comparison),
                              comparison.noise_floor.percent, for_people(comparison.noise_floor.absolute)));
@@ -126,6 +191,7 @@ void write_comparison(Html& html, const Contents& page) {
       html.element("p", {{"class", "quiet"}},
                    fmt::format("Not shown: {}. Regressions are listed first.",
                                counted(rows.size() - kMostRows, "more scenario")));
+    write_trials(html, comparison);
   });
 }
 

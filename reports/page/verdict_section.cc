@@ -6,6 +6,7 @@
 #include "reports/answer.h"
 #include "reports/changes.h"
 #include "reports/drops.h"
+#include "reports/gate.h"
 #include "reports/ink.h"
 #include "reports/objective.h"
 #include "reports/page/key_figure_views.h"
@@ -55,7 +56,10 @@ std::vector<std::string> lead_of(const Contents& page, const std::vector<Scenari
     lead.push_back(failures_sentence(suite));
   if (!fails_only_limits(suite)) lead.push_back(first_failure_sentence(suite));
   const std::vector<std::string> changes = changes_of(page);
-  lead.insert(single && all.front().regressed ? lead.begin() : lead.end(), changes.begin(), changes.end());
+  const bool undecided = page.comparison && is_inconclusive(*page.comparison) &&
+                         scenarios::exit_code(suite) == scenarios::exit_codes::kHeld;
+  lead.insert(undecided || (single && all.front().regressed) ? lead.begin() : lead.end(), changes.begin(),
+              changes.end());
   for (size_t i = 0; single && i < std::min(all.front().scenario->reasons.size(), kReasonsInLead); ++i)
     lead.push_back(reason_sentence(*all.front().scenario, all.front().scenario->reasons[i]));
   if (all.size() > 1 && !is_search(suite) && !all.front().scenario->reasons.empty())

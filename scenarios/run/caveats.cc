@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "env/check.h"
+#include "scenarios/adviser.h"
 #include "scenarios/text/review.h"
 #include "wavetank/system.h"
 
@@ -68,13 +69,20 @@ void classify_caveats(const Scenario& scenario, const Convergence& convergence, 
     const ReachedDifference reached{name, text, std::ranges::count(scenario.expect.accept, name) != 0};
     if (std::ranges::count(result.differences, reached) == 0) result.differences.push_back(reached);
   };
+  const auto ruled_out = [&](const auto& caveat) { return std::ranges::count(scenario.ruled_out, caveat.name) != 0; };
+  std::erase_if(result.details.differences, ruled_out);
+  std::erase_if(result.details.timing_caveats, ruled_out);
   for (const std::string& text : std::exchange(result.details.caveats, {})) add_note(text);
   for (const Details::Difference& difference : std::exchange(result.details.differences, {})) {
     check_declared(difference.name);
     add_difference(difference.name, difference.text);
   }
   for (const std::string& setting : scenario.unresolved)
-    add_difference(setting.substr(0, setting.find(' ')), fmt::format("A real setting is not simulated: {}.", setting));
+    if (const std::string name = setting.substr(0, setting.find(' '));
+        kind.adviser == nullptr || kind.adviser->may_depend_on(scenario, result, setting))
+      add_difference(name, fmt::format("A real setting is not simulated: {}.", setting));
+    else
+      add_note(fmt::format("The unresolved setting {} has no bearing on this run.", name));
   const std::vector<MeasuredLimit> limits = measured_limits(scenario, convergence, result);
   for (const Details::TimingCaveat& caveat : std::exchange(result.details.timing_caveats, {})) {
     check_declared(caveat.name);

@@ -306,6 +306,7 @@ ScenarioResult judge(const ScenarioResult& asked, const Runs& runs, bool complet
   ScenarioResult result;
   result.name = asked.name;
   result.linked_settings = asked.linked_settings;
+  result.gated_settings = asked.gated_settings;
   result.system = asked.system;
   result.path = asked.path;
   result.summary = asked.summary;

@@ -56,14 +56,15 @@ LinkedFiles linked_files(const std::vector<Node>& items, const std::filesystem::
   return linked;
 }
 
-/// Returns whether the value took effect.
+/// Returns whether the value took effect, or would with a fault of its kind.
 bool merge_real_value(const RealValue& real, int line, Node& root, const Sources& sources, RealFileReport& report) {
   const bool was_guessed =
       (real.line != 0 && real.unreadable.empty()) &&
       std::erase_if(items_of_key(root, "guessed"), [&](const Node& key) { return key.text == real.key; }) != 0;
   const Node before = root;
-  bool applied = false;
-  for (const std::string& setting : expand_wildcard(before, real.key + "=" + real.value)) {
+  const std::vector<std::string> settings = expand_wildcard(before, real.key + "=" + real.value);
+  bool applied = settings.empty() && real.unreadable.empty();
+  for (const std::string& setting : settings) {
     const std::string key = setting.substr(0, setting.find('='));
     const Node* own = was_guessed ? nullptr : node_at_key(&before, key);
     // The short form of a fault gives only its nodes.

@@ -148,7 +148,11 @@ std::vector<Option> header_options(const SystemKind& kind) {
              "Features of the real job that this scenario leaves out. Every run reports them."),
       option("unresolved", &Scenario::unresolved,
              "Settings of the real job that the model lacks and that could change the verdict, each as its name and an "
-             "optional reason. A run that passes is inconclusive until `expect.accept` has these names."),
+             "optional reason. A passing run that may have reached one is inconclusive until `expect.accept` has its "
+             "name."),
+      option("ruled_out", &Scenario::ruled_out,
+             "Named differences from the real system that the real job's configuration excludes. Runs do not report "
+             "them."),
       option("guessed", &Scenario::guessed,
              "Keys whose values are guesses, such as `job.state`. Reports name them beside the figures."),
   };

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "systems/advice/remedy_list.h"
+#include "systems/advice/setting_effects.h"
 #include "systems/advice/stream_remedies.h"
 #include "systems/pipeline/system.h"
 #include "systems/traits.h"
@@ -127,6 +128,18 @@ class BuiltInAdviser final : public scenarios::Adviser {
   }
 
   std::span<const std::string_view> common_keys() const override { return common_keys_; }
+
+  std::vector<scenarios::GatedSetting> gated_settings(const scenarios::Scenario& scenario) const override {
+    return gated_settings_of(scenario);
+  }
+  std::vector<std::string> same_work(const scenarios::Scenario& baseline,
+                                     const scenarios::Scenario& now) const override {
+    return overrides_for_same_work(baseline, now);
+  }
+  bool may_depend_on(const scenarios::Scenario& scenario, const scenarios::RunResult& run,
+                     const std::string& unresolved) const override {
+    return may_have_reached(scenario, run, unresolved);
+  }
 
  private:
   std::span<const std::string_view> common_keys_;

@@ -98,6 +98,7 @@ const systems::Traits& system_traits() {
                                   {"engine.startup.process"}}},
       .refine_model = refine_model,
       .real_keys = real_key_table(),
+      .setting_effects = &setting_effects(),
       .fidelity = {{.model = "flink-2",
                     .version = "Flink 2.0.2",
                     .situations = "16 worker kills, 2 worker pauses, 5 job outcomes, 10 drawn plans",

@@ -8,6 +8,7 @@
 namespace wavetank::barrier {
 
 const systems::Traits& system_traits();
+const systems::SettingEffects& setting_effects();
 keys::KeyTable real_key_table();
 void add_remedies(systems::RemedyList& remedies);
 

@@ -53,6 +53,7 @@ const systems::Traits& system_traits() {
                                   {"celery.prefetch_multiplier"}}},
       .refine_model = refine_model,
       .real_keys = real_key_table(),
+      .setting_effects = &setting_effects(),
       .fidelity =
           {{.model = "celery",
             .version = "Celery 5.7.0 or 5.6.3 on RabbitMQ 3.10.8, RabbitMQ 4.2.5 or Redis 8.8.0",

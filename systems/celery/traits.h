@@ -6,6 +6,7 @@
 namespace wavetank::celery {
 
 const systems::Traits& system_traits();
+const systems::SettingEffects& setting_effects();
 keys::KeyTable real_key_table();
 void add_remedies(systems::RemedyList& remedies);
 

@@ -47,6 +47,7 @@ const systems::Traits& system_traits() {
       .model = {.title = "Kafka's consumer",
                 .deciding_keys = {{"consumer.session_timeout"}, {"consumer.max_poll_interval"}}},
       .real_keys = real_key_table(),
+      .setting_effects = &setting_effects(),
       .fidelity = {{.model = "kafka-consumer",
                     .version = "confluent-kafka 2.16.2 and the Java client on Kafka 4.0.2",
                     .situations = "20 drawn plans",

@@ -6,6 +6,7 @@
 namespace wavetank::kafka_consumer {
 
 const systems::Traits& system_traits();
+const systems::SettingEffects& setting_effects();
 keys::KeyTable real_key_table();
 
 }  // namespace wavetank::kafka_consumer

@@ -62,6 +62,7 @@ const systems::Traits& system_traits() {
                                   {"streams.startup.process", "a real process takes longer"}}},
       .refine_model = refine_model,
       .real_keys = real_key_table(),
+      .setting_effects = &setting_effects(),
       .fidelity = {{.model = "kafka-streams",
                     .version = "Kafka Streams 4.0.2",
                     .situations = "11 instance kills, 10 drawn plans",

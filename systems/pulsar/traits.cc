@@ -27,6 +27,7 @@ constexpr systems::SettingRow kSearchedSettings[] = {
 
 const systems::Traits& system_traits() {
   static const systems::Traits kTraits{
+      .setting_effects = &setting_effects(),
       .fidelity = {{.model = "pulsar",
                     .not_compared = "it follows the source and the defaults of Pulsar and BookKeeper"}},
       .searched_settings = kSearchedSettings,

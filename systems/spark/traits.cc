@@ -64,6 +64,7 @@ const systems::Traits& system_traits() {
                 .redeployed = {"coordinators", "workers"},
                 .redeploy_settings = {"spark.supervise=true"}},
       .real_keys = real_key_table(),
+      .setting_effects = &setting_effects(),
       .fidelity = {{.model = "spark",
                     .version = "Spark 4.0.0",
                     .situations = "3 driver kills",

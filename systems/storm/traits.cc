@@ -81,6 +81,7 @@ const systems::Traits& system_traits() {
                 .transactional_sink = "Kafka without transactions",
                 .redeployed = {"workers"}},
       .real_keys = real_key_table(),
+      .setting_effects = &setting_effects(),
       .fidelity = {{.model = "storm",
                     .version = "Storm 2.8.0",
                     .situations = "1 worker kill",

@@ -6,6 +6,7 @@
 namespace wavetank::storm {
 
 const systems::Traits& system_traits();
+const systems::SettingEffects& setting_effects();
 keys::KeyTable real_key_table();
 
 /// The name of the Details::Counter of tuple trees that did not complete in time.

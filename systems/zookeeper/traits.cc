@@ -20,6 +20,7 @@ constexpr systems::SettingRow kSearchedSettings[] = {
 
 const systems::Traits& system_traits() {
   static const systems::Traits kTraits{
+      .setting_effects = &setting_effects(),
       .fidelity = {{.model = "zookeeper",
                     .not_compared = "it follows ZooKeeper's documentation, with Raft in place of Zab"}},
       .searched_settings = kSearchedSettings,

@@ -6,5 +6,6 @@
 namespace wavetank::zookeeper {
 
 const systems::Traits& system_traits();
+const systems::SettingEffects& setting_effects();
 
 }  // namespace wavetank::zookeeper

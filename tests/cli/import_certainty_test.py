@@ -81,9 +81,9 @@ class Selection(Importing):
 class States(Importing):
     def test_a_setting_that_the_model_lacks_makes_runs_inconclusive_until_it_is_accepted(self):
         for link in ([], ["--link"]):
-            self.imported("kafka-consumer", "group.id=a\nretries=0\n", *link, settings=["workload.rate=5/s"])
-            self.assertIn("accept: [retries]", " ".join(self.wavetank("run", "job.yaml", code=6).split()))
-            self.wavetank("run", "job.yaml", settings=["expect.accept=retries"])
+            self.imported("kafka-consumer", "group.id=a\nmax.block.ms=1\n", *link, settings=["workload.rate=5/s"])
+            self.assertIn("accept: [max.block.ms]", " ".join(self.wavetank("run", "job.yaml", code=6).split()))
+            self.wavetank("run", "job.yaml", settings=["expect.accept=max.block.ms"])
 
     def test_a_spelling_that_the_client_ignores_has_no_effect(self):
         self.has(self.imported("kafka-consumer", "spring.kafka.consumer.properties.session-timeout-ms=10000\n"),

@@ -5,7 +5,9 @@
 
 #include "import/text.h"
 #include "scenarios/text/fields.h"
+#include "systems/advice/setting_effects.h"
 #include "systems/built_in.h"
+#include "systems/traits.h"
 
 namespace wavetank::imports {
 namespace {
@@ -25,6 +27,15 @@ TEST(RealKeys, each_stands_for_a_scenario_key_whose_default_survives_a_round_tri
       EXPECT_EQ(again.value_or(keys::RealSetting()).line, real->line) << path;
     }
   }
+}
+
+TEST(RealKeys, each_knows_the_failures_that_depend_on_it) {
+  for (const SystemKind& kind : systems::built_in_systems())
+    for (const keys::RealKey& key : systems::traits_of(kind).real_keys.keys) {
+      if (key.ours.starts_with("faults.")) continue;
+      const auto* const row = systems::applied_row(*systems::traits_of(kind).setting_effects, std::string(key.ours));
+      EXPECT_TRUE(row != nullptr && !row->failures.empty()) << key.real;
+    }
 }
 
 TEST(RealKeys, follow_the_version_and_the_other_settings) {

@@ -6,6 +6,7 @@
 #include <functional>
 
 #include "reports/changed_lines.h"
+#include "reports/gate.h"
 
 namespace wavetank::reports {
 namespace {
@@ -173,6 +174,44 @@ TEST(Baseline, of_an_earlier_release_is_compared_by_that_releases_recovery_time)
   EXPECT_EQ(upgraded.regressed, 0U);
   EXPECT_TRUE(only(upgraded).legacy_recovery);
   EXPECT_EQ(compare(suite_of(20), redefined(3_s), {}).regressed, 1U);
+}
+
+TEST(Baseline, of_release_0_3_is_compared_by_the_figures_that_kept_their_meaning) {
+  const auto release = [](uint32_t rule, uint64_t duplicates) {
+    return suite_of(20, [=](RunResult& run) {
+      run.legacy_episodes = run.episodes;
+      run.recovery_rule = rule;
+      run.findings[0].doubled = duplicates;
+      if (rule == 0) return;
+      run.episodes[0].ended += 30_s;
+      violate(run, "recovery-time");
+    });
+  };
+  EXPECT_EQ(compare(release(0, 0), release(scenarios::kRecoveryRule, 0), {}).regressed, 0U);
+  EXPECT_EQ(compare(release(0, 0), release(scenarios::kRecoveryRule, 10), {}).regressed, 1U);
+}
+
+TEST(Baseline, is_inconclusive_if_too_few_seeds_are_much_worse) {
+  const auto slower = [](Duration by) {
+    SuiteResult suite = suite_of(3, [=](RunResult& run) { run.episodes[0].ended += by; });
+    suite.scenarios[0].gated_settings.emplace();
+    return suite;
+  };
+  EXPECT_TRUE(is_inconclusive(compare(slower(0_s), slower(10_s), {})));
+  EXPECT_FALSE(is_inconclusive(compare(slower(0_s), slower(500_ms), {})));
+  EXPECT_FALSE(is_inconclusive(compare(slower(10_s), slower(0_s), {})));
+  EXPECT_FALSE(is_inconclusive(compare(suite_of(3), slower(10_s), {}))) << "an old baseline keeps its exit code";
+}
+
+TEST(Baseline, a_trial_asks_for_seeds_until_they_decide) {
+  const auto trial = [](uint64_t seeds, Duration by) {
+    return judge_trial(suite_of(seeds), suite_of(seeds, [=](RunResult& run) { run.episodes[0].ended += by; }), {});
+  };
+  EXPECT_FALSE(needs_more_seeds(trial(4, 0_s)));
+  EXPECT_TRUE(needs_more_seeds(trial(3, 10_s)));
+  EXPECT_NE(trial(4, 10_s).regression, "");
+  EXPECT_TRUE(needs_more_seeds(trial(4, 500_ms)));
+  EXPECT_NE(trial(6, 500_ms).regression, "");
 }
 
 TEST(Baseline, names_the_lines_of_linked_files_that_changed) {

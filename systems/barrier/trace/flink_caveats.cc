@@ -280,16 +280,20 @@ class FlinkCaveats {
   void add_coordinators() {
     const bool single = pipeline::machines_of(scenario_).coordinators == 1;
     const bool failover = met_.failed_for(Reason::kCoordinator);
-    if (failover && single)
+    const std::string& high_availability = pipeline::pipeline_of(scenario_).flink_high_availability;
+    if (failover && (high_availability == "disabled" || (single && high_availability == "unknown")))
       add(kFlinkHighAvailability,
-          "The job survived the loss of its only coordinator. Flink does so only with high availability enabled.",
+          high_availability == "disabled"
+              ? "High availability is off, so Flink loses the job with its JobManager; the model recovered it. Set "
+                "high-availability.type."
+              : "The job survived the loss of its only coordinator. Flink does so only with high availability enabled.",
           met_.job_failed == Time::never());
     if (failover)
       add_timing(kFlinkLeaderElection,
                  "ZooKeeper and Kubernetes leader election are not simulated. Every leader change cost the full "
                  "engine.failover.lease, even after an outage that Flink's lease would have tolerated or outlasted.",
                  {.faster = config_.failover.lease});
-    if (met_.lease_outlasted && single)
+    if (met_.lease_outlasted && single && high_availability != "disabled")
       add_missing_restart(kFlinkLeaderElection,
                           "The only coordinator was paused for longer than engine.failover.lease and then continued. "
                           "With high availability, Flink's JobManager loses its leadership and restarts the job.",

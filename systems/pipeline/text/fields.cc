@@ -40,6 +40,10 @@ const OptionTable& real_job_options() {
           option(
               "flink_set_in_job", &PipelineSpec::flink_set_in_job,
               "Flink options that the job sets in its own code, so that the cluster configuration cannot change them."),
+          option("flink_high_availability", &PipelineSpec::flink_high_availability,
+                 "Whether the real Flink cluster has high availability. Unless it has, a run in which the job survives "
+                 "the loss of its only coordinator is inconclusive.")
+              .one_of({"unknown", "enabled", "disabled"}),
       });
   return table;
 }

@@ -1,0 +1,95 @@
+// The verdict on one failure that was simulated with the settings of both sides.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <set>
+
+#include "reports/figure_change.h"
+#include "reports/gate.h"
+#include "reports/ink.h"
+#include "reports/words.h"
+
+namespace wavetank::reports {
+namespace {
+
+RunsBySeed trial_runs(const scenarios::SuiteResult& suite) {
+  RunsBySeed runs;
+  for (const scenarios::RunResult& run : suite.runs) runs.emplace(run.seed, &run);
+  return runs;
+}
+
+/// Without the limits on times, which were written for the scenario's own faults.
+std::set<std::string> broken_in_trial(const scenarios::SuiteResult& suite) {
+  std::set<std::string> names;
+  for (const scenarios::RunResult& run : suite.runs)
+    for (std::string& name : scenarios::violated_by(run, {"recovery-time", "output-gap", "latency"}))
+      names.insert(std::move(name));
+  return names;
+}
+
+std::set<std::string> differences_in_trial(const scenarios::SuiteResult& suite) {
+  std::set<std::string> names;
+  for (const scenarios::RunResult& run : suite.runs)
+    for (const scenarios::ReachedDifference& difference : run.differences)
+      if (!difference.accepted) names.insert(difference.name);
+  return names;
+}
+
+std::string trial_regression(const FailureTrial& trial, const scenarios::SuiteResult& before,
+                             const scenarios::SuiteResult& now) {
+  constexpr size_t kMostParts = 2;
+  std::vector<std::string> parts;
+  const std::set<std::string> known = broken_in_trial(before);
+  // The output of a job that never recovered was not checked in full.
+  if (!known.contains("convergence"))
+    for (const std::string& name : broken_in_trial(now))
+      if (!known.contains(name))
+        parts.push_back(name == "convergence" ? "the job no longer recovers in time" : name + " is now violated");
+  for (const FigureChange& change : trial.figures)
+    if (change.change == RecoveryChange::Kind::kRegressed) parts.push_back(figure_change_text(change));
+  parts.resize(std::min(parts.size(), kMostParts));
+  return fmt::to_string(fmt::join(parts, ", "));
+}
+
+std::string trial_doubt(const FailureTrial& trial, const scenarios::SuiteResult& before,
+                        const scenarios::SuiteResult& now, const NoiseFloor& floor) {
+  const auto had_effect = [](const scenarios::RunResult& run) {
+    return std::ranges::any_of(run.ledger,
+                               [](const faults::LedgerEntry& fault) { return fault.started && !fault.idle; });
+  };
+  if (std::ranges::none_of(now.runs, had_effect)) return "the fault never hit the job";
+  if (broken_in_trial(now).contains("convergence"))
+    return "the job recovers on neither side within expect.converge_within";
+  for (const FigureChange& change : trial.figures)
+    if (change.change == RecoveryChange::Kind::kTooFew && is_much_worse(change, floor))
+      return too_few_seeds_text(change, trial.runs);
+  const std::set<std::string> known = differences_in_trial(before);
+  for (const std::string& name : differences_in_trial(now))
+    if (!known.contains(name)) return fmt::format("the runs now reach the difference `{}` from the real system", name);
+  return {};
+}
+
+}  // namespace
+
+FailureTrial judge_trial(const scenarios::SuiteResult& before, const scenarios::SuiteResult& now,
+                         const NoiseFloor& floor) {
+  FailureTrial trial;
+  trial.runs = now.runs.size();
+  for (const scenarios::SuiteResult* side : {&before, &now})
+    for (const scenarios::RunResult& run : side->runs)
+      if (scenarios::has_no_result(run.outcome)) trial.doubt = "a run has no result: " + first_line(run.trouble);
+  if (before.interrupted || now.interrupted) trial.doubt = "it was interrupted";
+  if (!trial.doubt.empty()) return trial;
+  trial.figures = paired_changes(trial_runs(before), trial_runs(now), floor);
+  trial.regression = trial_regression(trial, before, now);
+  if (trial.regression.empty()) trial.doubt = trial_doubt(trial, before, now, floor);
+  return trial;
+}
+
+bool needs_more_seeds(const FailureTrial& trial) {
+  return trial.regression.empty() &&
+         std::ranges::count(trial.figures, RecoveryChange::Kind::kTooFew, &FigureChange::change) != 0;
+}
+
+}  // namespace wavetank::reports

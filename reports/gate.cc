@@ -1,0 +1,123 @@
+// Settings are matched by their scenario keys.
+#include "reports/gate.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "reports/ink.h"
+
+namespace wavetank::reports {
+namespace {
+
+using scenarios::GatedSetting;
+
+bool model_lacks(const GatedSetting& setting) {
+  return setting.kind == GatedSetting::Kind::kUnresolved || setting.kind == GatedSetting::Kind::kAccepted;
+}
+
+const GatedSetting* same_setting(const std::vector<GatedSetting>& settings, const GatedSetting& setting) {
+  const auto found = std::ranges::find_if(settings, [&](const GatedSetting& one) {
+    return one.key == setting.key && model_lacks(one) == model_lacks(setting);
+  });
+  return found == settings.end() ? nullptr : &*found;
+}
+
+/// The values are those of a scenario, which a real key can spell differently.
+ChangedSetting setting_change(const GatedSetting& setting, const std::string& from, const std::string& to) {
+  const bool renamed = !setting.real.empty() && !setting.key.ends_with(setting.real);
+  return {.key = setting.key,
+          .text = fmt::format("{} {} → {}{}", setting.key, from.empty() ? "unset" : from, to.empty() ? "unset" : to,
+                              renamed ? " (" + setting.real + ")" : ""),
+          .failures = setting.failures,
+          .untestable = model_lacks(setting) ? "the model lacks this setting" : ""};
+}
+
+ChangedSetting ranked_change(const GatedSetting& before, const GatedSetting& now) {
+  ChangedSetting change = setting_change(now, before.value, now.value);
+  if (!before.rank || !now.rank) return change;
+  const bool lower = *now.rank < *before.rank;
+  change.weaker = lower && now.kind == GatedSetting::Kind::kGuarantee;
+  if (now.kind == GatedSetting::Kind::kLimit && *now.rank < *before.rank - *before.rank / 2)
+    change.untestable = "it matters in failures that Wavetank does not try, such as longer or repeated ones";
+  // A timeout that grew cannot mistake a pause for a failure.
+  if (!lower) std::erase(change.failures, "freeze");
+  return change;
+}
+
+/// The trial of `id`, which is run at most once for a scenario.
+const FailureTrial& trial_for(const std::string& id, const std::function<FailureTrial(const std::string&)>& try_failure,
+                              ScenarioComparison& compared) {
+  const auto known = std::ranges::find(compared.trials, id, &FailureTrial::id);
+  return known != compared.trials.end() ? *known : compared.trials.emplace_back(try_failure(id));
+}
+
+/// Why the change stays untested; "" if its trials decide it.
+std::string try_change(const ChangedSetting& change, const std::function<FailureTrial(const std::string&)>& try_failure,
+                       ScenarioComparison& compared) {
+  if (!try_failure && !change.failures.empty())
+    return fmt::format("only `wavetank run --baseline` tries the failures that depend on it ({})",
+                       fmt::join(change.failures, ", "));
+  std::string doubt = change.untestable;
+  for (const std::string& id : change.failures) {
+    const FailureTrial& trial = trial_for(id, try_failure, compared);
+    if (!trial.regression.empty()) return {};
+    if (doubt.empty() && !trial.doubt.empty()) doubt = fmt::format("{}: {}", trial.title, trial.doubt);
+  }
+  return doubt;
+}
+
+}  // namespace
+
+std::vector<ChangedSetting> changed_settings(const scenarios::ScenarioResult& before,
+                                             const scenarios::ScenarioResult& now) {
+  if (!before.gated_settings || !now.gated_settings) return {};
+  if (before.system != now.system)
+    return {{.key = "system",
+             .text = fmt::format("system {} → {}", before.system, now.system),
+             .untestable = "the settings of two systems cannot be compared; see `wavetank compare --systems`"}};
+  std::vector<ChangedSetting> changes;
+  for (const GatedSetting& setting : *now.gated_settings) {
+    const GatedSetting* const old = same_setting(*before.gated_settings, setting);
+    if (old == nullptr && setting.kind == GatedSetting::Kind::kUnresolved)
+      changes.push_back(setting_change(setting, "", setting.value));
+    if (old != nullptr && old->value != setting.value) changes.push_back(ranked_change(*old, setting));
+  }
+  for (const GatedSetting& old : *before.gated_settings)
+    if (old.kind == GatedSetting::Kind::kUnresolved && same_setting(*now.gated_settings, old) == nullptr)
+      changes.push_back(setting_change(old, old.value, ""));
+  for (ChangedSetting& change : changes)
+    for (const std::string& sentence : now.without_effect)
+      if (sentence.find(change.key + " ") != std::string::npos ||
+          sentence.find(change.key + ",") != std::string::npos) {
+        change.untestable = "it has no effect on this scenario's simulation";
+        change.failures.clear();
+      }
+  return changes;
+}
+
+void judge_settings(const std::function<FailureTrial(const std::string& id)>& try_failure,
+                    ScenarioComparison& compared) {
+  std::vector<std::string> regressions;
+  for (const ChangedSetting& change : compared.changed_settings)
+    if (change.weaker)
+      regressions.push_back("weaker guarantee: " + change.text);
+    else if (const std::string doubt = try_change(change, try_failure, compared); !doubt.empty())
+      compared.untested.push_back(fmt::format("{}; {}", change.text, doubt));
+  for (const FailureTrial& trial : compared.trials)
+    if (!trial.regression.empty()) regressions.push_back(fmt::format("{}: {}", trial.title, trial.regression));
+  compared.regressions.insert(compared.regressions.begin(), regressions.begin(), regressions.end());
+}
+
+bool is_inconclusive(const Comparison& comparison) {
+  return comparison.regressed == 0 &&
+         std::ranges::any_of(comparison.scenarios, [](const ScenarioComparison& one) { return !one.untested.empty(); });
+}
+
+std::string comparison_outcome(const Comparison& comparison) {
+  if (comparison.regressed > 0) return counted(comparison.regressed, "scenario") + " regressed";
+  return is_inconclusive(comparison) ? "inconclusive" : "no regressions";
+}
+
+}  // namespace wavetank::reports

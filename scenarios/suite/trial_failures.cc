@@ -1,0 +1,48 @@
+// A further failure is a usual one with another kind of fault, so that its input is long enough.
+#include "scenarios/suite/trial_failures.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "scenarios/suite/usual_failures.h"
+#include "scenarios/text/fault_text.h"
+
+namespace wavetank::scenarios {
+namespace {
+
+/// A long garbage collection.
+constexpr Duration kFreezeLength = 5_s;
+
+Scenario with_fault_kind(Scenario scenario, UsualFailure failure, const char* kind, std::optional<Duration> lasting) {
+  scenario.faults.faults.resize(1);
+  faults::Fault& fault = scenario.faults.faults.front();
+  fault.id = failure.id;
+  fault.kind = kind;
+  if (lasting) fault.lasting = lasting;
+  std::erase_if(fault.arguments, [](const Setting& argument) { return argument.key != "nodes"; });
+  failure.settings = {fmt::format("faults=[{}]", fault_text(fault))};
+  scenario.name = fmt::format("{}-{}", failure.job, failure.id);
+  scenario.usual_failure = std::move(failure);
+  return scenario;
+}
+
+}  // namespace
+
+std::vector<Scenario> trial_failures_of(const Scenario& job) {
+  std::vector<Scenario> failures;
+  for (Scenario& usual : usual_failures_of(job)) {
+    usual.expect.recovery_time = {};
+    const std::string id = usual.usual_failure.value_or(UsualFailure()).id;
+    if (id == "crash")
+      failures.push_back(with_fault_kind(usual,
+                                         {job.name, "freeze", "freeze of a worker for " + format_option(kFreezeLength)},
+                                         "pause", kFreezeLength));
+    if (id == "broker" || id == "coordinator")
+      failures.push_back(with_fault_kind(usual, {job.name, "silent-" + id, "silent " + id}, "power_off", {}));
+    failures.push_back(std::move(usual));
+  }
+  return failures;
+}
+
+}  // namespace wavetank::scenarios
