@@ -8,6 +8,7 @@
 
 #include "env/escape.h"
 #include "program/real_search.h"
+#include "real/search/enough_input.h"
 #include "scenarios/suite/retrial.h"
 #include "scenarios/suite/verdict.h"
 #include "scenarios/text/name.h"
@@ -32,7 +33,10 @@ class ApplicationTest {
   Result<scenarios::SuiteResult> run(const KeepScenario& keep, std::string& remark) {
     runs_.begin_test();
     scenarios::SuiteResult suite;
-    const Result<bool> learnt = run_and_learn(suite, remark);
+    Result<bool> learnt = run_and_learn(suite, remark);
+    // A very short input shows too little of the application's capacity, so it may be extended a second time.
+    for (int extensions = 0; extensions < 2 && learnt.value_or(false) && extend_input(); ++extensions)
+      learnt = run_and_learn(suite, remark);
     if (!learnt) return tl::unexpected(learnt.error());
     if (!*learnt) return suite;
     tell_findings(suite.runs.front());
@@ -81,6 +85,18 @@ class ApplicationTest {
     if (spec() == nullptr || !spec()->backlog) batch.inputs[3] = InputVariant::kBurst;
     for (const auto& [seed, variant] : batch.inputs) batch.seeds.push_back(seed);
     return batch;
+  }
+
+  /// False if the input stays as it is.
+  bool extend_input() {
+    std::optional<scenarios::Scenario> longer =
+        searches() ? real::with_enough_input(scenario_, subject()) : std::nullopt;
+    if (!longer) return false;
+    scenario_ = std::move(*longer);
+    for (const real::InputSpec& input : spec()->inputs)
+      if (!input.unique.empty())
+        tell(fmt::format("The search needs more input, so {} gets `records: {}`.", input.name, input.records));
+    return true;
   }
 
   /// Makes the runs without faults, which become `suite`. False if they end the test.

@@ -15,6 +15,7 @@
 #include "cli/sweep_command.h"
 #include "env/calendar.h"
 #include "env/escape.h"
+#include "io/checksum.h"
 #include "io/output_file.h"
 #include "program/application_test.h"
 #include "program/commands.h"
@@ -25,7 +26,6 @@
 #include "real/prediction.h"
 #include "real/record/file.h"
 #include "real/sweep.h"
-#include "scenarios/suite/reproducer.h"
 #include "scenarios/suite/retrial.h"
 #include "scenarios/suite/verdict.h"
 #include "scenarios/text/reader.h"
@@ -104,8 +104,10 @@ Result<std::string> calibrate(const scenarios::Scenario& scenario, const real::R
   const auto copy = settings.and_then([&](const auto& values) { return real::calibrated(scenario, values); });
   if (!copy) return tl::unexpected(copy.error());
   const std::string note = fmt::format("{}: {}", kCalibrationComment, fmt::join(*settings, ", "));
-  const Result<void> written =
-      io::write_file(path, scenarios::reproducer_text(*copy, {note}, std::filesystem::absolute(path).parent_path()));
+  const Result<void> written = io::write_file(
+      path,
+      io::with_checksum(fmt::format("# {}\n{}", escape::terminal(note),
+                                    scenarios::write_scenario(*copy, std::filesystem::absolute(path).parent_path()))));
   if (!written) return tl::unexpected(written.error());
   std::string remark = escape::terminal(fmt::format("Wrote {} with {}.", path, fmt::join(*settings, " and "))) + "\n";
   if (double load = 0; ::getloadavg(&load, 1) == 1 && load > processors())

@@ -37,6 +37,7 @@
 #include "scenarios/suite/pool.h"
 #include "scenarios/suite/verdict.h"
 #include "scenarios/text/reader.h"
+#include "scenarios/text/real_section.h"
 #include "systems/pipeline/spec.h"
 
 namespace wavetank::cli {
@@ -104,8 +105,8 @@ scenarios::ScenarioResult asked_of_real(const scenarios::Scenario& scenario) {
   scenarios::ScenarioResult asked = scenarios::asked_of(scenario);
   real::ask_of_real_runs(asked);
   if (real::application_of(scenario) != nullptr)
-    asked.text = scenarios::write_scenario(real::without_secrets(scenario),
-                                           std::filesystem::absolute(scenario.path).parent_path());
+    asked.text = scenarios::without_env_values(
+        scenarios::write_scenario(scenario, std::filesystem::absolute(scenario.path).parent_path()));
   return asked;
 }
 

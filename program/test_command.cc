@@ -12,9 +12,11 @@
 #include "io/output_file.h"
 #include "program/application_test.h"
 #include "program/commands.h"
+#include "real/application/sample.h"
 #include "real/run/virtual_time.h"
 #include "scenarios/text/name.h"
 #include "scenarios/text/reader.h"
+#include "scenarios/text/real_section.h"
 #include "scenarios/text/review.h"
 
 namespace wavetank::cli {
@@ -44,14 +46,22 @@ void describe_application(CLI::App& command, TestRequest& own) {
   real::ApplicationSpec& spec = own.application;
   const std::vector<CLI::Option*> options{
       list("--input", own.inputs, "TOPIC=FILE",
-           "Send the lines of the file, or a dump of `kcat -J`, to this topic; repeat for several"),
+           "Send the records of the file (lines, JSON, CSV or a dump) to this topic; repeat for several"),
+      command
+          .add_option("--input-format", own.input.format,
+                      "Read the files as lines, json, csv, console, kcat or rpk (default: detected)")
+          ->type_name("FORMAT"),
       command.add_option("--records", own.input.records, "Send this many records to each topic, repeating the file")
           ->type_name("N"),
       command
           .add_option("--unique", own.input.unique,
-                      "Change this field in each repetition: a JSON path, a column's number, or kafka.key")
+                      "Change this field in each repetition: a JSON path, a column's name or number, or kafka.key")
           ->type_name("FIELD"),
       command.add_option("--key", own.input.key, "Use this field of each line as its Kafka key")->type_name("FIELD"),
+      command.add_option("--event-time", own.input.event_time, "Advance the time in this field in each repetition")
+          ->type_name("FIELD"),
+      command.add_flag("--keep-timestamps", own.input.keep_timestamps,
+                       "Send the timestamps of the dump or of --event-time, not the current time"),
       command
           .add_option("--partitions", own.input.partitions,
                       "Partitions of each input topic (default: 4, or those of a dump)")
@@ -191,6 +201,10 @@ Result<scenarios::Scenario> write_test_scenario(scenarios::Scenario scenario, co
       return tl::unexpected(written.error());
   fmt::print(stderr, "Wrote {0}. Keep it, and run it again with: wavetank test {0}\n",
              escape::terminal(escape::shell(scenario.path)));
+  if (scenarios::without_env_values(scenario.text) != scenario.text)
+    fmt::print(
+        stderr,
+        "It has your arguments and the values of --env in clear, so check it for secrets before you commit it.\n");
   return scenario;
 }
 
@@ -201,7 +215,10 @@ int test_command_line(const Request& request, const TestRequest& own) {
       {&real::application_kind(), 1}, "the options", scenarios::write_scenario(*described, "."), request.settings);
   if (read.scenario) {
     protect_scenario_files(*read.scenario);
-    read.problems = scenarios::review_extension_of(*read.scenario)->check_inputs(*read.scenario).problems;
+    real::record_sample_formats(*real::application_of(*read.scenario));
+    const scenarios::InputCheck check = scenarios::review_extension_of(*read.scenario)->check_inputs(*read.scenario);
+    fmt::print(stderr, "{}{}", scenarios::render(check.notes), scenarios::render(check.warnings));
+    read.problems = check.problems;
     if (read.problems.empty()) read.problems = experiment_of(*read.scenario, {})->problems(request.real.isolated);
   }
   if (complain(LoadedScenarios{.problems = read.problems}) || !read.scenario || !spares_inputs()) return kUsageError;

@@ -15,6 +15,7 @@
 #include "real/run/problems.h"
 #include "real/run/tables.h"
 #include "scenarios/text/reader.h"
+#include "scenarios/text/real_section.h"
 #include "verify/sources/database.h"
 #include "wavetank/system.h"
 
@@ -37,6 +38,9 @@ KafkaSetup application_kafka(const scenarios::Scenario& scenario, const Applicat
   // This only shortens the wait of an empty group. A member can miss the first rebalance with any delay.
   brokers.timers.initial_rebalance_delay = 500_ms;
   brokers.further = {fmt::format("num.partitions={}", setup.default_partitions)};
+  // Repetitions can advance a timestamp into the future, of which Kafka 4 accepts only an hour.
+  if (std::ranges::any_of(spec.inputs, &InputSpec::keep_timestamps))
+    brokers.further.push_back(fmt::format("log.message.timestamp.after.max.ms={}", INT64_MAX));
   brokers.further.insert(brokers.further.end(), spec.kafka.properties.begin(), spec.kafka.properties.end());
   return {.properties = cluster_properties(brokers),
           .combined = spec.kafka.brokers == 1 && !may_disturb_kafka(scenario.faults, setup.roster),
@@ -65,6 +69,7 @@ class ApplicationExperiment final : public Experiment {
     };
     refuse_names("kafka.addresses", spec_.kafka.addresses);
     for (const ServiceSpec& service : spec_.services) refuse_names("services." + service.name, service.addresses);
+    problems.check_secrets();
     problems.check_faults(setup(), isolated);
     return problems.take();
   }
@@ -140,7 +145,7 @@ class ApplicationExperiment final : public Experiment {
   }
 
   void prepare(Record& record) const override {
-    record.header.scenario = scenarios::write_scenario(without_secrets(scenario()));
+    record.header.scenario = scenarios::without_env_values(scenarios::write_scenario(scenario()));
     record.streams = run_.references;
   }
 
@@ -190,18 +195,6 @@ class ApplicationExperiment final : public Experiment {
 };
 
 }  // namespace
-
-scenarios::Scenario without_secrets(scenarios::Scenario scenario) {
-  ApplicationSpec& spec = *application_of(scenario);
-  const auto mask = [](std::vector<std::string>& env) {
-    for (std::string& each : env) each = each.substr(0, each.find('=')) + "=***";
-  };
-  mask(spec.workers.env);
-  for (ServiceSpec& service : spec.services) mask(service.env);
-  for (OutputSpec& output : spec.outputs)
-    if (verify::is_postgres_address(output.database)) output.database = "postgresql://***";
-  return scenario;
-}
 
 std::unique_ptr<Experiment> application_experiment(const scenarios::Scenario& scenario, const ApplicationRun& run) {
   return std::make_unique<ApplicationExperiment>(scenario, run);

@@ -24,9 +24,6 @@ struct ApplicationRun {
 /// `scenario` must be an application's. It and `run` must outlive the experiment.
 std::unique_ptr<Experiment> application_experiment(const scenarios::Scenario& scenario, const ApplicationRun& run);
 
-/// An application's scenario without the values of environment variables and without database URLs.
-scenarios::Scenario without_secrets(scenarios::Scenario scenario);
-
 /// The outputs of a run without faults, as the reference with this number.
 std::vector<Stream> references_in(const Record& record, uint32_t number);
 

@@ -1,220 +1,286 @@
-// Nothing is decoded except the envelope of a dump, and the one field that `key` or `unique` names.
+// A record is a function of its index, so every run of a scenario gets the same input.
 #include "real/application/sample.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <filesystem>
-#include <nlohmann/json.hpp>
+#include <map>
 
-#include "env/limits.h"
-#include "real/application/field_text.h"
-#include "real/host/sandbox.h"
+#include "env/escape.h"
+#include "real/application/sample_fields.h"
+#include "real/application/unique_ids.h"
 
 namespace wavetank::real {
+
+/// What changes from one round to the next, in all inputs.
+struct SampleRepetition {
+  UniqueIds ids;
+  int64_t period_seconds = 1;
+};
+
 namespace {
 
 constexpr Duration kDefaultInputDuration = 10_s;
 constexpr Duration kShortestDefaultPause = 1_ms;
 constexpr size_t kReorderedRecords = 16;
 
-/// kcat copies bytes that are not UTF-8 into its JSON. Each byte from 0x80 on becomes a character of the private use
-/// area, which the parser accepts and narrowed() turns back. Escapes such as \u00e9 keep their meaning.
-std::string widened(std::string_view line) {
-  std::string text;
-  for (const char c : line) {
-    const auto byte = static_cast<uint8_t>(c);
-    if (byte >= 0x80) text += {'\xEF', static_cast<char>(0x9C | (byte >> 6))};
-    text += byte >= 0x80 ? static_cast<char>(0x80 | (byte & 0x3F)) : c;
-  }
-  return text;
+/// Null if no id of the record changes. An id that is in both the value and the key is the same in both.
+const FieldPlace* changing_id(const OriginalRecord& record) {
+  return record.id ? &*record.id : record.key_id ? &*record.key_id : nullptr;
 }
 
-std::optional<std::string> narrowed(const nlohmann::json& value) {
-  if (value.is_null()) return std::nullopt;
-  const auto& text = value.get_ref<const std::string&>();
-  std::string bytes;
-  for (size_t i = 0; i < text.size(); ++i) {
-    const bool wide = text[i] == '\xEF' && i + 2 < text.size() && (text[i + 1] == '\x9E' || text[i + 1] == '\x9F');
-    bytes += wide ? static_cast<char>((text[i + 1] & 3) << 6 | (text[i + 2] & 0x3F)) : text[i];
-    i += wide ? 2 : 0;
-  }
-  return bytes;
+/// All keys decide, because one binary key can look like text.
+UniqueIds::Type type_of_keys(const OriginalSample& sample) {
+  std::vector<std::string_view> keys;
+  for (const OriginalRecord& each : sample.records)
+    if (each.key_id && sample.input.unique == kUniqueKey) keys.emplace_back(each.key_id->text);
+  if (std::ranges::none_of(
+          keys, [](std::string_view key) { return has_control_bytes(key) || escape::valid_utf8(key) != key; }))
+    return UniqueIds::Type::kText;
+  const size_t size = keys.front().size();
+  const bool alike = std::ranges::all_of(keys, [&](std::string_view key) { return key.size() == size; });
+  const bool framed = std::ranges::all_of(keys, [](std::string_view key) { return key.starts_with('\0'); });
+  return alike && (size == 2 || size == 4 || size == 8 || (size == 16 && !framed)) ? UniqueIds::Type::kBytes
+                                                                                   : UniqueIds::Type::kEncoded;
 }
 
-nlohmann::json envelope_in(std::string_view line) { return nlohmann::json::parse(widened(line), nullptr, false); }
-
-bool is_envelope(const nlohmann::json& json) {
-  return json.is_object() && json.contains("topic") && json.contains("partition") && json.contains("offset") &&
-         json.contains("payload");
-}
-
-/// Throws if a member has another type than kcat writes.
-InputRecord record_in(const nlohmann::json& envelope) {
-  InputRecord record{.partition = envelope.at("partition"),
-                     .key = narrowed(envelope.value("key", nlohmann::json())),
-                     .value = narrowed(envelope.at("payload"))};
-  const nlohmann::json headers = envelope.value("headers", nlohmann::json());
-  if (headers.is_object())
-    for (const auto& [name, value] : headers.items())
-      record.headers.emplace_back(narrowed(name).value_or(""), narrowed(value));
-  for (size_t i = 0; headers.is_array() && i < headers.size(); i += 2)
-    record.headers.emplace_back(narrowed(headers.at(i)).value_or(""), narrowed(headers.at(i + 1)));
-  return record;
-}
-
-class SampleReader {
- public:
-  explicit SampleReader(const InputSpec& input) : input_(input) {}
-
-  tl::expected<Sample, scenarios::Problem> read() {
-    std::error_code error;
-    if (const uintmax_t size = std::filesystem::file_size(input_.file, error); error || size > limits::kEventPipeBytes)
-      return mistake(
-          0, error ? "cannot read the file: " + error.message() : "the file is larger than 1 GiB, which is the limit");
-    const std::string text = contents_of(input_.file);
-    if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF") || text.starts_with("\x1F\x8B"))
-      return mistake(1, text.front() == '\x1F' ? "the file is compressed" : "the file is in UTF-16",
-                     "save it as plain UTF-8");
-    std::string_view rest = std::string_view(text).substr(text.starts_with("\xEF\xBB\xBF") ? 3 : 0);
-    for (int number = 1; !rest.empty(); ++number) {
-      std::string_view line = rest.substr(0, rest.find('\n'));
-      rest.remove_prefix(std::min(line.size() + 1, rest.size()));
-      if (line.ends_with('\r')) line.remove_suffix(1);
-      if (auto added = line.empty() ? Added() : add(line, number); !added) return tl::unexpected(added.error());
+SampleRepetition plan_repetition(const std::vector<OriginalSample>& samples) {
+  std::map<std::string, UniqueIds::Type> ids;
+  uint64_t rounds = 0;
+  int64_t period = 1;
+  int64_t step = 1;
+  for (const OriginalSample& sample : samples) {
+    if (!sample.input.unique.empty()) rounds = std::max(rounds, sample.rounds());
+    const UniqueIds::Type type = type_of_keys(sample);
+    std::vector<int64_t> times;
+    std::vector<int64_t> timestamps;
+    for (const OriginalRecord& each : sample.records) {
+      if (const FieldPlace* const id = changing_id(each))
+        ids[id->text] =
+            std::max(ids[id->text], id->syntax == FieldPlace::Syntax::kJsonLiteral ? UniqueIds::Type::kLiteral : type);
+      if (sample.input.keep_timestamps) timestamps.push_back(each.record.timestamp_ms);
+      if (!each.event_time) continue;
+      times.push_back(each.event_time->time.unix_ms());
+      step = std::max(step, each.event_time->time.least_step_seconds());
     }
-    return originals_.empty() ? mistake(0, "the file has no records") : schedule();
+    if (sample.rounds() > 0) period = std::max({period, period_in_seconds(times), period_in_seconds(timestamps)});
   }
+  return {UniqueIds(ids, rounds), (period + step - 1) / step * step};
+}
 
- private:
-  using Added = tl::expected<void, scenarios::Problem>;
+std::string shown_sample_bytes(const std::string& bytes) {
+  constexpr size_t kShown = 200;
+  if (escape::valid_utf8(bytes) == bytes) return escape::excerpt(bytes, kShown);
+  std::string shown;
+  for (const char c : bytes.substr(0, kShown + 1))
+    shown += static_cast<uint8_t>(c) < 0x80 ? std::string(1, c) : fmt::format("\\x{:02x}", static_cast<uint8_t>(c));
+  return escape::excerpt(shown, kShown);
+}
 
-  tl::unexpected<scenarios::Problem> mistake(int line, std::string message, std::string hint = {}) const {
-    return tl::unexpected(
-        scenarios::Problem{.file = input_.file, .line = line, .message = std::move(message), .hint = std::move(hint)});
+tl::expected<void, scenarios::Problem> check_repetition(const OriginalSample& sample,
+                                                        const SampleRepetition& repetition) {
+  if (sample.rounds() == 0) return {};
+  const int64_t seconds = repetition.period_seconds * static_cast<int64_t>(sample.rounds());
+  for (const OriginalRecord& each : sample.records) {
+    if (const FieldPlace* const id = changing_id(each); id != nullptr && !repetition.ids.can_repeat(id->text))
+      return sample_problem(sample.input, each.line,
+                            fmt::format("unique: the type of '{}' has too few values for {} records",
+                                        shown_sample_bytes(id->text), sample.sent_records()),
+                            "name another field, lower `records`, or give a longer sample");
+    const int64_t time = std::max<int64_t>(each.event_time ? each.event_time->time.unix_ms() : -1,
+                                           sample.input.keep_timestamps ? each.record.timestamp_ms : -1);
+    if (time >= 0 && seconds > (SampleTime::kLatestUnixMs - time) / 1000)
+      return sample_problem(sample.input, each.line, "the repetitions would advance this time beyond the year 2255",
+                            "lower `records`, or give a sample that spans less time");
   }
+  return {};
+}
 
-  Added add(std::string_view line, int number) {
-    if (originals_.empty())
-      dump_ = input_.format == "kcat" || (input_.format == "auto" && is_envelope(envelope_in(line)));
-    if (originals_.empty() && input_.format == "auto" && (line == "{" || line == "["))
-      return mistake(number, "the JSON is spread over several lines, but each line is sent as one record",
-                     fmt::format("convert the file with `jq -c '{}'`", line == "[" ? ".[]" : "."));
-    InputRecord record{.value = std::string(line)};
-    try {
-      if (dump_) record = record_in(envelope_in(line));
-    } catch (const nlohmann::json::exception&) {
-      return mistake(number, "the line is not a record of `kcat -J`, with its key and payload as text",
-                     "dump the topic without `-s`");
-    }
-    if (!input_.key.empty() && !(record.key = field_text(record.value.value_or(""), input_.key)))
-      return mistake(number, fmt::format("key: the record has no field '{}'", input_.key), kFieldHint);
-    record.topic = input_.name;
-    originals_.emplace_back(std::move(record), number);
-    return {};
+tl::expected<std::vector<Sample>, std::vector<scenarios::Problem>> read_samples(const std::vector<InputSpec>& inputs) {
+  std::vector<scenarios::Problem> problems;
+  std::vector<OriginalSample> originals;
+  for (const InputSpec& input : inputs) {
+    tl::expected<OriginalSample, scenarios::Problem> original = read_original_sample(input);
+    original ? originals.push_back(std::move(*original)) : problems.push_back(original.error());
   }
-
-  /// A key that is the unique field changes with it.
-  tl::expected<InputRecord, scenarios::Problem> repeated(size_t index) const {
-    auto [record, line] = originals_[index % originals_.size()];
-    const uint64_t round = index / originals_.size();
-    if (input_.unique.empty()) return record;
-    const bool by_key = input_.unique == "kafka.key";
-    const std::optional<std::string> before =
-        by_key ? record.key : field_text(record.value.value_or(""), input_.unique);
-    if (!before) return mistake(line, fmt::format("unique: the record has no field '{}'", input_.unique), kFieldHint);
-    if (round == 0) return record;
-    const std::string after = made_unique(*before, round);
-    if (!by_key) record.value = with_field_text(record.value.value_or(""), input_.unique, after);
-    if (record.key == before) std::tie(record.key, record.partition) = std::pair(after, -1);
-    return record;
+  const auto repetition = std::make_shared<const SampleRepetition>(plan_repetition(originals));
+  std::vector<Sample> samples;
+  for (OriginalSample& original : originals) {
+    if (const auto checked = check_repetition(original, *repetition); !checked) problems.push_back(checked.error());
+    samples.emplace_back(std::make_shared<const OriginalSample>(std::move(original)), repetition);
   }
+  if (!problems.empty()) return tl::unexpected(std::move(problems));
+  return samples;
+}
 
-  tl::expected<Sample, scenarios::Problem> schedule() const {
-    Sample sample{input_.partitions};
-    for (const auto& [record, line] : originals_)
-      if (input_.partitions == 0 && record.partition < 1000)
-        sample.partitions = std::max<int64_t>(sample.partitions, record.partition + 1);
-    if (sample.partitions == 0) sample.partitions = kDefaultPartitions;
-    const auto count = static_cast<int64_t>(input_.records != 0 ? input_.records : originals_.size());
-    const Duration pause = input_.rate ? 3600_s / static_cast<int64_t>(input_.rate->per_hour)
-                                       : std::max(kDefaultInputDuration / count, kShortestDefaultPause);
-    for (int64_t i = 0; i < count; ++i) {
-      tl::expected<InputRecord, scenarios::Problem> record = repeated(static_cast<size_t>(i));
-      if (!record) return tl::unexpected(record.error());
-      if (record->partition < 0 || input_.partitions != 0 || !input_.key.empty())
-        record->partition = record->key ? partition_of_key(*record->key, sample.partitions)
-                                        : static_cast<int32_t>(i % sample.partitions);
-      record->partition %= static_cast<int32_t>(sample.partitions);
-      sample.records.push_back({Time{} + pause * (i + 1), std::move(*record)});
-    }
-    return sample;
-  }
+void repeat_value(std::string& value, const OriginalRecord& original, const SampleRepetition& repetition,
+                  uint64_t round) {
+  if (original.id) original.id->replace(value, repetition.ids.value(original.id->text, round));
+  if (!original.event_time || !original.record.value) return;
+  FieldPlace place = original.event_time->place;
+  if (original.id && original.id->begin < place.begin)
+    place.begin = place.begin + value.size() - original.record.value->size();
+  place.replace(value, original.event_time->time.later_by(repetition.period_seconds * static_cast<int64_t>(round)));
+}
 
-  static constexpr const char* kFieldHint =
-      "name a JSON string or number by its path, such as order.id, or a column by its number";
+std::string shown_input_record(const InputRecord& record) {
+  std::string text = record.key ? "key " + shown_sample_bytes(*record.key) : "no key";
+  for (const auto& header : record.headers) text += ", header " + shown_sample_bytes(header.first);
+  if (record.timestamp_ms != 0) text += fmt::format(", timestamp {}", record.timestamp_ms);
+  return text + (record.value ? ", value " + shown_sample_bytes(*record.value) : ", no value (a tombstone)");
+}
 
-  const InputSpec& input_;
-  bool dump_ = false;
-  std::vector<std::pair<InputRecord, int>> originals_;  // with their lines
-};
-
+/// Merges the samples by time, a few records ahead of the producer.
 class SampleSource final : public InputSource {
  public:
-  explicit SampleSource(std::vector<ScheduledRecord> records) : records_(std::move(records)) {}
+  SampleSource(std::vector<Sample> samples, bool reordered)
+      : samples_(std::move(samples)), generated_(samples_.size()), reordered_(reordered) {
+    generate();
+  }
 
-  Duration duration() const override { return records_.back().due - Time{}; }
-  Time next_due() const override { return next_ < records_.size() ? records_[next_].due : Time::never(); }
+  Duration duration() const override { return duration_of(samples_); }
+  Time next_due() const override { return next_ < due_.size() ? due_[next_] : Time::never(); }
   InputRecord peek(int64_t began_unix_ms, Time now) const override {
-    InputRecord record = records_[next_].record;
-    record.event_time_ms = record.timestamp_ms = began_unix_ms + (now - Time{}) / 1_ms;
+    InputRecord record = records_[next_];
+    if (record.timestamp_ms == 0) record.timestamp_ms = began_unix_ms + (now - Time{}) / 1_ms;
+    record.event_time_ms = record.timestamp_ms;
     return record;
   }
-  void advance() override { ++next_; }
+  void advance() override {
+    if (++next_ == due_.size()) generate();
+  }
 
  private:
-  std::vector<ScheduledRecord> records_;
+  Time due_of(size_t sample) const {
+    return generated_[sample] < samples_[sample].size() ? samples_[sample].due(generated_[sample]) : Time::never();
+  }
+
+  void generate() {
+    next_ = 0;
+    due_.clear();
+    records_.clear();
+    while (records_.size() < kReorderedRecords) {
+      size_t first = 0;
+      for (size_t i = 1; i < samples_.size(); ++i)
+        if (due_of(i) < due_of(first)) first = i;
+      if (due_of(first) == Time::never()) break;
+      due_.push_back(due_of(first));
+      records_.push_back(samples_[first].at(generated_[first]++));
+    }
+    if (reordered_)
+      std::ranges::stable_sort(records_, std::greater<>(),
+                               [](const InputRecord& each) { return std::tie(each.topic, each.partition); });
+  }
+
+  std::vector<Sample> samples_;
+  std::vector<uint64_t> generated_;  // of each sample
+  bool reordered_;
+  std::vector<Time> due_;
+  std::vector<InputRecord> records_;
   size_t next_ = 0;
 };
 
-/// Within each few records, those of the last partition come first.
-void reorder(std::vector<ScheduledRecord>& records) {
-  for (size_t first = 0; first < records.size(); first += kReorderedRecords) {
-    const std::span block = std::span(records).subspan(first, std::min(kReorderedRecords, records.size() - first));
-    std::vector<InputRecord> moved;
-    for (ScheduledRecord& each : block) moved.push_back(std::move(each.record));
-    std::ranges::stable_sort(moved, std::greater<>(),
-                             [](const InputRecord& each) { return std::tie(each.topic, each.partition); });
-    for (size_t i = 0; i < block.size(); ++i) block[i].record = std::move(moved[i]);
+}  // namespace
+
+Sample::Sample(std::shared_ptr<const OriginalSample> original, std::shared_ptr<const SampleRepetition> repetition)
+    : original_(std::move(original)), repetition_(std::move(repetition)), partitions_(original_->input.partitions) {
+  const InputSpec& input = original_->input;
+  for (const OriginalRecord& each : original_->records)
+    if (input.partitions == 0 && each.record.partition < 1000)
+      partitions_ = std::max<int64_t>(partitions_, each.record.partition + 1);
+  if (partitions_ == 0) partitions_ = kDefaultPartitions;
+  pause_ = input.rate ? 3600_s / static_cast<int64_t>(input.rate->per_hour)
+                      : std::max(kDefaultInputDuration / static_cast<int64_t>(size()), kShortestDefaultPause);
+}
+
+uint64_t Sample::size() const { return original_->sent_records(); }
+
+InputRecord Sample::at(uint64_t index) const {
+  const InputSpec& input = original_->input;
+  const OriginalRecord& original = original_->records[index % original_->records.size()];
+  const uint64_t round = index / original_->records.size();
+  InputRecord record = original.record;
+  if (round > 0 && record.value) repeat_value(*record.value, original, *repetition_, round);
+  if (round > 0 && record.key && original.key_id) {
+    original.key_id->replace(*record.key, repetition_->ids.value(original.key_id->text, round));
+    record.partition = -1;
+  }
+  record.timestamp_ms = input.keep_timestamps
+                            ? record.timestamp_ms + repetition_->period_seconds * 1000 * static_cast<int64_t>(round)
+                            : 0;
+  if (record.partition < 0 || input.partitions != 0 || !input.key.empty())
+    record.partition =
+        record.key ? partition_of_key(*record.key, partitions_) : static_cast<int32_t>(index % partitions_);
+  record.partition %= static_cast<int32_t>(partitions_);
+  return record;
+}
+
+void Sample::describe(scenarios::InputCheck& check) const {
+  const OriginalSample& sample = *original_;
+  const InputSpec& input = sample.input;
+  const auto remark = [&](std::string message, std::string hint) {
+    return sample_problem(input, 0, std::move(message), std::move(hint)).value();
+  };
+  check.notes.push_back(remark(
+      fmt::format("{} record{}, read as {}; {} will be sent to {}", sample.records.size(),
+                  sample.records.size() == 1 ? "" : "s", describe_sample_format(sample.format), size(), input.name),
+      "the first: " + shown_input_record(at(0))));
+  if (sample.format != sample.detected)
+    check.warnings.push_back(remark(
+        fmt::format("warning: the file looks like {}, but each line is sent as one record",
+                    describe_sample_format(sample.detected)),
+        fmt::format("give the input {} `format: {}`, or confirm with `format: lines`", input.name, sample.detected)));
+  const int32_t first = sample.records.front().record.partition;
+  if (input.partitions == 0 && first >= 0 &&
+      std::ranges::all_of(sample.records, [&](const OriginalRecord& each) { return each.record.partition == first; }))
+    check.warnings.push_back(remark(
+        fmt::format("warning: all records are from partition {}, so further workers may get no input", first),
+        "dump every partition, as `kcat -o -125 -e` does, or set `partitions` to distribute the records by key"));
+  for (const OriginalRecord& each : sample.records) {
+    const FieldPlace* const id = changing_id(each);
+    const std::string last = id != nullptr ? repetition_->ids.value(id->text, sample.rounds()) : "";
+    if (id == nullptr || last.size() == id->text.size()) continue;
+    check.notes.push_back(remark(fmt::format("unique: '{}' is too short for {} records, and grows to '{}'",
+                                             shown_sample_bytes(id->text), size(), shown_sample_bytes(last)),
+                                 ""));
+    break;
   }
 }
 
-}  // namespace
-
-tl::expected<Sample, scenarios::Problem> read_sample(const InputSpec& input) { return SampleReader(input).read(); }
+tl::expected<Sample, scenarios::Problem> read_sample(const InputSpec& input) {
+  const auto samples = read_samples({input});
+  if (!samples) return tl::unexpected(samples.error().front());
+  return samples->front();
+}
 
 Result<std::vector<Sample>> read_input(const ApplicationSpec& spec) {
-  std::vector<Sample> samples;
-  for (const InputSpec& input : spec.inputs) {
-    tl::expected<Sample, scenarios::Problem> sample = read_sample(input);
-    if (!sample) return make_error(ErrorCode::kInvalid, fmt::format("{}: {}", input.file, sample.error().message));
-    samples.push_back(std::move(*sample));
-  }
-  return samples;
+  return read_samples(spec.inputs).map_error([](const std::vector<scenarios::Problem>& problems) {
+    return Error{ErrorCode::kInvalid, fmt::format("{}: {}", problems.front().file, problems.front().message)};
+  });
+}
+
+scenarios::InputCheck check_samples(const ApplicationSpec& spec) {
+  const auto samples = read_samples(spec.inputs);
+  if (!samples) return {.problems = samples.error()};
+  scenarios::InputCheck check;
+  for (const Sample& sample : *samples) sample.describe(check);
+  return check;
+}
+
+void record_sample_formats(ApplicationSpec& spec) {
+  for (InputSpec& input : spec.inputs)
+    if (const auto text = read_sample_text(input); text && input.format == "auto")
+      input.format = detect_sample_format(input, *text);
 }
 
 Duration duration_of(const std::vector<Sample>& samples) {
   Duration longest;
-  for (const Sample& sample : samples) longest = std::max(longest, sample.records.back().due - Time{});
+  for (const Sample& sample : samples) longest = std::max(longest, sample.due(sample.size() - 1) - Time{});
   return longest;
 }
 
 std::unique_ptr<InputSource> sample_source(std::vector<Sample> samples, bool reordered) {
-  std::vector<ScheduledRecord> all;
-  for (Sample& sample : samples) std::ranges::move(sample.records, std::back_inserter(all));
-  std::ranges::stable_sort(all, {}, &ScheduledRecord::due);
-  if (reordered) reorder(all);
-  return std::make_unique<SampleSource>(std::move(all));
+  return std::make_unique<SampleSource>(std::move(samples), reordered);
 }
 
 }  // namespace wavetank::real

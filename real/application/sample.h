@@ -1,4 +1,4 @@
-// The user's own records as input: read byte for byte, repeated if asked, and given their partitions and times.
+// The user's own records as input: repeated if asked, given their partitions and times, and generated one at a time.
 #pragma once
 
 #include <memory>
@@ -7,25 +7,45 @@
 #include "real/application/spec.h"
 #include "real/run/experiment.h"
 #include "scenarios/text/problem.h"
+#include "scenarios/text/review.h"
 
 namespace wavetank::real {
 
 inline constexpr uint32_t kDefaultPartitions = 4;
 
-struct ScheduledRecord {
-  Time due;
-  InputRecord record;  ///< with its partition
+struct OriginalSample;
+struct SampleRepetition;
+
+/// The input of one topic. Its memory depends on the size of the file, not on the number of repetitions.
+class Sample {
+ public:
+  Sample(std::shared_ptr<const OriginalSample> original, std::shared_ptr<const SampleRepetition> repetition);
+
+  uint32_t partitions() const { return partitions_; }
+  /// At least 1.
+  uint64_t size() const;
+  Time due(uint64_t index) const { return Time{} + pause_ * static_cast<int64_t>(index + 1); }
+  /// With its partition. Its timestamp is 0 unless the input keeps timestamps.
+  InputRecord at(uint64_t index) const;
+
+  /// Adds a note with the count and the first record, and warnings about input that the user may not have meant.
+  void describe(scenarios::InputCheck& check) const;
+
+ private:
+  std::shared_ptr<const OriginalSample> original_;
+  std::shared_ptr<const SampleRepetition> repetition_;
+  uint32_t partitions_;
+  Duration pause_;
 };
 
-struct Sample {
-  uint32_t partitions = 0;
-  std::vector<ScheduledRecord> records;  ///< ascending in time
-};
-
-/// A problem has the file and the line of the record.
+/// One input by itself. A problem has the file and the line of the record.
 tl::expected<Sample, scenarios::Problem> read_sample(const InputSpec& input);
-/// Of all inputs, in their order.
+/// Of all inputs, in their order. They repeat alike, so that equal ids and times in two topics still join.
 Result<std::vector<Sample>> read_input(const ApplicationSpec& spec);
+/// The problems of all inputs, or else their descriptions.
+scenarios::InputCheck check_samples(const ApplicationSpec& spec);
+/// For a new scenario: gives each input without a `format` the one that its file has.
+void record_sample_formats(ApplicationSpec& spec);
 Duration duration_of(const std::vector<Sample>& samples);
 
 /// The same records at the same times. With `reordered`, the partitions take their turns in another order, and each

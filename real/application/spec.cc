@@ -56,15 +56,24 @@ const OptionTable& input_options() {
   using I = InputSpec;
   static const OptionTable table(
       "an input",
-      {option("file", &I::file, "The records: one on each line, or a dump of `kcat -J`.").must_be_given(),
-       option("format", &I::format, "`lines` sends each line as it is, even if it looks like a dump.")
-           .one_of({"auto", "lines", "kcat"}),
+      {option("file", &I::file, "The records: lines, JSON, CSV, or the dump of a topic.").must_be_given(),
+       option("format", &I::format,
+              "`lines` sends each line as it is. `json` is an array or pretty-printed JSON, `csv` has a header, and "
+              "the others are dumps. `auto` reads lines or a plain dump of `kcat -J`, and warns of another format.")
+           .one_of({"auto", "lines", "kcat", "json", "csv", "console", "rpk"}),
        option("partitions", &I::partitions, "The topic's partitions. The default is those of a dump, or else 4."),
        option("records", &I::records, "How many records to send, repeating the file if necessary. The default is all."),
-       option("unique", &I::unique,
-              "The field that makes a repeated record new: a JSON path such as `order.id`, the number of a column, or "
-              "`kafka.key`."),
-       option("key", &I::key, "The field of a line that becomes its Kafka key: a JSON path or the number of a column."),
+       option(
+           "unique", &I::unique,
+           "The field that makes a repeated record new: a JSON path such as `order.id`, a column's name or number, or "
+           "`kafka.key`."),
+       option("key", &I::key,
+              "The field of a line that becomes its Kafka key: a JSON path, or a column's name or number."),
+       option("event_time", &I::event_time,
+              "The field with a time that advances in each repetition, by the time that the sample spans."),
+       option("keep_timestamps", &I::keep_timestamps,
+              "Send the timestamps of the dump, or else of `event_time`, in place of the current time. They advance in "
+              "each repetition."),
        option("rate", &I::rate, "How fast the records are sent. By default they take 10s, at up to 1000/s.")});
   return table;
 }

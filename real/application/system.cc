@@ -175,10 +175,7 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
     return files;
   }
   scenarios::InputCheck check_inputs(const scenarios::Scenario& /*scenario*/) const override {
-    scenarios::InputCheck check;
-    for (const InputSpec& input : spec.inputs)
-      if (const auto sample = read_sample(input); !sample) check.problems.push_back(sample.error());
-    return check;
+    return check_samples(spec);
   }
   std::vector<scenarios::Problem> all_advice(const scenarios::Scenario& /*scenario*/) const override { return {}; }
   std::vector<scenarios::Problem> fault_advice(const scenarios::Scenario& /*scenario*/) const override { return {}; }

@@ -15,6 +15,7 @@
 #include "real/job/verification.h"
 #include "real/run/tables.h"
 #include "scenarios/text/reader.h"
+#include "scenarios/text/real_section.h"
 #include "systems/pipeline/invariants/invariants.h"
 #include "systems/pipeline/system.h"
 #include "verify/sources/database.h"
@@ -111,7 +112,7 @@ class JobExperiment final : public Experiment {
     for (pipeline::RealProcessSpec* process : {&real.worker, &real.coordinator, &real.database, &real.service})
       process->env.clear();
     if (verify::is_postgres_address(real.verify.output)) real.verify.output = "postgresql://record";
-    record.header.scenario = scenarios::write_scenario(stored);
+    record.header.scenario = scenarios::without_env_values(scenarios::write_scenario(stored));
   }
 
   Result<OutputJudgement> judge_output(const Record& record, bool caught_up, scenarios::RunResult& run) const override {

@@ -12,7 +12,6 @@
 #include "real/job/verification.h"
 #include "real/kafka/servers.h"
 #include "real/run/problems.h"
-#include "scenarios/text/real_section.h"
 #include "scenarios/text/roster.h"
 #include "systems/barrier/copies/spec.h"
 #include "systems/pipeline/machines.h"
@@ -74,10 +73,8 @@ void check_processes(const scenarios::Scenario& scenario, ProblemList& problems)
   for (const RoleSetup& role : job_roles(spec.real)) {
     const std::string key = fmt::format("real.{}.env", role.role);
     check_pairs(key, role.command.env, problems);
-    const auto is_hidden = [](const std::string& pair) { return pair.ends_with(scenarios::kHiddenValue); };
-    if (std::ranges::any_of(role.command.env, is_hidden))
-      problems.refuse(key, key + ": reports hide the values; give them again with --set, or run the reproducer");
   }
+  problems.check_secrets();
   check_pairs("real.broker_properties", spec.real.broker_properties, problems);
   if (std::error_code ignored; !std::filesystem::is_directory(spec.real.directory, ignored))
     problems.refuse("real.directory", fmt::format("the folder {} does not exist", spec.real.directory));

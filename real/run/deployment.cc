@@ -137,6 +137,7 @@ void Deployment::read_back(bool followed) {
   for (const std::unique_ptr<Output>& output : outputs_)
     std::ranges::move(followed && output.get() == topics_ ? topics_->followed() : output->read_back(),
                       std::back_inserter(streams));
+  secrets_.hide(streams);
   std::vector<Stream>& known = site_.recorder.record().streams;
   std::erase_if(known, [](const Stream& stream) { return stream.reference == 0; });
   std::ranges::move(streams, std::back_inserter(known));
@@ -147,6 +148,7 @@ Record Deployment::snapshot() {
   copy.ending.ended = site_.now();
   copy.header.longest_stall = site_.longest_stall;
   copy.logs = site_.cluster.logs();
+  secrets_.hide(copy);
   return copy;
 }
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "real/judge/judge.h"
+#include "real/record/secrets.h"
 #include "real/run/driver.h"
 #include "real/run/input.h"
 #include "real/run/services.h"
@@ -47,6 +48,7 @@ class Deployment {
 
   const Experiment& experiment_;
   const RealOptions& options_;
+  Secrets secrets_{experiment_.scenario()};
   Setup setup_;
   Site site_;
   Services services_;

@@ -9,6 +9,7 @@
 
 #include "faults/kafka_errors.h"
 #include "faults/possible_nodes.h"
+#include "scenarios/text/secrets_from.h"
 #include "scenarios/text/section_reader.h"
 
 namespace wavetank::real {
@@ -119,6 +120,14 @@ ProblemList::ProblemList(const scenarios::Scenario& scenario)
 void ProblemList::refuse(std::string_view key, std::string message, std::string hint) {
   const scenarios::Place place = scenarios::nearest_place(document_.root, key);
   problems_.push_back(document_.problem(place.line, place.column, std::move(message), std::move(hint)));
+}
+
+void ProblemList::check_secrets() {
+  const bool restores = document_.root.find("secrets_from") != nullptr;
+  for (const scenarios::MissingSecret& secret : scenarios::missing_secrets(scenario_))
+    refuse(secret.key, fmt::format("{}: a value is hidden, because it may be secret", secret.key),
+           fmt::format("{}set the environment variable {}, or name the original scenario in `secrets_from`",
+                       restores ? "" : "add `secrets_from: environment` and ", secret.variable));
 }
 
 void ProblemList::check_faults(const Setup& setup, bool isolated) {

@@ -20,6 +20,8 @@ class ProblemList {
   void refuse(std::string_view key, std::string message, std::string hint = {});
   /// Refuses whatever a real run would silently leave out: kinds of fault, triggers and limits.
   void check_faults(const Setup& setup, bool isolated);
+  /// Refuses the values that a reproducer or a report has hidden, and that nothing has supplied again.
+  void check_secrets();
 
   std::vector<scenarios::Problem> take() { return std::move(problems_); }
 

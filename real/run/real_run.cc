@@ -5,6 +5,7 @@
 
 #include "real/judge/judge.h"
 #include "real/record/file.h"
+#include "real/record/secrets.h"
 #include "scenarios/suite/pool.h"
 
 namespace wavetank::real {
@@ -26,7 +27,7 @@ RealOutcome run_real(const Experiment& experiment, uint64_t seed, const RealOpti
                          options.keep_steps};
   Result<Record> record =
       options.platform(order, work).and_then([](const Bytes& bytes) { return decode<Record>(bytes); });
-  if (!record) return {set_up_failure(scenario, seed, record.error())};
+  if (!record) return {set_up_failure(scenario, seed, Secrets(scenario).hidden(record.error()))};
   record->header.digest = trace.digest;
   RealOutcome outcome{judge(experiment, *record), std::move(*record), std::move(trace)};
   outcome.result.wall_time = scenarios::wall_clock() - began;

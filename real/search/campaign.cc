@@ -186,7 +186,7 @@ class Campaign {
     const bool ran_dry = input_.is_exhausted();
     settle(healed, outcome);
     outcome.orders = orders_in(record(), began);
-    outcome.exits = exits_of({.header = record().header, .events = record().events, .logs = site_.cluster.logs()});
+    outcome.exits = exits_of(deployment_.snapshot());
     std::erase_if(outcome.exits, [&](const scenarios::ProcessExit& exit) { return exit.at < began; });
     if (outcome.state == State::kPassed) qualify(plan, ran_dry, outcome);
   }

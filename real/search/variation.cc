@@ -48,7 +48,7 @@ void generate_input(scenarios::Scenario& scenario, double factor, Duration durat
 void spread_input(ApplicationSpec& spec, Duration duration) {
   for (InputSpec& input : spec.inputs)
     if (const auto sample = read_sample(input))
-      input.rate = scaled_rate(static_cast<double>(sample->records.size()) * 3600e9 / static_cast<double>(duration.ns));
+      input.rate = scaled_rate(static_cast<double>(sample->size()) * 3600e9 / static_cast<double>(duration.ns));
 }
 
 /// An open transaction of a dead process blocks readers until its timeout, and that is no fault of the application.

@@ -11,6 +11,8 @@
 #include "io/inputs.h"
 #include "scenarios/run/simulation.h"
 #include "scenarios/text/reader.h"
+#include "scenarios/text/real_section.h"
+#include "scenarios/text/secrets_from.h"
 
 namespace wavetank::scenarios {
 
@@ -69,7 +71,7 @@ std::string reproducer_text(const Scenario& reproducer, const std::vector<std::s
                             const std::string& folder) {
   std::string text;
   for (const std::string& remark : remarks) text += "# " + escape::terminal(remark) + "\n";
-  return io::with_checksum(text + write_scenario(reproducer, folder));
+  return io::with_checksum(text + write_without_secrets(reproducer, folder));
 }
 
 std::string reproducer_name(const Scenario& scenario, uint64_t seed, uint32_t number) {
@@ -93,7 +95,9 @@ bool keeps_same_failure(const std::string& path, const Scenario& reproducer) {
   const ReadResult read = read_scenario({&reproducer.system.kind(), 1}, path);
   // An edited file must not be replaced, which an input never is.
   if (!read.scenario || (io::is_edited(read.scenario->text) && !io::is_input(path))) return false;
-  return failure(*read.scenario) == failure(reproducer);
+  const std::string kept = failure(*read.scenario);
+  return kept == failure(reproducer) || (!missing_secrets(*read.scenario).empty() &&
+                                         without_env_values(kept) == without_env_values(failure(reproducer)));
 }
 
 }  // namespace wavetank::scenarios

@@ -16,6 +16,7 @@
 #include "scenarios/text/real_settings.h"
 #include "scenarios/text/retired_keys.h"
 #include "scenarios/text/scale_extension.h"
+#include "scenarios/text/secrets_from.h"
 #include "scenarios/text/syntax_extension.h"
 #include "scenarios/text/system_alias.h"
 #include "scenarios/text/tree_writer.h"
@@ -107,6 +108,7 @@ ReadResult read_scenario_text(std::span<const SystemKind> systems, const std::st
   RealFileReport linked = merge_real_files(root, sources, kind->name, overrides);
   if (!linked.problems.empty()) return {std::nullopt, std::move(linked.problems)};
   result.notes = std::move(linked.notes);
+  std::ranges::move(restore_secrets(root, sources, scenario), std::back_inserter(result.notes));
   const std::vector<std::string> settings = translate_overrides(root, kind->name, overrides, result.problems);
   SectionReader reader(sources, settings);
   scenario.path = path;

@@ -67,7 +67,10 @@ void Reading::report(const std::vector<SettingProblem>& problems) {
 void Reading::read_keys(const SectionReader::Special& special) {
   reader_.read(table(), root_, {1, 1}, &scenario_, [&](const Node::Entry& entry) {
     if (entry.key == "extends") reader_.report(place_of(entry), "extends can only be given in a scenario file");
-    return entry.key == "faults" || entry.key == "extends" || (special && special(entry));
+    if (entry.key == "secrets_from")
+      reader_.report(place_of(entry), "secrets_from must be one path, given in a scenario file");
+    return entry.key == "faults" || entry.key == "extends" || entry.key == "secrets_from" ||
+           (special && special(entry));
   });
   check_header();
 }

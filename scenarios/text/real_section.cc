@@ -9,54 +9,41 @@
 
 #include "scenarios/text/document.h"
 #include "scenarios/text/reader.h"
+#include "scenarios/text/secret_values.h"
 #include "scenarios/text/tree_writer.h"
 
 namespace wavetank::scenarios {
 namespace {
-
-enum class Within : uint8_t { kScenario, kReal, kEnv };
 
 /// The file of an application has the last two in place of `real`.
 bool describes_processes(std::string_view section) {
   return section == "real" || section == "workers" || section == "services";
 }
 
-Within entered(Within outer, std::string_view key) {
-  if (outer == Within::kScenario && describes_processes(key)) return Within::kReal;
-  return outer == Within::kReal && key == "env" ? Within::kEnv : outer;
+bool has_same_values(const Node& one, const Node& other) {
+  const auto same_entry = [](const Node::Entry& a, const Node::Entry& b) {
+    return a.key == b.key && has_same_values(a.value, b.value);
+  };
+  return one.text == other.text && std::ranges::equal(one.items, other.items, has_same_values) &&
+         std::ranges::equal(one.entries, other.entries, same_entry);
 }
 
-std::string with_hidden_value(const std::string& variable) {
-  const size_t equals = variable.find('=');
-  if (equals == std::string::npos || equals + 1 == variable.size()) return variable;
-  return variable.substr(0, equals + 1).append(kHiddenValue);
-}
-
-/// Hides the values in the tree, and adds each NAME=VALUE that it changed to `variables`.
-void hide_in_tree(Node& node, Within within, std::vector<std::string>& variables) {
-  if (std::string hidden = with_hidden_value(node.text); within == Within::kEnv && hidden != node.text)
-    variables.push_back(std::exchange(node.text, std::move(hidden)));
-  for (Node& item : node.items) hide_in_tree(item, within, variables);
-  for (Node::Entry& entry : node.entries)
-    if (const Within inner = entered(within, entry.key); inner != Within::kScenario)
-      hide_in_tree(entry.value, inner, variables);
-}
-
-/// Keeps the layout and the comments of `text`. False if a value is written with escapes or over several lines.
-bool hide_in_text(std::string& text, Within within) {
-  std::vector<std::string> variables;
-  Document document = parse_document("", text);
-  hide_in_tree(document.root, within, variables);
-  if (variables.empty()) return true;
-  std::ranges::sort(variables, std::greater(), &std::string::size);
-  for (const std::string& variable : variables)
-    for (size_t at = text.find(variable); at != std::string::npos; at = text.find(variable, at + 1))
-      if (at == 0 || (std::isalnum(static_cast<unsigned char>(text[at - 1])) == 0 && text[at - 1] != '_'))
-        text.replace(at, variable.size(), with_hidden_value(variable));
-  variables.clear();
-  document = parse_document("", text);
-  hide_in_tree(document.root, within, variables);
-  return document.problems.empty() && variables.empty();
+/// Hides the secrets in `root`, the tree of `text` below `key`, and in `text`, which keeps its layout and its comments.
+/// False if the two then differ, as when a value is written with escapes or over several lines.
+bool hide_in_text(std::string& text, Node& root, const std::string& key) {
+  std::vector<SecretValue> values = secret_values_in(root, key);
+  if (values.empty()) return true;
+  std::ranges::stable_sort(values, std::greater(), [](const SecretValue& value) { return value.node->text.size(); });
+  for (const SecretValue& value : values) {
+    const std::string hidden = value.hidden();
+    const std::string clear = std::exchange(value.node->text, hidden);
+    for (size_t at = text.find(clear); at != std::string::npos; at = text.find(clear, at + 1)) {
+      if (at > 0 && (std::isalnum(static_cast<unsigned char>(text[at - 1])) != 0 || text[at - 1] == '_')) continue;
+      text.replace(at, clear.size(), hidden);
+      at += hidden.size() - 1;
+    }
+  }
+  return has_same_values(parse_document("", text).root, root);
 }
 
 void add_named_files(const Node& node, const std::filesystem::path& directory, std::vector<std::string>& files) {
@@ -80,25 +67,28 @@ void add_named_files(const Node& node, const std::filesystem::path& directory, s
 }  // namespace
 
 std::string without_env_values(const std::string& text) {
-  if (text.find("env") == std::string::npos) return text;
-  if (std::string hidden = text; hide_in_text(hidden, Within::kScenario)) return hidden;
+  if (text.find("real") == std::string::npos && text.find("command") == std::string::npos) return text;
   Document document = parse_document("", text);
-  std::vector<std::string> variables;
-  hide_in_tree(document.root, Within::kScenario, variables);
+  if (std::string hidden = text; hide_in_text(hidden, document.root, "")) return hidden;
   return yaml_of(document.root);
 }
 
 std::vector<std::string> without_env_values(std::vector<std::string> settings) {
   for (std::string& setting : settings) {
     const size_t equals = setting.find('=');
-    const std::string key = setting.substr(0, equals) + ".";
-    if (equals == std::string::npos || !describes_processes(key.substr(0, key.find('.')))) continue;
-    const Within within = key.find(".env.") == std::string::npos ? Within::kReal : Within::kEnv;
+    if (equals == std::string::npos) continue;
+    // An item's number is no part of the key.
+    const std::string key = setting.substr(0, setting.find_last_not_of(".0123456789[]+=", equals) + 1);
     std::string value = setting.substr(equals + 1);
-    if (!value.starts_with('[') && !value.starts_with('{'))
-      value = within == Within::kEnv ? with_hidden_value(value) : value;
-    else if (!hide_in_text(value, within))
-      value = kHiddenValue;
+    if (value.starts_with('[') || value.starts_with('{')) {
+      Document document = parse_document("", value);
+      if (!hide_in_text(value, document.root, key)) value = kHiddenValue;
+    } else {
+      Node scalar{.kind = Node::Kind::kScalar, .text = value};
+      for (const SecretValue& secret : secret_values_in(scalar, key)) value = secret.hidden();
+      // A single argument may follow an option such as --password.
+      if (key.ends_with(".command") && key.size() != equals && !value.starts_with("--")) value = kHiddenValue;
+    }
     setting.replace(equals + 1, std::string::npos, value);
   }
   return settings;

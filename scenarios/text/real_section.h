@@ -9,10 +9,11 @@
 
 namespace wavetank::scenarios {
 
-/// Stands for the value of an environment variable in reports.
+/// Stands for a secret in reports, records and reproducers.
 inline constexpr std::string_view kHiddenValue = "(hidden)";
 
-/// The text of a scenario with NAME=(hidden) for each item of an `env` below `real`.
+/// The text of a scenario with NAME=(hidden) for each item of an `env`, and likewise for the credentials in its
+/// commands.
 std::string without_env_values(const std::string& text);
 /// The same for options of `--set`.
 std::vector<std::string> without_env_values(std::vector<std::string> settings);

@@ -74,6 +74,16 @@ Option settings_from_option() {
   return option;
 }
 
+Option secrets_from_option() {
+  Option option;
+  option.name = "secrets_from";
+  option.summary =
+      "In a reproducer: the scenario that has the values written as `(hidden)`, relative to this file, or "
+      "`environment`. "
+      "Environment variables supply the values that the scenario lacks.";
+  return option;
+}
+
 /// The system is chosen before its table is made, so there is nothing left to set.
 Option system_option(const SystemKind& kind) {
   Option option;
@@ -143,6 +153,7 @@ std::vector<Option> header_options(const SystemKind& kind) {
       option("summary", &Scenario::summary, "One sentence that describes the scenario."),
       system_option(kind),
       settings_from_option(),
+      secrets_from_option(),
       option("tags", &Scenario::tags, "Tags for selecting scenarios with `--tag`."),
       option("not_simulated", &Scenario::not_simulated,
              "Features of the real job that this scenario leaves out. Every run reports them."),

@@ -198,7 +198,7 @@ class Overwrite(unittest.TestCase):
         for name in *files, "other.py":
             self.assert_refused(f"run real.yaml --json bin/{name}")
 
-    def test_only_a_reproducer_has_the_values_of_environment_variables(self):
+    def test_no_report_or_reproducer_has_the_values_of_environment_variables(self):
         real = (
             'real: {worker: {command: [app], env: [A=hunter2]}, service: {command: [db], env: ["B=hunter\\x32 \'"]}}\n'
         )
@@ -215,7 +215,10 @@ class Overwrite(unittest.TestCase):
                 self.assertIn(done.returncode, (0, 1), done.stderr)
                 written = "".join(path.read_text() for path in self.folder.glob("out.*"))
                 self.assertNotIn("hunter", done.stdout + done.stderr + written, command)
-        self.assertIn("C=hunter2", (self.folder / "wavetank-failures/job-seed-1.yaml").read_text())
+        kept = "".join(path.read_text() for path in (self.folder / "wavetank-failures").iterdir())
+        self.assertIn("C=(hidden)", kept)
+        self.assertNotIn("hunter", kept)
+        self.wavetank("run wavetank-failures/job-seed-1.yaml", 1)
 
     def test_a_reproducer_that_is_run_stays_as_it_is(self):
         self.wavetank(f"run {FAILING}", 1)

@@ -1,0 +1,92 @@
+// Where the end of a value is uncertain, the longer one is taken.
+#include "scenarios/text/credentials.h"
+
+#include <algorithm>
+#include <cctype>
+
+namespace wavetank::scenarios {
+namespace {
+
+constexpr std::string_view kCredentialEndings[] = {
+    "password",      "passwd",      "passphrase", "secret",     "token",      "credential",
+    "credentials",   "apikey",      "accesskey",  "privatekey", "secretkey",  "accountkey",
+    "encryptionkey", "signingkey",  "licensekey", "masterkey",  "jaasconfig", "userinfo",
+    "authorization", "requirepass", "storepass",  "keypass"};
+/// These count only as the last word, so that `bypass` and `oauth` are no credentials.
+constexpr std::string_view kCredentialWords[] = {"pass", "pwd", "pw", "auth"};
+
+bool is_option_character(char c) {
+  return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_' || c == '.';
+}
+
+/// `begin` is after "://". The size is 0 if the URL has no password.
+SecretPart password_of_url(std::string_view text, size_t begin) {
+  std::string_view url = text.substr(begin, text.find_first_of(" \n", begin) - begin);
+  url = url.substr(0, url.find("://"));
+  const size_t colon = url.find_first_of(":/");
+  const size_t at = url.rfind('@', url.find('?', url.find('@')));
+  if (at == std::string_view::npos || colon > at || url[colon] != ':') return {};
+  // In HOST:PORT/db?user=a@b, the @ belongs to a parameter.
+  const size_t port_end = url.find_first_not_of("0123456789", colon + 1);
+  if (port_end > colon + 1 && std::string_view("/?;,").find(url[port_end]) != std::string_view::npos) return {};
+  return {begin + colon + 1, at - colon - 1, "password"};
+}
+
+/// The value after the name from `begin` to `end`. The size is 0 if there is none.
+SecretPart value_of_credential(std::string_view text, size_t begin, size_t end) {
+  const std::string name(text.substr(begin, end - begin));
+  const size_t mark = text.substr(end).starts_with("\":") ? end + 1 : end;
+  if (mark == text.size() || (text[mark] != '=' && text[mark] != ':' && (text[mark] != ' ' || name.front() != '-')))
+    return {};
+  // A colon needs a space or a quote, because auth:8080 is an address.
+  if (text[mark] == ':' && mark == end && !text.substr(mark).starts_with(": ")) return {};
+  const size_t value = text.find_first_not_of(' ', mark + 1);
+  if (value == std::string_view::npos || (text[mark] == ' ' && text.substr(value).starts_with("--"))) return {};
+  const auto until = [&](size_t from, std::string_view stops) {
+    size_t stop = from;
+    while (stop < text.size() && stops.find(text[stop]) == std::string_view::npos) stop += text[stop] == '\\' ? 2 : 1;
+    return SecretPart{from, std::min(stop, text.size()) - from, name};
+  };
+  if (text[value] == '"' || text[value] == '\'') return until(value + 1, text.substr(value, 1));
+  const char before = begin > 0 ? text[begin - 1] : ' ';
+  if (mark != end) return until(value, ",}");
+  if (before == '"' || before == '\'') return until(value, {&before, 1});
+  if (before == '?' || before == '&') return until(value, "& ");
+  const bool whole_argument = text.find(' ') > mark && (text.starts_with('-') || name.ends_with("jaas.config"));
+  return until(value, whole_argument ? "" : text[mark] == ':' ? "\n" : " \t\n");
+}
+
+}  // namespace
+
+bool names_credential(std::string_view name) {
+  if (!std::ranges::all_of(name, is_option_character) || name.starts_with("--no-")) return false;
+  std::string letters;
+  size_t last_word = 0;
+  unsigned char previous = ' ';
+  for (const unsigned char c : name) {
+    if (std::isalpha(c) != 0) {
+      if (std::isalpha(previous) == 0 || (std::islower(previous) != 0 && std::isupper(c) != 0))
+        last_word = letters.size();
+      letters += static_cast<char>(std::tolower(c));
+    }
+    previous = c;
+  }
+  return std::ranges::any_of(kCredentialEndings, [&](std::string_view ending) { return letters.ends_with(ending); }) ||
+         std::ranges::count(kCredentialWords, std::string_view(letters).substr(last_word)) > 0;
+}
+
+std::vector<SecretPart> credentials_in(std::string_view text) {
+  std::vector<SecretPart> parts;
+  for (size_t begin = 0; begin < text.size();) {
+    size_t end = begin;
+    while (end < text.size() && is_option_character(text[end])) ++end;
+    SecretPart part = text.substr(end).starts_with("://")                 ? password_of_url(text, end + 3)
+                      : names_credential(text.substr(begin, end - begin)) ? value_of_credential(text, begin, end)
+                                                                          : SecretPart();
+    begin = part.size != 0 ? part.begin + part.size : end + 1;
+    if (part.size != 0) parts.push_back(std::move(part));
+  }
+  return parts;
+}
+
+}  // namespace wavetank::scenarios

@@ -1,0 +1,27 @@
+// The secrets of a scenario: every value of `env`, and the credentials in its commands and addresses.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "scenarios/text/credentials.h"
+#include "scenarios/text/document.h"
+
+namespace wavetank::scenarios {
+
+/// A scalar of the tree that holds secrets.
+struct SecretValue {
+  Node* node = nullptr;
+  std::string key;                ///< "workers.env"
+  std::vector<SecretPart> parts;  ///< ascending; each is named by the environment variable that can supply it
+  bool of_env = false;
+
+  std::string text_of(const SecretPart& part) const { return node->text.substr(part.begin, part.size); }
+  /// The scalar with kHiddenValue for each part.
+  std::string hidden() const;
+};
+
+/// In the order of the file. `node` is the value of the dotted `key`, or else a whole scenario.
+std::vector<SecretValue> secret_values_in(Node& node, const std::string& key = {});
+
+}  // namespace wavetank::scenarios
