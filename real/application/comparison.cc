@@ -7,271 +7,281 @@
 
 #include <algorithm>
 #include <array>
-#include <tuple>
 
 #include "env/escape.h"
-#include "wavetank/hash.h"
 
 namespace wavetank::real {
 namespace {
 
-constexpr size_t kMostExamples = 5;
-
-std::string row_text(const Fields& fields) {
-  std::vector<std::string> parts;
-  for (const auto& [name, text] : fields) parts.push_back(name + "=" + escape::excerpt(text, 40));
-  return escape::excerpt(fmt::to_string(fmt::join(parts, " ")), 160);
-}
-
-/// Removes the pairs of rows that have the same key, and calls `paired` with each. A row without a key stays.
+/// Removes the pairs of rows that have the same key, and calls `paired` with each. A row without a key stays. With
+/// `latest`, the first of too many excess rows stay, because a replay adds early values to a running sum.
 template <class Key, class Paired>
-void pair_rows(std::vector<Row>& missing, std::vector<Row>& excess, Key key_of, Paired paired) {
-  std::multimap<typename std::invoke_result_t<Key, const Row&>::value_type, size_t> candidates;
-  for (size_t i = 0; i < excess.size(); ++i)
-    if (auto key = key_of(excess[i])) candidates.emplace(std::move(*key), i);
-  std::erase_if(missing, [&](const Row& row) {
-    const auto key = key_of(row);
-    const auto found = key ? candidates.lower_bound(*key) : candidates.end();
-    if (found == candidates.end() || found->first != *key) return false;
-    paired(row, excess[found->second]);
-    excess[candidates.extract(found).mapped()].record = nullptr;
-    return true;
-  });
-  std::erase_if(excess, [](const Row& row) { return row.record == nullptr; });
+void pair_rows(std::vector<Row>& missing, std::vector<Row>& excess, Key key_of, Paired paired, bool latest = true) {
+  std::map<typename std::invoke_result_t<Key, const Row&>::value_type, std::array<std::vector<Row*>, 2>> groups;
+  for (size_t side = 0; side < 2; ++side)
+    for (Row& row : side == 0 ? missing : excess)
+      if (auto key = key_of(row)) groups[std::move(*key)][side].push_back(&row);
+  for (const auto& [key, sides] : groups) {
+    const size_t pairs = std::min(sides[0].size(), sides[1].size());
+    for (size_t i = 0; i < pairs; ++i) {
+      Row& found = *sides[1][i + (latest ? sides[1].size() - pairs : 0)];
+      paired(*sides[0][i], found);
+      sides[0][i]->record = found.record = nullptr;
+    }
+  }
+  for (std::vector<Row>* rows : {&missing, &excess})
+    std::erase_if(*rows, [](const Row& row) { return row.record == nullptr; });
 }
 
-std::optional<Fields> whole_row(const Row& row) { return row.fields; }
+void cancel_equal_rows(std::vector<Row>& missing, std::vector<Row>& excess) {
+  pair_rows(
+      missing, excess, [](const Row& row) { return std::optional(row.fields); }, [](const Row&, const Row&) {}, false);
+}
+
+/// A text is quoted if the other value is of another type.
+std::string shown_value(const FieldValue* value, const FieldValue* other) {
+  if (value == nullptr) return "nothing";
+  const bool quoted = value->type == FieldValue::Type::kText && other != nullptr && other->type != value->type;
+  return fmt::format("{0}{1}{0}", quoted ? "\"" : "", escape::excerpt(value->text, 60));
+}
 
 class Comparer {
  public:
-  Comparer(const Reference& reference, const InputIndex& input) : reference_(reference), input_(input) {}
+  Comparer(const Reference& reference, const ComparedRuns& runs, const InputIndex& input)
+      : reference_(reference),
+        runs_(runs),
+        input_(input),
+        expected_(reference.rows_that_count(runs.without_faults)),
+        excess_(reference.rows_that_count(runs.own.rows)) {}
 
-  OutputComparison run(const Stream& output, const std::set<size_t>& diverted) {
-    const std::vector<Row> all = reference_.rows_of(output);
-    std::vector<Row> expected = reference_.expected;
-    std::vector<Row> excess = reference_.rows_that_count(all);
-    leave_out_serial(expected, excess);
-    result_.expected = expected.size();
-    std::vector<Row> missing = expected;
-    pair_rows(missing, excess, whole_row, [](const Row&, const Row&) {});
-    std::vector<Row> copies = take_copies(expected, excess);
+  OutputComparison run() {
+    result_.expected = expected_.size();
+    leave_out_serial();
+    missing_ = expected_;
+    cancel_equal_rows(missing_, excess_);
+    if (!reference_.key.empty()) {
+      last_wanted_ = reference_.last_of_keys(runs_.without_faults);
+      last_found_ = reference_.last_of_keys(runs_.own.rows);
+    }
+    take_copies();
+    const bool events = reference_.mode == Reference::Mode::kEvents;
+    if (events && reference_.only_grows) {
+      take_earlier_updates(missing_, "missing");
+      take_earlier_updates(excess_, "additional");
+    }
     const auto differ = [&](const Row& wanted, const Row& found) { add_difference(wanted, found); };
     pair_rows(
-        missing, excess, [&](const Row& row) { return std::optional(reference_.identity_of(row.fields)); }, differ);
-    if (reference_.mode != Reference::Mode::kEvents)
+        missing_, excess_, [&](const Row& row) { return std::optional(reference_.identity_of(row.fields)); }, differ);
+    if (!events)
       pair_rows(
-          missing, excess, [](const Row& row) { return row.record->key; }, differ);
+          missing_, excess_, [&](const Row& row) { return std::optional(reference_.key_of(row.fields)); }, differ);
     pair_rows(
-        missing, excess, [&](const Row& row) { return reference_.cause_of(row.fields, input_); }, differ);
-    if (reference_.mode == Reference::Mode::kEvents) take_possible_updates(all, missing, copies);
-    if (reference_.mode == Reference::Mode::kUpdates) take_undeleted(excess);
-    for (const Row& row : missing) add_missing(row, diverted);
-    if (reference_.mode == Reference::Mode::kOneForEach) {
-      copies = repeated_rows(all);
-      add_superseded(all);
+        missing_, excess_, [&](const Row& row) { return reference_.cause_of(row.fields, input_); }, differ);
+    if (events) {
+      take_earlier_updates(missing_, "missing");
+      add_stale_copies();
     }
-    for (const Row& row : copies) add_excess(result_.duplicated, row);
-    std::set<Fields> identities;
-    for (const Row& row : expected) identities.insert(reference_.identity_of(row.fields));
-    for (const Row& row : excess)
-      add_excess(identities.contains(reference_.identity_of(row.fields)) ? result_.duplicated : result_.unexpected,
-                 row);
+    if (reference_.mode == Reference::Mode::kUpdates) take_undeleted();
+    if (reference_.mode == Reference::Mode::kOneForEach) add_earlier_results();
+    add_missing();
+    add_excess();
     return std::move(result_);
   }
 
  private:
-  static size_t missing_rows(std::vector<Row> expected, std::vector<Row> found) {
-    pair_rows(expected, found, whole_row, [](const Row&, const Row&) {});
+  static size_t count_missing(std::vector<Row> expected, std::vector<Row> found) {
+    cancel_equal_rows(expected, found);
     return expected.size();
   }
 
-  /// Whether a field has the values of one of the input's, and no other field has them too.
-  bool is_only_copy(const std::string& field) const {
-    const auto own = reference_.identifying.find(field);
-    return own != reference_.identifying.end() && std::ranges::count_if(reference_.identifying, [&](const auto& each) {
-                                                    return each.second == own->second;
-                                                  }) == 1;
-  }
-
-  /// A serial number can be the same in both runs without faults, and has gaps after a rollback.
-  void leave_out_serial(std::vector<Row>& expected, std::vector<Row>& found) {
-    const size_t missing = missing_rows(expected, found);
-    for (const auto& entry : missing == 0 ? Fields() : expected.front().fields) {
-      if (!is_serial(entry.first, expected) || !is_serial(entry.first, found) || is_only_copy(entry.first)) continue;
-      std::array<std::vector<Row>, 2> reduced{expected, found};
+  void leave_out_serial() {
+    for (const std::string& field : reference_.serials) {
+      if (!is_serial(field, excess_)) continue;
+      std::array<std::vector<Row>, 2> reduced{expected_, excess_};
       for (std::vector<Row>& rows : reduced)
-        for (Row& row : rows) row.fields.erase(entry.first);
-      const std::vector<Fields> sorted = sorted_fields(reduced[0]);
-      if (std::ranges::adjacent_find(sorted) != sorted.end() || missing_rows(reduced[0], reduced[1]) >= missing)
-        continue;
-      result_.serial = entry.first;
-      std::tie(expected, found) = std::tie(reduced[0], reduced[1]);
+        for (Row& row : rows) row.fields.erase(field);
+      if (count_missing(reduced[0], reduced[1]) >= count_missing(expected_, excess_)) continue;
+      result_.serial = field;
+      expected_ = std::move(reduced[0]);
+      excess_ = std::move(reduced[1]);
       return;
     }
   }
 
-  /// Removes the rows that are equal to an expected one, and returns them.
-  static std::vector<Row> take_copies(const std::vector<Row>& expected, std::vector<Row>& excess) {
-    const std::vector<Fields> known = sorted_fields(expected);
-    const auto copies = std::stable_partition(
-        excess.begin(), excess.end(), [&](const Row& row) { return !std::ranges::binary_search(known, row.fields); });
-    std::vector<Row> taken(copies, excess.end());
-    excess.erase(copies, excess.end());
-    return taken;
-  }
-
-  static std::map<std::string, const Row*> last_of_keys(const std::vector<Row>& rows) {
-    std::map<std::string, const Row*> last;
-    for (const Row& row : rows)
-      if (row.record->key) last[*row.record->key] = &row;
-    return last;
-  }
-
-  /// Results that share a key and name no input record may be events or updates. A cache may skip an update that is
-  /// not the last, and a stale update is no harmless duplicate.
-  void take_possible_updates(const std::vector<Row>& all, std::vector<Row>& missing, const std::vector<Row>& copies) {
-    const std::map<std::string, const Row*> wanted = last_of_keys(reference_.all);
-    const std::map<std::string, const Row*> found = last_of_keys(all);
-    const auto is_earlier_update = [&](const Row& row) {
-      return row.record->key && wanted.contains(*row.record->key) && found.contains(*row.record->key) &&
-             wanted.at(*row.record->key)->fields != row.fields && !names_one_input(row, *wanted.at(*row.record->key));
-    };
-    std::erase_if(missing, [&](const Row& row) {
-      const bool skipped =
-          is_earlier_update(row) && found.at(*row.record->key)->fields == wanted.at(*row.record->key)->fields;
-      if (skipped) result_.as_updates.add("missing: " + row_text(row.fields));
-      return skipped;
+  /// Takes the excess rows that are equal to an expected one.
+  void take_copies() {
+    if (excess_.empty()) return;
+    const std::vector<Fields> known = sorted_fields(expected_);
+    std::erase_if(excess_, [&](const Row& row) {
+      const bool copy = std::ranges::binary_search(known, row.fields);
+      if (copy) copies_.push_back(row);
+      return copy;
     });
-    for (const Row& row : copies)
-      if (is_earlier_update(row) && found.at(*row.record->key)->record == row.record)
-        result_.as_updates.add("repeated after its successor: " + row_text(row.fields));
   }
 
-  /// Whether `row` has the id of an input record other than that of the last result of its key.
-  bool names_one_input(const Row& row, const Row& last) const {
+  const Row* last_in(const std::map<Fields, const Row*>& last, const Row& row) const {
+    const auto found = last.find(reference_.key_of(row.fields));
+    return found == last.end() ? nullptr : found->second;
+  }
+
+  /// Results that share a key and name no input record of their own may be events or updates.
+  bool may_be_earlier_update(const Row& row) const {
+    const Row* const last = last_in(last_wanted_, row);
+    if (last == nullptr || last_in(last_found_, row) == nullptr || last->fields == row.fields) return false;
     const std::optional<size_t> cause = reference_.cause_of(row.fields, input_);
-    return cause && cause != reference_.cause_of(last.fields, input_);
+    return !cause || cause == reference_.cause_of(last->fields, input_);
   }
 
-  void take_undeleted(std::vector<Row>& excess) {
-    const std::map<std::string, const Row*> wanted = last_of_keys(reference_.all);
-    std::erase_if(excess, [&](const Row& row) {
-      const auto last = row.record->key ? wanted.find(*row.record->key) : wanted.end();
-      const bool deleted = last != wanted.end() && !last->second->record->value;
-      if (deleted) result_.lost.add("the deletion of " + row_text(row.fields));
+  /// A cache may skip an update that is not the last.
+  void take_earlier_updates(std::vector<Row>& rows, std::string_view word) {
+    std::erase_if(rows, [&](const Row& row) {
+      const bool earlier =
+          may_be_earlier_update(row) && last_in(last_found_, row)->fields == last_in(last_wanted_, row)->fields;
+      if (earlier) result_.as_updates.push_back({fmt::format("{}: {}", word, fields_text(row.fields)), row.fields});
+      return earlier;
+    });
+  }
+
+  /// A stale update is no harmless duplicate.
+  void add_stale_copies() {
+    for (const Row& row : copies_)
+      if (may_be_earlier_update(row) && last_in(last_found_, row)->record == row.record &&
+          last_in(last_found_, row)->item == row.item)
+        result_.as_updates.push_back({"repeated after its successor: " + fields_text(row.fields), row.fields});
+  }
+
+  void take_undeleted() {
+    std::erase_if(excess_, [&](const Row& row) {
+      const Row* const last = last_in(last_wanted_, row);
+      const bool deleted = last != nullptr && last->deletes;
+      if (deleted) result_.lost.push_back({"the deletion of " + fields_text(row.fields), last->fields, last->record});
       return deleted;
     });
   }
 
-  void add_superseded(const std::vector<Row>& all) {
-    const std::map<std::string, const Row*> last = last_of_keys(all);
-    for (const Row& row : all)
-      if (row.record->key && last.at(*row.record->key)->fields != row.fields)
-        result_.superseded.add(row_text(row.fields));
-  }
-
-  static std::vector<Row> repeated_rows(std::vector<Row> rows) {
+  void add_earlier_results() {
     std::set<Fields> seen;
-    std::erase_if(rows, [&](const Row& row) { return seen.insert(row.fields).second; });
-    return rows;
+    for (const Row& row : runs_.own.rows) {
+      if (!row.record->current) continue;
+      if (!seen.insert(row.fields).second) copies_.push_back(row);
+      if (last_in(last_found_, row)->fields != row.fields)
+        result_.superseded.push_back({fields_text(row.fields), row.fields});
+    }
   }
 
-  void add_excess(Differences& kind, const Row& row) {
-    kind.add(
-        fmt::format("{} (partition {}, offset {})", row_text(row.fields), row.record->partition, row.record->offset));
-    result_.excess.push_back(row.record);
+  void add_missing() {
+    std::map<Fields, const Row*> discarded;
+    for (const Row& row : runs_.own.discarded) discarded.emplace(row.fields, &row);
+    for (const Row& row : missing_) {
+      const std::optional<size_t> cause = reference_.cause_of(row.fields, input_);
+      const bool diverted = cause && runs_.diverted.contains(*cause);
+      result_.untraced_loss |= !cause;
+      if (cause && !diverted) result_.lost_inputs.push_back(*cause);
+      ResultDifference loss{fields_text(row.fields), row.fields, row.record};
+      if (const auto call = discarded.find(row.fields); call != discarded.end()) {
+        const Row& owner = *std::ranges::find(runs_.own.rows, call->second->idempotency_key, &Row::idempotency_key);
+        loss.text += ", which was sent under the idempotency key of " + fields_text(owner.fields);
+        loss.found = {owner.record, call->second->record};
+        loss.by_idempotency_key = true;
+      } else if (cause) {
+        loss.text += ", whose input was due at " + to_string(input_.due(*cause), 3);
+      }
+      (diverted ? result_.diverted : result_.lost).push_back(std::move(loss));
+    }
   }
 
-  void add_missing(const Row& row, const std::set<size_t>& diverted) {
-    const std::optional<size_t> cause = reference_.cause_of(row.fields, input_);
-    result_.untraced_loss |= !cause;
-    if (cause && !diverted.contains(*cause)) result_.lost_inputs.push_back(*cause);
-    (cause && diverted.contains(*cause) ? result_.diverted : result_.lost)
-        .add(row_text(row.fields) + (cause ? ", whose input was due at " + to_string(input_.due(*cause), 3) : ""));
+  /// The first current row with each content, and with each identity.
+  std::map<Fields, const Row*> first_rows(const std::vector<Row>& rows) const {
+    std::map<Fields, const Row*> first;
+    for (const Row& row : rows) {
+      if (!row.record->current) continue;
+      Fields fields = row.fields;
+      fields.erase(result_.serial);
+      first.emplace(reference_.identity_of(fields), &row);
+      first.emplace(std::move(fields), &row);
+    }
+    return first;
+  }
+
+  const Row* counterpart(const std::map<Fields, const Row*>& first, const Row& row) const {
+    auto found = first.find(row.fields);
+    if (found == first.end() || found->second->record == row.record)
+      found = first.find(reference_.identity_of(row.fields));
+    return found == first.end() ? nullptr : found->second;
+  }
+
+  void add_excess() {
+    if (copies_.empty() && excess_.empty()) return;
+    const std::map<Fields, const Row*> expected = first_rows(expected_);
+    const std::map<Fields, const Row*> written = first_rows(runs_.own.rows);
+    for (const std::vector<Row>* rows : {&copies_, &excess_})
+      for (const Row& row : *rows) {
+        const Row* const wanted = counterpart(expected, row);
+        const Row* const original = wanted == nullptr ? nullptr : counterpart(written, row);
+        ResultDifference excess{fields_text(row.fields), row.fields, wanted == nullptr ? nullptr : wanted->record};
+        if (original != nullptr && original->record != row.record) excess.found.push_back(original->record);
+        excess.found.push_back(row.record);
+        excess.by_idempotency_key = original != nullptr && original->idempotency_key != row.idempotency_key;
+        excess.text += excess.by_idempotency_key
+                           ? ", under another idempotency key"
+                           : fmt::format(" (partition {}, offset {})", row.record->partition, row.record->offset);
+        (wanted != nullptr || rows == &copies_ ? result_.duplicated : result_.unexpected).push_back(std::move(excess));
+      }
+  }
+
+  /// -1 for a number that is too low, 1 for one that a replay can have raised, and 0 for any other difference.
+  int deviation(const std::string& path, const FieldValue* is, const FieldValue* should) const {
+    const auto computed = reference_.computed.find(column_of(path));
+    if (computed == reference_.computed.end() || is == nullptr || should == nullptr || is->type != should->type)
+      return 0;
+    const std::optional<long double> own = number_in(is->text);
+    const std::optional<long double> right = number_in(should->text);
+    if (!own || !right) return 0;
+    return *own < *right && computed->second.lower_is_loss      ? -1
+           : *own > *right && computed->second.higher_is_replay ? 1
+                                                                : 0;
   }
 
   void add_difference(const Row& wanted, const Row& found) {
     Fields names = wanted.fields;
     names.insert(found.fields.begin(), found.fields.end());
     std::vector<std::string> parts;
-    std::set<std::string> changed;
-    bool lower = false;
-    const std::optional<size_t> cause = reference_.cause_of(wanted.fields, input_);
-    const bool traced = cause.has_value();
-    if (cause) result_.wrong_inputs.push_back(*cause);
-    for (const auto& entry : names) {
-      const std::string& name = entry.first;
-      const auto text = [&](const Row& row) { return row.fields.contains(name) ? row.fields.at(name) : "nothing"; };
-      if (text(wanted) == text(found)) continue;
-      parts.push_back(
-          fmt::format("{} {}, expected {}", name, escape::excerpt(text(found), 40), escape::excerpt(text(wanted), 40)));
-      const auto computed = reference_.computed.find(name);
-      const std::optional<long double> is = number_in(text(found));
-      const std::optional<long double> should = number_in(text(wanted));
-      if (computed == reference_.computed.end() || !is || !should || (!computed->second && (*is < *should || traced)))
-        changed.insert(name);
-      else
-        lower |= *is < *should;
+    int least = 1;
+    if (const std::optional<size_t> cause = reference_.cause_of(wanted.fields, input_))
+      result_.wrong_inputs.push_back(*cause);
+    for (const auto& [name, value] : names) {
+      const FieldValue* const is = found.fields.contains(name) ? &found.fields.at(name) : nullptr;
+      const FieldValue* const should = wanted.fields.contains(name) ? &value : nullptr;
+      if (is != nullptr && should != nullptr && *is == *should) continue;
+      parts.push_back(fmt::format("{} {}, expected {}", name, shown_value(is, should), shown_value(should, is)));
+      const int own = deviation(name, is, should);
+      least = std::min(least, own);
+      if (own == 0) result_.changed_fields.insert(column_of(name));
     }
-    (lower             ? result_.lower
-     : changed.empty() ? result_.higher
-                       : result_.changed)
-        .add(fmt::format("{}: {}", row_text(reference_.identity_of(wanted.fields)), fmt::join(parts, "; ")));
-    result_.changed_fields.merge(changed);
+    Differences& kind = least < 0 ? result_.lower : least > 0 ? result_.higher : result_.changed;
+    kind.push_back({fmt::format("{}: {}", fields_text(reference_.identity_of(wanted.fields)), fmt::join(parts, "; ")),
+                    wanted.fields,
+                    wanted.record,
+                    {found.record}});
   }
 
   const Reference& reference_;
+  const ComparedRuns& runs_;
   const InputIndex& input_;
+  std::vector<Row> expected_;
+  // Each step takes the rows that it can explain from these two.
+  std::vector<Row> excess_;
+  std::vector<Row> missing_;
+  std::vector<Row> copies_;
+  std::map<Fields, const Row*> last_wanted_;  // by key
+  std::map<Fields, const Row*> last_found_;
   OutputComparison result_;
 };
 
 }  // namespace
 
-void Differences::add(std::string example) {
-  if (count++ < kMostExamples) examples.push_back(std::move(example));
-}
-
-OutputComparison compare_output(const Reference& reference, const Stream& output, const InputIndex& input,
-                                const std::set<size_t>& diverted) {
-  return Comparer(reference, input).run(output, diverted);
-}
-
-std::vector<TracedResult> traced_results(const Reference& reference, const Stream& output, const InputIndex& input) {
-  std::map<Fields, size_t> usual_copies;
-  for (const Row& row : reference.all) ++usual_copies[row.fields];
-  std::vector<TracedResult> results;
-  for (const Row& row : reference.rows_of(output)) {
-    const std::optional<size_t> cause = reference.cause_of(row.fields, input);
-    if (!cause || !row.record->current || usual_copies[row.fields] > 1) continue;
-    results.push_back({{output.name, output.kind == Stream::Kind::kTopic ? row.record->partition : -1},
-                       row.record->offset,
-                       *cause,
-                       hash_name(fmt::to_string(row.fields)),
-                       row.record->key.has_value()});
-  }
-  return results;
-}
-
-OutputTimes output_times(const Reference& reference, const Stream& output, const InputIndex& input) {
-  std::map<Fields, Time> written_without_faults;
-  for (const Row& row : reference.all) written_without_faults.try_emplace(row.fields, row.record->written);
-  const auto traced = [&](const Row& row) { return reference.cause_of(row.fields, input).has_value(); };
-  OutputTimes times{.relative =
-                        2 * static_cast<size_t>(std::ranges::count_if(reference.all, traced)) <= reference.all.size()};
-  const std::vector<Row> rows = reference.rows_of(output);
-  std::set<Fields> seen;
-  for (const StoredRecord* record : in_order_seen(output)) {
-    const Fields& fields = rows[static_cast<size_t>(record - output.records.data())].fields;
-    Time due = Time::never();
-    if (const std::optional<size_t> cause = times.relative ? std::nullopt : reference.cause_of(fields, input))
-      due = input.due(*cause);
-    else if (const auto known = written_without_faults.find(fields);
-             times.relative && known != written_without_faults.end())
-      due = input.last_due_before(std::min(known->second, record->written));
-    if (due <= record->written && seen.insert(times.relative ? fields : reference.identity_of(fields)).second)
-      times.results.push_back({due, record->written, record->seen});
-  }
-  return times;
+OutputComparison compare_output(const Reference& reference, const ComparedRuns& runs, const InputIndex& input) {
+  return Comparer(reference, runs, input).run();
 }
 
 }  // namespace wavetank::real

@@ -6,17 +6,19 @@
 #include <vector>
 
 #include "real/application/reference.h"
-#include "real/cause/damage.h"
-#include "real/judge/timing.h"
 
 namespace wavetank::real {
 
-/// Some results, and the first few of them in words.
-struct Differences {
-  uint64_t count = 0;
-  std::vector<std::string> examples;
-  void add(std::string example);
+/// One result that is not as in the reference.
+struct ResultDifference {
+  std::string text;
+  Fields fields;                           ///< as expected, if the result is
+  const StoredRecord* expected = nullptr;  ///< in the first run without faults
+  /// The wrong or excess record comes last, after the one that it repeats or whose idempotency key it has.
+  std::vector<const StoredRecord*> found = {};
+  bool by_idempotency_key = false;  ///< a fresh key has made it a duplicate, or a shared key a loss
 };
+using Differences = std::vector<ResultDifference>;
 
 struct OutputComparison {
   uint64_t expected = 0;
@@ -33,22 +35,15 @@ struct OutputComparison {
   std::vector<size_t> lost_inputs;   ///< as far as the lost results name them
   std::vector<size_t> wrong_inputs;  ///< likewise, of those that are higher, lower or changed
   std::set<std::string> changed_fields;
-  std::vector<const StoredRecord*> excess;  ///< those that are duplicated or unexpected
-  std::string serial;                       ///< a field that was left out only here, as a serial number
+  std::string serial;  ///< a field that was left out only here, as a serial number
 };
 
-/// `diverted` has the input records that a fault sent to a dead-letter topic.
-OutputComparison compare_output(const Reference& reference, const Stream& output, const InputIndex& input,
-                                const std::set<size_t>& diverted);
-
-/// The current results that name their input. Those of which the reference has several equal ones are left out.
-std::vector<TracedResult> traced_results(const Reference& reference, const Stream& output, const InputIndex& input);
-
-struct OutputTimes {
-  std::vector<ResultTimes> results;  ///< in the order in which they were seen, without repetitions
-  /// No field names a result's input, so it counts as due when it was written in the first run without faults.
-  bool relative = false;
+struct ComparedRuns {
+  const std::vector<Row>& without_faults;  ///< Reference::all, or a part of it
+  const Effects& own;
+  std::set<size_t> diverted = {};  ///< the input records that a fault sent to a dead-letter topic
 };
-OutputTimes output_times(const Reference& reference, const Stream& output, const InputIndex& input);
+
+OutputComparison compare_output(const Reference& reference, const ComparedRuns& runs, const InputIndex& input);
 
 }  // namespace wavetank::real

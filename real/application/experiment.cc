@@ -8,6 +8,7 @@
 
 #include "real/application/http_endpoint.h"
 #include "real/application/sample.h"
+#include "real/application/schemas.h"
 #include "real/application/validation.h"
 #include "real/application/verdict.h"
 #include "real/judge/client_facts.h"
@@ -58,6 +59,7 @@ class ApplicationExperiment final : public Experiment {
     ProblemList problems(scenario());
     if (std::error_code ignored; !std::filesystem::is_directory(spec_.directory, ignored))
       problems.refuse("directory", fmt::format("the folder {} does not exist", spec_.directory));
+    if (const auto schemas = read_schemas(spec_); !schemas) problems.refuse("outputs", schemas.error().message);
     if (scenario().expect.accounting != scenarios::AccountingLimits{})
       problems.refuse("expect", "a test compares results, and cannot count the fate of each input record",
                       "remove the limit on that count");
@@ -147,6 +149,7 @@ class ApplicationExperiment final : public Experiment {
   void prepare(Record& record) const override {
     record.header.scenario = scenarios::without_env_values(scenarios::write_scenario(scenario()));
     record.streams = run_.references;
+    record.header.schemas = read_schemas(spec_).value_or(std::vector<TopicSchema>());
   }
 
   void fit_to_input(Record& record) const override {

@@ -1,102 +1,205 @@
-// Splitting a value keeps all that distinguishes it from another.
+// The JSON and CSV readers are those of `wavetank verify`.
 #include "real/application/fields.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
-#include <nlohmann/json.hpp>
+#include <array>
+#include <cctype>
+#include <cstdlib>
+#include <vector>
 
 #include "env/escape.h"
+#include "oracle/events/csv_records.h"
 #include "real/kafka/wire.h"
 #include "verify/sources/base64.h"
+#include "verify/sources/json_tree.h"
 
 namespace wavetank::real {
 namespace {
 
-constexpr const char* kValueField = "value";
+constexpr int kMostJsonLayers = 4;
 
-class Flattener final : public nlohmann::json_sax<nlohmann::json> {
- public:
-  Fields fields;
+std::string member_path(const std::string& parent, std::string_view name) {
+  return parent + (parent.empty() || name.starts_with('[') ? "" : ".") + std::string(name);
+}
 
-  bool null() override { return take("null"); }
-  bool boolean(bool value) override { return take(value ? "true" : "false"); }
-  bool number_integer(number_integer_t value) override { return take(std::to_string(value)); }
-  bool number_unsigned(number_unsigned_t value) override { return take(std::to_string(value)); }
-  bool number_float(number_float_t /*value*/, const string_t& text) override { return take(text); }
-  bool string(string_t& value) override { return take(value); }
-  bool binary(binary_t& /*value*/) override { return false; }
-  bool start_object(size_t /*size*/) override { return path_.emplace_back(), true; }
-  bool key(string_t& name) override { return path_.back() = name, true; }
-  bool end_object() override { return path_.pop_back(), true; }
-  bool start_array(size_t /*size*/) override { return true; }
-  bool end_array() override { return true; }
-  bool parse_error(size_t /*at*/, const std::string& /*token*/, const nlohmann::detail::exception& /*error*/) override {
-    return false;
+/// Jackson writes a time as [2026, 12, 30, 9, 5], without trailing zeros. "" for any other list.
+std::string time_in_list(const verify::JsonNode& list) {
+  constexpr std::array<int, 7> kLeast{1970, 1, 1};
+  constexpr std::array<int, 7> kMost{2100, 12, 31, 23, 59, 59, 999'999'999};
+  std::array<int, 7> parts{};
+  size_t count = 0;
+  for (const verify::JsonNode& item : list) {
+    if (count == parts.size() || item.kind != verify::JsonNode::Kind::kLiteral || item.text.size() > 9 ||
+        item.text.find_first_not_of("0123456789") != std::string_view::npos)
+      return {};
+    parts[count] = std::stoi(std::string(item.text));
+    if (parts[count] < kLeast[count] || parts[count] > kMost[count]) return {};
+    ++count;
   }
+  if (count != 3 && count < 5) return {};
+  return fmt::format("{}-{:02}-{:02}", parts[0], parts[1], parts[2]) +
+         (count == 3 ? "" : fmt::format("T{:02}:{:02}:{:02}.{:09}", parts[3], parts[4], parts[5], parts[6]));
+}
 
- private:
-  bool take(const std::string& text) {
-    std::string name;
-    for (const std::string& step : path_) name += (name.empty() ? "" : ".") + step;
-    const auto [field, added] = fields.try_emplace(name.empty() ? kValueField : name, text);
-    if (!added) field->second += ", " + text;
+class JsonFlattener {
+ public:
+  explicit JsonFlattener(Fields& fields) : fields_(fields) {}
+
+  /// False unless `text` is a JSON object or array.
+  bool add_text(std::string_view text, const std::string& path) {
+    const size_t first = text.find_first_not_of(" \t\r\n");
+    if (first == std::string_view::npos || (text[first] != '{' && text[first] != '[') || layers_ == kMostJsonLayers)
+      return false;
+    verify::JsonTree tree;
+    const verify::JsonNode* const root = tree.parse(text);
+    if (root == nullptr || (layers_ > 0 && root->nodes == 1)) return false;
+    ++layers_;
+    add(*root, path);
+    --layers_;
     return true;
   }
 
-  std::vector<std::string> path_;
+ private:
+  void add(const verify::JsonNode& node, const std::string& path) {
+    using Kind = verify::JsonNode::Kind;
+    if (node.kind == Kind::kString) {
+      if (!add_text(node.text, path)) put(path, node.text, FieldValue::Type::kText);
+    } else if (node.nodes == 1) {
+      put(path, node.kind == Kind::kLiteral ? node.text
+                : node.kind == Kind::kNull  ? "null"
+                : node.kind == Kind::kArray ? "[]"
+                                            : "{}");
+    } else if (node.kind == Kind::kObject) {
+      for (const verify::JsonNode& member : node) add(member, member_path(path, member.name));
+    } else if (const std::string time = path.empty() ? "" : time_in_list(node); !time.empty()) {
+      put(path, time);
+    } else {
+      size_t index = 0;
+      for (const verify::JsonNode& item : node) add(item, fmt::format("{}[{}]", path, index++));
+    }
+  }
+
+  void put(const std::string& path, std::string_view text, FieldValue::Type type = FieldValue::Type::kLiteral) {
+    const auto [field, added] =
+        fields_.try_emplace(path.empty() ? kValueField : path, FieldValue{std::string(text), type});
+    // An object may repeat a name.
+    if (!added) field->second.text.append(", ").append(text);
+  }
+
+  Fields& fields_;
+  int layers_ = 0;
 };
 
-bool is_text(std::string_view bytes) {
-  const auto control = [](char c) { return static_cast<uint8_t>(c) < ' ' && c != '\t' && c != '\n' && c != '\r'; };
-  return std::ranges::none_of(bytes, control) && escape::valid_utf8(bytes) == bytes;
-}
-
-std::string scalar_text(std::string_view bytes) {
-  if (is_text(bytes)) return std::string(bytes);
-  return bytes.size() == 4 || bytes.size() == 8 ? std::to_string(big_endian(bytes))
-                                                : "base64:" + verify::encode_base64(bytes);
-}
-
-void add_columns(std::string_view text, std::string_view separators, const std::string& prefix, Fields& fields) {
-  for (size_t number = 1, begin = 0; begin <= text.size(); ++number) {
-    const size_t end = std::min(text.find_first_of(separators, begin), text.size());
-    fields[prefix + std::to_string(number)] = text.substr(begin, end - begin);
-    begin = end + 1;
-  }
-}
-
-}  // namespace
-
-char separator_of(std::string_view line) {
+char column_separator(std::string_view line) {
   for (const char c : {'\t', ',', ';', '|'})
     if (line.find(c) != std::string_view::npos) return c;
   return ' ';
 }
 
-bool is_json(std::string_view value) {
-  return value.find_first_of("{[") <= value.find_first_not_of(" \t\r\n") && nlohmann::json::accept(value);
-}
-
-Fields fields_of(std::string_view value) {
-  // A schema registry's JSON serializer puts a zero byte and the schema's id before the text.
-  constexpr size_t kSchemaPrefix = 5;
-  if (value.starts_with('\0') && value.size() > kSchemaPrefix && is_json(value.substr(kSchemaPrefix)))
-    value.remove_prefix(kSchemaPrefix);
-  if (Flattener flattener; is_json(value) && nlohmann::json::sax_parse(value, &flattener) && !flattener.fields.empty())
-    return std::move(flattener.fields);
-  const char separator = separator_of(value);
-  if (!is_text(value) || value.find(separator) == std::string_view::npos) return {{kValueField, scalar_text(value)}};
+/// Removes the first line from `text`, or several if a quoted cell spans them.
+Fields take_line_fields(std::string_view& text) {
+  const std::string_view line = text.substr(0, text.find('\n'));
+  size_t size = line.size() + 1;
   Fields fields;
-  add_columns(value, {&separator, 1}, "", fields);
+  event_files::CsvRow row;
+  if (!JsonFlattener(fields).add_text(line, "") && event_files::split_row(text, true, column_separator(line), row) &&
+      row.cells.size() > 1) {
+    size = row.bytes;
+    for (const event_files::CsvCell& cell : row.cells) {
+      std::string value(cell.escape == 0 ? cell.text : "");
+      if (cell.escape != 0) event_files::unescape(cell, value);
+      fields.emplace(std::to_string(fields.size() + 1), FieldValue{std::move(value)});
+    }
+  }
+  if (fields.empty()) fields[kValueField] = {std::string(line)};
+  text.remove_prefix(std::min(size, text.size()));
   return fields;
 }
 
-Fields fields_of(const StoredRecord& record, Stream::Kind kind) {
-  Fields fields = record.value ? fields_of(*record.value) : Fields();
-  if (record.key && kind == Stream::Kind::kCalls)
-    add_columns(*record.key, "/?&=", "request.", fields);
-  else if (record.key)
-    fields[kKeyField] = scalar_text(*record.key);
+/// In Elasticsearch's bulk format, such a line and the document after it are one operation.
+bool is_bulk_action(const Fields& line) {
+  return std::ranges::all_of(line, [](const auto& field) {
+    return (is_within(field.first, "index") || is_within(field.first, "create") || is_within(field.first, "update")) &&
+           (field.second.text == "{}" || field.first.find('.') != std::string::npos);
+  });
+}
+
+}  // namespace
+
+bool is_printable(std::string_view bytes) {
+  const auto control = [](char c) { return static_cast<uint8_t>(c) < ' ' && c != '\t' && c != '\n' && c != '\r'; };
+  return std::ranges::none_of(bytes, control) && escape::valid_utf8(bytes) == bytes;
+}
+
+FieldValue scalar_value(std::string_view bytes) {
+  if (is_printable(bytes)) return {std::string(bytes)};
+  if (bytes.size() == 4 || bytes.size() == 8) return {std::to_string(big_endian(bytes)), FieldValue::Type::kLiteral};
+  return {"base64:" + verify::encode_base64(bytes), FieldValue::Type::kBytes};
+}
+
+Fields split_value(std::string_view value) {
+  Fields fields;
+  if (JsonFlattener(fields).add_text(value, "")) return fields;
+  if (value.empty() || !is_printable(value)) return {{kValueField, scalar_value(value)}};
+  std::vector<Fields> lines;
+  while (!value.empty()) {
+    Fields line = take_line_fields(value);
+    if (!lines.empty() && is_bulk_action(lines.back()) && !is_bulk_action(line)) lines.back().merge(line);
+    if (!line.empty()) lines.push_back(std::move(line));
+  }
+  if (lines.size() == 1) return std::move(lines.front());
+  for (size_t i = 0; i < lines.size(); ++i)
+    for (auto& [name, own] : lines[i]) fields[member_path(fmt::format("[{}]", i), name)] = std::move(own);
   return fields;
+}
+
+std::string column_of(const std::string& path) {
+  std::string column = path;
+  for (size_t at = column.find('['); at != std::string::npos; at = column.find('[', at)) {
+    const size_t end = column.find_first_not_of("0123456789", at + 1);
+    if (end != std::string::npos && end > at + 1 && column[end] == ']')
+      column.erase(at, end - at + (at == 0 && column[end + 1] == '.' ? 2 : 1));
+    else
+      ++at;
+  }
+  if (column.empty()) return kValueField;
+  return column;
+}
+
+bool is_within(std::string_view column, std::string_view parent) {
+  return column.starts_with(parent) && (column.size() == parent.size() || column[parent.size()] == '.');
+}
+
+bool has_word(std::string_view name, std::string_view words) {
+  const std::string list = fmt::format(" {} ", words);
+  std::string word;
+  bool after_lower = false;
+  for (const char each : std::string(name) + ' ') {
+    const auto c = static_cast<unsigned char>(each);
+    if (std::isalpha(c) == 0 || (after_lower && std::isupper(c) != 0)) {
+      if (!word.empty() && list.find(' ' + word + ' ') != std::string::npos) return true;
+      word.clear();
+    }
+    if (std::isalpha(c) != 0) word += event_files::lower_case(each);
+    after_lower = std::islower(c) != 0;
+  }
+  return false;
+}
+
+std::optional<long double> number_in(const std::string& text) {
+  if (text.empty() || text.find_first_not_of("0123456789+-.eE") != std::string::npos) return std::nullopt;
+  char* end = nullptr;
+  const long double number = std::strtold(text.c_str(), &end);
+  return *end == '\0' ? std::optional(number) : std::nullopt;
+}
+
+std::string fields_text(const Fields& fields) {
+  std::string text;
+  for (const auto& [name, value] : fields)
+    text += fmt::format("{}{}={}", text.empty() ? "" : " ", name, escape::excerpt(value.text, 40));
+  return escape::excerpt(text, 160);
 }
 
 }  // namespace wavetank::real

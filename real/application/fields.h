@@ -1,27 +1,48 @@
-// The fields of a record whose format nobody has described.
+// Fields: the typed values of a record by name, whatever its format.
 #pragma once
 
+#include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 
-#include "real/record/record.h"
-
 namespace wavetank::real {
 
-/// Texts by name. The items of a list share a name, such as `items.price`, and are joined.
-using Fields = std::map<std::string, std::string>;
+struct FieldValue {
+  enum class Type : uint8_t {
+    kText,
+    kLiteral,  ///< a number as it was written, a boolean, null, or an empty list or object
+    kBytes,    ///< in base64
+  };
+  std::string text;
+  Type type = Type::kText;
+  friend auto operator<=>(const FieldValue&, const FieldValue&) = default;
+};
+
+/// By path, such as `items[0].price`.
+using Fields = std::map<std::string, FieldValue>;
 
 inline constexpr const char* kKeyField = "kafka.key";
+/// The name of a value that has no parts.
+inline constexpr const char* kValueField = "value";
 
-/// JSON by its paths, with numbers as they were written. Other text by its columns, which are named 1, 2 and so on.
-/// Four or eight binary bytes are a big-endian integer, as Kafka's serializers write it. Other bytes are one field.
-Fields fields_of(std::string_view value);
-/// With its key: `kafka.key`, or for an HTTP call `request.1`, `request.2` and so on.
-Fields fields_of(const StoredRecord& record, Stream::Kind kind);
+/// JSON is split by its paths, also where a string holds JSON. Other text is split into columns, which are named 1, 2
+/// and so on. Several lines are a list. Binary data is one field.
+Fields split_value(std::string_view value);
+/// Four or eight binary bytes are a big-endian integer, as Kafka's serializers write it.
+FieldValue scalar_value(std::string_view bytes);
+bool is_printable(std::string_view bytes);
 
-/// The first of tab, comma, semicolon and bar that `line` has, or else a space.
-char separator_of(std::string_view line);
-bool is_json(std::string_view value);
+/// A path without its list indices, such as `items.price`. Settings and learnt rules apply to columns.
+std::string column_of(const std::string& path);
+/// Whether `column` is `parent` or lies inside that object.
+bool is_within(std::string_view column, std::string_view parent);
+/// Whether a name such as `windowStart` or `orders.DLT` has one of `words`, which are separated by spaces.
+bool has_word(std::string_view name, std::string_view words);
+/// Nothing unless all of `text` is a decimal number.
+std::optional<long double> number_in(const std::string& text);
+/// "id=o-1 cents=350", shortened for a message.
+std::string fields_text(const Fields& fields);
 
 }  // namespace wavetank::real

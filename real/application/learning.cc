@@ -62,7 +62,7 @@ Learning learn_application(const scenarios::Scenario& scenario, FaultFreeRecords
 
 std::string lack_of_results(const Learning& learning, const Record& first) {
   const auto was_written = [](const Stream& each) { return !each.records.empty() || !each.unreadable.empty(); };
-  const auto holds_results = [](const LearntOutput& each) { return each.spec.dead_letters != true; };
+  const auto holds_results = [](const LearntOutput& each) { return !each.dead_letters; };
   if (std::ranges::any_of(learning.run.references, was_written) && std::ranges::any_of(learning.outputs, holds_results))
     return {};
   const auto worker = std::ranges::find(first.header.nodes, "worker", &RecordedNode::role);

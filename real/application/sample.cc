@@ -8,6 +8,7 @@
 
 #include "env/escape.h"
 #include "real/application/sample_fields.h"
+#include "real/application/schemas.h"
 #include "real/application/unique_ids.h"
 
 namespace wavetank::real {
@@ -264,6 +265,7 @@ scenarios::InputCheck check_samples(const ApplicationSpec& spec) {
   if (!samples) return {.problems = samples.error()};
   scenarios::InputCheck check;
   for (const Sample& sample : *samples) sample.describe(check);
+  if (const auto schemas = read_schemas(spec); !schemas) check.problems.push_back(schemas.error());
   return check;
 }
 

@@ -74,6 +74,8 @@ const OptionTable& input_options() {
        option("keep_timestamps", &I::keep_timestamps,
               "Send the timestamps of the dump, or else of `event_time`, in place of the current time. They advance in "
               "each repetition."),
+       option("schema", &I::schema,
+              "The .avsc file of the topic's values, so that results can be traced to Avro records."),
        option("rate", &I::rate, "How fast the records are sent. By default they take 10s, at up to 1000/s.")});
   return table;
 }
@@ -90,10 +92,21 @@ const OptionTable& output_options() {
               "Create the topic with this many partitions before the application starts. By default, it is created "
               "when the application asks for it."),
        option("ignore", &O::ignore, "Fields that are not compared, besides timestamps and generated ids."),
+       option("compare", &O::compare,
+              "Fields that are compared as they are, although they look like a timestamp, a generated id or a batch."),
+       option("headers", &O::headers,
+              "The Kafka or HTTP headers that are compared, each as the field `header.NAME` in lower case."),
+       option("idempotency_key", &O::idempotency_key,
+              "The header or field by which the receiver discards repetitions, or `none`. For HTTP calls, the default "
+              "is `Idempotency-Key`."),
+       option("schema", &O::schema, "The .avsc file of the topic's values, so that Avro is compared by field."),
+       option("identity", &O::identity,
+              "The fields that a result shares with its updates. The default is `kafka.key`, and also the window "
+              "unless `updates` is true."),
        option("updates", &O::updates,
-              "Only the last value of each key counts. By default, the fault-free runs show that."),
+              "Whether only the last value of each key counts. By default, the fault-free runs show that."),
        option("dead_letters", &O::dead_letters,
-              "The topic takes records that the application gave up on. By default, its name shows that."),
+              "The topic takes records that the application gave up on. By default, its name and content show that."),
        option("database", &O::database, "Where a table is: a PostgreSQL URL, or a SQLite file below WAVETANK_SHARED."),
        option("query", &O::query, "The table or SELECT statement in `database`. The default is the output's name."),
        option("file", &O::file, "A file below WAVETANK_SHARED that has one result on each line.")});

@@ -9,6 +9,7 @@
 #include "env/check.h"
 #include "faults/kafka_errors.h"
 #include "real/application/sample.h"
+#include "real/application/schemas.h"
 #include "real/application/spec.h"
 #include "real/application/validation.h"
 #include "scenarios/text/extends.h"
@@ -109,6 +110,9 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
         own.find("directory") == nullptr)
       own.entries.push_back({"directory", own.line, own.column, {.kind = Node::Kind::kScalar, .text = "."}});
     rebase(scenarios::child_node(&own, "directory"));
+    for (const char* key : {"inputs", "outputs"})
+      if (Node* const topics = scenarios::child_node(&own, key))
+        for (Node::Entry& topic : topics->entries) rebase(scenarios::child_node(&topic.value, "schema"));
     if (Node* const inputs = scenarios::child_node(&own, "inputs"))
       for (Node::Entry& input : inputs->entries) rebase(scenarios::child_node(&input.value, "file"));
   }
@@ -128,6 +132,9 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
     });
     spec.directory = (reading.folder() / spec.directory / ".").lexically_normal();
     for (InputSpec& input : spec.inputs) input.file = (reading.folder() / input.file).lexically_normal();
+    for_each_schema(spec, [&](const std::string& /*topic*/, std::string& path) {
+      path = (reading.folder() / path).lexically_normal();
+    });
     if (reader.reported() == 0)
       for (const SpecMistake& mistake : mistakes_in(spec))
         reader.report(place_of_path(reading.find(""), mistake.path), mistake.message, mistake.hint);
@@ -139,14 +146,15 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
   bool write(const Option& option, const scenarios::Scenario& /*scenario*/, const scenarios::Scenario& /*defaults*/,
              scenarios::YamlWriter& writer) const override {
     ApplicationSpec defaults;
+    ApplicationSpec written = spec;
+    for_each_schema(written, [&](const std::string& /*topic*/, std::string& path) { path = writer.path_to(path); });
     if (option.name == "workers") {
       writer.line(0, "workers: " + flow_map(*option.section, &spec.workers, &defaults.workers));
     } else if (option.name == "inputs") {
-      std::vector<InputSpec> inputs = spec.inputs;
-      for (InputSpec& input : inputs) input.file = writer.path_to(input.file);
-      write_items(option.name, input_options(), inputs, writer);
+      for (InputSpec& input : written.inputs) input.file = writer.path_to(input.file);
+      write_items(option.name, input_options(), written.inputs, writer);
     } else if (option.name == "outputs") {
-      write_items(option.name, output_options(), spec.outputs, writer);
+      write_items(option.name, output_options(), written.outputs, writer);
     } else if (option.name == "services") {
       write_items(option.name, service_options(), spec.services, writer);
     } else if (option.name == "directory") {
@@ -171,6 +179,7 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
   std::vector<std::string> input_files() const override {
     std::vector<std::string> files;
     for (const InputSpec& input : spec.inputs) files.push_back(input.file);
+    for_each_schema(spec, [&](const std::string& /*topic*/, const std::string& path) { files.push_back(path); });
     for (const std::string& word : spec.workers.command) files.push_back(std::filesystem::path(spec.directory) / word);
     return files;
   }

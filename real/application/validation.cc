@@ -113,6 +113,14 @@ class SpecReview {
     if (output.partitions > kMostPartitions)
       add({"outputs", output.name, "partitions"}, fmt::format("partitions must be at most {}", kMostPartitions));
     if (!output.database.empty() && !output.file.empty()) add(path, "an output has either `database` or `file`");
+    if (!output.schema.empty() && !spec_.is_topic(output)) add(path, "only a topic has a `schema`");
+    if (!output.headers.empty() && !(output.database.empty() && output.file.empty()))
+      add(path, "only topics and HTTP calls have `headers`");
+    if (!output.idempotency_key.empty() && !output.database.empty())
+      add(path, "a table has no `idempotency_key`", "let its `query` select the rows that count");
+    for (const std::string& name : output.ignore)
+      if (std::ranges::count(output.compare, name) + std::ranges::count(output.identity, name) != 0)
+        add(path, fmt::format("`ignore` leaves out '{}', which `compare` or `identity` needs", name));
     if (!output.query.empty() && output.database.empty()) add(path, "`query` needs `database`");
     for (const std::string& location : {output.database, output.file})
       if (!location.empty() && !verify::is_postgres_address(location) && shared_path(location).empty())

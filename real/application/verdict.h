@@ -16,14 +16,16 @@ OutputJudgement judge_by_reference(const ApplicationSpec& spec, const Record& re
 
 /// What the references of a record show of one output.
 struct LearntOutput {
-  OutputSpec spec;      ///< with its guarantee, and whether it holds updates or dead letters
-  std::string summary;  ///< "200 results, at least once; left out `at` (a timestamp)"
+  OutputSpec spec;      ///< with its guarantee, but no guess: a scenario would turn that into a statement
+  std::string summary;  ///< "200 results, at least once; the comparison sees …"
   std::string doubt;    ///< "": it can be judged
+  bool dead_letters = false;
 };
 std::vector<LearntOutput> learnt_outputs(const ApplicationSpec& spec, const Record& record);
 
-/// For the references of a record that has the whole input. Nothing if a judged result names no input record or is
-/// changed later, so that the reference says nothing about a part of the input.
+/// For the references of a record that has the whole input. Nothing if a judged result names no input record, shares
+/// its record with the result of another, or is changed later, so that the reference says nothing about a part of the
+/// input.
 std::optional<ReferenceOrigins> reference_origins(const ApplicationSpec& spec, const Record& record);
 
 /// Whether a topic is called like one for dead letters, such as `orders.DLT`.

@@ -82,6 +82,19 @@ class Folders(Sources):
             self.verify("--expected", "out", "--output", "in", "--key", "id", status=status)
             self.write("in", "id,day,n\n1,a:b,5\n2,,\n3,d,7\n")
 
+    def test_a_padded_number_in_a_partition_folder_is_that_number(self):
+        self.write("out/hour=08/part-0.json", '{"id":1}\n')
+        self.write("out/hour=00/part-0.json", '{"id":2}\n')
+        for hour, status in ("08", 0), ("9", 1), ("8", 0):
+            self.write("in", f"id,hour\n1,{hour}\n2,0\n")
+            for key in "id", "id,hour":
+                self.verify("--expected", "in", "--output", "out", "--key", key, status=status)
+                self.verify("--expected", "out", "--output", "in", "--key", key, status=status)
+            self.by_id("out", "--compare", "hour", "--type", "hour=number", status=status)
+        self.verify("--expected", "in", "--output", "out", "--key", "id", "--type", "hour=text", status=1)
+        self.by_id("out", "--compare", "hour", status=3)
+        self.assertIn("--type hour=number", self.printed)
+
     def test_what_would_be_misread_is_refused(self):
         self.write("out/part-0", lines(VALUES))
         self.by_id(".", status=2)

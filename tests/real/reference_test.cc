@@ -2,8 +2,11 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <bit>
 #include <functional>
 
+#include "env/calendar.h"
 #include "real/application/verdict.h"
 #include "tests/real/example_wire.h"
 
@@ -69,21 +72,24 @@ class ReferenceVerdict : public testing::Test {
     uint32_t number = 0;
     for (const Results* results : {&own, &first, &second})
       record.streams.push_back(
-          {.name = "out", .transactional = transactional_, .reference = number++, .records = *results});
+          {.name = name_, .kind = kind_, .transactional = transactional_, .reference = number++, .records = *results});
     run_ = {};
-    judge_by_reference(spec_, record, true, run_);
+    judgement_ = judge_by_reference(spec_, record, true, run_);
     const Finding& finding = run_.findings.at(0);
     const char* const verdict = finding.verdict == Verdict::kHolds      ? "holds"
                                 : finding.verdict == Verdict::kViolated ? "violated"
                                                                         : "waived";
-    return verdict + finding.summary.substr(finding.summary.find(','));
+    return verdict + finding.summary.substr(finding.summary.find(',', finding.summary.find(name_ + ':')));
   }
   std::string judged(const Results& reference, const Results& own) { return judged(reference, reference, own); }
   std::string waiver() const { return run_.findings.at(0).waivers.at(0); }
 
   Record record_;
   ApplicationSpec spec_;
+  std::string name_ = "out";
+  Stream::Kind kind_ = Stream::Kind::kTopic;
   bool transactional_ = false;
+  OutputJudgement judgement_;
   scenarios::RunResult run_;
 };
 
@@ -220,6 +226,173 @@ TEST_F(ReferenceVerdict, another_text_is_a_doubt_under_at_least_once_and_wrong_u
   EXPECT_EQ(judged(rows("new"), rows("redelivered")), "waived, 1 with other values");
   transactional_ = true;
   EXPECT_EQ(judged(rows("new"), rows("redelivered")), "violated, 1 different");
+}
+
+TEST_F(ReferenceVerdict, the_text_around_a_timestamp_or_an_id_is_compared) {
+  transactional_ = true;
+  const char* const notations[] = {"2026-12-30T03:0{0}:{1}.{0}{1}Z",
+                                   "2026-12-30 03:0{0}:{1},{0}{1}",
+                                   "Wed, 2{0} Dec 2026 03:0{0}:{1} GMT",
+                                   "1798600{0}{1}.5{0}",
+                                   "2026-12-30T03%3A0{0}%3A{1}",
+                                   "c6079ff5-141e-4c5c-a971-8b53a6f2c{0}{1}",
+                                   "pay_3MtwBwLk{0}{1}",
+                                   "a{0}-{0}b_{0}c-d{0}{1}",
+                                   "worker-{2}"};
+  for (const char* notation : notations) {
+    const auto noted = [&](int run, int cents, int day) {
+      return each_order([&](int order) {
+        return keyed(order, fmt::format(R"({{"id": {}, "note": "{} paid {}, due 2027-03-{}T12:00:00"}})", 100 + order,
+                                        fmt::format(fmt::runtime(notation), run, 10 + order, run / 3 + 1),
+                                        order == 4 ? cents : 5, order == 7 ? day : 10));
+      });
+    };
+    EXPECT_EQ(judged(noted(1, 5, 10), noted(2, 5, 10), noted(3, 5, 10)), "holds, all as without faults") << notation;
+    EXPECT_EQ(judged(noted(1, 5, 10), noted(2, 5, 10), noted(3, 4, 11)), "violated, 2 different") << notation;
+  }
+}
+
+TEST_F(ReferenceVerdict, a_total_in_an_envelope_is_compared_and_the_report_names_what_is_not) {
+  const auto outbox = [](int run, int period) {
+    return each_order([&](int order) {
+      return StoredRecord{.value =
+                              fmt::format(R"({{"id": {}, "payload": "{{\"total\": {}, \"at\": \"{}\"}}"}})",
+                                          100 + order, 5 + order % period * 5, to_iso8601((kBegan + run) * 1'000'000))};
+    });
+  };
+  EXPECT_EQ(judged(outbox(1, 100), outbox(2, 100), outbox(3, 7)), "violated, 5 too low");
+  EXPECT_EQ(run_.caveats.back(),
+            "out: the comparison sees lost, duplicated or altered results; it cannot see changes to `payload.at` (a "
+            "timestamp).");
+  spec_.outputs = {{.name = "out", .compare = {"payload.at"}}};
+  EXPECT_EQ(judged(outbox(1, 100), outbox(2, 100), outbox(3, 100)), "waived, not judged");
+}
+
+TEST_F(ReferenceVerdict, types_and_the_structure_of_lists_are_compared) {
+  transactional_ = true;
+  const auto with_field = [](const char* json) {
+    return each_order(
+        [&](int order) { return keyed(order, fmt::format(R"({{"id": {}, "x": {}}})", 100 + order, json)); });
+  };
+  for (const auto& [right, wrong] :
+       {std::pair{"null", R"("null")"}, {"7", R"("7")"}, {"[[1], [2]]", "[[1, 2]]"}, {"[]", "{}"}})
+    EXPECT_EQ(judged(with_field(right), with_field(wrong)), "violated, 12 different") << right;
+}
+
+TEST_F(ReferenceVerdict, a_window_is_not_replaced_by_the_next_unless_the_user_says_so) {
+  const auto window = [](int order, int count) {
+    return keyed(order, fmt::format(R"({{"start": {}, "count": {}}})", 1'767'603'600 + order / 3 * 10, count));
+  };
+  const Results windows = each_order([&](int order) { return window(order, 7); });
+  Results early = windows;
+  early.insert(early.begin(), window(4, 6));
+  EXPECT_EQ(judged(windows, without(windows, 4)), "violated, 1 lost");
+  EXPECT_EQ(judgement_.damaged.at(0).inputs, (std::vector<size_t>{1, 4, 7, 10}));
+  EXPECT_EQ(judged(early, windows, without(windows, 5)), "violated, 1 lost");
+  EXPECT_EQ(judged(early, windows, without(early, 5)), "violated, 1 too low");
+  EXPECT_EQ(judged(early, windows, windows), "holds, all as without faults");
+  spec_.outputs = {{.name = "out", .updates = true}};
+  EXPECT_EQ(judged(windows, without(windows, 4)), "holds, all as without faults");
+  spec_.outputs[0].identity = {"kafka.key", "start"};
+  EXPECT_EQ(judged(windows, without(windows, 4)), "violated, 1 lost");
+  spec_.outputs[0].identity = {"kafka.key", "strat"};
+  EXPECT_EQ(judged(windows, without(windows, 4)), "waived, not judged");
+}
+
+TEST_F(ReferenceVerdict, windows_that_follow_the_clock_ask_for_event_times) {
+  const auto windows = [](int run) {
+    return each_order([&](int order) {
+      return keyed(order, fmt::format(R"({{"start": {}, "count": {}}})", kBegan / 1000 + order / 3 + run, 7 + run));
+    });
+  };
+  EXPECT_EQ(judged(windows(1), windows(2), windows(3)), "waived, not judged");
+  EXPECT_NE(waiver().find("keep_timestamps"), std::string::npos) << waiver();
+}
+
+TEST_F(ReferenceVerdict, updates_without_a_total_pass_only_if_they_are_declared) {
+  const Results states = each_order([](int order) { return keyed(order, std::string(order / 3 + 1, 'x')); });
+  EXPECT_EQ(judged(states, without(states, 1), states), "waived, not judged");
+  EXPECT_EQ(judged(Results(states.end() - 3, states.end()), states, states), "waived, not judged");
+  spec_.outputs = {{.name = "out", .updates = true}};
+  EXPECT_EQ(judged(states, without(states, 1), states), "holds, all as without faults");
+  EXPECT_NE(run_.caveats.back().find("cannot see lost, duplicated or altered updates"), std::string::npos);
+  spec_.outputs[0].updates = false;
+  EXPECT_EQ(judged(counts(0), without(counts(0), 2)), "violated, 1 lost");
+}
+
+TEST_F(ReferenceVerdict, a_guess_is_not_written_into_the_scenario) {
+  for (const uint32_t run : {1U, 2U})
+    record_.streams.push_back({.name = "out", .reference = run, .records = counts(0)});
+  const LearntOutput output = learnt_outputs(spec_, record_).at(0);
+  EXPECT_TRUE(output.summary.starts_with("the last value of 3 keys")) << output.summary;
+  EXPECT_FALSE(output.spec.updates.has_value());
+}
+
+TEST_F(ReferenceVerdict, a_name_alone_does_not_excuse_duplicates) {
+  name_ = "dlt.trades";
+  transactional_ = true;
+  for (const std::optional<bool> stated : {std::optional<bool>(), {false}, {true}}) {
+    spec_.outputs = {{.name = name_, .dead_letters = stated}};
+    EXPECT_EQ(judged(copies(), with(copies(), copies()[5])).starts_with("violated"), stated != true);
+  }
+}
+
+TEST_F(ReferenceVerdict, a_topic_that_takes_bad_records_without_faults_may_take_more_under_one) {
+  const auto diverted_to = [&](const std::string& topic) {
+    record_.streams.resize(1);
+    for (const uint32_t run : {1U, 2U, 0U})
+      record_.streams.push_back({.name = topic, .reference = run, .records = {copies()[11]}});
+    record_.streams.back().records.push_back(copies()[4]);
+    return judged(without(copies(), 11), without(without(copies(), 11), 4));
+  };
+  EXPECT_EQ(diverted_to("error.orders.billing"), "holds, 1 diverted to dead letters");
+  EXPECT_EQ(diverted_to("bad-orders"), "waived, 1 diverted to dead letters");
+  spec_.outputs = {{.name = "error.orders.billing", .dead_letters = false}};
+  EXPECT_EQ(diverted_to("error.orders.billing"), "violated, 1 lost");
+}
+
+TEST_F(ReferenceVerdict, calls_under_one_idempotency_key_are_one_effect) {
+  kind_ = Stream::Kind::kCalls;
+  spec_.outputs = {{"out", "exactly_once"}};
+  const auto call = [](int order, int key) {
+    return StoredRecord{
+        .key = "POST /charges", .value = order_text(order), .headers = {{"idempotency-key", std::to_string(key)}}};
+  };
+  const Results calls = each_order([&](int order) { return call(order, order); });
+  EXPECT_EQ(judged(calls, with(calls, call(4, 4))), "holds, all as without faults");
+  EXPECT_EQ(judged(calls, with(calls, call(4, 99))), "violated, 1 duplicated");
+  EXPECT_EQ(judgement_.damaged.at(0).idempotency_key, "idempotency-key");
+  const Results shared = with(without(calls, 4), call(4, 3));
+  EXPECT_EQ(judged(calls, shared), "violated, 1 lost");
+  EXPECT_EQ(judged(shared, Results(shared.rbegin(), shared.rend())), "holds, all as without faults");
+  spec_.outputs[0].idempotency_key = "none";
+  EXPECT_EQ(judged(calls, with(calls, call(4, 4))), "violated, 1 duplicated");
+}
+
+TEST_F(ReferenceVerdict, only_the_headers_that_the_user_names_are_compared) {
+  transactional_ = true;
+  Results right = copies();
+  for (StoredRecord& record : right) record.headers = {{"tenant", "north"}};
+  Results wrong = right;
+  wrong[4].headers.clear();
+  EXPECT_EQ(judged(right, wrong), "holds, all as without faults");
+  spec_.outputs = {{.name = "out", .headers = {"Tenant"}}};
+  EXPECT_EQ(judged(right, wrong), "violated, 1 different");
+}
+
+TEST_F(ReferenceVerdict, avro_with_a_timestamp_asks_for_its_schema) {
+  const auto stamped = [](int run) {
+    std::string time = wire_number(std::bit_cast<int64_t>(kBegan / 1e3 + run + 0.25), 8);
+    std::ranges::reverse(time);
+    return each_order(
+        [&](int order) { return keyed(order, std::string("\0\0\0\0\2\6", 6) + std::to_string(100 + order) + time); });
+  };
+  EXPECT_EQ(judged(stamped(1), stamped(2), stamped(3)), "waived, not judged");
+  EXPECT_NE(waiver().find("`schema`"), std::string::npos) << waiver();
+  record_.header.schemas = {{"out", R"({"type": "record", "name": "r", "fields": [{"name": "id", "type": "string"},
+                                       {"name": "at", "type": "double"}]})"}};
+  EXPECT_EQ(judged(stamped(1), stamped(2), stamped(3)), "holds, all as without faults");
+  EXPECT_EQ(judged(stamped(1), stamped(2), without(stamped(3), 4)), "violated, 1 lost");
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "oracle/events/text.h"
+#include "verify/sources/folder_values.h"
 #include "verify/sources/type_remarks.h"
 
 namespace wavetank::verify {
@@ -33,7 +34,7 @@ Result<uint64_t> ContentHasher::hash_typed(size_t field, std::string_view text) 
   if (types_[field] == ValueType::kTime)
     return source_.time_in(first_ + field).map([](Time time) { return mix64(static_cast<uint64_t>(time.ns)); });
   if (!numbers_[field]) numbers_[field].emplace(source_.column_options());
-  const Result<std::string_view> plain = numbers_[field]->rewrite(text);
+  const Result<std::string_view> plain = numbers_[field]->rewrite(without_padding(text));
   if (!plain) return source_.error_in(first_ + field, plain.error());
   return hash_text(speller_.narrowed(*plain));
 }
@@ -45,7 +46,7 @@ uint64_t ContentHasher::hash_untyped(std::string_view text, uint8_t& forms) {
   if (is_plain_number(text) || !special_number(text).empty())
     return forms |= kNumber, hash_text(speller_.narrowed(text));
   if (event_files::parse_number(text)) {
-    forms |= std::ranges::all_of(text, is_digit) ? kOther : kLocalNumber;
+    forms |= std::ranges::all_of(text, is_digit) ? kPadded : kLocalNumber;
     return hash_text(text);
   }
   const event_files::Date date = text.size() < kShortestDate
@@ -70,9 +71,13 @@ std::optional<Remark> ContentHasher::doubt_beside(const ContentHasher& other) co
     const auto doubt = [&](const std::string& what, Suggestion suggestion) {
       return Remark{Remark::Kind::kMayCause, "unknown-type", name + what, {std::move(suggestion)}};
     };
+    if (any == (kNumber | kPadded) && (one_side & kPadded) != 0 &&
+        (has_folder_column(source_, name) || has_folder_column(other.source_, name)))
+      return doubt(" comes from partition folders, and has leading zeros on one side only.",
+                   type_or_text(name, "number"));
     if (any == one_side && (any == (kBoolean | kNumber) || any == (kBoolean | kLetter)))
       return doubt(" has true and false on one side only.", type_or_text(name, "boolean"));
-    if ((any & (kBoolean | kLetter)) != 0) continue;
+    if ((any & (kBoolean | kLetter | kPadded)) != 0) continue;
     if (numbers && dates && (one_side & kNumber) != 0 && (one_side & kDate) != 0)
       return doubt(" has dates on one side and numbers on the other.", type_or_text(name, "time"));
     if (!numbers && (one_side & kAmbiguousDate) != 0)

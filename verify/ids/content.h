@@ -30,7 +30,7 @@ class ContentHasher {
   std::optional<Remark> doubt_beside(const ContentHasher& other) const;
 
  private:
-  /// kLetter is t or f.
+  /// kLetter is t or f, and kPadded is 08.
   enum Form : uint8_t {
     kNumber = 1,
     kLocalNumber = 2,
@@ -38,7 +38,8 @@ class ContentHasher {
     kAmbiguousDate = 8,
     kOther = 16,
     kBoolean = 32,
-    kLetter = 64
+    kLetter = 64,
+    kPadded = 128,
   };
 
   Result<uint64_t> hash_typed(size_t field, std::string_view text);

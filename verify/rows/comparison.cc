@@ -9,6 +9,7 @@
 #include <mutex>
 
 #include "verify/rows/grouping.h"
+#include "verify/sources/folder_values.h"
 #include "verify/sources/type_remarks.h"
 
 namespace wavetank::verify {
@@ -163,6 +164,9 @@ class RowComparison {
     // DuckDB writes decimals as strings.
     for (ColumnSurvey& column : survey_.columns)
       if (expected_.source.is_computed()) column.quoted = 0;
+    for (RowColumn& column : layout_.columns)
+      column.of_folder =
+          has_folder_column(expected_.source, column.name) || has_folder_column(output_.source, column.field);
     layout_.learn_types(survey_, output_.fields());
     if ((options_.from || options_.until) && !layout_.window_end && !(layout_.window_start && layout_.window))
       return event_files::invalid("--from and --until need a column with the end of each window",

@@ -10,6 +10,7 @@
 #include "env/calendar.h"
 #include "env/escape.h"
 #include "oracle/events/text.h"
+#include "verify/sources/folder_values.h"
 #include "verify/sources/type_remarks.h"
 
 namespace wavetank::verify {
@@ -230,6 +231,10 @@ Result<std::string_view> RowEncoder::cell(size_t i, const SourceRecord& record, 
   }
   if (column.type == Type::kTime) return record.may_be_header ? text : time_cell(i, text, row);
   if (column.type == Type::kBoolean) return short_boolean_in(text).empty() ? text : short_boolean_in(text);
+  if (const std::string_view number = column.of_folder ? without_padding(text) : text; number.size() != text.size()) {
+    if (!column.declared) spellings_.add_value(i, row.key, text, number, false);
+    return number;
+  }
   if (is_text) return exact || (column.in_key && layout_.keyed) || boolean_in(text).empty() ? text : boolean_in(text);
   return number_cell(i, text, source_.is_computed() || !(field.quoted || record.json.empty()), row);
 }

@@ -29,6 +29,7 @@ struct RowColumn {
   bool ignores_spaces = false;  ///< around text, because a reader has removed some
   /// With a text: the column could not be read as what it may be, so only equal text proves anything.
   Remark doubt = {};
+  bool of_folder = false;  ///< one side has it in the names of partition folders
 
   /// The field of the expected rows.
   std::string expected_field() const {

@@ -21,9 +21,10 @@ std::optional<uint32_t> schema_id_of(std::optional<std::string_view> bytes) {
   return id;
 }
 
-/// An .avsc file, or a saved response of the registry.
-Result<std::string> read_schema_file(const std::string& path) {
-  Result<std::string> text = read_settings_file("--avro-schema", path);
+}  // namespace
+
+Result<std::string> read_schema_file(std::string_view option, const std::string& path) {
+  Result<std::string> text = read_settings_file(option, path);
   if (const std::string encoding(event_files::wide_encoding_of(text.value_or(""))); !encoding.empty())
     text = event_files::to_utf8(*text, encoding);
   if (!text) return text;
@@ -34,8 +35,6 @@ Result<std::string> read_schema_file(const std::string& path) {
       root != nullptr && (*root)["type"].kind == JsonNode::Kind::kNull && !(*root)["schema"].text.empty();
   return std::string(response ? (*root)["schema"].text : json);
 }
-
-}  // namespace
 
 AvroDecoder::AvroDecoder(std::string schema_file, const KafkaOptions& options, const Control& control)
     : schema_file_(std::move(schema_file)), options_(options), control_(control) {}
@@ -51,7 +50,9 @@ Result<const AvroDecoder::Entry*> AvroDecoder::find(uint32_t id, bool for_value)
     ids_of_file_.insert(id);
   }
   if (!file.empty())
-    found = read_schema_file(file).map([](std::string text) { return RegisteredSchema{"AVRO", {std::move(text)}}; });
+    found = read_schema_file("--avro-schema", file).map([](std::string text) {
+      return RegisteredSchema{"AVRO", {std::move(text)}};
+    });
   if (!found) return tl::unexpected(found.error());
   entry->second.type = found->type;
   if (found->type != "AVRO") return &entry->second;

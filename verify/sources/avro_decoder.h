@@ -13,6 +13,9 @@
 
 namespace wavetank::verify {
 
+/// An .avsc file, or a saved response of the registry. An error starts with `option`.
+Result<std::string> read_schema_file(std::string_view option, const std::string& path);
+
 class AvroDecoder {
  public:
   /// `schema_file` is for values whose id `options` has no schema for; it may be "". The references must outlive this.

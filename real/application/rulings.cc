@@ -1,0 +1,76 @@
+// Under at-least-once, whatever a replay can explain is reported and does not fail. What it may or may not explain is a
+// doubt, which makes the run inconclusive.
+#include "real/application/rulings.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+namespace wavetank::real {
+namespace {
+
+std::vector<Ruling> shortfall_rulings(const OutputComparison& found, const DeadLetters& letters, bool caught_up) {
+  using Weight = Ruling::Weight;
+  const Ruling diverted{&found.diverted, "diverted to dead letters"};
+  if (!caught_up) return {diverted, {&found.lost, "missing"}};
+  const std::string doubt = "which the records that went to a dead-letter topic may explain";
+  const bool excusable = letters.count > 0 && (letters.untraced || found.untraced_loss);
+  return {diverted,
+          {&found.lost, excusable ? "missing" : "lost", excusable ? Weight::kDoubt : Weight::kViolation, doubt,
+           DamagedResult::Kind::kLost},
+          {&found.lower, "too low", letters.count > 0 ? Weight::kDoubt : Weight::kViolation, doubt,
+           DamagedResult::Kind::kTooLow}};
+}
+
+std::vector<Ruling> excess_rulings(const JudgedOutput& output, const OutputComparison& found,
+                                   const DeadLetters& letters, bool caught_up) {
+  using Weight = Ruling::Weight;
+  const Weight excess = output.exactly_once() ? Weight::kViolation : Weight::kAllowed;
+  const Ruling duplicated{&found.duplicated, "duplicated", excess, {}, DamagedResult::Kind::kDuplicated};
+  if (output.spec.dead_letters == true) return {};
+  if (output.dead_letters) {
+    const std::string doubt = "which is harmless only if it takes dead letters; set `dead_letters` to true or false";
+    return {{&found.duplicated, "duplicated", letters.untraced && output.exactly_once() ? Weight::kDoubt : excess,
+             doubt, duplicated.kind},
+            {&found.changed, "with other values", Weight::kDoubt, doubt},
+            {&found.higher, "higher", Weight::kDoubt, doubt}};
+  }
+  const std::string ambiguous = fmt::format(
+      "which depends on what it holds. If each result counts, as events and windows do, set `updates: false`; if a "
+      "later one replaces it, set {}",
+      output.reference.updates_setting());
+  std::vector<Ruling> rulings;
+  if (caught_up) rulings.push_back({&found.as_updates, "out of sequence", Weight::kDoubt, ambiguous});
+  if (!output.exactly_once()) {
+    rulings.insert(rulings.end(),
+                   {duplicated,
+                    {&found.unexpected, "unexpected"},
+                    {&found.higher, "higher"},
+                    {&found.changed, "with other values", Weight::kDoubt,
+                     fmt::format("which a replay may or may not explain; if `{}` may differ, list that as `ignore`",
+                                 fmt::join(found.changed_fields, "` and `"))}});
+    return rulings;
+  }
+  rulings.insert(
+      rulings.end(),
+      {{&found.superseded, "superseded", Weight::kDoubt, ambiguous}, duplicated, {&found.higher, "too high", excess}});
+  const bool may_be_letters = std::ranges::count(letters.uncertain_topics, output.spec.name) > 0;
+  if (caught_up)
+    rulings.insert(rulings.end(), {{&found.changed, "different", excess},
+                                   {&found.unexpected, "unexpected", may_be_letters ? Weight::kDoubt : excess,
+                                    "which may be dead letters"}});
+  return rulings;
+}
+
+}  // namespace
+
+std::vector<Ruling> rulings_on(const JudgedOutput& output, const OutputComparison& found, const DeadLetters& letters,
+                               bool caught_up) {
+  std::vector<Ruling> rulings = shortfall_rulings(found, letters, caught_up);
+  for (Ruling& ruling : excess_rulings(output, found, letters, caught_up)) rulings.push_back(std::move(ruling));
+  std::erase_if(rulings, [](const Ruling& ruling) { return ruling.differences->empty(); });
+  return rulings;
+}
+
+}  // namespace wavetank::real
