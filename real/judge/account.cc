@@ -111,6 +111,11 @@ std::vector<std::string> caveats_of(const scenarios::Scenario& scenario, const R
         "up.");
   for (const faults::Fault& fault : scenario.faults.faults) {
     const auto entry = std::ranges::find(record.faults.ledger, fault.id, &faults::LedgerEntry::id);
+    if (fault.trigger.cycle_phase.waits())
+      all.push_back(
+          fmt::format("Fault {} was tried at one phase only, because a real run does not see the commit cycle. "
+                      "`explore --real` tries other moments.",
+                      fault.id));
     const auto selects_owner = [](const Setting& argument) {
       return std::ranges::any_of(argument.values,
                                  [](const std::string& text) { return text.find("owner-of(") != std::string::npos; });

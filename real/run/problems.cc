@@ -107,7 +107,7 @@ std::string wrong_with_effect(const faults::Fault& fault, const Setup& setup) {
 std::string wrong_with_trigger(const faults::Trigger& trigger, const Setup& setup) {
   if (!trigger.disk.empty() || !trigger.milestone.empty())
     return "a real run cannot wait for the " + faults::awaited(trigger);
-  if (trigger.cycle_phase.waits())
+  if (trigger.cycle_phase.waits() && trigger.cycle_phase.kind != faults::CyclePhase::Kind::kAny)
     return "a real run does not see the phases of a cycle; remove `phase`, or wait for a request with `on`";
   return trigger.message.empty() ? "" : wrong_with_message(trigger.message, setup);
 }

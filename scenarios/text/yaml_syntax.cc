@@ -49,13 +49,31 @@ void remove_allowed_indicators(std::string& line) {
   }
 }
 
+/// Whether the line ends with `|` or `>`, apart from that indicator's modifiers and a comment.
+bool opens_block_text(std::string_view line) {
+  const size_t last = line.substr(0, line.find(" #")).find_last_not_of(" +-123456789");
+  return last != std::string_view::npos && is_one_of(line[last], "|>") && (last == 0 || line[last - 1] == ' ');
+}
+
+/// Whether `text` starts like an entry of a map or an item of a list.
+bool starts_entry(std::string_view text) {
+  const std::string_view word = text.substr(0, text.find_first_of(" \n"));
+  return word == "-" || word.ends_with(':') || word.starts_with('{') || text.substr(word.size()).starts_with(" :");
+}
+
 /// Keeps the position of every character.
 std::string without_newer_forms(const std::string& text) {
   std::string older;
+  size_t header = std::string::npos;  // the indentation of the previous line, if it opens a block of text
   for (size_t begin = 0, end = 0; begin < text.size(); begin = end + 1) {
     end = std::min(text.find('\n', begin), text.size());
     std::string line = text.substr(begin, end - begin);
+    const size_t indentation = line.find_first_not_of(' ');
+    const bool blank = line.find_first_not_of(" \t") == std::string::npos;
+    // A tab that starts such a block is text, but libyaml takes it for indentation.
+    if (!blank && indentation > header && line[indentation] == '\t') line[indentation] = 'x';
     remove_allowed_tabs(line);
+    if (!blank) header = opens_block_text(line) ? indentation : std::string::npos;
     remove_allowed_indicators(line);
     older.append(line).append(end < text.size() ? "\n" : "");
   }
@@ -126,11 +144,11 @@ class SyntaxCheck {
     const bool quoted =
         event.type == YAML_SCALAR_EVENT && (event.data.scalar.style == YAML_SINGLE_QUOTED_SCALAR_STYLE ||
                                             event.data.scalar.style == YAML_DOUBLE_QUOTED_SCALAR_STYLE);
-    if (quoted && has_unindented_line(event.start_mark.index, end)) return unclosed_quote(event.start_mark);
-    // Between two events there are only indicators and comments.
+    if (quoted && has_unindented_entry(event.start_mark.index, end)) return unclosed_quote(event.start_mark);
+    // Between two events there are only indicators and comments. After a closed value, # can only start a comment.
     for (size_t at = checked_; at <= event.start_mark.index && at < text_.size(); ++at) {
       if (text_[at] != '#') continue;
-      if (at > 0 && !is_one_of(text_[at - 1], " \t\n"))
+      if (at > 0 && !is_one_of(text_[at - 1], " \t\n\"']}"))
         return error_at(mark_at(at), "a comment needs a space before its #", "to make # part of a text, quote it");
       at = std::min(text_.find('\n', at), text_.size());
     }
@@ -149,11 +167,12 @@ class SyntaxCheck {
   }
 
   /// Where a closing quote is missing, the text runs on over the following keys.
-  bool has_unindented_line(size_t begin, size_t end) const {
+  bool has_unindented_entry(size_t begin, size_t end) const {
     const std::string_view scalar = std::string_view(text_).substr(begin, end - begin);
     for (size_t at = scalar.find('\n'); at != std::string_view::npos; at = scalar.find('\n', at + 1)) {
       const size_t content = scalar.find_first_not_of(' ', at + 1);
-      if (scalar[content] != '\n' && static_cast<int>(content - at - 1) <= indentations_.back()) return true;
+      if (starts_entry(scalar.substr(content)) && static_cast<int>(content - at - 1) <= indentations_.back())
+        return true;
     }
     return false;
   }

@@ -15,7 +15,7 @@ struct YamlError {
 };
 
 /// The first syntax error in `text`, which is UTF-8 with LF or CRLF line ends. As in Spring and Kubernetes, the later
-/// lines of a list or map in brackets need no indentation.
+/// lines of a list or map in brackets need no indentation. Nor do those of a quoted text, unless they look like keys.
 std::optional<YamlError> find_yaml_error(std::string_view text);
 
 }  // namespace wavetank::scenarios

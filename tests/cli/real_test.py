@@ -80,6 +80,7 @@ class RealTest(unittest.TestCase):
             "faults=[{at: 1s, kill: client-1}]": "a client has no process",
             "faults=[{at: 1s, drop: worker-1}]": "name them as `type`",
             "faults=[{on: {disk: sync}, kill: worker-1}]": "cannot wait for the disk sync",
+            "faults=[{at: 2s, phase: worst, kill: worker-1}]": "does not see the phases",
             "faults=[{on: {message: follower.fetch}, kill: worker-1}]": "does not see `follower.fetch`",
             "expect.started_twice=0": "cannot observe",
             "real.worker.env=[DEBUG]": "NAME=VALUE",

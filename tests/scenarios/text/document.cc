@@ -53,8 +53,8 @@ TEST(Document, a_missing_quotation_mark_is_reported_where_the_text_starts) {
 }
 
 TEST(Document, text_that_a_lenient_parser_would_drop_or_reinterpret_is_an_error) {
-  for (const char* text : {"a: 1\nexpect\n", "a: [1,,2]\n", "a: [,1]\n", "a: \"x\"#y\n", "a: [1,#2\n  ]\n",
-                           "a: &x\n  b: 1\n&y\nc: 2\n", "a: \"\\'\"\n", "a: 1\n\x04\nb: 2\n", "a:\n  - 1\nb\n"}) {
+  for (const char* text : {"a: 1\nexpect\n", "a: [1,,2]\n", "a: [,1]\n", "a: [1,#2\n  ]\n", "a: &x\n  b: 1\n&y\nc: 2\n",
+                           "a: \"\\'\"\n", "a: 1\n\x04\nb: 2\n", "a:\n  - 1\nb\n"}) {
     const Document document = parse_document("a.yaml", text);
     EXPECT_EQ(document.problems.size(), 1u) << text;
     EXPECT_EQ(document.root.kind, Node::Kind::kNull) << text;
@@ -66,6 +66,17 @@ TEST(Document, valid_forms_that_only_yaml_1_2_has_are_read) {
        {"a: [x, :8080]\n", "a: &x.y 1\nb: *x.y\n", "a: {b:, c:}\n", "a: 1\n \t\nb: 2\n", "a:\n-\tx\n", "a: \"x\n y\"\n",
         "a:\n- \"x\n y\"\n", "a: {\n  b: 1\n}\n", "{\"a\":1,\n\t\"b\" :\"x:,\"}", "a: x#y # z\n"})
     EXPECT_EQ(render(parse_document("a.yaml", text).problems), "") << text;
+}
+
+TEST(Document, forms_that_common_parsers_read_whole_are_accepted) {
+  for (const auto& [text, value] :
+       {std::pair("a: \"x\"# y\nb: [1]# z\n", "x"), std::pair("a: \"x &&\ny --z\"\nb: 1\n", "x && y --z"),
+        std::pair("a: |\n  \tx: y\nb: 1\n", "\tx: y\n"), std::pair("a: |- # c\n  \tx\n  y\nb: 1\n", "\tx\ny")}) {
+    const Document document = parse_document("a.yaml", text);
+    ASSERT_EQ(render(document.problems), "") << text;
+    EXPECT_EQ(document.root.find("a")->text, value);
+    EXPECT_NE(document.root.find("b"), nullptr) << text;
+  }
 }
 
 TEST(Document, of_several_merged_maps_the_first_counts) {
