@@ -41,6 +41,13 @@ target_include_directories(${wavetank_prefix}env PUBLIC $<BUILD_INTERFACE:${PROJ
                                                         $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
 target_compile_features(${wavetank_prefix}env PUBLIC cxx_std_20)
 target_compile_options(${wavetank_prefix}env PUBLIC "$<$<COMPILE_LANGUAGE:C,CXX>:${wavetank_determinism_options}>")
+# With link-time optimisation, g++ 12 can lose the key of a map whose operator<=> takes values, as Duration's does.
+# Other builds go without the flag, because clang-tidy refuses it.
+set(wavetank_lto_properties INTERPROCEDURAL_OPTIMIZATION INTERPROCEDURAL_OPTIMIZATION_$<UPPER_CASE:$<CONFIG>>)
+foreach(property ${wavetank_lto_properties})
+  target_compile_options(${wavetank_prefix}env PUBLIC
+    "$<$<AND:$<COMPILE_LANG_AND_ID:CXX,GNU>,$<BOOL:$<TARGET_PROPERTY:${property}>>>:-fno-ipa-modref>")
+endforeach()
 target_link_libraries(${wavetank_prefix}env PUBLIC fmt::fmt Boost::headers tl::expected)
 
 set(wavetank_library_modules cli oracle_history)
