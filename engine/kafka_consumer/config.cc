@@ -14,6 +14,9 @@ const OptionTable& consumer_options() {
               "`isolation_level` read_committed, and under `kafka`, `request_timeout` 1min, `delivery_timeout` 5min, "
               "`reconnect_backoff` 100ms to 10s and `connection_setup_timeout` 30s.")
            .one_of({"java", "librdkafka"}),
+       option("framework", &C::framework,
+              "`quarkus` polls on its own thread, so slow records do not make a member leave the group.")
+           .one_of({"none", "quarkus"}),
        option("commit", &C::commit,
               "When offsets are committed. `auto`: by a later poll, or by librdkafka's timer (`enable.auto.commit`). "
               "`before_processing`, "
@@ -24,7 +27,8 @@ const OptionTable& consumer_options() {
               "Members of the group in each worker, each with its own thread, consumer and producer (Spring's "
               "`listener.concurrency`). An exception ends only its member."),
        option("auto_commit_interval", &C::auto_commit_interval,
-              "Time between automatic commits (`auto.commit.interval.ms`)."),
+              "Time between automatic commits (`auto.commit.interval.ms`). With librdkafka, 0s commits only when "
+              "partitions are released."),
        option("auto_offset_store", &C::auto_offset_store,
               "librdkafka stores a record's offset for the next automatic commit when a poll returns the record "
               "(`enable.auto.offset.store`). false: the application stores it after processing."),

@@ -30,6 +30,7 @@ struct ConsumerConfig {
   Duration linger = 5_ms;
   Duration transaction_timeout = 60_s;
   // The application's code and deployment.
+  std::string framework = "none";
   uint32_t concurrency = 1;
   std::string commit = "auto";
   bool commit_on_revoke = false;
@@ -47,6 +48,8 @@ struct ConsumerConfig {
   Probability aborted_input;
 
   bool librdkafka() const { return client == "librdkafka"; }
+  bool quarkus() const { return framework == "quarkus"; }
+  bool lacks_commit_timer() const { return librdkafka() && auto_commit_interval == 0_s; }
   /// Whether librdkafka commits only the offsets that the application has stored itself.
   bool stores_after_processing() const {
     return librdkafka() && commit_mode() == CommitMode::kAuto && !auto_offset_store;

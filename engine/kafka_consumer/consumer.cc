@@ -31,7 +31,9 @@ Consumer::Consumer(const Application& application, uint64_t instance, Env& env, 
       group_(make_group(application, instance, env.random())),
       offsets_(kafka::coordinator_topics(application.layout), kGroupId, env.random()),
       fetcher_(application, env),
-      next_auto_commit_(mode_ == CommitMode::kAuto ? env.now() + config_.auto_commit_interval : Time::never()) {}
+      next_auto_commit_(mode_ == CommitMode::kAuto && !config_.lacks_commit_timer()
+                            ? env.now() + config_.auto_commit_interval
+                            : Time::never()) {}
 
 size_t Consumer::poll(std::deque<RecordRun>& out) {
   const Time now = env_.now();

@@ -11,7 +11,8 @@ namespace {
 /// Kafka's buffer.memory and batch.size.
 constexpr uint64_t kBufferMemory = 32 << 20;
 constexpr uint32_t kBatchSize = 16 * 1024;
-/// librdkafka's queue.buffering.max.messages and queue.buffering.max.kbytes.
+/// librdkafka's batch.size, queue.buffering.max.messages and queue.buffering.max.kbytes.
+constexpr uint32_t kLibrdkafkaBatchSize = 1'000'000;
 constexpr uint64_t kQueueRecords = 100'000;
 constexpr uint64_t kQueueBytes = 1 << 30;
 
@@ -21,7 +22,7 @@ kafka::ProducerOptions producer_options(const Application& application, uint64_t
                                  .transactional_id = transactional_id,
                                  .transaction_timeout = config.transaction_timeout,
                                  .linger = config.linger,
-                                 .batch_bytes = kBatchSize,
+                                 .batch_bytes = config.librdkafka() ? kLibrdkafkaBatchSize : kBatchSize,
                                  .weight = application.weight.record_bytes(),
                                  .delivery_timeout = application.layout.kafka->delivery_timeout,
                                  .idempotent = config.idempotence};

@@ -53,7 +53,7 @@ Time PollLoop::run() {
 bool PollLoop::run_background() {
   const auto failures = [this] { return std::pair(output_.send_failed(), output_.database_failed()); };
   const auto before = failures();
-  if (state_ == State::kPolling) consumer_.still_polling();
+  if (state_ == State::kPolling || config_.quarkus()) consumer_.still_polling();
   const bool was_committing = consumer_.committing();
   const bool timed_out = consumer_.run_background();
   output_.poll(env_.now(), outbox_);

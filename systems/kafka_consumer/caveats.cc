@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "engine/kafka/config.h"
+#include "engine/kafka_consumer/events.h"
 #include "systems/pipeline/caveats.h"
 
 namespace wavetank::kafka_consumer {
@@ -15,6 +16,11 @@ constexpr DifferenceName kConsumerAcks{
     "consumer-acks",
     "A broker was fenced, and the application's producer used acks=all although kafka.acks differs. A real producer "
     "with that setting can lose output."};
+constexpr DifferenceName kConsumerDatabaseOutage{
+    "consumer-database-outage",
+    "The database went down, and writes were retried for engine.request.delivery_timeout. A real write throws, and "
+    "Spring's default error handler skips its record after ten attempts. Accept this if your application retries as "
+    "long."};
 constexpr DifferenceName kConsumerFailedSends{
     "consumer-failed-sends",
     "A send that nobody awaited failed, and the producer dropped all its buffered records. Kafka's drops only those "
@@ -30,6 +36,10 @@ constexpr DifferenceName kLibrdkafkaOffsetsHang{
     "librdkafka-offsets-hang",
     "The group's coordinator returned on the same broker, and the transactions resumed. librdkafka 2.16 can then hang "
     "in send_offsets_to_transaction(), whatever that call's timeout."};
+constexpr DifferenceName kQuarkusSlowRecords{
+    "quarkus-slow-records",
+    "One poll's records outlasted max.poll.interval.ms, or those of two polls took 60 s. Quarkus commits and "
+    "rebalances meanwhile, and by default it reports a failure when a record has waited for 60 s."};
 
 void add_timeout_limits(const ConsumerConfig& config, Details& details) {
   const auto outside = [](Duration value, Duration least, Duration most) { return value < least || value > most; };
@@ -51,8 +61,38 @@ void add_timeout_limits(const ConsumerConfig& config, Details& details) {
 }  // namespace
 
 std::vector<DifferenceName> difference_names() {
-  return {pipeline::kKafkaTimeoutLimits, kConsumerAcks,        kConsumerFailedSends,
-          kConsumerPollWeight,           kLibrdkafkaQueueFull, kLibrdkafkaOffsetsHang};
+  return {pipeline::kKafkaTimeoutLimits, kConsumerAcks,        kConsumerDatabaseOutage, kConsumerFailedSends,
+          kConsumerPollWeight,           kLibrdkafkaQueueFull, kLibrdkafkaOffsetsHang,  kQuarkusSlowRecords};
+}
+
+void PollTimes::observe(const Event& event) {
+  const bool started = kStarted.matches(event);
+  if (!started && !kPolled.matches(event) && !kIdle.matches(event) && !kThrown.matches(event)) return;
+  Polls& polls = members_[{event.node, event.actor}];
+  if (started) polls = {};
+  if (polls.began != Time::never()) {
+    longest_pair_ = std::max(longest_pair_, polls.previous + (event.at - polls.began));
+    polls.previous = event.at - polls.began;
+    longest_ = std::max(longest_, polls.previous);
+  }
+  polls.began = kPolled.matches(event) ? event.at : Time::never();
+}
+
+void add_framework_caveat(const ConsumerConfig& config, const PollTimes& polls, Details& details) {
+  // The default of throttled.unprocessed-record-max-age.ms.
+  constexpr Duration kOldestRecord = 60_s;
+  const bool too_old = config.commit_mode() == CommitMode::kAuto && polls.longest_pair() >= kOldestRecord;
+  if (config.quarkus() && (too_old || polls.longest() >= config.max_poll_interval))
+    pipeline::add_caveat(kQuarkusSlowRecords, std::string(kQuarkusSlowRecords.sentence), true, details);
+}
+
+void add_database_caveat(std::span<const faults::LedgerEntry> ledger, Details& details) {
+  constexpr std::string_view kOutages[] = {"kill", "stop", "power_off", "replace", "rolling_deploy"};
+  for (const faults::LedgerEntry& fault : ledger)
+    if (fault.touched != 0 && std::ranges::count(kOutages, fault.kind) != 0 &&
+        std::ranges::count(fault.roles, "database") != 0)
+      return pipeline::add_caveat(kConsumerDatabaseOutage, std::string(kConsumerDatabaseOutage.sentence), true,
+                                  details);
 }
 
 void add_caveats(const Application& application, const GroupHistory& history, Details& details) {

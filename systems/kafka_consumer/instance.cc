@@ -78,6 +78,7 @@ class ConsumerGroupEngine final : public pipeline::StreamEngine {
   void translate(const Event& event, std::vector<Milestone>& out) override {
     history_.follow(event, out);
     standstill_.observe(event);
+    polls_.observe(event);
     note_failure(event);
   }
 
@@ -128,6 +129,8 @@ class ConsumerGroupEngine final : public pipeline::StreamEngine {
     accounting.started_twice = history_.totals().processed_twice;
     out.counts.restarts = static_cast<uint64_t>(history_.totals().restarts);
     add_caveats(application_, history_, out.details);
+    add_framework_caveat(application_.config, polls_, out.details);
+    add_database_caveat(out.ledger, out.details);
     const auto marks = context().history.marks();
     add_overload(scenario(), marks.empty() ? Time::never() : marks.front().at, out);
     if (std::ranges::count(findings, Verdict::kViolated, &Finding::verdict) != 0) return;
@@ -190,6 +193,7 @@ class ConsumerGroupEngine final : public pipeline::StreamEngine {
   Application application_;
   GroupHistory history_;
   Standstill standstill_;
+  PollTimes polls_;
   scenarios::SpontaneousFailures failures_;
 };
 

@@ -176,7 +176,7 @@ class KafkaConsumerSystem final : public pipeline::StreamSystem {
     if (!config_.classic() && config_.assignment_strategy != ConsumerConfig{}.assignment_strategy)
       problems.push_back({"consumer.partition_assignment_strategy",
                           "has no effect with consumer.group_protocol: consumer, and Kafka's client rejects it"});
-    if (config_.stores_before_processing())
+    if (config_.stores_before_processing() && !config_.lacks_commit_timer())
       problems.push_back(
           {"consumer.client",
            "records can be lost: librdkafka's timer also commits the record in progress, so a crash just "
@@ -215,6 +215,7 @@ class KafkaConsumerSystem final : public pipeline::StreamSystem {
   }
   /// Output does not wait for a periodic commit.
   std::optional<faults::Cycle> cycle() const override {
+    if (config_.commit_mode() == CommitMode::kAuto && config_.lacks_commit_timer()) return std::nullopt;
     const Duration length = config_.commit_mode() == CommitMode::kAuto ? config_.auto_commit_interval : 0_s;
     const std::string_view commit = kOffsetCommit.name;
     return faults::Cycle{"commit", length, commit, commit, commit, kDone, true, config_.commits_early()};
@@ -262,7 +263,7 @@ class KafkaConsumerSystem final : public pipeline::StreamSystem {
       if (value > kLongestDuration) problems.push_back({fmt::format("consumer.{}", key), "must be at most 365d"});
     };
     const Duration heartbeat = config_.effective_heartbeat_interval();
-    check("auto_commit_interval", config_.auto_commit_interval, 10_ms);
+    if (!config_.lacks_commit_timer()) check("auto_commit_interval", config_.auto_commit_interval, 10_ms);
     check("session_timeout", config_.session_timeout, 100_ms);
     check("heartbeat_interval", heartbeat, 10_ms);
     check("max_poll_interval", config_.max_poll_interval, 100_ms);

@@ -28,6 +28,7 @@ constexpr systems::SettingRow kSearchedSettings[] = {
     {"consumer.max_poll_interval|consumer.transaction_timeout", "15s|30s", 60},
     {"consumer.max_poll_records", "10|50", 40},
     {"consumer.handoff_queue", "20|200"},
+    systems::fixed("consumer.framework", "a long consumer.max_poll_interval gives the same runs"),
     systems::fixed("consumer.concurrency", "further workers give the same groups"),
     {"consumer.restart_delay", "500ms|3s", 70},
 };

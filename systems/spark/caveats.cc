@@ -20,6 +20,11 @@ constexpr DifferenceName kSparkAggregateRows{
     "for each key and batch."};
 constexpr DifferenceName kSparkLateDuplicates{
     "spark-late-duplicates", "Rows reached a deduplication behind the watermark. Spark drops them as late."};
+constexpr DifferenceName kSparkLostCheckpoint{
+    "spark-lost-checkpoint",
+    "The checkpoint was lost, and the query began again at the earliest offsets. By default Spark begins at the latest "
+    "(startingOffsets), and so loses the input of the outage. Keep checkpointLocation on storage that outlives the "
+    "pods."};
 constexpr DifferenceName kSparkStartup{
     "spark-startup", "The driver restarted with the default start-up times, which are those of an overloaded machine."};
 constexpr DifferenceName kSparkBatchMemory{
@@ -242,6 +247,8 @@ void add_failure_caveats(const FinishedQuery& query, Details& details) {
     return fault.touched != 0 && (fault.kind == "replace" || fault.kind == "corrupt_disk") &&
            std::ranges::count(fault.roles, "store") != 0;
   };
+  if (query.history.began_anew() && std::ranges::any_of(query.ledger, destroys_copies))
+    pipeline::add_caveat(kSparkLostCheckpoint, std::string(kSparkLostCheckpoint.sentence), true, details);
   if (query.application.stores.size() > 1 && std::ranges::any_of(query.ledger, destroys_copies) &&
       query.history.failures() != 0)
     pipeline::add_caveat(kSparkStoreRepair,
@@ -253,9 +260,9 @@ void add_failure_caveats(const FinishedQuery& query, Details& details) {
 }  // namespace
 
 std::vector<DifferenceName> difference_names() {
-  return {kSparkAggregateRows, kSparkBatchMemory,  kSparkJoinWatermark, kSparkLateDuplicates, kSparkPartialAggregation,
-          kSparkSharedQuery,   kSparkSilentDriver, kSparkSilentWorker,  kSparkStartup,        kSparkStoreRepair,
-          kSparkTwoDrivers,    kSparkYarnAttempts};
+  return {kSparkAggregateRows,      kSparkBatchMemory, kSparkJoinWatermark, kSparkLateDuplicates, kSparkLostCheckpoint,
+          kSparkPartialAggregation, kSparkSharedQuery, kSparkSilentDriver,  kSparkSilentWorker,   kSparkStartup,
+          kSparkStoreRepair,        kSparkTwoDrivers,  kSparkYarnAttempts};
 }
 
 void add_caveats(const FinishedQuery& query, Details& details) {

@@ -42,6 +42,7 @@ QueryHistory::Batch& QueryHistory::batch(int64_t number) {
 
 void QueryHistory::follow(const Event& event, std::vector<Milestone>& out) {
   ++counts_[event.kind];
+  began_anew_ |= kQueryStarted.matches(event) && event.values[0] == 0 && committed_ != 0;
   overlapped_ |= kQueryFailed.matches(event) && event.values[1] == static_cast<int64_t>(QueryFailure::kFenced);
   timed_out_ |= kExecutorLost.matches(event) && event.values[2] == static_cast<int64_t>(ExecutorLoss::kTimedOut);
   if (kRangeRead.matches(event)) {
@@ -109,6 +110,8 @@ void QueryHistory::follow_driver(const Event& event, std::vector<Milestone>& out
     serve(out);
   } else if (kBatchStarted.matches(event)) {
     Batch& started = batch(event.values[0]);
+    // A query that lost its checkpoint uses the same numbers for other batches.
+    if (began_anew_ && started.committed != Time::never()) started.started = started.committed = Time::never();
     started.started = std::min(started.started, event.at);
     ++started.runs;
     out.push_back({Milestone::kSaving, 0, run_});

@@ -42,6 +42,8 @@ class QueryHistory {
 
   /// Whether a driver was still running when its successor had started.
   bool overlapped() const { return overlapped_; }
+  /// Whether a query began at batch 0 although batches had been committed.
+  bool began_anew() const { return began_anew_; }
   bool executor_timed_out() const { return timed_out_; }
   /// Of the query, other than for a new driver.
   int64_t failures() const { return failures_; }
@@ -90,6 +92,7 @@ class QueryHistory {
   int64_t failures_ = 0;
   std::optional<QueryFailure> failure_;  ///< of the last run
   bool overlapped_ = false;
+  bool began_anew_ = false;
   bool timed_out_ = false;  ///< an executor
   bool has_rows_ = false;
   bool running_ = false;

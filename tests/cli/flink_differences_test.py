@@ -70,7 +70,11 @@ class Caveats(unittest.TestCase):
 
     def test_an_overloaded_job_is_reported(self):
         self.assertIn("overloaded", " ".join(run("", "engine.costs.per_record=650ms")["caveats"]))
-        self.assertEqual(run("", "engine.costs.per_record=330ms")["caveats"], [])
+        self.assertEqual(run("", "engine.costs.per_record=330ms", "engine.transaction_timeout=15min")["caveats"], [])
+
+    def test_a_transaction_timeout_that_default_brokers_refuse_is_named(self):
+        self.assertIn("transaction.max.timeout.ms", " ".join(run("")["caveats"]))
+        self.assertNotIn("transaction.max.timeout.ms", " ".join(run("", "job.sinks.out.mode=plain")["caveats"]))
 
 
 if __name__ == "__main__":

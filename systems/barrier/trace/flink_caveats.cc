@@ -15,6 +15,7 @@
 #include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "systems/barrier/difference_names.h"
+#include "systems/barrier/text/lints.h"
 #include "systems/barrier/trace/slot_waits.h"
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/guarantee.h"
@@ -340,6 +341,13 @@ class FlinkCaveats {
           "A transaction was committed after more than 15 min. Kafka allows that only if the brokers' "
           "transaction.max.timeout.ms has been raised.",
           true);
+    else if (config_.transaction_timeout > kBrokerMaxTransactionTimeout &&
+             has_transactional_sink(pipeline::job_of(scenario_)))
+      add(pipeline::kKafkaTimeoutLimits,
+          fmt::format("Default brokers refuse a transaction timeout of {}, so a KafkaSink cannot start. Raise their "
+                      "transaction.max.timeout.ms (15min), or lower engine.transaction_timeout.",
+                      format_option(config_.transaction_timeout)),
+          false);
     if (met_.marginal_expiry)
       add(kKafkaExpiryCheck,
           "A commit was refused less than 10 s after the transaction timeout. Kafka checks for expired transactions "

@@ -136,7 +136,8 @@ TEST(FlinkProfile, tolerates_a_pause_within_its_default_timeouts) {
       1, {});
   EXPECT_EQ(result.outcome, scenarios::Outcome::kHeld);
   EXPECT_EQ(result.counts.restarts, 0u);
-  EXPECT_TRUE(result.caveats.empty());
+  EXPECT_EQ(result.caveats.size(), 1u);
+  EXPECT_TRUE(has_caveat(result, "Default brokers refuse"));
 }
 
 TEST(FlinkProfile, spends_restart_attempts_on_slot_requests_that_fail) {
@@ -289,12 +290,12 @@ faults: [{at: 12s, kill: owner-of(in/0), permanent: true}]
   const scenarios::RunResult own = scenarios::run(flink_scenario(regions, rest, "wavetank"), 1, {});
   ASSERT_EQ(own.caveats.size(), 1u);
   EXPECT_TRUE(has_caveat(own, "the interval join"));
-  EXPECT_EQ(scenarios::run(flink_scenario(regions, rest), 1, {}).caveats.size(), 1u);
+  EXPECT_EQ(scenarios::run(flink_scenario(regions, rest), 1, {}).caveats.size(), 2u) << "and the brokers' limit";
   const std::string while_deploying =
       rest.substr(0, rest.find("faults:")) + "faults: [{on: {event: task.deployed}, kill: here, permanent: true}]\n";
   EXPECT_EQ(scenarios::run(flink_scenario(regions, while_deploying, "wavetank"), 1, {}).caveats.size(), 1u);
   EXPECT_TRUE(has_caveat(scenarios::run(flink_scenario(regions, while_deploying), 1, {}), "All regions restarted"));
-  EXPECT_EQ(scenarios::run(flink_scenario(kKeyedJob, while_deploying), 1, {}).caveats.size(), 1u)
+  EXPECT_EQ(scenarios::run(flink_scenario(kKeyedJob, while_deploying), 1, {}).caveats.size(), 2u)
       << "a keyed job is one region";
 }
 
