@@ -83,10 +83,11 @@ Result<scenarios::RealFiles> read_linked_files(std::string_view system, const sc
                       "only configuration files and manifests can be named here; import plans, topologies, progress "
                       "reports and topics");
   std::vector<std::string> given(overrides.begin(), overrides.end());
-  for (const char* key : {"flink_version", "engine.scheduler.mode", "celery.task.duration"})
+  for (const char* key : {"flink_version", "engine.scheduler.mode", "celery.task.duration", "job.state"})
     if (!scenario(key).empty()) given.insert(given.begin(), fmt::format("{}={}", key, scenario(key)));
   Choices choices(given);
   choose_from_files(*importer, *inputs, choices);
+  if (scenario("cluster.replicas").empty()) limit_min_in_sync(choices);
   scenarios::RealFiles files{.not_simulated = choices.omissions(), .unresolved = choices.unresolved_settings()};
   for (const IneffectiveSetting& setting : choices.ineffective_settings())
     if (setting.mistake) files.warnings.push_back("a linked setting has no effect: " + setting.text);
@@ -193,8 +194,9 @@ Result<FileImport> import_files(const Importer& importer, const FileImportReques
   if (const Result<void> drafted = importer.draft_job(*inputs, choices, job); !drafted)
     return tl::unexpected(drafted.error());
   if (const Result<void> done = choices.answered(); !done)
-    return make_error(done.error().code, fmt::format("{}{}{}", done.error().message, open_in_files ? "\n" : "",
-                                                     open_in_files ? importer.printed : ""));
+    return make_error(done.error().code,
+                      fmt::format("{}{}{}{}", done.error().message, open_in_files ? "\n" : "",
+                                  open_in_files ? importer.printed : "", open_in_files ? inputs->also_printed : ""));
 
   std::string name = scenarios::as_scenario_name(inputs->name.substr(0, 60));
   if (name.empty()) name = scenarios::as_scenario_name(fs::path(request.output).stem().string());

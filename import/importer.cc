@@ -40,7 +40,21 @@ bool describes_job(const TextFile& file, const Importer& importer) {
   return !importer.graph_marker.empty() && mentions(file.text, importer.graph_marker);
 }
 
+/// A chart can name its values freely, so only the file's name and a few customary keys show them.
+bool looks_like_helm_values(const TextFile& file) {
+  if (!is_yaml(file)) return false;
+  return mentions(lower_case(file.base), "values") ||
+         std::ranges::any_of(lines_of(file.text), [](const std::string& line) {
+           return is_among(trimmed(line.substr(0, line.find(':'))) + ":",
+                           "flinkVersion: flinkConfiguration: sparkConf: replicaCount: nameOverride: fullnameOverride: "
+                           "pullPolicy:");
+         });
+}
+
 tl::unexpected<Error> unrecognised(const TextFile& file, const Importer& importer) {
+  if (looks_like_helm_values(file))
+    return file.error(
+        0, "these look like Helm values, whose meaning depends on their chart; import the output of `helm template`");
   for (const Importer& other : importers())
     if (describes_job(file, other) || other.recognises(file).value_or(false))
       return file.error(0, fmt::format("this looks like a file for `wavetank import {}`", other.name));

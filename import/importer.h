@@ -23,8 +23,9 @@ struct RealInputs {
   KafkaTopics topics;
   std::vector<TextFile> graphs;  ///< plans, topologies or progress reports
   std::optional<TextFile> sql;
-  std::vector<std::string> copied;  ///< the paths of graphs and topic descriptions, which a scenario cannot link
-  Choices findings;                 ///< what reading has left out, left open, or found to have no effect
+  std::vector<std::string> copied;     ///< the paths of graphs and topic descriptions, which a scenario cannot link
+  Choices findings;                    ///< what reading has left out, left open, or found to have no effect
+  std::string_view also_printed = {};  ///< follows Importer::printed, for the framework that the files show
 };
 
 struct Importer {

@@ -188,8 +188,8 @@ void JobDraft::complete(uint32_t partitions) {
   choices_.guess("workload.record_size", "500B", "not in the files");
   choices_.guess("cluster.workers.cores", "4", "add the Kubernetes manifest");
   choices_.guess("cluster.network.bandwidth", "10Gbit/s", "not in the files");
-  choices_.guess("cluster.brokers", std::to_string(std::max(3u, choices_.value_of("cluster.replicas", 1u))),
-                 "add `kafka-topics --describe`");
+  guess_replication(total_rate() * static_cast<double>(choices_.value_of("workload.record_size", ByteSize{}).bytes),
+                    choices_);
 }
 
 void JobDraft::add_crash(const std::string& fault, Duration outage) {

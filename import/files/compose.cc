@@ -1,5 +1,6 @@
 // The services of a Compose file. Its placeholders are resolved from environment files only.
 #include <algorithm>
+#include <filesystem>
 
 #include "import/files/pods.h"
 #include "import/text.h"
@@ -37,6 +38,16 @@ void read_service_variables(const Resource& file, const Node& service, const Pro
   }
 }
 
+/// Whether an item of `volumes` can hold state. A target with an extension is taken for a single file.
+bool is_writable_folder(const Node& volume) {
+  const std::vector<std::string> parts = words_of(volume.text, ":,");
+  std::string target = field_at(volume, "target").text;
+  for (const std::string& part : parts)
+    if (part.starts_with('/')) target = part;
+  return std::ranges::count(parts, "ro") == 0 && field_at(volume, "read_only").text != "true" &&
+         field_at(volume, "type").text != "tmpfs" && !std::filesystem::path(target).has_extension();
+}
+
 Pods read_service(const Resource& file, const Node::Entry& entry, const Properties& variables) {
   const Node& service = entry.value;
   Pods pods{.kind = "Compose", .name = entry.key, .container = entry.key, .place = file.file.place(entry.line)};
@@ -47,8 +58,7 @@ Pods read_service(const Resource& file, const Node::Entry& entry, const Properti
                                                              {"deploy.resources.limits.cpus", "cpu"},
                                                              {"stop_grace_period", "grace"}};
   for (const auto& [path, name] : kFields) file.copy(service, path, name, pods.fields);
-  // A container that is restarted keeps its file system.
-  pods.persistent = true;
+  pods.persistent = std::ranges::any_of(field_at(service, "volumes").items, is_writable_folder);
   pods.supervised = !is_among(field_at(service, "restart").text + ".", ". no.") ||
                     field_at(service, "deploy.restart_policy").kind == Node::Kind::kMap;
   if (const Node* const base = service.find("extends"))

@@ -53,22 +53,26 @@ void read_spark_application(const Resource& application, Pods& pods) {
   constexpr std::pair<const char*, const char*> kOptions[] = {
       {"executor.instances", "spark.executor.instances"},
       {"executor.cores", "spark.executor.cores"},
+      {"executor.coreLimit", "spark.kubernetes.executor.limit.cores"},
       {"dynamicAllocation.enabled", "spark.dynamicAllocation.enabled"}};
   Properties fields = fields_of_spec(application, "sparkConf", pods);
   pods.options.push_back({"spark.master", "k8s", pods.place});
+  // The operator adds no option for `false`, so the value in sparkConf stays.
+  if (lower_case(fields.value("dynamicAllocation.enabled")) == "false") fields.erase("dynamicAllocation.enabled");
   add_options(kOptions, fields, pods);
   const Property restart =
       fields.take({"restartPolicy.type"}).value_or(implied("the operator's default restartPolicy", "Never"));
   pods.fields.set("restart", restart);
   // The operator does not restart a failed application without this count.
-  const std::optional<Property> retries = fields.take({"restartPolicy.onFailureRetries"});
+  const std::optional<Property> retries = fields.find({"restartPolicy.onFailureRetries"});
   if (restart.value == "OnFailure" && (!retries || retries->value == "0"))
     pods.fields.set("restart", {"restartPolicy without onFailureRetries", "Never", restart.place});
-  else if (restart.value == "OnFailure")
-    pods.findings.not_simulated("the limit of restartPolicy.onFailureRetries");
+  // The model has neither a limit nor a backoff, so both stay unresolved under a policy that uses them.
+  if (is_among(pods.fields.value("restart"), "Always Never")) fields.take({"restartPolicy.onFailureRetries"});
+  if (pods.fields.value("restart") == "Never") fields.take({"restartPolicy.onFailureRetryInterval"});
   account_for_remaining({.title = "SparkApplication",
                          .families = "driver.* executor.* image* deps.* hadoopconf* volumes monitoring.* main*",
-                         .harmless = "restartpolicy.onsubmission* restartpolicy.onfailureretryinterval"},
+                         .harmless = "restartpolicy.onsubmission* restartpolicy.onfailureretryinterval=[0-5]"},
                         fields, pods.findings);
 }
 

@@ -71,7 +71,8 @@ void choose_brokers(const KafkaTopics& topics, Choices& choices, bool has_coordi
     if (const std::optional<Property> setting = settings.take({std::string(row.real)}))
       import_property(row, *setting, choices);
   const std::string least = std::to_string(choices.value_of("cluster.min_in_sync", 1u));
-  choices.guess("cluster.replicas", least, "add the topics; default.replication.factor is not set");
+  choices.guess("cluster.replicas", "1",
+                "the default of default.replication.factor; no topic in the files sets its own");
   // A model without coordinators keeps its transactions in the job's topics.
   const std::string replicas = choices.value_of<std::string>("cluster.replicas", "");
   for (const char* name : {"offsets.topic.replication.factor", "transaction.state.log.replication.factor"})

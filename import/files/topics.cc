@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <cstdint>
 #include <utility>
 
@@ -98,7 +99,8 @@ bool choose_topic(const KafkaTopics& topics, const std::string& topic, const std
   };
   read(vertex + ".partitions", "PartitionCount");
   if (!vertex.starts_with("job.sources.")) return true;
-  const uint32_t earlier = choices.value_of("cluster.replicas", 0u);
+  const bool guessed = std::ranges::count(choices.guessed_keys(), "cluster.replicas") != 0;
+  const uint32_t earlier = guessed ? 0 : choices.value_of("cluster.replicas", 0u);
   if (const std::optional<Property> unclean = fields.take({"unclean.leader.election.enable"}))
     import_property({"kafka.unclean_election", unclean->key, keys::Form::kBoolean}, *unclean, choices);
   if (const std::optional<Property> retention = fields.find({"retention.ms"});
@@ -109,12 +111,39 @@ bool choose_topic(const KafkaTopics& topics, const std::string& topic, const std
   read("cluster.min_in_sync", "min.insync.replicas");
   const uint32_t replicas = choices.value_of("cluster.replicas", 1u);
   if (earlier != 0 && earlier != replicas) choices.not_simulated("topics with different replication factors");
-  if (!topics.broker_settings.find({"brokers"}))
+  if (!topics.broker_settings.find({"brokers"}) && choices.has("cluster.replicas"))
     choices.choose("cluster.brokers", std::to_string(std::max<size_t>(topics.brokers.size(), replicas)),
                    Basis::kDerived, "the brokers that hold replicas");
   choices.choose("cluster.replication", "kafka", Basis::kDerived, "the topics are Kafka's");
   account_for_remaining({.title = "topic", .harmless = "*.throttled.replicas", .decisive = "flush.*"}, fields, choices);
   return true;
+}
+
+void guess_replication(double bytes_per_second, Choices& choices) {
+  // A broker also stores output, and must leave room for a job that catches up.
+  constexpr double kInputOfABroker = 75e6;
+  constexpr double kMostGuessedBrokers = 30;
+  const std::string source = "add `kafka-topics --describe`";
+  const uint32_t usual = std::min(3u, choices.value_of("cluster.brokers", 3u));
+  choices.guess("cluster.replicas", std::to_string(usual),
+                (usual == 3 ? "the usual factor; " : "one on each broker; ") + source);
+  const uint32_t replicas = choices.value_of("cluster.replicas", 1u);
+  const auto needed = static_cast<uint32_t>(
+      std::clamp(std::ceil(bytes_per_second * replicas / kInputOfABroker), 3.0, kMostGuessedBrokers));
+  choices.guess("cluster.brokers", std::to_string(std::max(needed, replicas)), source);
+  if (replicas > 1) choices.choose("cluster.replication", "kafka", Basis::kDerived, "the topics are Kafka's");
+  if (replicas == 1 && !choices.given("cluster.replicas"))
+    choices.remark(
+        "Warning: the topics have one replica. A partition is unavailable while its broker is down, and is lost with "
+        "that broker's disk.");
+  limit_min_in_sync(choices);
+}
+
+void limit_min_in_sync(Choices& choices) {
+  if (const uint32_t replicas = choices.value_of("cluster.replicas", 0u);
+      replicas != 0 && choices.value_of("cluster.min_in_sync", 1u) > replicas)
+    choices.choose("cluster.min_in_sync", std::to_string(replicas), Basis::kDerived,
+                   "min.insync.replicas exceeds the replicas; Kafka 4.0 lowers it, and old brokers refuse acks=all");
 }
 
 }  // namespace wavetank::imports

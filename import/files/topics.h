@@ -34,4 +34,9 @@ void choose_coordinators(const KafkaTopics& topics, const std::string& group, Ch
 /// Returns whether `topic` is described.
 bool choose_topic(const KafkaTopics& topics, const std::string& topic, const std::string& vertex, Choices& choices);
 
+/// Guesses what the files have left open: three replicas, on enough brokers for an input of `bytes_per_second`.
+void guess_replication(double bytes_per_second, Choices& choices);
+/// Lowers min.insync.replicas to the replication factor, as Kafka 4.0 does.
+void limit_min_in_sync(Choices& choices);
+
 }  // namespace wavetank::imports

@@ -93,6 +93,8 @@ class Mapper {
       choose_topic(files_.topics, only ? files_.topics.by_name.begin()->first : source.name,
                    "job.sources." + source.name, choices_);
     }
+    guess_replication(rate_ * static_cast<double>(choices_.value_of("workload.record_size", ByteSize{}).bytes),
+                      choices_);
     if (!files_.graphs.empty()) choices_.remark("The plan is not used: the responses have the job's graph.");
     choices_.add_findings(files_.findings);
   }

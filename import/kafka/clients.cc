@@ -109,7 +109,8 @@ Result<ClientSettings> framework_settings(const std::vector<TextFile>& files, co
 
 /// The row whose name, with or without its unit, ends `letters`.
 const keys::RealKey* similar_row(const std::string& letters, bool streams) {
-  const bool about_kafka = std::ranges::any_of(words_of("kafka consumer producer streams maxpoll"),
+  const bool about_kafka = (!streams && mentions(letters, "mpmessaging")) ||
+                           std::ranges::any_of(words_of("kafka consumer producer streams maxpoll"),
                                                [&](const std::string& word) { return mentions(letters, word); });
   for (const keys::RealKey& row : keys::table_of(kafka_system(streams))->keys)
     for (const std::string& name : row.names()) {
@@ -185,6 +186,16 @@ Properties selected_input(const std::map<std::string, Properties>& inputs, const
                            true);
 }
 
+bool is_switched_on(const Property& property) {
+  return is_among(lower_case(trimmed(property.value)), "true yes y on 1");
+}
+
+Property ack_after_all_writes(const std::vector<Property>& outputs) {
+  return std::ranges::min(outputs, {}, [](const Property& each) {
+    return !each.unknown.empty() ? 1 : is_switched_on(each) ? 2 : 0;
+  });
+}
+
 bool differ_in_effect(const ClientSettings& one, const ClientSettings& other, bool streams) {
   const Properties common = common_properties({one.client, other.client}, "differs", true);
   return std::ranges::any_of(common.all(), [&](const auto& entry) {
@@ -214,7 +225,7 @@ Result<void> resolve_kafka_settings(const std::vector<TextFile>& files, RealInpu
   if (!settings) return tl::unexpected(settings.error());
   if (!logs.empty()) {
     // The clients log every setting that they use, so the files only add what the framework applies itself.
-    for (const char* name : {kConcurrency, kAckMode, kCommitStrategy})
+    for (const char* name : {kConcurrency, kAckMode, kCommitStrategy, kAckAfterWrite})
       if (const std::optional<Property> own = settings->client.find({name})) inputs.settings.set(name, *own);
     inputs.settings.add_all(logged);
     return {};

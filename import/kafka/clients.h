@@ -21,6 +21,8 @@ struct ClientSettings {
 inline constexpr const char* kConcurrency = "spring.kafka.listener.concurrency";
 inline constexpr const char* kAckMode = "ack-mode";                ///< of Spring's listener container
 inline constexpr const char* kCommitStrategy = "commit-strategy";  ///< of Quarkus
+/// Whether the framework acknowledges a record only after all its results are written.
+inline constexpr const char* kAckAfterWrite = "ack-after-write";
 
 /// The value of an id in a log, which is that of one client only.
 inline constexpr const char* kLoggedId = "(logged)";
@@ -33,6 +35,11 @@ Properties consumer_with_producer(const Properties& consumer, const Properties& 
 
 /// Of several bindings, channels or groups by name: the selected one, or else what they have in common.
 Properties selected_input(const std::map<std::string, Properties>& inputs, const Selection& selection);
+
+/// kAckAfterWrite from that of each output, of which there is at least one. One output that does not wait decides.
+Property ack_after_all_writes(const std::vector<Property>& outputs);
+/// Whether Spring and Quarkus read a Boolean property as true.
+bool is_switched_on(const Property& property);
 
 /// Whether `file` has the settings that Kafka's clients log at their start.
 bool is_client_log(const TextFile& file);

@@ -33,6 +33,7 @@ constexpr std::pair<const char*, const char*> kJavaResets[] = {
 bool shows_librdkafka(const std::string& name, const Property& property) {
   const std::string value = lower_case(trimmed(property.value));
   if (name == "auto.offset.reset") return is_among(value, "smallest largest beginning end error");
+  if (name == "delivery.timeout.ms") return value == "0";
   if (name == "partition.assignment.strategy")
     return is_among(trimmed(value.substr(0, value.find(','))), "range roundrobin cooperative-sticky");
   return std::ranges::any_of(words_of(kLibrdkafkaPrefixes),
@@ -55,6 +56,9 @@ void translate_to_java(Properties& client, Choices& choices) {
     if (const std::optional<Property> property = client.find({own})) client.set(java, *property);
     client.erase(own);
   }
+  for (const auto& [name, unlimited] : {std::pair("delivery.timeout.ms", "0"), std::pair("metadata.max.age.ms", "-1")})
+    if (const std::optional<Property> limit = client.find({name}); limit && trimmed(limit->value) == unlimited)
+      client.set(name, {limit->key + ", which sets no limit", "365d", limit->place, "", limit->assumed});
   if (std::optional<Property> reset = client.find({"auto.offset.reset"})) {
     for (const auto& [own, java] : kJavaResets)
       if (lower_case(trimmed(reset->value)) == own) reset->value = java;

@@ -14,6 +14,8 @@
 namespace wavetank::imports {
 namespace {
 
+constexpr const char* kWaitForWrite = "waitForWriteCompletion";
+
 /// The environment variable that stands for a property.
 std::string variable_for(std::string name) {
   std::ranges::replace_if(
@@ -21,12 +23,24 @@ std::string variable_for(std::string name) {
   return upper_case(name);
 }
 
+/// `_PROD_NAME` stands for `%prod.name`, and replaces `NAME`. The variables of other profiles are left out.
+Properties variables_of(const std::vector<std::string>& profiles, const Properties& all) {
+  Properties active;
+  for (const auto& [name, variable] : all.all())
+    if (!name.starts_with('_') && !name.starts_with('%')) active.set(name, variable);
+  for (const std::string& profile : profiles)
+    for (const auto& [name, variable] : all.all())
+      if (const std::string prefix = variable_for("%" + profile + "."); variable_for(name).starts_with(prefix))
+        active.set(variable_for(name).substr(prefix.size()), variable);
+  return active;
+}
+
 class QuarkusConfig {
  public:
   /// `sources` are in rising precedence. The variables are above all but the last, which are the system properties.
   QuarkusConfig(const std::vector<std::vector<Property>>& sources, const Properties& variables,
                 const std::vector<std::string>& profiles)
-      : variables_(variables) {
+      : variables_(variables_of(profiles, variables)) {
     for (const std::vector<Property>& source : sources) {
       Properties& to = &source == &sources.back() ? system_ : files_;
       for (const Property& property : source)
@@ -57,15 +71,19 @@ class QuarkusConfig {
       if (const std::optional<Property> property = take(prefix + name)) to.set(name, *property);
   }
 
-  /// The names of the channels below `prefix` that are not those of another connector.
-  std::set<std::string> channels(const std::string& prefix) {
+  /// The names of the enabled channels below `prefix` that are not those of another connector.
+  std::set<std::string> channels(const std::string& prefix, const std::set<std::string>& known) {
     std::set<std::string> names;
     for (const auto& [name, property] : files_.all())
       if (name.starts_with(prefix))
         names.insert(name.substr(prefix.size(), name.find('.', prefix.size()) - prefix.size()));
     std::erase_if(names, [&](const std::string& name) {
       const std::optional<Property> connector = take(prefix + name + ".connector");
-      return connector && connector->unknown.empty() && connector->value != "smallrye-kafka";
+      const std::optional<Property> enabled = take(prefix + name + ".enabled");
+      const bool unused = (connector && connector->unknown.empty() && connector->value != "smallrye-kafka") ||
+                          (enabled && enabled->unknown.empty() && !is_switched_on(*enabled));
+      if (Properties ignored; unused) copy(prefix + name + ".", known, ignored);
+      return unused;
     });
     return names;
   }
@@ -93,25 +111,30 @@ class QuarkusConfig {
 std::map<std::string, Properties> channel_settings(QuarkusConfig& config, const std::string& direction,
                                                    const std::set<std::string>& known) {
   Properties shared;
-  if (direction == "outgoing") shared.set("acks", implied("the default of Quarkus' Kafka connector", "1"));
+  const std::string by_default = "the default of Quarkus' Kafka connector";
+  shared.set("reconnect.backoff.max.ms", implied(by_default, "10000"));
+  if (direction == "outgoing") {
+    shared.set("acks", implied(by_default, "1"));
+    shared.set(kWaitForWrite, implied(by_default, "true"));
+  }
   config.copy("kafka.", known, shared);
   config.copy("mp.messaging.connector.smallrye-kafka.", known, shared);
   const std::string prefix = "mp.messaging." + direction + ".";
   std::map<std::string, Properties> channels;
-  for (const std::string& name : config.channels(prefix))
+  for (const std::string& name : config.channels(prefix, known))
     config.copy(prefix + name + ".", known, channels[name] = shared);
   if (channels.empty() && direction == "incoming") channels[""] = shared;
   return channels;
 }
 
 ClientSettings quarkus_clients(QuarkusConfig config, const Selection& selection, bool streams) {
-  std::set<std::string> known{"group.id", "transactional.id", "concurrency", kCommitStrategy, "failure-strategy"};
+  std::set<std::string> known{"group.id",      "transactional.id", "concurrency",
+                              kCommitStrategy, "failure-strategy", kWaitForWrite};
   for (const keys::RealKey& row : keys::table_of(kafka_system(streams))->keys)
     for (const std::string& name : row.names()) known.insert(name);
   ClientSettings settings;
   if (streams) {
-    config.copy("kafka-streams.", known, settings.client);
-    config.copy("quarkus.kafka-streams.", {}, settings.client);
+    for (const char* prefix : {"quarkus.kafka-streams.", "kafka-streams."}) config.copy(prefix, known, settings.client);
     if (const std::optional<Property> id = settings.client.find({"application-id"}))
       settings.client.set("application.id", *id);
     settings.client.erase("application-id");
@@ -121,11 +144,17 @@ ClientSettings quarkus_clients(QuarkusConfig config, const Selection& selection,
     Properties consumer = selected_input(inputs, selection);
     if (const std::optional<Property> threads = consumer.find({"concurrency", "partitions"}))
       consumer.set(kConcurrency, *threads);
-    for (const char* name : {"concurrency", "partitions", "connector"}) consumer.erase(name);
+    for (const char* name : {"concurrency", "partitions", "connector", "enabled", kWaitForWrite}) consumer.erase(name);
     if (!consumer.find({kCommitStrategy}))
       consumer.set(kCommitStrategy, implied("the default commit-strategy of Quarkus, which is throttled", "throttled"));
     std::vector<Properties> outputs;
-    for (const auto& [name, output] : channel_settings(config, "outgoing", known)) outputs.push_back(output);
+    std::vector<Property> waits;
+    for (auto& [name, output] : channel_settings(config, "outgoing", known)) {
+      waits.push_back(output.all().at(kWaitForWrite));
+      for (const char* own : {kWaitForWrite, "connector", "enabled"}) output.erase(own);
+      outputs.push_back(output);
+    }
+    if (!waits.empty()) consumer.set(kAckAfterWrite, ack_after_all_writes(waits));
     settings.client =
         consumer_with_producer(consumer, common_properties(outputs, "differs between the outgoing channels", true));
   }

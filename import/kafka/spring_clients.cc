@@ -37,7 +37,9 @@ class SpringClients {
 
   ClientSettings read() {
     settings_.client = streams_ ? streams_client() : consumer_client();
-    for (const std::string& other : words_of(streams_ ? "consumer producer listener" : "streams"))
+    for (const std::string& other : words_of(!streams_              ? "streams"
+                                             : has_streams_binder() ? "listener"
+                                                                    : "consumer producer listener"))
       if (!environment_.take_map("spring.kafka." + other).all().empty())
         settings_.findings.not_simulated(fmt::format("the application's other clients (spring.kafka.{})", other));
     for (const auto& [name, property] : environment_.unread()) sort_unread(name, property);
@@ -79,6 +81,38 @@ class SpringClients {
     return properties;
   }
 
+  /// Boot's settings of a consumer or producer, and above them those of the `binder`. The binder removes a group id,
+  /// and Boot's Boolean for automatic commits, but not the same word in a map, which is a string.
+  Properties binder_client(const std::string& binder, const std::string& client) {
+    Properties properties = boot_client(client);
+    Properties common;
+    copy_map(binder + "configuration", common);
+    // Kafka Streams also gets these without a prefix, so here they only replace Boot's.
+    for (const auto& [name, property] : common.all())
+      if (!streams_ || properties.find({name}) || is_setting_of(client, name)) properties.set(name, property);
+    copy_map(binder + client + "-properties", properties);
+    const auto remove = [&](const char* name, const std::optional<Property>& ignored) {
+      if (!ignored || properties.find({name}).value_or(Property()).key != ignored->key) return;
+      properties.erase(name);
+      if (!streams_ && client == "consumer")
+        settings_.findings.without_effect(printable_name(ignored->key),
+                                          ignored->place + ": the Kafka binder does not apply it to bindings", false);
+    };
+    remove("group.id", properties.find({"group.id"}));
+    remove("enable.auto.commit", environment_.take("spring.kafka.consumer.enable-auto-commit"));
+    remove("transactional.id", environment_.take("spring.kafka.producer.transaction-id-prefix"));
+    return properties;
+  }
+
+  static bool is_setting_of(const std::string& client, const std::string& name) {
+    return keys::find_real("kafka-streams", client + "." + name) != nullptr;
+  }
+
+  bool has_streams_binder() const {
+    return !environment_.children(kCloudStream + std::string("kafka.streams")).empty() ||
+           (!bindings(true).empty() && environment_.children(kCloudStream + std::string("kafka")).empty());
+  }
+
   /// The names of the input or output bindings.
   std::set<std::string> bindings(bool inputs) const {
     std::set<std::string> names;
@@ -114,9 +148,7 @@ class SpringClients {
                                     "it has missed; the model has one consumer group");
     consumer.set("auto.offset.reset",
                  implied("the default of the Kafka binder", consumer.find({"group.id"}) ? "earliest" : "latest"));
-    consumer.add_all(boot_client("consumer"));
-    copy_map(kCloudStream + std::string("kafka.binder.configuration"), consumer);
-    copy_map(kCloudStream + std::string("kafka.binder.consumer-properties"), consumer);
+    consumer.add_all(binder_client(kCloudStream + std::string("kafka.binder."), "consumer"));
     for (const std::string& level : {std::string(), name}) {
       copy_map(binding_key("kafka.", level, "consumer.configuration"), consumer);
       copy(binding_key("", level, "consumer.concurrency"), kConcurrency, consumer);
@@ -127,6 +159,25 @@ class SpringClients {
     return consumer;
   }
 
+  /// The binder's own name for linger.ms counts only without Kafka's. A later one of `keys` wins.
+  void add_batch_timeout(const std::vector<std::string>& keys, Properties& producer) {
+    Property linger = implied("the default of the Kafka binder", "0");
+    for (const std::string& key : keys) linger = environment_.take(key).value_or(linger);
+    if (!producer.find({"linger.ms"})) producer.set("linger.ms", linger);
+  }
+
+  void add_sync_of_outputs(Properties& consumer) {
+    const std::optional<Property> of_all = environment_.take(binding_key("kafka.", "", "producer.sync"));
+    std::vector<Property> outputs;
+    for (const std::string& name : bindings(false)) {
+      const Property unset = implied("the binding " + printable_name(name) + " has no producer.sync", "false");
+      outputs.push_back(
+          environment_.take(binding_key("kafka.", name, "producer.sync")).value_or(of_all.value_or(unset)));
+    }
+    if (outputs.empty() && of_all) outputs.push_back(*of_all);
+    if (!outputs.empty()) consumer.set(kAckAfterWrite, ack_after_all_writes(outputs));
+  }
+
   /// With transactions, all bindings share the binder's producer.
   Properties binder_producer() {
     const std::string binder = kCloudStream + std::string("kafka.binder.");
@@ -135,17 +186,19 @@ class SpringClients {
     const bool transactional = !shared.all().empty();
     if (!transactional && !bindings(false).empty()) shared.set("acks", implied("the default of the Kafka binder", "1"));
     copy(binder + "required-acks", "acks", shared);
-    Properties boot = boot_client("producer");
-    boot.erase("transactional.id");
-    shared.add_all(boot);
-    copy_map(binder + "configuration", shared);
-    copy_map(binder + "producer-properties", shared);
-    if (transactional) copy_map(binder + "transaction.producer.configuration", shared);
+    shared.add_all(binder_client(binder, "producer"));
+    if (transactional) {
+      copy_map(binder + "transaction.producer.configuration", shared);
+      add_batch_timeout({binder + "transaction.producer.batch-timeout"}, shared);
+    }
     std::vector<Properties> outputs;
     for (const std::string& name : transactional ? std::set<std::string>() : bindings(false)) {
       outputs.push_back(shared);
       for (const std::string& level : {std::string(), name})
         copy_map(binding_key("kafka.", level, "producer.configuration"), outputs.back());
+      add_batch_timeout(
+          {binding_key("kafka.", "", "producer.batch-timeout"), binding_key("kafka.", name, "producer.batch-timeout")},
+          outputs.back());
     }
     return outputs.empty() ? shared : common_properties(outputs, "differs between the output bindings", true);
   }
@@ -174,6 +227,7 @@ class SpringClients {
       environment_.take(key);
     if (!consumer.find({kAckMode}))
       consumer.set(kAckMode, implied("the default of Spring's listener container", "batch"));
+    add_sync_of_outputs(consumer);
     return consumer_with_producer(consumer, producer);
   }
 
@@ -182,10 +236,13 @@ class SpringClients {
     const std::string binder = kCloudStream + std::string("kafka.streams.binder.");
     copy(binder + "application-id", "application.id", client);
     copy_map(binder + "configuration", client);
-    for (const char* own : {"consumer", "producer"}) {
-      Properties prefixed;
-      copy_map(fmt::format("{}{}-properties", binder, own), prefixed);
-      client.add_all(prefixed, own + std::string("."));
+    for (const std::string& own : words_of(has_streams_binder() ? "consumer producer" : "")) {
+      const Properties merged = binder_client(binder, own);
+      for (const auto& [name, property] : merged.all())
+        // A setting is left out if `client` has it already, or if only the other client reads it.
+        if (is_setting_of(own, name) ||
+            (client.value(name) != property.value && !is_setting_of(own == "consumer" ? "producer" : "consumer", name)))
+          client.set(name.starts_with(own + ".") ? name : fmt::format("{}.{}", own, name), property);
     }
     // Each function is an application of its own, whose bindings are named after it.
     std::set<std::string> functions = environment_.children(binder + "functions");

@@ -141,7 +141,7 @@ class PythonModule {
     if (tokens[0].is("from") || tokens[0].is("import")) return run_import(tokens);
     if (tokens[0].is("del") || tokens[0].is("global")) return forget(tokens);
     if (tokens[0].is("@") && tokens[1].text.ends_with("task"))
-      return program_.task_options.merge(values_.members(bracketed(tokens.subspan(2), "(").value_or(Tokens())));
+      return program_.task_options.push_back(values_.members(bracketed(tokens.subspan(2), "(").value_or(Tokens())));
     if (is_among(tokens[0].text, "globals locals vars setattr exec")) return store("*", values_.unknown(tokens));
     if (tokens[0].kind != PythonToken::Kind::kName) return;
     if (const std::optional<Tokens> arguments = bracketed(tokens.subspan(1), "("))

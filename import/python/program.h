@@ -16,11 +16,11 @@ namespace wavetank::imports {
 struct PythonProgram {
   /// The modules that do not create the application, and all classes; by name.
   std::map<std::string, PythonValue> objects;
-  std::set<std::string> bases;    ///< those of the objects that another module of settings imports
-  std::set<std::string> classes;  ///< among the objects
-  PythonValue changes;            ///< made through `app.conf`, or as arguments of Celery()
-  PythonValue elsewhere;          ///< local variables, and those of the module that creates the application
-  PythonValue task_options;       ///< arguments of the decorators of tasks
+  std::set<std::string> bases;            ///< those of the objects that another module of settings imports
+  std::set<std::string> classes;          ///< among the objects
+  PythonValue changes;                    ///< made through `app.conf`, or as arguments of Celery()
+  PythonValue elsewhere;                  ///< local variables, and those of the module that creates the application
+  std::vector<PythonValue> task_options;  ///< the arguments of each task's decorator
   bool creates_application = false;
   std::optional<PythonValue> source;   ///< the argument of config_from_object(): members, a name, or unknown
   std::optional<Property> name_space;  ///< its argument `namespace`

@@ -111,6 +111,9 @@ void choose_celery_settings(RealInputs& inputs, Choices& choices) {
       choices.without_effect(name, limit->place + ": the tasks of celery.task.duration are shorter", false);
     }
   import_table("celery", settings, choices);
+  for (const keys::RealKey& row : kTaskRetryOptions)
+    if (const std::optional<Property> option = settings.take({std::string(row.real)}))
+      import_property(row, *option, choices);
   if (choices.value_of("celery.heartbeat", 0_s) > 1_min)
     choices.choose("celery.heartbeat", "1min", Basis::kDerived, "RabbitMQ's default is shorter than broker_heartbeat");
   choose_replicas(inputs.pods, choices);
@@ -131,11 +134,13 @@ Result<void> draft_celery_job(RealInputs& inputs, Choices& choices, JobDraft& jo
   choices.ask("celery.task.duration", "uniform(2min, 20min)", "how long a task runs");
   choices.guess("celery.task.effect_at", "50%", "a task that is interrupted may already have had its effect");
   choices.guess("celery.task.idempotency_key", "false", "true if running a task twice does no harm");
+  choices.guess("celery.task.max_retries", "3",
+                "Celery's default; 0 if the task neither has autoretry_for nor calls retry()");
   choices.guess("cluster.workers.count", "3", "add the Kubernetes manifest");
   choices.guess("cluster.workers.concurrency", "4", "Celery's default is the number of the machine's cores");
   choices.drop("faults.*.stop.grace");
   choices.guess(kDeployGrace, "30s", "add the Kubernetes manifest");
-  choices.not_simulated("options of single tasks, such as @app.task(acks_late=True), and separate queues");
+  choices.not_simulated("differences between tasks, the arguments of retry(), and separate queues");
   const Duration longest =
       std::max(choices.value_of("celery.task.duration", Distribution()).quantile(UINT64_MAX / 100 * 99),
                choices.value_of(kDeployGrace, 0_s));

@@ -187,7 +187,13 @@ Result<PythonValue> configuration_object(const PythonProgram& program, const Pro
       std::ranges::any_of(common.all(), [](const auto& each) { return each.second.unknown == "differs"; }))
     return make_error(ErrorCode::kNotFound, "the files have several sets of settings; select one with --profile: " +
                                                 escape::excerpt(fmt::to_string(fmt::join(names, ", ")), 200));
-  if (!selected.empty() || (program.source && names.empty()))
+  if (const std::optional<Property> variable = environment.find({"DJANGO_SETTINGS_MODULE", "CELERY_CONFIG_MODULE"});
+      variable && !variable->unknown.empty())
+    inputs.findings.unresolved(
+        "config_from_object",
+        fmt::format("{} has no value in the files; give it in pod.env, or select the module with --profile",
+                    variable->from()));
+  else if (!selected.empty() || (program.source && names.empty()))
     inputs.findings.unresolved("config_from_object", "the module or class that it names is not among the files");
   return names.empty() ? PythonValue() : program.objects.at(names.front());
 }
@@ -199,13 +205,33 @@ void ask_for_strays(const PythonValue& names, const char* reason, Properties& se
       settings.set(name, {printable_name(property.key), "", property.place, reason});
 }
 
+/// The model has one task, so the tasks that retry must agree. `retry_kwargs` wins over a task's own options.
+Properties common_retry_options(const std::vector<PythonValue>& tasks) {
+  std::vector<Properties> retrying;
+  for (const PythonValue& task : tasks) {
+    Properties options;
+    const auto copy = [&](const std::string& argument, const std::string& name) {
+      if (const auto found = task.find("." + argument); found != task.end())
+        options.set(name,
+                    {argument, found->second.value, found->second.place, found->second.unknown, found->second.assumed});
+    };
+    for (const keys::RealKey& row : kTaskRetryOptions) copy(std::string(row.real), std::string(row.real));
+    copy("retry_kwargs", "max_retries");  // a scalar only if it is unknown
+    copy("retry_kwargs.max_retries", "max_retries");
+    copy("retry_kwargs.countdown", "default_retry_delay");
+    if (!options.all().empty() || task.contains(".autoretry_for")) retrying.push_back(std::move(options));
+  }
+  return common_properties(retrying, "differs between the tasks", true);
+}
+
 void account_for_other_names(const PythonProgram& program, const PythonValue& object, RealInputs& inputs) {
   Properties& settings = inputs.settings;
   ask_for_strays(program.elsewhere, "is a variable that may not reach Celery", settings);
-  for (const auto& [suffix, option] : program.task_options)
-    if (const std::string name = "task_" + suffix.substr(suffix.empty() ? 0 : 1);
-        intended_name(name) == name && settings.value(name) != option.value)
-      settings.set(name, {name.substr(5), "", option.place, "is set for a single task"});
+  for (const PythonValue& task : program.task_options)
+    for (const auto& [suffix, option] : task)
+      if (const std::string name = "task_" + suffix.substr(suffix.empty() ? 0 : 1);
+          intended_name(name) == name && settings.value(name) != option.value)
+        settings.set(name, {name.substr(5), "", option.place, "is set for a single task"});
   for (const PythonValue* names : {&object, &program.changes, &program.elsewhere})
     for (const auto& [key, property] : *names)
       if (key == "*")
@@ -234,6 +260,7 @@ Result<void> read_python_settings(const std::vector<TextFile>& files, Properties
   inputs.settings =
       known ? settings_in(*object, name_space ? name_space->value : "") : settings_in_any_namespace(*object);
   apply_changes(*program, inputs.settings);
+  inputs.settings.add_all(common_retry_options(program->task_options));
   account_for_other_names(*program, *object, inputs);
   return {};
 }

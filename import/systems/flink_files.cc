@@ -127,12 +127,33 @@ void rule_out_flink_differences(const RealInputs& inputs, Choices& choices) {
                    fmt::to_string(fmt::join(reasons, "; ")));
 }
 
+/// Without a folder, Flink keeps checkpoints in the JobManager's memory, and fails those with a larger state.
+void check_checkpoint_storage(const RealInputs& inputs, Choices& choices) {
+  constexpr uint64_t kLargestStateInMemory = 5 << 20;
+  if (choices.value_of("job.state", ByteSize{UINT64_MAX}).bytes <= kLargestStateInMemory) return;
+  Properties options = inputs.settings;
+  if (inputs.sql) options.add_all(session_options(*inputs.sql));
+  const std::optional<Property> storage = options.find({"execution.checkpointing.storage", "state.checkpoint-storage"});
+  if (storage && lower_case(storage->value) == "jobmanager") {
+    choices.unresolved(storage->key,
+                       storage->place + ": in the JobManager's memory, a checkpoint fails above 5 MB a task");
+  } else if (!options.find(
+                 {"execution.checkpointing.dir", "state.checkpoints.dir", "state.backend.fs.checkpointdir"})) {
+    choices.not_simulated("checkpoints in the JobManager's memory (the files set no checkpoint folder)");
+    choices.remark(
+        "Warning: the files do not set execution.checkpointing.dir. The scenario assumes that the job's code or the "
+        "platform sets a checkpoint folder. Otherwise Flink keeps checkpoints in the JobManager's memory, where they "
+        "fail above 5 MB a task.");
+  }
+}
+
 void choose_flink_settings(RealInputs& inputs, Choices& result) {
   FlinkJob job{.version = result.value_of<std::string>("flink_version", "")};
   add_flink_files(inputs, job, result);
   FlinkChoices choices(job, result);
   name_modes(choices);
   choose_configured_checkpoints(job, choices);
+  check_checkpoint_storage(inputs, choices);
   if (!choices.has("engine.checkpoint.interval"))
     choices.ask("engine.checkpoint.interval", "1min",
                 "execution.checkpointing.interval is not set; see the job's code");

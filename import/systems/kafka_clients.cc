@@ -25,9 +25,19 @@ void check_instance_id(const Property& id, const Pods& pods, const std::string& 
                        fmt::format("{}: all {} replicas have this id, so they fence each other", id.place, replicas));
 }
 
+/// Kafka's clients accept a wait of 0 ms, for which the model has its `shortest` time.
+void round_up_zero(const std::string& key, const char* shortest, Choices& choices) {
+  for (const Choice& choice : choices.all())
+    if (choice.key == key && choices.value_of(key, 1_s) == 0_s)
+      choices.choose(key, shortest, Basis::kDerived, choice.from + " is 0; this is the model's shortest time");
+}
+
 void choose_client(bool streams, RealInputs& inputs, Choices& choices) {
   Properties& client = inputs.settings;
   import_table(kafka_system(streams), client, choices);
+  for (const char* key :
+       {"kafka.retry_backoff", "kafka.retry_backoff_max", "kafka.reconnect_backoff", "kafka.reconnect_backoff_max"})
+    round_up_zero(key, "1ms", choices);
   const std::optional<Property> id = client.take({"application.id", "group.id"});
   if (id && id->unknown.empty() && inputs.name.empty()) inputs.name = id->value;
   choose_coordinators(inputs.topics, id && id->unknown.empty() ? id->value : "", choices);
@@ -39,7 +49,7 @@ void choose_client(bool streams, RealInputs& inputs, Choices& choices) {
                       choices);
   if (!inputs.pods.kind.empty())
     choices.choose("faults.*.rolling_deploy.disk", inputs.pods.persistent ? "keep" : "lose", Basis::kDerived,
-                   inputs.pods.place + ": volumes");
+                   inputs.pods.place + (inputs.pods.persistent ? ": volumes" : ": no persistent volume"));
   account_for_custom(inputs.custom, streams, choices);
   account_for_remaining(kafka_rules(), client, choices);
 }
@@ -111,17 +121,34 @@ void choose_commit(Properties& client, Choices& choices) {
     choices.guess("consumer.commit", "after_processing", automatic->from() + " is false, so the code decides");
 }
 
-/// No setting says whether the code waits for its sends. Quarkus acknowledges a record only when its result is written.
-void guess_awaited_sends(Properties& client, Choices& choices) {
+/// Except under Quarkus, the code can also send by itself, and no setting says whether it then waits.
+void choose_awaited_sends(Properties& client, Choices& choices) {
   const std::string key = "consumer.await_sends";
-  if (choices.value_of<std::string>("consumer.commit", "") == "transaction" || client.find({kCommitStrategy})) return;
-  if (!client.find({kAckMode})) return choices.guess(key, "true", "the code decides; a send alone does not wait");
-  for (const auto& [name, property] : client.all())
-    if (name.ends_with(".producer.sync") && lower_case(property.value) == "true") {
-      client.take({name});
-      return choices.guess(key, "true", property.from());
-    }
-  choices.guess(key, "false", "Spring's KafkaTemplate.send() does not wait, unless the code waits for its result");
+  const std::optional<Property> waits = client.take({kAckAfterWrite});
+  const bool quarkus = client.find({kCommitStrategy}).has_value();
+  if (choices.value_of<std::string>("consumer.commit", "") == "transaction") return;
+  if (waits && !waits->unknown.empty())
+    choices.ask(key, "false", waits->from() + " " + waits->unknown);
+  else if (waits)
+    choices.choose(key, is_switched_on(*waits) ? "true" : "false", quarkus ? waits->basis() : Basis::kGuessed,
+                   waits->from());
+  else if (client.find({kAckMode}))
+    choices.guess(key, "false", "Spring's KafkaTemplate.send() does not wait, unless the code waits for its result");
+  else if (!quarkus)
+    choices.guess(key, "true", "the code decides; a send alone does not wait");
+}
+
+/// Java's producer turns its default idempotence off if another setting conflicts with it.
+void choose_java_idempotence(const Properties& client, Choices& choices) {
+  const std::string key = "consumer.idempotence";
+  const std::string acks = choices.value_of<std::string>("kafka.acks", "all");
+  if (acks == "all" || choices.value_of<std::string>("consumer.commit", "") == "transaction") return;
+  const std::optional<Property> asked = client.find({"enable.idempotence"});
+  if (!asked)
+    choices.choose(key, "false", Basis::kDerived, fmt::format("acks={} turns idempotence off", acks));
+  else if (is_switched_on(*asked) && !choices.given(key))
+    choices.unresolved("enable.idempotence",
+                       fmt::format("{}: with it, the producer refuses to start with acks={}", asked->place, acks));
 }
 
 void choose_consumer_settings(RealInputs& inputs, Choices& choices) {
@@ -136,8 +163,15 @@ void choose_consumer_settings(RealInputs& inputs, Choices& choices) {
     client.set("partition.assignment.strategy", *assignors);
   }
   choose_commit(client, choices);
-  guess_awaited_sends(client, choices);
+  choose_awaited_sends(client, choices);
   choose_client(false, inputs, choices);
+  if (choices.value_of<std::string>("consumer.client", "") != "librdkafka") {
+    choose_java_idempotence(client, choices);
+    round_up_zero("consumer.auto_commit_interval", "10ms", choices);
+  }
+  if (client.find({kCommitStrategy}))
+    choices.choose("consumer.framework", "quarkus", Basis::kDerived, "the files are those of Quarkus");
+  if (client.find({kAckMode})) inputs.also_printed = " The response of Spring's /actuator/env also helps.";
   if (choices.value_of<std::string>("consumer.group_protocol", "") != "consumer") return;
   for (const char* name : {"group.consumer.session.timeout.ms", "group.consumer.heartbeat.interval.ms"})
     if (const std::optional<Property> setting = inputs.topics.broker_settings.find({name}))
@@ -175,11 +209,11 @@ Result<void> draft_streams_job(RealInputs& inputs, Choices& choices, JobDraft& j
   }
   job.complete(instances * choices.value_of("streams.threads", 1u));
   choices.guess("streams.startup.process", "10s", "the start of a JVM");
-  job.set("summary",
-          inputs.pods.persistent ? "An instance crashes and keeps its volume." : "An instance is lost with its disk.");
-  job.add_crash(
-      inputs.pods.persistent ? "at: 10s, phase: any, kill: worker-1" : "at: 10s, phase: any, replace: worker-1",
-      30_s + choices.value_of("streams.session_timeout", 45_s));
+  // Docker restarts a crashed container with its files, while Kubernetes creates a new one.
+  const bool keeps_disk = inputs.pods.persistent || inputs.pods.kind == "Compose";
+  job.set("summary", keeps_disk ? "An instance crashes and keeps its disk." : "An instance is lost with its disk.");
+  job.add_crash(keeps_disk ? "at: 10s, phase: any, kill: worker-1" : "at: 10s, phase: any, replace: worker-1",
+                30_s + choices.value_of("streams.session_timeout", 45_s));
   job.next_steps.emplace_back("compare {} --vary num.standby.replicas=0,1");
   suggest_deploy(inputs.pods, instances, choices, job);
   return {};
@@ -223,9 +257,7 @@ Importer kafka_consumer_importer() {
           .system = "kafka-consumer",
           .files = "the log of its start, client properties, or the configuration of Spring Boot or Quarkus",
           .example = "application.yaml deployment.yaml -o job.yaml --set workload.rate=2k/s",
-          .printed =
-              "Give the application's log from its start, with \"ConsumerConfig values\", or the response of Spring's "
-              "/actuator/env, if you have it.",
+          .printed = "Give the application's log from its start, with \"ConsumerConfig values\", if you have it.",
           .recognises = &recognises_kafka_settings,
           .resolve = [](const std::vector<TextFile>& files,
                         RealInputs& inputs) { return resolve_kafka_settings(files, inputs, false); },

@@ -83,6 +83,15 @@ void choose_standalone_executors(Properties& settings, Choices& choices) {
                 (total ? total : instances)->from() + " does not determine the executors of a standalone cluster");
 }
 
+/// spark.executor.cores is the number of task slots, and Kubernetes can give an executor less CPU.
+void limit_executor_cpu(Properties& settings, Choices& choices) {
+  const std::string key = "cluster.workers.cores";
+  const std::optional<Property> limit = settings.take({"spark.kubernetes.executor.limit.cores"});
+  Choices limited;
+  choose_cpu(limit, limited);
+  if (limited.value_of(key, 0u) <= choices.value_of(key, 1u)) choose_cpu(limit, choices);
+}
+
 void choose_spark_settings(RealInputs& inputs, Choices& choices) {
   constexpr keys::RealKey kMaster{"spark.cluster_manager", "spark.master", keys::Form::kWord,
                                   "k8s=kubernetes yarn=yarn spark=standalone mesos>"};
@@ -103,7 +112,10 @@ void choose_spark_settings(RealInputs& inputs, Choices& choices) {
     choose_cpu(inputs.pods.fields.find({"cpu"}), choices);
   }
   if (master && master->value == "spark") choose_standalone_executors(inputs.settings, choices);
+  if (inputs.pods.kind == "SparkApplication")
+    choices.choose("cluster.workers.count", "1", Basis::kDerived, "the operator's default for executor.instances");
   import_table("spark", inputs.settings, choices);
+  if (!master || master->value == "k8s") limit_executor_cpu(inputs.settings, choices);
   if (const std::optional<Property> restart = inputs.pods.fields.find({"restart"}))
     import_property(
         {"spark.supervise", "restartPolicy.type", keys::Form::kWord, "Always=true OnFailure=true Never=false"},
