@@ -1,21 +1,19 @@
 // The reader is that of `wavetank verify --avro-schema`.
 #include "real/application/schemas.h"
 
-#include <fmt/format.h>
-
 #include "verify/sources/avro_decoder.h"
 
 namespace wavetank::real {
 
-Result<std::vector<TopicSchema>> read_schemas(const ApplicationSpec& spec) {
+tl::expected<std::vector<TopicSchema>, scenarios::Problem> read_schemas(const ApplicationSpec& spec) {
   std::vector<std::pair<std::string, std::string>> files;
   for_each_schema(spec, [&](const std::string& topic, const std::string& path) { files.emplace_back(topic, path); });
   std::vector<TopicSchema> schemas;
   for (const auto& [topic, path] : files) {
     Result<std::string> text = verify::read_schema_file("the schema of " + topic, path);
-    if (!text) return tl::unexpected(text.error());
+    if (!text) return tl::unexpected(scenarios::Problem{.file = path, .message = text.error().message});
     if (const auto parsed = verify::AvroSchema::parse({*text}); !parsed)
-      return make_error(ErrorCode::kInvalid, fmt::format("{}: {}", path, parsed.error().message));
+      return tl::unexpected(scenarios::Problem{.file = path, .message = parsed.error().message});
     schemas.push_back({topic, std::move(*text)});
   }
   return schemas;

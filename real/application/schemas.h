@@ -5,6 +5,7 @@
 
 #include "real/application/spec.h"
 #include "real/record/record.h"
+#include "scenarios/text/problem.h"
 
 namespace wavetank::real {
 
@@ -18,6 +19,6 @@ void for_each_schema(Spec& spec, const Visit& visit) {
 }
 
 /// Fails unless each file is a valid .avsc file or a registry's saved response.
-Result<std::vector<TopicSchema>> read_schemas(const ApplicationSpec& spec);
+tl::expected<std::vector<TopicSchema>, scenarios::Problem> read_schemas(const ApplicationSpec& spec);
 
 }  // namespace wavetank::real
