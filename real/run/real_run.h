@@ -11,9 +11,9 @@ namespace wavetank::real {
 struct RealOutcome {
   scenarios::RunResult result;
   /// None if the run could not start, failed before any fault, or was stopped; the result then says so.
-  std::optional<Record> record = {supervisor::Trace trace = {};  ///< of a run in virtual time
+  std::optional<Record> record = {};
+  supervisor::Trace trace = {};  ///< of a run in virtual time
 };
-};  // namespace wavetank::real
 
 /// The experiment must have no problems(). With RealOptions::keep, the run's folder gets the record too.
 RealOutcome run_real(const Experiment& experiment, uint64_t seed, const RealOptions& options);
