@@ -138,7 +138,7 @@ Result<Bytes> in_sandbox(const std::function<Bytes(const Sandbox&)>& work, const
   const pid_t parent = ::getpid();
   const pid_t guard = ::fork();
   if (guard == 0) {
-    // Each of the three processes ends here if it is abandoned.
+    // The guard and init end here if they are abandoned.
     const Result<Bytes> failed = unless_abandoned([&]() -> Bytes {
       be_guard([&] { return work(sandbox); }, options.isolated, parent, temporary ? *folder : "");
     });
@@ -154,7 +154,9 @@ void exit_with_result_of(const std::function<Bytes()>& work) {
   sigset_t none;
   ::sigemptyset(&none);
   ::sigprocmask(SIG_SETMASK, &none, nullptr);
-  exit_with_reply({std::string(work().text())});
+  const Result<Bytes> result = unless_abandoned(work);
+  exit_with_reply(result ? SandboxReply{std::string(result->text())}
+                         : SandboxReply{"", result.error().message, result.error().hint});
 }
 
 Result<Bytes> take_sandbox_result() {

@@ -7,6 +7,8 @@ namespace wavetank::real {
 
 VirtualNetwork::VirtualNetwork(const Sandbox& sandbox, const Roster& roster)
     : HostNetwork(sandbox, roster, Routing::kNone), node_count_(roster.nodes.size()) {
+  // The driver's admin client is outside the nodes, where no fault reaches it.
+  require(supervisor::add_address("10.77.255.1"), "give the driver its address");
   for (NodeId node = 0; node < node_count_; ++node) {
     configure(node, "link set lo up\naddress add " + address_of(node) + "/32 dev lo\n");
     add_address(node, address_of(node));

@@ -69,6 +69,7 @@ int status_of(pid_t child) {
 
 void probe_futexes() {
   int word = 1;
+  NOTE(::sched_yield());
   NOTE(::syscall(SYS_futex, &word, FUTEX_WAIT_PRIVATE, 0, nullptr));
   NOTE(::syscall(SYS_futex, &word, FUTEX_WAIT_PRIVATE, 1, &kShort));
   NOTE(::syscall(SYS_futex, &word, FUTEX_WAKE_PRIVATE, 1));
