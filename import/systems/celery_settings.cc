@@ -191,8 +191,8 @@ Result<PythonValue> configuration_object(const PythonProgram& program, const Pro
       variable && !variable->unknown.empty())
     inputs.findings.unresolved(
         "config_from_object",
-        fmt::format("{} has no value in the files; give it in pod.env, or select the module with --profile",
-                    variable->from()));
+        fmt::format("{}: {} has no value in the files; give it in pod.env, or select the module with --profile",
+                    variable->place, variable->key));
   else if (!selected.empty() || (program.source && names.empty()))
     inputs.findings.unresolved("config_from_object", "the module or class that it names is not among the files");
   return names.empty() ? PythonValue() : program.objects.at(names.front());

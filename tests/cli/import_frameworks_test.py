@@ -67,7 +67,7 @@ class Clients(Importing):
         text = "group.id=a\nauto.commit.interval.ms=0\nretry.backoff.ms=0\n"
         self.consumer(text, {"consumer.auto_commit_interval": "10ms derived", "kafka.retry_backoff": "1ms derived"})
         self.has(self.imported("kafka-consumer", text + "message.timeout.ms=0\n", settings=["workload.rate=5/s"]),
-                 {"consumer.auto_commit_interval": "0s read", "kafka.delivery_timeout": "365d read"})
+                 {"consumer.auto_commit_interval": "0s read", "kafka.delivery_timeout": "8750h read"})
         self.wavetank("run", "job.yaml", settings=["expect.started_twice=10.."])
 
 
