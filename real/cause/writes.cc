@@ -124,10 +124,18 @@ Explanation explain_reordering(const Calls& calls, const ResultPair& pair) {
   const Call* const retry = calls.writer_of(output, pair.second.offset);
   const StoredRecord* const result = stored_record(pair.second, calls.record());
   if (overtaking == nullptr || retry == nullptr || result == nullptr) return std::nullopt;
+  // A client that builds a new batch for a retry puts the failed records first.
+  const auto carried = [&](const Batch& batch) {
+    if (batch.is_unpacked()) return batch.holds(*result);
+    return calls.delivery_to(batch.call->by, late, batch.call->sent()) != nullptr && retry->by == batch.call->by &&
+           pair.second.offset - entry_for(retry->reply, output)->offset < batch.sent->records &&
+           std::ranges::none_of(calls.batches(), [&](const Batch& other) {
+             return other.call != retry && other.offset() >= 0 && other.sent->digest == batch.sent->digest;
+           });
+  };
   const auto failed = std::ranges::find_if(calls.batches(), [&](const Batch& batch) {
     return batch.call->by == overtaking->by && batch.partition == output && batch.call->sent() < overtaking->sent() &&
-           (!batch.accepted() || batch.call->done() > overtaking->done()) &&
-           (batch.holds(*result) || batch.sent->digest == entry_for(retry->request, output)->digest);
+           (!batch.accepted() || batch.call->done() > overtaking->done()) && carried(batch);
   });
   if (failed == calls.batches().end()) return std::nullopt;
   return Story(calls, output)

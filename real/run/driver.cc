@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "faults/injector.h"
 #include "faults/judge.h"
@@ -19,6 +20,19 @@ namespace {
 
 constexpr Duration kExaminationPeriod = 300_ms;
 constexpr Duration kInputFailurePatience = 20_s;
+/// Brokers look for overdue transactions every 10 s, and the application then needs a moment to go on.
+constexpr Duration kAbortDelay = 15_s;
+
+/// If a dead producer's transaction times out within `limit`, the brokers' delay in aborting it is not a stall.
+Duration with_abort_delay(Duration limit, const Record& record) {
+  Duration extended = limit;
+  for (const Exchange& each : record.exchanges)
+    if (each.api == "InitProducerId" && !each.transaction.empty())
+      if (const int64_t timeout = std::strtoll(each.field("TransactionTimeoutMs").c_str(), nullptr, 10);
+          timeout > 0 && timeout <= limit / 1_ms)
+        extended = std::max(extended, 1_ms * timeout + kAbortDelay);
+  return extended;
+}
 
 class Driver {
  public:
@@ -123,7 +137,7 @@ class Driver {
     const Duration limit = experiment_.scenario().expect.converge_within;
     const FinishTerms terms{.healed = site_.now(),
                             .input_stopped = site_.now(),
-                            .converge_within = limit,
+                            .converge_within = with_abort_delay(limit, record()),
                             .kafka_within = limit,
                             .missing_within = setup_.failure_timeout};
     bool told = false;
