@@ -1,0 +1,40 @@
+// An application always gets the same records, because its reference holds only for those.
+#include "real/run/variations.h"
+
+#include "real/application/sample.h"
+#include "real/application/spec.h"
+
+namespace wavetank::real {
+namespace {
+
+class ApplicationVariations final : public Variations {
+ public:
+  void remove_limits(scenarios::Scenario& scenario) const override {
+    application_of(scenario)->output_gap.reset();
+    application_of(scenario)->latency = {};
+  }
+
+  void set_shape(scenarios::Scenario& scenario, uint32_t workers, uint32_t brokers) const override {
+    application_of(scenario)->workers.count = workers;
+    application_of(scenario)->kafka.brokers = brokers;
+  }
+
+  Input input(const scenarios::Scenario& scenario) const override {
+    return application_of(scenario)->backlog ? Input::kBacklog : Input::kSample;
+  }
+
+  void set_input(scenarios::Scenario& scenario, Duration duration, double /*factor*/) const override {
+    for (InputSpec& each : application_of(scenario)->inputs)
+      if (const auto sample = read_sample(each))
+        each.rate = rounded_rate(static_cast<double>(sample->size()) * 3600e9 / static_cast<double>(duration.ns));
+  }
+};
+
+}  // namespace
+
+const Variations& application_variations() {
+  static const ApplicationVariations kVariations;
+  return kVariations;
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,39 @@
+// Variations: how a search may change one kind of scenario. Jobs and applications keep these settings in different
+// keys.
+#pragma once
+
+#include <algorithm>
+
+#include "scenarios/scenario.h"
+#include "wavetank/option.h"
+
+namespace wavetank::real {
+
+class Variations {
+ public:
+  enum class Input : uint8_t {
+    kGenerated,  ///< it can have any rate and length
+    kSample,     ///< the same records can be spread over more or less time
+    kFixed,      ///< it has a schedule of its own
+    kBacklog,    ///< it is written before the application starts
+  };
+
+  virtual ~Variations() = default;
+  /// Removes the system's own limits on times and counts. A generated input becomes as short as learning allows.
+  virtual void remove_limits(scenarios::Scenario& scenario) const = 0;
+  virtual void set_shape(scenarios::Scenario& scenario, uint32_t workers, uint32_t brokers) const = 0;
+  virtual Input input(const scenarios::Scenario& scenario) const = 0;
+  /// Makes a generated input or a sample last for `duration`. A generated one gets `factor` times its rate.
+  virtual void set_input(scenarios::Scenario& scenario, Duration duration, double factor) const = 0;
+
+ protected:
+  /// In whole records a minute, so that a reproducer is readable.
+  static Rate rounded_rate(double per_hour) {
+    return {std::max<uint64_t>(static_cast<uint64_t>(per_hour / 60 + 0.5), 1) * 60};
+  }
+};
+
+const Variations& job_variations();
+const Variations& application_variations();
+
+}  // namespace wavetank::real
