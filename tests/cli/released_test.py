@@ -67,6 +67,10 @@ class Released(unittest.TestCase):
     def document(self, name):
         return json.loads((self.folder / name).read_text())
 
+    def history_version(self):
+        with closing(sqlite3.connect(self.folder / "history.sqlite")) as connection:
+            return connection.execute("PRAGMA user_version").fetchone()[0]
+
     def files(self):
         return {path: path.read_bytes() for path in self.folder.rglob("*") if path.is_file()}
 
@@ -147,6 +151,7 @@ class Released(unittest.TestCase):
             with self.subTest(release=release):
                 self.copy_of(release)
                 original = (self.folder / "history.sqlite").read_bytes()
+                version = self.history_version()
                 self.wavetank(0, "history", "show", "--db", "history.sqlite", "--json", "shown.json")
                 self.assertEqual(list(differences(self.document("trend.json"), self.document("shown.json"))), [])
                 scenario = self.document("results.json")["scenarios"][0]["name"]
@@ -156,7 +161,7 @@ class Released(unittest.TestCase):
                 self.wavetank(0, "history", "show", "--db", "history.sqlite", "--json", "shown.json")
                 self.assertEqual(list(differences(self.document("trend.json"), self.document("shown.json"))), [])
                 backups = [path.read_bytes() for path in self.folder.glob("*.bak")]
-                self.assertEqual(backups, [original])
+                self.assertEqual(backups, [original] if self.history_version() != version else [])
 
     def test_csv_keeps_its_columns_and_junit_its_attributes(self):
         def attributes(name):

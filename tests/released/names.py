@@ -19,7 +19,7 @@ JOB = Path(__file__).resolve().parent / "15a7428/job.yaml"
 SYSTEMS = (JOB, JOB.parents[1] / "feebe2a/systems", JOB.parents[1] / "0356d57/consumer.yaml")
 COMMANDS = ("run", "replay", "diff", "validate", "list", "explain", "tune", "explore", "sweep", "shrink", "report",
             "history", "history add", "history show", "import", "import flink", "schema", "events", "init", "compare",
-            "verify", "import kafka-streams", "import kafka-consumer", "import spark", "import celery")
+            "verify", "import kafka-streams", "import kafka-consumer", "import spark", "import celery", "test")
 
 
 def unpack(source, folder):
