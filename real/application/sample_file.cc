@@ -63,11 +63,12 @@ bool is_status_line(const SampleLine& line) {
          (!line.text.starts_with('[') || line.text.find("kafka.") != std::string_view::npos);
 }
 
-/// With spaces in their place, so that the other lines keep their numbers. kcat begins all its messages with "% ".
+/// With spaces in their place, so that the other lines keep their numbers. kcat and librdkafka begin their messages
+/// with %.
 std::string without_status_lines(std::string_view text) {
   std::string blanked(text);
   for (const SampleLine& line : sample_lines(text))
-    if (is_status_line(line) || line.text.starts_with("% "))
+    if (is_status_line(line) || line.text.starts_with('%'))
       std::fill_n(blanked.begin() + (line.text.data() - text.data()), line.text.size(), ' ');
   return blanked;
 }
@@ -344,6 +345,10 @@ std::string detect_sample_format(const InputSpec& input, std::string_view text) 
                                    : event_files::strip(lines.front().text));
   if (const std::string_view dump = envelope_format(first); !dump.empty()) return std::string(dump);
   if (document) return "json";
+  // Reading it as a dump reports the foreign line before the first record.
+  if (envelope_format(start.substr(0, start.find('\n'))) == "kcat" &&
+      lines.front().text.find('{') == std::string_view::npos)
+    return "kcat";
   event_files::Text buffered = buffered_text(text);
   const bool json = !json_of_record(first).empty();
   if (has_status || (!json && verify::console_dump(buffered)) || std::ranges::all_of(lines, end_of_printed_key))

@@ -19,6 +19,17 @@ constexpr double kLeastInputGrowth = 1.5;
 /// In a burst of fewer records, the application's latency hides its capacity.
 constexpr double kFewestRecordsForCapacity = 60;
 
+/// Of each sample that is repeated. It changes when an id outgrows its width.
+std::vector<size_t> longest_repeated_records(const ApplicationSpec& spec, const std::vector<Sample>& samples) {
+  std::vector<size_t> longest(samples.size());
+  for (size_t i = 0; i < samples.size(); ++i)
+    for (uint64_t index = 0; index < samples[i].size() && !spec.inputs[i].unique.empty(); ++index) {
+      const InputRecord record = samples[i].at(index);
+      longest[i] = std::max(longest[i], record.key.value_or("").size() + record.value.value_or("").size());
+    }
+  return longest;
+}
+
 }  // namespace
 
 std::optional<scenarios::Scenario> with_enough_input(scenarios::Scenario scenario, const SearchSubject& subject) {
@@ -37,16 +48,19 @@ std::optional<scenarios::Scenario> with_enough_input(scenarios::Scenario scenari
   double wanted = subject.divisible && subject.profile.capacity > 0 ? kRecordsOfCampaign : kRecordsOfSingleFault;
   if (subject.profile.capacity > 0)
     wanted = std::min(wanted, std::max(subject.profile.capacity * kLongestReferenceSeconds, kFewestRecordsForCapacity));
-  // An id's type may have too few values for all that is wanted.
+  // An id may have too few values for all that is wanted. It outgrows its width only if that allows hardly any input.
   growth = std::min(growth, wanted / records);
-  while (growth >= kLeastInputGrowth) {
+  std::optional<scenarios::Scenario> with_wider_ids;
+  while (growth >= kLeastInputGrowth && (!with_wider_ids || records * growth >= kRecordsOfSingleFault)) {
     for (size_t i = 0; i < samples.size(); ++i)
       if (!spec->inputs[i].unique.empty())
         spec->inputs[i].records = static_cast<uint64_t>(std::llround(static_cast<double>(samples[i].size()) * growth));
-    if (read_input(*spec)) return scenario;
+    const Result<std::vector<Sample>> longer = read_input(*spec);
+    if (longer && longest_repeated_records(*spec, *longer) == longest_repeated_records(*spec, samples)) return scenario;
+    if (longer && !with_wider_ids) with_wider_ids = scenario;
     growth /= 2;
   }
-  return std::nullopt;
+  return records < 2 * kRecordsOfSingleFault ? with_wider_ids : std::nullopt;
 }
 
 }  // namespace wavetank::real

@@ -134,7 +134,7 @@ TEST_F(SampleTest, a_stored_scenario_keeps_its_input_and_gets_a_warning) {
 }
 
 TEST_F(SampleTest, a_repetition_changes_only_its_unique_field) {
-  EXPECT_EQ(values_in(R"({"n": 7, "order": {"id":  7}, "sum": 7.70})", {.records = 9, .unique = "order.id"}).at(1),
+  EXPECT_EQ(values_in(R"({"n": 7, "order": {"id":  7}, "sum": 7.70})", {.records = 20, .unique = "order.id"}).at(1),
             R"({"n": 7, "order": {"id":  1000007}, "sum": 7.70})");
   EXPECT_EQ(values_in("a7;a7;x", {.records = 30, .unique = "2"}).at(2), "a7;a7-2;x");
   EXPECT_EQ(values_in(R"({"id":"Z\u00fc\"-1"})", {.records = 2, .unique = "id"}).at(1), R"({"id":"Zü\"-2"})");

@@ -55,6 +55,17 @@ class WholeSearchTest(unittest.TestCase):
         self.wavetank(1, "test", run["reproducer"])
         self.wavetank(0, "test", run["reproducer"], "--set", "workers.command=[copier]")
 
+    def test_a_short_sample_is_extended_and_the_uploaded_folder_holds_no_secret(self):
+        (self.folder / "orders.json").write_text('[\n {"id": 1000, "note": "hunter-1"},\n {"id": 1001}\n]')
+        run = self.wavetank(1, "test", "--input", "orders=orders.json", "--unique", "id", "--records", "8",
+                            "--partitions", "2", "--rate", "2/s", "--env", "API_TOKEN=hunter-1", "-j", "2",
+                            "--", "copier", "--commit-first", "--password=hunter-2")["runs"][-1]
+        self.assertRegex((self.folder / "wavetank-test.yaml").read_text(), "format: json.*records: 60")
+        for path in self.folder / "run.json", *(self.folder / "wavetank-failures").iterdir():
+            content = gzip.decompress(path.read_bytes()) if path.suffix == ".gz" else path.read_bytes()
+            self.assertFalse(b"hunter" in content, path)
+        self.wavetank(1, "test", run["reproducer"])
+
     def test_an_application_that_gives_up_is_found_stuck(self):
         self.assertEqual(self.search(1, "--give-up")["runs"][-1]["outcome"], "not_converged")
         self.assertIn("has not rejoined", self.text)
