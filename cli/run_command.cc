@@ -152,7 +152,7 @@ int run_scenarios(const Request& request) {
   scenarios::SuiteResult suite;
   suite.settings = plan.settings;
   if (!plan.scenarios.empty()) suite = scenarios::run_suite(plan.scenarios, options, run_one, watcher);
-  scenarios::check_worst_phases(plan.scenarios, options, suite);
+  scenarios::check_worst_phases(plan.scenarios, options, suite, &watcher);
   name_usual_failures(suite);
   if (!plan.kept_failures.empty() && !suite.interrupted)
     suite = scenarios::joined(

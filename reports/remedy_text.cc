@@ -84,8 +84,11 @@ std::string remedy_answer(const scenarios::RunResult& run) {
   }
   if (remedy->shortens == Remedy::Figure::kNone) return remedy_sentence(*remedy);
   if (!was_tried(*remedy)) return remedy_sentence(*remedy) + " `--remedies` measures whether that helps.";
-  return fmt::format("{} That shortened the {} by {}.", remedy_sentence(*remedy), shortened_figure(*remedy),
-                     for_people(remedy->trial->gain));
+  const bool only_gap =
+      remedy->shortens == Remedy::Figure::kOutputGap && scenarios::deciding_figure(run) != remedy->shortens;
+  return fmt::format("{}{} That shortened the {} by {}.",
+                     only_gap ? "None of the simulated remedies shortens the recovery. " : "", remedy_sentence(*remedy),
+                     shortened_figure(*remedy), for_people(remedy->trial->gain));
 }
 
 std::vector<std::string> rejected_remedies(const std::vector<Remedy>& remedies) {

@@ -39,6 +39,15 @@ bool helps(const Remedy& remedy, const RunResult& run) {
   return remedy.trial ? is_worth_advising(remedy) : !is_small_gain(remedy.estimated_gain, run, remedy.shortens);
 }
 
+/// Null if there is none. A shorter output gap does nothing for a limit on the recovery time.
+const Remedy* best_for_limit(const RunResult& run, std::string_view invariant) {
+  for (const Remedy& remedy : run.remedies)
+    if (remedy.shortens != Remedy::Figure::kNone && helps(remedy, run) &&
+        (invariant != kRecoveryCheck || remedy.shortens == Remedy::Figure::kRecoveryTime))
+      return &remedy;
+  return nullptr;
+}
+
 std::string advice_for_limit(const Remedy& remedy, std::string_view limit_key) {
   std::vector<std::string_view> keys;
   for (const std::string& setting : remedy.settings) keys.push_back(key_of_setting(setting));
@@ -125,11 +134,8 @@ void sort_remedies(const RunResult& run, std::vector<Remedy>& remedies) {
 }
 
 std::vector<Finding*> advise_best_remedy(RunResult& run) {
-  const auto best = std::ranges::find_if(run.remedies, [&](const Remedy& remedy) {
-    return remedy.shortens != Remedy::Figure::kNone && helps(remedy, run);
-  });
-  const bool none_helps = best == run.remedies.end();
-  if (none_helps && (!run.remedies_tried || std::ranges::all_of(run.remedies, is_worth_advising))) return {};
+  const bool any_tried = std::ranges::any_of(
+      run.remedies, [](const Remedy& remedy) { return remedy.shortens != Remedy::Figure::kNone && remedy.trial; });
   const bool diagnosed = std::ranges::count(run.remedies, kDiagnosedRemedy, &Remedy::id) != 0;
   std::vector<Finding*> changed;
   for (Finding& finding : run.findings)
@@ -137,8 +143,11 @@ std::vector<Finding*> advise_best_remedy(RunResult& run) {
       if (finding.verdict != Verdict::kViolated || finding.invariant != invariant || !finding.setting.empty()) continue;
       // The output can be late without any recovery, which the check then explains.
       if (diagnosed && invariant != kRecoveryCheck && !finding.advice.empty()) continue;
-      finding.advice = none_helps ? fmt::format("No simulated remedy saves time. Change the job, or raise {}.", key)
-                                  : advice_for_limit(*best, key);
+      const Remedy* const best = best_for_limit(run, invariant);
+      if (best == nullptr && !any_tried) continue;
+      finding.advice = best != nullptr
+                           ? advice_for_limit(*best, key)
+                           : fmt::format("No simulated remedy shortens this time. Change the job, or raise {}.", key);
       changed.push_back(&finding);
     }
   return changed;

@@ -85,13 +85,16 @@ void scale_failure(const MetricInputs& before, const MetricInputs& after, const 
   run.over_lag_limit *= run.recovery / was.recovery;
 }
 
-Values values_at(const Sample& sample, const CostFactors& factors) {
-  MetricInputs inputs = sample.figures;
+Sample sample_at(const Sample& sample, const CostFactors& factors) {
+  Sample scaled = sample;
+  MetricInputs& inputs = scaled.figures;
   inputs.load *= factors.load;
   inputs.input_rate *= factors.load;
-  for (RunFigures& run : inputs.fault_free) scale_checkpoints(sample.scenario(), factors.checkpoint, run);
-  for (RunFigures& run : inputs.failures) scale_failure(sample.figures, inputs, factors, run);
-  return metric_values(inputs);
+  for (std::vector<RunFigures>* runs : {&inputs.fault_free, &inputs.other_fault_free})
+    for (RunFigures& run : *runs) scale_checkpoints(sample.scenario(), factors.checkpoint, run);
+  for (std::vector<RunFigures>* runs : {&inputs.failures, &inputs.other_failures})
+    for (RunFigures& run : *runs) scale_failure(sample.figures, inputs, factors, run);
+  return scaled;
 }
 
 struct Projection {
@@ -108,11 +111,12 @@ std::vector<Projection> project(const TunePlan& plan, std::span<const Sample> sa
     const Sample& sample = samples[place];
     if (sample.failures.empty() || !obstacle_under(plan, sample).empty() || tuning.candidates[place].overruled)
       continue;
-    const Values values = values_at(sample, factors);
+    const Sample scaled = sample_at(sample, factors);
+    const Values values = scaled.values();
     const double utilisation = values[metric_place("utilisation")];
     // A backfill is saturated on purpose.
     const bool keeps_up = utilisation < 1 || sample.value("utilisation") >= 1;
-    const auto violated = [&](const Limit& limit) { return limit.margin(values) <= 0; };
+    const auto violated = [&](const Limit& limit) { return rules_out(check_limit(limit, scaled)); };
     all.push_back({place, plan.objective->evaluate(values), utilisation,
                    keeps_up && std::ranges::none_of(plan.limits, violated)});
   }

@@ -230,8 +230,20 @@ class PhaseSearch {
   std::vector<RunResult> trials_;
 };
 
+class PhaseProgress final : public SuiteObserver {
+ public:
+  explicit PhaseProgress(SuiteObserver* shown) : shown_(shown) {}
+  void tick(uint64_t finished, uint64_t planned) override {
+    if (shown_ != nullptr) shown_->tick(finished, planned);
+  }
+
+ private:
+  SuiteObserver* shown_;
+};
+
 /// False if there was nothing to run.
-bool run_next_phases(std::vector<PhaseSearch>& searches, const SuiteOptions& options, SuiteResult& suite) {
+bool run_next_phases(std::vector<PhaseSearch>& searches, const SuiteOptions& options, SuiteResult& suite,
+                     SuiteObserver* progress) {
   SuiteOptions further{.jobs = options.jobs, .fork = options.fork, .watchdog = options.watchdog, .stop = options.stop};
   std::vector<Scenario> moved;
   std::vector<PhaseSearch*> owners;  // of each run
@@ -246,8 +258,8 @@ bool run_next_phases(std::vector<PhaseSearch>& searches, const SuiteOptions& opt
   const RunOne run_one = [](const Scenario& scenario, uint64_t seed) {
     return run(scenario, seed, {.fault_free = FaultFreeExtent::kUntilRecovered});
   };
-  SuiteObserver silent;
-  SuiteResult trials = run_suite(moved, further, run_one, silent);
+  PhaseProgress ticks(progress);
+  SuiteResult trials = run_suite(moved, further, run_one, ticks);
   suite.wall_time += trials.wall_time;
   suite.interrupted = trials.interrupted;
   if (trials.runs.size() != owners.size()) return false;
@@ -257,7 +269,8 @@ bool run_next_phases(std::vector<PhaseSearch>& searches, const SuiteOptions& opt
 
 }  // namespace
 
-void check_worst_phases(const std::vector<Scenario>& scenarios, const SuiteOptions& options, SuiteResult& suite) {
+void check_worst_phases(const std::vector<Scenario>& scenarios, const SuiteOptions& options, SuiteResult& suite,
+                        SuiteObserver* progress) {
   std::vector<PhaseSearch> searches;
   for (ScenarioResult& result : suite.scenarios) {
     const auto scenario = std::ranges::find_if(
@@ -265,7 +278,7 @@ void check_worst_phases(const std::vector<Scenario>& scenarios, const SuiteOptio
     if (scenario != scenarios.end() && result.conclusion != ScenarioResult::Conclusion::kFailed)
       searches.emplace_back(*scenario, result, suite);
   }
-  while (!suite.interrupted && run_next_phases(searches, options, suite)) continue;
+  while (!suite.interrupted && run_next_phases(searches, options, suite, progress)) continue;
   for (PhaseSearch& search : searches) search.conclude();
 }
 

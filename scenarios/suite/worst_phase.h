@@ -9,7 +9,8 @@ namespace wavetank::scenarios {
 
 /// `suite` is what run_suite() returned for `scenarios`. Where another phase could carry a figure across its
 /// limit, ten phases are tried and their maximum is judged. The further runs are not among the suite's runs;
-/// RunResult::phase of the run that came closest to a limit has their outcome.
-void check_worst_phases(const std::vector<Scenario>& scenarios, const SuiteOptions& options, SuiteResult& suite);
+/// RunResult::phase of the run that came closest to a limit has their outcome. `progress` gets only ticks.
+void check_worst_phases(const std::vector<Scenario>& scenarios, const SuiteOptions& options, SuiteResult& suite,
+                        SuiteObserver* progress = nullptr);
 
 }  // namespace wavetank::scenarios

@@ -75,7 +75,7 @@ std::vector<scenarios::TimeSpent> RemedyList::time_spent() const {
 
 Saving RemedyList::resuming_earlier(Duration time) const {
   // Catching up takes a time proportional to the backlog, which grows through all earlier phases.
-  const Duration behind = episode_.total() - episode_.phases.catch_up;
+  const Duration behind = episode_.total() - (episode_.disturbance ? 0_s : episode_.phases.catch_up);
   if (time <= 0_s || behind <= 0_s) return {};
   const double share = std::min(static_cast<double>(time.ns) / static_cast<double>(behind.ns), 1.0);
   return {Duration{static_cast<int64_t>(share * static_cast<double>((episode_.total() - episode_.without_commit).ns))},

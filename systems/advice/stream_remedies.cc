@@ -60,7 +60,11 @@ void propose_faster_download(RemedyList& remedies) {
   if (!remedies.is_long(Phase::kRestore)) return;
   remedies.attribute(Phase::kRestore, "the size of the state");
   if (!bandwidth) return remedies.attribute(Phase::kRestore, "`cluster.store_disk`");
-  remedies.attribute(Phase::kRestore, remedies.settings().quoted(kKey));
+  const uint64_t network = remedies.settings().scenario().cluster.network.bandwidth.bits_per_second;
+  if (network != 0 && network <= bandwidth->bits_per_second)
+    return remedies.attribute(Phase::kRestore, remedies.settings().quoted("cluster.network.bandwidth"));
+  remedies.attribute(Phase::kRestore,
+                     fmt::format("`{}` = {:g}MB/s", kKey, static_cast<double>(bandwidth->bits_per_second) / 8e6));
   remedies.set(remedies.add({}, {.purpose = "shorten the restore",
                                  .change = "double each worker's throughput from checkpoint storage",
                                  .id = "faster-download",

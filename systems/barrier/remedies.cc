@@ -42,8 +42,10 @@ class BarrierRemedies {
     const faults::LedgerEntry* const loss = list_.worker_loss();
     // A machine that still runs refuses the heartbeats for its dead process.
     const bool refused = loss != nullptr && (loss->kind == "kill" || loss->kind == "stop");
-    const std::string heartbeat = settings.quoted(
-        refused && config_.heartbeat.rpc_failures != 0 ? "engine.heartbeat.interval" : "engine.heartbeat.timeout");
+    const Duration refusals = config_.heartbeat.interval * config_.heartbeat.rpc_failures;
+    const std::string heartbeat =
+        settings.quoted(refused && refusals > 0_s && refusals < config_.heartbeat.timeout ? "engine.heartbeat.interval"
+                                                                                          : "engine.heartbeat.timeout");
     list_.attribute_to_timer(Phase::kElect, "engine.consensus.election_timeout", "elections after shorter pauses");
     if (list_.hit("coordinator")) {
       if (machines_.coordinators == 1) list_.attribute(Phase::kDetect, "the time until the coordinator was back");
@@ -52,8 +54,14 @@ class BarrierRemedies {
       return;
     }
     if (loss != nullptr) list_.attribute(Phase::kDetect, heartbeat);
-    list_.attribute(Phase::kRestart, settings.quoted("engine.restart.initial"));
-    if (loss != nullptr && restarts_on_lost_worker(config_, episode_)) list_.attribute(Phase::kRestart, heartbeat);
+    // A standalone cluster spends restart attempts where another would wait for slots.
+    if (loss != nullptr && config_.slots.provider == "standalone" && episode_.attempts > 1 &&
+        machines_.workers.count <= needed_workers())
+      list_.attribute(Phase::kRestart, "the wait for a worker and the restart delay");
+    else if (loss != nullptr && restarts_on_lost_worker(config_, episode_))
+      list_.attribute(Phase::kRestart, heartbeat);
+    else
+      list_.attribute(Phase::kRestart, settings.quoted("engine.restart.initial"));
   }
 
   void attribute_restore() {

@@ -52,12 +52,23 @@ void close_cleanly(faults::Fault& fault) {
   if (fault.lasting) *fault.lasting += kTimeToClose;
 }
 
+/// Tasks that were closed cleanly have not failed, so the recovery counts their restore as catching up.
+Duration restore_time(const systems::RemedyList& list) {
+  const faults::Episode& episode = list.episode();
+  Duration longest = episode.phases.restore;
+  for (const Details::Lane& lane : list.run().details.lanes)
+    for (const Details::Span& span : lane.spans)
+      if (episode.disturbance && span.label == "restoring")
+        longest = std::max(longest, std::min(span.to, episode.ended) - std::max(span.from, episode.began));
+  return longest;
+}
+
 class RestoreRemedies {
  public:
   explicit RestoreRemedies(systems::RemedyList& list)
       : list_(list),
         settings_(list.settings()),
-        restore_(list.episode().phases.restore - settings_.get<Duration>("streams.startup.first_tasks")) {
+        restore_(restore_time(list) - settings_.get<Duration>("streams.startup.first_tasks")) {
     const auto session = settings_.get<Duration>("streams.session_timeout");
     returns_in_session_ = systems::time_away(list).value_or(session) < session;
     gets_tasks_back_ = returns_in_session_ || systems::worker_count(list) == 1;
@@ -78,6 +89,8 @@ class RestoreRemedies {
     if (restore_ <= 0_s)
       return list_.attribute(systems::Phase::kRestore, settings_.quoted("streams.startup.first_tasks"));
     list_.attribute(systems::Phase::kRestore, cause());
+    if (list_.episode().disturbance && restore_ * 4 > list_.length_of(systems::Phase::kCatchUp))
+      list_.attribute(systems::Phase::kCatchUp, cause());
     if (disk_lost_) persistent_volume();
     if (!disk_lost_ && (discarded_ || may_be_cut_short_)) clean_shutdown();
     if (systems::worker_count(list_) > 1 && settings_.get<uint32_t>("streams.standbys") == 0) standby();

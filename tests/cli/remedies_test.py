@@ -118,7 +118,9 @@ class Remedies(unittest.TestCase):
     def test_the_answer_says_that_nothing_helps(self):
         # The network is the bottleneck of the restore.
         quick = "engine.profile=wavetank", "engine.local_recovery=true", "faults.F1.restart_after=1s"
-        run = self.simulate(LARGE_STATE, *quick, "cluster.network.bandwidth=10MB/s", options=["--remedies"])
+        plain = "cluster.network.bandwidth=10MB/s", "job.sinks.out.mode=plain", "engine.checkpoint.timeout=10min"
+        run = self.simulate(LARGE_STATE, *quick, *plain, options=["--remedies"])
+        self.assertIn("`cluster.network.bandwidth`", self.answer)
         self.assertIn("None of the simulated remedies helps", self.answer)
         self.assertIn("No simulated remedy", self.advice(run, "recovery-time"))
         self.assertNotIn("Try:", self.printed)
