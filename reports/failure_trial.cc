@@ -52,15 +52,29 @@ std::string trial_regression(const FailureTrial& trial, const scenarios::SuiteRe
   return fmt::to_string(fmt::join(parts, ", "));
 }
 
+/// An unfinished recovery is only a lower bound, so it says nothing about one that may be longer.
+bool baseline_is_cut_short(const scenarios::SuiteResult& before, const scenarios::SuiteResult& now) {
+  for (size_t i = 0; i < std::min(before.runs.size(), now.runs.size()); ++i)
+    for (const faults::Episode& old : before.runs[i].episodes)
+      for (const faults::Episode& episode : now.runs[i].episodes)
+        if (old.censored && (episode.censored || episode.total() > old.total()) &&
+            before.runs[i].digest != now.runs[i].digest)
+          return true;
+  return false;
+}
+
 std::string trial_doubt(const FailureTrial& trial, const scenarios::SuiteResult& before,
                         const scenarios::SuiteResult& now, const NoiseFloor& floor) {
   const auto had_effect = [](const scenarios::RunResult& run) {
-    return std::ranges::any_of(run.ledger,
-                               [](const faults::LedgerEntry& fault) { return fault.started && !fault.idle; });
+    return !run.episodes.empty() || std::ranges::any_of(run.ledger, [](const faults::LedgerEntry& fault) {
+      return fault.started && !fault.idle;
+    });
   };
   if (std::ranges::none_of(now.runs, had_effect)) return "the fault never hit the job";
   if (broken_in_trial(now).contains("convergence"))
     return "the job recovers on neither side within expect.converge_within";
+  if (baseline_is_cut_short(before, now))
+    return "the baseline has not caught up when its input ends; lengthen workload.duration";
   for (const FigureChange& change : trial.figures)
     if (change.change == RecoveryChange::Kind::kTooFew && is_much_worse(change, floor))
       return too_few_seeds_text(change, trial.runs);

@@ -40,9 +40,9 @@ ChangedSetting ranked_change(const GatedSetting& before, const GatedSetting& now
   const bool lower = *now.rank < *before.rank;
   change.weaker = lower && now.kind == GatedSetting::Kind::kGuarantee;
   if (now.kind == GatedSetting::Kind::kLimit && *now.rank < *before.rank - *before.rank / 2)
-    change.untestable = "it matters in failures that Wavetank does not try, such as longer or repeated ones";
+    change.untestable = "so large a change can do harm that the trials do not show, as in longer or repeated failures";
   // A timeout that grew cannot mistake a pause for a failure.
-  if (!lower) std::erase(change.failures, "freeze");
+  if (!lower && now.kind == GatedSetting::Kind::kPlain) std::erase(change.failures, "freeze");
   return change;
 }
 

@@ -33,7 +33,8 @@ constexpr AppliedSettings kSharedApplied[] = {
     {"kafka.unclean_election", "broker", Nature::kGuarantee, "true false"},
     {"engine.retention.time engine.retention.size", "silent-machine", Nature::kLimit, "0s 0B"},
     {"kafka.delivery_timeout", "silent-broker", Nature::kLimit},
-    {"kafka.*_max kafka.metadata_max_age", "silent-broker", Nature::kPenalty},
+    {"kafka.*_max kafka.*_backoff kafka.*_timeout kafka.metadata_max_age kafka.replica_lag_time", "silent-broker",
+     Nature::kPenalty},
     {"kafka.initial_rebalance_delay kafka.transaction_sweep_interval", "crash"},
     {"kafka.* cluster.brokers cluster.replication", "broker silent-broker"},
 };
@@ -62,7 +63,10 @@ std::optional<int64_t> rank_in_row(const AppliedSettings& row, const std::string
   if (!magnitude && row.nature == Nature::kLimit) return 0;
   // A replica count of 0 selects a default.
   if (!magnitude || (row.nature == Nature::kGuarantee && *magnitude == 0)) return std::nullopt;
-  return row.nature == Nature::kPenalty ? kUnlimitedRank / (*magnitude + 1) : *magnitude;
+  if (row.nature != Nature::kPenalty) return magnitude;
+  // A wait that doubles and stays below a second is no penalty.
+  uint32_t count = 0;
+  return kUnlimitedRank / (*magnitude + (parse_option(value, count) ? 1 : 1000));
 }
 
 class GatedSettingList {

@@ -32,10 +32,11 @@ const systems::SettingEffects& setting_effects() {
       {"engine.transaction_timeout engine.slots.request_timeout", "silent-machine", kLimit, "0s"},
       {"engine.heartbeat.timeout", "silent-machine freeze"},
       {"engine.heartbeat.*", "crash silent-machine"},
+      {"engine.watermark_interval engine.channel.buffer_timeout", "crash", kPenalty},
       {"engine.failover.*", "coordinator"},
       {"engine.profile engine.protocol engine.checkpoint.* engine.restart.* engine.slots.* engine.scheduler.* "
        "engine.local_recovery engine.load_balance engine.channel.buffer* engine.channel.credits "
-       "engine.watermark_interval",
+       "",
        "crash"},
   };
   static constexpr systems::DormantSettings kDormant[] = {

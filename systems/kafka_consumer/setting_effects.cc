@@ -13,11 +13,13 @@ const systems::SettingEffects& setting_effects() {
       {"consumer.auto_offset_store", "crash", kGuarantee, "true false"},
       {"consumer.isolation_level", "crash", kGuarantee, "read_uncommitted read_committed"},
       {"job.sources.*.offset_reset", "crash", kGuarantee, "latest,auto earliest,none"},
-      {"consumer.session_timeout consumer.transaction_timeout", "crash freeze"},
+      {"consumer.session_timeout", "crash freeze"},
+      {"consumer.transaction_timeout", "silent-machine freeze", kPenalty},
       {"consumer.max_poll_interval", "crash freeze", kLimit},
       {"consumer.static_membership consumer.group_protocol consumer.partition_assignment_strategy "
        "consumer.heartbeat_interval consumer.commit_on_revoke",
        "deploy crash"},
+      {"consumer.linger", "crash", kPenalty},
       {"consumer.*", "crash"},
   };
   static constexpr systems::SettingEffects kEffects{.applied = kApplied, .uses_kafka_clients = true};

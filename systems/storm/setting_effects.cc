@@ -12,7 +12,8 @@ const systems::SettingEffects& setting_effects() {
       {"storm.state.provider", "crash", kGuarantee, "memory redis"},
       {"storm.message_timeout", "crash freeze"},
       {"storm.nimbus.task_timeout", "silent-machine freeze"},
-      {"storm.nimbus.* storm.worker.refresh_interval", "silent-machine"},
+      {"storm.nimbus.* storm.worker.refresh_interval", "silent-machine", kPenalty},
+      {"storm.watermark_interval", "crash", kPenalty},
       {"storm.*", "crash"},
   };
   static constexpr systems::SettingEffects kEffects{.applied = kApplied};

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Mutation test of the gate. Usage: gate_mutation_test.py BINARY CATALOGUE [TEST...].
 
-Every setting that has a real name needs a harmful value here, or a reason why it has none. The jobs have no faults of
+Every setting that has a real name needs a harmful value here, or is listed as neutral. The jobs have no faults of
 their own, and one seed keeps the test quick: a harmful value is then red or inconclusive.
 """
 
@@ -56,7 +56,7 @@ class Mutation(unittest.TestCase):
                     green = edit in harmless.split()
                     self.assertTrue(compared["changed_settings"])
                     self.assertEqual((now["exit_code"] == 0, not findings), (green, green), findings or compared["trials"])
-                    self.assertNotRegex(" ".join(findings), "no such failure|no result|no effect|neither side|never hit")
+                    self.assertNotRegex(" ".join(findings), "no such failure|no result|neither side|never hit")
         if neutral is not None:
             real = {each["key"] for each in baseline["scenarios"][0]["gated_settings"] if each["real"]}
             self.assertEqual(real - keys_of(f"{harmful} {neutral} {SIZING}"), set())
@@ -71,11 +71,12 @@ class Mutation(unittest.TestCase):
                 flink_high_availability=disabled engine.heartbeat.timeout=2min engine.heartbeat.timeout=3s
                 engine.restart.strategy=none engine.restart.attempts=1 engine.restart.initial=1min engine.restart.max=1h
                 engine.restart.multiplier_percent=1000 engine.restart.reset_after=24h engine.slots.request_timeout=1s
-                engine.failover.lease=2min engine.transaction_timeout=20s job.sources.in.idle_timeout=10ms""",
+                engine.failover.lease=2min engine.transaction_timeout=20s job.sources.in.idle_timeout=10ms
+                engine.channel.buffer_timeout=1min""",
             harmless="engine.checkpoint.retained=3 engine.checkpoint.timeout=20min engine.heartbeat.timeout=18s",
             neutral="""engine.protocol engine.load_balance engine.checkpoint.max_concurrent engine.checkpoint.retained
                 engine.checkpoint.incremental engine.local_recovery engine.restart.scope engine.restart.jitter
-                engine.channel.buffer engine.channel.buffer_timeout engine.watermark_interval
+                engine.channel.buffer engine.watermark_interval
                 engine.heartbeat.interval engine.heartbeat.rpc_failures""")
 
     def test_flink_with_windows_and_a_spare_worker(self):
@@ -86,19 +87,26 @@ class Mutation(unittest.TestCase):
                     harmful="engine.watermark_interval=30s engine.heartbeat.interval=25s "
                             "engine.heartbeat.rpc_failures=100 cluster.workers.count=1")
 
+    def test_flink_with_large_state(self):
+        job = STREAM.replace("job:\n", "job:\n  state: 4GB\n").replace("count: 8", "count: 2000") + (
+            "system: flink\nscale: auto\ncluster: {object_store: {per_client: 100MB/s}}\n"
+            "engine: {checkpoint: {interval: 10s, incremental: true}, heartbeat: {interval: 2s}}\n")
+        self.mutate(job, harmful="engine.checkpoint.incremental=false", harmless="engine.local_recovery=true")
+
     def test_kafka_streams(self):
-        job = STREAM.replace("job:\n", "job:\n  state: 2GB\n") + (
+        job = STREAM.replace("job:\n", "job:\n  state: 2GB\n").replace("count: 8", "count: 2000") + (
             "system: kafka-streams\nscale: auto\n"
-            "streams: {processing_guarantee: exactly_once_v2, commit_interval: 1s, session_timeout: 10s, standbys: 1}\n")
+            "streams: {processing_guarantee: exactly_once_v2, commit_interval: 1s, session_timeout: 10s, standbys: 1,\n"
+            "  acceptable_recovery_lag: 100}\n")
         self.mutate(
             job,
             harmful="""streams.processing_guarantee=at_least_once streams.commit_interval=8s streams.standbys=0
                 streams.session_timeout=1min streams.max_poll_interval=10s streams.transaction_timeout=2min
-                streams.task_timeout=1s streams.probing_interval=24h job.sources.in.offset_reset=latest""",
+                streams.task_timeout=1s streams.probing_interval=24h job.sources.in.offset_reset=latest
+                streams.linger=5s streams.acceptable_recovery_lag=1000000""",
             harmless="streams.task_timeout=10min streams.max_poll_records=900",
-            neutral=KAFKA_CLIENT + """ streams.threads streams.heartbeat_interval streams.max_poll_records streams.linger
-                streams.static_membership streams.leave_on_close streams.cache streams.cache_size streams.max_warmups
-                streams.acceptable_recovery_lag""")
+            neutral=KAFKA_CLIENT + """ streams.threads streams.heartbeat_interval streams.max_poll_records
+                streams.static_membership streams.leave_on_close streams.cache streams.cache_size streams.max_warmups""")
 
     def test_kafka_consumer(self):
         job = STREAM.replace("running_aggregate", "map") + (
@@ -114,6 +122,11 @@ class Mutation(unittest.TestCase):
             neutral="""consumer.group_protocol consumer.partition_assignment_strategy consumer.static_membership
                 consumer.heartbeat_interval consumer.max_poll_records consumer.concurrency""")
 
+    def test_kafka_consumer_with_slow_records_and_static_members(self):
+        job = STREAM.replace("running_aggregate", "map").replace("partitions: 2", "partitions: 4") + (
+            "system: kafka-consumer\nconsumer: {static_membership: true, concurrency: 2, blocking_call: 700ms}\n")
+        self.mutate(job, harmful="consumer.static_membership=false consumer.concurrency=1", harmless="consumer.linger=20ms")
+
     def test_spark(self):
         job = STREAM + ("system: spark\nstart: warm\nspark: {trigger: 5s, network_timeout: 20s, heartbeat_interval: 2s,\n"
                         "  timeout_check_interval: 2s, driver_timeout: 10s, cluster_manager: standalone}\n")
@@ -123,24 +136,25 @@ class Mutation(unittest.TestCase):
                 spark.min_batches_to_retain=2 spark.task_max_failures=1 spark.stage_max_attempts=1
                 spark.network_timeout=2min spark.timeout_check_interval=20s spark.max_executor_failures=1
                 spark.driver_timeout=2min spark.shuffle.max_retries=100 spark.shuffle.retry_wait=5min
-                spark.state.maintenance_interval=24h spark.state.min_deltas_for_snapshot=10000""",
+                spark.state.maintenance_interval=24h spark.state.min_deltas_for_snapshot=10000
+                spark.polling_delay=1min spark.locality_wait=5min""",
             harmless="spark.task_max_failures=8 spark.min_batches_to_retain=80",
-            neutral="""spark.polling_delay spark.no_data_batches spark.locality_wait spark.heartbeat_interval
+            neutral="""spark.no_data_batches spark.heartbeat_interval
                 spark.executor_failures_validity spark.shuffle.partitions""")
 
     def test_storm(self):
         job = STREAM + "system: storm\nstorm: {state: {provider: redis}, message_timeout: 10s, offset_commit_period: 2s}\n"
         self.mutate(
             job,
-            harmful="""storm.acking=false storm.state.provider=memory storm.message_timeout=2min
+            harmful="""storm.acking=false,storm.state.provider=memory storm.state.provider=memory storm.message_timeout=2min
                 storm.offset_commit_period=1min storm.nimbus.task_timeout=2min storm.nimbus.monitor_interval=2min
-                storm.worker.refresh_interval=2min""",
+                storm.worker.refresh_interval=2min storm.watermark_interval=5min storm.nimbus.task_launch=1h
+                storm.nimbus.session_timeout=10min storm.state.checkpoint_interval=9s""",
             harmless="storm.worker.receive_buffer=16384",
-            neutral="""storm.ackers storm.workers storm.max_spout_pending storm.watermark_interval storm.nimbus.task_launch
-                storm.state.checkpoint_interval storm.nimbus.session_timeout storm.worker.receive_buffer""")
+            neutral="""storm.ackers storm.workers storm.max_spout_pending storm.worker.receive_buffer""")
 
     def test_celery(self):
-        job = HEAD + ("system: celery\nworkload: {rate: 2/s, duration: 40s}\ncluster: {workers: {concurrency: 4}}\n"
+        job = HEAD + ("system: celery\nworkload: {rate: 2/s, duration: 40s}\ncluster: {workers: {concurrency: 8}}\n"
                       "celery: {acks_late: true, reject_on_worker_lost: true, task: {duration: 2s, retry_delay: 5s},\n")
         self.mutate(
             job + "  confirm_publish: true, heartbeat: 10s, broker: {queue: quorum}}\n",

@@ -214,6 +214,18 @@ TEST(Baseline, a_trial_asks_for_seeds_until_they_decide) {
   EXPECT_NE(trial(6, 500_ms).regression, "");
 }
 
+TEST(Baseline, an_unfinished_recovery_hides_no_longer_one_in_a_trial) {
+  const SuiteResult before = suite_of(4, [](RunResult& run) { run.episodes[0].censored = true; });
+  const auto longer = [](Duration by) {
+    return suite_of(4, [=](RunResult& run) {
+      run.digest = {};
+      run.episodes[0].ended += by;
+    });
+  };
+  EXPECT_NE(judge_trial(before, longer(10_s), {}).doubt, "");
+  EXPECT_EQ(judge_trial(before, longer(-1_s), {}).doubt, "");
+}
+
 TEST(Baseline, names_the_lines_of_linked_files_that_changed) {
   SuiteResult before = suite_of(1);
   SuiteResult now = suite_of(1);
