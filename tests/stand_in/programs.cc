@@ -174,8 +174,8 @@ class Copier final : public Program {
   }
 
   void poll() {
-    ask(as_member("Heartbeat"), [this](const Packet&) {
-      ask({{.api = "Fetch", .partitions = positions_}}, [this](const Packet& fetched) { copy(fetched); });
+    ask({{.api = "Fetch", .partitions = positions_}}, [this](const Packet& fetched) {
+      ask(as_member("Heartbeat"), [this, fetched](const Packet&) { copy(fetched); });
     });
   }
 

@@ -51,7 +51,7 @@ class WholeSearchTest(unittest.TestCase):
         run = self.search(1, "--commit-first")["runs"][-1]
         self.assertGreater(sum(finding["lost"] for finding in run["findings"]), 0)
         self.assertEqual(run["real"]["cause"]["pattern"], "early-commit")
-        self.assertEqual(self.wavetank(1, "report", run["real"]["record"])["runs"][0]["findings"], run["findings"])
+        self.assertEqual(self.wavetank(0, "report", run["real"]["record"])["runs"][0]["findings"], run["findings"])
         self.wavetank(1, "test", run["reproducer"])
         self.wavetank(0, "test", run["reproducer"], "--set", "workers.command=[copier]")
 
