@@ -12,6 +12,8 @@ namespace {
 /// Above this, a direction stops reading, as a full TCP window would stop the sender.
 constexpr size_t kMostQueuedBytes = size_t{16} << 20;
 
+}  // namespace
+
 /// The frames of one direction. None overtakes another.
 class FrameQueue {
  public:
@@ -48,8 +50,6 @@ class FrameQueue {
   std::deque<Entry> entries_;
   size_t bytes_ = 0;
 };
-
-}  // namespace
 
 /// A pending read, write or timer keeps its direction from being finished, so callbacks may refer to the connection.
 struct Relay::Connection {
