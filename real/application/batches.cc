@@ -43,7 +43,8 @@ std::vector<Fields> sorted_results(const Batching& batching, const std::vector<F
 }
 
 /// A batch's size, its number, or a key that repeats a field of one item.
-bool is_batch_label(const std::string& name, const std::vector<OpenedBatch>& batches) {
+bool is_batch_label(const std::string& name, const std::vector<OpenedBatch>& batches, const InputIndex& input) {
+  const auto is_copied = [&](const std::string& text) { return !input.records_with(name, text).empty(); };
   return std::ranges::all_of(batches, [&](const OpenedBatch& batch) {
     const auto field = batch.envelope.find(name);
     if (field == batch.envelope.end()) return false;
@@ -52,13 +53,13 @@ bool is_batch_label(const std::string& name, const std::vector<OpenedBatch>& bat
       return std::ranges::any_of(item.second, [&](const auto& own) { return own.second.text == text; });
     };
     if (name == kKeyField) return std::ranges::any_of(batch.items, has_it);
-    return has_word(name, "batch") ||
+    return (has_word(name, "batch seq sequence chunk flush") && !is_copied(text)) ||
            (text == std::to_string(batch.items.size()) && has_word(name, "count size length len n num total"));
   });
 }
 
 /// For a list whose grouping is equal in both runs, as it is when the input comes slowly.
-bool looks_like_batches(const Batching& batching, const std::vector<OpenedBatch>& batches) {
+bool looks_like_batches(const Batching& batching, const std::vector<OpenedBatch>& batches, const InputIndex& input) {
   std::set<Fields> envelopes;
   std::set<Fields> items;
   std::set<size_t> sizes;
@@ -75,7 +76,10 @@ bool looks_like_batches(const Batching& batching, const std::vector<OpenedBatch>
   if (count == batches.size()) return outermost || distinct || envelopes.size() == 1;
   const Fields& item = *items.begin();
   const bool scalars = item.size() == 1 && (item.begin()->first == kValueField || item.begin()->first == batching.list);
-  if (scalars && sizes.size() == 1 && batches.size() > 1) return false;  // a tuple
+  // A list of a fixed length is a tuple, unless all its items come from one field of the input.
+  std::vector<std::string> texts;
+  for (const Fields& each : items) texts.push_back(each.begin()->second.text);
+  if (scalars && sizes.size() == 1 && batches.size() > 1 && input.origin_of(texts) == nullptr) return false;
   return distinct && (outermost || envelopes.size() == 1);
 }
 
@@ -103,7 +107,7 @@ std::vector<Fields> Batching::split(Fields record) const {
   return results;
 }
 
-Batching learn_batching(const std::vector<Fields>& first, const std::vector<Fields>& second,
+Batching learn_batching(const std::vector<Fields>& first, const std::vector<Fields>& second, const InputIndex& input,
                         const std::vector<std::string>& whole) {
   constexpr size_t kMostLists = 8;
   const auto is_stated = [&](const std::string& name) {
@@ -128,8 +132,8 @@ Batching learn_batching(const std::vector<Fields>& first, const std::vector<Fiel
     Batching batching{list};
     if (batches.empty()) continue;
     for (const auto& [name, value] : batches.front().envelope)
-      if (!is_stated(name) && is_batch_label(name, batches)) batching.labels.insert(name);
-    if (same_grouping ? looks_like_batches(batching, batches)
+      if (!is_stated(name) && is_batch_label(name, batches, input)) batching.labels.insert(name);
+    if (same_grouping ? looks_like_batches(batching, batches, input)
                       : runs_agree(batching) || (list.empty() && !batches.front().envelope.contains(kKeyField)))
       return batching;
   }

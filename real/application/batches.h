@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "real/application/fields.h"
+#include "real/application/input_index.h"
 
 namespace wavetank::real {
 
@@ -20,7 +20,7 @@ struct Batching {
 };
 
 /// From the masked records of the two runs without faults. The lists in `whole` are never batches.
-Batching learn_batching(const std::vector<Fields>& first, const std::vector<Fields>& second,
+Batching learn_batching(const std::vector<Fields>& first, const std::vector<Fields>& second, const InputIndex& input,
                         const std::vector<std::string>& whole);
 
 }  // namespace wavetank::real

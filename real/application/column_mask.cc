@@ -76,7 +76,8 @@ bool ColumnMask::is_time(const TextToken& token) const {
 bool ColumnMask::is_id(const TextToken& token) const {
   constexpr size_t kSlack = 4;
   const size_t size = token.text.size();
-  const size_t slack = has_only_digits(token.text) && shortest_id_ < kShortestNumericId ? 0 : kSlack;
+  const size_t slack =
+      has_only_digits(token.text) && shortest_id_ == longest_id_ && shortest_id_ < kShortestNumericId ? 0 : kSlack;
   return shortest_id_ > 0 && token.text.find_first_of(".:") == std::string_view::npos &&
          token.kind != TextToken::Kind::kDate && size + slack >= shortest_id_ && size <= longest_id_ + slack;
 }
@@ -109,14 +110,21 @@ void ColumnMask::learn_times(const std::string& column, const Tokens& times, con
     else
       kept_.emplace(time.text);
   times_ = !of_clock.empty();
+  // Where the input has recent times, a column may be derived from them.
+  constexpr int64_t kUsualSearchMillis = 900'000;
   const std::optional<int64_t> newest = input.newest_recent_time();
+  const auto follows_input = [&](const TextToken& time) {
+    return time.ms > newest && time.ms <= began_ms_ + kOverlapMillis &&
+           (times.shared.size() <= 2 || time.ms > began_ms_ - kUsualSearchMillis);
+  };
+  const bool derived = newest && (names_window(column) || !std::ranges::all_of(times.shared, follows_input));
   for (const TextToken& time : times.shared) {
     const auto neighbour = of_clock.lower_bound(time.ms - kOverlapMillis);
     const bool among_others = neighbour != of_clock.end() && *neighbour <= time.ms + kOverlapMillis;
-    // Today's date or the current minute is equal in both runs, and differs in a later one.
-    const bool current = std::abs(time.ms - began_ms_) < kNear &&
-                         (!newest || (times.shared.size() <= 2 && time.ms > *newest &&
-                                      time.ms <= began_ms_ + kOverlapMillis && !names_window(column)));
+    // Today's date or the current minute is equal in both runs, and differs in a later one. A compact time in the first
+    // hour of a day is more likely a date and a counter.
+    const bool current = std::abs(time.ms - began_ms_) < kNear && !derived &&
+                         (time.kind != TextToken::Kind::kCompact || time.ms % kMillisPerDay >= 3'600'000);
     if ((among_others || current) && !copied(time))
       times_ = true;
     else
@@ -204,6 +212,10 @@ void ColumnMask::mask_nodes(std::string& text) const {
 }
 
 std::string ColumnMask::apply(const std::string& text) const {
+  // An id without leading zeros can be too short for a token.
+  if (!partial_ && shortest_id_ < longest_id_ && shortest_id_ > 0 && text.size() > 1 && !kept_.contains(text) &&
+      text.find_first_not_of("0123456789abcdef") == std::string::npos)
+    return kMaskedText;
   std::map<size_t, size_t> spans;  // their lengths, by position
   const auto position = [&](std::string_view part) { return static_cast<size_t>(part.data() - text.data()); };
   if (punctuated_.run > 0)

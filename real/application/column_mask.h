@@ -61,7 +61,7 @@ class ColumnMask {
   bool numbered_ids_ = false;  // each process has one id, to which it appends a counter
   PunctuatedId punctuated_;
   std::vector<std::string> nodes_;
-  bool partial_ = false;
+  bool partial_ = true;
 };
 
 /// Whether a column is called like a window or one of its bounds.

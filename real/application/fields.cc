@@ -92,7 +92,11 @@ class JsonFlattener {
   int layers_ = 0;
 };
 
+/// A logger's timestamp at the start of a line has a comma before its milliseconds.
 char column_separator(std::string_view line) {
+  constexpr size_t kComma = std::string_view("2026-12-30 09:05:00").size();
+  if (line.size() > kComma + 4 && line[kComma - 3] == ':' && line[kComma] == ',' && line[kComma + 4] == ' ')
+    line.remove_prefix(kComma + 1);
   for (const char c : {'\t', ',', ';', '|'})
     if (line.find(c) != std::string_view::npos) return c;
   return ' ';

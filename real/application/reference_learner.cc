@@ -99,7 +99,10 @@ class ReferenceLearner {
     for (const std::string& text : texts) numbers.insert(number_in(text).value_or(0));
     // Each worker may reserve a block of numbers.
     const bool dense = *numbers.rbegin() - *numbers.begin() < static_cast<long double>(2 * texts.size() + 200);
-    return dense && count_alike(sorted_fields(reference_.expected, column)) == 0;
+    // A query may return the rows of a table in any order.
+    const bool ascends =
+        runs_.first.kind == Stream::Kind::kRows || !trend_of(column, [](const Row&) { return Fields(); }).falls;
+    return dense && ascends && count_alike(sorted_fields(reference_.expected, column)) == 0;
   }
 
   static uint64_t count_alike(const std::vector<Fields>& rows) {
@@ -133,9 +136,9 @@ class ReferenceLearner {
     const auto pairs = [&](const std::vector<Row>& rows) {
       std::map<std::string, std::set<std::string>> by_key;
       for (const Row& row : rows)
-        if (row.fields.contains(column))
-          by_key[row.fields.contains(kKeyField) ? row.fields.at(kKeyField).text : ""].insert(
-              row.fields.at(column).text);
+        for (const auto& [path, value] : row.fields)
+          if (column_of(path) == column && (named || path == column))
+            by_key[row.fields.contains(kKeyField) ? row.fields.at(kKeyField).text : ""].insert(value.text);
       return by_key;
     };
     const auto own = pairs(first_);
@@ -195,12 +198,21 @@ class ReferenceLearner {
     });
   }
 
+  /// Whether the last values of all keys add up to the number of input records, or to the sum of one of their fields.
+  bool ends_at_input_total(const std::string& column) const {
+    long double sum = 0;
+    for (const auto& [key, row] : reference_.last_of_keys(first_)) sum += number_at(*row, column).value_or(0);
+    return runs_.input.has_total(sum);
+  }
+
   /// Without two values of one key to compare, an aggregate of positive numbers is taken for a count or a sum.
   Growth growth_of(const std::string& column) const {
     const NumberTrend trend = trend_by_key(column);
     const bool in_list = std::ranges::none_of(first_, [&](const Row& row) { return row.fields.contains(column); });
     if (in_list || has_word(column, "min minimum avg average mean median ratio rate")) return {};
-    if (trend.rises && !trend.falls) return {true, !has_word(column, "max maximum")};
+    if (trend.rises && !trend.falls)
+      return {true, !has_word(column, "max maximum") &&
+                        (!traced_ || trend.counts || names_total(column) || ends_at_input_total(column))};
     if (!traced_) {
       const bool adds_up =
           !trend.falls && !trend.negative && (!runs_.input.has_negative_numbers() || has_word(column, "count cnt"));
@@ -220,11 +232,12 @@ class ReferenceLearner {
 
   /// A number can also rise because it is a window's index or a meter's reading. `cached`: the runs had other updates.
   std::string find_running_total(bool cached) const {
-    const std::vector<Row> last = reference_.rows_that_count(first_);
-    for (const auto& [column, growth] : reference_.computed)
-      if (runs_.input.has_total(column_sum(last, column))) return column;
     for (const auto& [column, growth] : reference_.computed)
       if (!cached && runs_.input.has_total(column_sum(first_, column))) return {};
+    for (const auto& [column, growth] : reference_.computed)
+      if (ends_at_input_total(column)) return column;
+    for (const auto& [column, growth] : reference_.computed)
+      if (!cached && reference_.computed.size() > 1 && !names_total(column) && trend_by_key(column).rises) return {};
     for (const auto& [column, growth] : reference_.computed) {
       const NumberTrend trend = trend_by_key(column);
       const bool alone = reference_.computed.size() == 1 && (cached || trend.counts || column == kValueField);

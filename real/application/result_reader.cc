@@ -70,7 +70,7 @@ ResultReader::ResultReader(const ReferenceRuns& runs, const OutputSpec& spec)
     for (Fields& record : run) mask(record);
   // The list that is the last value of a key is one result.
   const bool whole = spec.updates == true && spec.identity.empty() && columns.contains(kKeyField);
-  batching_ = whole ? Batching{std::nullopt} : learn_batching(records[0], records[1], spec.compare);
+  batching_ = whole ? Batching{std::nullopt} : learn_batching(records[0], records[1], runs.input, spec.compare);
   if (decoder_.is_protobuf() && batching_.list == "" && !columns.contains(kKeyField) && spec.compare.empty())
     batching_.list = only_protobuf_field(columns);
   if (!key_field_.empty()) learn_key_use(runs, columns.at(key_field_));

@@ -137,6 +137,9 @@ class SightTest {
     if (const std::string words = damage_words(in_replaced_, false); !words.empty())
       unseen.push_back(words + " updates that leave it right");
     if (reference_.alike > 0) unseen.emplace_back("a loss that a duplicate of an equal result hides");
+    const auto may_be_higher = [](const auto& entry) { return entry.second.higher_is_replay; };
+    if (!output_.exactly_once() && std::ranges::any_of(reference_.computed, may_be_higher))
+      unseen.emplace_back("a loss that a replay outweighs in a count");
     std::vector<std::string> fields = reference_.reader.omissions();
     for (const std::string& field : reference_.serials) fields.push_back(fmt::format("`{}` (a serial number)", field));
     if (!fields.empty()) unseen.push_back("changes to " + either_of(std::move(fields)));

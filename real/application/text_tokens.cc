@@ -1,6 +1,8 @@
 // A time's zone is not part of its token, because it is the same in every run.
 #include "real/application/text_tokens.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cctype>
 #include <chrono>
@@ -91,12 +93,28 @@ std::optional<TextToken> leading_date(std::string_view text) {
   return TextToken{cursor.taken(), TextToken::Kind::kDate, ms};
 }
 
+/// As in the names of files: 20261230-090500.
+std::optional<TextToken> leading_compact_time(std::string_view text) {
+  PatternCursor cursor(text);
+  if (!cursor.take("20999999")) return std::nullopt;
+  cursor.take_any({"T", "-", "_"});
+  const std::string_view clock = text.substr(cursor.taken().size());
+  if (!cursor.take_any({"999999999", "999999"}) || (!cursor.ends_word() && !cursor.sees("Z")) ||
+      clock.substr(0, 2) > "23" || clock[2] > '5' || clock[4] > '5')
+    return std::nullopt;
+  const std::string spelt = fmt::format("{}-{}-{}T{}:{}:{}", text.substr(0, 4), text.substr(4, 2), text.substr(6, 2),
+                                        clock.substr(0, 2), clock.substr(2, 2), clock.substr(4, 2));
+  const std::optional<TextToken> time = leading_date(spelt);
+  return time ? std::optional(TextToken{cursor.taken(), TextToken::Kind::kCompact, time->ms}) : std::nullopt;
+}
+
 std::optional<TextToken> leading_clock(std::string_view text) {
   PatternCursor cursor(text);
   cursor.take_any({"$, # $ 9999 ", "$ $ # 9999 ", "$ $ # ", "$ $  9 ", "$ #, 9999, ", "$ #, 9999 ", "$ # ",
                    "#/#/9999, ", "#/#/9999 ", "#.#.9999 ", "#-#-9999 ", "#/$/9999:", "99999999T"});
   if (!cursor.sees("#:99:99")) return std::nullopt;
   const int64_t ms = take_clock(cursor);
+  if (cursor.taken().size() + 4 == text.size()) cursor.take(",999");
   return TextToken{cursor.taken(), TextToken::Kind::kClock, ms};
 }
 
@@ -118,6 +136,7 @@ TextToken leading_token(std::string_view text, bool may_have_clock) {
   if (const auto clock = may_have_clock ? leading_clock(text) : std::nullopt) return *clock;
   if (cursor.sees("9")) {
     if (const std::optional<TextToken> date = leading_date(text)) return *date;
+    if (const std::optional<TextToken> time = leading_compact_time(text)) return *time;
     if (const std::optional<TextToken> epoch = leading_epoch(text)) return *epoch;
     if (cursor.take_any({"*.*e-#", "*.*E-#", "*.*e+#", "*.*E#", "*.*"}) && cursor.ends_word()) return {cursor.taken()};
   }

@@ -11,10 +11,11 @@ inline constexpr int64_t kMillisPerDay = 86'400'000;
 
 struct TextToken {
   enum class Kind : uint8_t {
-    kWord,   ///< a UUID, or six or more letters and digits
-    kDate,   ///< in ISO 8601, with or without a time of day
-    kClock,  ///< a time of day, with any date in another notation
-    kEpoch,  ///< a number that could be the seconds since 1970, or thousandths, millionths or billionths of them
+    kWord,     ///< a UUID, or six or more letters and digits
+    kDate,     ///< in ISO 8601, with or without a time of day
+    kCompact,  ///< 20261230-090500, which may also be a date and a counter
+    kClock,    ///< a time of day, with any date in another notation
+    kEpoch,    ///< a number that could be the seconds since 1970, or thousandths, millionths or billionths of them
   };
   std::string_view text;
   Kind kind = Kind::kWord;

@@ -92,7 +92,7 @@ class Folders(Sources):
                 self.verify("--expected", "out", "--output", "in", "--key", key, status=status)
             self.by_id("out", "--compare", "hour", "--type", "hour=number", status=status)
         self.verify("--expected", "in", "--output", "out", "--key", "id", "--type", "hour=text", status=1)
-        self.by_id("out", "--compare", "hour", status=3)
+        self.by_id("out", "--compare", "hour", status=6)
         self.assertIn("--type hour=number", self.printed)
 
     def test_what_would_be_misread_is_refused(self):

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <gtest/gtest.h>
-#include <rapidcheck.h>
 
 #include <algorithm>
 #include <map>
@@ -91,10 +90,12 @@ class GeneratedApplication {
     for (const uint32_t run : {1U, 2U, 0U}) record.streams.push_back(stream_of(run == 0 ? own : correct(false), run));
     scenarios::RunResult result;
     judge_by_reference({.outputs = {{"out", exactly_once_ ? "exactly_once" : "at_least_once"}}}, record, true, result);
-    RC_LOG() << fmt::format("logic {}, transport {}, cached {}: {:?}\n{} {} {}\n", logic_, transport_, cached_,
-                            record.streams[1].records.at(0).value.value_or(""), result.findings.at(0).summary,
-                            result.findings.at(0).witnesses, result.findings.at(0).waivers);
     return result.findings.at(0);
+  }
+
+  std::string shape() const {
+    return fmt::format("logic {}, cached {}, transport {}, encoding {}, notation {}, note {}", logic_, cached_,
+                       transport_, encoding_, notation_, note_);
   }
 
   /// Nothing marks a bare index as a window, so the judge may ask.
@@ -200,24 +201,29 @@ class GeneratedApplication {
   std::vector<Input> inputs_;
 };
 
-GeneratedApplication any_application() {
-  return GeneratedApplication(*rc::gen::noShrink(rc::gen::resize(rc::kNominalSize, rc::gen::arbitrary<uint64_t>())));
+constexpr uint64_t kGeneratedApplications = 200;
+
+/// `--gtest_random_seed=N` tries other applications.
+uint64_t application_seed(uint64_t number) {
+  return static_cast<uint64_t>(GTEST_FLAG_GET(random_seed)) * kGeneratedApplications + number;
 }
 
 TEST(ReferenceLaws, property_a_correct_output_passes) {
-  ASSERT_TRUE(rc::check([] {
-    GeneratedApplication application = any_application();
-    const Verdict verdict = application.judge(application.correct(true)).verdict;
-    RC_ASSERT((verdict == Verdict::kHolds || (verdict == Verdict::kWaived && application.is_ambiguous())));
-  }));
+  for (uint64_t i = 0; i < kGeneratedApplications; ++i) {
+    GeneratedApplication application(application_seed(i));
+    const Finding finding = application.judge(application.correct(true));
+    EXPECT_TRUE(finding.verdict == Verdict::kHolds ||
+                (finding.verdict == Verdict::kWaived && application.is_ambiguous()))
+        << fmt::format("{}, {}: {} {}", i, application.shape(), finding.witnesses, finding.waivers);
+  }
 }
 
 TEST(ReferenceLaws, property_no_damaged_output_passes) {
-  ASSERT_TRUE(rc::check([] {
-    GeneratedApplication application = any_application();
-    const bool passed = application.judge(application.damaged()).verdict == Verdict::kHolds;
-    RC_ASSERT_FALSE(passed);
-  }));
+  for (uint64_t i = 0; i < kGeneratedApplications; ++i) {
+    GeneratedApplication application(application_seed(i));
+    const Finding finding = application.judge(application.damaged());
+    EXPECT_NE(finding.verdict, Verdict::kHolds) << fmt::format("{}, {}: {}", i, application.shape(), finding.summary);
+  }
 }
 
 }  // namespace

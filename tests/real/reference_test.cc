@@ -184,8 +184,9 @@ TEST_F(ReferenceVerdict, states_of_a_key_are_a_doubt_where_events_and_updates_di
 TEST_F(ReferenceVerdict, a_number_that_belongs_to_one_record_is_no_count) {
   const auto totals = [](int error) {
     return each_order([&](int order) {
-      return StoredRecord{.key = std::to_string(100 + order),
-                          .value = fmt::format(R"({{"total": {}}})", 9000 + order + (order == 4 ? error : 0))};
+      return StoredRecord{
+          .key = std::to_string(100 + order),
+          .value = fmt::format(R"({{"total": {}}})", 9000 + order * 5 % kOrders + (order == 4 ? error : 0))};
     });
   };
   EXPECT_EQ(judged(totals(0), totals(500)), "waived, 1 with other values");
@@ -237,13 +238,14 @@ TEST_F(ReferenceVerdict, the_text_around_a_timestamp_or_an_id_is_compared) {
                                    "2026-12-30T03%3A0{0}%3A{1}",
                                    "c6079ff5-141e-4c5c-a971-8b53a6f2c{0}{1}",
                                    "pay_3MtwBwLk{0}{1}",
-                                   "a{0}-{0}b_{0}c-d{0}{1}",
+                                   "a{3}-{3}b_{3}c-d{3}{1}",
+                                   "20261230-030{0}{1}",
                                    "worker-{2}"};
   for (const char* notation : notations) {
     const auto noted = [&](int run, int cents, int day) {
       return each_order([&](int order) {
         return keyed(order, fmt::format(R"({{"id": {}, "note": "{} paid {}, due 2027-03-{}T12:00:00"}})", 100 + order,
-                                        fmt::format(fmt::runtime(notation), run, 10 + order, run / 3 + 1),
+                                        fmt::format(fmt::runtime(notation), run, 10 + order, run / 3 + 1, "wxyz"[run]),
                                         order == 4 ? cents : 5, order == 7 ? day : 10));
       });
     };
@@ -297,6 +299,31 @@ TEST_F(ReferenceVerdict, a_window_is_not_replaced_by_the_next_unless_the_user_sa
   EXPECT_EQ(judged(windows, without(windows, 4)), "violated, 1 lost");
   spec_.outputs[0].identity = {"kafka.key", "strat"};
   EXPECT_EQ(judged(windows, without(windows, 4)), "waived, not judged");
+}
+
+TEST_F(ReferenceVerdict, a_number_that_merely_rises_is_no_running_total) {
+  for (const char* shape : {R"({{"w": {0}, "count": 1}})", R"({{"w": {0}, "count": {1}}})", R"({{"kwh": {1}}})"}) {
+    const Results results = each_order(
+        [&](int order) { return keyed(order, fmt::format(fmt::runtime(shape), order / 3 * 2, 20 + order)); });
+    EXPECT_EQ(judged(results, without(results, 4)), "waived, 1 out of sequence") << shape;
+  }
+}
+
+TEST_F(ReferenceVerdict, the_size_and_the_number_of_a_batch_do_not_matter) {
+  transactional_ = true;
+  const auto batches = [](int size) {
+    Results results;
+    for (int first = 0; first < kOrders; first += size) {
+      std::string ids = std::to_string(100 + first);
+      for (int next = 1; next < size; ++next) ids += fmt::format(", {}", 100 + first + next);
+      results.push_back({.value = fmt::format(R"({{"seq": {}, "ids": [{}]}})", results.size(), ids)});
+    }
+    return results;
+  };
+  for (const int usual : {1, 2}) {
+    EXPECT_EQ(judged(batches(usual), batches(3)), "holds, all as without faults");
+    EXPECT_EQ(judged(batches(usual), without(batches(3), 1)), "violated, 3 lost");
+  }
 }
 
 TEST_F(ReferenceVerdict, windows_that_follow_the_clock_ask_for_event_times) {
