@@ -27,11 +27,15 @@ void OutputReview::add(OutputSpec spec, Stream::Kind kind, const Record& record)
   const bool known = streams[1] != nullptr || streams[2] != nullptr;
   for (const Stream*& stream : streams)
     if (stream == nullptr) stream = &empty_.emplace_back(Stream{spec.name, kind});
-  if (spec.guarantee == "auto") spec.guarantee = streams[1]->transactional ? "exactly_once" : "at_least_once";
+
   // A further dead letter with the same key replaces no earlier one.
   OutputSpec learning = spec;
   if (spec.dead_letters.value_or(names_dead_letters(spec.name))) learning.updates = spec.updates.value_or(false);
   Reference reference = learn_reference({*streams[1], *streams[2], input_, record.header}, learning);
+  const auto keyless = std::ranges::count(reference.all, std::string(), &Row::idempotency_key);
+  if (spec.guarantee == "auto" && (streams[1]->transactional || (keyless == 0 && !reference.all.empty())))
+    spec.guarantee = "exactly_once";
+  if (spec.guarantee == "auto" && keyless == std::ssize(reference.all)) spec.guarantee = "at_least_once";
   Effects effects = reference.reader.read(*streams[0]);
   outputs_.push_back({std::move(spec), *streams[0], *streams[1], std::move(reference), std::move(effects), known});
 }

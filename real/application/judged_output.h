@@ -11,7 +11,7 @@
 namespace wavetank::real {
 
 struct JudgedOutput {
-  OutputSpec spec;  ///< as the user stated it, except that `guarantee` is never "auto"
+  OutputSpec spec;  ///< as the user stated it, but `guarantee` is "auto" only if just some calls have idempotency keys
   const Stream& own;
   const Stream& without_faults;
   Reference reference;

@@ -1,5 +1,7 @@
 // Guesses what the user has not stated: the role of each column, and whether results are events or updates. The
 // self-test then shows what a guess would hide.
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cmath>
 
@@ -13,10 +15,12 @@ namespace {
 struct NumberTrend {
   bool rises = false;
   bool falls = false;
-  bool rests = false;  ///< it stays while another field changes
-  bool counts = true;  ///< each series is 1, 2, 3 and so on
+  bool rests = false;      ///< it stays while another field changes
+  bool counts = true;      ///< each series is 1, 2, 3 and so on
+  bool adds_input = true;  ///< each step is a number of the input
   bool whole = true;
   bool negative = false;
+  long double largest_step = 0;
 };
 
 std::optional<long double> number_at(const Row& row, const std::string& column) {
@@ -181,6 +185,8 @@ class ReferenceLearner {
         const Row* const before = std::exchange(latest[{row.record->partition, series_of(row)}], &row);
         const long double step = *number - (before == nullptr ? 0 : number_at(*before, column).value_or(0));
         trend.counts &= step == 1;
+        trend.adds_input = trend.adds_input && runs_.input.mentions(fmt::format("{:.12g}", static_cast<double>(step)));
+        trend.largest_step = std::max(trend.largest_step, step);
         trend.whole &= *number == std::floor(*number);
         trend.negative |= *number < 0;
         if (before == nullptr) continue;
@@ -212,7 +218,7 @@ class ReferenceLearner {
     if (in_list || has_word(column, "min minimum avg average mean median ratio rate")) return {};
     if (trend.rises && !trend.falls)
       return {true, !has_word(column, "max maximum") &&
-                        (!traced_ || trend.counts || names_total(column) || ends_at_input_total(column))};
+                        (!traced_ || trend.counts || trend.adds_input || ends_at_input_total(column))};
     if (!traced_) {
       const bool adds_up =
           !trend.falls && !trend.negative && (!runs_.input.has_negative_numbers() || has_word(column, "count cnt"));
@@ -240,8 +246,13 @@ class ReferenceLearner {
       if (!cached && reference_.computed.size() > 1 && !names_total(column) && trend_by_key(column).rises) return {};
     for (const auto& [column, growth] : reference_.computed) {
       const NumberTrend trend = trend_by_key(column);
-      const bool alone = reference_.computed.size() == 1 && (cached || trend.counts || column == kValueField);
-      if (growth.higher_is_replay && trend.rises && !trend.falls && !trend.rests && (alone || names_total(column)))
+      // A cache may also have skipped the same updates of a count in both runs.
+      const bool cached_count = (column == kValueField || has_word(column, "count cnt")) && trend.whole &&
+                                first_.size() != runs_.input.size() &&
+                                trend.largest_step <= static_cast<long double>(runs_.input.size());
+      const bool accumulates = cached || cached_count || trend.counts || trend.adds_input;
+      if (growth.higher_is_replay && trend.rises && !trend.falls && !trend.rests && accumulates &&
+          (reference_.computed.size() == 1 || names_total(column)))
         return column;
     }
     return {};

@@ -23,11 +23,31 @@ std::vector<Ruling> shortfall_rulings(const OutputComparison& found, const DeadL
            DamagedResult::Kind::kTooLow}};
 }
 
+/// Whether an earlier result of a key differs from the right one in more than a partial count would.
+bool has_contradiction(const Reference& reference, const Differences& superseded) {
+  if (superseded.empty()) return false;
+  std::set<Fields> identities;
+  for (const Row& row : reference.expected) identities.insert(reference.identity_of(row.fields));
+  return std::ranges::any_of(superseded, [&](const ResultDifference& each) {
+    return !identities.contains(reference.identity_of(each.fields));
+  });
+}
+
+Ruling duplicates_ruling(const JudgedOutput& output, const Differences& copies) {
+  Ruling ruling{&copies, "duplicated", Ruling::Weight::kAllowed,
+                "of which some take effect twice; if that is harmless, set `guarantee: at_least_once`",
+                DamagedResult::Kind::kDuplicated};
+  if (output.exactly_once()) ruling.weight = Ruling::Weight::kViolation;
+  if (output.spec.guarantee == "auto" && std::ranges::any_of(copies, &ResultDifference::by_idempotency_key))
+    ruling.weight = Ruling::Weight::kDoubt;
+  return ruling;
+}
+
 std::vector<Ruling> excess_rulings(const JudgedOutput& output, const OutputComparison& found,
                                    const DeadLetters& letters, bool caught_up) {
   using Weight = Ruling::Weight;
   const Weight excess = output.exactly_once() ? Weight::kViolation : Weight::kAllowed;
-  const Ruling duplicated{&found.duplicated, "duplicated", excess, {}, DamagedResult::Kind::kDuplicated};
+  const Ruling duplicated = duplicates_ruling(output, found.duplicated);
   if (output.spec.dead_letters == true) return {};
   if (output.dead_letters) {
     const std::string doubt = "which is harmless only if it takes dead letters; set `dead_letters` to true or false";
@@ -42,6 +62,8 @@ std::vector<Ruling> excess_rulings(const JudgedOutput& output, const OutputCompa
       output.reference.updates_setting());
   std::vector<Ruling> rulings;
   if (caught_up) rulings.push_back({&found.as_updates, "out of sequence", Weight::kDoubt, ambiguous});
+  const bool contested = output.exactly_once() || has_contradiction(output.reference, found.superseded);
+  rulings.push_back({&found.superseded, "superseded", contested ? Weight::kDoubt : Weight::kAllowed, ambiguous});
   if (!output.exactly_once()) {
     rulings.insert(rulings.end(),
                    {duplicated,
@@ -52,9 +74,7 @@ std::vector<Ruling> excess_rulings(const JudgedOutput& output, const OutputCompa
                                  fmt::join(found.changed_fields, "` and `"))}});
     return rulings;
   }
-  rulings.insert(
-      rulings.end(),
-      {{&found.superseded, "superseded", Weight::kDoubt, ambiguous}, duplicated, {&found.higher, "too high", excess}});
+  rulings.insert(rulings.end(), {duplicated, {&found.higher, "too high", excess}});
   const bool may_be_letters = std::ranges::count(letters.uncertain_topics, output.spec.name) > 0;
   if (caught_up)
     rulings.insert(rulings.end(), {{&found.changed, "different", excess},

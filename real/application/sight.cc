@@ -145,7 +145,7 @@ class SightTest {
     if (!fields.empty()) unseen.push_back("changes to " + either_of(std::move(fields)));
     const std::string seen = damage_words({in_final_.loss, in_final_.copy || updates, in_final_.change}, true);
     return fmt::format(
-        "the comparison sees {}{}{}",
+        "the comparison would detect {}{}{}",
         seen.empty() ? "no damage"
         : updates    ? fmt::format("whether the last value of a {} is {}",
                                 reference_.key.size() > 1 && !reference_.windows.empty() ? "window" : "key", seen)

@@ -8,8 +8,8 @@
 namespace wavetank::real {
 
 struct Sight {
-  /// "the comparison sees a lost, duplicated or altered result; it cannot see `at` (a timestamp)". Empty if the output
-  /// has no reference to damage.
+  /// "the comparison would detect a lost, duplicated or altered result; it cannot see `at` (a timestamp)". Empty if the
+  /// output has no reference to damage.
   std::string line;
   /// Why the output cannot pass, and what to add; "" if it can. Damage that its guarantee forbids went unseen, and
   /// neither a setting nor a running total makes up for that.

@@ -85,7 +85,8 @@ const OptionTable& output_options() {
   static const OptionTable table(
       "an output",
       {option("guarantee", &O::guarantee,
-              "`auto` is exactly_once for a topic that is written in transactions, and otherwise at_least_once. With "
+              "`auto` is exactly_once for a topic that is written in transactions and for calls with idempotency keys, "
+              "and otherwise at_least_once. With "
               "`none`, the output is not judged.")
            .one_of({"auto", "exactly_once", "at_least_once", "none"}),
        option("partitions", &O::partitions,

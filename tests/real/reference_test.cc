@@ -263,9 +263,10 @@ TEST_F(ReferenceVerdict, a_total_in_an_envelope_is_compared_and_the_report_names
     });
   };
   EXPECT_EQ(judged(outbox(1, 100), outbox(2, 100), outbox(3, 7)), "violated, 5 too low");
-  EXPECT_EQ(run_.caveats.back(),
-            "out: the comparison sees lost, duplicated or altered results; it cannot see changes to `payload.at` (a "
-            "timestamp).");
+  EXPECT_EQ(
+      run_.caveats.back(),
+      "out: the comparison would detect lost, duplicated or altered results; it cannot see changes to `payload.at` (a "
+      "timestamp).");
   spec_.outputs = {{.name = "out", .compare = {"payload.at"}}};
   EXPECT_EQ(judged(outbox(1, 100), outbox(2, 100), outbox(3, 100)), "waived, not judged");
 }
@@ -302,7 +303,8 @@ TEST_F(ReferenceVerdict, a_window_is_not_replaced_by_the_next_unless_the_user_sa
 }
 
 TEST_F(ReferenceVerdict, a_number_that_merely_rises_is_no_running_total) {
-  for (const char* shape : {R"({{"w": {0}, "count": 1}})", R"({{"w": {0}, "count": {1}}})", R"({{"kwh": {1}}})"}) {
+  for (const char* shape :
+       {R"({{"w": {0}, "count": 1}})", R"({{"w": {0}, "count": {1}}})", R"({{"total_kwh": {1}}})", "{1}"}) {
     const Results results = each_order(
         [&](int order) { return keyed(order, fmt::format(fmt::runtime(shape), order / 3 * 2, 20 + order)); });
     EXPECT_EQ(judged(results, without(results, 4)), "waived, 1 out of sequence") << shape;
@@ -380,7 +382,6 @@ TEST_F(ReferenceVerdict, a_topic_that_takes_bad_records_without_faults_may_take_
 
 TEST_F(ReferenceVerdict, calls_under_one_idempotency_key_are_one_effect) {
   kind_ = Stream::Kind::kCalls;
-  spec_.outputs = {{"out", "exactly_once"}};
   const auto call = [](int order, int key) {
     return StoredRecord{
         .key = "POST /charges", .value = order_text(order), .headers = {{"idempotency-key", std::to_string(key)}}};
@@ -392,8 +393,19 @@ TEST_F(ReferenceVerdict, calls_under_one_idempotency_key_are_one_effect) {
   const Results shared = with(without(calls, 4), call(4, 3));
   EXPECT_EQ(judged(calls, shared), "violated, 1 lost");
   EXPECT_EQ(judged(shared, Results(shared.rbegin(), shared.rend())), "holds, all as without faults");
-  spec_.outputs[0].idempotency_key = "none";
+  const Results mixed = with(calls, {.key = "GET /rates"});
+  EXPECT_EQ(judged(mixed, with(mixed, mixed.back())), "holds, 1 duplicated");
+  EXPECT_EQ(judged(mixed, with(mixed, call(4, 99))), "waived, 1 duplicated");
+  spec_.outputs = {{.name = "out", .guarantee = "exactly_once", .idempotency_key = "none"}};
   EXPECT_EQ(judged(calls, with(calls, call(4, 4))), "violated, 1 duplicated");
+}
+
+TEST_F(ReferenceVerdict, a_wrong_result_before_the_right_one_is_a_doubt) {
+  const Results right =
+      each_order([](int order) { return StoredRecord{.key = std::to_string(100 + order), .value = "approved"}; });
+  Results contradicted = with(right, right[4]);
+  contradicted[4].value = "declined";
+  EXPECT_EQ(judged(right, contradicted), "waived, 1 superseded");
 }
 
 TEST_F(ReferenceVerdict, only_the_headers_that_the_user_names_are_compared) {
