@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "real/cause/history.h"
 #include "real/cause/patterns.h"
@@ -59,9 +60,11 @@ class LossReview {
     for (const Batch* each : trail_.batches())
       if (each->call->by == commit_.by && each->call->sent() >= fetch_.done()) attempt = each;
     if (attempt != nullptr) return attempt->accepted() ? std::nullopt : failed_write(*attempt);
-    if (!trail_.names_input()) return std::nullopt;
+    // The remaining patterns place the record among its neighbours.
+    if (!trail_.names_input() || (trail_.neighbours().empty() && !trail_.output().empty())) return std::nullopt;
     if (Explanation found = unfinished_at_end()) return found;
     if (Explanation found = skipped_on_replay()) return found;
+    if (end_ != nullptr && adjacent(commit_.by, true) == nullptr) return std::nullopt;  // it may have been retrying
     return trail_.is_in_topic() ? blocked_topic() : blocked_service();
   }
 
@@ -128,9 +131,9 @@ class LossReview {
   /// A process that has written later results has skipped the record, unless others took as long and were overtaken
   /// too.
   Explanation unfinished_at_end() {
-    if (end_ == nullptr || (trail_.neighbours().empty() && !trail_.output().empty())) return std::nullopt;
+    if (end_ == nullptr) return std::nullopt;
     const Neighbour* const next = adjacent(commit_.by, true);
-    if (next == nullptr) return early_commit(kEarlyCommit, true);
+    if (next == nullptr) return may_have_given_up() ? std::nullopt : early_commit(kEarlyCommit, true);
     const std::optional<Duration> slowest = trail_.longest_overtaken();
     if (!slowest) return is_still_buffered(*next) ? early_commit(kEarlyCommit, true) : std::nullopt;
     if (end_->at - fetch_.done() > *slowest * 2) return std::nullopt;
@@ -139,6 +142,15 @@ class LossReview {
             "{} fetched {}, and finished offset {} first. Other records were also overtaken, and took up to {}.",
             worker(), place_text(input_), next->input->offset, for_people(*slowest)));
     return early_commit(kUnfinishedWork, true);
+  }
+
+  /// Whether the process can have dropped the record before it ended, so that its end explains nothing.
+  bool may_have_given_up() const {
+    std::set<NodeId> services;
+    for (const Call* call : service_calls(calls_, commit_.by, {Time{INT64_MIN}}))
+      services.insert(call->request->server);
+    return end_->at > commit_.sent() + kLongestBackoff ||
+           std::ranges::any_of(services, [&](NodeId service) { return outage_of(service, turn()) != nullptr; });
   }
 
   /// A producer keeps the order only within each partition of the output.

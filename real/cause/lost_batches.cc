@@ -32,7 +32,9 @@ class LostBatchSearch {
     if (trail_.neighbours().empty() || (routed_ != nullptr && routed_->partition != batch.partition.partition) ||
         !was_fetched(trail_.input(), batch) || (in_order_ && is_after_its_turn(batch)))
       return false;
-    const int64_t missing = batch.is_unpacked() ? std::ssize(missing_keys(batch)) : missing_records(batch);
+    // A digest alone does not show that a record is missing, because secrets in the output are masked.
+    int64_t missing = batch.is_unpacked() ? std::ssize(missing_keys(batch)) : batch.sent->records;
+    if (missing > 0) missing = std::min(missing, missing_records(batch));
     return missing > 0 && missing > other_losses_for(batch) + other_results_for(batch);
   }
 
@@ -40,7 +42,8 @@ class LostBatchSearch {
     if (batch.partition.topic != carrier.partition.topic) return false;
     if (exact_ != nullptr && batch.holds(*exact_)) return true;
     const auto is_repeated = [&](uint32_t value) { return std::ranges::count(batch.sent->values, value) != 0; };
-    return batch.sent->digest == carrier.sent->digest ||
+    // The oldest records have no digests.
+    return (batch.sent->digest != 0 && batch.sent->digest == carrier.sent->digest) ||
            (carrier.is_unpacked() && std::ranges::all_of(carrier.sent->values, is_repeated));
   }
 

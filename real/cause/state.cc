@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "real/cause/patterns.h"
+#include "real/proxy/protocol.h"
 
 namespace wavetank::real {
 namespace {
@@ -48,14 +49,17 @@ bool follows_other_damage(const Trail& trail, const std::vector<const InputEntry
          });
 }
 
+bool restores_state(const Calls& calls, const Call& call) {
+  return call.api() == "Fetch" && std::ranges::any_of(call.request->partitions, [&](const PartitionEntry& each) {
+           return std::ranges::count(calls.record().header.inputs, each.topic) == 0;
+         });
+}
+
 /// Whether the process can have loaded state from a service, or from a topic that is not an input.
 bool may_have_restored(const Calls& calls, Incarnation process) {
-  const auto is_input = [&](const PartitionEntry& each) {
-    return std::ranges::count(calls.record().header.inputs, each.topic) != 0;
-  };
-  return !service_calls(calls, process, {Time{INT64_MIN}}).empty() || calls.first("Fetch", [&](const Call& call) {
-    return call.by == process && !std::ranges::all_of(call.request->partitions, is_input);
-  }) != nullptr;
+  return std::ranges::any_of(calls.all(), [&](const Call& call) {
+    return call.by == process && (call.api() == kServiceApi || restores_state(calls, call));
+  });
 }
 
 /// A process takes a partition over behind a record that was fetched and committed, and is never fetched again.
@@ -104,7 +108,7 @@ bool goes_wrong_at(const Trail& trail, const Takeover& takeover) {
 /// faults.
 bool was_open_at(const Trail& trail, const Takeover& takeover) {
   const std::optional<StoredRecord>& expected = trail.result().expected;
-  if (!expected || trail.names_input() || !trail.owns_inputs() || !trail.batches().empty()) return false;
+  if (!expected || !trail.owns_inputs() || !trail.batches().empty()) return false;
   std::set<std::optional<std::string>> later;
   for (const StoredRecord& each : trail.output(1))
     if (each.partition == expected->partition && each.offset > expected->offset) later.insert(each.key);
@@ -134,11 +138,11 @@ scenarios::FailureCause unsaved_state(const Trail& trail, const Takeover& takeov
       .show(takeover.resume)
       .show(trail.batches().empty() ? nullptr : trail.batches().back())
       .say(trail.consequence())
-      .say(fmt::format(
-          "{} fetched {}, which has its key, and committed offset {} before that result was written. Then {}.",
-          calls.name(takeover.fetch->by.node), place_text(*takeover.input),
-          entry_for(takeover.commit->request, partition)->offset,
-          end != nullptr ? "it " + ending_text(*end) : "the group rebalanced"))
+      .say(fmt::format("{} fetched the records of its key up to {}, and committed offset {} before that result was "
+                       "written. Then {}.",
+                       calls.name(takeover.fetch->by.node), place_text(*takeover.input),
+                       entry_for(takeover.commit->request, partition)->offset,
+                       end != nullptr ? "it " + ending_text(*end) : "the group rebalanced"))
       .say(fmt::format("{} resumed at offset {}. It did not fetch the earlier records of the key again, and loaded no "
                        "state from Kafka or a service.",
                        calls.name(takeover.resume->by.node), entry_for(takeover.resume->reply, partition)->offset))
@@ -149,6 +153,8 @@ scenarios::FailureCause unsaved_state(const Trail& trail, const Takeover& takeov
 
 Explanation explain_lost_state(const Trail& trail) {
   if (trail.is(DamagedResult::Kind::kDuplicated) || !trail.is_in_topic()) return std::nullopt;
+  // The result of a single record need not depend on state at all, unless a growing number in it is too low.
+  if (trail.names_input() && !trail.is(DamagedResult::Kind::kTooLow)) return std::nullopt;
   const Calls& calls = trail.calls();
   const std::vector<const InputEntry*> inputs = inputs_of_key(trail);
   const auto fetched = [&](const InputEntry* each) { return calls.deliveries(*each).size(); };
@@ -168,19 +174,26 @@ Explanation explain_lost_state(const Trail& trail) {
   return std::nullopt;
 }
 
-/// The process must have seen the key, and another process its latest record before this one.
+/// The process must have seen the key, and another process its latest record before this one. A replay, a retried
+/// call or a restore would be another explanation.
 Explanation explain_stale_state(const Trail& trail) {
   if (!trail.names_input() || trail.is(DamagedResult::Kind::kLost) || trail.is(DamagedResult::Kind::kDuplicated))
     return std::nullopt;
   const Calls& calls = trail.calls();
   const std::vector<const InputEntry*> inputs = inputs_of_key(trail);
   const std::vector<const Call*> fetches = calls.deliveries(trail.input());
-  if (inputs.size() < 2 || fetches.empty() || follows_other_damage(trail, inputs)) return std::nullopt;
+  if (inputs.size() < 2 || fetches.size() != 1 || follows_other_damage(trail, inputs)) return std::nullopt;
   const Call* const own = fetches.back();
   const Call* other = nullptr;
   for (const Call* each : calls.deliveries(*inputs.end()[-2]))
     if (each->by != own->by && each->done() < own->done()) other = each;
   if (other == nullptr) return std::nullopt;
+  const auto offers_other_cause = [&](const Call& call) {
+    if (call.by != own->by || call.sent() < other->done()) return false;
+    return restores_state(calls, call) ||
+           (call.api() == kServiceApi && call.sent() >= own->done() && may_have_failed(call));
+  };
+  if (std::ranges::any_of(calls.all(), offers_other_cause)) return std::nullopt;
   const Call* before = nullptr;
   for (const InputEntry* each : inputs)
     if (const Call* const fetch = calls.delivery_to(own->by, *each, other->done())) before = fetch;

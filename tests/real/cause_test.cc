@@ -208,6 +208,19 @@ TEST(Cause, the_outage_of_a_service_explains_only_the_rows_that_were_due_in_it) 
   EXPECT_EQ(run.cause_of_loss(0), "unknown");
 }
 
+TEST(Cause, a_kill_explains_no_loss_that_an_outage_or_a_much_earlier_commit_preceded) {
+  for (const std::string before : {"nothing", "outage", "wait"}) {
+    ScriptedFailure run(Stream::Kind::kRows);
+    run.fetch(0, 2);
+    run.call(0);
+    if (before == "outage") run.event(2, ProcessEvent::Kind::kEnded);
+    run.commit(2);
+    if (before == "wait") run.wait(30_s);
+    run.restart();
+    EXPECT_EQ(run.cause_of_loss(1), before == "nothing" ? "early-commit" : "unknown");
+  }
+}
+
 TEST(Cause, an_aggregate_has_lost_its_state_unless_the_new_owner_restored_or_replayed_it) {
   for (const std::string recovery : {"none", "changelog", "replay"}) {
     ScriptedFailure run;
