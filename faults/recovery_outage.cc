@@ -123,17 +123,9 @@ Duration time_to_read(const ProgressCurve& progress, Time from, Time until, int6
 }
 
 /// An episode in which the input ended, and what continuing input would have added to it.
-struct ShortenedEpisode {
+struct ShortenedEpisode : MissingInput {
   Episode& episode;
-  Duration missing;  ///< the time without input in which the sources still read
-  Duration input;    ///< its length
-  int64_t records;
-  Duration work;  ///< that the job needs for the whole input
-
-  /// The input of the `missing` time would have been a further backlog, which only spare capacity works off.
-  bool adds_more_than(Duration time) const {
-    return __int128{missing.ns} * work.ns > __int128{time.ns} * (input - work).ns;
-  }
+  int64_t records;  ///< of the whole input
 };
 
 std::optional<ShortenedEpisode> shortened_episode(const ProgressCurve& progress, const RecoveryOptions& options,
@@ -147,11 +139,25 @@ std::optional<ShortenedEpisode> shortened_episode(const ProgressCurve& progress,
   if (missing <= options.slack) return std::nullopt;
   // What was read by time 0 is the history of a warm start.
   const int64_t records = progress.total() - progress.at(Time{});
-  return ShortenedEpisode{*episode, missing, options.input_ended - Time{}, records,
-                          time_to_read(progress, options.input_ended, episode->ended, records)};
+  const Duration work = time_to_read(progress, options.input_ended, episode->ended, records);
+  return ShortenedEpisode{{missing, options.input_ended - Time{}, work}, *episode, records};
 }
 
 }  // namespace
+
+bool MissingInput::adds_more_than(Duration time) const {
+  return __int128{missing.ns} * work.ns > __int128{time.ns} * (input - work).ns;
+}
+
+void project_recovery(const MissingInput& rest, std::optional<Duration> limit, Episode& episode) {
+  if (!rest.adds_more_than(std::max(1_s, episode.total() / 10))) return;
+  episode.outlasted_input = true;
+  episode.censored = !limit || rest.work >= rest.input || rest.adds_more_than(*limit - episode.total());
+  if (episode.censored) return;
+  const Duration added{static_cast<int64_t>(__int128{rest.missing.ns} * rest.work.ns / (rest.input - rest.work).ns)};
+  episode.ended += added;
+  episode.phases.catch_up += added;
+}
 
 void censor_after_input(const ProgressCurve& progress, const RecoveryOptions& options, std::optional<Duration> limit,
                         std::vector<Episode>& episodes) {
@@ -177,7 +183,8 @@ void censor_if_shortened(const ProgressCurve& progress, const RecoveryOptions& o
     if (const int64_t backlog = progress.at(read) - progress.at(resumed); backlog > 0)
       cut->work = (read - resumed) / backlog * cut->records;
   }
-  episode.censored = episode.outlasted_input = cut->adds_more_than(std::max(1_s, episode.total() / 10));
+  // A longer recovery would run into the next one.
+  project_recovery(*cut, &episode == &episodes.back() ? limit : std::nullopt, episode);
 }
 
 std::vector<Episode> downtimes(const History& faulty, std::span<const Episode> episodes, bool until_commit) {

@@ -9,12 +9,26 @@
 
 namespace wavetank::faults {
 
+/// The input that would have arrived during a recovery, had it not ended.
+struct MissingInput {
+  Duration missing;  ///< the time without input in which the job still worked off its backlog
+  Duration input;    ///< the length of the input that did arrive
+  Duration work;     ///< the time that the job needs for that input
+
+  /// The missing input would have been a further backlog, which only spare capacity works off.
+  bool adds_more_than(Duration time) const;
+};
+
+/// Censors `episode` if continuing input would have added more than a tenth and a second. If it would stay within
+/// `limit`, it ends at the projected time instead, because such a job must not fail for lack of input.
+void project_recovery(const MissingInput& rest, std::optional<Duration> limit, Episode& episode);
+
 /// Projects, from the rate at which the job worked off its backlog, how long the episode in which the input ended would
 /// have taken with continuing input. Censors it if the job has next to no spare capacity, or if only the end of the
 /// input kept it within `limit`. This is the rule of RunResult::legacy_episodes.
 void censor_after_input(const ProgressCurve& progress, const RecoveryOptions& options, std::optional<Duration> limit,
                         std::vector<Episode>& episodes);
-/// The same, and also if continuing input would have added more than a tenth and a second.
+/// The same, followed by project_recovery().
 void censor_if_shortened(const ProgressCurve& progress, const RecoveryOptions& options, std::optional<Duration> limit,
                          std::vector<Episode>& episodes);
 

@@ -49,7 +49,9 @@ std::vector<std::string> time_clauses(const RunResult& run, const ScenarioResult
   if (const faults::Episode* const episode = slowest_episode(run))
     clauses.push_back(
         fmt::format("the {}recovery {} {}", run.episodes.size() > 1 ? "longest " : "",
-                    episode->censored ? "was unfinished after" : "took",
+                    episode->censored          ? "was unfinished after"
+                    : episode->outlasted_input ? "is projected to take"
+                                               : "took",
                     for_people(episode->total()) +
                         (episode->outlasted_input ? " (a longer input measures it)" : limit(scenario.recovery_limit))));
   return clauses;

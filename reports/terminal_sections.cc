@@ -178,10 +178,10 @@ std::string recoveries_section(const RunResult& run, const RunDetail& detail, co
   for (const faults::Episode* episode : longest_ones(run.episodes, detail.items)) {
     const std::string length = for_people(episode->total());
     const std::string fate =
-        episode->outlasted_input
+        episode->outlasted_input && episode->censored
             ? ink.bad(fmt::format("not recovered after {} (caught up only because the input ended)", length))
         : episode->censored ? ink.bad("not recovered after " + length)
-                            : ink.strong(length);
+                            : ink.strong(length) + (episode->outlasted_input ? " (projected)" : "");
     const std::string restarts = episode->attempts > 0                ? ", " + counted(episode->attempts, "restart")
                                  : run.counts.of_records && !run.real ? ", no restart"
                                                                       : "";

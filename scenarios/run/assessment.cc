@@ -205,13 +205,15 @@ class Assessment {
     const faults::RecoveryOptions options = recovery_options(simulation_);
     const std::optional<Duration> limit = scenario_.expect.recovery_time.max;
     MeasuredRecoveries measured = episodes_of(simulation_, fault_free_, options);
-    const bool reads = catches_up(simulation_, fault_free_);
-    if (reads) faults::censor_after_input(progress_, options, limit, measured.by_progress);
-    if (reads || !fault_free_.output.empty())
+    if (catches_up(simulation_, fault_free_)) {
+      faults::censor_after_input(progress_, options, limit, measured.by_progress);
       faults::censor_if_shortened(progress_, options, limit, measured.reported.episodes);
+    }
     result_.legacy_episodes = std::move(measured.by_progress);
     result_.episodes = std::move(measured.reported.episodes);
     result_.stays_slower_by = measured.reported.stays_slower_by;
+    if (std::ranges::any_of(result_.episodes, &faults::Episode::outlasted_input))
+      result_.caveats.emplace_back("The input ended during a recovery. Raise workload.duration to measure all of it.");
   }
 
   /// Whether a fault took effect on a node or link in use, while the fault-free run still had work to do.

@@ -2,9 +2,11 @@
 #include "systems/celery/task_times.h"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "engine/celery/events.h"
+#include "faults/recovery_outage.h"
 #include "faults/simulated_recovery.h"
 #include "scenarios/run/simulation.h"
 
@@ -17,6 +19,26 @@ constexpr int64_t kRoundsPerCycle = 5;
 /// Between the shortest time and the 99th percentile.
 Duration spread_of_times(const Distribution& times) {
   return times.is_constant() ? 0_s : times.quantile(UINT64_MAX / 100 * 99) - times.smallest();
+}
+
+Duration mean_of_times(const Distribution& times) {
+  constexpr uint64_t kSamples = 100;
+  if (times.is_constant()) return times.smallest();
+  Duration sum;
+  for (uint64_t i = 0; i < kSamples; ++i) sum += times.quantile(UINT64_MAX / (2 * kSamples) * (2 * i + 1));
+  return sum / static_cast<int64_t>(kSamples);
+}
+
+/// Only the wait of the last task shows a queue. An earlier task that waits for its redelivery holds up no other.
+std::optional<faults::MissingInput> missing_tasks(const Config& config, const faults::TimedStep& finishing) {
+  const auto arrivals = static_cast<int64_t>(config.workload.tasks() - config.workload.backlog);
+  if (finishing.buckets.empty() || arrivals == 0) return std::nullopt;
+  const faults::WrittenResults last = std::ranges::max(finishing.buckets, {}, &faults::WrittenResults::newest_due);
+  const Duration wait = last.least_delay - finishing.allowance.for_results(last).peak;
+  if (wait <= finishing.slack) return std::nullopt;
+  const Duration task = mean_of_times(config.celery.task.duration) + mean_of_times(config.celery.service.latency);
+  const int64_t children = int64_t{config.cluster.workers.count} * config.cluster.workers.concurrency;
+  return faults::MissingInput{wait, config.workload.duration, task / children * arrivals};
 }
 
 }  // namespace
@@ -50,6 +72,10 @@ scenarios::TimedRecoveries TaskTimes::recoveries(const scenarios::RecoveryEviden
   faults::KnownOutages known{evidence.by_progress, evidence.by_progress};
   if (simulation.driver().gave_up()) known.gave_up_at = evidence.options.observed_until;
   scenarios::TimedRecoveries found{faults::simulated_recoveries({&finishing, 1}, faults, std::move(known))};
+  if (const std::optional<faults::MissingInput> rest = missing_tasks(config_, finishing);
+      rest && !found.episodes.empty() && !found.episodes.back().censored &&
+      found.episodes.back().ended > evidence.options.input_ended)
+    faults::project_recovery(*rest, simulation.scenario().expect.recovery_time.max, found.episodes.back());
   found.stays_slower_by = faults::lasting_slowdown(finishing.buckets, *fault_free, faults, found.episodes);
   return found;
 }

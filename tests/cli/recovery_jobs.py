@@ -32,7 +32,8 @@ def system_settings(system: str, cycle: int, transactional: bool) -> Scenario:
     if system == "spark":
         return {"spark": {"trigger": interval, "shuffle": {"partitions": 2}}}
     if system == "kafka-consumer":
-        return {"consumer": {"session_timeout": "6s", "commit": "transaction" if transactional else "auto"}}
+        commit = {"commit": "transaction"} if transactional else {"auto_commit_interval": interval}
+        return {"consumer": {"session_timeout": "6s"} | commit}
     if system == "storm":
         return {"storm": {"message_timeout": "12s"}}
     return {}

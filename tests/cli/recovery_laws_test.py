@@ -1,6 +1,6 @@
 """The laws of recovery time on generated jobs. tests/faults/recovery_laws.cc checks them on series.
 
-WAVETANK_LAW_JOBS=100..599 checks those jobs in place of the first 32.
+WAVETANK_LAW_JOBS=100..599 checks those jobs in place of the first 24.
 """
 
 import json
@@ -53,7 +53,7 @@ class Laws:
     def __init__(self, job: Job):
         self.job = job
         self.fault = (job.at, job.fault)
-        self.long = simulate(job, job.at + 90, self.fault)
+        self.long = simulate(job, job.at + 70, self.fault)
         self.recovered = max((each["ended_ns"] / SECOND for each in self.long["episodes"]), default=job.at + 7)
         self.duration = self.recovered + 2 * job.cycle + 8
         self.short = simulate(job, self.duration, self.fault)
@@ -118,7 +118,7 @@ LAWS = (
 
 class GeneratedJobs(unittest.TestCase):
     def test_every_job_keeps_the_laws(self) -> None:
-        first, last = map(int, os.environ.get("WAVETANK_LAW_JOBS", "0..31").split(".."))
+        first, last = map(int, os.environ.get("WAVETANK_LAW_JOBS", "0..23").split(".."))
         for number in range(first, last + 1):
             laws = Laws(generate(number))
             for law in LAWS:

@@ -36,6 +36,51 @@ spark: {trigger: 30s, shuffle: {partitions: 4}}
 faults: [{id: stall, at: 29s, pause: workers, for: 15s}]
 """
 
+QUEUE = """
+system: celery
+cluster: {workers: {count: 2, concurrency: 2}}
+workload: {rate: 9/s, duration: 150s}
+celery: {acks_late: true, task: {duration: 400ms}}
+faults: [{at: 10s, kill: workers, restart_after: 8s}]
+expect: {recovery_time: {max: 15s}}
+"""
+
+SLOW_UPLOADS = """
+system: flink
+scale: auto
+cluster:
+  workers: {count: 3, slots: 1, cores: 1}
+  network: {bandwidth: 10Gbit/s}
+  object_store: {per_client: 150MB/s}
+job:
+  state: 12GB
+  busy: 45%
+  sources: {in: {partitions: 2, parallelism: 2}}
+  operators: {sums: {from: in, running_aggregate: {}}}
+  sinks: {out: {from: sums}}
+workload: {rate: 15/s, keys: {count: 4000}, duration: 440s}
+engine:
+  checkpoint: {interval: 1min, min_pause: 10s, incremental: true}
+  slots: {provider: on_demand}
+faults: [{id: f, at: 0s, phase: any, kill: worker-1, restart_after: 40s}]
+expect: {converge_within: 30min}
+"""
+
+SLOWER_BATCHES = """
+system: spark
+scale: auto
+cluster: {workers: {count: 3, cores: 2}, network: {bandwidth: 10Gbit/s}, object_store: {per_client: 150MB/s}}
+job:
+  busy: 30%
+  state: 300MB
+  sources: {in: {partitions: 6}}
+  operators: {sums: {from: in, running_aggregate: {}}}
+  sinks: {out: {from: sums}}
+workload: {rate: 20/s, duration: 160s, keys: {count: 600}}
+spark: {trigger: 15s, shuffle: {partitions: 6}}
+faults: [{id: f, at: 40s, phase: 50%, kill: worker-2, restart_after: 20s}]
+"""
+
 LINKED = """
 version: 1
 name: orders
@@ -62,6 +107,35 @@ class Recovery(ModelCase):
         windows = "operators: {sums: {from: orders, window: 2s}}, sinks: {out: {from: sums"
         result = self.expect(FAILED, LATE_WRITES.replace("sinks: {out: {from: orders", windows)).result
         self.assertTrue(13 * SECOND < total(result["episodes"]) < 20 * SECOND, result["episodes"])
+
+    def test_a_later_surge_hides_no_recovery(self):
+        self.expect(FAILED, LATE_WRITES.replace("for: 15s}", "for: 15s}, {at: 45s, surge: 1.01, for: 1s}"))
+
+    def test_a_fault_at_the_start_of_a_warm_run_hides_no_recovery(self):
+        self.expect(FAILED, LATE_WRITES.replace("at: 20s", "at: 0s"), "start=warm")
+
+    def test_output_that_stays_late_has_not_recovered(self):
+        run = self.expect(FAILED, LATE_WRITES.replace(", for: 15s", ""), "expect.recovery_time.max=1h")
+        self.assertTrue(run.result["episodes"][0]["censored"])
+
+    def test_celery_has_recovered_when_its_queue_is_worked_off(self):
+        self.assertGreater(total(self.expect(FAILED, QUEUE).result["episodes"]), 80 * SECOND)
+        self.expect(FAILED, QUEUE, "workload.duration=30s", "expect.recovery_time.max=1min")
+
+    def test_a_recovery_with_slow_checkpoints_does_not_depend_on_the_input(self):
+        for duration in "1s", "12min":  # the first is extended by the run
+            (episode,) = self.expect(PASSED, SLOW_UPLOADS, "--seed=4", f"workload.duration={duration}").result["episodes"]
+            self.assertFalse(episode["censored"])
+            self.assertAlmostEqual(episode["total_ns"] / SECOND, 170, delta=17)
+
+    def test_the_wait_before_a_warm_start_is_no_gap(self):
+        gap = self.expect(PASSED, SLOW_UPLOADS, "faults=[]", "workload.duration=200s").result["consumer"]["longest_gap"]
+        self.assertLess(gap["length_ns"], 70 * SECOND)
+
+    def test_batches_that_stay_slower_within_their_trigger_have_recovered(self):
+        run = self.expect(PASSED, SLOWER_BATCHES)
+        self.assertTrue(10 * SECOND < total(run.result["episodes"]) < 16 * SECOND, run.printed)
+        self.assertRegex(run.printed, r"stays \S+ s slower")
 
     def test_the_recovery_does_not_jump_by_a_batch(self):
         lengths = [

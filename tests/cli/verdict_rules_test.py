@@ -267,6 +267,12 @@ class Rules(unittest.TestCase):
 
     @rule(streams=Row(faults("at: 4s, delay: client-1, add: 1ms, for: 1s")),
           celery=Row(faults("at: 4s, delay: producer-1, add: 1ms, for: 1s")),
+          pulsar=Exempt("its results have no due times"), zookeeper=Exempt("its results have no due times"))
+    def a_fault_that_makes_nothing_late_meets_a_recovery_limit(self):
+        self.simulate(PASSED, "expect.recovery_time.max=1ms")
+        self.assertEqual(self.verdict_of("recovery-time"), "holds")
+
+    @rule(streams=Row(), celery=Row(),
           pulsar=Row(faults("at: 4s, delay: producer-1, add: 1ms, for: 1s")),
           zookeeper=Row(faults("at: 4s, delay: client-1, add: 1ms, for: 1s")))
     def recovery_limit_without_a_recovery_is_inconclusive(self):

@@ -29,17 +29,22 @@ CommittedResults::CommittedResults(const Deployment& deployment, const engine::T
 }
 
 void CommittedResults::find_duplicates() {
+  // A replay can go to another partition, so the original is the copy that was readable first.
+  std::vector<CommittedRun> by_time = runs_;
+  std::ranges::stable_sort(by_time, {}, [](const CommittedRun& run) { return run.read->readable; });
   std::vector<uint64_t> hashes;
-  for (const CommittedRun& run : runs_)
+  for (const CommittedRun& run : by_time)
     for (const engine::Record& result : run.read->span())
       hashes.push_back(mix64(mix64(mix64(result.fingerprint) + result.key) + static_cast<uint64_t>(result.time_ns)));
-  oracle::HashIndex index(hashes.size(), [&](size_t number) { return hashes[number]; });
+  oracle::HashIndex index(hashes.size(), [&](size_t place) { return hashes[place]; });
   duplicates_.resize(hashes.size());
-  for (size_t number = 0; number < hashes.size(); ++number) {
-    uint32_t first = index.first(hashes[number]);
-    while (hashes[first] != hashes[number]) first = index.next(first);
-    duplicates_[number] = first != number;
-  }
+  size_t place = 0;
+  for (const CommittedRun& run : by_time)
+    for (size_t number = run.first; number < run.first + run.read->run.count; ++number, ++place) {
+      uint32_t first = index.first(hashes[place]);
+      while (hashes[first] != hashes[place]) first = index.next(first);
+      duplicates_[number] = first != place;
+    }
 }
 
 }  // namespace wavetank::pipeline

@@ -149,6 +149,8 @@ class ConsumerMeter {
   void add_sink(const engine::TopicPlan& topic) {
     const ResultClock clock(deployment_, topic.vertex, until_);
     last_before_start_.reset();
+    quickest_ = until_ - Time{};
+    std::optional<Time> history_due;
     evidence_.longest_window = std::max(evidence_.longest_window, clock.longest_window());
     evidence_.out_of_order = std::max(evidence_.out_of_order, clock.out_of_order());
     const CommittedResults results(deployment_, topic, job_.rewrites);
@@ -168,10 +170,12 @@ class ConsumerMeter {
       uint64_t previous = UINT64_MAX;
       const bool warm_up = deployment_.scenario->in_warm_up(run->readable);
       // The history was committed at once. A running job would have committed its last result no later than this.
-      if (warm_up && !run->span().empty())
+      if (warm_up && !run->span().empty()) {
+        const Time due = clock.due(run->span().back()).at;
+        history_due = std::max(history_due.value_or(due), due);
         last_before_start_ = std::max<std::optional<Time>>(
-            last_before_start_,
-            std::min(run->at, clock.due(run->span().back()).at + clock.out_of_order() + job_.commit_wait));
+            last_before_start_, std::min(run->at, due + clock.out_of_order() + job_.commit_wait));
+      }
       for (const Record& result : run->span()) {
         if (results.is_duplicate(number++) || warm_up) continue;
         if (job_.rows_in_update) {
@@ -199,7 +203,15 @@ class ConsumerMeter {
     for (const ResultBatch& batch : batches) lag_.add(batch.due, batch.readable);
     abandoned_ = abandoned_input(deployment_, topic.vertex, until_);
     add_final_wait(batches);
+    if (history_due) delay_last_of_history(*history_due);
     if (!batches.empty()) find_gaps(clock, topic.vertex, batches);
+  }
+
+  /// The history's last commit took no time. In a running job, its last result takes as long as the quickest one.
+  void delay_last_of_history(Time due) {
+    const Time first_fault = history_.marks().empty() ? Time::never() : history_.marks().front().at;
+    if (quickest_ <= job_.commit_wait)
+      last_before_start_ = std::max<std::optional<Time>>(last_before_start_, std::min(due + quickest_, first_fault));
   }
 
   /// The silence after the last result is a gap for as long as input waits in its producer.
@@ -226,6 +238,7 @@ class ConsumerMeter {
   void count(const Record& result, Time due, ResultBatch& batch) {
     // The job's first start is no latency: a real job reads from the moment it runs.
     due = std::min(std::max(due, started_), batch.readable);
+    quickest_ = std::min(quickest_, batch.readable - due);
     if (to_skip_ == 0) latencies_.add(batch.readable - due);
     to_skip_ = (to_skip_ == 0 ? stride_ : to_skip_) - 1;
     ++evidence_.view.latency.results;
@@ -335,6 +348,7 @@ class ConsumerMeter {
   faults::LatencyHistogram latencies_;               // of every `stride_`th result
   std::vector<AbandonedInput> abandoned_;            // of the sink that is being measured
   std::optional<Time> last_before_start_;            // its last output in a warm-up; negative
+  Duration quickest_;                                // its least latency
   uint64_t stride_ = 1;
   uint64_t to_skip_ = 0;
   std::pair<bool, Duration> slowest_;  // whether censored, and how long

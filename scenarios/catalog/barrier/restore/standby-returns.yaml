@@ -18,7 +18,7 @@ engine:
   checkpoint: {interval: 10s, incremental: true}
   weight: {state: 6000}
 faults:
-  - {id: first, at: 79s, kill: owner-of(per_key/0), restart_after: 3s}
-  - {id: second, at: 129s, kill: owner-of(per_key/1), restart_after: 3s}
+  - {id: first, at: 79s, phase: fixed, kill: owner-of(per_key/0), restart_after: 3s}
+  - {id: second, at: 129s, phase: fixed, kill: owner-of(per_key/1), restart_after: 3s}
 expect:
   recovery_time: {max: 3s}
