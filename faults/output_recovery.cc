@@ -80,8 +80,8 @@ class RecoveryBuilder {
     const LedgerEntry& last = earlier.back();
     if (!stretch.outages.empty() && stretch.outages.front()->began == last.first_effect) return last;
     return *std::ranges::find_if(earlier, [&](const LedgerEntry& fault) {
-      return &fault == &last ||
-             (is_new(fault) && fault.first_effect >= stretch.since - kRecoveryHold && fault.end > last.first_effect);
+      return &fault == &last || (is_new(fault) && fault.first_effect >= stretch.since - kRecoveryHold &&
+                                 fault.end > last.first_effect - kRecoveryHold);
     });
   }
 

@@ -122,6 +122,15 @@ Duration time_to_read(const ProgressCurve& progress, Time from, Time until, int6
   return Duration{static_cast<int64_t>(std::min<__int128>(ns, INT64_MAX))};
 }
 
+/// Whether the progress before `until` rose at most once a second, as with micro-batches.
+bool read_in_batches(const ProgressCurve& progress, Time until) {
+  const auto after = [&](Time at) {
+    return std::ranges::upper_bound(progress.points(), at, {}, &ProgressCurve::Point::at);
+  };
+  const int64_t steps = after(until) - after(Time{});
+  return steps > 0 && 1_s * steps <= until - Time{};
+}
+
 /// An episode in which the input ended, and what continuing input would have added to it.
 struct ShortenedEpisode : MissingInput {
   Episode& episode;
@@ -176,7 +185,7 @@ void censor_if_shortened(const ProgressCurve& progress, const RecoveryOptions& o
   std::optional<ShortenedEpisode> cut = shortened_episode(progress, options, episodes);
   if (!cut) return;
   Episode& episode = cut->episode;
-  if (cut->work == 0_s && !episode.disturbance) {
+  if (cut->work == 0_s && !episode.disturbance && read_in_batches(progress, episode.began)) {
     // A few large batches show no pace, but their total time does.
     const Time read = options.input_ended + cut->missing;
     const Time resumed = std::min(episode.ended - episode.phases.catch_up - episode.phases.replay, read);
@@ -194,7 +203,8 @@ std::vector<Episode> downtimes(const History& faulty, std::span<const Episode> e
     const bool whole = episode.censored || (until_commit && episode.without_commit > 0_s);
     if (episode.disturbance && !whole) continue;
     down.push_back(episode);
-    if (!whole) down.back().ended = commits.resumed(episode);
+    // A job that finishes during its restart never runs again.
+    if (!whole && episode.phases.replay + episode.phases.catch_up > 0_s) down.back().ended = commits.resumed(episode);
   }
   return down;
 }

@@ -93,7 +93,7 @@ scenarios::TimedRecoveries OutputRecovery::recoveries(const scenarios::RecoveryE
   std::vector<faults::TimedStep> steps = output_steps(fault_free);
   std::vector<faults::WrittenResults> usual_reads;
   if (std::ranges::any_of(fault_free.sinks, [](const auto& sink) { return sink.windowed || !writes_steadily(sink); })) {
-    const ArrivalCurve arrivals(deployment_.inputs);
+    const ArrivalCurve arrivals(deployment_.inputs, evidence.fault_free_progress);
     usual_reads = arrivals.read_times(evidence.fault_free_progress);
     if (usual_reads.empty()) return {evidence.by_progress, {}, fault_free.cycle * 3};
     steps.push_back({.buckets = arrivals.read_times(faults::progress_of(history_)),

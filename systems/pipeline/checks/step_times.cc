@@ -86,7 +86,7 @@ OutputTimes output_times_of(const Deployment& deployment, const faults::History&
   return times;
 }
 
-ArrivalCurve::ArrivalCurve(const Inputs& inputs)
+ArrivalCurve::ArrivalCurve(const Inputs& inputs, const faults::ProgressCurve& fault_free)
     : step_(std::max(kFinestArrivalStep, (inputs.end() - Time{}) / kMostArrivalSteps)) {
   const Time end = std::max(inputs.end(), Time{});
   for (Time at; at < end + step_; at += step_) {
@@ -95,6 +95,12 @@ ArrivalCurve::ArrivalCurve(const Inputs& inputs)
       for (uint32_t p = 0; p < source.workload.partitions(); ++p) records += source.workload.arrived_by(p, at);
     arrived_.push_back(static_cast<int64_t>(records));
   }
+  for (const auto& [at, total] : fault_free.points()) most_markers_ = std::max(most_markers_, total - arrived_by(at));
+}
+
+int64_t ArrivalCurve::arrived_by(Time at) const {
+  const int64_t step = (at - Time{} + step_ - 1_ns) / step_;
+  return arrived_[static_cast<size_t>(std::clamp<int64_t>(step, 0, std::ssize(arrived_) - 1))];
 }
 
 /// `number` counts from 1 and is at most the size of the input.
@@ -109,9 +115,9 @@ std::vector<faults::WrittenResults> ArrivalCurve::read_times(const faults::Progr
   int64_t markers = 0;  // progress counts offsets, some of which hold no record
   int64_t read = 0;
   for (const auto& [at, total] : progress.points()) {
-    const int64_t step = std::clamp<int64_t>((at - Time{} + step_ - 1_ns) / step_, 0, std::ssize(arrived_) - 1);
-    markers = std::max(markers, total - arrived_[static_cast<size_t>(step)]);
-    if (const int64_t before = std::exchange(read, total - markers); read > before && at > Time{})
+    markers = std::min(std::max(markers, total - arrived_by(at)), most_markers_);
+    if (const int64_t before = std::exchange(read, std::min(total - markers, arrived_by(at)));
+        read > before && at > Time{})
       series.add(done_at(at, {arrival_of(before + 1), arrival_of(read)}));
   }
   return series.buckets();

@@ -33,15 +33,17 @@ OutputTimes output_times_of(const Deployment& deployment, const faults::History&
 /// Turns the sources' progress into delays: the nth record that they read is due when the nth record arrives.
 class ArrivalCurve {
  public:
-  explicit ArrivalCurve(const Inputs& inputs);
+  ArrivalCurve(const Inputs& inputs, const faults::ProgressCurve& fault_free);
 
   std::vector<faults::WrittenResults> read_times(const faults::ProgressCurve& progress) const;
 
  private:
+  int64_t arrived_by(Time at) const;
   Time arrival_of(int64_t number) const;
 
   Duration step_;
   std::vector<int64_t> arrived_;  // by each multiple of step_
+  int64_t most_markers_ = 0;      // without faults; input that brokers lose can count twice for a while
 };
 
 }  // namespace wavetank::pipeline

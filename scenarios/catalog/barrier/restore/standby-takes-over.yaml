@@ -18,6 +18,6 @@ engine:
   checkpoint: {interval: 15s}
   weight: {state: 40000}
 faults:
-  - {id: crash, at: 29s, kill: owner-of(per_key/0), permanent: true}
+  - {id: crash, at: 29s, phase: fixed, kill: owner-of(per_key/0), permanent: true}
 expect:
   recovery_time: {max: 3s}
