@@ -149,7 +149,8 @@ Finding check_recovery_time(const RecoveryFacts& facts) {
       return finding("there was nothing to recover from");
     checker.pass();
     return finding(facts.spare_lost ? "a machine was down or cut off, and the job never fell behind"
-                                    : "a fault hit the job, and no result was late");
+                                    : "a fault hit the job, and no result was late (a commit may be one cycle late; "
+                                      "expect.output_gap limits that)");
   }
   if (max || facts.limits.calm) checker.pass();
 

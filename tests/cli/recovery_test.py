@@ -124,7 +124,8 @@ class Recovery(ModelCase):
 
     def test_a_recovery_with_slow_checkpoints_does_not_depend_on_the_input(self):
         for duration in "1s", "12min":  # the first is extended by the run
-            (episode,) = self.expect(PASSED, SLOW_UPLOADS, "--seed=4", f"workload.duration={duration}").result["episodes"]
+            run = self.expect(PASSED, SLOW_UPLOADS, "--seed=4", f"workload.duration={duration}")
+            (episode,) = run.result["episodes"]
             self.assertFalse(episode["censored"])
             self.assertAlmostEqual(episode["total_ns"] / SECOND, 170, delta=17)
 

@@ -90,7 +90,7 @@ TEST(OutputRecovery, a_recovery_lasts_until_commits_have_resumed) {
   };
   const std::vector<Episode> episodes = recoveries_in(series_with(std::identity(), commits), 65_s, 30_s);
   ASSERT_EQ(episodes.size(), 1U);
-  EXPECT_EQ(episodes[0].total(), 35_s - 9900_ms) << "without the normal wait for a commit";
+  EXPECT_EQ(episodes[0].total(), 25200_ms) << "without the normal wait for a commit";
 }
 
 TEST(OutputRecovery, a_slower_batch_that_keeps_up_does_not_add_a_whole_interval) {

@@ -18,7 +18,7 @@ TEST(StandardChecks, convergence_is_judged_against_its_limit) {
   EXPECT_EQ(check_convergence(convergence).witnesses, std::vector<std::string>{"the job is restarting"});
 }
 
-TEST(StandardChecks, without_a_recovery_only_a_lost_spare_node_meets_the_limit) {
+TEST(StandardChecks, without_a_recovery_a_lost_spare_node_meets_the_limit) {
   RecoveryFacts facts{.limits = {.max = 1_s}};
   EXPECT_EQ(check_recovery_time(facts).verdict, Verdict::kNotExercised);
   facts.spare_lost = true;
