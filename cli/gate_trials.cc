@@ -87,6 +87,7 @@ class GateTrials {
     return trial;
   }
 
+  Duration wall_time() const { return wall_time_; }
   bool interrupted() const { return options_.stop != nullptr && *options_.stop != 0; }
 
  private:
@@ -112,7 +113,7 @@ class GateTrials {
     return command;
   }
 
-  FailureTrial simulate(const Scenario& old_side, const Scenario& new_side) const {
+  FailureTrial simulate(const Scenario& old_side, const Scenario& new_side) {
     SuiteResult before;
     SuiteResult now;
     FailureTrial trial;
@@ -126,7 +127,7 @@ class GateTrials {
     return trial;
   }
 
-  void run_up_to(size_t seeds, const Scenario& scenario, SuiteResult& all) const {
+  void run_up_to(size_t seeds, const Scenario& scenario, SuiteResult& all) {
     const auto first = options_.seeds.begin();
     const scenarios::SuiteOptions options{
         .seeds = {first + std::ssize(all.runs), first + static_cast<ptrdiff_t>(seeds)},
@@ -139,12 +140,14 @@ class GateTrials {
         {scenario}, options, run_one_with({.fault_free = scenarios::FaultFreeExtent::kUntilRecovered}), silent);
     std::ranges::move(more.runs, std::back_inserter(all.runs));
     all.interrupted |= more.interrupted;
+    wall_time_ += more.wall_time;
   }
 
   const SuiteResult& baseline_;
   const scenarios::SuiteOptions& options_;
   reports::NoiseFloor floor_;
   std::map<std::string, FailureTrial> done_;
+  Duration wall_time_;
 };
 
 }  // namespace
@@ -167,6 +170,7 @@ reports::Comparison compare_and_try(const SuiteResult& baseline, SuiteResult& su
         return trials.trial(before, now, id);
       });
   suite.interrupted |= trials.interrupted();
+  suite.wall_time += trials.wall_time();
   return comparison;
 }
 

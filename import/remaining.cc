@@ -22,6 +22,8 @@ constexpr std::string_view kFaultToleranceStems =
 constexpr std::string_view kQuantityWords =
     "timeout ms seconds deadline duration period interval delay wait backoff retries attempts failures limit maximum "
     "acks replicas";
+/// The last words of the names of settings that choose among fixed values.
+constexpr std::string_view kChoiceWords = "strategy mode policy type guarantee protocol level pool sigterm";
 /// The parts of a name that are followed by the keys of a map.
 constexpr std::string_view kMapWords =
     "keys apikeys tokens secrets passwords credentials users accounts clients tenants customers headers mapping "
@@ -92,7 +94,10 @@ bool has_printable_value(const Property& property) {
   const std::string value = lower_case(trimmed(property.value));
   const std::vector<std::string> words = words_in_name(property.key);
   if (!property.unknown.empty() || words.empty() || printable_name(property.key).ends_with('*')) return false;
-  return is_among(value, "true false -1") ||
+  const bool word = !value.empty() && value.size() <= 24 &&
+                    value.find_first_not_of("abcdefghijklmnopqrstuvwxyz-_") == std::string::npos;
+  if (is_among(words.back(), kChoiceWords) && (word || value.size() == 1)) return true;
+  return is_among(value, "true false -1 all none infinite") ||
          (is_among(words.back(), kQuantityWords) && value.size() <= 16 && keys::parse_real_duration(value).has_value());
 }
 

@@ -65,7 +65,7 @@ std::string render_import(const imports::ImportSummary& summary, const reports::
   for (const imports::IneffectiveSetting& setting : summary.without_effect)
     text += "  - " + escape::terminal(setting.text) + "\n";
   if (!summary.unresolved.empty())
-    text += "\n" + ink.doubt("Unresolved (runs are inconclusive until expect.accept has these names):") + "\n";
+    text += "\n" + ink.doubt("Unresolved (a run is inconclusive if it may reach one, and then names it):") + "\n";
   for (const std::string& setting : summary.unresolved) text += "  - " + escape::terminal(setting) + "\n";
   for (const std::string& remark : summary.remarks) text += "\n" + remark + "\n";
   return text;

@@ -75,6 +75,7 @@ void tell_comparison(const Comparison& comparison, std::vector<std::string>& sen
       --left;
     }
   if (worse.empty()) tell_open(comparison, &ScenarioComparison::untested, "Untested", sentences);
+  if (is_inconclusive(comparison)) sentences.emplace_back("To accept that, run this one build without `--baseline`.");
   tell_open(comparison, &ScenarioComparison::not_compared, "Not compared", sentences);
   std::vector<std::string> untested;
   for (const ScenarioComparison& scenario : comparison.scenarios)

@@ -198,7 +198,9 @@ FigureChange paired_change(const GatedFigure& figure, const ValuesBySeed& before
   const boost::math::binomial by_chance(static_cast<double>(rose + fell), 0.5);
   if (new_loss || evident || boost::math::cdf(by_chance, static_cast<double>(fell)) <= kTrialSignificance)
     change.change = RecoveryChange::Kind::kRegressed;
-  else if (now.size() < kFewestPairs || (is_much_worse(change, floor) && (now.size() < kEnoughSeeds || fell == 0)))
+  else if (now.size() < kFewestPairs ||
+           (is_much_worse(change, floor) &&
+            (now.size() < kEnoughSeeds || fell * 3 <= rose || rose_by(change, std::max(floor.percent, 100U)))))
     change.change = RecoveryChange::Kind::kTooFew;
   return change;
 }
@@ -242,8 +244,8 @@ bool is_much_worse(const FigureChange& change, const NoiseFloor& floor) {
 
 std::string too_few_seeds_text(const FigureChange& change, uint64_t seeds) {
   if (seeds >= kEnoughSeeds) return figure_change_text(change) + ", but in too few of the runs for a test";
-  return fmt::format("{}, which {} cannot confirm or rule out; use --seeds {}", figure_change_text(change),
-                     counted(seeds, "seed"), kEnoughSeeds);
+  return fmt::format("{}, which {} cannot confirm or rule out; use {} or more", figure_change_text(change),
+                     counted(seeds, "seed"), seeds < kFewestRuns ? kFewestRuns : kEnoughSeeds);
 }
 
 std::string figure_change_cell(const FigureChange& change) {

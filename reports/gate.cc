@@ -24,8 +24,37 @@ const GatedSetting* same_setting(const std::vector<GatedSetting>& settings, cons
   return found == settings.end() ? nullptr : &*found;
 }
 
+/// The same key of all sinks, sources or operators that `other` lacks, in the order of the job.
+std::vector<const GatedSetting*> unmatched_siblings(const GatedSetting& setting, const std::vector<GatedSetting>& own,
+                                                    const std::vector<GatedSetting>& other) {
+  constexpr std::string_view kJob = "job.";
+  const size_t name = setting.key.find('.', kJob.size());
+  if (!setting.key.starts_with(kJob) || name == std::string::npos || model_lacks(setting)) return {};
+  std::vector<const GatedSetting*> siblings;
+  for (const GatedSetting& one : own)
+    if (one.key.starts_with(setting.key.substr(0, name)) &&
+        one.key.ends_with(setting.key.substr(setting.key.rfind('.'))) && same_setting(other, one) == nullptr)
+      siblings.push_back(&one);
+  return siblings;
+}
+
+/// A new vertex takes the place of one that is gone, because whoever replaces a sink often renames it.
+const GatedSetting* earlier_setting(const GatedSetting& setting, const std::vector<GatedSetting>& before,
+                                    const std::vector<GatedSetting>& now) {
+  if (const GatedSetting* const same = same_setting(before, setting)) return same;
+  const std::vector<const GatedSetting*> gone = unmatched_siblings(setting, before, now);
+  const std::vector<const GatedSetting*> added = unmatched_siblings(setting, now, before);
+  const auto place = static_cast<size_t>(std::ranges::find(added, &setting) - added.begin());
+  return gone.empty() ? nullptr : gone[std::min(place, gone.size() - 1)];
+}
+
+/// An item of `not_simulated` that names a risk has no value, and is a change only when it appears.
+bool is_omitted_risk(const GatedSetting& setting) { return model_lacks(setting) && setting.value.empty(); }
+
 /// The values are those of a scenario, which a real key can spell differently.
 ChangedSetting setting_change(const GatedSetting& setting, const std::string& from, const std::string& to) {
+  if (is_omitted_risk(setting))
+    return {.key = setting.key, .text = "now " + setting.key, .untestable = "the model lacks that"};
   const bool renamed = !setting.real.empty() && !setting.key.ends_with(setting.real);
   return {.key = setting.key,
           .text = fmt::format("{} {} → {}{}", setting.key, from.empty() ? "unset" : from, to.empty() ? "unset" : to,
@@ -79,13 +108,14 @@ std::vector<ChangedSetting> changed_settings(const scenarios::ScenarioResult& be
              .untestable = "the settings of two systems cannot be compared; see `wavetank compare --systems`"}};
   std::vector<ChangedSetting> changes;
   for (const GatedSetting& setting : *now.gated_settings) {
-    const GatedSetting* const old = same_setting(*before.gated_settings, setting);
+    const GatedSetting* const old = earlier_setting(setting, *before.gated_settings, *now.gated_settings);
     if (old == nullptr && setting.kind == GatedSetting::Kind::kUnresolved)
       changes.push_back(setting_change(setting, "", setting.value));
     if (old != nullptr && old->value != setting.value) changes.push_back(ranked_change(*old, setting));
   }
   for (const GatedSetting& old : *before.gated_settings)
-    if (old.kind == GatedSetting::Kind::kUnresolved && same_setting(*now.gated_settings, old) == nullptr)
+    if (old.kind == GatedSetting::Kind::kUnresolved && !is_omitted_risk(old) &&
+        same_setting(*now.gated_settings, old) == nullptr)
       changes.push_back(setting_change(old, old.value, ""));
   for (ChangedSetting& change : changes)
     for (const std::string& sentence : now.without_effect)

@@ -10,6 +10,7 @@
 #include "reports/comparison_table.h"
 #include "reports/exploration_text.h"
 #include "reports/failure_groups.h"
+#include "reports/gate.h"
 #include "reports/ink.h"
 #include "reports/key_figures.h"
 #include "reports/real_text.h"
@@ -268,8 +269,13 @@ std::string render_suite(const Contents& contents, const TerminalOptions& option
       text += "\n" + remedies_text(run->remedies, options.width());
   }
   // Whoever compares with a baseline reads a log, whose first sentence should be the verdict.
-  if (contents.comparison)
-    text.insert(0, wrapped(escape::terminal(summary_of(contents).front()) + "\n\n", options.width()));
+  if (contents.comparison) {
+    const std::vector<std::string> summary = summary_of(contents);
+    const bool has_reason = summary.size() > 1 && scenarios::exit_code(suite) == scenarios::exit_codes::kHeld &&
+                            (contents.comparison->regressed > 0 || is_inconclusive(*contents.comparison));
+    const std::string reason = has_reason ? escape::terminal(summary[1]) + "\n" : "";
+    text.insert(0, wrapped(escape::terminal(summary.front()) + "\n" + reason + "\n", options.width()));
+  }
   for (const RunResult& run : suite.runs)
     if (const std::string prediction = prediction_text(run); !prediction.empty())
       text += fmt::format("\n{}, seed {}\n{}", escape::terminal(run.scenario), run.seed, prediction);

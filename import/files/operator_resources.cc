@@ -42,6 +42,11 @@ void read_flink_deployment(const Resource& deployment, Pods& pods) {
     if (lower_case(enabled->value) == "true")
       pods.options.insert(pods.options.begin(), {"high-availability.type", "kubernetes", enabled->place});
   }
+  const std::optional<Property> upgrade = fields.find({"job.upgradeMode"});
+  if (upgrade && upgrade->value == "stateless")
+    pods.findings.unresolved(upgrade->key, upgrade->place + ": a deploy drops all state; it is stateless");
+  else if (!upgrade && deployment.at("spec").find("job") != nullptr)
+    pods.findings.not_simulated("deploys that drop all state (job.upgradeMode is stateless by default)");
   account_for_remaining({.title = "FlinkDeployment",
                          .families = "*podtemplate* *resource* image* ingress* logconfiguration* serviceaccount "
                                      "job.jaruri job.entryclass monitoringconfiguration*",

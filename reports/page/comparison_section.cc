@@ -42,6 +42,17 @@ std::string verdict_of(const ScenarioComparison& scenario) {
   return scenario.improvements.empty() ? "no change" : "✓ improved";
 }
 
+/// A narrow cell breaks before its arrow or its parenthesis, and never within a time.
+void write_change_cell(Html& html, std::string_view cell) {
+  for (const std::string_view next : {" →", " ("})
+    if (const size_t end = cell.find(next); end != std::string_view::npos) {
+      html.element("span", {{"class", "number"}}, cell.substr(0, end));
+      html.text(" ");
+      cell.remove_prefix(end + 1);
+    }
+  html.element("span", {{"class", "number"}}, cell);
+}
+
 /// Recovery times and trials have cells of their own.
 bool needs_a_line(const ComparisonNote& note) {
   using Note = ComparisonNote::Kind;
@@ -85,7 +96,8 @@ void write_trial_row(Html& html, const FailureTrial& trial) {
     for (const char* figure : {"recovery", "output_gap", "losses", "duplicates"})
       if (const auto change = std::ranges::find(trial.figures, figure, &FigureChange::figure);
           change != trial.figures.end())
-        html.element("td", {{"class", tone_of(change->change)}}, figure_change_cell(*change));
+        html.in("td", {{"class", tone_of(change->change)}},
+                [&] { write_change_cell(html, figure_change_cell(*change)); });
       else
         html.element("td", {{"class", "number"}}, "–");
   });
@@ -128,7 +140,7 @@ void write_row(Html& html, const ScenarioComparison& scenario, bool on_paper) {
         html.element("td", {{"class", "number"}}, "–");
       else
         html.in("td", {{"class", tone_of(change->change)}}, [&] {
-          html.text(recovery_cell(*change));
+          write_change_cell(html, recovery_cell(*change));
           if (const std::string text = interval_text(*change); !text.empty())
             html.element("span", {{"class", "summary"}}, text);
         });

@@ -82,6 +82,9 @@ class GatedSettingList {
       for (const scenarios::LinkedSetting& linked : scenario.linked_settings)
         if (linked.key.starts_with("faults.") && applied_row(effects_, linked.key) != nullptr)
           add(linked.key, linked.value);
+    for (const std::string& phrase : scenario.not_simulated)
+      if (applied_row(effects_, "not_simulated:" + phrase) != nullptr)
+        list.push_back({phrase, "", "", GatedSetting::Kind::kUnresolved});
     for (const std::string& item : scenario.unresolved) {
       const std::string name = item.substr(0, item.find(' '));
       const std::string_view value = unresolved_value(item);

@@ -33,6 +33,8 @@ const systems::SettingEffects& setting_effects() {
       {"engine.heartbeat.timeout", "silent-machine freeze"},
       {"engine.heartbeat.*", "crash silent-machine"},
       {"engine.watermark_interval engine.channel.buffer_timeout", "crash", kPenalty},
+      // The import warns of these, because the files do not settle them.
+      {"not_simulated:*no?checkpoint?folder* not_simulated:*upgradeMode?is*", ""},
       {"engine.failover.*", "coordinator"},
       {"engine.profile engine.protocol engine.checkpoint.* engine.restart.* engine.slots.* engine.scheduler.* "
        "engine.local_recovery engine.load_balance engine.channel.buffer* engine.channel.credits "
@@ -52,6 +54,7 @@ const systems::SettingEffects& setting_effects() {
        "*:broker", restarted_job},
       {"scheduler.mode", "*", lacks_reactive_mode},
       {"jobmanager.scheduler", "*", lacks_adaptive_mode},
+      {"job.upgrademode", "*:worker *:broker *:store kill:* power_off:* pause:* partition:*"},
       // The autoscaler itself is an unresolved setting, if it is enabled.
       {"job.autoscaler.restart.* jobmanager.execution.attempts.history.size", "*"},
   };

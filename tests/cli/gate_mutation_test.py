@@ -2,10 +2,11 @@
 """Mutation test of the gate. Usage: gate_mutation_test.py BINARY CATALOGUE [TEST...].
 
 Every setting that has a real name needs a harmful value here, or is listed as neutral. The jobs have no faults of
-their own, and one seed keeps the test quick: a harmful value is then red or inconclusive.
+their own, and one seed keeps the test quick: a harmful value is then red or inconclusive. Set SEEDS for more.
 """
 
 import json
+import os
 import subprocess
 import sys
 import tempfile
@@ -13,6 +14,7 @@ import unittest
 from pathlib import Path
 
 BINARY = str(Path(sys.argv[1]).resolve())
+SEEDS = os.environ.get("SEEDS", "1")
 HEAD = "version: 1\nname: job\nfailures: {restart_after: 5s}\nexpect: {converge_within: 4min}\n"
 STREAM = HEAD + """job:
   sources: {in: {partitions: 2, offset_reset: earliest}}
@@ -36,7 +38,7 @@ class Mutation(unittest.TestCase):
     def run_job(self, folder: str, *options: str) -> dict:
         output = Path(folder, "now.json")
         output.unlink(missing_ok=True)
-        done = subprocess.run([BINARY, "run", "job.yaml", "-j", "1", "--failures", "", "--json", output, *options],
+        done = subprocess.run([BINARY, "run", "job.yaml", "-j", "1", "--seeds", SEEDS, "--json", output, *options],
                               cwd=folder, capture_output=True, text=True, check=False)
         self.assertIn(done.returncode, (0, 1, 6), done.stdout + done.stderr)
         return json.loads(output.read_text())
