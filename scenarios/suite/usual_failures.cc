@@ -42,6 +42,30 @@ Duration usual_start(const Scenario& job) {
   return extension != nullptr && extension->is_warm(job) ? std::min(quarter, 10_s) : quarter;
 }
 
+struct OwnDeploy {
+  bool loses_disks = false;
+  std::optional<Duration> grace = {};
+};
+
+/// What the scenario's faults say about the restart of a worker. `import` writes `replace` for a pod without a volume.
+OwnDeploy own_deploy_of(const Scenario& job) {
+  OwnDeploy deploy;
+  for (const faults::Fault& fault : job.faults.faults) {
+    const auto argument = [&](std::string_view key) {
+      const auto found = std::ranges::find(fault.arguments, key, &Setting::key);
+      return found == fault.arguments.end() || found->values.empty() ? std::string() : found->values.front();
+    };
+    const std::string nodes = argument("nodes");
+    if (nodes.find("worker") == std::string::npos && nodes.find("owner-of(") == std::string::npos) continue;
+    deploy.loses_disks |= fault.kind == "replace";
+    if (fault.kind != "rolling_deploy") continue;
+    deploy.loses_disks = argument("disk") == "lose";
+    if (Duration grace; parse_option(argument("grace"), grace)) deploy.grace = grace;
+    break;
+  }
+  return deploy;
+}
+
 class UsualFailurePlans {
  public:
   struct Plan {
@@ -54,6 +78,7 @@ class UsualFailurePlans {
 
   explicit UsualFailurePlans(const Scenario& job)
       : roster_(roster_of(job)),
+        own_deploy_(own_deploy_of(job)),
         start_(usual_start(job)),
         downtime_(usual_downtime(job)),
         detection_(job.system->hints().timeout) {
@@ -121,7 +146,7 @@ class UsualFailurePlans {
     describe(fmt::format("one {} is killed, and restarts with its disk after", workers.name), downtime_);
     // Nobody replaces a silent machine before it has been missed.
     add("silent-machine", "silent machine", "power_off", one, detection_ + downtime_);
-    describe(fmt::format("one {} loses power without closing its connections, and is back after", workers.name),
+    describe(fmt::format("one {} loses power; replaced only once it is missed, it is back after", workers.name),
              detection_ + downtime_);
     add("spot-reclaim", "spot reclaim", "stop", one, kReclaimNotice + downtime_).as = "reclaimed";
     faults::Fault& loss = follow(faults::Trigger::Kind::kFaultStart, kReclaimNotice);
@@ -146,11 +171,14 @@ class UsualFailurePlans {
     const size_t batch = std::max<size_t>(nodes.size() / kDeployBatches, 1);
     // The steps of a deploy must fit into the load of a small scenario too.
     const Duration between = std::min(kBetweenBatches, downtime_);
-    add(id, std::move(title), "stop", "", downtime_);
-    describe(nodes.size() == 1 ? fmt::format("the only {} shuts down, and restarts with its disk after", workers.name)
-                               : fmt::format("{} {}s restart with their disks, {} every {}; each is away for",
-                                             nodes.size(), workers.name, batch, for_people(downtime_ + between)),
-             downtime_);
+    const Duration away = own_deploy_.grace.value_or(0_s) + downtime_;
+    faults::Fault& stop = add(id, std::move(title), "stop", "", away);
+    if (own_deploy_.grace) stop.arguments.push_back({"grace", {format_option(*own_deploy_.grace)}});
+    const char* const disk = own_deploy_.loses_disks ? "an empty disk, as in the scenario's fault," : "its disk";
+    describe(nodes.size() == 1 ? fmt::format("the only {} shuts down, and restarts with {} after", workers.name, disk)
+                               : fmt::format("{} {}s shut down, {} every {}; each restarts with {} after", nodes.size(),
+                                             workers.name, batch, for_people(away + between), disk),
+             away);
     for (size_t first = 0; first < nodes.size(); first += batch) {
       faults::Fault& step = first == 0 ? plans.back().faults.back() : follow(faults::Trigger::Kind::kFaultEnd, between);
       std::vector<std::string>& names = step.arguments.front().values;
@@ -158,7 +186,22 @@ class UsualFailurePlans {
       for (size_t i = first; i < std::min(first + batch, nodes.size()); ++i)
         names.push_back(roster_.nodes[nodes[i]].name);
     }
-    end = std::max(end, start_ + (downtime_ + between) * std::ssize(plans.back().faults));
+    end = std::max(end, start_ + (away + between) * std::ssize(plans.back().faults));
+    if (own_deploy_.loses_disks) replace_disks(away);
+  }
+
+  /// Each stop of the latest plan loses its disks in the second half of the downtime, as in a `rolling_deploy`.
+  void replace_disks(Duration away) {
+    std::vector<faults::Fault>& faults = plans.back().faults;
+    for (const faults::Fault& stop : std::exchange(faults, {})) {
+      faults.push_back(stop);
+      faults.push_back(
+          {.id = stop.id + "-disk",
+           .trigger = {.kind = faults::Trigger::Kind::kFaultStart, .at = away - downtime_ / 2, .fault = stop.id},
+           .kind = "replace",
+           .arguments = {stop.arguments.front()},
+           .lasting = downtime_ / 2});
+    }
   }
 
   /// A system without a coordinator may still elect a leader, in a service that it depends on or among its workers.
@@ -192,6 +235,7 @@ class UsualFailurePlans {
   }
 
   Roster roster_;
+  OwnDeploy own_deploy_;
   OperatingFacts operation_;
   Duration start_;
   Duration downtime_;

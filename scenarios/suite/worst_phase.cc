@@ -211,14 +211,18 @@ class PhaseSearch {
     }
   }
 
-  /// The other expectations of a scenario that names no phase may rely on the moment of its fault.
+  /// If a scenario names no phase, its other expectations may rely on the fault's moment, but its guarantee must not.
   void record_other_failure() {
-    if (!asks_for_all_phases(*phase_)) return;
-    for (const RunResult& trial : trials_)
-      if (const auto violated = violated_by(trial, result_->expected_violations);
-          !violated.empty() && phase_->broken_at_worst.empty())
-        phase_->broken_at_worst.push_back(
-            fmt::format("the run fails `{}` (seed {})", fmt::join(violated, "`, `"), trial.seed));
+    for (const RunResult& trial : trials_) {
+      std::vector<std::string> violated = violated_by(trial, result_->expected_violations);
+      if (!asks_for_all_phases(*phase_) || !phase_->broken_at_worst.empty())
+        std::erase_if(violated,
+                      [&](const std::string& name) { return std::ranges::count(result_->guarantees, name) == 0; });
+      if (violated.empty()) continue;
+      phase_->broken_at_worst.push_back(
+          fmt::format("the run fails `{}` (seed {})", fmt::join(violated, "`, `"), trial.seed));
+      return;
+    }
   }
 
   ScenarioResult* result_;

@@ -207,6 +207,13 @@ class UsualFailures(Case):
         self.assertEqual(verdicts, {"deploy": "passed", "node-upgrade": "failed"})
         self.assertEqual([episode["attempts"] for episode in results["runs"][0]["episodes"]], [1])
 
+    def test_a_deploy_loses_the_disks_if_the_scenarios_own_fault_does(self):
+        for fault, replaced in (("replace: worker-1, restart_after: 3s", 2), (CRASH, 0)):
+            text = STREAMS + f"faults: [{{at: 5s, {fault}}}]\n"
+            (run,) = self.run_job(text, "--usual-failures", "--only", "deploy", "--seed", "1")["runs"]
+            self.assertEqual(sum(one["kind"] == "replace" and one["touched"] > 0 for one in run["ledger"]), replaced)
+            self.assertEqual("empty disk" in self.printed, replaced > 0)
+
     def test_an_unknown_failure_is_refused_with_the_known_ones(self):
         self.run_job(CONSUMER, "--usual-failures", "--only", "store", status=INVALID)
         self.assertIn("choose from crash, silent-machine", self.printed)
