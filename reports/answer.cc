@@ -120,6 +120,7 @@ Opening opening_of_usual_failures(const SuiteResult& suite, const ScenarioResult
   Opening opening;
   for (const FailureTable& table : failure_tables(suite))
     for (std::string& sentence : failure_sentences(suite, table)) opening.sentences.push_back(std::move(sentence));
+  if (suite.scenarios.size() == 1) add_advice(*quoted_run(suite), opening);
   if (std::string basis = basis_note(quoted.subject); !basis.empty()) opening.footnotes.push_back(std::move(basis));
   return opening;
 }

@@ -268,7 +268,7 @@ std::vector<Scenario> usual_failures_of(const Scenario& job) {
     for (const faults::Fault& fault : plan.faults) texts.push_back(fault_text(fault));
     Scenario& scenario = scenarios.emplace_back(base);
     scenario.name = fmt::format("{}-{}", job.name, plan.id);
-    scenario.summary = fmt::format("A usual failure of {}: {}.", job.name, plan.title);
+    scenario.summary = fmt::format("A usual failure of {}: {}.", job.name, plan.description);
     scenario.faults.faults = std::move(plan.faults);
     std::vector<std::string> settings;
     if (plan.redeploys) settings = job.system.kind().adviser->prepare_redeploy(scenario);
