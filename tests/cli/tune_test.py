@@ -240,7 +240,8 @@ class Tune(unittest.TestCase):
     def test_a_maximum_covers_all_runs_and_a_thin_margin_is_not_recommended(self):
         def longest_within(limit, intervals):
             options = ["--longest", "--subject-to", f"output_gap < {limit}s", "--html", "t.html"]
-            return self.tune(FLINK_JOB, f"{INTERVAL}={intervals}", runs=24, options=options, settings=[f"{INTERVAL}=40s"])
+            return self.tune(FLINK_JOB, f"{INTERVAL}={intervals}", runs=24, options=options,
+                             settings=[f"{INTERVAL}=40s"])
 
         _, tuning = longest_within(1000, "40s")
         gap = metric(tuning["recommendation"]["fresh"], "output_gap")
