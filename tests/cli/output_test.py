@@ -202,8 +202,8 @@ class Outages(Runs):
         half_busy = "engine.costs.per_record=5ms"
         (whole,) = self.run_text(BUSY, half_busy, "workload.duration=1min")["episodes"]
         (short,) = self.run_text(BUSY, half_busy, "workload.duration=13s")["episodes"]
-        self.assertLess(short["ended_ns"], whole["ended_ns"] - 5 * SECOND)
-        self.assertTrue(short["censored"])
+        self.assertAlmostEqual(short["ended_ns"], whole["ended_ns"], delta=2 * SECOND)
+        self.assertTrue(short["outlasted_input"])
         self.assertIn("The input ended during a recovery", self.done.stdout)
         seconds = round((whole["ended_ns"] - whole["began_ns"]) / SECOND)
         for limit, code in ((seconds + 2, 0), (seconds - 2, 1)):

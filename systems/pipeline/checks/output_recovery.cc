@@ -25,6 +25,13 @@ bool fills_slowly(std::span<const faults::WrittenResults> buckets) {
   return std::ranges::count_if(buckets, slow) * 2 > std::ssize(buckets);
 }
 
+/// The sources' total progress hides the backlog of a few restarted regions.
+void wait_for_regions(std::span<const Interval> lagging, std::vector<faults::Episode>& downtime) {
+  for (faults::Episode& down : downtime)
+    for (const Interval& lag : lagging)
+      if (lag.began <= down.ended && lag.ended != Time::never()) down.ended = std::max(down.ended, lag.ended);
+}
+
 }  // namespace
 
 OutputRecovery::OutputRecovery(const Deployment& deployment, const faults::History& history, const JobCourse& job,
@@ -104,6 +111,7 @@ scenarios::TimedRecoveries OutputRecovery::recoveries(const scenarios::RecoveryE
   const std::vector<faults::Episode> by_progress =
       by_reads ? progress_episodes(evidence, steps, faults, fault_free.cycle) : evidence.by_progress;
   faults::KnownOutages known{by_progress, faults::downtimes(history_, by_progress, by_reads)};
+  if (by_reads) wait_for_regions(evidence.options.lagging, known.downtime);
   if (!converged) known.gave_up_at = evidence.options.observed_until;
 
   scenarios::TimedRecoveries found{faults::simulated_recoveries(steps, faults, std::move(known))};
