@@ -13,11 +13,14 @@ Time first_effect_from(std::span<const LedgerEntry> faults, Time from) {
   return next == faults.end() ? Time::never() : next->first_effect;
 }
 
-/// A batch may take until the next one is due, because the job still keeps up. The batch that a fault hits may not.
+/// A batch may take until the next one is due, because the job still keeps up, or else half an interval longer than
+/// usual, because batches without a pause between them vary. The batch that a fault hits may not.
 Time deadline_of(const TimedStep& step, Time due, const UsualDelay& usual, std::span<const LedgerEntry> faults) {
   const Time deadline = due + usual.peak + step.slack;
   const bool hit = first_effect_from(faults, due + usual.peak - usual.batching - step.slack) <= deadline;
-  return hit || step.commit_cycle > 0_s ? deadline : std::max(deadline, due + usual.batching * 2);
+  return hit || step.commit_cycle > 0_s
+             ? deadline
+             : std::max({deadline, due + usual.batching * 2, due + usual.peak + usual.batching / 2});
 }
 
 /// A step that a failure rolled back was on time until that failure.
@@ -90,6 +93,7 @@ std::vector<LateStretch> late_stretches(const TimedStep& step, std::span<const L
     const UsualDelay usual = step.allowance.for_results(bucket);
     LateStretch late{due - usual.silence, deadline_of(step, due, usual, faults), bucket.last - step.commit_cycle};
     if (bucket.first - step.commit_cycle <= late.began) continue;
+    late.certain = !step.allowance.is_estimate() && late.length() > std::max(kRecoveryHold, usual.peak);
     if (step.uncommitted_for > 0_s) begin_at_rollback(step.uncommitted_for, faults, outages, late);
     (late.ended <= first_fault ? before : after).push_back(std::move(late));
   }
@@ -99,10 +103,7 @@ std::vector<LateStretch> late_stretches(const TimedStep& step, std::span<const L
   for (const LateStretch& stretch : joined_stretches(std::move(before)))
     if (stretch.began >= step.noise_from) noise = std::max(noise, stretch.length() + kWriteSlack);
   std::vector<LateStretch> stretches = joined_stretches(std::move(after));
-  for (LateStretch& stretch : stretches) {
-    stretch.began = std::max(stretch.began, first_fault);
-    stretch.certain = !step.allowance.is_estimate() && stretch.length() > kRecoveryHold;
-  }
+  for (LateStretch& stretch : stretches) stretch.began = std::max(stretch.began, first_fault);
   std::erase_if(stretches, [&](const LateStretch& stretch) { return stretch.length() <= noise; });
   return stretches;
 }

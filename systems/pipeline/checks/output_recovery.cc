@@ -29,7 +29,7 @@ bool fills_slowly(std::span<const faults::WrittenResults> buckets) {
 void wait_for_regions(std::span<const Interval> lagging, std::vector<faults::Episode>& downtime) {
   for (faults::Episode& down : downtime)
     for (const Interval& lag : lagging)
-      if (lag.began <= down.ended && lag.ended != Time::never()) down.ended = std::max(down.ended, lag.ended);
+      if (lag.began <= down.ended) down.ended = std::max(down.ended, lag.ended);
 }
 
 }  // namespace
