@@ -26,6 +26,18 @@ std::string prediction_error(const scenarios::PredictedFigure& figure) {
 
 }  // namespace
 
+std::string real_run_note(std::span<const scenarios::RunResult> runs) {
+  const auto count = [&](bool scenarios::RealRun::*flag) {
+    return std::ranges::count_if(runs, [&](const scenarios::RunResult& run) { return run.real && (*run.real).*flag; });
+  };
+  if (count(&scenarios::RealRun::deterministic) == 0)
+    return "A real run is not deterministic: its times depend on the machine and its load, and a failure may not "
+           "repeat.";
+  const auto exact = static_cast<uint64_t>(count(&scenarios::RealRun::exact));
+  return "In virtual time, the seed decides the run, and data races are invisible." +
+         (exact == 0 ? "" : fmt::format(" A replay of {} had the same digest.", counted(exact, "run")));
+}
+
 bool has_real_runs(const scenarios::SuiteResult& suite) {
   return std::ranges::any_of(suite.runs, [](const scenarios::RunResult& run) { return run.real.has_value(); });
 }

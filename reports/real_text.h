@@ -1,6 +1,7 @@
 // What reports say of runs on real processes.
 #pragma once
 
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -10,8 +11,8 @@
 
 namespace wavetank::reports {
 
-inline constexpr std::string_view kRealRunNote =
-    "A real run is not deterministic: its times depend on the machine and its load, and a failure may not repeat.";
+/// Whether real runs repeat.
+std::string real_run_note(std::span<const scenarios::RunResult> runs);
 
 bool has_real_runs(const scenarios::SuiteResult& suite);
 

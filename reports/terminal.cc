@@ -279,7 +279,7 @@ std::string render_suite(const Contents& contents, const TerminalOptions& option
   for (const RunResult& run : suite.runs)
     if (const std::string prediction = prediction_text(run); !prediction.empty())
       text += fmt::format("\n{}, seed {}\n{}", escape::terminal(run.scenario), run.seed, prediction);
-  if (has_real_runs(suite)) text += wrapped(fmt::format("\n{}\n", kRealRunNote), options.width());
+  if (has_real_runs(suite)) text += wrapped(fmt::format("\n{}\n", real_run_note(suite.runs)), options.width());
   if (suite.exploration) {
     text += "\n" + ink.strong("Exploration") + "\n";
     for (const std::string& sentence : exploration_sentences(*suite.exploration))

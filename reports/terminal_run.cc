@@ -136,7 +136,7 @@ class RunReport {
     std::string text;
     if (run_.real->deterministic) text += labelled("Digest", to_string(run_.digest));
     for (const auto& [label, fact] : real_run_facts(*run_.real)) text += labelled(label, escape::terminal(fact));
-    return text + labelled("Note", std::string(kRealRunNote));
+    return text + labelled("Note", real_run_note({&run_, 1}));
   }
 
   std::string answer() const {

@@ -148,7 +148,7 @@ void write_footnotes(Html& html, const SuiteResult& suite, const std::vector<Sce
   std::string phases;
   if (!all.empty() && !all.front().scenario->usual_failure) phases = all.front().scenario->phases_tried;
   if (!phases.empty() && all.size() > 1) phases.insert(0, fmt::format("`{}`: ", all.front().scenario->name));
-  std::string basis = has_real_runs(suite) ? std::string(kRealRunNote) : "Nothing here was measured on a real cluster.";
+  std::string basis = has_real_runs(suite) ? real_run_note(suite.runs) : "Nothing here was measured on a real cluster.";
   const auto has_basis = [](const ScenarioFigures& one) { return !basis_note(one.scenario->subject).empty(); };
   if (all.size() == 1 && has_basis(all.front()))
     basis += " " + basis_note(all.front().scenario->subject);
