@@ -14,6 +14,16 @@ constexpr std::string_view kCredentialEndings[] = {
     "authorization", "requirepass", "storepass",  "keypass"};
 /// These count only as the last word, so that `bypass` and `oauth` are no credentials.
 constexpr std::string_view kCredentialWords[] = {"pass", "pwd", "pw", "auth"};
+/// An option such as `--stripe-key` is a credential, unless it names a part of the data.
+constexpr std::string_view kDataKeys[] = {"partition", "message", "record",      "routing", "primary", "sort",  "group",
+                                          "join",      "shard",   "idempotency", "id",      "print",   "parse", "by"};
+
+bool names_key_option(std::string_view name) {
+  constexpr std::string_view kEnding = "-key";
+  if (!name.starts_with("--") || !name.ends_with(kEnding) || name == "--key") return false;
+  name.remove_suffix(kEnding.size());
+  return std::ranges::count(kDataKeys, name.substr(name.rfind('-') + 1)) == 0;
+}
 
 bool is_option_character(char c) {
   return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_' || c == '.';
@@ -25,11 +35,24 @@ SecretPart password_of_url(std::string_view text, size_t begin) {
   url = url.substr(0, url.find("://"));
   const size_t colon = url.find_first_of(":/");
   const size_t at = url.rfind('@', url.find('?', url.find('@')));
+  if (at < colon && text.substr(0, begin).ends_with("https://")) return {begin, at, "token"};
   if (at == std::string_view::npos || colon > at || url[colon] != ':') return {};
   // In HOST:PORT/db?user=a@b, the @ belongs to a parameter.
   const size_t port_end = url.find_first_not_of("0123456789", colon + 1);
-  if (port_end > colon + 1 && std::string_view("/?;,").find(url[port_end]) != std::string_view::npos) return {};
+  if (port_end > colon + 1 && url.find('=', port_end) < at &&
+      std::string_view("/?;,").find(url[port_end]) != std::string_view::npos)
+    return {};
   return {begin + colon + 1, at - colon - 1, "password"};
+}
+
+/// USER:PASSWORD@HOST without a scheme, as in Go's MySQL driver, or Oracle's USER/PASSWORD@HOST.
+SecretPart password_of_login(std::string_view text, size_t colon) {
+  const size_t begin = text.find_last_of(" \n", colon) + 1;
+  const std::string_view word = text.substr(begin, text.find_first_of(" \n", colon) - begin);
+  if (word.find("://") != std::string_view::npos || word.find('@') == std::string_view::npos) return {};
+  const size_t mark = word.find("jdbc:oracle:") == std::string_view::npos ? colon : text.find('/', colon);
+  const size_t at = begin + word.rfind('@');
+  return mark < at ? SecretPart{mark + 1, at - mark - 1, "password"} : SecretPart();
 }
 
 /// The value after the name from `begin` to `end`. The size is 0 if there is none.
@@ -71,7 +94,8 @@ bool names_credential(std::string_view name) {
     }
     previous = c;
   }
-  return std::ranges::any_of(kCredentialEndings, [&](std::string_view ending) { return letters.ends_with(ending); }) ||
+  return names_key_option(name) ||
+         std::ranges::any_of(kCredentialEndings, [&](std::string_view ending) { return letters.ends_with(ending); }) ||
          std::ranges::count(kCredentialWords, std::string_view(letters).substr(last_word)) > 0;
 }
 
@@ -83,6 +107,7 @@ std::vector<SecretPart> credentials_in(std::string_view text) {
     SecretPart part = text.substr(end).starts_with("://")                 ? password_of_url(text, end + 3)
                       : names_credential(text.substr(begin, end - begin)) ? value_of_credential(text, begin, end)
                                                                           : SecretPart();
+    if (part.size == 0 && end > begin && text.substr(end).starts_with(':')) part = password_of_login(text, end);
     begin = part.size != 0 ? part.begin + part.size : end + 1;
     if (part.size != 0) parts.push_back(std::move(part));
   }

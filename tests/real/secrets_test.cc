@@ -12,6 +12,7 @@
 #include "real/host/sandbox.h"
 #include "real/record/file.h"
 #include "scenarios/suite/reproducer.h"
+#include "scenarios/text/credentials.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/text/real_section.h"
 #include "scenarios/text/secrets_from.h"
@@ -54,6 +55,17 @@ class SecretsTest : public testing::Test {
 
   std::string folder_ = create_temporary_folder().value_or("");
 };
+
+TEST(Credentials, are_found_in_connection_strings_and_options_for_keys) {
+  for (const std::string text : {"app:hunter@tcp(db:3306)/shop", "jdbc:oracle:thin:scott/hunter@db:1521/x",
+                                 "https://hunter@host/1", "--stripe-key=hunter", "postgres://app:123/hunter@db/x"}) {
+    const std::vector<scenarios::SecretPart> parts = scenarios::credentials_in(text);
+    ASSERT_EQ(parts.size(), 1U) << text;
+    EXPECT_TRUE(text.substr(parts[0].begin, parts[0].size).ends_with("hunter")) << text;
+  }
+  for (const char* text : {"--partition-key=id", "postgres://app@db:5432/x", "jdbc:oracle:thin:@db:1521/x", "a@b:25"})
+    EXPECT_TRUE(scenarios::credentials_in(text).empty()) << text;
+}
 
 TEST_F(SecretsTest, a_reproducer_and_its_own_reproducer_take_their_secrets_from_the_scenario) {
   const scenarios::Scenario original = read("shop.yaml");
