@@ -82,6 +82,20 @@ class KafkaTest(unittest.TestCase):
                                  "workload.duration=4s", "faults=[{at: 2s, kill: worker-1, restart_after: 1s}]"])
         self.assertRegex(text, r"(?s)worker-1 has not rejoined.*orders/.*stuck")
 
+    def test_a_loss_in_virtual_time_is_exact_and_its_reproducer_repeats_the_same_run(self):
+        self.wavetank(1, ["real.worker.command=[python3, app.py, --commit-first]", "real.verify.by=id",
+                          "workload.duration=4s", "expect.output_gap=5min",
+                          "faults=[{on: {message: transaction.end, by: workers}, kill: here, restart_after: 1s}]"],
+                      "--deterministic", "--seed", "7", "--check-determinism", "100%")
+        run = self.result()
+        self.assertGreater(run["accounting"]["lost"], 0)
+        self.assertTrue(run["real"]["exact"], run["caveats"])
+        self.assertNotIn(("output-gap", "holds"), [(one["invariant"], one["verdict"]) for one in run["findings"]])
+        replay = subprocess.run([PROGRAM, "replay", run["reproducer"], "--until", "2s"],
+                                cwd=self.folder, text=True, capture_output=True, check=False)
+        self.assertIn(run["digest"], replay.stdout, replay.stderr)
+        self.assertRegex(replay.stdout, r"worker-\d +-> broker-1 EndTxn \(lost\)")
+
     def application(self, code, budget, *options):
         (self.folder / "orders.jsonl").write_text('{"id":"a","key":1,"value":2,"time":3}\n')
         done = subprocess.run([PROGRAM, "test", "--input", "orders=orders.jsonl", "--records", "100", "--unique", "id",
