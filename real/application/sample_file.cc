@@ -165,7 +165,7 @@ SavedRecords records_of_dump(const InputSpec& input, std::string_view text, bool
       return sample_problem(input, each.line,
                             fmt::format("the line is not a record of `{}`, with its key and payload as text",
                                         kcat ? "kcat -J" : "rpk topic consume"),
-                            kcat ? "dump the topic without `-s`" : "");
+                            kcat ? "dump the topic with `-J` and without `-s`" : "");
     }
   }
   return records;

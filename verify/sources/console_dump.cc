@@ -143,6 +143,7 @@ bool is_tool_message(std::string_view line) {
       "% Reached end of topic",          "% Auto-selecting Consumer mode",
       "Processed a total of ",           "Option --",
       "The consumer rebalance protocol", "org.apache.kafka.common.errors.TimeoutException"};
+  if (line.starts_with("^C")) line.remove_prefix(2);  // copied from a terminal
   constexpr size_t kLogTime = std::string_view("[2024-05-03 08:00:00,000").size();
   const bool logged = line.starts_with("[20") && line.size() > kLogTime && line.substr(kLogTime).starts_with("] ");
   return logged || std::ranges::any_of(kStarts, [&](std::string_view start) { return line.starts_with(start); });
