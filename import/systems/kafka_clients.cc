@@ -209,8 +209,8 @@ Result<void> draft_streams_job(RealInputs& inputs, Choices& choices, JobDraft& j
   }
   job.complete(instances * choices.value_of("streams.threads", 1u));
   choices.guess("streams.startup.process", "10s", "the start of a JVM");
-  // Docker restarts a crashed container with its files, while Kubernetes creates a new one.
-  const bool keeps_disk = inputs.pods.persistent || inputs.pods.kind == "Compose";
+  // The usual deploy follows this fault, and a deploy creates a new container also under Compose.
+  const bool keeps_disk = inputs.pods.persistent;
   job.set("summary", keeps_disk ? "An instance crashes and keeps its disk." : "An instance is lost with its disk.");
   job.add_crash(keeps_disk ? "at: 10s, phase: any, kill: worker-1" : "at: 10s, phase: any, replace: worker-1",
                 30_s + choices.value_of("streams.session_timeout", 45_s));

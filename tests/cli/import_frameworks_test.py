@@ -90,7 +90,7 @@ class Platforms(Importing):
         for volumes, disk in (("", "lose"), ("'./a:/etc/a:ro', './b.xml:/b.xml'", "lose"), ("'state:/data'", "keep")):
             table = self.imported("kafka-streams", f"services:\n  a:\n    image: a\n    volumes: [{volumes}]\n")
             self.has(table, {"faults.*.rolling_deploy.disk": f"{disk} derived"})
-            self.assertIn("kill: worker-1", self.scenario)
+            self.assertIn("kill: worker-1" if disk == "keep" else "replace: worker-1", self.scenario)
 
     def test_sparks_operator_limits_the_cpu_and_the_restarts(self):
         spec = {"sparkConf": {"spark.dynamicAllocation.enabled": "true"}, "dynamicAllocation": {"enabled": False},
