@@ -131,6 +131,9 @@ class Phases(Case):
         text = busy + "faults: [{at: 10s, phase: worst, kill: worker-1, restart_after: 30s}]\n"
         for run in self.run_job(text, "--seeds", "3", "--set", "spark.shuffle.partitions=4")["runs"]:
             self.assertEqual(run["episodes"][0]["began_ns"], run["ledger"][0]["start_ns"])
+        text = busy + "faults: [{on: {event: task.completed, nth: 14}, kill: here, restart_after: 30s}]\n"
+        for run in self.run_job(text, "--seeds", "3", "--set", "spark.shuffle.partitions=4")["runs"]:
+            self.assertEqual(run["outcome"], "held")
 
     def test_merged_shards_keep_the_doubt(self):
         text = BARRIER + EARLY_CRASH + "expect: {output_gap: 20s}\n"
