@@ -5,7 +5,7 @@
 #include <map>
 
 #include "real/cause/patterns.h"
-#include "real/judge/account.h"
+#include "real/progress/exits.h"
 
 namespace wavetank::real {
 namespace {

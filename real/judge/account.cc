@@ -7,7 +7,7 @@
 #include <map>
 
 #include "env/escape.h"
-#include "real/progress/input_failure.h"
+#include "real/progress/exits.h"
 #include "real/progress/obstacles.h"
 
 namespace wavetank::real {
@@ -32,27 +32,6 @@ void add_timing_caveats(const Record& record, std::vector<std::string>& all) {
     all.emplace_back("Several runs shared this machine, so the times include waiting for a core.");
 }
 
-/// Of Java or JavaScript. A function's name may contain "error".
-bool is_stack_frame(std::string_view line) {
-  const size_t indent = line.find_first_not_of(" \t");
-  return indent != 0 && indent != std::string_view::npos && line.substr(indent).starts_with("at ");
-}
-
-/// The last error of the two seconds before an exit, or else their last line; "" if there was none.
-std::string error_before(const Record& record, const ProcessEvent& exit) {
-  std::string error;
-  bool is_error = false;
-  for (const scenarios::ProcessLog& log : record.logs)
-    for (const scenarios::LogLine& line : log.lines)
-      if (const Time at = Time{} + line.at; log.node == record.header.nodes[exit.node].name && at + 2_s > exit.at &&
-                                            at <= exit.at + 200_ms && !is_stack_frame(line.text) &&
-                                            (reports_error(line.text) || !is_error)) {
-        is_error = reports_error(line.text);
-        error = escape::excerpt(line.text, 200);
-      }
-  return error;
-}
-
 void add_process_caveats(const Record& record, const Activity& activity, std::vector<std::string>& all) {
   if (const std::vector<scenarios::ProcessExit> exits = exits_of(record); !exits.empty())
     all.push_back(
@@ -75,14 +54,6 @@ void add_process_caveats(const Record& record, const Activity& activity, std::ve
 }
 
 }  // namespace
-
-std::vector<scenarios::ProcessExit> exits_of(const Record& record) {
-  std::vector<scenarios::ProcessExit> exits;
-  for (const ProcessEvent& event : record.events)
-    if (event.kind == ProcessEvent::Kind::kExited)
-      exits.push_back({event.at, record.header.nodes[event.node].name, event.text, error_before(record, event)});
-  return exits;
-}
 
 std::vector<std::string> timeline_of(const Record& record, const Activity& activity) {
   std::multimap<Time, std::string> entries;

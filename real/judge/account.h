@@ -13,7 +13,5 @@ namespace wavetank::real {
 std::vector<std::string> timeline_of(const Record& record, const Activity& activity);
 std::vector<std::string> caveats_of(const scenarios::Scenario& scenario, const Record& record,
                                     const Activity& activity);
-/// In the order of time.
-std::vector<scenarios::ProcessExit> exits_of(const Record& record);
 
 }  // namespace wavetank::real

@@ -15,6 +15,7 @@
 #include "real/judge/account.h"
 #include "real/judge/client_facts.h"
 #include "real/judge/strict.h"
+#include "real/progress/exits.h"
 #include "real/progress/obstacles.h"
 #include "scenarios/run/accounting_check.h"
 #include "scenarios/run/assessment.h"
@@ -151,7 +152,7 @@ struct CheckedData {
 };
 
 /// Adds every finding about the input and the output to `run`.
-Result<CheckedData> check_data(const Experiment& experiment, const Calls& calls, bool caught_up,
+Result<CheckedData> check_data(const OutputJudge& experiment, const Calls& calls, bool caught_up,
                                scenarios::RunResult& run) {
   Result<OutputJudgement> output = experiment.judge_output(calls.record(), caught_up, run);
   if (!output) return tl::unexpected(output.error());
@@ -177,7 +178,7 @@ std::optional<Obstacle> final_obstacle(const Record& record, const Activity& act
                   activity.notes().empty() ? kNoNode : activity.notes().back().node};
 }
 
-DataVerdict judge_data(const Experiment& experiment, const Record& record) {
+DataVerdict judge_data(const OutputJudge& experiment, const Record& record) {
   scenarios::RunResult run;
   const Result<CheckedData> data = check_data(experiment, Calls(record), true, run);
   if (!data) return {.doubt = data.error().message};
@@ -190,7 +191,7 @@ DataVerdict judge_data(const Experiment& experiment, const Record& record) {
   return verdict;
 }
 
-scenarios::RunResult judge(const Experiment& experiment, const Record& record) {
+scenarios::RunResult judge(const OutputJudge& experiment, const Record& record) {
   const scenarios::Scenario& scenario = experiment.scenario();
   const RecordHeader& header = record.header;
   const Ending& ending = record.ending;

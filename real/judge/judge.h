@@ -1,14 +1,14 @@
 // The judge: from the record of a real run to the result that a simulation would have. It needs no Kafka.
 #pragma once
 
+#include "real/judge/output_judge.h"
 #include "real/progress/obstacles.h"
-#include "real/run/experiment.h"
 #include "scenarios/result.h"
 
 namespace wavetank::real {
 
 /// A pure function of the experiment's scenario and the record. Output that cannot be interpreted is a set-up failure.
-scenarios::RunResult judge(const Experiment& experiment, const Record& record);
+scenarios::RunResult judge(const OutputJudge& experiment, const Record& record);
 
 struct DataVerdict {
   uint64_t missing = 0;        ///< results that more output could still make right
@@ -17,7 +17,7 @@ struct DataVerdict {
 };
 /// The checks of judge() on the input and the output, for a run that is not over. It assumes that the application has
 /// caught up, and neither measures times nor looks for a cause.
-DataVerdict judge_data(const Experiment& experiment, const Record& record);
+DataVerdict judge_data(const OutputJudge& experiment, const Record& record);
 
 /// Why the wait for the application ended; nothing if it caught up. `activity` is the record's.
 std::optional<Obstacle> final_obstacle(const Record& record, const Activity& activity);

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "real/cause/calls.h"
-#include "real/run/experiment.h"
+#include "real/judge/output_judge.h"
 
 namespace wavetank::real {
 

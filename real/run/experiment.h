@@ -6,12 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "real/cause/damage.h"
-#include "real/judge/timing.h"
+#include "real/judge/output_judge.h"
 #include "real/progress/activity.h"
 #include "real/run/setup.h"
-#include "scenarios/result.h"
-#include "scenarios/scenario.h"
 #include "scenarios/text/problem.h"
 
 namespace wavetank::real {
@@ -40,22 +37,9 @@ class Output {
   virtual std::vector<Stream> read_back() = 0;
 };
 
-struct OutputJudgement {
-  SinkTimes times;                         ///< empty if they could not be measured
-  uint64_t missing = 0;                    ///< results that more output could still make right
-  std::vector<TracedResult> results = {};  ///< in the order of each partition of each output
-  std::vector<size_t> lost = {};           ///< as in Damage
-  std::vector<size_t> wrong = {};
-  SinkTimes times_without_faults = {};  ///< of the first reference run, if there is one
-  std::vector<DamagedResult> damaged = {};
-};
-
-class Experiment {
+class Experiment : public OutputJudge {
  public:
-  /// `scenario` must outlive it.
-  explicit Experiment(const scenarios::Scenario& scenario) : scenario_(scenario) {}
-  virtual ~Experiment() = default;
-  const scenarios::Scenario& scenario() const { return scenario_; }
+  using OutputJudge::OutputJudge;
 
   /// Why the scenario cannot run on real processes; empty if it can. Running it requires that.
   virtual std::vector<scenarios::Problem> problems(bool isolated) const = 0;
@@ -69,14 +53,6 @@ class Experiment {
   virtual void prepare(Record& record) const = 0;
   /// Makes that fit a run which has sent only the beginning of its input.
   virtual void fit_to_input(Record& /*record*/) const {}
-
-  /// Adds the findings, counts and caveats about the output to `run`. Unless the application has `caught_up`, missing
-  /// output is no violation. Reads nothing but the scenario and the record. Fails if the output cannot be interpreted.
-  virtual Result<OutputJudgement> judge_output(const Record& record, bool caught_up,
-                                               scenarios::RunResult& run) const = 0;
-
- private:
-  const scenarios::Scenario& scenario_;
 };
 
 }  // namespace wavetank::real

@@ -8,7 +8,7 @@
 
 #include "faults/injector.h"
 #include "faults/rolling_deploy.h"
-#include "real/judge/account.h"
+#include "real/progress/exits.h"
 #include "real/run/finish.h"
 #include "real/search/shortcuts.h"
 

@@ -106,6 +106,8 @@ const std::vector<std::string_view> kFloors[] = {
     {"scenarios", "scenarios/text", "scenarios/run/world", "scenarios/run/trace", "scenarios/run", "scenarios/suite",
      "scenarios/search/generation", "scenarios/search"},
     {"reports", "reports/page", "reports/formats", "reports/verification"},
+    {"real/record", "real/world", "real/progress", "real/proxy", "real/host", "real/kafka", "real", "real/cause",
+     "real/judge", "real/run", "real/job", "real/application", "real/search"},
 };
 
 /// Files that include a higher floor: users of the log's framing, and lists of all operators, checks or sections.
@@ -249,7 +251,7 @@ TEST(Imports, namespaces_follow_folders) {
 
 TEST(Imports, every_folder_with_sources_has_its_floor) {
   std::vector<std::string> complaints;
-  for (const SourceFile* file : room_files({"engine", "faults", "scenarios", "reports"}))
+  for (const SourceFile* file : room_files({"engine", "faults", "scenarios", "reports", "real"}))
     if (!floor_of(folder_of(file->path))) complaints.push_back(at(*file, 1, "its folder is on no floor"));
   EXPECT_TRUE(complaints.empty()) << join(complaints);
 }

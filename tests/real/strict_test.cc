@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "real/judge/account.h"
+#include "real/progress/exits.h"
 
 namespace wavetank::real {
 namespace {

@@ -1,5 +1,5 @@
 // The cost of a record is measured as the time to work off a backlog, which includes waiting as well as CPU time.
-#include "real/prediction.h"
+#include "real/job/prediction.h"
 
 #include <fmt/format.h>
 

@@ -1,0 +1,39 @@
+// OutputJudge: the part of the verdict that differs between jobs and applications.
+#pragma once
+
+#include <vector>
+
+#include "real/cause/damage.h"
+#include "real/judge/timing.h"
+#include "scenarios/result.h"
+#include "scenarios/scenario.h"
+
+namespace wavetank::real {
+
+struct OutputJudgement {
+  SinkTimes times;                         ///< empty if they could not be measured
+  uint64_t missing = 0;                    ///< results that more output could still make right
+  std::vector<TracedResult> results = {};  ///< in the order of each partition of each output
+  std::vector<size_t> lost = {};           ///< as in Damage
+  std::vector<size_t> wrong = {};
+  SinkTimes times_without_faults = {};  ///< of the first reference run, if there is one
+  std::vector<DamagedResult> damaged = {};
+};
+
+class OutputJudge {
+ public:
+  /// `scenario` must outlive it.
+  explicit OutputJudge(const scenarios::Scenario& scenario) : scenario_(scenario) {}
+  virtual ~OutputJudge() = default;
+  const scenarios::Scenario& scenario() const { return scenario_; }
+
+  /// Adds the findings, counts and caveats about the output to `run`. Unless the application has `caught_up`, missing
+  /// output is no violation. Reads nothing but the scenario and the record. Fails if the output cannot be interpreted.
+  virtual Result<OutputJudgement> judge_output(const Record& record, bool caught_up,
+                                               scenarios::RunResult& run) const = 0;
+
+ private:
+  const scenarios::Scenario& scenario_;
+};
+
+}  // namespace wavetank::real
