@@ -212,8 +212,11 @@ Result<void> draft_streams_job(RealInputs& inputs, Choices& choices, JobDraft& j
   // The usual deploy follows this fault, and a deploy creates a new container also under Compose.
   const bool keeps_disk = inputs.pods.persistent;
   job.set("summary", keeps_disk ? "An instance crashes and keeps its disk." : "An instance is lost with its disk.");
+  // A task with much state stays on an overloaded instance until a probing rebalance moves it back.
+  const bool large = choices.value_of("job.state", ByteSize{}).bytes > 1'000'000'000;
+  const Duration probing = large ? choices.value_of("streams.probing_interval", 10_min) : 0_s;
   job.add_crash(keeps_disk ? "at: 10s, phase: any, kill: worker-1" : "at: 10s, phase: any, replace: worker-1",
-                30_s + choices.value_of("streams.session_timeout", 45_s));
+                30_s + choices.value_of("streams.session_timeout", 45_s) + probing);
   job.next_steps.emplace_back("compare {} --vary num.standby.replicas=0,1");
   suggest_deploy(inputs.pods, instances, choices, job);
   return {};
