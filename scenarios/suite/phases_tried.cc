@@ -80,7 +80,7 @@ std::string phases_tried(const std::vector<const RunResult*>& runs) {
   if (phases.empty()) return {};
   std::string text = coverage_sentence(phases, phase_seeds_of(runs));
   if (const Duration input = phases.front()->extended_input; input != 0_s)
-    text += fmt::format(" The input lasted {}, which is four cycles beyond the fault's trigger.", for_people(input));
+    text += fmt::format(" The input lasted {}, at least four cycles beyond the fault's trigger.", for_people(input));
   return text;
 }
 
