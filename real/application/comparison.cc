@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "env/escape.h"
 
@@ -56,7 +57,7 @@ class Comparer {
 
   OutputComparison run() {
     result_.expected = expected_.size();
-    leave_out_serial();
+    leave_out_numbering();
     missing_ = expected_;
     cancel_equal_rows(missing_, excess_);
     if (!reference_.key.empty()) {
@@ -85,26 +86,88 @@ class Comparer {
     if (reference_.mode == Reference::Mode::kOneForEach) add_earlier_results();
     add_missing();
     add_excess();
+    add_regrouped();
+    add_outweighed();
     return std::move(result_);
   }
 
  private:
-  static size_t count_missing(std::vector<Row> expected, std::vector<Row> found) {
-    cancel_equal_rows(expected, found);
-    return expected.size();
+  static std::vector<Row> without_fields(std::vector<Row> rows, const std::set<std::string>& fields) {
+    for (Row& row : rows)
+      for (const std::string& field : fields) row.fields.erase(field);
+    return rows;
   }
 
-  void leave_out_serial() {
-    for (const std::string& field : reference_.serials) {
-      if (!is_serial(field, excess_)) continue;
-      std::array<std::vector<Row>, 2> reduced{expected_, excess_};
-      for (std::vector<Row>& rows : reduced)
-        for (Row& row : rows) row.fields.erase(field);
-      if (count_missing(reduced[0], reduced[1]) >= count_missing(expected_, excess_)) continue;
-      result_.serial = field;
-      expected_ = std::move(reduced[0]);
-      excess_ = std::move(reduced[1]);
-      return;
+  std::vector<Row> missing_without(const std::set<std::string>& fields) const {
+    std::vector<Row> missing = without_fields(expected_, fields);
+    std::vector<Row> found = without_fields(excess_, fields);
+    cancel_equal_rows(missing, found);
+    return missing;
+  }
+
+  /// Leaves out as few serial numbers and counters as it takes, so that any other damage still shows.
+  void leave_out_numbering() {
+    std::set<std::string>& fields = result_.numbering;
+    fields = reference_.counters;
+    for (const std::string& field : reference_.serials)
+      if (is_serial(field, excess_)) fields.insert(field);
+    if (fields.empty()) return;
+    const size_t fewest = missing_without(fields).size();
+    for (const std::string& field : std::set(fields)) {
+      fields.erase(field);
+      if (missing_without(fields).size() > fewest) fields.insert(field);
+    }
+    if (fields.empty()) return;
+    std::vector<Row> renumbered = without_fields(missing_without({}), fields);
+    std::vector<Row> missing = missing_without(fields);
+    cancel_equal_rows(renumbered, missing);
+    for (const Row& row : renumbered) result_.renumbered.push_back({fields_text(row.fields), row.fields});
+    expected_ = without_fields(std::move(expected_), fields);
+    excess_ = without_fields(std::move(excess_), fields);
+  }
+
+  void add_regrouped() {
+    if (reference_.grouped_by.empty()) return;
+    const auto identities = [&](const std::set<Fields>& results) {
+      std::set<Fields> all;
+      for (const Fields& fields : results) all.insert(reference_.identity_of(fields));
+      return all;
+    };
+    std::set<std::set<Fields>> known;
+    for (const auto& [record, results] : results_by_record(runs_.without_faults)) known.insert(identities(results));
+    for (const auto& [record, results] : results_by_record(runs_.own.rows))
+      if (!known.contains(identities(results)))
+        result_.regrouped.push_back({"the list with " + fields_text(*results.begin()), *results.begin()});
+  }
+
+  /// How often the running total of each key rose by each amount.
+  std::map<Fields, std::map<std::string, size_t>> addends_in(const std::vector<Row>& rows) const {
+    std::map<Fields, std::map<std::string, size_t>> addends;
+    std::map<Fields, long double> latest;
+    for (const Row& row : rows) {
+      const auto field = row.fields.find(reference_.running_total);
+      if (!row.record->current || field == row.fields.end()) continue;
+      const Fields key = reference_.key_of(row.fields);
+      const long double total = number_in(field->second.text).value_or(0);
+      ++addends[key][fmt::format("{:.9g}", static_cast<double>(total - std::exchange(latest[key], total)))];
+    }
+    return addends;
+  }
+
+  /// A sum that is written for every input shows its addends. An unknown one means that updates were merged or undone.
+  void add_outweighed() {
+    if (result_.higher.empty() || reference_.running_total.empty() || reference_.all.size() != input_.size()) return;
+    auto wanted = addends_in(runs_.without_faults);
+    auto found = addends_in(runs_.own.rows);
+    for (const ResultDifference& each : result_.higher) {
+      const auto& right = wanted[reference_.key_of(each.fields)];
+      auto& own = found[reference_.key_of(each.fields)];
+      if (!std::ranges::all_of(own, [&](const auto& addend) { return right.contains(addend.first); })) continue;
+      const auto skipped =
+          std::ranges::find_if(right, [&](const auto& addend) { return own[addend.first] < addend.second; });
+      if (skipped != right.end())
+        result_.outweighed.push_back(
+            {fmt::format("{}; a step of {} is missing", each.text, skipped->first), each.fields});
     }
   }
 
@@ -196,7 +259,7 @@ class Comparer {
     for (const Row& row : rows) {
       if (!row.record->current) continue;
       Fields fields = row.fields;
-      fields.erase(result_.serial);
+      for (const std::string& field : result_.numbering) fields.erase(field);
       first.emplace(reference_.identity_of(fields), &row);
       first.emplace(std::move(fields), &row);
     }

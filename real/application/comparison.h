@@ -31,11 +31,14 @@ struct OutputComparison {
   Differences unexpected;
   Differences as_updates;  ///< right if the output holds updates and wrong if it holds events, or the other way round
   Differences superseded;  ///< earlier results of a key that had only one without faults
+  Differences renumbered;  ///< right except for `numbering`
+  Differences regrouped;   ///< records whose results belong together in another way without faults
+  Differences outweighed;  ///< sums that are higher, but have skipped an addend
   bool untraced_loss = false;        ///< no field names the input of a lost result
   std::vector<size_t> lost_inputs;   ///< as far as the lost results name them
   std::vector<size_t> wrong_inputs;  ///< likewise, of those that are higher, lower or changed
   std::set<std::string> changed_fields;
-  std::string serial;  ///< a field that was left out only here, as a serial number
+  std::set<std::string> numbering;  ///< the serial numbers and counters that differ
 };
 
 struct ComparedRuns {

@@ -38,6 +38,8 @@ class InputIndex {
   /// The newest event time within a week of the run, in milliseconds since 1970.
   std::optional<int64_t> newest_recent_time() const { return newest_; }
 
+  /// The records that have each value, by column.
+  const std::map<std::string, std::multimap<std::string, size_t>>& values() const { return values_; }
   size_t size() const { return record_.input.size(); }
   Time due(size_t index) const { return record_.input[index].due; }
   /// When the last input before `at` was due; Time::never() if there is none.

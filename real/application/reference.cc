@@ -97,6 +97,45 @@ std::vector<Fields> sorted_fields(const std::vector<Row>& rows, const std::strin
   return all;
 }
 
+std::map<const StoredRecord*, std::set<Fields>> results_by_record(const std::vector<Row>& rows) {
+  std::map<const StoredRecord*, std::set<Fields>> groups;
+  for (const Row& row : rows)
+    if (row.record->current) groups[row.record].insert(row.fields);
+  return groups;
+}
+
+std::string find_grouping(const Reference& reference, const std::vector<Row>& second, const InputIndex& input) {
+  if (std::ranges::all_of(second, [](const Row& row) { return row.item == 0; })) return {};
+  const auto contents = [](const std::vector<Row>& rows) {
+    std::set<std::set<Fields>> all;
+    for (const auto& [record, results] : results_by_record(rows)) all.insert(results);
+    return all;
+  };
+  const auto groups = contents(reference.all);
+  if (groups.size() < 2 || groups != contents(second)) return {};
+  // By whether the column is the input's, and by its name.
+  std::map<std::pair<bool, std::string>, std::set<std::pair<const StoredRecord*, std::string>>> uses;
+  std::map<size_t, const StoredRecord*> by_input;
+  for (const Row& row : reference.expected) {
+    for (const auto& [path, value] : row.fields) uses[{false, path}].emplace(row.record, value.text);
+    if (const std::optional<size_t> cause = reference.cause_of(row.fields, input)) by_input[*cause] = row.record;
+  }
+  for (const auto& [column, values] : input.values())
+    for (const auto& [text, index] : values)
+      if (by_input.contains(index)) uses[{true, column}].emplace(by_input.at(index), text);
+  for (const auto& [column, pairs] : uses) {
+    std::set<const StoredRecord*> records;
+    std::set<std::string> texts;
+    for (const auto& [record, text] : pairs) {
+      records.insert(record);
+      texts.insert(text);
+    }
+    if (pairs.size() == groups.size() && records.size() == groups.size() && texts.size() == groups.size())
+      return column.second;
+  }
+  return {};
+}
+
 std::map<std::string, std::vector<std::string>> column_texts(const std::vector<Row>& rows) {
   std::map<std::string, std::vector<std::string>> columns;
   for (const Row& row : rows)

@@ -32,12 +32,14 @@ struct Reference {
   std::map<std::string, Growth> computed = {};          ///< the columns of numbers that the application computes
   std::map<std::string, std::string> identifying = {};  ///< the input column that each was copied from
   std::set<std::string> serials = {};                   ///< columns that may be a database's serial number
-  bool only_grows = false;         ///< the results of a key differ only in numbers that never decrease
-  std::string running_total = {};  ///< a count or a sum, whose last value shows whether an update was lost
-  std::vector<Row> all = {};       ///< of the first run, with earlier versions and updates
-  std::vector<Row> expected = {};  ///< those of them that count
-  uint64_t alike = 0;              ///< of those, how many are equal to another
-  std::string doubt = {};          ///< why the output cannot be judged, and what to add; "": it can
+  std::set<std::string> counters = {};  ///< columns that may number the results or the batches of a process
+  std::string grouped_by = {};          ///< a column that has decided in both runs which results share a record
+  bool only_grows = false;              ///< the results of a key differ only in numbers that never decrease
+  std::string running_total = {};       ///< a count or a sum, whose last value shows whether an update was lost
+  std::vector<Row> all = {};            ///< of the first run, with earlier versions and updates
+  std::vector<Row> expected = {};       ///< those of them that count
+  uint64_t alike = 0;                   ///< of those, how many are equal to another
+  std::string doubt = {};               ///< why the output cannot be judged, and what to add; "": it can
 
   /// The current rows, or the last of each key.
   std::vector<Row> rows_that_count(std::vector<Row> rows) const;
@@ -61,6 +63,11 @@ Reference learn_reference(const ReferenceRuns& runs, const OutputSpec& spec);
 bool is_serial(const std::string& field, const std::vector<Row>& rows);
 /// Sorted, so that equal multisets compare equal. Leaves out the column `without`.
 std::vector<Fields> sorted_fields(const std::vector<Row>& rows, const std::string& without = {});
+/// The results in each record.
+std::map<const StoredRecord*, std::set<Fields>> results_by_record(const std::vector<Row>& rows);
+/// A column of the results or of their input that has one value in each record, and another in every other record. ""
+/// if there is none, or if the runs group their results differently.
+std::string find_grouping(const Reference& reference, const std::vector<Row>& second, const InputIndex& input);
 /// The sorted texts of each column.
 std::map<std::string, std::vector<std::string>> column_texts(const std::vector<Row>& rows);
 

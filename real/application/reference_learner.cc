@@ -15,9 +15,11 @@ namespace {
 struct NumberTrend {
   bool rises = false;
   bool falls = false;
-  bool rests = false;      ///< it stays while another field changes
-  bool counts = true;      ///< each series is 1, 2, 3 and so on
-  bool adds_input = true;  ///< each step is a number of the input
+  bool rests = false;        ///< it stays while another field changes
+  bool counts = true;        ///< each series is 1, 2, 3 and so on
+  bool adds_input = true;    ///< each step is a number of the input
+  bool steps_by_one = true;  ///< from any first value
+  bool restarts = true;      ///< each value is the one before plus 1, or else 0 or 1
   bool whole = true;
   bool negative = false;
   long double largest_step = 0;
@@ -56,8 +58,14 @@ class ReferenceLearner {
     reference_.expected = reference_.rows_that_count(first_);
     reference_.all = std::move(first_);
     reference_.alike = count_alike(sorted_fields(reference_.expected));
-    for (const auto& [column, texts] : columns)
-      if (may_be_serial(column, texts)) reference_.serials.insert(column);
+    for (const auto& [column, texts] : columns) {
+      if (may_be_serial(column, texts))
+        reference_.serials.insert(column);
+      else if (may_be_counter(column, texts))
+        reference_.counters.insert(column);
+    }
+    for (auto& [column, growth] : reference_.computed) growth.higher_is_replay &= !reference_.serials.contains(column);
+    if (!spec_.updates.has_value()) reference_.grouped_by = find_grouping(reference_, second_, runs_.input);
     reference_.doubt = find_reference_doubt(reference_, reference_.rows_that_count(second_), runs_, spec_);
     return std::move(reference_);
   }
@@ -91,14 +99,47 @@ class ReferenceLearner {
       }
   }
 
+  bool is_only_copy(const std::string& column) const {
+    const auto own = reference_.identifying.find(column);
+    return own != reference_.identifying.end() && std::ranges::count_if(reference_.identifying, [&](const auto& each) {
+                                                    return each.second == own->second;
+                                                  }) == 1;
+  }
+
+  /// Whether a number counts the results of each key, or of each value of a copied field. That is state.
+  bool counts_by_content(const std::string& column) const {
+    const auto counts = [](const NumberTrend& trend) { return trend.rises && trend.steps_by_one; };
+    return counts(trend_by_key(column)) || std::ranges::any_of(reference_.identifying, [&](const auto& each) {
+             std::set<Fields> series;
+             const NumberTrend trend = trend_of(column, [&](const Row& row) {
+               return *series.insert(row.fields.contains(each.first) ? Fields{*row.fields.find(each.first)} : Fields())
+                           .first;
+             });
+             return counts(trend) && series.size() > 1;
+           });
+  }
+
+  /// Numbers from 0 or 1 on, without gaps, that follow the order of writing whatever the results hold.
+  bool may_be_counter(const std::string& column, const Texts& texts) const {
+    const auto origin = reference_.identifying.find(column);
+    if (reference_.mode == Mode::kUpdates || column == kKeyField || is_stated(column) || is_only_copy(column) ||
+        (origin == reference_.identifying.end() ? !reference_.computed.contains(column) : origin->second == column))
+      return false;
+    std::set<long double> numbers;
+    for (const std::string& text : texts) numbers.insert(number_in(text).value_or(-1));
+    if ((*numbers.begin() != 0 && *numbers.begin() != 1) || (!traced_ && numbers.size() < texts.size()) ||
+        *numbers.rbegin() - *numbers.begin() + 1 != static_cast<long double>(numbers.size()))
+      return false;
+    const auto advances = [](const NumberTrend& trend) {
+      return trend.whole && trend.rises && (!trend.falls || trend.restarts);
+    };
+    return (advances(trend_of(column, [](const Row&) { return Fields(); })) || advances(trend_by_key(column))) &&
+           !counts_by_content(column) && count_alike(sorted_fields(reference_.expected, column)) == 0;
+  }
+
   /// A serial number can also be the same in both runs, and have gaps after a rollback.
   bool may_be_serial(const std::string& column, const Texts& texts) const {
-    if (is_stated(column) || !is_serial(column, reference_.expected)) return false;
-    const auto own = reference_.identifying.find(column);
-    if (own != reference_.identifying.end() && std::ranges::count_if(reference_.identifying, [&](const auto& each) {
-                                                 return each.second == own->second;
-                                               }) == 1)
-      return false;
+    if (is_stated(column) || !is_serial(column, reference_.expected) || is_only_copy(column)) return false;
     std::set<long double> numbers;
     for (const std::string& text : texts) numbers.insert(number_in(text).value_or(0));
     // Each worker may reserve a block of numbers.
@@ -190,6 +231,8 @@ class ReferenceLearner {
         trend.whole &= *number == std::floor(*number);
         trend.negative |= *number < 0;
         if (before == nullptr) continue;
+        trend.steps_by_one &= step == 1;
+        trend.restarts &= step == 1 || (step < -1 && *number <= 1);
         trend.rises |= step > 0;
         trend.falls |= step < 0;
         trend.rests |= step == 0 && before->fields != row.fields;
@@ -236,6 +279,29 @@ class ReferenceLearner {
             false};
   }
 
+  /// Whether the input has every key, and a number is neither a count of that key's records nor a sum of their values.
+  bool input_rules_out_total(const std::string& column) const {
+    std::map<std::string, std::set<size_t>> known;
+    const auto records_with = [&](const std::string& text) -> const std::set<size_t>& {
+      if (!known.contains(text)) known[text] = runs_.input.records_with("", text);
+      return known.at(text);
+    };
+    std::map<Fields, long double> latest;
+    bool count = true;
+    bool sum = true;
+    for (const Row& row : first_) {
+      const std::optional<long double> number = number_at(row, column);
+      if (!number || !row.fields.contains(kKeyField)) continue;
+      const std::set<size_t>& own = records_with(row.fields.at(kKeyField).text);
+      if (own.empty()) return false;
+      const auto step = static_cast<double>(*number - std::exchange(latest[reference_.key_of(row.fields)], *number));
+      count &= *number <= static_cast<long double>(own.size());
+      sum = sum && std::ranges::any_of(records_with(fmt::format("{:.12g}", step)),
+                                       [&](size_t index) { return own.contains(index); });
+    }
+    return !count && !sum;
+  }
+
   /// A number can also rise because it is a window's index or a meter's reading. `cached`: the runs had other updates.
   std::string find_running_total(bool cached) const {
     for (const auto& [column, growth] : reference_.computed)
@@ -250,7 +316,8 @@ class ReferenceLearner {
       const bool cached_count = (column == kValueField || has_word(column, "count cnt")) && trend.whole &&
                                 first_.size() != runs_.input.size() &&
                                 trend.largest_step <= static_cast<long double>(runs_.input.size());
-      const bool accumulates = cached || cached_count || trend.counts || trend.adds_input;
+      const bool accumulates =
+          cached || trend.counts || ((cached_count || trend.adds_input) && !input_rules_out_total(column));
       if (growth.higher_is_replay && trend.rises && !trend.falls && !trend.rests && accumulates &&
           (reference_.computed.size() == 1 || names_total(column)))
         return column;

@@ -52,6 +52,7 @@ class ResultReader {
   /// What is not compared, such as "`at` (a timestamp)" or "a timestamp in `message`".
   std::vector<std::string> omissions() const;
   const std::map<std::string, ColumnMask>& masks() const { return masks_; }
+  const Batching& batching() const { return batching_; }
   /// The field that holds it; "" if there is none.
   const std::string& idempotency_key() const { return key_field_; }
 

@@ -83,12 +83,31 @@ std::vector<Ruling> excess_rulings(const JudgedOutput& output, const OutputCompa
   return rulings;
 }
 
+/// Differences that are harmless only if a guess about the output is right.
+std::vector<Ruling> guess_rulings(const JudgedOutput& output, const OutputComparison& found) {
+  if (output.dead_letters) return {};
+  const Reference& reference = output.reference;
+  const std::string list = reference.reader.batching().list.value_or("");
+  return {
+      {&found.renumbered, "renumbered", Ruling::Weight::kDoubt,
+       fmt::format("which is harmless for a database's serial number or a process's own counter. If so, set "
+                   "`ignore: [{0}]`; if the number must survive a fault, set `compare: [{0}]`",
+                   fmt::join(found.numbering, ", "))},
+      {&found.regrouped, "regrouped", Ruling::Weight::kDoubt,
+       fmt::format("but without faults there is one list for each `{}`. If a list is one result, set `compare: [{}]`; "
+                   "if each item counts by itself, set `updates: false`",
+                   reference.grouped_by, list.empty() ? std::string(kValueField) : list)},
+      {&found.outweighed, "with a skipped step", Ruling::Weight::kDoubt,
+       "so a replay may have outweighed a loss. If only the last value counts, set " + reference.updates_setting()}};
+}
+
 }  // namespace
 
 std::vector<Ruling> rulings_on(const JudgedOutput& output, const OutputComparison& found, const DeadLetters& letters,
                                bool caught_up) {
   std::vector<Ruling> rulings = shortfall_rulings(found, letters, caught_up);
   for (Ruling& ruling : excess_rulings(output, found, letters, caught_up)) rulings.push_back(std::move(ruling));
+  for (Ruling& ruling : guess_rulings(output, found)) rulings.push_back(std::move(ruling));
   std::erase_if(rulings, [](const Ruling& ruling) { return ruling.differences->empty(); });
   return rulings;
 }

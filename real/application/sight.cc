@@ -43,7 +43,7 @@ class SightTest {
     std::set<size_t> victims{0, rows_.size() / 2, rows_.size() - 1};
     if (const std::optional<size_t> update = first_replaced()) victims.insert(*update);
     for (const size_t victim : victims) damage(victim);
-    return {line(), blind_spot()};
+    return {line(), blind_spot(), limits().empty()};
   }
 
  private:
@@ -113,7 +113,7 @@ class SightTest {
   std::vector<std::string> fields_to_alter(const Row& row) {
     std::vector<std::string> paths;
     for (const auto& [path, value] : row.fields)
-      if (!reference_.reader.omits(column_of(path)) && !reference_.serials.contains(path)) paths.push_back(path);
+      if (!reference_.reader.omits(column_of(path))) paths.push_back(path);
     if (paths.size() <= kMostAlteredFields) return paths;
     std::ranges::rotate(paths, paths.begin() + static_cast<ptrdiff_t>(altered_ % paths.size()));
     paths.resize(kMostAlteredFields);
@@ -130,8 +130,7 @@ class SightTest {
     return either_of(std::move(words));
   }
 
-  std::string line() const {
-    const bool updates = reference_.mode == Reference::Mode::kUpdates;
+  std::vector<std::string> limits() const {
     std::vector<std::string> unseen;
     if (const std::string words = damage_words(in_final_, false); !words.empty()) unseen.push_back(words + " results");
     if (const std::string words = damage_words(in_replaced_, false); !words.empty())
@@ -141,8 +140,13 @@ class SightTest {
     if (!output_.exactly_once() && std::ranges::any_of(reference_.computed, may_be_higher))
       unseen.emplace_back("a loss that a replay outweighs in a count");
     std::vector<std::string> fields = reference_.reader.omissions();
-    for (const std::string& field : reference_.serials) fields.push_back(fmt::format("`{}` (a serial number)", field));
     if (!fields.empty()) unseen.push_back("changes to " + either_of(std::move(fields)));
+    return unseen;
+  }
+
+  std::string line() const {
+    const bool updates = reference_.mode == Reference::Mode::kUpdates;
+    const std::vector<std::string> unseen = limits();
     const std::string seen = damage_words({in_final_.loss, in_final_.copy || updates, in_final_.change}, true);
     return fmt::format(
         "the comparison would detect {}{}{}",

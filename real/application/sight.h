@@ -14,6 +14,7 @@ struct Sight {
   /// Why the output cannot pass, and what to add; "" if it can. Damage that its guarantee forbids went unseen, and
   /// neither a setting nor a running total makes up for that.
   std::string blind_spot;
+  bool complete = false;  ///< the line names no limit
 };
 
 /// Drops, repeats and alters results at the start, in the middle and at the end of copies of the reference, and judges

@@ -82,7 +82,10 @@ class Verdicts {
     const std::string& name = output.spec.name;
     const Sight sight = output.own.unreadable.empty() ? test_sight(output, input_)
                                                       : Sight{"", "it could not be read: " + output.own.unreadable};
-    if (!sight.line.empty()) sights_.push_back(fmt::format("{}: {}.", name, sight.line));
+    if (sight.complete)
+      finding.sentence += fmt::format(" (Self-test of {}: {}.)", name, sight.line);
+    else if (!sight.line.empty())
+      sights_.push_back(fmt::format("{}: {}.", name, sight.line));
     if (!sight.blind_spot.empty())
       finding.waivers.push_back(fmt::format("{} cannot be judged: {}", name, sight.blind_spot));
     std::vector<std::string> parts;
@@ -93,8 +96,6 @@ class Verdicts {
       }
     if (sight.blind_spot.empty() && !output.exactly_once() && !output.dead_letters)
       add_replay_limits(output, found, finding);
-    if (!found.serial.empty())
-      run_.caveats.push_back(fmt::format("{}: `{}` was left out as a generated id.", name, found.serial));
     if (parts.empty()) parts.emplace_back(sight.blind_spot.empty() ? "all as without faults" : "not judged");
     finding.summary += fmt::format("{}{}: {} expected, {}", finding.summary.empty() ? "" : "; ", name,
                                    quantity(found.expected, "result"), fmt::join(parts, ", "));

@@ -206,7 +206,7 @@ TEST_F(ReferenceVerdict, only_the_date_of_a_dated_number_is_left_out) {
   EXPECT_EQ(judged(invoices(30, 100), invoices(30, 10)), "violated, 2 different");
 }
 
-TEST_F(ReferenceVerdict, gaps_in_a_serial_number_are_no_loss) {
+TEST_F(ReferenceVerdict, the_user_decides_whether_a_serial_number_may_change) {
   const auto rows = [](int gap) {
     return each_order([&](int order) {
       return StoredRecord{
@@ -214,8 +214,86 @@ TEST_F(ReferenceVerdict, gaps_in_a_serial_number_are_no_loss) {
     });
   };
   spec_.outputs = {{"out", "exactly_once"}};
+  EXPECT_EQ(judged(rows(0), rows(32)), "waived, 6 renumbered");
+  EXPECT_NE(waiver().find("`ignore: [id]`"), std::string::npos) << waiver();
+  EXPECT_EQ(judged(rows(0), without(rows(32), 8)), "violated, 1 lost, 5 renumbered");
+  EXPECT_EQ(judged(rows(0), rows(1), rows(32)), "holds, all as without faults");
+  spec_.outputs[0].compare = {"id"};
+  EXPECT_EQ(judged(rows(0), rows(32)), "violated, 6 different");
+  spec_.outputs = {{.name = "out", .ignore = {"id"}}};
   EXPECT_EQ(judged(rows(0), rows(32)), "holds, all as without faults");
-  EXPECT_EQ(judged(rows(0), without(rows(32), 8)), "violated, 1 lost");
+}
+
+TEST_F(ReferenceVerdict, the_user_decides_whether_a_counter_of_all_results_may_restart) {
+  transactional_ = true;
+  // The number of a result, that of its batch, and its position in the batch.
+  for (const char* shape : {R"({{"id": {0}, "x": {1}}})", R"({{"id": {0}, "x": {2}}})", R"({{"id": {0}, "x": {3}}})"}) {
+    const auto restarted_at = [&](int restart) {
+      return each_order([&](int order) {
+        const int done = order % restart;
+        return keyed(order, fmt::format(fmt::runtime(shape), 100 + order, done + 1, done / 4, done % 4));
+      });
+    };
+    spec_.outputs.clear();
+    EXPECT_EQ(judged(restarted_at(99), restarted_at(7)), "waived, 5 renumbered") << shape;
+    EXPECT_EQ(judged(restarted_at(99), without(restarted_at(7), 2)), "violated, 1 lost, 5 renumbered") << shape;
+    spec_.outputs = {{.name = "out", .compare = {"x"}}};
+    EXPECT_TRUE(judged(restarted_at(99), restarted_at(7)).starts_with("violated")) << shape;
+    spec_.outputs = {{.name = "out", .ignore = {"x"}}};
+    EXPECT_EQ(judged(restarted_at(99), restarted_at(7)), "holds, all as without faults") << shape;
+  }
+}
+
+TEST_F(ReferenceVerdict, a_replay_can_hide_a_loss_in_a_count_but_not_in_the_steps_of_a_sum) {
+  for (int order = 0; order < kOrders; ++order)
+    record_.streams[0].records[order].value = fmt::format(R"({{"cents": {}}})", 100 + order);
+  const auto totals = [](bool sum, int lost, const std::vector<int>& replayed) {
+    Results results;
+    int total[3] = {};
+    const auto add = [&](int order) {
+      results.push_back(keyed(order, std::to_string(total[order % 3] += sum ? 100 + order : 1)));
+    };
+    for (int order = 0; order < kOrders; ++order)
+      if (order != lost) add(order);
+    for (const int order : replayed) add(order);
+    return results;
+  };
+  EXPECT_EQ(judged(totals(true, -1, {}), totals(true, -1, {6, 9})), "holds, 1 higher");
+  EXPECT_EQ(judged(totals(true, -1, {}), totals(true, 3, {6, 9})), "waived, 1 higher, 1 with a skipped step");
+  // The key counts from 1 to 5 in both of these.
+  EXPECT_EQ(judged(totals(false, -1, {}), totals(false, -1, {9})), "holds, 1 higher");
+  EXPECT_EQ(judged(totals(false, -1, {}), totals(false, 3, {6, 9})), "holds, 1 higher");
+  EXPECT_NE(run_.caveats.back().find("a loss that a replay outweighs"), std::string::npos);
+  spec_.outputs = {{.name = "out", .updates = true}};
+  EXPECT_EQ(judged(totals(true, -1, {}), totals(true, 3, {6, 9})), "holds, 1 higher");
+}
+
+TEST_F(ReferenceVerdict, readings_that_exceed_the_input_of_their_key_are_no_count) {
+  const Results readings{keyed(0, "2"), keyed(0, "6"), keyed(0, "9")};
+  EXPECT_EQ(judged(readings, without(readings, 1)), "waived, 1 out of sequence");
+  const Results cached{keyed(0, "1"), keyed(0, "3"), keyed(0, "4")};
+  EXPECT_EQ(judged(cached, without(cached, 1)), "holds, all as without faults");
+  spec_.outputs = {{.name = "out", .updates = false}};
+  EXPECT_EQ(judged(readings, without(readings, 1)), "violated, 1 lost");
+}
+
+TEST_F(ReferenceVerdict, lists_that_follow_a_field_may_be_groups) {
+  transactional_ = true;
+  const Results by_customer{{.value = R"({"ids": [100, 103, 106]})"}, {.value = R"({"ids": [101, 104]})"}};
+  const Results mixed{{.value = R"({"ids": [100, 103]})"}, {.value = R"({"ids": [101, 104, 106]})"}};
+  EXPECT_EQ(judged(by_customer, by_customer), "holds, all as without faults");
+  EXPECT_EQ(judged(by_customer, mixed), "waived, 2 regrouped");
+  EXPECT_NE(waiver().find("`compare: [ids]`"), std::string::npos) << waiver();
+  spec_.outputs = {{.name = "out", .compare = {"ids"}}};
+  EXPECT_TRUE(judged(by_customer, mixed).starts_with("violated"));
+  spec_.outputs = {{.name = "out", .updates = false}};
+  EXPECT_EQ(judged(by_customer, mixed), "holds, all as without faults");
+}
+
+TEST_F(ReferenceVerdict, a_self_test_that_sees_everything_is_no_caveat) {
+  EXPECT_EQ(judged(copies(), copies()), "holds, all as without faults");
+  EXPECT_EQ(run_.caveats, std::vector<std::string>());
+  EXPECT_NE(run_.findings.at(0).sentence.find("out: the comparison would detect"), std::string::npos);
 }
 
 TEST_F(ReferenceVerdict, another_text_is_a_doubt_under_at_least_once_and_wrong_under_exactly_once) {
