@@ -108,6 +108,9 @@ class Recovery(ModelCase):
         result = self.expect(FAILED, LATE_WRITES.replace("sinks: {out: {from: orders", windows)).result
         self.assertTrue(13 * SECOND < total(result["episodes"]) < 20 * SECOND, result["episodes"])
 
+    def test_late_writes_within_a_transaction_are_a_recovery_too(self):
+        self.expect(FAILED, LATE_WRITES.replace("mode: plain", "mode: transactional"))
+
     def test_a_later_surge_hides_no_recovery(self):
         self.expect(FAILED, LATE_WRITES.replace("for: 15s}", "for: 15s}, {at: 45s, surge: 1.01, for: 1s}"))
 

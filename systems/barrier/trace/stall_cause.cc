@@ -12,6 +12,7 @@
 #include "engine/events/events.h"
 #include "engine/external/lookup.h"
 #include "engine/operators/log_sink.h"
+#include "engine/operators/sink.h"
 #include "faults/timeline.h"
 #include "systems/barrier/checks/covered_input.h"
 #include "systems/barrier/evidence/plan_history.h"
@@ -281,10 +282,12 @@ std::string stall_cause(const pipeline::Deployment& deployment, const faults::Hi
 }
 
 pipeline::JobCourse course_of(const pipeline::Deployment& deployment, const faults::History& history) {
+  // A sink that does not renew its transactions, as in Flink, sends its results like a Kafka producer.
+  const bool holds = engine::expiry_policy(pipeline::engine_of(*deployment.scenario)).renews;
   pipeline::JobCourse job{
       .commit_wait = normal_commit_wait(*deployment.scenario),
       .cause = [&](const pipeline::ResultWait& wait) { return stall_cause(deployment, history, wait); },
-      .writes = pipeline::SinkWrites::kInFullBatches};
+      .writes = holds ? pipeline::SinkWrites::kInFullBatches : pipeline::SinkWrites::kAtOnce};
   const faults::History& outline = history.outline();
   for (size_t i = 0; i < outline.size(); ++i) {
     job.finished |= engine::kind_of(outline[i]) == engine::EventKind::kJobFinished;
