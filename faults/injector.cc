@@ -252,8 +252,8 @@ void Injector::State::start(size_t fault) {
   if (healed || work.status != Status::kWaiting) return;
   work.status = Status::kStarting;
   work.started_in_event = scene.event_at ? steps : 0;
-  // A fault that an event triggers has the event's time, so that it follows the event in a timeline. But it takes effect
-  // where the handler began, which for a whole Spark task is noticeably earlier.
+  // A fault that an event triggers has the event's time, so that it follows the event in a timeline. But it takes
+  // effect where the handler began, which for a whole Spark task is noticeably earlier.
   constexpr Duration kNoticeableLead = 100_ms;
   const Time effect = scene.cluster.now();
   scene.ledger.started(fault, scene.now() - effect > kNoticeableLead ? effect : scene.now());

@@ -59,9 +59,7 @@ class ApplicationTest {
   }
 
  private:
-  static bool can_show_loss(const real::LearntOutput& output) {
-    return output.doubt.empty() && !output.dead_letters;
-  }
+  static bool can_show_loss(const real::LearntOutput& output) { return output.doubt.empty() && !output.dead_letters; }
   /// Null for the scenario of a job.
   const real::ApplicationSpec* spec() const { return real::application_of(scenario_); }
   bool searches() const { return scenario_.faults.faults.empty(); }
