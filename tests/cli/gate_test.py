@@ -59,8 +59,9 @@ class Gate(Importing):
         self.assertEqual((trial["id"], trial["runs"]), ("silent-machine", 4))
         self.wavetank(*trial["command"].split()[1:])
         self.wavetank("report", "now.json", "--baseline", "main.json", "--fail-on-regression", code=INCONCLUSIVE)
-        self.assertEqual([each["id"] for each in self.edited("20s", "19s", PASSED)["trials"]],
-                         ["silent-machine", "freeze"])
+        self.assertEqual(
+            [each["id"] for each in self.edited("20s", "19s", PASSED)["trials"]], ["silent-machine", "freeze"]
+        )
         self.assertEqual(self.edited("20s", "20000 # the same", PASSED)["trials"], [])
 
     def test_too_few_seeds_are_inconclusive_in_every_format(self):
@@ -77,7 +78,9 @@ class Gate(Importing):
 
     def test_a_new_keyword_or_a_lost_checkpoint_folder_is_untested(self):
         self.baseline(1)
-        self.assertIn("no checkpoint folder", self.edited("execution.checkpointing.dir", "#", INCONCLUSIVE)["untested"][0])
+        self.assertIn(
+            "no checkpoint folder", self.edited("execution.checkpointing.dir", "#", INCONCLUSIVE)["untested"][0]
+        )
         self.edited("limit: 7", "limit: 7\ns3.retry.mode: standard", INCONCLUSIVE)
         (self.folder / "now.json").rename(self.folder / "main.json")
         compared = self.edited("limit: 7", "limit: 7\ns3.retry.mode: legacy", INCONCLUSIVE)
@@ -87,7 +90,8 @@ class Gate(Importing):
         def deploy(**job: str) -> None:
             spec = {"flinkConfiguration": dict(line.split(": ") for line in CONFIG.splitlines()), "job": job}
             (self.folder / "flink.yaml").write_text(
-                json.dumps({"apiVersion": "v1", "kind": "FlinkDeployment", "metadata": {"name": "job"}, "spec": spec}))
+                json.dumps({"apiVersion": "v1", "kind": "FlinkDeployment", "metadata": {"name": "job"}, "spec": spec})
+            )
 
         deploy(upgradeMode="last-state")
         self.baseline(1, job=JOB.replace("config.yaml", "flink.yaml"))
@@ -124,18 +128,30 @@ class Gate(Importing):
 
 class Reach(Importing):
     def counted(self, fault: str, *settings: str, code: int = INCONCLUSIVE) -> set[str]:
-        self.wavetank("run", "job.yaml", "--json", "r.json", code=code,
-                      settings=[f"faults=[{{at: 5s, {fault}}}]", "workload.duration=90s", *settings])
+        self.wavetank(
+            "run",
+            "job.yaml",
+            "--json",
+            "r.json",
+            code=code,
+            settings=[f"faults=[{{at: 5s, {fault}}}]", "workload.duration=90s", *settings],
+        )
         return {each["name"] for each in json.loads((self.folder / "r.json").read_text())["runs"][0]["differences"]}
 
     def test_only_the_faults_and_values_that_can_reach_a_setting_count(self):
-        self.imported("kafka-consumer", "group.id=a\nretries=3\nmax.block.ms=1\ndefault.api.timeout.ms=90000\n"
-                      "future.timeout.ms=90000\n", settings=["workload.rate=2/s"])
+        self.imported(
+            "kafka-consumer",
+            "group.id=a\nretries=3\nmax.block.ms=1\ndefault.api.timeout.ms=90000\nfuture.timeout.ms=90000\n",
+            settings=["workload.rate=2/s"],
+        )
         always = {"max.block.ms", "future.timeout.ms"}
         crash = "kill: worker-1, restart_after: 2s"
         self.assertEqual(self.counted(crash), always)
-        for other in (["kill: broker-1, restart_after: 2s"], ["partition: [worker-1, rest], for: 2s"],
-                      [crash, "cluster.network.loss=0.1%"]):
+        for other in (
+            ["kill: broker-1, restart_after: 2s"],
+            ["partition: [worker-1, rest], for: 2s"],
+            [crash, "cluster.network.loss=0.1%"],
+        ):
             self.assertLessEqual(always | {"retries", "default.api.timeout.ms"}, self.counted(*other))
 
     def test_a_run_believes_the_files_about_high_availability(self):
