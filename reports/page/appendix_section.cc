@@ -41,7 +41,7 @@ void write_runs(Html& html, const Contents& page) {
     html.in("div", {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "All runs"}}, [&] {
       html.in("table", {{"class", "sortable"}}, [&] {
         html.element("caption",
-                     real ? real_run_note(suite.runs) : "The same build, scenario and seed give the same digest.");
+                     real ? real_run_note(page.suite.runs) : "The same build, scenario and seed give the same digest.");
         html.in("thead", {}, [&] {
           html.in("tr", {}, [&] {
             for (const char* name : {"Scenario", "Seed", "Outcome", "Longest recovery", "Output gap",
