@@ -206,8 +206,9 @@ class Outages(Runs):
         self.assertTrue(short["outlasted_input"])
         self.assertIn("The input ended during a recovery", self.done.stdout)
         seconds = round((whole["ended_ns"] - whole["began_ns"]) / SECOND)
+        fixed = BUSY.replace("at: 12s,", "at: 12s, phase: fixed,")  # the limits are for this moment
         for limit, code in ((seconds + 2, 0), (seconds - 2, 1)):
-            self.run_text(BUSY, half_busy, "workload.duration=13s", f"expect.recovery_time.max={limit}s", code=code)
+            self.run_text(fixed, half_busy, "workload.duration=13s", f"expect.recovery_time.max={limit}s", code=code)
 
     def test_a_job_with_spare_capacity_may_recover_after_the_input_has_ended(self):
         (episode,) = self.run_text(BUSY, "engine.costs.per_record=200us", "workload.duration=15s")["episodes"]
@@ -219,7 +220,7 @@ class Terminal(Runs):
     def assert_short(self, text):
         lines = text.splitlines()
         answer = text[text.index("This is a simulation") :].split("\n\n")[0].splitlines()
-        self.assertLessEqual(len(answer), 6, text)
+        self.assertLessEqual(len(answer), 8, text)  # four sentences
         self.assertLessEqual(len(lines) - len(answer) - 1, 25, text)
         self.assertLessEqual(max(map(len, lines)), 100, text)
         self.assertEqual(lines[-1], "PASSED")
