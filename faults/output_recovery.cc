@@ -102,7 +102,8 @@ void add_estimated_steps(const SinkOutput& sink, std::vector<TimedStep>& steps) 
   OutputSeries commits;
   for (const WrittenResults& bucket : sink.buckets) {
     const Duration wait = bucket.commit_wait;
-    if (wait > 0_s)
+    // A result that is readable late only because it was written late belongs to the step above.
+    if (wait > usual.commit_wait.peak)
       commits.add({bucket.first + wait, bucket.first + wait, bucket.least_delay + wait, bucket.delay + wait});
   }
   steps.push_back(TimedStep::of_commits(commits.buckets(),

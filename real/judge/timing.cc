@@ -30,12 +30,16 @@ void limit_to_reference(std::span<const ResultTimes> reference, faults::UsualOut
   if (reference.empty()) return;
   Duration delay;
   Duration commit_wait;
+  Duration least_wait = reference.front().seen - reference.front().written;
   for (const ResultTimes& result : reference) {
     delay = std::max(delay, result.written - result.due);
     commit_wait = std::max(commit_wait, result.seen - result.written);
+    least_wait = std::min(least_wait, result.seen - result.written);
   }
   if (!usual.delay.before_fault) usual.delay.peak = std::min(usual.delay.peak, delay);
-  if (!usual.commit_wait.before_fault) usual.commit_wait.peak = std::min(usual.commit_wait.peak, commit_wait);
+  if (usual.commit_wait.before_fault) return;
+  usual.commit_wait.peak = std::min(usual.commit_wait.peak, commit_wait);
+  usual.commit_cycle = std::min(usual.commit_cycle, commit_wait - least_wait);
 }
 
 }  // namespace

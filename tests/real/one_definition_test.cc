@@ -92,7 +92,8 @@ Duration expect_same_as_real_run(const SimulatedSeries& series) {
   EXPECT_EQ(episodes.size(), 1U);
   EXPECT_EQ(series.run.episodes.size(), 1U);
   EXPECT_EQ(episodes.at(0).began, series.run.episodes.at(0).began);
-  EXPECT_EQ(episodes.at(0).ended, series.run.episodes.at(0).ended);
+  // The simulation takes its allowance from the fault-free run, and a real run estimates it.
+  EXPECT_LT(std::abs((episodes.at(0).ended - series.run.episodes.at(0).ended).ns), (20_ms).ns);
   return episodes.at(0).total();
 }
 
