@@ -115,9 +115,9 @@ scenarios::TimedRecoveries OutputRecovery::recoveries(const scenarios::RecoveryE
   if (!converged) known.gave_up_at = evidence.options.observed_until;
 
   scenarios::TimedRecoveries found{faults::simulated_recoveries(steps, faults, std::move(known))};
-  // Steady results that are late after a single failure are a backlog.
+  // Steady results that are late after a single restart are a backlog.
   for (faults::Episode& episode : found.episodes)
-    if (!by_reads && episode.attempts < 2) episode.without_commit = {};
+    if (!by_reads && !episode.disturbance && episode.attempts < 2) episode.without_commit = {};
   found.look_ahead = steps.back().allowance.horizon() + fault_free.cycle;
   found.stays_slower_by = faults::lasting_slowdown(
       steps.back().buckets, by_reads ? usual_reads : fault_free.sinks.back().written, faults, found.episodes);
