@@ -27,13 +27,15 @@ class StandardChecks(unittest.TestCase):
             run = json.loads((Path(folder) / "r.json").read_text())["runs"][0]
         return {finding["invariant"]: finding for finding in run["findings"]}
 
-    def test_a_limit_without_a_recovery_is_inconclusive(self):
-        rest = "faults: [{at: 4s, delay: client-1, add: 1ms, for: 1s}]\nexpect: {recovery_time: {max: 30s}}\n"
+    def test_a_limit_is_inconclusive_without_a_fault_and_met_by_a_harmless_one(self):
+        rest = "expect: {recovery_time: {max: 30s}}\n"
+        harmless = "faults: [{at: 4s, delay: client-1, add: 1ms, for: 1s}]\n"
         for system in ENGINES:
             with self.subTest(system):
                 findings = self.findings(system, rest, 6)
                 self.assertEqual(findings["recovery-time"]["verdict"], "not_exercised")
                 self.assertEqual(findings["convergence"]["verdict"], "holds")
+                self.assertEqual(self.findings(system, harmless + rest, 0)["recovery-time"]["verdict"], "holds")
 
     def test_a_slow_recovery_is_reported_with_its_longest_phase(self):
         rest = "faults: [{at: 10s, pause: broker-1, for: 2s}]\nexpect: {recovery_time: {max: 100ms}}\n"

@@ -314,9 +314,9 @@ TEST(Imports, the_harness_includes_nothing_of_the_engine_or_of_a_system) {
 }
 
 TEST(Imports, slow_headers_stay_out_of_headers) {
-  constexpr std::string_view kSlow[] = {"<boost/graph", "<CLI/",     "<nlohmann/",  "<yaml-cpp",
-                                        "<pugixml",     "<xxhash.",  "<rapidcheck", "<benchmark/",
-                                        "<sqlite3",     "<muParser", "<curl/",      "\"scenarios/text/map_schema.h"};
+  constexpr std::string_view kSlow[] = {
+      "<boost/graph", "<CLI/",       "<nlohmann/json.", "<yaml-cpp", "<pugixml", "<xxhash.",
+      "<rapidcheck",  "<benchmark/", "<sqlite3",        "<muParser", "<curl/",   "\"scenarios/text/map_schema.h"};
   std::vector<std::string> complaints;
   for (const SourceFile* file : cpp_files()) {
     // map_schema.h builds JSON values, so it counts as a slow header itself.

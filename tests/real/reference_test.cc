@@ -8,51 +8,11 @@
 
 #include "env/calendar.h"
 #include "real/application/verdict.h"
+#include "tests/real/example_orders.h"
 #include "tests/real/example_wire.h"
 
 namespace wavetank::real {
 namespace {
-
-constexpr int kOrders = 12;
-constexpr int64_t kBegan = 1'798'600'000'000;
-using Results = std::vector<StoredRecord>;
-
-StoredRecord keyed(int order, std::string value) {
-  return {.key = fmt::format("c{}", order % 3), .value = std::move(value)};
-}
-std::string order_text(int order) { return fmt::format(R"({{"order": {{"id": {}}}, "amount": 5}})", 100 + order); }
-
-Results each_order(const std::function<StoredRecord(int)>& result) {
-  Results results;
-  for (int order = 0; order < kOrders; ++order) results.push_back(result(order));
-  return results;
-}
-
-Results copies() {
-  return each_order([](int order) { return keyed(order, order_text(order)); });
-}
-
-/// A running count for each customer, which is `offset` too high from the seventh order on.
-Results numbered(int offset) {
-  return each_order([&](int order) {
-    return keyed(order,
-                 fmt::format(R"({{"id": {}, "n": {}}})", 100 + order, order / 3 + 1 + (order >= 6 ? offset : 0)));
-  });
-}
-
-Results counts(int offset) {
-  return each_order([&](int order) { return keyed(order, wire_number(order / 3 + 1 + (order >= 6 ? offset : 0), 8)); });
-}
-
-Results without(Results results, int index) {
-  results.erase(results.begin() + index);
-  return results;
-}
-
-Results with(Results results, const StoredRecord& further) {
-  results.push_back(further);
-  return results;
-}
 
 class ReferenceVerdict : public testing::Test {
  protected:
