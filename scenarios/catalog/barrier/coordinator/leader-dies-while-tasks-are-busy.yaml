@@ -13,6 +13,6 @@ engine:
   weight: {state: 64k}
   checkpoint: {timeout: 10min, interval: 60s}
 faults:
-  - {id: crash, at: 5s, kill: worker-1, restart_after: 1s}
+  - {id: crash, at: 5s, phase: fixed, kill: worker-1, restart_after: 1s}
   - {id: dies, on: {event: checkpoint.triggered, nth: 2, after: 500ms}, kill: leader-of(coordinators), restart_after: 5s}
 expect: {converge_within: 3min, recovery_time: {max: 30s}}
