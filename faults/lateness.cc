@@ -48,8 +48,12 @@ bool stays_late(std::span<const LateStretch> late, Time last_due, std::span<cons
     at_end = std::max(at_end, each->length());
     wait = std::max(wait, each->ended - each->since);
   }
-  for (const LedgerEntry& fault : faults)
-    if (fault.first_effect <= last_due) from = std::max(from, fault.first_effect);
+  for (const LedgerEntry& fault : faults) {
+    if (fault.first_effect > last_due) continue;
+    // Until a crashed node has restarted, late results do not show that the job would stay late.
+    const bool restarts = (fault.kind == "kill" || fault.kind == "power_off") && fault.end != Time::never();
+    from = std::max(from, restarts && fault.end > last_due - kRecoveryHold ? fault.end : fault.first_effect);
+  }
   if (at_end == 0_s || last_due - from < std::max(wait * 2, kRecoveryHold)) return false;
   const Time middle = from + (last_due - from) / 2;
   return std::ranges::none_of(

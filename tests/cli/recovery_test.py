@@ -98,6 +98,11 @@ def total(episodes):
 
 
 class Recovery(ModelCase):
+    def test_a_node_that_restarts_as_the_input_ends_does_not_make_the_job_stay_late(self):
+        words = [sys.argv[1], "run", "unsynced-broker-restarts-as-it-recovers", "--seed=2", "--failures", ""]
+        done = subprocess.run(words, capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, PASSED, done.stdout)
+
     def test_output_that_is_late_for_15_s_is_a_recovery(self):
         result = self.expect(FAILED, LATE_WRITES).result
         self.assertTrue(15 * SECOND < total(result["episodes"]) < 20 * SECOND, result["episodes"])
