@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "reports/ink.h"
+#include "scenarios/gated_setting.h"
 
 namespace wavetank::reports {
 namespace {

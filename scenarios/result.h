@@ -16,6 +16,7 @@
 #include "scenarios/gated_setting.h"
 #include "scenarios/linked_setting.h"
 #include "scenarios/real_run.h"
+#include "scenarios/sweep_row.h"
 #include "wavetank/codec.h"
 #include "wavetank/details.h"
 
@@ -376,21 +377,6 @@ struct Exploration {
   std::vector<RareStateTally> rare_states = {};
 };
 
-/// How one fault fared at all places of one kind.
-struct SweptPlaces {
-  uint64_t runs = 0;
-  uint64_t failing = 0;
-  Duration slowest_recovery;  ///< 0s: it recovered from nothing
-  uint64_t by_setting = 0;    ///< of the failing runs, those that settings explain
-};
-
-/// The places of one kind, and how each fault of a sweep fared there.
-struct SweepRow {
-  std::string event;  ///< "checkpoint.completed before-notify"; also "message store.put", "disk sync by brokers"
-  uint64_t places = 0;
-  std::vector<SweptPlaces> faults;  ///< as Sweep::faults
-};
-
 /// What a sweep did: each fault at each place of a run, once.
 struct Sweep {
   uint64_t seed = 0;
@@ -498,8 +484,6 @@ BOOST_DESCRIBE_STRUCT(FailureCauses, (), (unexplained, settings))
 BOOST_DESCRIBE_STRUCT(Exploration, (),
                       (seed, plans, kept, last_new, places, met, meetings_of, events, events_of, unmet, meetings,
                        causes, rare_states))
-BOOST_DESCRIBE_STRUCT(SweptPlaces, (), (runs, failing, slowest_recovery, by_setting))
-BOOST_DESCRIBE_STRUCT(SweepRow, (), (event, places, faults))
 BOOST_DESCRIBE_STRUCT(Sweep, (), (seed, faults, rows, after_healing, causes))
 BOOST_DESCRIBE_STRUCT(SuiteResult, (),
                       (build, date, shard, exploration, sweep, interrupted, stopped_at_max_fail, planned, repeated,

@@ -8,7 +8,10 @@
 #include <utility>
 
 #include "supervisor/failure.h"
+#include "supervisor/network/socket.h"
+#include "supervisor/step_log.h"
 #include "supervisor/supervisor.h"
+#include "supervisor/timeline.h"
 #include "supervisor/tracer/clock_page.h"
 #include "supervisor/tracer/scheduler.h"
 

@@ -10,8 +10,8 @@ namespace {
 
 /// A transactional producer retries in normal operation, and refuses to start without idempotence.
 bool hinders_transactions(const UnresolvedUse& use) {
-  const bool transactions = use.settings.text("consumer.commit") == "transaction" ||
-                            use.settings.text("streams.processing_guarantee") == "exactly_once_v2";
+  const SettingEffects& effects = *traits_of(use.settings.scenario()).setting_effects;
+  const bool transactions = use.settings.text(effects.transactions_key) == effects.transactions_value;
   return transactions && matches_any_pattern("= =0 =1 =false", "=" + std::string(use.value));
 }
 

@@ -48,6 +48,9 @@ struct SettingEffects {
   std::span<const AppliedSettings> applied;
   std::span<const DormantSettings> dormant = {};
   bool uses_kafka_clients = false;  ///< the dormant settings of Kafka's clients apply too
+  /// With Kafka's clients: the key, and its value, with which the producer is transactional.
+  const char* transactions_key = "";
+  const char* transactions_value = "";
 };
 
 /// The worker's peers notice these at once, so no request waits for a timeout.

@@ -22,7 +22,10 @@ const systems::SettingEffects& setting_effects() {
       {"consumer.linger", "crash", kPenalty},
       {"consumer.*", "crash"},
   };
-  static constexpr systems::SettingEffects kEffects{.applied = kApplied, .uses_kafka_clients = true};
+  static constexpr systems::SettingEffects kEffects{.applied = kApplied,
+                                                    .uses_kafka_clients = true,
+                                                    .transactions_key = "consumer.commit",
+                                                    .transactions_value = "transaction"};
   return kEffects;
 }
 

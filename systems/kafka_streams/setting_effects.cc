@@ -20,7 +20,10 @@ const systems::SettingEffects& setting_effects() {
       {"streams.linger", "crash", kPenalty},
       {"streams.*", "crash"},
   };
-  static constexpr systems::SettingEffects kEffects{.applied = kApplied, .uses_kafka_clients = true};
+  static constexpr systems::SettingEffects kEffects{.applied = kApplied,
+                                                    .uses_kafka_clients = true,
+                                                    .transactions_key = "streams.processing_guarantee",
+                                                    .transactions_value = "exactly_once_v2"};
   return kEffects;
 }
 
