@@ -36,7 +36,7 @@ struct Episode {
   RecoveryPhases phases;
   /// Of `phases.catch_up`: the sources had caught up, but nothing was committed. Only in an outage of several failures.
   Duration without_commit = {};
-  bool outlasted_input = false;  ///< censored because the job caught up only after its input had ended
+  bool outlasted_input = false;  ///< the job caught up only after its input had ended; censored or projected
   Duration total() const { return ended - began; }
   /// Whether there was anything to recover from: a restart, or time without the progress of the baseline. Results hold
   /// no other episodes, so that every limit, quantile and sum is over the same ones.
