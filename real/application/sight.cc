@@ -115,7 +115,7 @@ class SightTest {
     for (const auto& [path, value] : row.fields)
       if (!reference_.reader.omits(column_of(path))) paths.push_back(path);
     if (paths.size() <= kMostAlteredFields) return paths;
-    std::ranges::rotate(paths, paths.begin() + static_cast<ptrdiff_t>(altered_ % paths.size()));
+    std::rotate(paths.begin(), paths.begin() + static_cast<ptrdiff_t>(altered_ % paths.size()), paths.end());
     paths.resize(kMostAlteredFields);
     altered_ += paths.size();
     return paths;
