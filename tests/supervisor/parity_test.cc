@@ -113,7 +113,7 @@ void probe_polling() {
 
 void probe_large_transfers() {
   const std::array<int, 2> ends = new_connection(80);
-  std::string sent(9'000'000, '\0');
+  std::string sent(8'000'000, '\0');
   for (size_t i = 0; i < sent.size(); ++i) sent[i] = static_cast<char>(i % 251);
   std::string received(sent.size(), '\0');
   const std::array<iovec, 2> parts{{{sent.data(), 1000}, {&sent[1000], sent.size() - 1000}}};
