@@ -7,7 +7,6 @@
 #include <algorithm>
 
 #include "reports/ink.h"
-#include "scenarios/gated_setting.h"
 
 namespace wavetank::reports {
 namespace {

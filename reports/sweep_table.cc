@@ -7,7 +7,6 @@
 
 #include "reports/exploration_text.h"
 #include "reports/ink.h"
-#include "scenarios/sweep_row.h"
 
 namespace wavetank::reports {
 namespace {

@@ -14,6 +14,7 @@
 #include "scenarios/search/failure_causes.h"
 #include "scenarios/search/places.h"
 #include "scenarios/suite/verdict.h"
+#include "scenarios/sweep_row.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/text/roster.h"
 

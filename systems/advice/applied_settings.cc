@@ -6,6 +6,7 @@
 #include <iterator>
 #include <sstream>
 
+#include "scenarios/gated_setting.h"
 #include "systems/advice/setting_effects.h"
 #include "systems/advice/settings.h"
 #include "systems/pipeline/system.h"
