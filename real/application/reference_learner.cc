@@ -119,7 +119,7 @@ class ReferenceLearner {
            });
   }
 
-  /// Numbers from 0 or 1 on, without gaps, that follow the order of writing whatever the results hold.
+  /// Numbers without gaps that follow the order of writing whatever the results hold.
   bool may_be_counter(const std::string& column, const Texts& texts) const {
     const auto origin = reference_.identifying.find(column);
     if (reference_.mode == Mode::kUpdates || column == kKeyField || is_stated(column) || is_only_copy(column) ||
@@ -127,7 +127,7 @@ class ReferenceLearner {
       return false;
     std::set<long double> numbers;
     for (const std::string& text : texts) numbers.insert(number_in(text).value_or(-1));
-    if ((*numbers.begin() != 0 && *numbers.begin() != 1) || (!traced_ && numbers.size() < texts.size()) ||
+    if (*numbers.begin() < 0 || (!traced_ && numbers.size() < texts.size()) ||
         *numbers.rbegin() - *numbers.begin() + 1 != static_cast<long double>(numbers.size()))
       return false;
     const auto advances = [](const NumberTrend& trend) {

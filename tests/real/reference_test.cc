@@ -186,8 +186,9 @@ TEST_F(ReferenceVerdict, the_user_decides_whether_a_serial_number_may_change) {
 
 TEST_F(ReferenceVerdict, the_user_decides_whether_a_counter_of_all_results_may_restart) {
   transactional_ = true;
-  // The number of a result, that of its batch, and its position in the batch.
-  for (const char* shape : {R"({{"id": {0}, "x": {1}}})", R"({{"id": {0}, "x": {2}}})", R"({{"id": {0}, "x": {3}}})"}) {
+  // The number of a result, that of its batch, its position in the batch, and a number from 5001 on.
+  for (const char* shape : {R"({{"id": {0}, "x": {1}}})", R"({{"id": {0}, "x": {2}}})", R"({{"id": {0}, "x": {3}}})",
+                            R"({{"id": {0}, "x": 50{1:02}}})"}) {
     const auto restarted_at = [&](int restart) {
       return each_order([&](int order) {
         const int done = order % restart;
