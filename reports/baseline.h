@@ -31,7 +31,7 @@ struct ChangedSetting {
   std::string key;                         ///< of the scenario
   std::string text;                        ///< "heartbeat.timeout 50s → 10min"
   std::vector<std::string> failures = {};  ///< the ids of those that can show what the change costs
-  bool weaker = false;                     ///< it gives up a guarantee
+  bool weaker = false;                     ///< it weakens a guarantee
   std::string untestable = {};             ///< why no trial can show that it is harmless; "": one can
 };
 

@@ -20,7 +20,7 @@ inline constexpr double kGateSignificance = 1e-4;
 inline constexpr size_t kFewestRuns = 4;
 /// So many shared seeds can show a change if each of them has it.
 inline constexpr size_t kFewestPairs = 6;
-/// With so many seeds, a change that no test confirms is taken for chance.
+/// With so many seeds, a change that no test confirms is taken for noise.
 inline constexpr size_t kEnoughSeeds = 12;
 
 /// Each figure that runs on both sides have. A time is the median over the seeds, and a count is the mean, rounded up.

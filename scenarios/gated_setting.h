@@ -13,7 +13,7 @@ struct GatedSetting {
   enum class Kind : uint8_t {
     kPlain,
     kGuarantee,   ///< a lower `rank` is a weaker guarantee
-    kLimit,       ///< `rank` says how long or how often something may fail before the job gives up
+    kLimit,       ///< `rank` says how long or how often something may fail before the job fails
     kUnresolved,  ///< the model lacks it
     kAccepted,    ///< the same, and `expect.accept` has its name
   };

@@ -45,7 +45,7 @@ std::string binary_value_doubt(const Reference& reference, const OutputSpec& spe
           : "They do not fit the output's `schema`, which must be the one that they were written with");
 }
 
-/// Aggregates whose window is masked can be equal in two runs by chance.
+/// Aggregates whose window is masked can be equal in two runs by coincidence.
 std::string clock_window_doubt(const Reference& reference, bool agree, const InputIndex& input) {
   std::string window = agree || reference.windows.empty() ? "" : reference.windows.front();
   for (const auto& [column, mask] : reference.reader.masks())

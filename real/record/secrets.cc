@@ -18,7 +18,7 @@ namespace wavetank::real {
 namespace {
 
 constexpr size_t kShortestCredential = 3;
-/// A text of this length does not occur by chance.
+/// A text of this length does not occur by coincidence.
 constexpr size_t kDistinctiveLength = 8;
 constexpr size_t kShortestUnnamedToken = 16;
 
