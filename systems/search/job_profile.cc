@@ -9,6 +9,7 @@
 #include "engine/job/plan.h"
 #include "engine/operators/registry.h"
 #include "systems/pipeline/guarantee.h"
+#include "systems/pipeline/machines.h"
 #include "systems/pipeline/spec.h"
 
 namespace wavetank::systems {
