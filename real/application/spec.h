@@ -37,6 +37,9 @@ struct InputSpec {
   std::string event_time = {};  ///< the field that advances in each repetition
   bool keep_timestamps = false;
   std::string schema = {};  ///< an Avro schema's file, which is resolved like `file`
+  // These two are no keys. The reader copies them from the service that is a schema registry.
+  std::string registry_schemas = {};
+  bool built_in_registry = false;
 };
 
 struct OutputSpec {
@@ -54,6 +57,9 @@ struct OutputSpec {
   std::vector<std::string> headers = {};
   std::string idempotency_key = {};
   std::string schema = {};  ///< an Avro schema's file; the reader resolves it against the scenario's folder
+  std::vector<std::string> command = {};  ///< prints all rows
+  std::vector<std::string> env = {};
+  std::string format = "auto";
 };
 
 struct ServiceSpec {
@@ -66,6 +72,8 @@ struct ServiceSpec {
   bool http = false;
   uint32_t status = 200;
   std::string reply = "{}";
+  bool schema_registry = false;
+  std::string schemas = {};  ///< a folder; the reader resolves it against the scenario's folder
 };
 
 struct ApplicationSpec {

@@ -134,6 +134,9 @@ struct StoredRecord {
   std::optional<std::string> value = {};
   bool current = true;                              ///< false: a row that was later changed or deleted
   std::vector<scenarios::ClientFact> headers = {};  ///< those that are compared, with their names in lower case
+  /// Avro as JSON, by the schema that the run's registry had for its id.
+  std::optional<std::string> decoded_key = {};
+  std::optional<std::string> decoded_value = {};
 };
 
 /// An input or an output as it was read back at the end.
@@ -257,7 +260,9 @@ BOOST_DESCRIBE_STRUCT(Exchange, (),
 BOOST_DESCRIBE_STRUCT(ProcessEvent, (), (at, node, kind, text))
 BOOST_DESCRIBE_STRUCT(RecordedNode, (), (name, role, announces))
 BOOST_DESCRIBE_STRUCT(InputEntry, (), (topic, due, sent, acknowledged, partition, offset, event_time_ms, error))
-BOOST_DESCRIBE_STRUCT(StoredRecord, (), (partition, offset, timestamp_ms, written, seen, key, value, current, headers))
+BOOST_DESCRIBE_STRUCT(StoredRecord, (),
+                      (partition, offset, timestamp_ms, written, seen, key, value, current, headers, decoded_key,
+                       decoded_value))
 BOOST_DESCRIBE_STRUCT(Stream, (), (name, kind, log_append_time, transactional, unreadable, reference, records))
 BOOST_DESCRIBE_STRUCT(PartitionState, (), (partition, end, stable, read, data_end, output))
 BOOST_DESCRIBE_STRUCT(GroupOffset, (), (group, partition, offset))

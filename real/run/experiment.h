@@ -35,6 +35,8 @@ class Output {
   virtual void poll() {}
   /// All that it holds now. May keep the run going while it waits.
   virtual std::vector<Stream> read_back() = 0;
+  /// A schema registry decodes the records of all streams. May keep the run going while it waits.
+  virtual void decode(std::vector<Stream>& /*streams*/) {}
 };
 
 class Experiment : public OutputJudge {
