@@ -179,7 +179,7 @@ class ApplicationTest {
         .divisible = learning.divisible,
         .keeps_rate = !learning.any_rate};
     for (const real::RoleSetup& role : setup.roles)
-      if (role.role != "worker" && role.role != "coordinator") subject.services.push_back(role.role);
+      if (role.is_service()) subject.services.push_back(role.role);
     return subject;
   }
 

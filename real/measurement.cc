@@ -11,7 +11,7 @@ std::map<std::string, uint32_t> worker_steps(const Record& record, std::span<con
   std::map<std::string, uint32_t> counts;
   for (const Exchange& exchange : record.exchanges)
     if (const std::string_view name = step_name(steps, exchange);
-        !name.empty() && record.header.nodes[exchange.client].role == "worker")
+        !name.empty() && record.header.nodes[exchange.client].is_program())
       counts[std::string(name)] += exchange.at >= Time{} && exchange.at <= end ? 1 : 0;
   return counts;
 }
@@ -25,7 +25,7 @@ bool uses_librdkafka(std::span<const scenarios::ClientFact> clients) {
 std::optional<Duration> worker_startup(const Record& record) {
   std::optional<Duration> startup;
   for (auto start = record.events.begin(); start != record.events.end(); ++start) {
-    if (start->kind != ProcessEvent::Kind::kStarted || record.header.nodes[start->node].role != "worker") continue;
+    if (start->kind != ProcessEvent::Kind::kStarted || !record.header.nodes[start->node].is_program()) continue;
     const auto next = std::find_if(start + 1, record.events.end(), [&](const ProcessEvent& event) {
       return event.node == start->node && event.kind != ProcessEvent::Kind::kMarked;
     });

@@ -71,6 +71,15 @@ class ApplicationExperiment final : public Experiment {
     };
     refuse_names("kafka.addresses", spec_.kafka.addresses);
     for (const ServiceSpec& service : spec_.services) refuse_names("services." + service.name, service.addresses);
+    for (const ProgramSpec& program : spec_.all_programs()) {
+      const std::string key = spec_.programs.empty() ? "workers" : "programs." + program.name;
+      refuse_names(key, program.addresses);
+      if (std::error_code ignored;
+          !program.directory.empty() && !std::filesystem::is_directory(directory_of(program), ignored))
+        problems.refuse(key, fmt::format("the folder {} does not exist", directory_of(program)));
+      if (!isolated && program.port != 0 && program.count > 1)
+        problems.refuse(key, "without isolation, only one instance can listen on a port", "set `count: 1`");
+    }
     problems.check_secrets();
     problems.check_faults(setup(), isolated);
     return problems.take();
@@ -90,7 +99,6 @@ class ApplicationExperiment final : public Experiment {
       if (output.partitions != 0) setup.topics.push_back({output.name, output.partitions});
     setup.default_partitions = setup.topics.front().partitions;
     setup.kafka = application_kafka(scenario(), spec_, setup);
-    std::vector<Alias> taken = setup.kafka.aliases;
     for (const ServiceSpec& service : spec_.services) {
       RoleSetup& role = setup.roles.emplace_back(RoleSetup{service.name,
                                                            {service.command, service.env, spec_.directory, true},
@@ -98,13 +106,13 @@ class ApplicationExperiment final : public Experiment {
                                                            static_cast<uint16_t>(service.port),
                                                            aliases_of(service)});
       if (service.http) role.http = {service.status, service.reply};
+    }
+    add_programs(setup);
+    std::vector<Alias> taken = setup.kafka.aliases;
+    for (RoleSetup& role : setup.roles) {
       std::erase_if(role.aliases, [&](const Alias& alias) { return std::ranges::count(taken, alias) != 0; });
       taken.insert(taken.end(), role.aliases.begin(), role.aliases.end());
     }
-    setup.roles.push_back({.role = "worker",
-                           .command = {spec_.workers.command, spec_.workers.env, spec_.directory},
-                           .ready = spec_.workers.ready,
-                           .may_finish = spec_.backlog});
     return setup;
   }
 
@@ -149,6 +157,7 @@ class ApplicationExperiment final : public Experiment {
   void prepare(Record& record) const override {
     record.header.scenario = scenarios::without_env_values(scenarios::write_scenario(scenario()));
     record.streams = run_.references;
+    record.hops = run_.hops;
     record.header.schemas = read_schemas(spec_).value_or(std::vector<TopicSchema>());
   }
 
@@ -184,6 +193,25 @@ class ApplicationExperiment final : public Experiment {
   }
 
  private:
+  std::string directory_of(const ProgramSpec& program) const {
+    return program.directory.empty() ? spec_.directory
+                                     : (std::filesystem::path(spec_.directory) / program.directory).string();
+  }
+
+  void add_programs(Setup& setup) const {
+    if (const ProgramSpec& own = spec_.setup; !own.command.empty())
+      setup.roles.push_back({.role = own.name, .command = {own.command, own.env, spec_.directory}, .once = true});
+    for (const ProgramSpec& program : spec_.all_programs())
+      setup.roles.push_back({.role = program.name,
+                             .command = {program.command, program.env, directory_of(program)},
+                             .ready = program.ready,
+                             .port = static_cast<uint16_t>(program.port),
+                             .aliases = aliases_of(program),
+                             .may_finish = spec_.backlog,
+                             .in_pipeline = !spec_.programs.empty(),
+                             .passive = run_.passive.contains(program.name)});
+  }
+
   void report_changed_clients(const std::vector<scenarios::ClientFact>& facts, scenarios::RunResult& run) const {
     for (const scenarios::ClientFact& fact : lasting_facts(facts))
       for (const std::string& known : spec_.clients)

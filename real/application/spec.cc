@@ -13,14 +13,11 @@ namespace {
 
 using scenarios::option;
 
-const OptionTable& workers_options() {
-  using W = WorkersSpec;
+const OptionTable& setup_command_options() {
+  using P = ProgramSpec;
   static const OptionTable table(
-      "workers",
-      {option("command", &W::command, "The program and its arguments. No shell reads them.").must_be_given(),
-       option("count", &W::count, "How many instances of the program run."),
-       option("env", &W::env, "Further environment variables, each as NAME=VALUE."),
-       option("ready", &W::ready, "Text that a worker prints when it is ready. By default, its requests show that.")});
+      "setup", {option("command", &P::command, "The program and its arguments. It must exit with 0.").must_be_given(),
+                option("env", &P::env, "Further environment variables, each as NAME=VALUE.")});
   return table;
 }
 
@@ -51,6 +48,23 @@ std::vector<Alias> with_addresses(std::vector<Alias> aliases, const std::vector<
 }
 
 }  // namespace
+
+const OptionTable& program_options() {
+  using P = ProgramSpec;
+  static const OptionTable table(
+      "a program",
+      {option("command", &P::command, "The program and its arguments. No shell reads them.").must_be_given(),
+       option("count", &P::count, "How many instances of the program run."),
+       option("env", &P::env, "Further environment variables, each as NAME=VALUE."),
+       option("ready", &P::ready,
+              "Text that it prints when it is ready. By default, its port or its requests show that."),
+       option("port", &P::port,
+              "The port on which it listens. Other nodes reach its instances there in turn, as `localhost` and by its "
+              "name."),
+       option("addresses", &P::addresses, "Further addresses under which others know it, each as HOST:PORT."),
+       option("directory", &P::directory, "Its working directory, relative to the scenario's `directory`.")});
+  return table;
+}
 
 const OptionTable& input_options() {
   using I = InputSpec;
@@ -136,7 +150,10 @@ const OptionTable& application_options() {
   using A = ApplicationSpec;
   static const OptionTable table(
       "an application",
-      {section("workers", &A::workers, workers_options(), "The application's processes.").must_be_given(),
+      {section("workers", &A::workers, program_options(), "The processes of an application that is one program."),
+       scenarios::collection("programs", "In place of `workers`: several programs, by name. They start in this order."),
+       section("setup", &A::setup, setup_command_options(),
+               "A command that runs once, after the services have started and before the programs do."),
        scenarios::collection("inputs", "The records to send, by the name of their topic.").must_be_given(),
        option("backlog", &A::backlog, "Write the whole input before the application starts. It may then exit with 0."),
        scenarios::collection("services",
@@ -208,6 +225,10 @@ std::vector<Alias> aliases_of(const ServiceSpec& service) {
   if (service.port == 0) return {};
   const auto port = static_cast<uint16_t>(service.port);
   return with_addresses({{service.name, port}, {"localhost", port}}, service.addresses);
+}
+
+std::vector<Alias> aliases_of(const ProgramSpec& program) {
+  return aliases_of(ServiceSpec{.name = program.name, .port = program.port, .addresses = program.addresses});
 }
 
 }  // namespace wavetank::real

@@ -12,11 +12,15 @@
 
 namespace wavetank::real {
 
-struct WorkersSpec {
+struct ProgramSpec {
+  std::string name;  ///< the role of its nodes
   std::vector<std::string> command;
   uint32_t count = 1;
   std::vector<std::string> env;
   std::string ready;
+  uint32_t port = 0;
+  std::vector<std::string> addresses;
+  std::string directory;  ///< relative to ApplicationSpec::directory
 };
 
 struct BrokersSpec {
@@ -77,7 +81,9 @@ struct ServiceSpec {
 };
 
 struct ApplicationSpec {
-  WorkersSpec workers;
+  ProgramSpec workers{"worker"};
+  std::vector<ProgramSpec> programs;  ///< in place of `workers`
+  ProgramSpec setup{"setup"};         ///< without a command, there is none
   BrokersSpec kafka;
   std::vector<InputSpec> inputs;
   std::vector<OutputSpec> outputs;
@@ -91,6 +97,7 @@ struct ApplicationSpec {
   std::optional<Duration> output_gap;
   faults::LatencyLimits latency;
 
+  std::vector<ProgramSpec> all_programs() const { return programs.empty() ? std::vector{workers} : programs; }
   /// The defaults if the scenario does not list it.
   OutputSpec output(const std::string& name) const;
   /// Whether an output that the scenario lists is a topic.
@@ -107,7 +114,8 @@ const SystemKind& application_kind();
 const ApplicationSpec* application_of(const scenarios::Scenario& scenario);
 ApplicationSpec* application_of(scenarios::Scenario& scenario);
 
-/// The tables of the keys; the first three are those of one item of a map.
+/// The tables of the keys; the first four are those of one item of a map.
+const OptionTable& program_options();
 const OptionTable& input_options();
 const OptionTable& output_options();
 const OptionTable& service_options();
@@ -122,5 +130,6 @@ std::optional<Alias> parse_alias(std::string_view text);
 /// Kafka's and a service's default addresses, and those that the scenario names.
 std::vector<Alias> aliases_of(const BrokersSpec& kafka);
 std::vector<Alias> aliases_of(const ServiceSpec& service);
+std::vector<Alias> aliases_of(const ProgramSpec& program);
 
 }  // namespace wavetank::real

@@ -83,9 +83,13 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
 
   Roster roster() const override {
     Roster roster;
-    roster.add({"broker", spec.kafka.brokers}).add({"controller"}).add({"worker", spec.workers.count});
+    roster.add({"broker", spec.kafka.brokers}).add({"controller"});
+    for (const ProgramSpec& program : spec.all_programs()) roster.add({program.name, program.count});
+    for (const ProgramSpec& program : spec.programs)
+      for (const NodeId node : roster.nodes_of(program.name)) roster.groups["workers"].push_back(node);
     for (const ServiceSpec& service : spec.services) roster.add({service.name});
     roster.add({"client", 1, true}).add({"console", 1, true, true});
+    if (!spec.setup.command.empty()) roster.add({spec.setup.name, 1, true, true});
     for (const InputSpec& input : spec.inputs)
       for (uint32_t partition = 0; partition < std::max(input.partitions, kDefaultPartitions); ++partition)
         roster.tasks.push_back({input.name, fmt::format("{}/{}", input.name, partition)});
@@ -106,8 +110,10 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
       if (path == nullptr || path->kind != Node::Kind::kScalar || from == to) return;
       path->text = std::filesystem::absolute(from / path->text).lexically_normal();
     };
-    if (scenarios::child_node(scenarios::child_node(&own, "workers"), "command") != nullptr &&
-        own.find("directory") == nullptr)
+    bool has_command = scenarios::child_node(scenarios::child_node(&own, "workers"), "command") != nullptr;
+    if (const Node* const programs = own.find("programs"))
+      for (const Node::Entry& program : programs->entries) has_command |= program.value.find("command") != nullptr;
+    if (has_command && own.find("directory") == nullptr)
       own.entries.push_back({"directory", own.line, own.column, {.kind = Node::Kind::kScalar, .text = "."}});
     rebase(scenarios::child_node(&own, "directory"));
     for (const char* key : {"inputs", "outputs"})
@@ -127,6 +133,7 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
     scenarios::SectionReader& reader = reading.reader();
     reading.read_keys([&](const Node::Entry& entry) {
       return (entry.key == "inputs" && read_items(entry, input_options(), spec.inputs, reader)) ||
+             (entry.key == "programs" && read_items(entry, program_options(), spec.programs, reader)) ||
              (entry.key == "outputs" && read_items(entry, output_options(), spec.outputs, reader)) ||
              (entry.key == "services" && read_items(entry, service_options(), spec.services, reader));
     });
@@ -148,8 +155,11 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
     ApplicationSpec defaults;
     ApplicationSpec written = spec;
     for_each_schema(written, [&](const std::string& /*topic*/, std::string& path) { path = writer.path_to(path); });
-    if (option.name == "workers") {
-      writer.line(0, "workers: " + flow_map(*option.section, &spec.workers, &defaults.workers));
+    if (option.name == "workers" || option.name == "setup") {
+      if (const ProgramSpec& own = option.name == "setup" ? spec.setup : spec.workers; !own.command.empty())
+        writer.line(0, option.name + ": " + flow_map(*option.section, &own, &defaults.workers));
+    } else if (option.name == "programs") {
+      write_items(option.name, program_options(), spec.programs, writer);
     } else if (option.name == "inputs") {
       for (InputSpec& input : written.inputs) input.file = writer.path_to(input.file);
       write_items(option.name, input_options(), written.inputs, writer);
@@ -172,7 +182,7 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
   }
   void extend_schema(const std::string& path, scenarios::MapSchema& map) const override {
     if (!path.empty()) return;
-    for (const char* key : {"inputs", "outputs", "services"})
+    for (const char* key : {"programs", "inputs", "outputs", "services"})
       map.value_of(key) = scenarios::schema::named(scenarios::table_schema(*item_options(key)));
   }
 
@@ -180,7 +190,11 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
     std::vector<std::string> files;
     for (const InputSpec& input : spec.inputs) files.push_back(input.file);
     for_each_schema(spec, [&](const std::string& /*topic*/, const std::string& path) { files.push_back(path); });
-    for (const std::string& word : spec.workers.command) files.push_back(std::filesystem::path(spec.directory) / word);
+    std::vector<ProgramSpec> programs = spec.all_programs();
+    programs.push_back(spec.setup);
+    for (const ProgramSpec& program : programs)
+      for (const std::string& word : program.command)
+        files.push_back(std::filesystem::path(spec.directory) / program.directory / word);
     return files;
   }
   scenarios::InputCheck check_inputs(const scenarios::Scenario& /*scenario*/) const override {
@@ -201,6 +215,7 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
  private:
   static const OptionTable* item_options(const std::string& key) {
     return key == "inputs"     ? &input_options()
+           : key == "programs" ? &program_options()
            : key == "outputs"  ? &output_options()
            : key == "services" ? &service_options()
                                : nullptr;

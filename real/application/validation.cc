@@ -32,11 +32,16 @@ class SpecReview {
   explicit SpecReview(const ApplicationSpec& spec) : spec_(spec) {}
 
   std::vector<SpecMistake> run() {
-    if (spec_.workers.command.empty())
-      add({"workers"}, "the workers have no command", "write `command: [python3, app.py]`");
-    check_count({"workers", "count"}, spec_.workers.count);
+    if (spec_.programs.empty()) check_program({"workers"}, spec_.workers);
+    if (!spec_.programs.empty() && !spec_.workers.command.empty())
+      add({"workers"}, "a scenario has either `workers` or `programs`", "move this command into `programs`");
+    if (!spec_.setup.command.empty()) roles_.push_back(spec_.setup.name);
+    for (const ProgramSpec& program : spec_.programs) {
+      check_role({"programs", program.name}, "program");
+      check_program({"programs", program.name}, program);
+    }
     check_count({"kafka", "brokers"}, spec_.kafka.brokers);
-    check_pairs({"workers", "env"}, spec_.workers.env);
+    check_pairs({"setup", "env"}, spec_.setup.env);
     check_pairs({"kafka", "properties"}, spec_.kafka.properties);
     check_pairs({"clients"}, spec_.clients);
     check_addresses({"kafka", "addresses"}, spec_.kafka.addresses, aliases_of(spec_.kafka));
@@ -81,6 +86,38 @@ class SpecReview {
     }
   }
 
+  void check_role(const Path& path, std::string_view kind) {
+    const std::string& name = path.back();
+    // A selector also accepts the plural of a role, and the name of a node.
+    const auto selects = [](const std::string& text, const std::string& role) {
+      return text == role + "s" || text == role + "-1" || text == role + "-2";
+    };
+    if (!scenarios::wrong_with_scenario_name(name).empty() ||
+        (std::ranges::count(kReservedRoles, name) != 0 && (kind != "program" || name != "worker")))
+      add(path, fmt::format("'{}' cannot name a {}", name, kind),
+          "use lowercase letters, digits and hyphens, and no name of Wavetank's own nodes");
+    for (const std::string& other : roles_)
+      if (name == other || (!spec_.programs.empty() && (selects(name, other) || selects(other, name))))
+        add(path, fmt::format("a fault could not tell the {} '{}' from '{}'", kind, name, other), "rename one of them");
+    roles_.push_back(name);
+  }
+
+  void check_program(const Path& path, const ProgramSpec& program) {
+    const auto below = [&](const char* key) {
+      Path longer = path;
+      longer.emplace_back(key);
+      return longer;
+    };
+    if (program.command.empty())
+      add(path, path.size() == 1 ? "the workers have no command" : "the program has no command",
+          fmt::format("write `{}: {{command: [python3, app.py]}}`", path.back()));
+    if (program.port > UINT16_MAX || (program.port == 0 && !program.addresses.empty()))
+      add(path, "the program needs a `port` from 1 to 65535");
+    check_count(below("count"), program.count);
+    check_pairs(below("env"), program.env);
+    check_addresses(below("addresses"), program.addresses, aliases_of(program));
+  }
+
   void check_input(const InputSpec& input) {
     check_topic({"inputs", input.name});
     if (input.partitions > kMostPartitions)
@@ -91,10 +128,7 @@ class SpecReview {
 
   void check_service(const ServiceSpec& service) {
     const Path path{"services", service.name};
-    if (!scenarios::wrong_with_scenario_name(service.name).empty() ||
-        std::ranges::count(kReservedRoles, service.name) != 0)
-      add(path, fmt::format("'{}' cannot name a service", service.name),
-          "use lowercase letters, digits and hyphens, and no name of Wavetank's own nodes");
+    check_role(path, "service");
     if (service.http == !service.command.empty()) add(path, "a service needs either `command` or `http: true`");
     if (service.port > UINT16_MAX || (service.port == 0 && (service.http || !service.addresses.empty())))
       add(path, "the service needs a `port` from 1 to 65535");
@@ -130,6 +164,7 @@ class SpecReview {
 
   const ApplicationSpec& spec_;
   std::vector<Alias> taken_;
+  std::vector<std::string> roles_;
   std::vector<SpecMistake> mistakes_;
 };
 

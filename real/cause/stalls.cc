@@ -44,7 +44,7 @@ class StallReview {
   Explanation explain() {
     if (Explanation found = crash_loop()) return found;
     for (const Call& call : calls_.all())
-      if (calls_.record().header.nodes[call.by.node].role == "worker") latest_[call.by.node] = call.by;
+      if (calls_.record().header.nodes[call.by.node].is_program()) latest_[call.by.node] = call.by;
     for (const auto& [node, process] : latest_) {
       if ((obstacle_.node != kNoNode && node != obstacle_.node) || calls_.end_of(process) != nullptr) continue;
       if (Explanation found = dead_coordinator(process)) return found;

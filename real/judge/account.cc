@@ -41,7 +41,8 @@ void add_process_caveats(const Record& record, const Activity& activity, std::ve
   // With a backlog, time 0 is the first fetch of any worker.
   if (record.ending.input_ended == Time{}) return;
   for (NodeId node = 0; node < record.header.nodes.size(); ++node)
-    if (record.header.nodes[node].role == "worker" && !activity.process(node).took_part)
+    if (record.header.nodes[node].role == "worker" && !record.header.nodes[node].in_pipeline &&
+        !activity.process(node).took_part)
       all.push_back(fmt::format("{} neither fetched nor was in a group when the input began, and counts as a standby.",
                                 record.header.nodes[node].name));
   std::set<TopicPartition> unread;

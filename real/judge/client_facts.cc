@@ -63,7 +63,7 @@ constexpr FactReader kFactReaders[] = {
 std::vector<scenarios::ClientFact> client_facts(const Record& record, const Activity& activity) {
   std::map<std::string_view, std::set<std::string>> values;
   for (const Exchange& exchange : record.exchanges) {
-    if (exchange.reply || !exchange.decoded || record.header.nodes[exchange.client].role != "worker") continue;
+    if (exchange.reply || !exchange.decoded || !record.header.nodes[exchange.client].is_program()) continue;
     for (const FactReader& reader : kFactReaders)
       if (exchange.api == reader.api)
         if (std::string value = reader.read(exchange); !value.empty()) values[reader.name].insert(std::move(value));

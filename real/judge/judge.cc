@@ -220,7 +220,9 @@ scenarios::RunResult judge(const OutputJudge& experiment, const Record& record) 
   if (!data) return set_up_failure(scenario, header.seed, data.error());
   const auto& [output, damage, damaged] = *data;
   if (const bool stuck = obstacle && !obstacle->of_kafka; damaged || stuck) {
-    run.real->cause = explain_failure(calls, damage, output.results, stuck ? obstacle : std::nullopt);
+    if (damaged) run.real->cause = experiment.explain_hop(record, damage, output.results);
+    if (!run.real->cause)
+      run.real->cause = explain_failure(calls, damage, output.results, stuck ? obstacle : std::nullopt);
     name_library_settings(run.real->clients, *run.real->cause);
   }
   judge_exits(scenario, run.real->exits.size(), run);

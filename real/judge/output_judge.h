@@ -31,6 +31,11 @@ class OutputJudge {
   /// output is no violation. Reads nothing but the scenario and the record. Fails if the output cannot be interpreted.
   virtual Result<OutputJudgement> judge_output(const Record& record, bool caught_up,
                                                scenarios::RunResult& run) const = 0;
+  /// The cause of `damage` with the program at which it arose; nothing unless there are several programs.
+  virtual std::optional<scenarios::FailureCause> explain_hop(const Record& /*record*/, const Damage& /*damage*/,
+                                                             const std::vector<TracedResult>& /*results*/) const {
+    return std::nullopt;
+  }
 
  private:
   const scenarios::Scenario& scenario_;

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "real/progress/obstacles.h"
+
 namespace wavetank::real {
 namespace {
 
@@ -82,6 +84,7 @@ void Activity::begin_input(Time at) {
 
 void Activity::apply(const Exchange& exchange) {
   Process& process = processes_.at(exchange.client);
+  process.has_called |= process.running && !exchange.reply;
   if (!exchange.decoded || !process.running || exchange.treatment == Treatment::kDropped) return;
   if (!exchange.group.empty()) process.groups.insert(exchange.group);
   apply_topics(exchange);
@@ -151,8 +154,9 @@ void Activity::apply_fetched(const Exchange& exchange) {
     const int64_t from = std::max(entry.offset, read.position);  // a batch can begin before the requested offset
     read.delivered = true;
     read.refetches = std::exchange(read.delivered_from, from) == from ? read.refetches + 1 : 0;
-    if (!inputs_.contains(entry.topic)) continue;
-    int64_t& end = delivered_[found->first];
+    const RecordedNode& reader = nodes_[exchange.client];
+    if (!inputs_.contains(entry.topic) && (!reader.in_pipeline || names_changelog(entry.topic))) continue;
+    int64_t& end = delivered_[{reader.in_pipeline ? reader.role : "", found->first}];
     replayed_ |= from < end;
     end = std::max(end, entry.offset + entry.records);
   }
@@ -247,10 +251,14 @@ const Activity::Read* Activity::current_read(NodeId node, const TopicPartition& 
 
 bool Activity::takes_part(NodeId node, TimeSpan period) const {
   const Process& process = processes_[node];
+  const RecordedNode& own = nodes_[node];
+  if (own.passive) return own.announces ? process.ready : process.has_called;
+  // A program may open its port long before it subscribes to the topic of another.
   if (process.last_group.empty())
-    return nodes_[node].announces ? process.ready : std::ranges::any_of(process.reads, [&](const auto& entry) {
-      return current_read(node, entry.first, period) != nullptr;
-    });
+    return own.announces && !own.in_pipeline ? process.ready
+                                             : std::ranges::any_of(process.reads, [&](const auto& entry) {
+                                                 return current_read(node, entry.first, period) != nullptr;
+                                               });
   return std::ranges::any_of(groups_, [&](const auto& entry) {
     return std::ranges::count(live_members(entry.second, period), node, &Member::node) != 0;
   });

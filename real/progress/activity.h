@@ -40,7 +40,8 @@ class Activity {
     bool running = false;
     bool ready = false;
     bool finished = false;
-    std::string exit;  ///< "": it has not exited by itself
+    bool has_called = false;  ///< it has sent a request to any server
+    std::string exit;         ///< "": it has not exited by itself
     Time started;
     std::map<TopicPartition, Read> reads;
     std::set<std::string> groups;   ///< that it has named in any request
@@ -115,7 +116,7 @@ class Activity {
   std::map<std::pair<NodeId, std::string>, uint32_t> session_connections_;  // by client and session id
   std::map<std::pair<uint32_t, std::string>, std::vector<Time>> commits_;   // by connection and API
   std::map<std::string, std::string> topic_names_;                          // by id
-  std::map<TopicPartition, int64_t> delivered_;  // after the last input record that any process has got
+  std::map<std::pair<std::string, TopicPartition>, int64_t> delivered_;  // after the last record that a program has got
   std::map<std::string, Time> unknown_topics_;
   std::set<std::string> created_topics_;
   std::set<TopicPartition> read_at_start_;

@@ -18,7 +18,7 @@ const std::string& name_of_node(const Activity& activity, NodeId node) { return 
 std::vector<NodeId> workers_of(const Activity& activity) {
   std::vector<NodeId> workers;
   for (NodeId node = 0; node < activity.nodes().size(); ++node)
-    if (activity.nodes()[node].role == "worker") workers.push_back(node);
+    if (activity.nodes()[node].is_program()) workers.push_back(node);
   return workers;
 }
 
@@ -145,7 +145,11 @@ class EndReview {
       if (activity_.groups().contains(name))
         if (std::optional<Obstacle> found = ownerless_partitions(activity_, name, period_)) return found;
     std::set<TopicPartition> unread = activity_.read_at_start();
-    std::erase_if(unread, [&](const TopicPartition& each) { return reader_of(activity_, each, period_) != kNoNode; });
+    std::erase_if(unread, [&](const TopicPartition& each) {
+      const NodeId owner = last_owner_of(activity_, each);
+      return reader_of(activity_, each, period_) != kNoNode ||
+             (owner != kNoNode && activity_.nodes()[owner].in_pipeline && activity_.process(owner).finished);
+    });
     if (unread.empty()) return std::nullopt;
     const NodeId node = last_owner_of(activity_, *unread.begin());
     if (node == kNoNode || !activity_.process(node).running)
@@ -277,19 +281,22 @@ std::optional<Obstacle> obstacle_to_end(const Activity& activity, const Survey& 
 std::optional<Obstacle> absent_worker(const Activity& activity, const std::vector<NodeId>& excused, TimeSpan period) {
   // A standby may have taken the place of an absent worker, so only their number counts.
   std::vector<NodeId> absent;
-  size_t substitutes = 0;
+  std::map<std::string, int> substitutes;  // by program
   for (const NodeId node : workers_of(activity)) {
     const Activity::Process& process = activity.process(node);
     if (std::ranges::count(excused, node) != 0 || process.finished) continue;
     const bool present = activity.takes_part(node, period);
     if (process.took_part && !present) absent.push_back(node);
-    if (!process.took_part && present) ++substitutes;
+    if (!process.took_part && present) ++substitutes[activity.nodes()[node].role];
   }
-  if (absent.size() <= substitutes) return std::nullopt;
+  for (const NodeId node : absent) --substitutes[activity.nodes()[node].role];
+  std::erase_if(absent, [&](NodeId node) { return substitutes[activity.nodes()[node].role] >= 0; });
+  if (absent.empty()) return std::nullopt;
   const Activity::Process& process = activity.process(absent.front());
   std::string text = name_of_node(activity, absent.front());
-  text += process.last_group.empty() ? " does not fetch again"
-                                     : fmt::format(" has not rejoined the group '{}'", process.last_group);
+  text += activity.nodes()[absent.front()].passive ? " has not resumed its work"
+          : process.last_group.empty()             ? " does not fetch again"
+                                       : fmt::format(" has not rejoined the group '{}'", process.last_group);
   if (!process.last_partitions.empty()) text += "; it last had " + partition_names(process.last_partitions);
   return Obstacle{text, absent.front()};
 }

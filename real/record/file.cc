@@ -97,7 +97,7 @@ class RecordParser {
       const ProcessEvent& event = append(record_.events, json);
       return (is_node(event.node) || event.kind == ProcessEvent::Kind::kInputBegan) && ascends(record_.events);
     }
-    if (kind == "stream") append(record_.streams, json);
+    if (kind == "stream" || kind == "hop") stream_ = &append(kind == "hop" ? record_.hops : record_.streams, json);
     if (kind == "log") append(record_.logs, json);
     if (kind == "faults") reading_.read(json, record_.faults);
     if (kind != "ending") return true;
@@ -109,8 +109,8 @@ class RecordParser {
   }
 
   bool add_stored(const JsonValue& json, bool binary) {
-    if (record_.streams.empty()) return false;
-    StoredRecord& stored = append(record_.streams.back().records, json);
+    if (stream_ == nullptr) return false;
+    StoredRecord& stored = append(stream_->records, json);
     for (std::optional<std::string>* bytes : {&stored.key, &stored.value})
       if (binary && *bytes && !verify::decode_base64(std::string(**bytes), **bytes)) return false;
     for (scenarios::ClientFact& header : stored.headers)
@@ -119,6 +119,7 @@ class RecordParser {
   }
 
   Record record_;
+  Stream* stream_ = nullptr;  // to which the following records belong
   reports::JsonReading reading_;
   bool began_ = false;
   bool ended_ = false;
@@ -168,12 +169,13 @@ std::string record_text(const Record& record) {
   for (const InputEntry& entry : record.input) append_entry(text, "input", entry);
   for (const ProcessEvent& event : record.events) append_entry(text, "event", event);
   for (const Exchange& exchange : record.exchanges) append_entry(text, "exchange", exchange);
-  for (const Stream& stream : record.streams) {
-    append_entry(text, "stream",
-                 Stream{stream.name, stream.kind, stream.log_append_time, stream.transactional, stream.unreadable,
-                        stream.reference});
-    for (const StoredRecord& stored : stream.records) append_stored(text, stored);
-  }
+  for (const std::vector<Stream>* streams : {&record.streams, &record.hops})
+    for (const Stream& stream : *streams) {
+      append_entry(text, streams == &record.hops ? "hop" : "stream",
+                   Stream{stream.name, stream.kind, stream.log_append_time, stream.transactional, stream.unreadable,
+                          stream.reference});
+      for (const StoredRecord& stored : stream.records) append_stored(text, stored);
+    }
   for (const scenarios::ProcessLog& log : record.logs) append_entry(text, "log", log);
   append_entry(text, "ending", record.ending);
   return text;

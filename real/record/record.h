@@ -108,7 +108,12 @@ struct ProcessEvent {
 struct RecordedNode {
   std::string name;
   std::string role;
-  bool announces = false;  ///< it counts as started only after a ProcessEvent::Kind::kReady
+  bool announces = false;    ///< it counts as started only after a ProcessEvent::Kind::kReady
+  bool in_pipeline = false;  ///< it runs one of the scenario's `programs`
+  bool passive = false;      ///< its program is known to fetch nothing from Kafka
+
+  /// Whether it runs code under test, unlike a broker or a service.
+  bool is_program() const { return in_pipeline || role == "worker"; }
 };
 
 /// One record of the input. Its content is in the stream of its topic, unless the brokers did not keep it.
@@ -236,6 +241,8 @@ struct Record {
   FaultOutcome faults;
   Ending ending;
   std::vector<scenarios::ProcessLog> logs;
+  /// The topics that one program writes and another reads. They show where a result went wrong, and decide no verdict.
+  std::vector<Stream> hops = {};
 
   /// Of this run, not of a reference; null if there is none.
   const Stream* stream(std::string_view name, bool input) const;
@@ -258,7 +265,7 @@ BOOST_DESCRIBE_STRUCT(Exchange, (),
                        client_id, group, member, transaction, epoch, producer_id, producer_epoch, error, partitions,
                        forgotten, assignment, fields))
 BOOST_DESCRIBE_STRUCT(ProcessEvent, (), (at, node, kind, text))
-BOOST_DESCRIBE_STRUCT(RecordedNode, (), (name, role, announces))
+BOOST_DESCRIBE_STRUCT(RecordedNode, (), (name, role, announces, in_pipeline, passive))
 BOOST_DESCRIBE_STRUCT(InputEntry, (), (topic, due, sent, acknowledged, partition, offset, event_time_ms, error))
 BOOST_DESCRIBE_STRUCT(StoredRecord, (),
                       (partition, offset, timestamp_ms, written, seen, key, value, current, headers, decoded_key,
@@ -275,6 +282,6 @@ BOOST_DESCRIBE_STRUCT(RecordHeader, (),
                        longest_stall, strict, schemas, digest))
 BOOST_DESCRIBE_STRUCT(TimeSpan, (), (from, to))
 BOOST_DESCRIBE_STRUCT(FaultOutcome, (), (ledger, disrupted, lanes))
-BOOST_DESCRIBE_STRUCT(Record, (), (header, input, streams, events, exchanges, faults, ending, logs))
+BOOST_DESCRIBE_STRUCT(Record, (), (header, input, streams, events, exchanges, faults, ending, logs, hops))
 
 }  // namespace wavetank::real

@@ -54,7 +54,7 @@ void replace_secret(std::string& text, const std::string& secret, std::string_vi
 Secrets::Secrets(const scenarios::Scenario& scenario) {
   scenarios::Document document = scenarios::parse_document("", scenarios::write_scenario(scenario));
   std::string visible;
-  for (const char* key : {"inputs", "outputs", "services"})
+  for (const char* key : {"programs", "inputs", "outputs", "services"})
     if (const scenarios::Node* const section = document.root.find(key))
       for (const scenarios::Node::Entry& entry : section->entries) visible += entry.key + "\n";
   for (const scenarios::SecretValue& value : scenarios::secret_values_in(document.root))

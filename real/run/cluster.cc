@@ -105,7 +105,7 @@ void ProcessCluster::forget(Observer* observer) {
 
 void ProcessCluster::start(NodeId node) {
   Node& own = nodes_.at(node);
-  if (own.state != NodeState::kDown || (!own.process && own.server == nullptr)) return;
+  if (own.state != NodeState::kDown || own.retired || (!own.process && own.server == nullptr)) return;
   own.state = NodeState::kUp;
   own.running = own.stopping = false;
   if (std::exchange(own.silent, false)) apply_limits();
@@ -121,6 +121,11 @@ void ProcessCluster::launch(NodeId node) {
   watcher_.started(node, now());
   own.server != nullptr ? own.server->set_stopped(false) : own.process->start();
   relay_.set_available(node, true);
+}
+
+void ProcessCluster::retire(NodeId node) {
+  nodes_.at(node).state = NodeState::kDown;
+  nodes_[node].retired = true;
 }
 
 void ProcessCluster::kill(NodeId node) {

@@ -61,6 +61,8 @@ class ProcessCluster final : public Cluster, private RelayRules {
   bool is_cut(NodeId from, NodeId to) const;
   /// Starts the process of a node that is up and has none.
   void launch(NodeId node);
+  /// Takes a node whose process has exited down permanently, so that no fault starts it again.
+  void retire(NodeId node);
   /// Makes this moment time 0, and returns what time it was before.
   Time reset_clock();
   /// Sleeps until something happens, at most until `deadline`, and makes the calls that are due. Returns when it woke
@@ -125,6 +127,7 @@ class ProcessCluster final : public Cluster, private RelayRules {
     bool running = false;
     bool stopping = false;
     bool silent = false;
+    bool retired = false;
   };
 
   /// A frame that a fault keeps back, and those that wait behind it.

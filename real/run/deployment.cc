@@ -16,7 +16,7 @@ Setup setup_for(const Experiment& experiment, const RealOptions& options) {
   Setup setup = experiment.setup();
   for (RoleSetup& role : setup.roles)
     role.relayed = (options.relay_services || names_service_steps(experiment.scenario().faults)) && role.port == 0 &&
-                   role.role != "worker" && role.role != "coordinator";
+                   role.is_service();
   return setup;
 }
 
@@ -112,9 +112,11 @@ const Survey& Deployment::survey(uint32_t in_sync) {
 
 /// From all brokers; or, for a broker, from all workers.
 bool Deployment::is_cut_off(NodeId node) const {
-  return std::ranges::all_of(
-      setup_.roster.nodes_of(setup_.roster.nodes[node].role == "broker" ? "worker" : "broker"),
-      [&](NodeId other) { return site_.cluster.is_cut(node, other) || site_.cluster.is_cut(other, node); });
+  const std::vector<RecordedNode>& nodes = site_.activity().nodes();
+  return std::ranges::all_of(setup_.roster.nodes, [&](const NodePlace& other) {
+    const bool peer = nodes[node].role == "broker" ? nodes[other.id].is_program() : other.role == "broker";
+    return !peer || site_.cluster.is_cut(node, other.id) || site_.cluster.is_cut(other.id, node);
+  });
 }
 
 int64_t Deployment::progress() {

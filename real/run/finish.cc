@@ -26,6 +26,17 @@ Time failures_noticed(Site& site) {
   return latest;
 }
 
+/// The offsets of the other programs do not show what an outbox relay has yet to send.
+bool all_programs_commit(const Activity& activity, const Survey& survey) {
+  for (NodeId node = 0; node < activity.nodes().size(); ++node) {
+    const auto is_own = [&](const GroupOffset& each) { return activity.process(node).groups.contains(each.group); };
+    if (activity.nodes()[node].in_pipeline && activity.process(node).running &&
+        std::ranges::none_of(survey.offsets, is_own))
+      return false;
+  }
+  return true;
+}
+
 FinishEvidence gather_evidence(Deployment& deployment, const FinishTerms& terms) {
   Site& site = deployment.site();
   const Survey& survey = deployment.survey(site.setup.kafka.min_in_sync);
@@ -34,7 +45,7 @@ FinishEvidence gather_evidence(Deployment& deployment, const FinishTerms& terms)
           .progress = deployment.progress(),
           .obstacle = obstacle,
           .still_commits = obstacle && has_committed_since(site.recorder.record(), terms.healed, obstacle->node),
-          .has_offsets = !survey.offsets.empty(),
+          .has_offsets = !survey.offsets.empty() && all_programs_commit(site.activity(), survey),
           .last_activity = std::max(site.silence.last_result(), site.activity().last_change()),
           .failures_noticed = failures_noticed(site),
           // An input that pauses makes the intervals of the run itself meaningless.

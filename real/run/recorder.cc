@@ -26,7 +26,9 @@ void translate_real_event(const Event& event, std::vector<Milestone>& out) {
 Record with_nodes(Record record, const Setup& setup) {
   for (const NodePlace& node : setup.roster.nodes) {
     const RoleSetup* const role = setup.role_of(node.id);
-    record.header.nodes.push_back({node.name, node.role, role != nullptr && role->announces()});
+    record.header.nodes.push_back(
+        role == nullptr ? RecordedNode{node.name, node.role}
+                        : RecordedNode{node.name, node.role, role->announces(), role->in_pipeline, role->passive});
   }
   for (const TopicSetup& topic : setup.topics)
     if (topic.input) record.header.inputs.push_back(topic.name);
@@ -74,7 +76,7 @@ void Recorder::logged(NodeId node, Time at, const std::string& line) {
 
 void Recorder::exited(NodeId node, Time at, const ProcessEnding& ending) {
   const RoleSetup* const role = setup_.role_of(node);
-  const bool finished = ending.success && input_began_ && role != nullptr && role->may_finish;
+  const bool finished = ending.success && role != nullptr && (role->once || (input_began_ && role->may_finish));
   add({at, node, finished ? ProcessEvent::Kind::kFinished : ProcessEvent::Kind::kExited, ending.text});
 }
 

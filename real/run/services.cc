@@ -73,11 +73,10 @@ void Services::add_routes() {
     if (!site_.world.sandbox.isolated && !role.http && is_in_use(node, role.port))
       abandon(fmt::format("the port {} of {} is in use on this machine", role.port, role.role),
               "stop that server, or give the service another port");
-    if (site_.world.sandbox.isolated || role.http)
-      add_aliases(
-          role.aliases,
-          {.servers = {{node, role.http ? site_.world.network.hidden_address_of(node) : "127.0.0.1", role.port}},
-           .protocol = [] { return std::make_unique<TurnProtocol>(); }});
+    Route route{.protocol = [] { return std::make_unique<TurnProtocol>(); }};
+    for (const NodeId each : roster.nodes_of(role.role))
+      route.servers.push_back({each, role.http ? site_.world.network.hidden_address_of(each) : "127.0.0.1", role.port});
+    if (site_.world.sandbox.isolated || role.http) add_aliases(role.aliases, route);
   }
 }
 
@@ -143,6 +142,9 @@ void Services::start_kafka() {
 }
 
 std::optional<Obstacle> Services::unready(const RoleSetup& role) const {
+  if (const NodeId node = role.once ? site_.setup.roster.nodes_of(role.role).front() : kNoNode;
+      node != kNoNode && !site_.activity().process(node).finished)
+    return Obstacle{"the `setup` command has not exited", node};
   for (const NodeId node : site_.setup.roster.nodes_of(role.role))
     if (role.announces() && !site_.activity().process(node).ready)
       return Obstacle{site_.setup.roster.nodes[node].name + (role.ready.empty()
@@ -157,7 +159,8 @@ void Services::start_application() {
   const std::string subject = setup.keys + "ready_within: the application";
   for (const RoleSetup& role : setup.roles) {
     for (const NodeId node : setup.roster.nodes_of(role.role)) site_.cluster.start(node);
-    if (role.role != "worker" || !setup.backlog) wait_for(subject, setup.ready_within, [&] { return unready(role); });
+    if (!role.is_program() || !setup.backlog) wait_for(subject, setup.ready_within, [&] { return unready(role); });
+    if (role.once) site_.cluster.retire(setup.roster.nodes_of(role.role).front());
     if (role.relayed && site_.world.sandbox.isolated) relay_ports_of(role);
   }
   const std::vector<TopicPartition> inputs = partitions(true);

@@ -37,7 +37,12 @@ struct RoleSetup {
   std::optional<HttpSetup> http = {};  ///< in place of the command
   bool may_finish = false;             ///< exit code 0 ends its work
   bool relayed = false;                ///< the relay takes over the ports that it listens on once it is ready
+  bool in_pipeline = false;            ///< as in RecordedNode
+  bool passive = false;                ///< likewise
+  bool once = false;                   ///< it must exit with 0 before the next role starts, and never runs again
 
+  bool is_program() const { return in_pipeline || role == "worker"; }
+  bool is_service() const { return !is_program() && !once && role != "coordinator"; }
   bool announces() const { return !http && (!ready.empty() || port != 0); }
 };
 
@@ -50,7 +55,7 @@ struct KafkaSetup {
 };
 
 struct Setup {
-  Roster roster;                 ///< has the roles broker, controller, worker, client and console
+  Roster roster;                 ///< has the roles broker, controller, client and console, and those below
   std::vector<RoleSetup> roles;  ///< the application's, in the order in which they start
   KafkaSetup kafka;
   std::vector<TopicSetup> topics;   ///< that exist before the application starts; the inputs come first

@@ -34,7 +34,7 @@ void add_step(const Record& record, std::string_view api, const std::string& pee
   std::set<NodeId> senders;
   int64_t count = 0;
   for (const Exchange& each : record.exchanges) {
-    if (each.reply || each.api != api || nodes[each.client].role != "worker" ||
+    if (each.reply || each.api != api || !nodes[each.client].is_program() ||
         (api == kServiceApi && nodes[each.server].role != peer))
       continue;
     if (example == nullptr || !each.transaction.empty()) example = &each;
@@ -75,6 +75,12 @@ const Profile::Step* Profile::step(std::string_view api) const {
 
 const Profile::Step* Profile::commit() const {
   return step("EndTxn") != nullptr ? step("EndTxn") : step("OffsetCommit");
+}
+
+Duration Profile::commit_period() const {
+  Duration longest = commit() != nullptr ? commit()->period : 0_s;
+  for (const Profile& each : programs) longest = std::max(longest, each.commit_period());
+  return longest;
 }
 
 Duration Profile::absence() const {

@@ -38,12 +38,15 @@ struct Profile {
   Duration startup;              ///< of a worker
   /// A kind of group for whose requests and assignments the search has no faults: "share group"; "": none.
   std::string unsupported_group = {};
+  std::string program = {};  ///< its name among a pipeline's programs; "": it describes all workers
+  /// Of a pipeline. The members above then have the longest times of all programs, and `workers` is 1.
+  std::vector<Profile> programs = {};
 
   /// Null if the workers never took it.
   const Step* step(std::string_view api) const;
   /// The step that makes progress durable: EndTxn or OffsetCommit; null if there is none.
   const Step* commit() const;
-  Duration commit_period() const { return commit() != nullptr ? commit()->period : 0_s; }
+  Duration commit_period() const;
   /// For how long a worker must be away until another has its partitions and has committed work in them.
   Duration absence() const;
   /// Records a second: the rate of most trials, and the one at which requests are in flight together.

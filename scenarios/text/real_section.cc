@@ -17,7 +17,8 @@ namespace {
 
 /// The file of an application has the last two in place of `real`.
 bool describes_processes(std::string_view section) {
-  return section == "real" || section == "workers" || section == "services";
+  return section == "real" || section == "workers" || section == "programs" || section == "setup" ||
+         section == "services";
 }
 
 bool has_same_values(const Node& one, const Node& other) {

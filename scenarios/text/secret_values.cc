@@ -12,7 +12,8 @@
 namespace wavetank::scenarios {
 namespace {
 
-constexpr std::string_view kSectionsWithSecrets[] = {"real", "workers", "services", "outputs", "kafka"};
+constexpr std::string_view kSectionsWithSecrets[] = {"real",     "workers", "programs", "setup",
+                                                     "services", "outputs", "kafka"};
 constexpr std::string_view kKeysWithSecrets[] = {".env", ".command", ".database", ".output", "properties"};
 
 /// Also lists the scalars that have no secret by themselves. `previous` is the item before `node` in a list.
