@@ -30,7 +30,7 @@ struct BrokersSpec {
 };
 
 struct InputSpec {
-  std::string name;  ///< the topic
+  std::string name;  ///< the topic, or any name for requests
   std::string file;  ///< the reader resolves it against the scenario's folder
   std::string format = "auto";
   uint32_t partitions = 0;
@@ -41,9 +41,17 @@ struct InputSpec {
   std::string event_time = {};  ///< the field that advances in each repetition
   bool keep_timestamps = false;
   std::string schema = {};  ///< an Avro schema's file, which is resolved like `file`
+  std::string http = {};    ///< a URL
+  std::string method = "POST";
+  std::vector<std::string> http_headers = {};
+  std::vector<std::string> command = {};
+  Duration timeout = 10_s;
+  bool preload = false;
   // These two are no keys. The reader copies them from the service that is a schema registry.
   std::string registry_schemas = {};
   bool built_in_registry = false;
+
+  bool is_topic() const { return http.empty() && command.empty(); }
 };
 
 struct OutputSpec {

@@ -116,6 +116,14 @@ struct RecordedNode {
   bool is_program() const { return in_pipeline || role == "worker"; }
 };
 
+/// An input record that was an HTTP request or the run of a command.
+struct InputRequest {
+  uint64_t number = 0;         ///< among those of its input, from 1
+  NodeId server = kNoNode;     ///< kNoNode for a command
+  Time began = Time::never();  ///< never: it still waits for its turn or for a connection
+  Time ended = Time::never();
+};
+
 /// One record of the input. Its content is in the stream of its topic, unless the brokers did not keep it.
 struct InputEntry {
   std::string topic;
@@ -126,6 +134,8 @@ struct InputEntry {
   int64_t offset = -1;
   int64_t event_time_ms = 0;  ///< since 1970
   std::string error = {};     ///< why it was not acknowledged
+  /// The `partition` of a request is -1 minus the index of its client, so that it is no partition of a topic.
+  std::optional<InputRequest> request = {};
 };
 
 /// A Kafka record, a row of a table, a line or the whole of a file, or an HTTP call.
@@ -180,8 +190,10 @@ struct Survey {
   std::vector<PartitionState> partitions;
   std::vector<GroupOffset> offsets;
   std::vector<std::string> unanswered_groups;
-  std::string outage;          ///< what Kafka cannot do: "orders/1 has no leader"; "": it is available
-  std::vector<NodeId> absent;  ///< nodes that a permanent fault keeps down or cuts off
+  std::string outage;                 ///< what Kafka cannot do: "orders/1 has no leader"; "": it is available
+  std::vector<NodeId> absent;         ///< nodes that a permanent fault keeps down or cuts off
+  std::string waiting_requests = {};  ///< which input the application has not answered, and why
+  NodeId awaited_server = kNoNode;
 };
 
 struct Ending {
@@ -218,7 +230,8 @@ struct RecordHeader {
   Duration longest_stall;  ///< of the loop that forwards requests
   StrictOutputs strict = {};
   std::vector<TopicSchema> schemas = {};
-  std::string digest = {};  ///< "": it ran in wall time
+  std::string digest = {};                  ///< "": it ran in wall time
+  std::vector<std::string> preloaded = {};  ///< the inputs that were sent before time 0
 };
 
 struct TimeSpan {
@@ -248,6 +261,8 @@ struct Record {
   const Stream* stream(std::string_view name, bool input) const;
   /// When the first fault took effect; Time::never() if none did.
   Time first_fault() const;
+  /// A request that failed and was the last of its input to its server, unless that stays down; null if there is none.
+  const InputEntry* last_failed_request() const;
   /// The last lines of a node's log, for a message. A worker's are followed by those of its coordinators, which often
   /// have the reason for an idle worker.
   std::string log_tail(NodeId node) const;
@@ -266,20 +281,24 @@ BOOST_DESCRIBE_STRUCT(Exchange, (),
                        forgotten, assignment, fields))
 BOOST_DESCRIBE_STRUCT(ProcessEvent, (), (at, node, kind, text))
 BOOST_DESCRIBE_STRUCT(RecordedNode, (), (name, role, announces, in_pipeline, passive))
-BOOST_DESCRIBE_STRUCT(InputEntry, (), (topic, due, sent, acknowledged, partition, offset, event_time_ms, error))
+BOOST_DESCRIBE_STRUCT(InputRequest, (), (number, server, began, ended))
+BOOST_DESCRIBE_STRUCT(InputEntry, (),
+                      (topic, due, sent, acknowledged, partition, offset, event_time_ms, error, request))
 BOOST_DESCRIBE_STRUCT(StoredRecord, (),
                       (partition, offset, timestamp_ms, written, seen, key, value, current, headers, decoded_key,
                        decoded_value))
 BOOST_DESCRIBE_STRUCT(Stream, (), (name, kind, log_append_time, transactional, unreadable, reference, records))
 BOOST_DESCRIBE_STRUCT(PartitionState, (), (partition, end, stable, read, data_end, output))
 BOOST_DESCRIBE_STRUCT(GroupOffset, (), (group, partition, offset))
-BOOST_DESCRIBE_STRUCT(Survey, (), (at, input_complete, partitions, offsets, unanswered_groups, outage, absent))
+BOOST_DESCRIBE_STRUCT(Survey, (),
+                      (at, input_complete, partitions, offsets, unanswered_groups, outage, absent, waiting_requests,
+                       awaited_server))
 BOOST_DESCRIBE_STRUCT(Ending, (), (input_ended, healed, caught_up, ended, survey))
 BOOST_DESCRIBE_STRUCT(StrictOutputs, (), (ordered, without_duplicates))
 BOOST_DESCRIBE_STRUCT(TopicSchema, (), (topic, text))
 BOOST_DESCRIBE_STRUCT(RecordHeader, (),
                       (scenario, path, seed, kafka_version, began_unix_ms, query, nodes, inputs, parallel_runs,
-                       longest_stall, strict, schemas, digest))
+                       longest_stall, strict, schemas, digest, preloaded))
 BOOST_DESCRIBE_STRUCT(TimeSpan, (), (from, to))
 BOOST_DESCRIBE_STRUCT(FaultOutcome, (), (ledger, disrupted, lanes))
 BOOST_DESCRIBE_STRUCT(Record, (), (header, input, streams, events, exchanges, faults, ending, logs, hops))

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -54,6 +55,16 @@ struct KafkaSetup {
   std::vector<Alias> aliases = {};
 };
 
+/// An input that is sent by HTTP or by a command.
+struct RequestSetup {
+  std::string name;
+  Command command;  ///< without arguments: HTTP
+  Duration timeout;
+  std::string role = {};  ///< whose nodes serve HTTP on the role's port
+  /// The bytes of the HTTP request for a record's value.
+  std::function<std::string(const std::string&)> encode = {};
+};
+
 struct Setup {
   Roster roster;                 ///< has the roles broker, controller, client and console, and those below
   std::vector<RoleSetup> roles;  ///< the application's, in the order in which they start
@@ -69,6 +80,8 @@ struct Setup {
   Duration failure_timeout;               ///< after which the application notices a dead process
   std::string keys;                       ///< what precedes `settle` and `ready_within` in a scenario: "real."
   std::vector<std::string> headers = {};  ///< of results, that the record keeps; others may hold credentials
+  std::vector<RequestSetup> requests = {};
+  Duration preload_settle = {};  ///< for so long, the application must not have advanced in a preloaded input
 
   void drop_other_headers(StoredRecord& result) const {
     std::erase_if(result.headers, [&](const auto& each) { return std::ranges::count(headers, each.name) == 0; });
