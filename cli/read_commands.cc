@@ -59,7 +59,9 @@ int validate_scenarios(const Request& request) {
 }
 
 int show_schema() {
-  fmt::print("{}", scenarios::json_schema(program().systems));
+  std::vector<SystemKind> systems(program().systems.begin(), program().systems.end());
+  if (program().application != nullptr) systems.push_back(*program().application);
+  fmt::print("{}", scenarios::json_schema(systems));
   return kHeld;
 }
 

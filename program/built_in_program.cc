@@ -3,6 +3,7 @@
 #include "import/flink/secrets.h"
 #include "program/commands.h"
 #include "real/application/spec.h"
+#include "real/application/terms.h"
 #include "systems/built_in.h"
 #include "systems/fidelity.h"
 #include "systems/search/search_spaces.h"
@@ -24,9 +25,9 @@ const Program& built_in_program() {
       .search_space = systems::search_space_of,
       .explain =
           [](const std::string& term) {
-            return term == "fidelity"
-                       ? systems::explain_fidelity()
-                       : tuning::explain_metric(term) + keys::explain_real_key(term) + real::explain_application(term);
+            return term == "fidelity" ? systems::explain_fidelity()
+                                      : tuning::explain_metric(term) + keys::explain_real_key(term) +
+                                            real::explain_application(term) + real::explain_check_or_cause(term);
           },
       .redact = [](std::string_view text) { return imports::redact(text); },
       .describe_real = describe_real,

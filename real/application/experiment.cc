@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "real/application/hops.h"
 #include "real/application/http_endpoint.h"
 #include "real/application/sample.h"
 #include "real/application/schemas.h"
@@ -190,6 +191,11 @@ class ApplicationExperiment final : public Experiment {
     };
     const bool awaits_commit = record.ending.survey.offsets.empty() && std::ranges::any_of(activity.groups(), assigns);
     return OutputJudgement{.missing = awaits_commit || std::ranges::none_of(record.streams, has_results) ? 1U : 0U};
+  }
+
+  std::optional<scenarios::FailureCause> explain_hop(const Record& record, const Damage& damage,
+                                                     const std::vector<TracedResult>& results) const override {
+    return cause_at_hop(spec_, record, damage, results);
   }
 
  private:

@@ -6,13 +6,41 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 
 #include "env/check.h"
 #include "real/judge/client_facts.h"
 #include "real/judge/judge.h"
 #include "real/judge/strict.h"
+#include "real/record/flow.h"
 
 namespace wavetank::real {
+namespace {
+
+/// A consumer that is told that one of its topics does not exist may not ask again for minutes. "" if there is none.
+std::string missed_topic(const Record& record, const std::string& consequence) {
+  constexpr int16_t kUnknownTopicOrPartition = 3;
+  const std::vector<RecordedNode>& nodes = record.header.nodes;
+  const Activity activity = Activity::replay(record);
+  std::map<std::pair<std::string, std::string>, NodeId> refused;  // by role and topic
+  std::set<std::pair<std::string, std::string>> used;
+  for (const Exchange& each : record.exchanges)
+    for (const PartitionEntry& entry : each.partitions)
+      if (each.api != "Metadata")
+        used.emplace(nodes[each.client].role, entry.topic);
+      else if (entry.error == kUnknownTopicOrPartition && (nodes[each.client].in_pipeline || !consequence.empty()))
+        refused.try_emplace({nodes[each.client].role, entry.topic}, each.client);
+  for (const auto& [key, node] : refused)
+    if (!used.contains(key) && std::ranges::count(activity.written(), key.second, &TopicPartition::topic) != 0)
+      return fmt::format(
+          "{0}{1} never fetched the topic {2}\nIt asked for the topic before another program wrote to it, and was told "
+          "UNKNOWN_TOPIC_OR_PARTITION. To create the topic first, add `{2}: {{partitions: 4, guarantee: none}}` to "
+          "`outputs`.\n{3}",
+          consequence, nodes[node].name, key.second, record.log_tail(node));
+  return {};
+}
+
+}  // namespace
 
 StrictOutputs strict_in_all(const Experiment& experiment, const FaultFreeRecords& records) {
   const auto met_in = [&](const Record& record) {
@@ -40,6 +68,10 @@ Learning learn_application(const scenarios::Scenario& scenario, FaultFreeRecords
     run.commit_interval = std::max(run.commit_interval, Activity::replay(record).commit_interval());
     std::ranges::move(references_in(record, ++number), std::back_inserter(run.references));
   }
+  run.hops = records.steady.front().hops;
+  for (Stream& hop : run.hops) hop.reference = 1;
+  for (const auto& [program, links] : flow_of(records.steady.front()).programs)
+    if (links.reads.empty()) run.passive.insert(program);
   const std::unique_ptr<Experiment> experiment = application_experiment(scenario, run);
   const auto judge_by_references = [&](Record& record) {
     record.streams.insert(record.streams.end(), run.references.begin(), run.references.end());
@@ -63,9 +95,18 @@ Learning learn_application(const scenarios::Scenario& scenario, FaultFreeRecords
 std::string lack_of_results(const Learning& learning, const Record& first) {
   const auto was_written = [](const Stream& each) { return !each.records.empty() || !each.unreadable.empty(); };
   const auto holds_results = [](const LearntOutput& each) { return !each.dead_letters; };
+  std::vector<std::string> empty;
+  for (const Stream& each : learning.run.references)
+    if (each.reference == 1 && !was_written(each) && !names_dead_letters(each.name)) empty.push_back(each.name);
+  const std::string silent = fmt::format("nothing was written to the output {}", fmt::join(empty, " or "));
+  if (std::string missed = missed_topic(first, empty.empty() ? "" : silent + ", and "); !missed.empty()) return missed;
   if (std::ranges::any_of(learning.run.references, was_written) && std::ranges::any_of(learning.outputs, holds_results))
     return {};
-  const auto worker = std::ranges::find(first.header.nodes, "worker", &RecordedNode::role);
+  std::string logs;
+  for (NodeId node = 0; node < first.header.nodes.size(); ++node)
+    if (const RecordedNode& own = first.header.nodes[node]; own.is_program() && own.name == own.role + "-1")
+      logs += first.log_tail(node);
+  if (!empty.empty()) return fmt::format("the application read its input, but wrote no result: {}\n{}", silent, logs);
   const std::set<std::string> internal = internal_topics(first);
   return fmt::format(
       "the application read its input, but wrote no result{}\nIf it writes to a table, a file{}, name that under "
@@ -73,7 +114,7 @@ std::string lack_of_results(const Learning& learning, const Record& first) {
       learning.outputs.empty() ? "" : " outside its dead letters",
       internal.empty() ? " or an HTTP service"
                        : fmt::format(" or to {}, which it seems to keep for itself", fmt::join(internal, ", ")),
-      first.log_tail(static_cast<NodeId>(worker - first.header.nodes.begin())));
+      logs);
 }
 
 scenarios::Scenario with_learning(scenarios::Scenario scenario, const Learning& learning) {

@@ -7,13 +7,14 @@
 #include <map>
 
 #include "real/cause/history.h"
+#include "real/cause/known_patterns.h"
 #include "real/cause/patterns.h"
 #include "real/measurement.h"
+#include "real/proxy/protocol.h"
 
 namespace wavetank::real {
 namespace {
 
-constexpr Pattern kUnknownCause{"unknown", "The cause is unknown", ""};
 constexpr size_t kMostExamined = 3;
 constexpr size_t kMostShown = 4;
 
@@ -104,7 +105,7 @@ bool is_needless(const Calls& calls, const ResultPair& copies) {
   const Call* const second = calls.writer_of(copies.second.output, copies.second.offset);
   if (first == nullptr || second == nullptr || first->request->connection != second->request->connection) return false;
   const std::vector<const Call*> deliveries = calls.deliveries(calls.record().input[copies.first.input]);
-  if (deliveries.size() != 1) return false;
+  if (deliveries.size() != 1 || deliveries.front()->by != first->by) return false;
   const Time fetched = deliveries.front()->done();
   const ProcessEvent* const pause = calls.event_of(first->by, ProcessEvent::Kind::kPaused, deliveries.front()->sent());
   if (pause != nullptr && pause->at <= second->sent()) return false;
@@ -116,7 +117,8 @@ bool is_needless(const Calls& calls, const ResultPair& copies) {
   const auto failed = [&](const Call& call) {
     return call.by == first->by && call.sent() >= fetched && call.sent() < second->sent() && may_have_failed(call);
   };
-  return !lost_broker && calls.first("Produce", failed) == nullptr && calls.first("Metadata", failed) == nullptr;
+  return !lost_broker && calls.first("Produce", failed) == nullptr && calls.first("Metadata", failed) == nullptr &&
+         calls.first(kServiceApi, failed) == nullptr;
 }
 
 }  // namespace wavetank::real

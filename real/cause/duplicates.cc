@@ -5,30 +5,11 @@
 #include <array>
 #include <utility>
 
+#include "real/cause/known_patterns.h"
 #include "real/cause/patterns.h"
 
 namespace wavetank::real {
 namespace {
-
-constexpr Pattern kPlainRetry{"retry-without-idempotence", "A write was repeated after the broker had accepted it",
-                              "Turn on the idempotent producer, and leave retries to the client."};
-constexpr Pattern kUnfencedZombie{
-    "unfenced-zombie", "A worker that had lost its partitions could still commit its transaction",
-    "Send the offsets with the consumer's group metadata, not only the group's name, so that the coordinator can "
-    "fence an old generation (KIP-447). That may need a newer client."};
-constexpr Pattern kForgetfulZombie{
-    kUnfencedZombie.name, kUnfencedZombie.title,
-    "The client had named its generation before, and dropped it when it left the group. Do not begin a transaction "
-    "if the consumer's group metadata has no generation; poll again instead."};
-constexpr Pattern kUnstableOffsets{
-    "unstable-offsets", "A new owner read the committed offset while a transaction was about to change it",
-    "Let the consumer ask for stable offsets (KIP-447), which may need a newer client or an option, or make the "
-    "transaction timeout more than 10 s shorter than the session timeout, because brokers look for overdue "
-    "transactions only that often."};
-constexpr Pattern kOffsetOutsideTransaction{
-    "offset-outside-transaction", "A result became visible without its input offset",
-    "Write results in a transaction, and commit the offsets of all their input in that same transaction. Otherwise "
-    "expect at-least-once, and let readers drop duplicates."};
 
 class DuplicateReview {
  public:

@@ -3,20 +3,11 @@
 
 #include <algorithm>
 
+#include "real/cause/known_patterns.h"
 #include "real/cause/patterns.h"
 
 namespace wavetank::real {
 namespace {
-
-constexpr Pattern kRepeatedEffect{
-    "repeated-effect", "A replay repeated a write to a service",
-    "Make the write idempotent, as with a unique key, or store the offset in the same transaction as the effect."};
-constexpr Pattern kRetriedEffect{
-    kRepeatedEffect.name, "A retry repeated a write to a service",
-    "A request without a reply may have taken effect. Make the write idempotent, as with a unique key."};
-constexpr Pattern kFreshIdempotencyKey{"fresh-idempotency-key", "A repeated call had a new idempotency key",
-                                       "Derive the key from the input record, such as from its id, so that every retry "
-                                       "and every replay has the same key."};
 
 /// The last request that can have led from a fetch to a result; null if there is none.
 const Call* request_behind(const Calls& calls, const Call& fetch, Time written) {

@@ -5,34 +5,11 @@
 #include <set>
 
 #include "real/cause/history.h"
+#include "real/cause/known_patterns.h"
 #include "real/cause/patterns.h"
 
 namespace wavetank::real {
 namespace {
-
-constexpr Pattern kNoAcks{"no-acks", "A write without acknowledgements was lost",
-                          "Set `acks` to `all`, so that the producer learns of a lost write and sends it again."};
-constexpr Pattern kEarlyCommit{
-    "early-commit", "An offset was committed before its result was safe",
-    "Commit an offset only after the results of all earlier records are acknowledged. Turn off commits in the "
-    "background (`enable.auto.commit`), and wait for the sends or flush the producer before each commit."};
-constexpr Pattern kIgnoredSendFailure{"ignored-send-failure", "A send failed, and its offset was committed anyway",
-                                      "Treat a failed send as fatal for its record: retry it, exit, or write it to a "
-                                      "dead-letter topic before the commit."};
-constexpr Pattern kIncompleteTransaction{
-    kIgnoredSendFailure.name, "A transaction was committed although one of its writes had failed",
-    "Wait for the result of each send before the commit, and abort the transaction if one has failed. Most clients do "
-    "that by themselves."};
-constexpr Pattern kSkippedOnReplay{
-    "skipped-on-replay", "A record was interrupted between two calls to a service, and skipped when it came again",
-    "Write the mark that a record is done and the record's effect in one transaction."};
-constexpr Pattern kUnfinishedWork{
-    kEarlyCommit.name, "An offset was committed past a record that was still being processed",
-    "A commit covers all earlier records of its partition. When records are processed concurrently, commit only up to "
-    "the oldest one that is not finished."};
-constexpr Pattern kBlockedOutput{"blocked-output", "An offset was committed although its result could not be written",
-                                 "Check the outcome of each send or call, including a timeout within the client, and "
-                                 "retry or exit before the commit."};
 
 /// A client may hold a record back this long before it sends it.
 constexpr Duration kLongestLinger = 1_s;

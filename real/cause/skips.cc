@@ -3,18 +3,11 @@
 
 #include <algorithm>
 
+#include "real/cause/known_patterns.h"
 #include "real/cause/patterns.h"
 
 namespace wavetank::real {
 namespace {
-
-constexpr Pattern kOffsetReset{
-    "offset-reset", "A partition without a committed offset was started at its end",
-    "Set `auto.offset.reset` to `earliest`, or commit the starting offsets before the first record is processed."};
-constexpr Pattern kStartAtEnd{"start-at-end",
-                              "A consumer started at the end of its partition, and not where the work had stopped",
-                              "Resume from a stored position: commit offsets to a consumer group, or keep them with "
-                              "the results and seek to them."};
 
 /// Whether each process that got the record was interrupted before it came to a later one or to a commit.
 bool was_left_unfinished(const Trail& trail, const InputEntry& input) {

@@ -4,33 +4,12 @@
 #include <algorithm>
 #include <map>
 
+#include "real/cause/known_patterns.h"
 #include "real/cause/patterns.h"
 #include "real/progress/exits.h"
 
 namespace wavetank::real {
 namespace {
-
-constexpr Pattern kDeadCoordinator{
-    "dead-coordinator", "The client did not look for a new coordinator",
-    "This is a bug of the client, which must send FindCoordinator when its coordinator is unreachable. Upgrade it, or "
-    "let the process exit when a call takes too long."};
-constexpr Pattern kInterruptedRestore{
-    "interrupted-restore", "A rebalance interrupted a restore, which never went on",
-    "This is a bug of the framework. Upgrade it, or restart a worker whose lag does not fall."};
-constexpr Pattern kUnfinishedRebalance{
-    "unfinished-rebalance", "The client joined its group, but never sent SyncGroup",
-    "Find what the client or its assignor waits for, with a thread dump. Kafka Streams waits for its admin client "
-    "there, for up to default.api.timeout.ms."};
-constexpr Pattern kNoRetry{"no-retry", "A request failed, and the process neither repeated it nor exited",
-                           "Retry the request, or let the process exit on that error so that it is restarted."};
-constexpr Pattern kUnsentOffsets{"unsent-offsets",
-                                 "The client added its group to a transaction, but never sent the offsets",
-                                 "This is a bug of the client; librdkafka 2.16 can hang in "
-                                 "send_offsets_to_transaction() whatever its timeout. Let a "
-                                 "watchdog end a process that no longer polls."};
-constexpr Pattern kCrashLoop{
-    "crash-loop", "A process keeps exiting although the faults have ended",
-    "Find what it cannot start from in its log, such as a state that a kill has left half written."};
 
 constexpr size_t kFewestLoopExits = 3;
 /// A request counts as missing only if the client has had this long to send it.

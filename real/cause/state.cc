@@ -5,20 +5,12 @@
 #include <set>
 #include <utility>
 
+#include "real/cause/known_patterns.h"
 #include "real/cause/patterns.h"
 #include "real/proxy/protocol.h"
 
 namespace wavetank::real {
 namespace {
-
-constexpr Pattern kStaleState{
-    "stale-state", "A partition returned to a process that may still have held its old state",
-    "Discard what the process has cached for a partition when it is revoked or lost, and load it again when it is "
-    "assigned."};
-constexpr Pattern kUnsavedState{
-    "unsaved-state", "Offsets were committed for records that existed only in a worker's local state",
-    "Commit no further than the first record of the oldest open window, or save the state with the offsets, as in a "
-    "changelog, and restore it when a partition is assigned."};
 
 /// The input records of the result's key. For a result that names one, these are that record and its predecessors.
 std::vector<const InputEntry*> inputs_of_key(const Trail& trail) {

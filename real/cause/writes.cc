@@ -3,25 +3,11 @@
 
 #include <algorithm>
 
+#include "real/cause/known_patterns.h"
 #include "real/cause/patterns.h"
 
 namespace wavetank::real {
 namespace {
-
-constexpr Pattern kLateTransactionEnd{
-    "late-end-txn", "A late EndTxn ended the next transaction",
-    "Use a client that implements version 2 of Kafka's transactions (KIP-890) with Kafka 4, where each transaction has "
-    "its own epoch. The flaw is in version 1 of the protocol (KAFKA-17754), not in the application."};
-constexpr Pattern kReusedSequence{
-    "reused-sequence", "The producer gave one sequence number to different records",
-    "This is a bug of the client's idempotent producer. Upgrade the client, send one request at a time, or turn "
-    "idempotence off."};
-constexpr Pattern kUnreplicatedWrite{"unreplicated-write", "An acknowledged write was lost with its leader",
-                                     "Set `acks` to `all`, and `min.insync.replicas` to at least 2."};
-constexpr Pattern kOvertakenRetry{
-    "overtaken-retry", "A later write overtook the retry of a failed one",
-    "Turn on the idempotent producer, which keeps the order across retries, or wait for each write to a partition "
-    "before the next one is sent."};
 
 /// Whether `call` was sent after `late`, by the same producer, and accepted before `late` arrived.
 bool overtakes(const Call& call, const Call& late) {

@@ -10,6 +10,7 @@
 
 #include "real/cause/cause.h"
 #include "real/cause/story.h"
+#include "real/record/flow.h"
 
 namespace wavetank::real {
 namespace {
@@ -118,7 +119,10 @@ StrictOutputs strict_outputs(const Record& fault_free, const OutputJudgement& ou
     if (!result.keyed) keyless.insert(result.output.topic);
   }
   StrictOutputs strict;
+  const Flow flow = flow_of(fault_free);
   for (const auto& [topic, own] : partitions) {
+    // An earlier program may repeat a record, and the partitions in between may overtake each other.
+    if (!flow.is_fed_through(topic, {})) continue;
     strict.without_duplicates.push_back(topic);
     if (own.size() == 1 || !keyless.contains(topic)) strict.ordered.push_back(topic);
   }

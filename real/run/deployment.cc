@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "real/record/flow.h"
 #include "real/run/problems.h"
 #include "wavetank/system.h"
 
@@ -139,10 +140,22 @@ void Deployment::read_back(bool followed) {
   for (const std::unique_ptr<Output>& output : outputs_)
     std::ranges::move(followed && output.get() == topics_ ? topics_->followed() : output->read_back(),
                       std::back_inserter(streams));
-  secrets_.hide(streams);
-  std::vector<Stream>& known = site_.recorder.record().streams;
-  std::erase_if(known, [](const Stream& stream) { return stream.reference == 0; });
-  std::ranges::move(streams, std::back_inserter(known));
+  const Flow flow = flow_of(site_.recorder.record());
+  // Transactions cannot remove the duplicates of an earlier program.
+  for (Stream& stream : streams)
+    stream.transactional &= flow.is_fed_through(stream.name, site_.activity().written_in_transactions());
+  std::vector<Stream> hops;
+  for (const std::string& topic : followed ? Flow::Names() : flow.hops()) {
+    hops.push_back(site_.await([admin = site_.admin, topic] { return admin->read_topic({topic}); }));
+    for (StoredRecord& each : hops.back().records) each.headers.clear();
+  }
+  const auto replace = [&](std::vector<Stream>& known, std::vector<Stream>& read) {
+    secrets_.hide(read);
+    std::erase_if(known, [](const Stream& stream) { return stream.reference == 0; });
+    std::ranges::move(read, std::back_inserter(known));
+  };
+  replace(site_.recorder.record().streams, streams);
+  replace(site_.recorder.record().hops, hops);
 }
 
 Record Deployment::snapshot() {

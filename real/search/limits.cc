@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "real/application/spec.h"
+
 namespace wavetank::real {
 
 std::vector<std::string> limits_of(const SearchSubject& subject, const RealOptions& options, Duration longest_error) {
@@ -17,6 +19,18 @@ std::vector<std::string> limits_of(const SearchSubject& subject, const RealOptio
         "Each fault needed a run of its own. If each result has the id of its input, one run takes many faults.");
   if (!profile.in_group && profile.unsupported_group.empty())
     limits.emplace_back("The workers form no consumer group, so no partition was moved between them.");
+  for (const Profile& each : profile.programs) {
+    const ApplicationSpec& spec = *application_of(subject.scenario);
+    if (each.step("Fetch") != nullptr && each.step("Produce") == nullptr &&
+        std::ranges::none_of(spec.services, &ServiceSpec::http) &&
+        std::ranges::all_of(spec.outputs, [&](const OutputSpec& output) { return spec.is_topic(output); }))
+      limits.push_back(
+          fmt::format("{} writes no topic. If its results stay in a store, name that under `outputs` to judge them.",
+                      each.program));
+    if (!each.in_group && each.workers == 1)
+      limits.push_back(
+          fmt::format("{} ran as one instance. If production has several, set its `count`.", each.program));
+  }
   for (const std::string& service : subject.services)
     if (std::ranges::count(profile.steps, service, &Profile::Step::peer) == 0)
       limits.push_back(fmt::format(

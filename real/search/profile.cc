@@ -10,11 +10,14 @@
 #include "real/measurement.h"
 #include "real/progress/obstacles.h"
 #include "real/proxy/protocol.h"
+#include "real/record/flow.h"
 
 namespace wavetank::real {
 namespace {
 
 constexpr uint32_t kMostStepsPerRecord = 8;
+/// BEGIN, SELECT, UPDATE and COMMIT.
+constexpr uint32_t kStepsOfPolling = 4;
 /// By default, a coordinator looks for overdue transactions this often. Until then, they can still commit.
 constexpr Duration kOverdueTransactionCheck = 10_s;
 
@@ -44,6 +47,7 @@ void add_step(const Record& record, std::string_view api, const std::string& pee
   }
   if (example == nullptr) return;
   Profile::Step& step = profile.steps.emplace_back(Profile::Step{std::string(api), peer, *example});
+  step.sender = nodes[example->client].role;
   // A commit that comes only after a short input is a steady step all the same.
   if (is_periodic(api))
     step.period =
@@ -64,6 +68,38 @@ double capacity_in(const Record& burst) {
 
 Duration milliseconds_of(const Exchange& exchange, std::string_view field) {
   return 1_ms * std::clamp<int64_t>(std::strtoll(exchange.field(field).c_str(), nullptr, 10), 0, INT32_MAX);
+}
+
+Profile joint_profile(const Record& fault_free, const Record& burst, Duration failure_timeout) {
+  const std::vector<RecordedNode>& nodes = fault_free.header.nodes;
+  const Activity activity = Activity::replay(fault_free);
+  Profile profile{.workers = static_cast<uint32_t>(std::ranges::count(nodes, "worker", &RecordedNode::role)),
+                  .brokers = static_cast<uint32_t>(std::ranges::count(nodes, "broker", &RecordedNode::role)),
+                  .rate = static_cast<double>(fault_free.input.size()) /
+                          seconds_of(std::max(fault_free.ending.input_ended - Time{}, 1_s)),
+                  .capacity = capacity_in(burst),
+                  .startup = worker_startup(fault_free).value_or(2_s)};
+  for (const ProtocolStep& step : native_steps())
+    if (step.api != kServiceApi) add_step(fault_free, step.api, "brokers", profile);
+  for (const RecordedNode& node : nodes)
+    if (std::ranges::count(profile.steps, node.role, &Profile::Step::peer) == 0)
+      add_step(fault_free, kServiceApi, node.role, profile);
+  for (const auto& [name, group] : activity.groups()) {
+    profile.in_group |= !group.ever_assigned.empty();
+    profile.session = std::max(profile.session, group.session_timeout);
+  }
+  if (profile.session == 0_s) profile.session = failure_timeout;
+  for (const TopicPartition& written : activity.written()) profile.restores |= names_changelog(written.topic);
+  for (const Exchange& each : fault_free.exchanges) {
+    if (each.api == "InitProducerId" && !each.transaction.empty())
+      profile.transaction_timeout = std::max(profile.transaction_timeout,
+                                             milliseconds_of(each, "TransactionTimeoutMs") + kOverdueTransactionCheck);
+    if (each.api == "StreamsGroupHeartbeat") profile.unsupported_group = "Streams group";
+    if (each.api == "ShareGroupHeartbeat") profile.unsupported_group = "share group";
+    if (each.api.ends_with("OffsetCommit") && each.at > Time{} && profile.first_commit == 0_s)
+      profile.first_commit = each.at - Time{};
+  }
+  return profile;
 }
 
 }  // namespace
@@ -96,35 +132,19 @@ double Profile::high_rate() const {
 }
 
 Profile profile_of(const Record& fault_free, const Record& burst, Duration failure_timeout) {
-  const std::vector<RecordedNode>& nodes = fault_free.header.nodes;
-  const Activity activity = Activity::replay(fault_free);
-  Profile profile{.workers = static_cast<uint32_t>(std::ranges::count(nodes, "worker", &RecordedNode::role)),
-                  .brokers = static_cast<uint32_t>(std::ranges::count(nodes, "broker", &RecordedNode::role)),
-                  .rate = static_cast<double>(fault_free.input.size()) /
-                          seconds_of(std::max(fault_free.ending.input_ended - Time{}, 1_s)),
-                  .capacity = capacity_in(burst),
-                  .startup = worker_startup(fault_free).value_or(2_s)};
-  for (const ProtocolStep& step : native_steps())
-    if (step.api != kServiceApi) add_step(fault_free, step.api, "brokers", profile);
-  for (const RecordedNode& node : nodes)
-    if (std::ranges::count(profile.steps, node.role, &Profile::Step::peer) == 0)
-      add_step(fault_free, kServiceApi, node.role, profile);
-  for (const auto& [name, group] : activity.groups()) {
-    profile.in_group |= !group.ever_assigned.empty();
-    profile.session = std::max(profile.session, group.session_timeout);
+  Profile whole = joint_profile(fault_free, burst, failure_timeout);
+  for (const auto& [name, links] : flow_of(fault_free).programs) {
+    Profile& own = whole.programs.emplace_back(joint_profile(narrowed_to(fault_free, {name}), burst, failure_timeout));
+    own.program = name;
+    own.workers = static_cast<uint32_t>(std::ranges::count(fault_free.header.nodes, name, &RecordedNode::role));
+    // A program that polls a store handles many records in one round.
+    for (Profile::Step& step : own.steps)
+      if (step.is_service() && links.reads.empty()) step.per_record = std::max(step.per_record, kStepsOfPolling);
+    whole.workers = 1;
+    whole.startup = std::max(whole.startup, own.startup);
+    whole.first_commit = std::max(whole.first_commit, own.first_commit);
   }
-  if (profile.session == 0_s) profile.session = failure_timeout;
-  for (const TopicPartition& written : activity.written()) profile.restores |= names_changelog(written.topic);
-  for (const Exchange& each : fault_free.exchanges) {
-    if (each.api == "InitProducerId" && !each.transaction.empty())
-      profile.transaction_timeout = std::max(profile.transaction_timeout,
-                                             milliseconds_of(each, "TransactionTimeoutMs") + kOverdueTransactionCheck);
-    if (each.api == "StreamsGroupHeartbeat") profile.unsupported_group = "Streams group";
-    if (each.api == "ShareGroupHeartbeat") profile.unsupported_group = "share group";
-    if (each.api.ends_with("OffsetCommit") && each.at > Time{} && profile.first_commit == 0_s)
-      profile.first_commit = each.at - Time{};
-  }
-  return profile;
+  return whole;
 }
 
 }  // namespace wavetank::real

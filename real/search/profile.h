@@ -17,7 +17,8 @@ struct Profile {
     Exchange example;
     /// The usual time between two while input flows; 0s if it comes only when a worker starts or the group changes.
     Duration period = {};
-    uint32_t per_record = 1;  ///< how many one input record takes
+    uint32_t per_record = 1;        ///< how many one input record takes
+    std::string sender = "worker";  ///< the role that takes it
 
     bool is_steady() const { return period > 0_s; }
     bool is_service() const { return peer != "brokers"; }

@@ -24,7 +24,6 @@ constexpr Duration kLead = 500_ms;
 constexpr Duration kBackgroundCommits = 5_s;
 constexpr Duration kLongestRestore = 25_s;
 constexpr Duration kServiceOutage = 3_s;
-constexpr const char* kVictim = "worker-1";
 
 enum Rank : int { kFirst, kLikely, kSteady, kOfRecovery, kSlow };
 
@@ -68,6 +67,8 @@ Fault slow_acknowledgement(Trigger trigger) {
 
 Duration whole_seconds(Duration time) { return 1_s * ((time + 999_ms) / 1_s); }
 
+std::string selector_of(const std::string& role) { return role == "worker" ? "workers" : role; }
+
 /// A request of the workers, or the reply to it.
 struct Moment {
   const Step& step;
@@ -76,8 +77,10 @@ struct Moment {
 
   std::string name() const { return reply ? step.reply() : step.request(); }
   /// A step of the start is provoked in one worker. A service's steps are counted for one, to hit each in turn.
-  std::string worker() const { return step.is_steady() && !step.is_service() ? "workers" : kVictim; }
-  std::string target() const { return worker() == kVictim ? kVictim : "here"; }
+  std::string worker() const {
+    return step.is_steady() && !step.is_service() ? selector_of(step.sender) : step.sender + "-1";
+  }
+  std::string target() const { return worker() == selector_of(step.sender) ? "here" : worker(); }
   std::string link(const std::string& own) const { return reply ? step.peer + " -> " + own : own + " -> " + step.peer; }
 
   Trigger trigger() const {
@@ -111,7 +114,9 @@ class StandardSet {
   StandardSet(const Profile& profile, const SearchScope& scope)
       : profile_(profile),
         scope_(scope),
-        pair_{std::max(scope.usual.workers, profile.in_group ? 2U : 1U), scope.usual.brokers} {}
+        pair_{std::max(scope.usual.workers,
+                       profile.in_group && (profile.program.empty() || profile.workers < 2) ? 2U : 1U),
+              scope.usual.brokers} {}
 
   std::vector<Trial> make() {
     add_start();
@@ -123,9 +128,15 @@ class StandardSet {
       add_signals(step);
       add_lost(step);
       add_late(step);
-      step.is_service() ? add_service(step) : add_errors(step);
+      step.is_service() ? add_stalls(step) : add_errors(step);
     }
     add_between_steps();
+    for (size_t i = 0; i < trials_.size() && !profile_.program.empty(); ++i) {
+      trials_[i].description.insert(0, fmt::format("in {}, ", role_));
+      if (!trials_[i].step.empty()) trials_[i].step += " of " + role_;
+    }
+    for (const Step& step : profile_.steps)
+      if (step.is_service()) add_service(step);
     add_broker_failures();
     std::ranges::stable_sort(trials_, {}, &Trial::rank);
     return std::move(trials_);
@@ -153,7 +164,7 @@ class StandardSet {
     Trial& trial = add(group, description, {std::move(fault)}, rank);
     trial.patience = std::max(trial.patience, whole_seconds(moment.step.period * 2 + 2_s));
     if (moment.step.is_steady()) return trial;
-    trial.faults.insert(trial.faults.begin(), on_nodes("restart", {}, "kill", kVictim, kRestart));
+    trial.faults.insert(trial.faults.begin(), on_nodes("restart", {}, "kill", victim_, kRestart));
     trial.description = "after a restart, " + description;
     trial.step = moment.step.api;
     return trial;
@@ -191,7 +202,7 @@ class StandardSet {
 
   void add_start() {
     add_first("kill", profile_.commit(), false);
-    add(kKills, "a worker is killed as the input begins", {on_nodes("kill", {}, "kill", kVictim, 1_s)}, kFirst).fresh =
+    add(kKills, "a worker is killed as the input begins", {on_nodes("kill", {}, "kill", victim_, 1_s)}, kFirst).fresh =
         true;
     const auto write = std::ranges::find_if(profile_.steps, [&](const Step& step) { return writes(step); });
     add_first("kill", write != profile_.steps.end() ? &*write : nullptr, true);
@@ -202,7 +213,9 @@ class StandardSet {
   /// A kill at a write also stops the commit that would overtake it. Here that commit has time to pass.
   void add_lost_writes() {
     for (const Step& step : profile_.steps) {
-      if (!writes(step) || !step.is_steady() || profile_.step("OffsetCommit") == nullptr) continue;
+      // A program that fetches nothing commits by a reply to its caller, or in a store.
+      const bool only_produces = step.api == "Produce" && profile_.step("Fetch") == nullptr;
+      if (!writes(step) || !step.is_steady() || (profile_.step("OffsetCommit") == nullptr && !only_produces)) continue;
       const Moment moment{step};
       const Duration wait = whole_seconds(std::clamp(profile_.commit_period(), kBackgroundCommits, 30_s) + 500_ms);
       add(kKills,
@@ -230,32 +243,38 @@ class StandardSet {
   void add_between_steps() {
     for (const std::string kind : {"kill", "stop", "pause"}) {
       Trial& trial = add(group_of(kind), fmt::format("a worker {} between steps, under a high rate", verb_of(kind)),
-                         {signal(kind, {.at = kLead + 270_ms}, kVictim)}, kSteady);
+                         {signal(kind, {.at = kLead + 270_ms}, victim_)}, kSteady);
       std::tie(trial.fast, trial.real_waiting) = std::pair(true, kind != "stop");
       if (kind == "pause") trial.shape = pair_;
     }
-    add(kKills, "all workers are killed", {on_nodes("kill", {.at = kLead}, "kill", "workers", 1_s)}, kSteady);
+    add(kKills, "all workers are killed", {on_nodes("kill", {.at = kLead}, "kill", selector_of(role_), 1_s)}, kSteady);
+    // Work in progress is rare at a low rate, and one worker may have none.
+    if (const Step* const commit = profile_.step("OffsetCommit")) {
+      Fault all = on_nodes("kill", Moment{*commit, true}.trigger(), "kill", selector_of(role_), kRestart);
+      all.trigger.since = kLead * 2;
+      add(kKills, "all workers are killed after a commit, under a high rate", {all}, kLikely).fast = true;
+    }
     if (scope_.isolated)
       add(kKills, "a worker is replaced by one with an empty disk",
-          {on_nodes("replace", {.at = kLead}, "replace", kVictim, 1_s)}, kSteady);
+          {on_nodes("replace", {.at = kLead}, "replace", victim_, 1_s)}, kSteady);
   }
 
   void add_moves() {
     if (!profile_.in_group) return;
     const Duration absence = profile_.absence();
     add(kMoves, "the partitions of a paused worker move away, and return to it while input flows",
-        {signal("pause", {.at = kLead}, kVictim)}, kLikely)
+        {signal("pause", {.at = kLead}, victim_)}, kLikely)
         .shape = pair_;
-    const Fault leave = on_nodes("leave", {.at = kLead}, "kill", "worker-2", absence);
+    const Fault leave = on_nodes("leave", {.at = kLead}, "kill", second_, absence);
     add(kMoves, "a worker joins while input flows", {leave}, kSteady).shape = pair_;
     const Trigger again{
         .kind = Trigger::Kind::kFaultEnd, .at = whole_seconds(profile_.startup) + 4_s, .fault = "leave"};
     add(kMoves, "a worker leaves, joins and leaves again, so that partitions return to the other",
-        {leave, on_nodes("leave-again", again, "kill", "worker-2", absence)}, kSteady)
+        {leave, on_nodes("leave-again", again, "kill", second_, absence)}, kSteady)
         .shape = pair_;
     if (scope_.isolated)
       add(kMoves, "a worker is cut off from the brokers beyond its session",
-          {{"cut", {.at = kLead}, "partition", {{"groups", {kVictim, "brokers"}}}, absence}}, kSteady)
+          {{"cut", {.at = kLead}, "partition", {{"groups", {victim_, "brokers"}}}, absence}}, kSteady)
           .shape = pair_;
   }
 
@@ -265,24 +284,24 @@ class StandardSet {
     const Step* const commit = profile_.commit();
     if (!profile_.in_group || commit == nullptr) return;
     const bool classic = profile_.step("JoinGroup") != nullptr;
-    Trigger takeover = step_trigger(classic ? "SyncGroupResponse" : "OffsetFetchResponse", "", kVictim);
-    if (profile_.restores) takeover = step_trigger(std::string(faults::kRestoreStep), kVictim, "");
+    Trigger takeover = step_trigger(classic ? "SyncGroupResponse" : "OffsetFetchResponse", "", victim_);
+    if (profile_.restores) takeover = step_trigger(std::string(faults::kRestoreStep), victim_, "");
     takeover.since = kLead;
-    Fault leave = on_nodes("leave", Moment{*commit, true}.trigger(), "kill", "worker-2", kRestart);
-    leave.trigger.to = "worker-2";
+    Fault leave = on_nodes("leave", Moment{*commit, true}.trigger(), "kill", second_, kRestart);
+    leave.trigger.to = second_;
     Fault join{"join",
                {.kind = Trigger::Kind::kFaultEnd, .fault = "leave"},
                "hold",
-               {{"link", {"worker-2 -> brokers"}}, {"type", {classic ? "JoinGroup" : "ConsumerGroupHeartbeat"}}},
+               {{"link", {second_ + " -> brokers"}}, {"type", {classic ? "JoinGroup" : "ConsumerGroupHeartbeat"}}},
                profile_.absence() + 20_s};
     join.until = takeover;
     join.must_touch = false;  // the worker may take longer to start
     Fault slow{"fetches",
                takeover,
                "hold",
-               {{"link", {fmt::format("brokers -> {}", kVictim)}}, {"type", {"FetchResponse"}}},
+               {{"link", {fmt::format("brokers -> {}", victim_)}}, {"type", {"FetchResponse"}}},
                kLongestRestore};
-    slow.until = classic ? step_trigger("SyncGroupResponse", "", kVictim) : step_trigger("OffsetFetch", "worker-2", "");
+    slow.until = classic ? step_trigger("SyncGroupResponse", "", victim_) : step_trigger("OffsetFetch", second_, "");
     const char* const during = profile_.restores ? "restores" : "takes over";
     add(kMoves, fmt::format("a worker joins while another {}", during), {leave, join, slow},
         profile_.restores ? kFirst : kOfRecovery)
@@ -290,7 +309,7 @@ class StandardSet {
     leave.lasting = profile_.absence();
     for (const char* kind : {"kill", "pause"})
       add(kMoves, fmt::format("a worker {} while it {}", verb_of(kind), during),
-          {leave, signal(kind, takeover, kVictim)}, kOfRecovery)
+          {leave, signal(kind, takeover, victim_)}, kOfRecovery)
           .shape = pair_;
   }
 
@@ -343,8 +362,8 @@ class StandardSet {
 
   /// A late EndTxn matters only between two writes of the next transaction. The fast input gives it several, and the
   /// slow reply to the first one keeps the client from finishing before the EndTxn has arrived.
-  static void aim_at_next_transaction(Trial& trial) {
-    const Trigger written = step_trigger(std::string(faults::kNextWriteStep), "", "workers");
+  void aim_at_next_transaction(Trial& trial) const {
+    const Trigger written = step_trigger(std::string(faults::kNextWriteStep), "", selector_of(role_));
     trial.fast = true;
     trial.faults.back().until = written;
     trial.faults.push_back(slow_acknowledgement(written));
@@ -394,6 +413,19 @@ class StandardSet {
     trial.description += ", before the first commit";
   }
 
+  /// Keeps a transaction open while those of other workers commit. A fetch marks the beginning of a record's requests.
+  void add_stalls(const Step& step) {
+    for (uint32_t nth = step.per_record; nth > 1; --nth) {
+      const Moment first{step};
+      Fault stall = first.message_fault("delay", whole_seconds(kServiceOutage + step.period * nth),
+                                        {{"nth", {std::to_string(nth)}}, {"add", {format_option(kServiceOutage)}}});
+      if (profile_.step("Fetch") != nullptr) stall.trigger = step_trigger("FetchResponse", "", victim_);
+      stall.trigger.since = kLead;
+      add_at(first, kServices, Moment{step, false, nth}.text() + " stalls while other work goes on", stall, kLikely)
+          .shape = pair_;
+    }
+  }
+
   void add_service(const Step& step) {
     const bool built_in = std::ranges::count(scope_.built_in_services, step.peer) != 0;
     for (const Duration outage : {kServiceOutage, scope_.longest_error / 2}) {
@@ -435,35 +467,17 @@ class StandardSet {
 
   const Profile& profile_;
   const SearchScope& scope_;
+  std::string role_ = profile_.program.empty() ? "worker" : profile_.program;
+  std::string victim_ = role_ + "-1";
+  std::string second_ = role_ + "-2";
   ClusterShape pair_;  // with a second worker that can take over
   std::vector<Trial> trials_;
 };
 
 }  // namespace
 
-std::vector<Trial> standard_trials(const Profile& profile, const SearchScope& scope) {
+std::vector<Trial> trials_of_program(const Profile& profile, const SearchScope& scope) {
   return StandardSet(profile, scope).make();
-}
-
-Trial combined(const Trial& first, const Trial& second, const Profile& profile, Random& random) {
-  // Short offsets hit the first fault itself, and long ones the rebalance that follows a session.
-  const Duration longest = random.below(2) == 0 ? 1_s : std::min(planned_length(first, profile), profile.absence());
-  const Duration offset = 100_ms * static_cast<int64_t>(random.below(static_cast<uint64_t>(longest / 100_ms)));
-  Trial both = first;
-  both.group = "combinations";
-  both.description = fmt::format("{}; {} later, {}", first.description, format_option(offset), second.description);
-  for (Fault& fault : shifted(second.faults, offset, fmt::format("f{}-", first.faults.size() + 1))) {
-    fault.must_touch = false;
-    both.faults.push_back(std::move(fault));
-  }
-  both.shape = {std::max(first.shape.workers, second.shape.workers),
-                std::max(first.shape.brokers, second.shape.brokers)};
-  both.patience = std::max(first.patience, second.patience);
-  both.step.clear();
-  both.fast |= second.fast;
-  both.fresh = both.standard = false;
-  both.rank = kSlow + 1;
-  return both;
 }
 
 }  // namespace wavetank::real

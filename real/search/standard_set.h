@@ -17,6 +17,11 @@ struct SearchScope {
 
 /// In the order of what finds most.
 std::vector<Trial> standard_trials(const Profile& profile, const SearchScope& scope);
+/// Likewise, for one of Profile::programs or an application that has none.
+std::vector<Trial> trials_of_program(const Profile& profile, const SearchScope& scope);
+
+/// Above the rank of every standard trial.
+inline constexpr int kRankOfCombinations = 5;
 
 /// `second` begins during `first` or during the recovery from it.
 Trial combined(const Trial& first, const Trial& second, const Profile& profile, Random& random);

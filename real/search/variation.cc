@@ -30,6 +30,10 @@ scenarios::Scenario with_shape(const SearchSubject& subject, ClusterShape shape)
   scenario.expect.converge_within =
       std::max(scenario.expect.converge_within, std::max(profile.session, profile.transaction_timeout) + 15_s);
   variations_of(scenario).set_shape(scenario, shape.workers, shape.brokers);
+  // Only a consumer group shows that a program is meant to have several instances.
+  for (const Profile& each : profile.programs)
+    for (ProgramSpec& program : application_of(scenario)->programs)
+      if (program.name == each.program && each.in_group) program.count = std::max(program.count, shape.workers);
   return scenario;
 }
 

@@ -22,7 +22,7 @@ class DirectAdmin final : public Admin {
     if (live_brokers() < min_in_sync) survey.outage = "too few brokers answer";
     for (PartitionState& state : survey.partitions) state.stable = state.end = std::ssize(kafka_.logs[state.partition]);
     for (const auto& [partition, offset] : kafka_.committed)
-      if (groups.contains(kGroup)) survey.offsets.push_back({kGroup, partition, offset});
+      if (groups.contains(partition.topic)) survey.offsets.push_back({partition.topic, partition, offset});
     return survey;
   }
   Stream read_topic(Stream stream) override {
@@ -110,7 +110,7 @@ class DirectAccess final : public KafkaAccess {
   }
   std::unique_ptr<Protocol> protocol() override { return std::make_unique<PacketProtocol>(kafka_.packets); }
   std::string eviction(const Exchange& seen) override {
-    return kafka_.packets.write({{.api = "LeaveGroup", .member = seen.member}});
+    return kafka_.packets.write({{.api = "LeaveGroup", .group = seen.group, .member = seen.member}});
   }
 
  private:

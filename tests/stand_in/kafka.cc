@@ -55,17 +55,20 @@ void Kafka::handle(const Packet& request, const Answer& answer) {
 
 void Kafka::act(const Packet& request, Packet& reply) {
   const Exchange& asked = request.exchange;
+  Group& group = groups_[asked.group];
   if (asked.api == "LeaveGroup") {
-    rebalancing_ |= members_.erase(asked.member) > 0;
-    return review_group();
+    group.rebalancing |= group.members.erase(asked.member) > 0;
+    return review_group(group);
   }
   if (!asked.member.empty()) reply.exchange.error = check_member(asked);
   if (reply.exchange.error != 0) return;
   if (asked.api == "SyncGroup") {
     std::vector<PartitionEntry>& own = reply.exchange.assignment.emplace();
-    for (size_t i = std::distance(members_.begin(), members_.find(asked.member)); i < inputs.size();
-         i += members_.size())
-      own.push_back({.topic = inputs[i].topic, .partition = inputs[i].partition});
+    const bool of_input = std::ranges::count(inputs, asked.group, &TopicPartition::topic) != 0;
+    const std::vector<TopicPartition> all = of_input ? inputs : std::vector{TopicPartition{asked.group, 0}};
+    for (size_t i = std::distance(group.members.begin(), group.members.find(asked.member)); i < all.size();
+         i += group.members.size())
+      own.push_back({.topic = all[i].topic, .partition = all[i].partition});
   }
   for (size_t i = 0; i < asked.partitions.size(); ++i) {
     PartitionEntry& entry = reply.exchange.partitions[i];
@@ -85,37 +88,39 @@ void Kafka::act(const Packet& request, Packet& reply) {
 }
 
 int16_t Kafka::check_member(const Exchange& request) {
-  if (!members_.contains(request.member)) return kUnknownMember;
-  if (request.epoch != generation_) return kIllegalGeneration;
-  hear(members_.at(request.member));
-  return rebalancing_ && request.api != "OffsetCommit" ? kRebalanceInProgress : 0;
+  Group& group = groups_[request.group];
+  if (!group.members.contains(request.member)) return kUnknownMember;
+  if (request.epoch != group.generation) return kIllegalGeneration;
+  hear(group, group.members.at(request.member));
+  return group.rebalancing && request.api != "OffsetCommit" ? kRebalanceInProgress : 0;
 }
 
 void Kafka::join(Packet reply, const Answer& answer) {
+  Group& group = groups_[reply.exchange.group];
   std::string& id = reply.exchange.member;
-  if (!members_.contains(id)) id = "member-" + std::to_string(++next_member_);
-  members_[id].admit = [this, reply, answer]() mutable {
-    reply.exchange.epoch = generation_;
+  if (!group.members.contains(id)) id = "member-" + std::to_string(++next_member_);
+  group.members[id].admit = [&group, reply, answer]() mutable {
+    reply.exchange.epoch = group.generation;
     answer(reply);
   };
-  rebalancing_ = true;
-  review_group();
+  group.rebalancing = true;
+  review_group(group);
 }
 
-void Kafka::hear(Member& member) {
+void Kafka::hear(Group& group, Member& member) {
   member.heard = loop.now();
-  loop.after(kSession, [this] { review_group(); });
+  loop.after(kSession, [this, &group] { review_group(group); });
 }
 
-void Kafka::review_group() {
+void Kafka::review_group(Group& group) {
   const auto waits = [](const auto& entry) { return entry.second.admit != nullptr; };
   const auto expired = [&](const auto& entry) { return !waits(entry) && entry.second.heard + kSession <= loop.now(); };
-  rebalancing_ |= std::erase_if(members_, expired) > 0;
-  if (!rebalancing_ || !std::ranges::all_of(members_, waits)) return;
-  rebalancing_ = false;
-  ++generation_;
-  for (auto& [id, member] : members_) {
-    hear(member);
+  group.rebalancing |= std::erase_if(group.members, expired) > 0;
+  if (!group.rebalancing || !std::ranges::all_of(group.members, waits)) return;
+  group.rebalancing = false;
+  ++group.generation;
+  for (auto& [id, member] : group.members) {
+    hear(group, member);
     std::exchange(member.admit, nullptr)();
   }
 }

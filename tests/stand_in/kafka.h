@@ -1,4 +1,4 @@
-// A stand-in for a Kafka cluster: logs and one consumer group, which all its brokers share and never lose. It has no
+// A stand-in for a Kafka cluster: logs and consumer groups, which all its brokers share and never lose. It has no
 // transactions, and serves only to test the harness.
 #pragma once
 
@@ -14,7 +14,6 @@
 namespace wavetank::real::stand_in {
 
 inline constexpr Duration kSession = 3_s;
-inline constexpr const char* kGroup = "copier";
 
 struct Packet {
   Exchange exchange;
@@ -47,8 +46,8 @@ class Kafka {
   VirtualLoop& loop;
   Packets packets;
   std::map<TopicPartition, std::vector<StoredRecord>> logs;
-  std::map<TopicPartition, int64_t> committed;
-  std::vector<TopicPartition> inputs;  ///< to which the group subscribes
+  std::map<TopicPartition, int64_t> committed;  ///< a group has the name of the one topic that it reads
+  std::vector<TopicPartition> inputs;
   std::set<NodeId> live_brokers;
   uint64_t appended = 0;
 
@@ -58,16 +57,20 @@ class Kafka {
     std::function<void()> admit = {};  ///< it waits for the end of the rebalance
   };
 
+  struct Group {
+    std::map<std::string, Member> members;
+    int32_t generation = 0;
+    bool rebalancing = false;
+  };
+
   void act(const Packet& request, Packet& reply);
   int16_t check_member(const Exchange& request);
   void join(Packet reply, const Answer& answer);
-  void hear(Member& member);
-  void review_group();
+  void hear(Group& group, Member& member);
+  void review_group(Group& group);
 
-  std::map<std::string, Member> members_;
-  int32_t generation_ = 0;
+  std::map<std::string, Group> groups_;
   int next_member_ = 0;
-  bool rebalancing_ = false;
 };
 
 /// `kafka` must outlive the result.

@@ -63,7 +63,7 @@ class Program : public NodeProcess {
   void exit(const std::string& how) {
     if (!std::exchange(running_, false)) return;
     halt();
-    later(0_s, [this, how] { order_.exited({how}); });
+    later(0_s, [this, how] { order_.exited({how, how == "exited with code 0"}); });
   }
 
   MemoryNetwork& network_;
@@ -100,6 +100,18 @@ class Broker final : public Program {
   }
 };
 
+/// `exit CODE`.
+class Script final : public Program {
+ public:
+  using Program::Program;
+
+ private:
+  void begin() override {
+    order_.printed("creating tables\n");
+    exit("exited with code " + order_.command.arguments.at(1));
+  }
+};
+
 /// It has one request in flight. After any failure, it joins again and goes on from the committed offsets.
 class Copier final : public Program {
  public:
@@ -109,6 +121,9 @@ class Copier final : public Program {
   using Next = std::function<void(const Packet&)>;
 
   bool has(std::string_view option) const { return std::ranges::count(order_.command.arguments, option) != 0; }
+  std::string value(std::string_view option, const std::string& usual) const {
+    return has(option) ? *std::next(std::ranges::find(order_.command.arguments, option)) : usual;
+  }
 
   void begin() override {
     member_.clear();
@@ -151,7 +166,11 @@ class Copier final : public Program {
   }
 
   Packet as_member(const char* api, const std::vector<PartitionEntry>& partitions = {}) const {
-    return {{.api = api, .group = kGroup, .member = member_, .epoch = generation_, .partitions = partitions}};
+    return {{.api = api,
+             .group = value("--from", "orders"),
+             .member = member_,
+             .epoch = generation_,
+             .partitions = partitions}};
   }
 
   void join() {
@@ -166,11 +185,12 @@ class Copier final : public Program {
   }
 
   void resume(const std::vector<PartitionEntry>& assignment) {
-    ask({{.api = "OffsetFetch", .group = kGroup, .partitions = assignment}}, [this](const Packet& offsets) {
-      positions_ = offsets.exchange.partitions;
-      for (PartitionEntry& each : positions_) each.offset = std::max<int64_t>(each.offset, 0);
-      poll();
-    });
+    ask({{.api = "OffsetFetch", .group = value("--from", "orders"), .partitions = assignment}},
+        [this](const Packet& offsets) {
+          positions_ = offsets.exchange.partitions;
+          for (PartitionEntry& each : positions_) each.offset = std::max<int64_t>(each.offset, 0);
+          poll();
+        });
   }
 
   void poll() {
@@ -188,7 +208,13 @@ class Copier final : public Program {
     }
     for (size_t i = 0; i < positions_.size(); ++i) positions_[i].offset += fetched.exchange.partitions[i].records;
     Packet first{{.api = "Produce", .fields = {{"Acks", "-1"}}}, fetched.records};
-    first.exchange.partitions = {{.topic = "copies", .partition = 0, .records = std::ssize(first.records)}};
+    if (has("--distinct")) {
+      std::set<std::optional<std::string>> known;
+      for (const StoredRecord& each : kafka_.logs[{value("--to", "copies"), 0}]) known.insert(each.value);
+      std::erase_if(first.records, [&](const StoredRecord& each) { return !known.insert(each.value).second; });
+    }
+    first.exchange.partitions = {
+        {.topic = value("--to", "copies"), .partition = 0, .records = std::ssize(first.records)}};
     for (StoredRecord& record : first.records) record.partition = 0;
     Packet second = as_member("OffsetCommit", positions_);
     if (has("--commit-first")) std::swap(first, second);
@@ -207,7 +233,10 @@ class Copier final : public Program {
 
 std::unique_ptr<NodeProcess> Programs::create(const NodePlace& node, ProcessOrder order) {
   if (node.role == "broker") return std::make_unique<Broker>(network_, kafka_, node.id, std::move(order));
-  if (node.role == "worker") return std::make_unique<Copier>(network_, kafka_, node.id, std::move(order));
+  if (order.command.arguments.front() == "exit")
+    return std::make_unique<Script>(network_, kafka_, node.id, std::move(order));
+  if (order.command.arguments.front() == "copier")
+    return std::make_unique<Copier>(network_, kafka_, node.id, std::move(order));
   return std::make_unique<Program>(network_, kafka_, node.id, std::move(order));
 }
 

@@ -10,6 +10,7 @@ namespace wavetank::real::stand_in {
 ///   --commit-first   commits a batch before it writes the copies
 ///   --give-up        idles for ever after a failed Produce
 ///   --crash          exits at its first record
+/// `--from TOPIC` and `--to TOPIC` make it a part of a pipeline, and with `--distinct` it skips what its output has.
 class Programs final : public Processes {
  public:
   Programs(MemoryNetwork& network, Kafka& kafka) : network_(network), kafka_(kafka) {}

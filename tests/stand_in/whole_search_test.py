@@ -17,6 +17,15 @@ system: application
 workers: {command: [copier], count: 2}
 inputs: {orders: {file: orders.jsonl, records: 40, unique: id, partitions: 2, rate: 4/s}}
 """
+PIPELINE = """version: 1
+name: shop
+system: application
+setup: {command: [exit, "0"], env: [PASSWORD=hunter-1]}
+programs:
+  checker: {command: [copier, --to, checked]}
+  billing: {command: [copier, --from, checked], env: [TOKEN=hunter-2]}
+inputs: {orders: {file: orders.jsonl, records: 60, unique: id, partitions: 2, rate: 2/s}}
+"""
 
 
 class WholeSearchTest(unittest.TestCase):
@@ -77,6 +86,36 @@ class WholeSearchTest(unittest.TestCase):
     def test_the_application_is_not_blamed_when_kafka_stays_down(self):
         self.plan(6, "{at: 3s, kill: brokers, permanent: true}")
         self.assertIn("Kafka was unavailable", self.text)
+
+    def pipeline(self, code, *settings):
+        (self.folder / "shop.yaml").write_text(PIPELINE)
+        return self.wavetank(code, "test", "shop.yaml", "--longest-error", "6s", "-j", "2",
+                             *(f"--set={each}" for each in settings))
+
+    def test_the_search_finds_a_defect_in_each_program_and_names_its_hop(self):
+        for program, link, hop in (("checker", "--to", "orders and checked"), ("billing", "--from", "checked and copies")):
+            command = f"programs.{program}.command=[copier, {link}, checked"
+            run = self.pipeline(1, command + ", --commit-first]")["runs"][-1]
+            cause = run["real"]["cause"]
+            self.assertEqual(cause["pattern"], "early-commit")
+            self.assertIn(f"In {program}, between {hop}: ", cause["title"])
+            self.assertEqual(self.wavetank(0, "report", run["real"]["record"])["runs"][0]["real"]["cause"], cause)
+            self.assertNotIn("hunter", (self.folder / run["reproducer"]).read_text())
+        self.wavetank(1, "test", run["reproducer"])
+
+    def test_a_duplicate_between_programs_fails_only_if_it_reaches_an_exactly_once_output(self):
+        fault = "faults=[{on: {message: ProduceResponse, to: checker, nth: 3}, kill: here, restart_after: 1s}]"
+        strict = "outputs={copies: {guarantee: exactly_once}}"
+        self.pipeline(0, fault)
+        self.pipeline(0, fault, strict, "programs.billing.command=[copier, --from, checked, --distinct]")
+        cause = self.pipeline(1, fault, strict)["runs"][-1]["real"]["cause"]
+        self.assertIn("In checker, between orders and checked: ", cause["title"])
+
+    def test_the_set_up_command_runs_once_and_must_succeed(self):
+        run = self.pipeline(0, "faults=[{at: 3s, kill: all, restart_after: 1s}]")["runs"][-1]
+        self.assertEqual([len(log["lines"]) for log in run["real"]["logs"] if log["node"] == "setup-1"], [1])
+        self.pipeline(2, "setup.command=[exit, 4]")
+        self.assertRegex(self.text, r"(?s)setup-1 exited with code 4.*creating tables")
 
     def test_a_run_depends_on_nothing_but_its_world(self):
         fault = "{on: {message: ProduceResponse, to: workers, nth: 3}, pause: here, for: 5s}"

@@ -15,6 +15,7 @@
 #include "systems/barrier/invariants/invariants.h"
 #include "systems/built_in.h"
 #include "tests/scenarios/golden.h"
+#include "tests/systems/generated_page.h"
 
 namespace wavetank::barrier {
 namespace {
@@ -359,11 +360,7 @@ TEST(Fields, the_schema_is_json_and_knows_every_section) {
 }
 
 TEST(Fields, the_reference_page_in_the_documentation_is_up_to_date) {
-  const std::string path = scenarios::source_path("docs/reference.md");
-  if (const char* renew = std::getenv("WAVETANK_RENEW_GOLDEN"); renew != nullptr && std::string(renew) == "1")
-    std::ofstream(path, std::ios::binary) << scenarios::reference_page(systems::built_in_systems());
-  EXPECT_EQ(scenarios::read_file(path), scenarios::reference_page(systems::built_in_systems()))
-      << "renew with WAVETANK_RENEW_GOLDEN=1";
+  systems::expect_up_to_date("docs/reference.md", scenarios::reference_page(systems::built_in_systems()));
 }
 
 TEST(Reader, groups_of_a_partition_are_taken_as_reports_write_them) {

@@ -1,0 +1,49 @@
+// Some checks have the name of a simulation's, but judge only what is visible from outside.
+#include "real/application/terms.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <set>
+
+#include "real/cause/known_patterns.h"
+
+namespace wavetank::real {
+
+std::span<const ApplicationCheck> application_checks() {
+  static constexpr ApplicationCheck kAll[] = {
+      {"exactly-once", "An output with `guarantee: exactly_once` has the results of a run without faults, each once."},
+      {"at-least-once", "An output with `guarantee: at_least_once` has every result of a run without faults."},
+      {scenarios::kNeedlessDuplicates,
+       "A result is written to a topic twice only after a replay or a failed request. `expect.accept` can allow more."},
+      {scenarios::kReordering,
+       "Within each partition of an output, results first appear in the order of their input partition, if they do so "
+       "without faults. `expect.accept` can allow another order."},
+      {"ingest", "The input topics hold as many records as the brokers acknowledged."},
+      {"convergence",
+       "After the last fault, the application catches up, and stalls for at most `expect.converge_within`."},
+      {"exits", "Processes exit by themselves no more often than `expect.exits`. By default, there is no limit."},
+      {"recovery-time", "The outputs are behind for no longer than `expect.recovery_time` allows."},
+      {"output-gap", "The time without a new result stays within `expect.output_gap`."},
+      {"latency", "The time from a record to its result stays within `expect.latency`."}};
+  return kAll;
+}
+
+std::string explain_check_or_cause(std::string_view term) {
+  std::string text;
+  std::set<std::string_view> checks;
+  std::set<std::string_view> causes;
+  for (const ApplicationCheck& check : application_checks())
+    if (*checks.insert(check.name).first == term)
+      text += fmt::format("{}, a check of `wavetank test`\n  {}\n", term, check.description);
+  for (const Pattern& pattern : kKnownPatterns)
+    if (*causes.insert(pattern.name).first == term)
+      text +=
+          fmt::format("{}\n  {}. {}\n", text.empty() ? fmt::format("{}, a cause of a real run's failure", term) : "",
+                      pattern.title, pattern.cure);
+  return term != "application"
+             ? text
+             : fmt::format("\nChecks: {}.\n\nCauses: {}.\n", fmt::join(checks, ", "), fmt::join(causes, ", "));
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,147 @@
+// The name, title and usual cure of each cause. `wavetank explain` and the manual are generated from this list.
+#pragma once
+
+#include "real/cause/story.h"
+
+namespace wavetank::real {
+
+inline constexpr Pattern kUnknownCause{"unknown", "The cause is unknown", ""};
+inline constexpr Pattern kPlainRetry{"retry-without-idempotence",
+                                     "A write was repeated after the broker had accepted it",
+                                     "Turn on the idempotent producer, and leave retries to the client."};
+inline constexpr Pattern kUnfencedZombie{
+    "unfenced-zombie", "A worker that had lost its partitions could still commit its transaction",
+    "Send the offsets with the consumer's group metadata, not only the group's name, so that the coordinator can "
+    "fence an old generation (KIP-447). That may need a newer client."};
+inline constexpr Pattern kForgetfulZombie{
+    kUnfencedZombie.name, kUnfencedZombie.title,
+    "The client had named its generation before, and dropped it when it left the group. Do not begin a transaction "
+    "if the consumer's group metadata has no generation; poll again instead."};
+inline constexpr Pattern kUnstableOffsets{
+    "unstable-offsets", "A new owner read the committed offset while a transaction was about to change it",
+    "Let the consumer ask for stable offsets (KIP-447), which may need a newer client or an option, or make the "
+    "transaction timeout more than 10 s shorter than the session timeout, because brokers look for overdue "
+    "transactions only that often."};
+inline constexpr Pattern kOffsetOutsideTransaction{
+    "offset-outside-transaction", "A result became visible without its input offset",
+    "Write results in a transaction, and commit the offsets of all their input in that same transaction. Otherwise "
+    "expect at-least-once, and let readers drop duplicates."};
+inline constexpr Pattern kRepeatedEffect{
+    "repeated-effect", "A replay repeated a write to a service",
+    "Make the write idempotent, as with a unique key, or store the offset in the same transaction as the effect."};
+inline constexpr Pattern kRetriedEffect{
+    kRepeatedEffect.name, "A retry repeated a write to a service",
+    "A request without a reply may have taken effect. Make the write idempotent, as with a unique key."};
+inline constexpr Pattern kFreshIdempotencyKey{
+    "fresh-idempotency-key", "A repeated call had a new idempotency key",
+    "Derive the key from the input record, such as from its id, so that every retry "
+    "and every replay has the same key."};
+inline constexpr Pattern kNoAcks{
+    "no-acks", "A write without acknowledgements was lost",
+    "Set `acks` to `all`, so that the producer learns of a lost write and sends it again."};
+inline constexpr Pattern kEarlyCommit{
+    "early-commit", "An offset was committed before its result was safe",
+    "Commit an offset only after the results of all earlier records are acknowledged. Turn off commits in the "
+    "background (`enable.auto.commit`), and wait for the sends or flush the producer before each commit."};
+inline constexpr Pattern kIgnoredSendFailure{
+    "ignored-send-failure", "A send failed, and its offset was committed anyway",
+    "Treat a failed send as fatal for its record: retry it, exit, or write it to a "
+    "dead-letter topic before the commit."};
+inline constexpr Pattern kIncompleteTransaction{
+    kIgnoredSendFailure.name, "A transaction was committed although one of its writes had failed",
+    "Wait for the result of each send before the commit, and abort the transaction if one has failed. Most clients do "
+    "that by themselves."};
+inline constexpr Pattern kSkippedOnReplay{
+    "skipped-on-replay", "A record was interrupted between two calls to a service, and skipped when it came again",
+    "Write the mark that a record is done and the record's effect in one transaction."};
+inline constexpr Pattern kUnfinishedWork{
+    kEarlyCommit.name, "An offset was committed past a record that was still being processed",
+    "A commit covers all earlier records of its partition. When records are processed concurrently, commit only up to "
+    "the oldest one that is not finished."};
+inline constexpr Pattern kBlockedOutput{
+    "blocked-output", "An offset was committed although its result could not be written",
+    "Check the outcome of each send or call, including a timeout within the client, and "
+    "retry or exit before the commit."};
+inline constexpr Pattern kOffsetReset{
+    "offset-reset", "A partition without a committed offset was started at its end",
+    "Set `auto.offset.reset` to `earliest`, or commit the starting offsets before the first record is processed."};
+inline constexpr Pattern kStartAtEnd{
+    "start-at-end", "A consumer started at the end of its partition, and not where the work had stopped",
+    "Resume from a stored position: commit offsets to a consumer group, or keep them with "
+    "the results and seek to them."};
+inline constexpr Pattern kDeadCoordinator{
+    "dead-coordinator", "The client did not look for a new coordinator",
+    "This is a bug of the client, which must send FindCoordinator when its coordinator is unreachable. Upgrade it, or "
+    "let the process exit when a call takes too long."};
+inline constexpr Pattern kInterruptedRestore{
+    "interrupted-restore", "A rebalance interrupted a restore, which never went on",
+    "This is a bug of the framework. Upgrade it, or restart a worker whose lag does not fall."};
+inline constexpr Pattern kUnfinishedRebalance{
+    "unfinished-rebalance", "The client joined its group, but never sent SyncGroup",
+    "Find what the client or its assignor waits for, with a thread dump. Kafka Streams waits for its admin client "
+    "there, for up to default.api.timeout.ms."};
+inline constexpr Pattern kNoRetry{"no-retry", "A request failed, and the process neither repeated it nor exited",
+                                  "Retry the request, or let the process exit on that error so that it is restarted."};
+inline constexpr Pattern kUnsentOffsets{"unsent-offsets",
+                                        "The client added its group to a transaction, but never sent the offsets",
+                                        "This is a bug of the client; librdkafka 2.16 can hang in "
+                                        "send_offsets_to_transaction() whatever its timeout. Let a "
+                                        "watchdog end a process that no longer polls."};
+inline constexpr Pattern kCrashLoop{
+    "crash-loop", "A process keeps exiting although the faults have ended",
+    "Find what it cannot start from in its log, such as a state that a kill has left half written."};
+inline constexpr Pattern kStaleState{
+    "stale-state", "A partition returned to a process that may still have held its old state",
+    "Discard what the process has cached for a partition when it is revoked or lost, and load it again when it is "
+    "assigned."};
+inline constexpr Pattern kUnsavedState{
+    "unsaved-state", "Offsets were committed for records that existed only in a worker's local state",
+    "Commit no further than the first record of the oldest open window, or save the state with the offsets, as in a "
+    "changelog, and restore it when a partition is assigned."};
+inline constexpr Pattern kLateTransactionEnd{
+    "late-end-txn", "A late EndTxn ended the next transaction",
+    "Use a client that implements version 2 of Kafka's transactions (KIP-890) with Kafka 4, where each transaction has "
+    "its own epoch. The flaw is in version 1 of the protocol (KAFKA-17754), not in the application."};
+inline constexpr Pattern kReusedSequence{
+    "reused-sequence", "The producer gave one sequence number to different records",
+    "This is a bug of the client's idempotent producer. Upgrade the client, send one request at a time, or turn "
+    "idempotence off."};
+inline constexpr Pattern kUnreplicatedWrite{"unreplicated-write", "An acknowledged write was lost with its leader",
+                                            "Set `acks` to `all`, and `min.insync.replicas` to at least 2."};
+inline constexpr Pattern kOvertakenRetry{
+    "overtaken-retry", "A later write overtook the retry of a failed one",
+    "Turn on the idempotent producer, which keeps the order across retries, or wait for each write to a partition "
+    "before the next one is sent."};
+
+/// Sorted by name.
+inline constexpr Pattern kKnownPatterns[] = {kBlockedOutput,
+                                             kCrashLoop,
+                                             kDeadCoordinator,
+                                             kEarlyCommit,
+                                             kUnfinishedWork,
+                                             kFreshIdempotencyKey,
+                                             kIgnoredSendFailure,
+                                             kIncompleteTransaction,
+                                             kInterruptedRestore,
+                                             kLateTransactionEnd,
+                                             kNoAcks,
+                                             kNoRetry,
+                                             kOffsetOutsideTransaction,
+                                             kOffsetReset,
+                                             kOvertakenRetry,
+                                             kRepeatedEffect,
+                                             kRetriedEffect,
+                                             kPlainRetry,
+                                             kReusedSequence,
+                                             kSkippedOnReplay,
+                                             kStaleState,
+                                             kStartAtEnd,
+                                             kUnfencedZombie,
+                                             kForgetfulZombie,
+                                             kUnfinishedRebalance,
+                                             kUnreplicatedWrite,
+                                             kUnsavedState,
+                                             kUnsentOffsets,
+                                             kUnstableOffsets};
+
+}  // namespace wavetank::real

@@ -1,0 +1,38 @@
+// Flow: how the programs of a pipeline are connected, as their requests show it.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+
+#include "real/record/record.h"
+
+namespace wavetank::real {
+
+struct Flow {
+  using Names = std::set<std::string>;
+  struct Links {
+    Names reads;   ///< topics
+    Names writes;  ///< likewise
+    Names calls;   ///< the roles of services and of other programs
+  };
+
+  /// By name. Empty unless the scenario has `programs`.
+  std::map<std::string, Links> programs;
+
+  /// The programs that have `name` among these links.
+  Names with(Names Links::*links, const std::string& name) const;
+  /// The topics that one program writes and another reads.
+  Names hops() const;
+  /// The hops from which records can reach `program`, also through other programs.
+  Names hops_before(const std::string& program) const;
+  /// Whether every program that writes `topic` fetches its records, and all hops before it are among `trusted`.
+  bool is_fed_through(const std::string& topic, const Names& trusted) const;
+};
+
+Flow flow_of(const Record& record);
+
+/// `record` without the requests of other programs.
+Record narrowed_to(Record record, const Flow::Names& programs);
+
+}  // namespace wavetank::real

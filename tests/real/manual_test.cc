@@ -1,0 +1,61 @@
+// Generates the parts of docs/reference.md and docs/checks.md that describe applications.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "real/application/spec.h"
+#include "real/application/terms.h"
+#include "real/cause/known_patterns.h"
+#include "scenarios/text/fields.h"
+#include "tests/systems/generated_page.h"
+
+namespace wavetank::real {
+namespace {
+
+TEST(Manual, the_reference_has_every_key_of_an_application) {
+  std::string text = fmt::format(
+      "{}\nThe keys of `system: application`, which [`wavetank test`](test.md) runs. `faults` and `expect` are as "
+      "above.\n\n| key | value | default | description |\n|---|---|---|---|\n",
+      systems::kApplicationsHeading);
+  for (const scenarios::Field& field : scenarios::all_fields({&application_kind(), 1}))
+    if (std::ranges::count(application_options().options(), field.path.substr(0, field.path.find('.')),
+                           &Option::name) != 0)
+      text += fmt::format("| `{}` | {} | {} | {} |\n", field.path,
+                          field.choices.empty() ? std::string(scenarios::describe(field.type))
+                                                : fmt::format("one of {}", fmt::join(field.choices, ", ")),
+                          field.required               ? "required"
+                          : field.default_text.empty() ? ""
+                                                       : "`" + field.default_text + "`",
+                          field.summary);
+  systems::expect_up_to_date("docs/reference.md", text);
+}
+
+TEST(Manual, the_checks_page_has_every_check_and_cause_of_an_application) {
+  std::string text = fmt::format(
+      "{}\n[`wavetank test`](test.md) checks an application from outside.\n\n| Check | Invariant |\n|---|---|\n",
+      systems::kApplicationsHeading);
+  for (const ApplicationCheck& check : application_checks())
+    text += fmt::format("| `{}` | {} |\n", check.name, check.description);
+  text +=
+      "\n### Causes\n\nA failed real run names the [cause](real-search.md#the-cause) that its requests prove, or else "
+      "`unknown`. Some causes have several forms.\n\n| Cause | What happened | Usual cure |\n|---|---|---|\n";
+  for (const Pattern& each : kKnownPatterns) {
+    text += fmt::format("| `{}` | {}. | {} |\n", each.name, each.title, each.cure);
+    EXPECT_NE(explain_check_or_cause(each.name).find(each.cure), std::string::npos);
+  }
+  systems::expect_up_to_date("docs/checks.md", text);
+}
+
+TEST(Manual, every_pattern_of_the_sources_is_listed) {
+  size_t defined = 0;
+  for (const auto& file : std::filesystem::recursive_directory_iterator(std::string(kSourceFolder) + "/real")) {
+    const std::string text = file.is_regular_file() ? systems::source_text(file.path()) : "";
+    for (size_t at = 0; (at = text.find("constexpr Pattern k", at + 1)) != std::string::npos;) ++defined;
+  }
+  EXPECT_EQ(defined, std::size(kKnownPatterns) + 2) << "besides the list itself and `unknown`";
+}
+
+}  // namespace
+}  // namespace wavetank::real

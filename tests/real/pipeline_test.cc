@@ -1,0 +1,113 @@
+// Several programs: their scenario, their faults, and what the requests show of them.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "real/application/learning.h"
+#include "real/progress/obstacles.h"
+#include "real/record/flow.h"
+#include "real/search/standard_set.h"
+#include "real/search/variation.h"
+#include "scenarios/text/reader.h"
+
+namespace wavetank::real {
+namespace {
+
+scenarios::ReadResult read_pipeline(const std::string& keys) {
+  return scenarios::read_scenario_text({&application_kind(), 1}, "shop.yaml",
+                                       "version: 1\nname: shop\nsystem: application\ninputs: {orders: {file: "
+                                       "in.jsonl}}\nservices: {db: {command: [db], port: 5432}}\n" +
+                                           keys);
+}
+
+/// `relay` polls `db` and writes `placed`, which `billing` turns into `paid`.
+Record outbox_record() {
+  Record record{{.nodes = {{"broker-1", "broker"},
+                           {"db-1", "db"},
+                           {"relay-1", "relay", false, true, true},
+                           {"billing-1", "billing", false, true}}}};
+  record.events = {{Time{}, 2}, {Time{}, 3}};
+  record.ending.input_ended = Time{} + 2_s;
+  record.input.resize(1);
+  const auto ask = [&](NodeId client, NodeId server, const char* api, const char* topic) {
+    record.exchanges.push_back({.at = Time{} + 1_s,
+                                .client = client,
+                                .server = server,
+                                .api = api,
+                                .decoded = server == 0,
+                                .partitions = {{.topic = topic, .partition = 0}}});
+  };
+  ask(2, 1, "service", "");
+  ask(2, 0, "Produce", "placed");
+  ask(3, 0, "Produce", "paid");
+  ask(3, 0, "Fetch", "placed");
+  return record;
+}
+
+TEST(Pipeline, mistakes_in_programs_are_reported) {
+  for (const auto& [keys, message] :
+       {std::pair("", "no command"),
+        {"programs: {a: {command: [a]}}\nworkers: {command: [b]}", "either `workers` or `programs`"},
+        {"programs: {db: {command: [a]}}", "could not tell"},
+        {"programs: {order: {command: [a]}, orders: {command: [a]}}", "could not tell"},
+        {"programs: {setup: {command: [a]}}\nsetup: {command: [b]}", "could not tell"},
+        {"programs: {broker: {command: [a]}}", "cannot name a program"},
+        {"programs: {a: {command: [a], count: 0}}", "count must be"}})
+    EXPECT_NE(scenarios::render(read_pipeline(keys).problems).find(message), std::string::npos) << keys;
+}
+
+TEST(Pipeline, each_program_gets_faults_at_its_own_requests_and_they_read_back) {
+  SearchSubject subject{read_pipeline("programs: {relay: {command: [a]}, billing: {command: [b]}}")
+                            .scenario.value_or(scenarios::Scenario()),
+                        profile_of(outbox_record(), {}, 10_s)};
+  subject.profile.programs.at(0).in_group = true;
+  const std::vector<Trial> trials = standard_trials(subject.profile, {});
+  const auto count = [&](const char* text) { return std::ranges::count(trials, text, &Trial::description); };
+  EXPECT_EQ(count("in relay, a worker is killed at the reply to request 4 to db"), 1);
+  EXPECT_EQ(count("in relay, request 4 to db stalls while other work goes on"), 1);
+  EXPECT_EQ(count("in billing, a worker is killed at a Fetch"), 1);
+  EXPECT_EQ(count("in relay, a worker is killed at a Fetch"), 0);
+  EXPECT_EQ(count("the leader of an output partition is lost"), 1);
+  for (const Trial& trial : trials) {
+    const scenarios::Scenario own = scenario_with(subject, trial, 10_s);
+    EXPECT_EQ(application_of(own)->programs.at(0).count, 1U);
+    EXPECT_EQ(scenarios::render(
+                  scenarios::read_scenario_text({&application_kind(), 1}, "", scenarios::write_scenario(own)).problems),
+              "");
+  }
+}
+
+TEST(Pipeline, an_output_depends_on_the_topics_before_its_writer) {
+  const Flow flow = flow_of(outbox_record());
+  EXPECT_EQ(flow.hops(), Flow::Names{"placed"});
+  EXPECT_FALSE(flow.is_fed_through("paid", {}));
+  EXPECT_TRUE(flow.is_fed_through("paid", {"placed"}));
+  EXPECT_FALSE(flow.is_fed_through("placed", {"placed"}));
+}
+
+TEST(Pipeline, a_program_that_only_polls_is_back_with_its_first_request) {
+  const Record record = outbox_record();
+  Activity activity = Activity::replay(record);
+  const Time now = Time{} + 1_s;
+  activity.apply(ProcessEvent{now, kNoNode, ProcessEvent::Kind::kInputBegan});
+  activity.apply(ProcessEvent{now, 2});
+  EXPECT_EQ(absent_worker(activity, {}, until(now)).value_or(Obstacle()).text, "relay-1 has not resumed its work");
+  activity.apply(record.exchanges.front());
+  EXPECT_FALSE(absent_worker(activity, {}, until(now)));
+}
+
+TEST(Pipeline, a_consumer_that_asked_for_its_topic_too_early_is_named_with_its_log) {
+  Record record = outbox_record();
+  record.logs = {{"billing-1", {{0_s, "subscribed"}}}};
+  record.exchanges.insert(
+      record.exchanges.begin(),
+      {.client = 3, .server = 0, .api = "Metadata", .reply = true, .partitions = {{.topic = "placed", .error = 3}}});
+  const Learning learning{.run = {.references = {{.name = "rows", .reference = 1}}}};
+  EXPECT_EQ(lack_of_results(learning, record).find("never fetched"), std::string::npos);
+  record.exchanges.pop_back();
+  for (const char* text : {"the output rows", "billing-1 never fetched the topic placed", "partitions", "subscribed"})
+    EXPECT_NE(lack_of_results(learning, record).find(text), std::string::npos) << text;
+}
+
+}  // namespace
+}  // namespace wavetank::real
